@@ -6,6 +6,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { aStoreDies } from '../scenario/library/a-store-dies.ts';
 import { opensAt } from '../ui/story/opening.ts';
 import { say } from '../ui/strings/index.ts';
+import { LIMITS } from '../scenario/document/limits.ts';
 
 export interface Opened {
   readonly doc: ScenarioDoc;
@@ -37,19 +38,15 @@ export function fresh(doc: ScenarioDoc): Opened {
   return { doc, view: NO_VIEW, ignored: [], origin: NO_ORIGIN };
 }
 
-/** A scenario document is a few kilobytes; what is larger is something else. */
-const FILE_BYTES_MAX = 1_048_576;
-
 /** A scenario document in a file. Fails with one line that names the file and what is wrong in it. */
 export async function readFile(file: File): Promise<Result<ScenarioDoc>> {
-  if (file.size > FILE_BYTES_MAX) return fail(say.share.tooLarge(file.name));
-  let json: unknown;
-  try {
-    json = JSON.parse(await file.text());
-  } catch (error) {
-    return fail(say.share.notJson(file.name, error instanceof Error ? error.message : String(error)));
-  }
-  const { parseScenario } = await import('../scenario/document/parse.ts');
-  const parsed = parseScenario(json);
+  const [{ decodeText }, { parseJson }, { parseScenario }] = await Promise.all([
+    import('../base/text.ts'),
+    import('../scenario/document/json.ts'),
+    import('../scenario/document/parse.ts'),
+  ]);
+  if (file.size > LIMITS.fileBytes) return fail(say.share.tooLarge(file.name));
+  const json = parseJson(decodeText(new Uint8Array(await file.arrayBuffer())));
+  const parsed = json.ok ? parseScenario(json.value) : json;
   return parsed.ok ? parsed : fail(say.share.notJson(file.name, parsed.error));
 }

@@ -1,7 +1,10 @@
 import { AssertionError } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import { formatMoment } from '../model/time.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
+import { fragmentOf } from '../scenario/link/pasted.ts';
+import { SELECTION } from '../scenario/link/view.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import { plain, toSparse } from '../scenario/document/sparse.ts';
 import type { Args, FlagSpec } from './args.ts';
@@ -13,6 +16,7 @@ import { exhibit, EXHIBIT_FLAGS } from './exhibit.ts';
 import { COMMANDS, helpText } from './help.ts';
 import { IMPORT_FLAGS, importCommand } from './import.ts';
 import type { Io } from './io.ts';
+import { printableIo } from './io.ts';
 import { readChecks } from './judged-by.ts';
 import { writeOut } from './sink-out.ts';
 import { MetricsOut } from './metrics-out.ts';
@@ -86,7 +90,8 @@ const TABLE: Readonly<Record<string, Command>> = {
  * The headless runner: does what `argv` says and answers the exit code. Bad input is one line on stderr; only a bug
  * of Raftide itself shows where it happened.
  */
-export async function runCli(argv: readonly string[], io: Io, parts: Parts): Promise<number> {
+export async function runCli(argv: readonly string[], machine: Io, parts: Parts): Promise<number> {
+  const io = printableIo(machine);
   const [name, ...rest] = argv;
   if (name === undefined) return bad(io, 'a command is missing; try help');
   if (name === 'help' || name === '--help' || name === '-h') {
@@ -158,7 +163,7 @@ async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
 
 function open(args: Args, io: Io, parts: Parts): Promise<Result<number>> | Result<number> {
   const word = args.positional[0] ?? '';
-  if (!word.includes('#/'))
+  if (fragmentOf(word) === null)
     return fail(
       `open: expected a link such as ${DEFAULT_BASE}#/first-light?seed=7, got ${JSON.stringify(word)}`,
     );
@@ -171,14 +176,18 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const at = readMoment('--at', args);
   if (!at.ok) return at;
   const selection = args.value('--sel');
-  if (selection !== null && !/^[a-z][a-z-]*:[A-Za-z0-9@_.-]{1,128}$/.test(selection)) {
+  if (selection !== null && !SELECTION.test(selection)) {
     return fail(`--sel: expected something like region:3, got ${JSON.stringify(selection)}`);
   }
   const { doc, view } = source.value;
   const moment = at.value ?? view.at;
+  if (moment !== null && moment > doc.untilUs)
+    io.err(
+      `note: the run ends at ${formatMoment(doc.untilUs)}, and the link opens there; --until makes it longer\n`,
+    );
   const link = await encodeLink(
     doc,
-    { at: moment, selection: selection ?? view.selection },
+    { ...view, at: moment, selection: selection ?? view.selection },
     printOf(doc, moment, parts),
   );
   if (!link.ok) return link;

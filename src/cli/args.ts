@@ -33,7 +33,7 @@ export function readArgs(argv: readonly string[], flags: FlagSpec): Result<Args>
     const kind = Object.hasOwn(flags, flag) ? flags[flag] : undefined;
     if (kind === undefined)
       return fail(
-        `no flag ${flag}${didYouMean(flag, Object.keys(flags)) || ` here; there are ${Object.keys(flags).join(', ')}`}`,
+        `no flag ${flag}${didYouMean(flag, Object.keys(flags)) || ` here; there are ${Object.keys(flags).join(', ') || 'none'}`}`,
       );
     if (kind === 'switch') {
       if (equals >= 0) return fail(`${flag}: takes no value`);

@@ -10,13 +10,11 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkOrigin } from '../scenario/link/view.ts';
 import type { Io } from './io.ts';
 import type { HeadlessEngine, Parts } from './parts.ts';
+import { ProgressLine } from './progress-line.ts';
 import { askedFor } from './source.ts';
 
 /** Queue items between two looks at the clock: a few tens of milliseconds of work. */
 const SLICE_ITEMS = 20_000;
-/** A person's eye needs no more; a log file gets a line every five seconds. */
-const TERMINAL_EVERY_MS = 200;
-const LOG_EVERY_MS = 5_000;
 
 export interface DriveOptions {
   readonly progress: boolean;
@@ -49,7 +47,7 @@ export async function drive(
   const engine = built.value;
   if (options.onRecord !== undefined) engine.onRecord = options.onRecord;
   const asked = askedFor(doc);
-  const progress = new Progress(io, options.progress, doc.untilUs);
+  const progress = new ProgressLine(io, options.progress);
   const startedMs = io.now();
   let refused = 0;
   let second = 0;
@@ -69,7 +67,7 @@ export async function drive(
     await options.afterSlice?.();
     if (moved.at >= nextUs) await options.eachSecond?.(engine, ++second);
     if (moved.ended || moved.at >= doc.untilUs) break;
-    progress.show(moved.at);
+    progress.update((seconds) => progressText(moved.at, doc.untilUs, seconds));
   }
   progress.clear();
   const problem = (await options.atEnd?.(engine)) ?? null;
@@ -87,35 +85,7 @@ export async function drive(
   return ok({ ...engine.report(), wallMs: Math.round(io.now() - startedMs) });
 }
 
-/** One line on stderr that is written over on a terminal and repeated now and then in a log. */
-class Progress {
-  private readonly startedMs: number;
-  private lastMs: number;
-  private shown = false;
-
-  constructor(
-    private readonly io: Io,
-    private readonly wanted: boolean,
-    private readonly untilUs: number,
-  ) {
-    this.startedMs = io.now();
-    this.lastMs = this.startedMs;
-  }
-
-  show(atUs: number): void {
-    if (!this.wanted) return;
-    const now = this.io.now();
-    if (now - this.lastMs < (this.io.errIsTerminal ? TERMINAL_EVERY_MS : LOG_EVERY_MS)) return;
-    this.lastMs = now;
-    const wallS = (now - this.startedMs) / 1_000;
-    const speed = atUs / US_PER_S / wallS;
-    const line = `${formatMoment(atUs)} of at most ${formatMoment(this.untilUs)} simulated in ${wallS.toFixed(1)} s (${speed.toFixed(2)} s/s)`;
-    this.io.err(this.io.errIsTerminal ? `\r\u001b[2K${line}` : `${line}\n`);
-    this.shown = true;
-  }
-
-  clear(): void {
-    if (this.shown && this.io.errIsTerminal) this.io.err('\r\u001b[2K');
-    this.shown = false;
-  }
+function progressText(atUs: number, untilUs: number, seconds: number): string {
+  const speed = atUs / US_PER_S / seconds;
+  return `${formatMoment(atUs)} of at most ${formatMoment(untilUs)} simulated in ${seconds.toFixed(1)} s (${speed.toFixed(2)} s/s)`;
 }

@@ -1,8 +1,12 @@
+import { printable } from '../base/text.ts';
+
 /** What a command needs of the machine it runs on; tests hand in their own. */
 export interface Io {
   /** Resolves when there is room for more. */
   out(text: string): Promise<void> | void;
   err(text: string): void;
+  /** Writes over the last line of a terminal. */
+  redraw(line: string): void;
   /** Progress is shown by itself when a person is looking. */
   readonly errIsTerminal: boolean;
   /** Text of a file, or why it cannot be read in a few words. */
@@ -20,4 +24,9 @@ export interface Io {
 export interface Served {
   readonly port: number;
   close(): void;
+}
+
+/** Titles, names and values come from other people's links and files: they must not steer the terminal. */
+export function printableIo(io: Io): Io {
+  return { ...io, out: (text) => io.out(printable(text)), err: (text) => io.err(printable(text)) };
 }

@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import process, { argv, exit, stderr, stdout } from 'node:process';
 import { pathToFileURL } from 'node:url';
+import { decodeText } from '../base/text.ts';
 import { CHECKS } from '../checks/index.ts';
 import { createEngine } from '../engine/index.ts';
 import { formatDifference, runScriptText } from '../raft/script/index.ts';
@@ -38,6 +39,7 @@ function nodeIo(): Io {
     out: (text) =>
       stdout.write(text) ? undefined : new Promise((resolve) => stdout.once('drain', () => resolve())),
     err: (text) => void stderr.write(text),
+    redraw: (line) => void stderr.write(`\r\u001b[2K${line}`),
     errIsTerminal: stderr.isTTY === true,
     readFile: readTextFile,
     writeFile: writeTextFile,
@@ -76,7 +78,7 @@ async function readTextFile(
   try {
     const { size } = await stat(path);
     if (size > maxBytes) return { problem: `${size} bytes, at most ${maxBytes} are read` };
-    return { text: await readFile(path, 'utf8') };
+    return { text: decodeText(await readFile(path)) };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
     return { problem: PROBLEMS[code] ?? `cannot be read (${code})` };

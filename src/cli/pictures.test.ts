@@ -24,6 +24,7 @@ test('the expression is told to whoever runs the command', async () => {
   const io = {
     out: (text: string) => void (out += text),
     err: (text: string) => void (err += text),
+    redraw: () => undefined,
     errIsTerminal: false,
     readFile: () => Promise.resolve({ problem: 'there is no such file' }),
     writeFile: () => Promise.resolve(null),

@@ -7,6 +7,7 @@ import { english } from '../model/words/index.ts';
 import { put } from '../model/words/statement.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
 import { decodeLink } from '../scenario/link/codec.ts';
+import { fragmentOf } from '../scenario/link/pasted.ts';
 import type { LinkOrigin, LinkView } from '../scenario/link/view.ts';
 import { NO_ORIGIN, NO_VIEW } from '../scenario/link/view.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
@@ -57,7 +58,7 @@ export async function loadSource(word: string, args: Args, io: Io): Promise<Resu
 }
 
 async function find(word: string, io: Io): Promise<Result<Source>> {
-  if (word.includes('#/')) return decodeLink(word);
+  if (fragmentOf(word) !== null && !word.endsWith('.json')) return decodeLink(word);
   const story = libraryDoc(word);
   if (story !== null) return ok({ ...NO_LINK, doc: story });
   const file = await io.readFile(word, LIMITS.fileBytes);

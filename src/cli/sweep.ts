@@ -129,7 +129,7 @@ async function lineOf(trial: Extract<SweepAnswer, { ok: true }>['value'], base: 
 
 function readShard(text: string | null): Result<{ readonly index: number; readonly of: number }> {
   if (text === null) return ok({ index: 0, of: 1 });
-  const match = /^(\d{1,6})\/(\d{1,6})$/.exec(text);
+  const match = /^(\d{1,15})\/(\d{1,15})$/.exec(text);
   const index = Number(match?.[1]);
   const of = Number(match?.[2]);
   if (match === null || of < 1 || index >= of)

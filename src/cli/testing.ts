@@ -149,6 +149,7 @@ export async function cli(
   const io: Io = {
     out: (text) => void (out += text),
     err: (text) => void (err += text),
+    redraw: () => undefined,
     errIsTerminal: false,
     readFile: (path) =>
       Promise.resolve(

@@ -4,14 +4,32 @@ export type SimTime = number;
 export const US_PER_MS = 1_000;
 export const US_PER_S = 1_000_000;
 
-/** Parses `12.5s`, `300ms`, `20us`, `2m` or a bare number of seconds; null when it is none of them. */
+const UNITS: readonly (readonly [RegExp, number])[] = [
+  // The micro sign and the Greek letter look alike.
+  [/^[u\u00b5\u03bc]s$/, 1],
+  [/^ms$/, US_PER_MS],
+  [/^(s|secs?|seconds?)$/, US_PER_S],
+  [/^(m|mins?|minutes?)$/, 60 * US_PER_S],
+  [/^(h|hours?)$/, 3_600 * US_PER_S],
+];
+/** A comma before three digits may as well group thousands, so it is not read. */
+const PART = /^(\d+(?:\.\d+|,\d\d?)?|\.\d+)\s*(\p{L}*)\s*/u;
+
+/** Parses `12.5s`, `12,5s`, `300ms`, `1m30s`, `3 min 20 s` or a bare number of seconds; null when it is none of them. */
 export function parseDuration(text: string): SimTime | null {
-  const match = /^(\d+(?:\.\d+)?)\s*(us|µs|ms|s|m|h)?$/.exec(text.trim());
-  if (match === null) return null;
-  const scale = { us: 1, µs: 1, ms: 1_000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000 }[match[2] ?? 's'];
-  if (scale === undefined) return null;
-  const value = Math.round(Number(match[1]) * scale);
-  return Number.isSafeInteger(value) ? value : null;
+  let rest = text.trim();
+  let total = 0;
+  let larger = Infinity;
+  do {
+    const [part = '', number = '', unit = ''] = PART.exec(rest) ?? [];
+    const isBare = unit === '' && part !== '' && part === text.trim();
+    const scale = isBare ? US_PER_S : UNITS.find(([names]) => names.test(unit))?.[1];
+    if (scale === undefined || scale >= larger) return null;
+    total += Math.round(Number(number.replace(',', '.')) * scale);
+    larger = scale;
+    rest = rest.slice(part.length);
+  } while (rest !== '');
+  return Number.isSafeInteger(total) ? total : null;
 }
 
 /** `12.480 s`, always with three decimals: the form the page and the log use for a moment. */

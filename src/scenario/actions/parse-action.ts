@@ -10,7 +10,7 @@ import { LIMITS } from '../document/limits.ts';
 import { didYouMean } from '../nearest.ts';
 import { issueLine } from '../document/schema-parts.ts';
 import type { Token } from './tokens.ts';
-import { tokenize } from './tokens.ts';
+import { tidied, tokenize } from './tokens.ts';
 
 /** Reading actions. Only the shape is judged here; whether an action can be done is the engine's to say. */
 
@@ -28,12 +28,28 @@ export function parseActionObject(json: unknown): Result<Action> {
 
 /** Reads `splitRegion region=3 key=g`; values with blanks are quoted: `put key=a value="two words"`. */
 export function parseAction(source: string): Result<Action> {
+  return leniently(source, readAction);
+}
+
+function readAction(source: string): Result<Action> {
   const tokens = tokenize(source);
   return tokens.ok ? fromTokens(tokens.value) : tokens;
 }
 
 /** Reads `at=5s splitRegion region=3`; the moment may stand anywhere, a bare number is seconds. */
 export function parseTimed(source: string): Result<TimedCommand> {
+  return leniently(source, readTimed);
+}
+
+/** A text that is right as it stands keeps its meaning: a value may begin with an apostrophe. */
+function leniently<T>(source: string, read: (source: string) => Result<T>): Result<T> {
+  const exact = read(source);
+  if (exact.ok) return exact;
+  const tidy = read(tidied(source));
+  return tidy.ok ? tidy : exact;
+}
+
+function readTimed(source: string): Result<TimedCommand> {
   const tokens = tokenize(source);
   if (!tokens.ok) return tokens;
   const moments = tokens.value.filter((token) => token.name === 'at');

@@ -42,6 +42,15 @@ export function tokenize(source: string): Result<Token[]> {
   return ok(tokens);
 }
 
+/** Action text without what people and word processors add: blanks around `=` and before a unit, single and curly quotes. */
+export function tidied(source: string): string {
+  return source.replaceAll(
+    /("(?:[^"\\]|\\.)*")|['‘“„]([^'’“”]*)['’“”]| (=) ?|(?<=\d) (?=(?:us|ms|s|min|m|h)(?: |$))/g,
+    (_, kept?: string, quoted?: string, equals?: string) =>
+      kept ?? equals ?? (quoted === undefined ? '' : JSON.stringify(quoted)),
+  );
+}
+
 function closingQuote(source: string, open: number): number {
   for (let at = open + 1; at < source.length; at++) {
     if (source[at] === '\\') at++;

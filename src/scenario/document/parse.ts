@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { parseJson } from './json.ts';
 import { inOrder } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { issueLine, show } from './schema-parts.ts';
@@ -27,15 +28,8 @@ export function parseScenario(json: unknown): Result<ScenarioDoc> {
 
 /** {@link parseScenario} of a text; `source` names it in the message about broken JSON. */
 export function parseScenarioText(source: string, json: string): Result<ScenarioDoc> {
-  let value: unknown;
-  try {
-    value = JSON.parse(json);
-  } catch (error) {
-    return fail(
-      `${source}: not valid JSON: ${error instanceof Error ? error.message.replaceAll(/\s+/g, ' ') : 'unreadable'}`,
-    );
-  }
-  const parsed = parseScenario(value);
+  const value = parseJson(json);
+  const parsed = value.ok ? parseScenario(value.value) : value;
   return parsed.ok ? parsed : fail(`${source}: ${parsed.error}`);
 }
 

@@ -173,7 +173,7 @@ describe('a link that cannot be read gets one line', () => {
     ],
     ['#/first-light?t=soon', 'link: t: expected a moment such as 12.5s within the first hour, got "soon"'],
     ['#/first-light?t=100h', 'link: t: expected a moment such as 12.5s within the first hour, got "100h"'],
-    ['#/first-light?sel=<b>', 'link: sel: expected something like region:3, got "<b>"'],
+    ['#/first-light?sel=<b>3', 'link: sel: expected something like region:3, got "<b>3"'],
     ['#/run/', 'link: expected #/run/v1.…, got "#/run/"'],
     ['#/run/v9.abcd', 'link: made by a newer Raftide (v9); this one reads up to v1'],
     ['#/run/v0.abcd', 'link: there is no version v0'],

@@ -9,10 +9,11 @@ import { deflateAscii, inflateAscii } from './deflate.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
+import { fragmentOf } from './pasted.ts';
 import type { RunPrint } from './run-print.ts';
 import { formatPrint, parsePrint } from './run-print.ts';
 import type { LinkOrigin, LinkView } from './view.ts';
-import { NO_ORIGIN, NO_VIEW } from './view.ts';
+import { NO_ORIGIN, NO_VIEW, SELECTION } from './view.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
 import { show } from '../document/schema-parts.ts';
@@ -70,9 +71,10 @@ export async function encodeLink(
 export async function decodeLink(address: string): Promise<Result<DecodedLink>> {
   if (address.length > LIMITS.linkChars)
     return fail(`link: ${address.length} characters, at most ${LIMITS.linkChars} are read`);
-  const start = address.indexOf('#/');
-  if (start < 0) return fail(`link: expected something like #/first-light?seed=7, got ${show(address)}`);
-  const [path = '', ...search] = address.slice(start + 2).split('?');
+  const fragment = fragmentOf(address);
+  if (fragment === null)
+    return fail(`link: expected something like #/first-light?seed=7, got ${show(address)}`);
+  const [path = '', ...search] = fragment.split('?');
   const params = readParams(search.join('?'));
   if (!params.ok) return params;
   const { seed, view, fp, ignored } = params.value;
@@ -88,7 +90,7 @@ export async function decodeLink(address: string): Promise<Result<DecodedLink>> 
     const doc = { ...story, seed: seed ?? story.seed };
     return ok({ doc, view, unmodified: true, ...originOf(fp, doc, ignored) });
   }
-  const run = await decodeRun(path.slice('run/'.length));
+  const run = await decodeRun(path.slice('run/'.length).replaceAll(/ |%20|%E2%80%8B/g, ''));
   if (!run.ok) return run;
   const { doc } = run.value;
   const isOther = seed !== null && seed !== doc.seed;
@@ -115,7 +117,7 @@ function seededId({ id, seed }: ScenarioDoc): string {
 }
 
 async function decodeRun(text: string): Promise<Result<{ doc: ScenarioDoc; fp: string | null }>> {
-  const match = /^v(\d{1,6})\.(.*)$/s.exec(text);
+  const match = /^v(\d{1,6})(?:\.(.*))?$/s.exec(text);
   if (match === null)
     return fail(`link: expected #/run/v${DOCUMENT_VERSION}.…, got ${show(`#/run/${text}`)}`);
   const version = Number(match[1]);
@@ -196,7 +198,7 @@ function readParams(search: string): Result<Params> {
       if (at === null || at > LIMITS.untilUs)
         return fail(`link: t: expected a moment such as 12.5s within the first hour, got ${show(value)}`);
     } else if (name === 'sel') {
-      if (!/^[a-z][a-z-]*:[A-Za-z0-9@_./-]{1,128}$/.test(value))
+      if (!SELECTION.test(value))
         return fail(`link: sel: expected something like region:3, got ${show(value)}`);
       selection = value;
     } else if (name === 'vs') {
@@ -217,12 +219,17 @@ function viewParams(view: LinkView): string[] {
   return [
     ...(view.at === null ? [] : [`t=${formatSeconds(view.at)}`]),
     ...(view.selection === null ? [] : [`sel=${view.selection}`]),
-    ...(view.versus === undefined ? [] : [`vs=${encodeURIComponent(view.versus)}`]),
+    ...(view.versus === undefined ? [] : [`vs=${escapeParam(view.versus)}`]),
   ];
 }
 
 function query(params: readonly string[]): string {
   return params.length === 0 ? '' : `?${params.join('&')}`;
+}
+
+/** Punctuation at its end is escaped too: a reader takes that for the end of the sentence around the link. */
+function escapeParam(text: string): string {
+  return encodeURIComponent(text).replace(/[).*]$/, (char) => `%${char.charCodeAt(0).toString(16)}`);
 }
 
 /** Mail and chat programs like to escape `:` and `@`; anything malformed is left for the check that follows. */

@@ -23,3 +23,6 @@ export interface LinkOrigin {
 }
 
 export const NO_ORIGIN: LinkOrigin = { print: null, mayDiffer: false };
+
+/** What a link may select: `region:3`, `link:az-1/az-2`. */
+export const SELECTION = /^[a-z][a-z-]*:[A-Za-z0-9@_./-]{1,128}$/;

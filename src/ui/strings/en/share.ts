@@ -39,7 +39,7 @@ export const share = {
     saveDocument: 'Save as file',
     openDocument: 'Open a file …',
     notJson: (name: string, why: string) => `${name} is not a scenario document: ${why}`,
-    tooLarge: (name: string) => `${name} is larger than a scenario document can be (1 MB)`,
+    tooLarge: (name: string) => `${name} is larger than a scenario document can be (4 MB)`,
     failed: (why: string) => `That could not be saved: ${why}`,
     dropHere: 'Drop a scenario document to run it',
     openHere: 'Open in Raftide',

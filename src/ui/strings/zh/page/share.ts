@@ -38,7 +38,7 @@ export const share: Said<typeof english> = {
     saveDocument: '存为文件',
     openDocument: '打开文件 …',
     notJson: (name, why) => `${name} 不是场景文档：${why}`,
-    tooLarge: (name) => `${name} 超过场景文档的上限（1 MB）`,
+    tooLarge: (name) => `${name} 超过场景文档的上限（4 MB）`,
     failed: (why) => `无法保存：${why}`,
     dropHere: '放下场景文档即可运行',
     openHere: '在 Raftide 中打开',
