@@ -73,7 +73,7 @@ const TABLE: Readonly<Record<string, Command>> = {
     words: [1, 1],
     run: url,
   },
-  'raft-interaction': { flags: {}, words: [1, 10_000], run: raftInteraction },
+  'raft-interaction': { flags: { '--rewrite': 'switch' }, words: [1, 10_000], run: raftInteraction },
   compare: { flags: COMPARE_FLAGS, words: [1, 1], run: compare },
   sweep: { flags: SWEEP_FLAGS, words: [1, 1], run: sweep },
   exhibit: { flags: EXHIBIT_FLAGS, words: [0, 1_000], run: exhibit },
@@ -207,6 +207,12 @@ async function raftInteraction(args: Args, io: Io, parts: Parts): Promise<Result
   for (const { path, text } of scripts) {
     const report = parts.runScriptText(path, text);
     passed += report.passed;
+    if (args.has('--rewrite') && report.failed > 0 && report.rewritten !== null) {
+      const problem = await io.writeFile(path, report.rewritten);
+      if (problem !== null) return fail(`${path}: ${problem}`);
+      await io.out(`${path}: ${report.failed} of ${report.passed + report.failed} outputs rewritten\n`);
+      continue;
+    }
     failed += report.failed;
     for (const difference of report.differences) await io.out(`${difference}\n`);
   }

@@ -42,7 +42,11 @@ export const COMMANDS: readonly CommandHelp[] = [
     usage: `open <link> ${OVERRIDES} [--checks ID,…] [--json] [--progress]`,
     words: 'runs what a link says',
   },
-  { name: 'raft-interaction', usage: 'raft-interaction <file>…', words: 'runs data-driven raft scripts' },
+  {
+    name: 'raft-interaction',
+    usage: 'raft-interaction <file>… [--rewrite]',
+    words: 'runs data-driven raft scripts; --rewrite writes what they print into them',
+  },
   {
     name: 'compare',
     usage: `compare <scenario> --a '--off RULE' --b '--set path=value' ${OVERRIDES} [--json] [--progress]`,

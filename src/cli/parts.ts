@@ -49,7 +49,12 @@ export interface Parts {
   runScriptText(
     name: string,
     text: string,
-  ): { readonly passed: number; readonly failed: number; readonly differences: readonly string[] };
+  ): {
+    readonly passed: number;
+    readonly failed: number;
+    readonly differences: readonly string[];
+    readonly rewritten: string | null;
+  };
   /** Does one task on a thread that has done nothing else: what is measured there owes nothing to what came before. */
   inFreshThread<T extends Task>(task: T): Promise<AnswerOf<T>>;
   /** Threads that the machine runs at once. */

@@ -10,7 +10,7 @@ import type { Parts } from './parts.ts';
 const parts: Parts = {
   createEngine,
   checks: CHECKS,
-  runScriptText: () => ({ passed: 0, failed: 0, differences: [] }),
+  runScriptText: () => ({ passed: 0, failed: 0, differences: [], rewritten: null }),
   inFreshThread: () => Promise.reject(new Error('not measured here')),
   benchSeek: () => Promise.resolve(ok([])),
   cpus: 1,

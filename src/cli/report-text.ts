@@ -27,6 +27,7 @@ export function reportText(report: Report): string {
           `${grouped(operations.whileWriting)} of them while writes were in flight`,
       ],
       ['downstream', downstreamText(downstream, report.drained)],
+      ...(report.changefeeds.length < 2 ? [] : [['lag at the end', lagsText(report.changefeeds)]]),
       [
         'traffic',
         `${bytesText(traffic.intraAzBytes)} within zones, ${bytesText(traffic.crossAzBytes)} between zones`,
@@ -39,6 +40,7 @@ export function reportText(report: Report): string {
         ['latency', 'count', 'p50', 'p95', 'p99', 'max'],
         quantileRow('write', report.latency.write),
         quantileRow('read', report.latency.read),
+        ...(report.unanswered === null ? [] : [quantileRow('unanswered', report.unanswered)]),
         quantileRow('before propose', report.latency.prePropose),
         quantileRow('replica lag', report.replication.targetLag),
         quantileRow('cdc', report.latency.cdc),
@@ -68,7 +70,7 @@ export function reportText(report: Report): string {
       ),
     );
   }
-  sections.push(verdict(report));
+  sections.push([...report.warnings.map((warning) => `warning: ${warning}`), verdict(report)].join('\n'));
   return `${sections.join('\n\n')}\n`;
 }
 
@@ -79,6 +81,12 @@ function verdict(report: Report): string {
   return report.downstream !== null && !report.downstream.equal
     ? 'NOT ok: the recovery cluster differs'
     : 'NOT ok';
+}
+
+function lagsText(changefeeds: Report['changefeeds']): string {
+  return changefeeds
+    .map(({ id, checkpointLagMs: ms }) => `${id} ${ms === null ? 'unknown' : seconds(ms)}`)
+    .join(', ');
 }
 
 function downstreamText(downstream: Report['downstream'], drained: boolean): string {

@@ -68,6 +68,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
   let events = 0;
   const deeds = new Map<string, number>();
   const agents = new Map<string, number>();
+  const paths = new Map<string, number>();
   let problem: string | null = null;
   await parts.runTasks(tasks, jobs.value, (answer) => {
     if (!answer.ok) {
@@ -76,10 +77,9 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
     }
     done++;
     events += answer.value.events;
-    for (const [name, count] of Object.entries(answer.value.deeds))
-      deeds.set(name, (deeds.get(name) ?? 0) + count);
-    for (const [name, count] of Object.entries(answer.value.agents))
-      agents.set(name, (agents.get(name) ?? 0) + count);
+    addUp(deeds, answer.value.deeds);
+    addUp(agents, answer.value.agents);
+    addUp(paths, answer.value.paths);
     if (answer.value.failure !== null) failed.push(answer);
     counter.show(done, failed.length);
     return true;
@@ -91,7 +91,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
   for (const answer of failed) if (answer.ok) lines.push(await lineOf(answer.value, base));
   if (args.has('--json')) {
     await io.out(
-      `${JSON.stringify({ scenario: doc.id, seeds: done, events, nemesis: args.has('--nemesis'), ok: lines.length === 0, failures: lines, deeds: Object.fromEntries(deeds), agents: Object.fromEntries(agents) })}\n`,
+      `${JSON.stringify({ scenario: doc.id, seeds: done, events, nemesis: args.has('--nemesis'), ok: lines.length === 0, failures: lines, deeds: Object.fromEntries(deeds), agents: Object.fromEntries(agents), paths: Object.fromEntries(paths) })}\n`,
     );
   } else {
     const text = lines.map(
@@ -101,15 +101,20 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
         `    ${link}\n`,
     );
     const often = [...deeds].sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1));
-    const did = args.has('--nemesis')
-      ? `${often.map(([name, count]) => `${name} ${count}`).join(', ')}\n`
-      : '';
-    const passed = [...agents].map(([name, count]) => `${name} ${count}`).join(', ');
+    const counts = args.has('--nemesis') ? [often, [...paths], [...agents]].map(countsLine).join('') : '';
     await io.out(
-      `${text.join('')}${did}${passed === '' ? '' : `${passed}\n`}${done} ${done === 1 ? 'seed' : 'seeds'}, ${lines.length} ${lines.length === 1 ? 'failure' : 'failures'}\n`,
+      `${text.join('')}${counts}${done} ${done === 1 ? 'seed' : 'seeds'}, ${lines.length} ${lines.length === 1 ? 'failure' : 'failures'}\n`,
     );
   }
   return ok(lines.length === 0 ? 0 : 1);
+}
+
+function addUp(sums: Map<string, number>, counts: Readonly<Record<string, number>>): void {
+  for (const [name, count] of Object.entries(counts)) sums.set(name, (sums.get(name) ?? 0) + count);
+}
+
+function countsLine(counts: readonly (readonly [string, number])[]): string {
+  return counts.length === 0 ? '' : `${counts.map(([name, count]) => `${name} ${count}`).join(', ')}\n`;
 }
 
 async function lineOf(trial: Extract<SweepAnswer, { ok: true }>['value'], base: string): Promise<Line> {

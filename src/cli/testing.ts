@@ -86,6 +86,10 @@ class FakeEngine implements HeadlessEngine {
   report(): Report {
     const violations = this.script.violated === true ? 1 : 0;
     return {
+      v: 1,
+      unanswered: null,
+      changefeeds: [],
+      warnings: [],
       scenario: this.doc.id,
       seed: this.doc.seed,
       simMs: this.at / 1_000,
@@ -176,6 +180,7 @@ export async function cli(
     checks: CHECKS,
     runScriptText: (name, text) => ({
       passed: 2,
+      rewritten: 'good',
       failed: text === 'bad' ? 1 : 0,
       differences: text === 'bad' ? [`${name}:3: differs`] : [],
     }),

@@ -93,6 +93,8 @@ export interface Engine {
   /** `state` is not `running`: nothing more will happen. */
   readonly ended: boolean;
   readonly drained: boolean;
+  /** No load goes on, every operation has ended and every changefeed has caught up; also in a run without a workload. */
+  readonly atRest: boolean;
   /** Upstream Regions whose replicas do not all hold the same log and data at the cursor. */
   readonly unequalRegions: readonly RegionId[];
   /** Queue items handled up to the cursor. */

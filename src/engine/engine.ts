@@ -35,7 +35,9 @@ import { inspect } from './view/inspect.ts';
 import { Keyframes } from './history/keyframes.ts';
 import { ReplayCheck } from './history/replay-check.ts';
 import { PrintLog } from './history/print-log.ts';
+import { futile } from './actions/futile.ts';
 import { impossible } from './actions/index.ts';
+import { withRolesFilled } from './actions/roles.ts';
 import { ReplaySelfTest } from './history/replay-self-test.ts';
 import { reportOf } from './analysis/report.ts';
 import type { Run } from './run/run.ts';
@@ -124,6 +126,10 @@ class RunEngine implements Engine {
 
   get drained(): boolean {
     return this.run.watch.progress.drained;
+  }
+
+  get atRest(): boolean {
+    return this.run.watch.progress.atRest;
   }
 
   get unequalRegions(): readonly RegionId[] {
@@ -255,8 +261,10 @@ class RunEngine implements Engine {
     return ok(null);
   }
 
-  impossible(action: Action): RefusalStatement | null {
-    return impossible(action, this.run.conductor.situation(this.document, this.run.world));
+  impossible(given: Action): RefusalStatement | null {
+    const { conductor, world } = this.run;
+    const action = withRolesFilled(given, world);
+    return impossible(action, conductor.situation(this.document, world)) ?? futile(action, world);
   }
 
   /* ---- looking -------------------------------------------------------------------------------------- */

@@ -22,6 +22,8 @@ export interface FaultKind {
   readonly about: string;
   /** Where such a thing is known from. */
   readonly source: string;
+  /** No protocol is meant to withstand it, so the nemesis does not draw it. */
+  readonly breaksPromises?: true;
   readonly params: readonly FaultParam[];
   /** Parameters of an example, good for a menu. */
   readonly example: FaultParams;

@@ -5,6 +5,7 @@ import { clockSkew } from './clock-skew.ts';
 import { cutLink } from './cut-link.ts';
 import type { FaultKind } from './fault.ts';
 import { lossyLink } from './lossy-link.ts';
+import { lyingDisk } from './lying-disk.ts';
 import { partitionAz } from './partition-az.ts';
 import { slowDisk } from './slow-disk.ts';
 import { slowLink } from './slow-link.ts';
@@ -26,6 +27,7 @@ export const FAULTS: readonly FaultKind[] = [
   stallDisk,
   clockSkew,
   stallLane,
+  lyingDisk,
 ];
 
 /** The kind called `id`, or which there are. */

@@ -15,6 +15,8 @@ export type Effect =
   | { readonly type: 'disk-slow'; readonly process: ProcessId; readonly addUs: number }
   /** No fsync completes while this lasts. */
   | { readonly type: 'disk-stalled'; readonly process: ProcessId }
+  /** Every fsync completes, and a crash takes the disk back to when this began. */
+  | { readonly type: 'disk-lies'; readonly process: ProcessId }
   /** The wall clock is off by this much; drift in parts per million on top. */
   | {
       readonly type: 'clock-skew';

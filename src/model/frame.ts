@@ -397,7 +397,7 @@ export interface SeriesWindow {
 
 export interface MarkRow {
   readonly at: SimTime;
-  readonly kind: 'command' | 'fault' | 'heal' | 'refused' | 'violation' | 'caption' | 'drained';
+  readonly kind: 'command' | 'fault' | 'heal' | 'refused' | 'violation' | 'outage' | 'caption' | 'drained';
   /** A caption is a text of the document. */
   readonly says: string | MarkStatement;
   /** The command of the document that it stands for, counted from 0; null for what happened by itself. */

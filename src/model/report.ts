@@ -3,6 +3,8 @@ import type { Ts } from './ts.ts';
 
 /** What `run --json` prints. A figure that a run has no data for is null, never 0. */
 export interface Report {
+  /** Rises when a field goes or changes its meaning; new fields come without that. */
+  readonly v: 1;
   readonly scenario: string;
   readonly seed: number;
   readonly simMs: number;
@@ -27,6 +29,10 @@ export interface Report {
     readonly resolvedTsLag: Quantiles | null;
     readonly checkpointLag: Quantiles | null;
   };
+  /** How long requests waited that were given up, or still wait: no latency above has them. */
+  readonly unanswered: Quantiles | null;
+  /** Each one's lag at the end; the lags above are of whichever was furthest behind. */
+  readonly changefeeds: readonly { readonly id: string; readonly checkpointLagMs: number | null }[];
   /** Acknowledged operations of clients per second, from the first that began to the last that ended. */
   readonly throughput: {
     readonly seconds: number;
@@ -59,6 +65,8 @@ export interface Report {
   readonly recovery: RecoveryReport | null;
   readonly drained: boolean;
   readonly incidents: readonly { readonly atMs: number; readonly words: string }[];
+  /** What broke no promise and is yet not well, such as a Region without a working leader. */
+  readonly warnings: readonly string[];
 }
 
 export interface RecoveryReport {

@@ -9,20 +9,22 @@ interface ServerKind {
   readonly messages: Readonly<Record<string, FlightFamily>>;
   /** It belongs to no TiKV cluster. */
   readonly apart?: true;
+  /** It writes nothing to a disk. */
+  readonly diskless?: true;
 }
 
 /** The kinds of simulated servers, one entry each. */
 export const SERVERS = {
-  client: { name: 'client', rank: 0, messages: { client: 'client' } },
+  client: { name: 'client', rank: 0, messages: { client: 'client' }, diskless: true },
   pd: { name: 'placement driver', rank: 1, messages: { pd: 'pd' } },
   store: { name: 'TiKV store', rank: 2, messages: { raft: 'raft', cdc: 'cdc' } },
   etcd: { name: 'coordination service', rank: 3, messages: { etcd: 'etcd' } },
-  capture: { name: 'TiCDC capture', rank: 4, messages: { ticdc: 'capture' } },
+  capture: { name: 'TiCDC capture', rank: 4, messages: { ticdc: 'capture' }, diskless: true },
   broker: { name: 'message queue', rank: 5, messages: { mq: 'sink' }, apart: true },
   'object-store': { name: 'object store', rank: 5, messages: { s3: 'sink' }, apart: true },
   'sql-server': { name: 'SQL database', rank: 5, messages: { sql: 'sink' }, apart: true },
-  'recovery-tool': { name: 'tool of disaster recovery', rank: 6, messages: {}, apart: true },
-  consumer: { name: 'reader of a topic', rank: 6, messages: {}, apart: true },
+  'recovery-tool': { name: 'tool of disaster recovery', rank: 6, messages: {}, apart: true, diskless: true },
+  consumer: { name: 'reader of a topic', rank: 6, messages: {}, apart: true, diskless: true },
 } as const satisfies Readonly<Record<string, ServerKind>>;
 
 export type ProcessKind = keyof typeof SERVERS;

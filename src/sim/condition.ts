@@ -69,6 +69,12 @@ export class Conditions {
     return addUs;
   }
 
+  diskLies(process: ProcessId): boolean {
+    return this.faults.some(({ effects }) =>
+      effects.some((each) => each.type === 'disk-lies' && each.process === process),
+    );
+  }
+
   /**
    * What of a lane stands still: all of it, or only work with `tag`; null when the work goes on. An effect on `scan` holds
    * for the lanes `scan/0`, `scan/1` … too.

@@ -114,6 +114,8 @@ export class Process {
   readonly az: AzId;
   readonly clockOffsetUs: number;
   actor: Actor;
+  /** While its disk lies: the actor as it was when that began, which is all that a crash leaves. */
+  durable: Actor | null = null;
   health: ProcessHealth = 'up';
   /** Raised at every restart: what was meant for the former process is ignored. */
   incarnation = 1;
@@ -146,6 +148,7 @@ export class Process {
 
   clone(): Process {
     const copy = new Process({ ...this.spec(), actor: this.actor.clone() });
+    copy.durable = this.durable?.clone() ?? null;
     copy.health = this.health;
     copy.incarnation = this.incarnation;
     copy.disk = this.disk.clone();

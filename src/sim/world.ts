@@ -292,6 +292,7 @@ export class World {
   private crash(process: Process, event: TraceEvent): void {
     process.health = 'down';
     process.disk.clear();
+    if (process.durable !== null) process.actor = process.durable.clone();
     for (const lane of process.lanes.values()) lane.clear();
     process.held = [];
     this.trace('', event);
@@ -332,13 +333,22 @@ export class World {
 
   beginFault(id: string, effects: readonly Effect[]): void {
     this.conditions.begin(id, effects, this.now);
-    for (const process of this.processes.values()) this.releaseHeld(process);
+    this.onFaultsChanged();
   }
 
   healFault(id: string): boolean {
     const found = this.conditions.heal(id);
-    for (const process of this.processes.values()) this.releaseHeld(process);
+    this.onFaultsChanged();
     return found;
+  }
+
+  private onFaultsChanged(): void {
+    for (const process of this.processes.values()) {
+      process.durable = this.conditions.diskLies(process.id)
+        ? (process.durable ?? process.actor.clone())
+        : null;
+      this.releaseHeld(process);
+    }
   }
 
   /** Held items are due now, in the order they were held; those still blocked are held again. */

@@ -18,6 +18,7 @@ import { Heat } from './heat.ts';
 import { Losses } from './losses.ts';
 import { Judges } from './judges.ts';
 import { Freshness } from './freshness.ts';
+import { Outages } from './outages.ts';
 import { Series } from './series.ts';
 import { Totals } from './totals.ts';
 import type { Lags } from '../run/watch.ts';
@@ -40,6 +41,7 @@ export class Analysis {
   readonly totals: Totals;
   readonly collector: Collector;
   readonly alerts: Alerts;
+  readonly outages: Outages;
   marks: readonly MarkRow[] = [];
   incidents: Report['incidents'] = [];
   /** Records read. */
@@ -71,6 +73,7 @@ export class Analysis {
     this.series = from?.series.clone() ?? new Series();
     this.heat = from?.heat.clone() ?? new Heat();
     this.totals = from?.totals.clone() ?? new Totals();
+    this.outages = from?.outages.clone() ?? new Outages(doc.config.raft);
     this.collector = from?.collector.clone() ?? new Collector();
     this.alerts = from?.alerts.clone() ?? new Alerts(paceOf(doc.config).factor);
     this.freshness = from?.freshness.clone() ?? new Freshness(doc.cluster.stores.map(({ az }) => az));
@@ -111,6 +114,8 @@ export class Analysis {
   sample(world: World, { resolvedUs, checkpointUs }: Lags): void {
     const { now } = world;
     this.sampledAt = now;
+    const [outage, ...more] = this.outages.sample(world).filter(({ hasMajority }) => hasMajority);
+    if (outage !== undefined) this.mark(now, 'outage', ['mark.outage', outage.region, more.length]);
     if (this.doc.cluster.captures.length > 0) {
       this.collector.sample(world);
       this.alerts.sample(world, this.collector);

@@ -4,18 +4,19 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
 import type { Analysis } from './analysis.ts';
 import type { Run } from '../run/run.ts';
-import { clients } from '../servers/clients.ts';
+import { clients, unansweredIn } from '../servers/clients.ts';
 import { replicationOf } from './replication.ts';
+import { lagUs, pdTimeUs } from '../run/watch.ts';
+import { warningsOf } from './warnings.ts';
 
 /** What `run --json` prints, from a run and the analysis up to its place; `wallMs` is the caller's to fill in. */
-export function reportOf(
-  { doc, world, watch }: Run,
-  { judges, totals, incidents, losses }: Analysis,
-): Report {
+export function reportOf(run: Run, { judges, totals, incidents, losses, outages }: Analysis): Report {
+  const { doc, world, watch } = run;
   const { progress } = watch;
   const comparison = judges.comparison();
   const equal = comparison !== null && comparison.missing + comparison.extra + comparison.stale === 0;
   return {
+    v: 1,
     scenario: doc.id,
     seed: doc.seed,
     simMs: world.now / US_PER_MS,
@@ -33,6 +34,8 @@ export function reportOf(
       resolvedTsLag: quantiles(totals.resolvedLag),
       checkpointLag: quantiles(totals.checkpointLag),
     },
+    unanswered: quantiles(unansweredIn(world)),
+    changefeeds: lagsOf(run),
     throughput: totals.throughput(),
     downstream:
       comparison === null
@@ -50,7 +53,16 @@ export function reportOf(
     recovery: losses.report(world.now, judges.holds('point-in-time')),
     drained: progress.drained,
     incidents,
+    warnings: warningsOf(run, outages.all),
   };
+}
+
+function lagsOf({ world, watch, conductor }: Run): Report['changefeeds'] {
+  return [...conductor.changefeeds].map((id) => {
+    const position = watch.changefeedPositions().get(id);
+    const us = position === undefined ? -1 : lagUs(pdTimeUs(world), position.checkpoint);
+    return { id, checkpointLagMs: us < 0 ? null : us / US_PER_MS };
+  });
 }
 
 function workloadOf(world: World): Report['workload'] {

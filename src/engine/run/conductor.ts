@@ -4,6 +4,7 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
+import { withRolesFilled } from '../actions/roles.ts';
 import type { Refusal } from '../api.ts';
 import { fromTheStart, liveCapture } from '../servers/captures.ts';
 import { Churn } from './churn.ts';
@@ -126,7 +127,7 @@ export class Conductor implements Standing {
   private execute(command: ScenarioCommand, doc: ScenarioDoc, world: World, progress: Progress): void {
     this.executed++;
     const id = `c${this.executed}`;
-    const action = actionOf(command);
+    const action = withRolesFilled(actionOf(command), world);
     const reason = impossible(action, this.situation(doc, world));
     world.external(() => {
       if (reason !== null) {

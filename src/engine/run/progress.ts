@@ -103,6 +103,15 @@ export class Progress {
     return this.drainedAlready;
   }
 
+  get atRest(): boolean {
+    if (this.finite === null || this.finished.size < this.finite.length || this.opsOutstanding > 0)
+      return false;
+    let target = this.newestWrite;
+    for (const ts of this.finished.values()) target = maxTs(target, ts);
+    for (const id of this.changefeeds) if ((this.checkpoints.get(id) ?? TS_ZERO) < target) return false;
+    return true;
+  }
+
   get workloadsFinished(): boolean {
     return this.finite !== null && this.finite.length > 0 && this.finished.size >= this.finite.length;
   }
@@ -145,10 +154,7 @@ export class Progress {
   }
 
   private drainsNow(): boolean {
-    if (this.drainedAlready || !this.workloadsFinished || this.opsOutstanding > 0) return false;
-    let target = this.newestWrite;
-    for (const ts of this.finished.values()) target = maxTs(target, ts);
-    for (const id of this.changefeeds) if ((this.checkpoints.get(id) ?? TS_ZERO) < target) return false;
+    if (this.drainedAlready || !this.workloadsFinished || !this.atRest) return false;
     this.drainedAlready = true;
     return true;
   }

@@ -1,4 +1,5 @@
 import { AssertionError } from '../../base/assert.ts';
+import { Sketch } from '../../base/sketch.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
@@ -36,4 +37,14 @@ export function clients(world: World): ClientActor[] {
 export function clientActor(process: Process): ClientActor {
   if (process.actor instanceof ClientActor) return process.actor;
   throw new AssertionError(`${process.id} is no client`);
+}
+
+/** How long operations have waited that got no answer: latencies alone look best when the slowest never end. */
+export function unansweredIn(world: World): Sketch {
+  const waits = new Sketch();
+  for (const process of world.allProcesses()) {
+    if (process.kind !== 'client' || process.health === 'down') continue;
+    waits.merge(clientActor(process).unanswered(world.now));
+  }
+  return waits;
 }

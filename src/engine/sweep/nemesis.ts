@@ -44,6 +44,8 @@ const APART: readonly string[] = [
   'recover',
 ];
 
+const SURVIVABLE = FAULTS.filter(({ breaksPromises }) => breaksPromises !== true);
+
 /**
  * Faults and operations at random moments, drawn from the catalogues: a new fault or action takes part without an edit here.
  * What it does is carried out through the engine and so becomes part of the document: a link of it replays everything.
@@ -78,7 +80,11 @@ export class Nemesis {
 
   /** Everything that is wrong is put right. */
   heal(engine: Engine): void {
-    for (const action of healing(engine.frame())) engine.act(action);
+    const frame = engine.frame();
+    for (const action of healing(frame)) engine.act(action);
+    for (const { id: changefeed, state } of frame.changefeeds) {
+      if (state === 'stopped') engine.act({ do: 'resumeChangefeed', changefeed });
+    }
   }
 
   private draw(frame: Frame): Action | null {
@@ -91,7 +97,7 @@ export class Nemesis {
     // Half of what hurts is a fault, whichever share of the catalogue they are.
     if (way < HEAL_PERCENT + 30) {
       if (frame.faults.length >= FAULTS_MAX) return null;
-      const kind = FAULTS[rng.below(FAULTS.length)] as FaultKind;
+      const kind = SURVIVABLE[rng.below(SURVIVABLE.length)] as FaultKind;
       const id = `n${++this.faults}`;
       return { do: 'fault', id, fault: kind.id, with: this.faultParams(kind, frame) };
     }

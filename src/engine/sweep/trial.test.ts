@@ -5,6 +5,7 @@ import { put } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { createEngine } from '../index.ts';
+import { engineAt } from '../testing.ts';
 import { shrink } from './shrink.ts';
 import { runTrial } from './trial.ts';
 
@@ -67,4 +68,25 @@ describe('a trial under the nemesis', () => {
     expect(small.doc.commands.length).toBeLessThan(doc.commands.length);
     expect(trialOf(small.doc, false).failure).toEqual(small.failure);
   });
+});
+
+describe('a sweep finds no failure in a story', () => {
+  test.each([
+    ['without load', 'h1-transfer-without-flush'],
+    ['that pauses its changefeed', 'two-feeds'],
+    ['that is short', 'late-feed'],
+  ])('%s', (_, id) => {
+    for (const seed of [700_000, 700_001, 700_002])
+      expect(trialOf({ ...must(libraryDoc(id), id), seed }, true).failure).toBeNull();
+  });
+});
+
+test('the document of a run that does not come to rest says so when it is run', () => {
+  const story = must(libraryDoc('rawkv-case-1'), 'the story');
+  const commands = [{ at: S / 10, do: 'kill', process: 'r-store-101' } as const];
+  const { failure, doc } = trialOf({ ...story, commands, untilUs: 8 * S }, false);
+  expect(failure?.id).toBe('not-drained');
+  expect(engineAt(must(doc, 'its document'), 8 * S).report().warnings).toContain(
+    'the run did not come to rest before its end',
+  );
 });

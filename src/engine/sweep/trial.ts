@@ -13,6 +13,8 @@ import { createEngine } from '../engine.ts';
 import type { Tally } from './agents.ts';
 import { agentTally } from './agents.ts';
 import { endOfTrouble, Nemesis } from './nemesis.ts';
+import { RarePaths } from './rare-paths.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
 
 /** How a trial failed: a check that was violated, work that never came to an end, or a bug of the simulator itself. */
 export interface Failure {
@@ -21,6 +23,9 @@ export interface Failure {
   readonly words: string;
   readonly at: SimTime;
 }
+
+/** Failures that only a run shows which must come to rest. */
+const UNSETTLED: readonly string[] = ['not-drained', 'replicas-differ'];
 
 /** What became of one seed. */
 export interface Trial {
@@ -36,6 +41,8 @@ export interface Trial {
   readonly deeds: Readonly<Record<string, number>>;
   /** Under the nemesis, where replicas pass entries on: what became of those; else empty. */
   readonly agents: Tally;
+  /** Under the nemesis: how often its trouble led where a calm run never goes. */
+  readonly paths: Tally;
   /** Commands that were not possible, as text. */
   readonly refused: readonly string[];
   readonly fingerprint: string;
@@ -60,16 +67,19 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
     // Replicas still have to hear what is committed.
     stopWhenDrained: false,
     beats: [],
+    untilUs: options.nemesis ? endOfHealing(doc) : doc.untilUs,
     ...(options.nemesis ? { workload: doc.workload.map((spec) => endingBy(spec, endOfTrouble(doc))) } : {}),
   };
   const built = createEngine(judged, { history: false, checks: options.checks });
   if (!built.ok) return built;
   const engine = built.value;
   const nemesis = options.nemesis ? new Nemesis(doc) : null;
+  const paths = new RarePaths(doc);
+  if (options.nemesis) engine.onRecord = ({ event }) => paths.observe(event);
   let failure: Failure | null = null;
   try {
     if (nemesis !== null) trouble(engine, nemesis);
-    if (mustRest) settle(engine, judged.untilUs);
+    if (mustRest) settle(engine, doc, nemesis);
     else engine.advance(judged.untilUs);
     failure = verdict(engine, mustRest);
   } catch (error) {
@@ -84,7 +94,13 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
     doc:
       failure === null
         ? null
-        : { ...doc, workload: judged.workload, commands: played.commands, stopWhenDrained: mustRest },
+        : {
+            ...doc,
+            workload: judged.workload,
+            commands: played.commands,
+            untilUs: judged.untilUs,
+            stopWhenDrained: UNSETTLED.includes(failure.id),
+          },
     print: engine.print(failure?.at ?? 0),
     events: engine.events,
     commands: played.commands.length,
@@ -93,6 +109,7 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
       nemesis === null || doc.config.replication.mode === 'leader'
         ? {}
         : agentTally(nemesis.toAgents, engine.report().replication),
+    paths: options.nemesis ? paths.tally : {},
     refused: engine.refusals.map(formatTimed),
     fingerprint: engine.fingerprint,
   });
@@ -116,11 +133,30 @@ function endingBy(spec: WorkloadSpec, endUs: SimTime): WorkloadSpec {
 /** Short against any story, long against the looking. */
 const LOOK_EVERY_US = 200 * US_PER_MS;
 
-/** Runs until everything is at rest, or to the end. */
-function settle(engine: Engine, untilUs: SimTime): void {
-  while (!engine.ended && engine.at < untilUs) {
-    engine.advance(Math.min(untilUs, engine.at + LOOK_EVERY_US));
-    if (engine.drained && engine.unequalRegions.length === 0) return;
+/** Election timeouts that healing may take, however short the story: leases run out, and changefeeds back off. */
+const HEALING_ELECTIONS = 30;
+
+function endOfHealing(doc: ScenarioDoc): SimTime {
+  const { electionTicks, tickUs } = doc.config.raft;
+  const healedAt = Math.max(endOfTrouble(doc), endOfScript(doc));
+  return Math.min(
+    LIMITS.untilUs,
+    Math.max(doc.untilUs, healedAt + HEALING_ELECTIONS * electionTicks * tickUs),
+  );
+}
+
+function endOfScript({ commands, untilUs }: ScenarioDoc): SimTime {
+  return commands.findLast(({ at }) => at <= untilUs)?.at ?? 0;
+}
+
+/** Runs until everything is at rest, or to the end. What the story's own script breaks or pauses is put right too. */
+function settle(engine: Engine, doc: ScenarioDoc, nemesis: Nemesis | null): void {
+  const scripted = doc.commands.length > 0;
+  if (nemesis !== null || doc.workload.length === 0) engine.advance(endOfScript(doc));
+  while (!engine.ended) {
+    if (scripted) nemesis?.heal(engine);
+    engine.advance(engine.at + LOOK_EVERY_US);
+    if (engine.atRest && engine.unequalRegions.length === 0) return;
   }
 }
 
@@ -138,7 +174,7 @@ function verdict(engine: Engine, mustRest: boolean): Failure | null {
   const violation = engine.violations[0];
   if (violation !== undefined)
     return { id: violation.check, words: put(violation.says, english), at: violation.at };
-  if (mustRest && !engine.drained) {
+  if (mustRest && !engine.atRest) {
     return {
       id: 'not-drained',
       words: 'the run was healed and did not come to rest before its end',

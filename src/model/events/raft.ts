@@ -60,6 +60,8 @@ export type RaftEvent =
       applied: number;
       last: number;
     }
+  /** The store is asked to take leadership over, and has so many entries to apply first. */
+  | { kind: 'raft.transfer-deferred'; region: RegionId; store: StoreId; behind: number }
   | { kind: 'raft.transfer-started'; region: RegionId; store: StoreId; to: StoreId }
   /** A leader of `term` answers a read alone, trusting its lease. */
   | { kind: 'raft.lease-read'; region: RegionId; store: StoreId; term: number };

@@ -12,6 +12,7 @@ export type FaultSentences = {
   'fault.link-slow': [from: string, to: string, ways: Ways, addUs: number];
   'fault.link-lossy': [from: string, to: string, ways: Ways, lossPpm: number];
   'fault.disk-slow': [process: ProcessId, addUs: number];
+  'fault.disk-lies': [process: ProcessId];
   'fault.disk-stalled': [process: ProcessId];
   /** `offsetUs` is how far it is ahead. */
   'fault.clock-skewed': [process: ProcessId, offsetUs: number, driftPpm: number];
@@ -29,6 +30,7 @@ export const faultWords: WordsFor<FaultSentences> = {
   'fault.link-lossy': (from, to, ways, lossPpm) =>
     `${link(from, to, ways)} resets at ${lossPpm} of a million messages`,
   'fault.disk-slow': (process, addUs) => `every fsync of ${process} takes ${formatDuration(addUs)} longer`,
+  'fault.disk-lies': (process) => `the disk of ${process} acknowledges what it has not written`,
   'fault.disk-stalled': (process) => `the disk of ${process} stalls`,
   'fault.clock-skewed': (process, offsetUs, driftPpm) => {
     const error =

@@ -8,6 +8,7 @@ import type { ViolationStatement } from './violations/index.ts';
 export type MarkSentences = {
   'mark.healed': [fault: FaultStatement];
   'mark.drained': [];
+  'mark.outage': [region: number, more: number];
 };
 
 export type MarkStatement =
@@ -15,5 +16,7 @@ export type MarkStatement =
 
 export const markWords: WordsFor<MarkSentences> = {
   'mark.healed': (fault) => `healed: ${fault}`,
+  'mark.outage': (region, more) =>
+    `no working leader in Region ${region}${more > 0 ? ` and ${more} more` : ''}`,
   'mark.drained': 'all writes replicated',
 };

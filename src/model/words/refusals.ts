@@ -92,6 +92,9 @@ export type RefusalSentences = {
   'no.moment': [action: string, at: SimTime, untilUs: SimTime];
 
   'no.fault': [id: string];
+  'no.talk': [from: ProcessId, to: ProcessId, through: ProcessId];
+  'no.disk-of': [process: ProcessId, all: string];
+  'no.store-fault': [process: ProcessId, all: string];
   'no.fault-twice': [id: string];
   'no.fault-kind': [kind: string, all: string];
   'no.fault-parameter': [kind: string, name: string, all: string];
@@ -207,6 +210,10 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
     `${action} at ${formatMoment(at)}: the run lasts from 0 to ${formatMoment(untilUs)}`,
 
   'no.fault': (id) => `no fault ${JSON.stringify(id)} is active`,
+  'no.talk': (from, to, through) =>
+    `${from} and ${to} talk only through ${through}; try the link between ${from} and ${through}`,
+  'no.disk-of': (process, all) => `${process} writes to no disk of its own; try ${all}`,
+  'no.store-fault': (process, all) => `this is a fault of stores, and ${process} is none; try ${all}`,
   'no.fault-twice': (id) => `a fault ${JSON.stringify(id)} is active already; heal it or use another id`,
   'no.fault-kind': (kind, all) => `no fault ${JSON.stringify(kind)}; there are ${all}`,
   'no.fault-parameter': (kind, name, all) =>

@@ -25,6 +25,8 @@ export interface Directive {
   readonly input: string;
   /** Always ends with a newline unless empty. */
   readonly expected: string;
+  /** The lines of the file that hold it, from 0: the first, and the one behind the last. */
+  readonly expectedLines: readonly [number, number];
 }
 
 const SEPARATOR = '----';
@@ -49,6 +51,7 @@ export function parseScript(text: string): Result<readonly Directive[]> {
     if (at === lines.length) return fail(`line ${start + 1}: no "${SEPARATOR}" after the command`);
     at++;
     const expected: string[] = [];
+    const expectedFrom = at;
     if (lines[at] === SEPARATOR) {
       // Twice: the output may contain blank lines and ends at the next pair.
       at++;
@@ -66,11 +69,24 @@ export function parseScript(text: string): Result<readonly Directive[]> {
       line: start + 1,
       command: (name as Argument).key,
       args,
+      expectedLines: [expectedFrom, at],
       input: input.join('\n'),
       expected: expected.length === 0 ? '' : `${expected.join('\n')}\n`,
     });
   }
   return ok(directives);
+}
+
+/** The script with other outputs for some of its commands, given in order; all else stays as it is. */
+export function withOutputs(text: string, outputs: readonly (readonly [Directive, string])[]): string {
+  const lines = text.split(/\r?\n/);
+  for (const [{ expectedLines }, output] of outputs.toReversed()) {
+    const [from, to] = expectedLines;
+    const fresh = output.split('\n').slice(0, -1);
+    const hasBlank = fresh.some((line) => line.trim() === '');
+    lines.splice(from, to - from, ...(hasBlank ? [SEPARATOR, ...fresh, SEPARATOR, SEPARATOR] : fresh));
+  }
+  return lines.join(text.includes('\r\n') ? '\r\n' : '\n');
 }
 
 /** Splits a command line; blanks inside parentheses belong to the value. The first argument is the command. */

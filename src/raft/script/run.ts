@@ -1,5 +1,5 @@
 import { ConfChangeEnv, CONFCHANGE_COMMANDS } from './confchange-script.ts';
-import { parseScript, type Directive } from './datadriven.ts';
+import { parseScript, withOutputs, type Directive } from './datadriven.ts';
 import { InteractionEnv } from './interaction-script.ts';
 import { QUORUM_COMMANDS, runQuorum } from './quorum-script.ts';
 
@@ -18,6 +18,8 @@ export interface ScriptReport {
   readonly passed: number;
   readonly failed: number;
   readonly differences: readonly Difference[];
+  /** The script with what was printed as what is expected; null when it did not run to its end. */
+  readonly rewritten: string | null;
 }
 
 /**
@@ -31,10 +33,12 @@ export function runScriptText(name: string, text: string): ScriptReport {
       name,
       passed: 0,
       failed: 1,
+      rewritten: null,
       differences: [{ at: name, command: '', expected: '', actual: parsed.error }],
     };
   }
   const differences: Difference[] = [];
+  const outputs: (readonly [Directive, string])[] = [];
   const run = runnerFor(parsed.value);
   let passed = 0;
   let failed = 0;
@@ -55,12 +59,10 @@ export function runScriptText(name: string, text: string): ScriptReport {
     failed++;
     const at = `${name}:${directive.line}`;
     differences.push({ at, command: directive.command, expected: directive.expected, actual });
-    if (broken) {
-      failed += parsed.value.length - passed - failed;
-      break;
-    }
+    if (broken) return { name, passed, failed: parsed.value.length - passed, differences, rewritten: null };
+    outputs.push([directive, actual]);
   }
-  return { name, passed, failed, differences };
+  return { name, passed, failed, differences, rewritten: withOutputs(text, outputs) };
 }
 
 function runnerFor(directives: readonly Directive[]): (directive: Directive) => string {

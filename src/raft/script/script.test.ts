@@ -8,7 +8,7 @@ describe('the file format', () => {
     const parsed = parseScript(
       '# c\n\ncmd a k=v l=(1, 2) \\\n  e=()\nin 1\nin 2\n----\nout\n\nnext\n----\n----\na\n\nb\n----\n----\n',
     );
-    expect(parsed).toEqual({
+    expect(parsed).toMatchObject({
       ok: true,
       value: [
         {
@@ -48,6 +48,16 @@ describe('runScriptText', () => {
     expect(report.differences.map(formatDifference)).toEqual([
       'x.txt:1: simple: output differs from line 2 on\n- 1: StateProbe match=0 next=2\n+ 1: StateProbe match=0 next=1',
     ]);
+  });
+
+  it('rewrites the outputs and keeps the rest', () => {
+    const { rewritten } = runScriptText(
+      'q',
+      '# why\nvote cfg=(1) votes=(y)\n----\n\nvote cfg=(1) votes=(n)\n----\nVoteWon\n',
+    );
+    expect(rewritten).toBe(
+      '# why\nvote cfg=(1) votes=(y)\n----\nVoteWon\n\nvote cfg=(1) votes=(n)\n----\nVoteLost\n',
+    );
   });
 
   it('tells the suites apart by their commands', () => {

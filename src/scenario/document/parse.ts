@@ -4,6 +4,7 @@ import { fail, ok } from '../../base/result.ts';
 import { parseJson } from './json.ts';
 import { inOrder } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
+import { inOwnZones } from './own-zones.ts';
 import { issueLine, show } from './schema-parts.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
 import { upgrade } from './upgrades.ts';
@@ -21,7 +22,8 @@ export function parseScenario(json: unknown): Result<ScenarioDoc> {
   if (!upgraded.ok) return upgraded;
   const parsed = v.safeParse(SCENARIO_SCHEMA, upgraded.value, { abortEarly: true });
   if (!parsed.success) return fail(issueLine(parsed.issues[0], 'scenario', fieldNames()));
-  const doc: ScenarioDoc = { ...parsed.output, commands: inOrder(parsed.output.commands) };
+  const cluster = inOwnZones(parsed.output.cluster, upgraded.value['cluster']);
+  const doc: ScenarioDoc = { ...parsed.output, cluster, commands: inOrder(parsed.output.commands) };
   const problem = validate(doc);
   return problem === null ? ok(doc) : fail(problem);
 }

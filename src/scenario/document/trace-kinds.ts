@@ -22,6 +22,7 @@ const KINDS: Readonly<Record<TraceKind, true>> = {
   'raft.snapshot-applied': true,
   'raft.log-compacted': true,
   'raft.recovered': true,
+  'raft.transfer-deferred': true,
   'raft.transfer-started': true,
   'raft.lease-read': true,
   'region.updated': true,

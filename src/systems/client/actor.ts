@@ -1,4 +1,5 @@
 import { must } from '../../base/assert.ts';
+import { Sketch } from '../../base/sketch.ts';
 import type { ClientConfig, RuleSet } from '../../model/config.ts';
 import type { WorkloadRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
@@ -54,6 +55,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   private busy = 0;
   private sweeping = false;
   private oneOff = { issued: 0, acked: 0, failed: 0, unknown: 0 };
+  /** How long operations had waited when they were given up. */
+  private givenUp = new Sketch();
 
   constructor(options: ClientOptions, run = 0, nextRequest = 1) {
     this.options = options;
@@ -100,6 +103,13 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       unknown += workload.unknown;
     }
     return { issued, acked, failed, unknown, inFlight: this.busy };
+  }
+
+  /** How long those waited that were given up, and those that still wait. */
+  unanswered(monotonicUs: number): Sketch {
+    const waits = this.givenUp.clone();
+    for (const { invokedAtUs } of this.slots.busy()) waits.add(monotonicUs - invokedAtUs);
+    return waits;
   }
 
   /* ---- Actor -------------------------------------------------------------------------------------- */
@@ -166,6 +176,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     copy.lastId = this.lastId;
     copy.busy = this.busy;
     copy.sweeping = this.sweeping;
+    copy.givenUp = this.givenUp.clone();
     copy.oneOff = { ...this.oneOff };
     return copy;
   }
@@ -288,6 +299,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   onGaveUp(call: Call, error: Failure, ctx: Context): void {
     const slot = this.callerOf(call.caller);
+    this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
     operationOf(slot.spec).onGaveUp(slot, call, error, this, ctx);
   }
 
@@ -310,6 +322,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   onNoTs(caller: number, ctx: Context): void {
     const slot = this.callerOf(caller);
+    if (slot.busy) this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
     operationOf(slot.spec).onNoTs?.(slot, ['failure.no-timestamp'], this, ctx);
   }
 

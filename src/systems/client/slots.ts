@@ -16,6 +16,10 @@ export class Slots {
     return this.slots.filter((slot) => slot.owner === owner);
   }
 
+  busy(): readonly Slot[] {
+    return this.slots.filter((slot) => slot.busy);
+  }
+
   addThreads(owner: number, threads: number): void {
     for (let thread = 0; thread < threads; thread++) {
       this.slots.push(new Slot(this.slots.length, owner, thread));

@@ -4,6 +4,13 @@ import type { Peer } from './raftstore/peer.ts';
 import type { Store } from './raftstore/state.ts';
 import type { ColumnFamily } from './txn-records.ts';
 
+/** What may be seen of a replica from outside its store. */
+export interface Replica extends Readonly<
+  Pick<Peer, 'region' | 'initialized' | 'isLeader' | 'appliedIndex'>
+> {
+  readonly raft: { readonly lastIndex: number };
+}
+
 const FAMILIES: readonly ColumnFamily[] = ['default', 'lock', 'write'];
 
 /** Whether two stores hold the same replica of a Region: membership, log as far as both still have it, and data. */

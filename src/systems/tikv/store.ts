@@ -51,6 +51,7 @@ import type { RetryFlush } from './raftstore/sync.ts';
 import type { AtomicState, ScheduledTimer } from './rawkv/atomic.ts';
 import { RawService, STORAGE_LANE } from './rawkv/service.ts';
 import { Readers } from './readers.ts';
+import type { Replica } from './replicas.ts';
 import { sameReplica } from './replicas.ts';
 import { TxnService } from './txn/service.ts';
 import type { TsTimeout } from './timestamps.ts';
@@ -395,6 +396,11 @@ export class StoreActor implements Actor {
       atomic: this.raw.atomic.state.clone(),
       firstStart: this.firstStart,
     });
+  }
+
+  /** Where its replicas stand: cheap enough to ask of thousands. */
+  replicas(): Iterable<Replica> {
+    return this.s.peers.values();
   }
 
   afterCrash(): StoreActor {

@@ -59,7 +59,7 @@ const LABEL_ROW_H = 15;
 /** A line goes on over this much time without a sample. */
 const BRIDGED_US = 600_000;
 /** Marks that a chart shows; captions belong to the timeline. */
-const KINDS = new Set<MarkRow['kind']>(['command', 'fault', 'heal', 'violation', 'drained']);
+const KINDS = new Set<MarkRow['kind']>(['command', 'fault', 'heal', 'violation', 'outage', 'drained']);
 
 export function layoutChart(input: ChartInput): ChartLayout {
   const { series, width, height } = input;

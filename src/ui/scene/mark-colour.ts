@@ -8,6 +8,7 @@ export function markColour(kind: MarkRow['kind'], colours: Palette): string {
       return colours.bad;
     case 'fault':
     case 'refused':
+    case 'outage':
       return colours.warn;
     case 'heal':
     case 'drained':

@@ -45,7 +45,7 @@ export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagI
   });
   const alone = [
     ...firstViolations(marks).map(({ mark }) => mark),
-    ...marks.filter(({ kind }) => kind === 'drained'),
+    ...marks.filter(({ kind }) => kind === 'drained' || kind === 'outage'),
   ];
   for (const { at, kind, says, command } of alone)
     if (command === null) flags.push({ at, kind, words: tell(says), command, pending: false });

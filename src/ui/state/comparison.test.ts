@@ -42,6 +42,10 @@ class FakeEngine implements SpareEngine {
 
   async report(): Promise<Report> {
     return {
+      v: 1,
+      unanswered: null,
+      changefeeds: [],
+      warnings: [],
       scenario: this.loaded?.id ?? '',
       seed: 1,
       simMs: this.at / 1_000,

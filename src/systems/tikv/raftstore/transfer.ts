@@ -71,6 +71,9 @@ export function onPreTransfer(s: Store, message: PreTransfer, ctx: Context): voi
   const peer = s.peers.get(message.region);
   if (peer === undefined || peer.id !== message.peer || !peer.initialized) return;
   peer.preTransfer = { store: message.store, term: message.term, index: message.index };
+  const behind = message.index - peer.appliedIndex;
+  if (tooFarBehind(s, behind))
+    ctx.trace({ kind: 'raft.transfer-deferred', region: message.region, store: s.storeId, behind });
   answerPreTransfer(s, peer, ctx);
 }
 

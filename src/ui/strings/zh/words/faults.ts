@@ -9,6 +9,7 @@ export const faultsZh: WordsFor<FaultSentences> = {
   'fault.link-slow': (from, to, ways, addUs) => `${link(from, to, ways)} 慢了 ${formatDuration(addUs)}`,
   'fault.link-lossy': (from, to, ways, lossPpm) => `${link(from, to, ways)} 每百万条消息重置 ${lossPpm} 次`,
   'fault.disk-slow': (process, addUs) => `${process} 的每次 fsync 多用 ${formatDuration(addUs)}`,
+  'fault.disk-lies': (process) => `${process} 的磁盘确认了尚未写入的数据`,
   'fault.disk-stalled': (process) => `${process} 的磁盘卡住`,
   'fault.clock-skewed': (process, offsetUs, driftPpm) => {
     const error =

@@ -3,5 +3,7 @@ import type { WordsFor } from '../../../../model/words/statement.ts';
 
 export const marksZh: WordsFor<MarkSentences> = {
   'mark.healed': (fault) => `已治愈：${fault}`,
+  'mark.outage': (region, more) =>
+    `Region ${region}${more > 0 ? ` 及另外 ${more} 个` : ' '}没有正常工作的 leader`,
   'mark.drained': '所有写都已复制',
 };

@@ -95,6 +95,10 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
     `${action} 在 ${formatMoment(at)}：运行从 0 到 ${formatMoment(untilUs)}`,
 
   'no.fault': (id) => `没有生效中的故障 ${JSON.stringify(id)}`,
+  'no.talk': (from, to, through) =>
+    `${from} 与 ${to} 只通过 ${through} 通信；请试试 ${from} 与 ${through} 之间的链路`,
+  'no.disk-of': (process, all) => `${process} 不写自己的磁盘；请试试 ${all}`,
+  'no.store-fault': (process, all) => `这是 store 的故障，而 ${process} 不是 store；请试试 ${all}`,
   'no.fault-twice': (id) => `故障 ${JSON.stringify(id)} 已在生效；请治愈它或换一个 id`,
   'no.fault-kind': (kind, all) => `没有故障种类 ${JSON.stringify(kind)}；现有 ${all}`,
   'no.fault-parameter': (kind, name, all) => `故障 ${kind}：没有参数 ${JSON.stringify(name)}；它接受 ${all}`,

@@ -1,0 +1,49 @@
+import { findFault } from '../../faults/index.ts';
+import type { Action } from '../../model/command.ts';
+import type { Effect } from '../../model/effect.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { serverKind } from '../../model/servers.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import type { World } from '../../sim/world.ts';
+import { ETCD } from '../servers/members.ts';
+import { etcdInside, pdMembers } from '../servers/pd.ts';
+
+/**
+ * Why a fault would change nothing, and what would; null for any other action. A person's action is refused for it. A document's is
+ * carried out and mentioned in the report, because saved links have such faults and must replay.
+ */
+export function futile(action: Action, world: World): RefusalStatement | null {
+  if (action.do !== 'fault') return null;
+  const kind = findFault(action.fault);
+  const params = kind.ok ? kind.value.check(action.with) : kind;
+  if (!kind.ok || !params.ok) return null;
+  const [effect] = kind.value.effects(params.value, { azs: [] });
+  return effect === undefined ? null : whyIdle(effect, world);
+}
+
+function whyIdle(effect: Effect, world: World): RefusalStatement | null {
+  if ('from' in effect)
+    return savesInEtcd(effect.from, world) && savesInEtcd(effect.to, world)
+      ? ['no.talk', effect.from, effect.to, ETCD]
+      : null;
+  const { process, type } = effect;
+  if (!world.hasProcess(process)) return null;
+  const { kind } = world.process(process);
+  const all = [...world.allProcesses()];
+  if (type === 'lane-stalled' || type === 'disk-lies') {
+    const stores = all.filter((each) => each.kind === 'store').map(({ id }) => id);
+    return kind === 'store' ? null : ['no.store-fault', process, stores.join(', ')];
+  }
+  if (type !== 'disk-slow' && type !== 'disk-stalled') return null;
+  if (savesInEtcd(process, world)) return ['no.disk-of', process, ETCD];
+  const disks = all.filter((each) => serverKind(each.kind).diskless !== true && !savesInEtcd(each.id, world));
+  return serverKind(kind).diskless === true
+    ? ['no.disk-of', process, disks.map(({ id }) => id).join(', ')]
+    : null;
+}
+
+/** One of several members of a PD whose etcd is a process of its own. */
+function savesInEtcd(process: ProcessId, world: World): boolean {
+  const members = pdMembers(world);
+  return members.length > 1 && members.includes(process) && etcdInside(world, process) === null;
+}

@@ -1,0 +1,46 @@
+import { formatDuration, formatMoment } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import { english } from '../../model/words/index.ts';
+import { put } from '../../model/words/statement.ts';
+import { formatTimed } from '../../scenario/actions/index.ts';
+import { futile } from '../actions/futile.ts';
+import { withRolesFilled } from '../actions/roles.ts';
+import type { Run } from '../run/run.ts';
+import type { Outage } from './outages.ts';
+
+/** What breaks no promise, and what the reader of "every check held" would yet want to know. */
+export function warningsOf(run: Run, outages: readonly Outage[]): string[] {
+  const { doc, world, watch, conductor } = run;
+  const warnings = [true, false].flatMap((hasMajority) =>
+    outageWarning(
+      outages.filter((outage) => outage.hasMajority === hasMajority && !conductor.lost),
+      world.now,
+    ),
+  );
+  for (const command of doc.commands.slice(0, conductor.executed)) {
+    const reason = futile(withRolesFilled(command, world), world);
+    if (reason !== null)
+      warnings.push(
+        `${formatTimed({ at: command.at, action: command })} changed nothing: ${put(reason, english)}`,
+      );
+  }
+  if (run.state === 'ended' && doc.stopWhenDrained && !watch.progress.atRest)
+    warnings.push('the run did not come to rest before its end');
+  return warnings;
+}
+
+/** One line for all of them: the longest stands for the rest. */
+function outageWarning(outages: readonly Outage[], now: SimTime): string[] {
+  const lengthOf = ({ since, until }: Outage) => (until ?? now) - since;
+  const [longest] = outages.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+  if (longest === undefined) return [];
+  const { region, since, until, hasMajority } = longest;
+  const length = until === null ? 'ever after' : `for about ${formatDuration(lengthOf(longest))}`;
+  const voters = hasMajority
+    ? 'although most of its voters were running'
+    : 'without a majority of its voters';
+  const others = outages.length > 1 ? ` (the longest of ${outages.length} such outages)` : '';
+  return [
+    `from ${formatMoment(since)} on Region ${region} had no working leader ${length}, ${voters}${others}`,
+  ];
+}

@@ -1,0 +1,61 @@
+import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
+import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+
+interface Path {
+  readonly name: string;
+  readonly kind: TraceKind;
+  readonly is: (event: TraceEvent) => boolean;
+}
+
+function path<K extends TraceKind>(
+  name: string,
+  kind: K,
+  is: (event: EventOf<K>) => boolean = () => true,
+): Path {
+  return { name, kind, is: is as Path['is'] };
+}
+
+/** Those that a run of this document can take. */
+function pathsOf({ cluster }: ScenarioDoc): readonly Path[] {
+  const targets = cluster.changefeeds.flatMap(({ sink }) => {
+    const target = sink === undefined ? null : parseSinkUri(sink);
+    return (target?.ok === true ? serverOf(target.value)?.id : null) ?? [];
+  });
+  return [
+    path('store crashed', 'process.crashed', ({ process }) => process.startsWith('store-')),
+    path('PD crashed', 'process.crashed', ({ process }) => process.startsWith('pd-')),
+    path('snapshot applied', 'region.updated', ({ reason }) => reason === 'snapshot'),
+    path('merge applied', 'region.merge-committed'),
+    ...(cluster.pd.otherAzs.length === 0 ? [] : [path('PD stepped down', 'pd.stepped-down')]),
+    ...(cluster.changefeeds.length === 0
+      ? []
+      : [
+          path('capture crashed', 'process.crashed', ({ process }) => process.startsWith('capture-')),
+          path('capture lost its lease', 'capture.session-lost'),
+          path('sink gave up', 'changefeed.state-changed', ({ reason }) => reason[0] === 'feed.sink-failed'),
+        ]),
+    ...[...new Set(targets)].map((id) =>
+      path(`${id} crashed`, 'process.crashed', ({ process }) => process === id),
+    ),
+  ];
+}
+
+/** Counts what trouble leads to. What never came up stands there with 0: a sweep proves nothing about it. */
+export class RarePaths {
+  readonly tally: Record<string, number> = {};
+  private readonly byKind = new Map<TraceKind, readonly Path[]>();
+
+  constructor(doc: ScenarioDoc) {
+    for (const each of pathsOf(doc)) {
+      this.tally[each.name] = 0;
+      this.byKind.set(each.kind, [...(this.byKind.get(each.kind) ?? []), each]);
+    }
+  }
+
+  observe(event: TraceEvent): void {
+    const paths = this.byKind.get(event.kind);
+    if (paths === undefined) return;
+    for (const { name, is } of paths) if (is(event)) this.tally[name] = (this.tally[name] ?? 0) + 1;
+  }
+}

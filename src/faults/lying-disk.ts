@@ -1,0 +1,17 @@
+import type { FaultKind } from './fault.ts';
+import { checkParams, processParam, textOf } from './fault.ts';
+
+const params = [processParam('process', 'a store')];
+
+export const lyingDisk: FaultKind = {
+  id: 'lying-disk',
+  about:
+    'Acknowledges each fsync of a store and keeps the data in a cache, as a disk without write barriers does; a crash meanwhile loses all of it.',
+  source: 'jepsen: jepsen/src/jepsen/lazyfs.clj',
+  params,
+  breaksPromises: true,
+  example: { process: 'store-1' },
+  check: (given) => checkParams('lying-disk', params, given),
+  says: (given) => ['fault.disk-lies', textOf(given, 'process')],
+  effects: (given) => [{ type: 'disk-lies', process: textOf(given, 'process') }],
+};
