@@ -8,6 +8,12 @@ export interface FidelityEntry {
 export const FIDELITY: readonly FidelityEntry[] = [
   {
     kind: 'modelled',
+    what: 'Releases',
+    words:
+      'TiKV and PD 8.5, the classic TiCDC 8.5, and TiKV-CDC for raw keys. Newer ways are not here: the new architecture of TiCDC with its write leases, GC barriers, PD as separate services, partitioned raft-kv.',
+  },
+  {
+    kind: 'modelled',
     what: 'Raft, one group per Region',
     words:
       'Elections with pre-vote and check-quorum, replication with progress and flow control, snapshots, leader transfer; answers only after the disk has it.',
@@ -28,7 +34,7 @@ export const FIDELITY: readonly FidelityEntry[] = [
     kind: 'modelled',
     what: 'Follower replication',
     words:
-      'A proposal that TiKV never shipped, off unless a story or a person asks for it: one copy of the log per zone, passed on there. Snapshots always come from the leader. Learners on stores of their own stand for columnar replicas; PD makes none up when such a store is lost.',
+      'A proposal that TiKV never shipped, off unless a story or a person asks for it: one copy of the log per zone, passed on there. Snapshots come from the leader, the agent or the nearest peer. Learners on stores of their own stand for columnar replicas; PD makes none up when such a store is lost.',
   },
   {
     kind: 'modelled',
@@ -46,7 +52,7 @@ export const FIDELITY: readonly FidelityEntry[] = [
     kind: 'modelled',
     what: 'Change capture',
     words:
-      'Observation, incremental scan, INITIALIZED, resolved ts with the leadership check by quorum, errors on split, merge and leader change.',
+      'Observation, incremental scan, INITIALIZED, resolved ts with the leadership check by quorum, errors on split, merge and leader change. A scan reads the whole Region: the real one skips old files of tables, so lags after a transfer come out too long for those.',
   },
   {
     kind: 'simplified',
@@ -127,7 +133,7 @@ export const FIDELITY: readonly FidelityEntry[] = [
     what: 'Transactions',
     words:
       'Percolator with optimistic locks and asynchronous commit. A client makes one call per key, and a thread goes on only when its secondaries are committed. ' +
-      'Pessimistic locks and TiDB itself are not here; a key of the form t1_r42 stands for a record of a table.',
+      'Pessimistic locks, one-phase commit and TiDB itself are not here; a key of the form t1_r42 stands for a record of a table.',
   },
   {
     kind: 'simplified',
@@ -151,7 +157,7 @@ export const FIDELITY: readonly FidelityEntry[] = [
     kind: 'simplified',
     what: 'Stores that come and go',
     words:
-      'A store leaves as with pd-ctl store delete and joins with a new id, as with tiup scale-out. Its process runs on when it is Tombstone; nothing prunes it. Unsafe recovery forces leaders by rounds of reports, as PD does, but makes no empty Region where every replica is lost, and waits where a change of peers was under way.',
+      'A store leaves as with pd-ctl store delete and joins with a new id and a new address, as with tiup scale-out. Its process runs on when it is Tombstone; nothing prunes it. Unsafe recovery forces leaders by rounds of reports, as PD does, but makes no empty Region where every replica is lost, and waits where a change of peers was under way.',
   },
   {
     kind: 'left-out',

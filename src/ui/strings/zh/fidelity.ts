@@ -1,5 +1,9 @@
 /** 模拟了什么，按英文标题：[标题, 说明]。 */
 export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = {
+  Releases: [
+    '版本',
+    'TiKV 与 PD 8.5，经典 TiCDC 8.5，裸键用 TiKV-CDC。更新的做法不在其中：TiCDC 的新架构及其写租约、GC barrier、拆分为多个服务的 PD、partitioned raft-kv。',
+  ],
   'Raft, one group per Region': [
     'Raft，每个 Region 一组',
     '带 pre-vote 与 check-quorum 的选举，带 progress 与流控的复制，快照，leader 转移；落盘之后才答复。',
@@ -22,7 +26,7 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'Change capture': [
     '变更捕获',
-    '观察，增量扫描，INITIALIZED，经多数派领导权检查的 resolved ts，分裂、合并与换 leader 时的错误。',
+    '观察，增量扫描，INITIALIZED，经多数派领导权检查的 resolved ts，分裂、合并与换 leader 时的错误。扫描读取整个 Region：真实系统会跳过表的旧文件，所以对表而言，转移之后的延迟偏长。',
   ],
   'Capture cluster': [
     'capture 集群',
@@ -64,7 +68,7 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   Sizes: ['大小', '值按字节计入磁盘与网络，内容很短。'],
   Transactions: [
     '事务',
-    '乐观锁的 Percolator 与异步提交。客户端每个键一次调用，线程在 secondary 都提交之后才继续。没有悲观锁与 TiDB 本身；形如 t1_r42 的键代表一张表的一条记录。',
+    '乐观锁的 Percolator 与异步提交。客户端每个键一次调用，线程在 secondary 都提交之后才继续。没有悲观锁、一阶段提交与 TiDB 本身；形如 t1_r42 的键代表一张表的一条记录。',
   ],
   'Transactions downstream': [
     '下游事务',
@@ -72,7 +76,7 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'Follower replication': [
     'Follower 复制',
-    'TiKV 从未发布的一个提案，除非故事或人要求，否则关闭：每个可用区一份日志，在那里转发。快照总是来自 leader。独立 store 上的 learner 代表列存副本；这样的 store 丢失时，PD 不会补上。',
+    'TiKV 从未发布的一个提案，除非故事或人要求，否则关闭：每个可用区一份日志，在那里转发。快照来自 leader、agent 或最近的 peer。独立 store 上的 learner 代表列存副本；这样的 store 丢失时，PD 不会补上。',
   ],
   Balancing: [
     '均衡',
@@ -80,7 +84,7 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'Stores that come and go': [
     'store 的加入与离开',
-    'store 像 pd-ctl store delete 那样离开，像 tiup scale-out 那样以新的 id 加入。成为 Tombstone 后进程仍在运行，没有什么会清理它。unsafe recovery 像 PD 那样按一轮轮报告强制选出 leader，但所有副本都丢失时不创建空 Region；正在变更 peer 的 Region 会等待。',
+    'store 像 pd-ctl store delete 那样离开，像 tiup scale-out 那样以新的 id 和新的地址加入。成为 Tombstone 后进程仍在运行，没有什么会清理它。unsafe recovery 像 PD 那样按一轮轮报告强制选出 leader，但所有副本都丢失时不创建空 Region；正在变更 peer 的 Region 会等待。',
   ],
   'Follower reads': ['从 follower 读', '读都到 leader。'],
   'Security and quotas': ['安全与配额', '没有认证、加密与资源管控。'],

@@ -1,0 +1,224 @@
+import { describe, expect, test } from 'vitest';
+import { replay, WRITERS } from './testing.ts';
+
+const QUICK_WRITERS = { ...WRITERS, threads: 4, thinkUs: '20ms' };
+const FOUR_STORES = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((az) => ({ az })) };
+
+describe('leaders', () => {
+  test('tikv#3578: the Region that a split makes has one within milliseconds', () => {
+    const run = replay({
+      seconds: 8,
+      realClocks: true,
+      script: ['6.1s splitRegion region=1 key=m', '6.11s put key=a value=2'],
+    });
+    expect(run.leaders(6, 6.15)).toMatchObject([{ region: 2 }]);
+    expect(run.report.latency.write?.maxMs).toBeLessThan(50);
+  });
+
+  test('tikv#12410: where it waits for an election timeout all the same, the report says so', () => {
+    // The followers hear from the old leader after the split, and so forget that the new Region still has to campaign.
+    const run = replay({
+      seconds: 25,
+      realClocks: true,
+      workload: [WRITERS],
+      script: [
+        '5s fault id=slow fault=stall-lane process=store-1 lane=apply region=1',
+        '5.001s splitRegion region=1 key=m',
+        '5.1s removeOperator region=1',
+        '5.101s transferLeader region=1 store=2',
+        '5.2s heal id=slow',
+      ],
+    });
+    expect(run.report.warnings).toEqual([
+      expect.stringMatching(/Region 2 had no working leader for about .* most of its voters were running/),
+    ]);
+    expect(run.engine.marks().map(({ kind }) => kind)).toContain('outage');
+  });
+
+  test('an ordinary election is no outage', () => {
+    const run = replay({ seconds: 8, workload: [WRITERS], script: ['2s kill process=store-1'] });
+    expect(run.leaders(2)).toHaveLength(1);
+    expect(run.report.warnings).toEqual([]);
+  });
+
+  test('tikv#16429: a sleeping Region whose leader is cut off in two steps elects another in one timeout', () => {
+    const run = replay({
+      seconds: 40,
+      realClocks: true,
+      set: ['raft.hibernate=true'],
+      script: [
+        '8s fault id=a fault=cut-link from=store-1 to=store-2',
+        '9s put key=a value=2',
+        '15s fault id=b fault=cut-link from=store-1 to=store-3',
+        '15.5s put key=a value=3',
+      ],
+    });
+    expect(run.leaders(15, 35)).toMatchObject([{ store: 3 }]);
+  });
+
+  test('tikv#3819: a follower that cannot apply becomes leader only when it can, and the trace says why', () => {
+    const run = replay({
+      seconds: 6,
+      workload: [QUICK_WRITERS],
+      script: [
+        '1s fault id=busy fault=stall-lane process=store-3 lane=apply',
+        '3s transferLeader region=1 store=3',
+        '4s heal id=busy',
+      ],
+    });
+    expect(run.first('raft.transfer-deferred').behind).toBeGreaterThan(128);
+    expect(run.leaders(1, 4)).toEqual([]);
+    expect(run.leaders(4)).toMatchObject([{ store: 3 }]);
+  });
+
+  test('a transfer costs writes milliseconds, and the next may follow at once', () => {
+    const run = replay({
+      seconds: 2,
+      realClocks: true,
+      workload: [{ ...QUICK_WRITERS, thinkUs: 0, startAtUs: '1.4s', endAtUs: '1.7s' }],
+      script: ['1.5s transferLeader region=1 store=2', '1.55s transferLeader region=1 store=3'],
+    });
+    expect(run.leaders(1, 1.6).map(({ store }) => store)).toEqual([2, 3]);
+    expect(run.report.latency.write?.maxMs).toBeLessThan(100);
+    expect(run.report.unanswered).toBeNull();
+  });
+
+  test('tikv#9505: the leader of a sleeping Region hands over before it loses its seat', () => {
+    const run = replay({
+      seconds: 24,
+      realClocks: true,
+      cluster: FOUR_STORES,
+      set: ['raft.hibernate=true'],
+      script: ['20s movePeer region=1 from=1 to=4'],
+    });
+    expect(run.leaders(20)[0]?.s).toBeLessThan(run.first('region.destroyed').s);
+  });
+
+  test('tikv#12166: sleeping Regions have leaders again after each store has restarted', () => {
+    const script = [1, 2, 3].flatMap((n) => [
+      `${3 * n}s kill process=store-${n}`,
+      `${3 * n}.8s restart process=store-${n}`,
+    ]);
+    const run = replay({
+      seconds: 14,
+      cluster: { splitKeys: ['i', 'q'] },
+      set: ['raft.hibernate=true'],
+      script: [...script, '13s batchPut pairs=a=1,j=1,r=1'],
+    });
+    expect(run.all('client.acked', 13, 13.2)).toHaveLength(3);
+  });
+});
+
+describe('logs and disks', () => {
+  test('tikv#18944: a store that was away for seconds gets the log, not a snapshot', () => {
+    const run = replay({
+      seconds: 7,
+      workload: [QUICK_WRITERS],
+      script: ['1s kill process=store-3', '5s restart process=store-3'],
+    });
+    expect(run.all('client.acked', 1, 5).length).toBeGreaterThan(500);
+    expect(run.all('raft.snapshot-sent')).toEqual([]);
+    expect(run.all('raft.log-compacted', 5).map(({ store }) => store)).toContain(3);
+  });
+
+  test('tikv#10954: the log of an idle Region comes to rest', () => {
+    const run = replay({
+      seconds: 12,
+      workload: [{ ...QUICK_WRITERS, endAtUs: '2s' }],
+      script: ['8s kill process=store-3', '9s restart process=store-3'],
+    });
+    expect(run.all('raft.log-compacted', 0, 6)).not.toEqual([]);
+    expect([...run.all('raft.log-compacted', 6), ...run.all('raft.snapshot-sent')]).toEqual([]);
+  });
+
+  test('tikv#14368: a store whose disk lied panics when it is back, and the others serve on', () => {
+    const run = replay({
+      seconds: 6,
+      workload: [WRITERS],
+      script: [
+        '2s fault id=f fault=lying-disk process=store-2',
+        '3s kill process=store-2',
+        '3.1s heal id=f',
+        '3.2s restart process=store-2',
+      ],
+    });
+    expect(run.first('process.crashed', 3.2)).toMatchObject({
+      process: 'store-2',
+      panic: expect.stringContaining('beyond the last index') as string,
+    });
+    expect(run.all('client.acked', 5)).not.toEqual([]);
+    expect(run.report.ok).toBe(false);
+  });
+
+  test('a disk that lies does no harm without a crash', () => {
+    const run = replay({
+      seconds: 6,
+      workload: [WRITERS],
+      script: [
+        '2s fault id=f fault=lying-disk process=store-2',
+        '3s heal id=f',
+        '3.1s kill process=store-2',
+        '3.2s restart process=store-2',
+      ],
+    });
+    expect(run.all('process.crashed', 3.2)).toEqual([]);
+    expect(run.report.ok).toBe(true);
+  });
+
+  test('tikv#19626: writes that a leader takes in and never applies count in the report', () => {
+    const run = replay({
+      seconds: 8,
+      workload: [WRITERS],
+      script: ['2s fault id=f fault=stall-lane process=store-1 lane=apply'],
+    });
+    expect(run.report.latency.write?.maxMs).toBeLessThan(500);
+    expect(run.report.unanswered?.maxMs).toBeGreaterThan(1_000);
+    expect(run.report.warnings).toEqual([
+      expect.stringContaining('Region 1 had no working leader ever after'),
+    ]);
+  });
+
+  test('transactions that only read, and batches, leave nothing unanswered', () => {
+    const bank = { kind: 'bank', id: 'bank', accounts: 8, sumPercent: 50, endAtUs: '2s' };
+    const run = replay({
+      seconds: 4,
+      workload: [bank],
+      script: ['1s batchPut pairs=a=1,j=1', '1.5s cas key=a expected=2 value=3'],
+    });
+    expect(run.all('txn.read')).not.toEqual([]);
+    expect(run.report.unanswered).toBeNull();
+  });
+});
+
+describe('tikv#10595: a living voter is to be removed while another is dead', () => {
+  const removedAt = (second: number) =>
+    replay({
+      seconds: second + 30,
+      realClocks: true,
+      script: ['5s kill process=store-3', `${second}s removePeer region=1 store=2`],
+    });
+
+  test('the leader refuses once it has missed the dead one for long', () => {
+    const run = removedAt(50);
+    expect(run.all('region.updated', 50)).toEqual([]);
+    expect(run.report.warnings).toEqual([]);
+  });
+
+  test('before that the Region is lost, as in TiKV, and the report says so', () => {
+    expect(removedAt(15).report.warnings).toEqual([
+      expect.stringContaining('Region 1 had no working leader ever after'),
+    ]);
+  });
+});
+
+test('a Region that is being merged answers ReadIndexNotReady', () => {
+  const run = replay({
+    seconds: 2,
+    cluster: { splitKeys: ['m'] },
+    workload: [{ ...QUICK_WRITERS, thinkUs: 0, readPercent: 50, startAtUs: '1s', endAtUs: '1.3s' }],
+    script: ['1.1s mergeRegion region=1 target=2'],
+  });
+  expect(run.all('raw.refused').map(({ error }) => error)).toContainEqual(
+    expect.stringContaining('ReadIndexNotReady'),
+  );
+});

@@ -1,0 +1,65 @@
+import { must } from '../../base/assert.ts';
+import type { Result } from '../../base/result.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
+import { parseTimed } from '../../scenario/actions/parse-action.ts';
+import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { parseScenario } from '../../scenario/document/parse.ts';
+import { setPaths } from '../../scenario/document/set.ts';
+import { engineOf } from '../testing.ts';
+
+/** A report as somebody would type it. Tests only. */
+export interface Incident {
+  readonly seconds: number;
+  /** Production clocks instead of the faster ones of stories. */
+  readonly realClocks?: true;
+  readonly cluster?: object;
+  readonly workload?: readonly object[];
+  /** As for `--set`, without `config.`. */
+  readonly set?: readonly string[];
+  /** As for `--do`, without `at=`. */
+  readonly script: readonly string[];
+}
+
+export const WRITERS = { kind: 'mixed', id: 'load', threads: 2, keys: 52, thinkUs: '100ms', readPercent: 0 };
+export const THREE_PDS = { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] }, etcd: null };
+
+/** Runs it to its end. Tests only. */
+export function replay({ seconds, realClocks, cluster = {}, workload = [], set = [], script }: Incident) {
+  const commands = script
+    .map((line) => valueOf(parseTimed(`at=${line}`)))
+    .map(({ at, action }) => ({ at, ...action }));
+  const config = realClocks === true ? DEFAULT_CONFIG : WATCHABLE_CONFIG;
+  const doc = valueOf(
+    parseScenario({ v: 1, id: 'incident', untilUs: seconds * US_PER_S, cluster, config, workload, commands }),
+  );
+  const engine = engineOf(
+    valueOf(
+      setPaths(
+        doc,
+        set.map((each) => `config.${each}`),
+      ),
+    ),
+    false,
+  );
+  const records: TraceRecord[] = [];
+  engine.onRecord = (record) => records.push(record);
+  engine.advance(doc.untilUs);
+  if (engine.refusals.length > 0) throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
+
+  /** The events of a kind between two seconds, each with its own second as `s`. */
+  const all = <K extends TraceKind>(kind: K, from = 0, to = Infinity) =>
+    records
+      .filter(({ at, event }) => event.kind === kind && at >= from * US_PER_S && at < to * US_PER_S)
+      .map(({ at, event }) => ({ ...(event as EventOf<K>), s: at / US_PER_S }));
+  const first = <K extends TraceKind>(kind: K, from = 0) =>
+    must(all(kind, from)[0], `${kind} after ${from} s`);
+  const leaders = (from: number, to = Infinity) =>
+    all('raft.role-changed', from, to).filter(({ role }) => role === 'leader');
+  return { engine, report: engine.report(), all, first, leaders };
+}
+
+function valueOf<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
+}
