@@ -11,6 +11,8 @@ export default defineConfig({
   build: {
     target: 'es2023',
     sourcemap: true,
+    // `npm run size` has the budgets.
+    chunkSizeWarningLimit: Infinity,
     rolldownOptions: {
       // One file for all that the first picture needs: many small ones share no words when they are compressed.
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },

@@ -2,18 +2,22 @@ import process from 'node:process';
 import { build } from 'vite';
 import { root } from './sources.mjs';
 
-/** Bundles the headless runner into the folder given: one set of plain modules that needs no packages. */
+/** Bundles the headless runner and the package's module into the folder given: one set of plain modules that needs no packages. */
 await build({
   configFile: false,
   root,
   logLevel: 'warn',
   ssr: { noExternal: true },
   build: {
-    ssr: 'src/cli/main.ts',
+    ssr: true,
+    license: { fileName: 'licenses.md' },
     outDir: process.argv[2] ?? 'dist-cli/main',
     target: 'node20',
     minify: false,
     copyPublicDir: false,
-    rolldownOptions: { output: { entryFileNames: 'main.js' } },
+    rolldownOptions: {
+      input: { main: 'src/cli/main.ts', index: 'src/package/index.ts' },
+      output: { entryFileNames: '[name].js' },
+    },
   },
 });

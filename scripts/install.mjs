@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs';
+import { accessSync, constants, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
+import { nodeIsNewEnough } from './node-version.mjs';
 import { runNpm } from './run.mjs';
 import { root } from './sources.mjs';
 
@@ -13,17 +14,24 @@ import { root } from './sources.mjs';
  * @returns {Promise<boolean>} false when it could not
  */
 export async function ensureInstalled() {
-  const wanted = /^v?(\d+)\.(\d+)/.exec(process.version);
-  const major = Number(wanted?.[1]);
-  const minor = Number(wanted?.[2]);
-  if (major < 20 || (major === 20 && minor < 19)) {
-    process.stderr.write(`Raftide needs Node 20.19 or newer; this is ${process.version}\n`);
-    return false;
-  }
+  if (!nodeIsNewEnough() || !isWritable()) return false;
   if (isInstalled()) return true;
   process.stderr.write('installing packages (npm ci) …\n');
   const { code } = await runNpm(['ci', '--include=dev', '--no-audit', '--no-fund'], { output: 'stderr' });
   return code === 0;
+}
+
+/** Whoever needs the packages builds something in this folder next. */
+function isWritable() {
+  try {
+    accessSync(root, constants.W_OK);
+    return true;
+  } catch {
+    process.stderr.write(
+      `Raftide builds itself in ${root}, which may not be written; use a copy of that folder\n`,
+    );
+    return false;
+  }
 }
 
 /** True when every package of the lock file is in `node_modules` in its version, as npm recorded it there. */

@@ -108,6 +108,7 @@ const listed = [
     may: [BASE, MODEL, SCENARIO, WORKER, UI, 'src/database/'],
     packages: ['react', 'react-dom'],
   },
+  { path: 'src/package/', may: [BASE, MODEL, ENGINE, SCENARIO], pure: true },
   {
     path: 'src/cli/',
     may: [

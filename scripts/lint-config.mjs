@@ -112,7 +112,7 @@ export function oxlintConfig() {
     plugins: ['eslint', 'typescript', 'unicorn', 'oxc', 'import', 'react', 'jsx-a11y', 'vitest'],
     categories: { correctness: 'error' },
     env: { builtin: true },
-    ignorePatterns: ['dist', 'dist-cli', '.reports'],
+    ignorePatterns: ['dist', 'dist-cli', 'dist-package', '.reports'],
     rules: {
       eqeqeq: 'error',
       'no-var': 'error',

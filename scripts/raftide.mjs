@@ -4,6 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { ensureInstalled } from './install.mjs';
+import { nodeIsNewEnough } from './node-version.mjs';
 import { runNode } from './run.mjs';
 import { isTest } from './law.mjs';
 import { listFiles, root } from './sources.mjs';
@@ -68,7 +69,7 @@ function removeOld(folder, keep) {
   }
 }
 
-const made = await bundle();
+const made = nodeIsNewEnough() ? await bundle() : null;
 if (made === null) {
   process.exitCode = 1;
 } else {

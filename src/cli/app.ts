@@ -18,6 +18,7 @@ import { IMPORT_FLAGS, importCommand } from './import.ts';
 import type { Io } from './io.ts';
 import { printableIo } from './io.ts';
 import { readChecks } from './judged-by.ts';
+import { servePage } from './serve-page.ts';
 import { writeOut } from './sink-out.ts';
 import { MetricsOut } from './metrics-out.ts';
 import { printActions, printChecks, printFaults, printLibrary, printRules } from './lists.ts';
@@ -55,6 +56,7 @@ const RUN_FLAGS: FlagSpec = {
 };
 
 const TABLE: Readonly<Record<string, Command>> = {
+  serve: { flags: { '--port': 'value' }, words: [0, 0], run: servePage },
   list: { flags: JSON_FLAG, words: [0, 0], run: printLibrary },
   rules: { flags: JSON_FLAG, words: [0, 0], run: printRules },
   checks: { flags: JSON_FLAG, words: [0, 0], run: printChecks },

@@ -11,6 +11,11 @@ const OVERRIDES =
   "[--until 60s] [--seed N] [--set path=value]… [--off RULE]… [--on RULE]… [--do 'at=5s splitRegion region=3']…";
 
 export const COMMANDS: readonly CommandHelp[] = [
+  {
+    name: 'serve',
+    usage: 'serve [--port 4173]',
+    words: 'serves the page of an installed package, on this machine only',
+  },
   { name: 'list', usage: 'list [--json]', words: 'the stories of the library' },
   {
     name: 'show',

@@ -1,4 +1,5 @@
 import { createServer } from 'node:http';
+import type { RequestListener } from 'node:http';
 import type { Served } from './io.ts';
 
 const TYPE = 'application/openmetrics-text; version=1.0.0; charset=utf-8';
@@ -9,11 +10,19 @@ const PROBLEMS: Readonly<Record<string, string>> = {
 
 /** Answers every question at `/metrics` with `text`; nobody but this machine can ask. */
 export function serve(port: number, text: () => string): Promise<Served | { readonly problem: string }> {
-  const server = createServer((request, response) => {
+  return listen(port, (request, response) => {
     const found = request.url === '/metrics';
     response.writeHead(found ? 200 : 404, { 'content-type': TYPE });
     response.end(found ? text() : '');
   });
+}
+
+/** On this machine only. */
+export function listen(
+  port: number,
+  answer: RequestListener,
+): Promise<Served | { readonly problem: string }> {
+  const server = createServer(answer);
   return new Promise((resolve) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
       const code = error.code ?? '';
