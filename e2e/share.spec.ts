@@ -24,6 +24,29 @@ test('pictures of every view are saved, as PNG and as SVG', async ({ page }) => 
   }
 });
 
+test('an SVG has shapes and text of its own, and a control character spoils no picture', async ({ page }) => {
+  await open(page);
+  await page.evaluate(() =>
+    window.raftide.load({ v: 1, id: 'pasted', cluster: { azs: [{ id: 'az-1', name: 'AZ\u000bone' }] } }),
+  );
+  await openSheet(page);
+  const saved = async (what: string) => {
+    const saving = page.waitForEvent('download');
+    await page.getByRole('button', { name: `Save ${what}` }).click();
+    return readFileSync(await (await saving).path(), 'utf8');
+  };
+  expect(await saved('Cluster as PNG')).toMatch(/^.PNG/);
+  const tags = await page.evaluate(
+    (svg) =>
+      [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('*')].map(
+        ({ tagName }) => tagName,
+      ),
+    await saved('Cluster as SVG'),
+  );
+  expect(tags).toEqual(expect.arrayContaining(['text', 'rect', 'image']));
+  expect(tags.filter((tag) => ['parsererror', 'foreignObject'].includes(tag))).toEqual([]);
+});
+
 test('the trace is saved for other tools', async ({ page }) => {
   await openAt(page, 'rawkv-case-1', '1s');
   await openSheet(page);

@@ -37,8 +37,10 @@ interface TraceEvent {
   readonly pid: number;
   readonly tid: number;
   readonly ts: number;
-  readonly id: number;
-  readonly args: { readonly name?: string };
+  readonly bind_id?: string;
+  readonly flow_in?: true;
+  readonly flow_out?: true;
+  readonly args: { readonly name?: string; readonly to?: string };
 }
 
 describe('perfetto', () => {
@@ -51,14 +53,23 @@ describe('perfetto', () => {
     expect(processes.map((event) => event.args.name)).toEqual(
       expect.arrayContaining(['store-1', 'pd-1', 'client-1', 'capture-a']),
     );
-    const slices = new Set(of('X').map(({ pid, tid, ts }) => `${pid}/${tid}/${ts}`));
-    const ends = new Map(of('f').map((event) => [event.id, event]));
-    expect(of('s').length).toBeGreaterThan(500);
-    for (const start of of('s')) {
-      const end = must(ends.get(start.id), 'the end of the arrow');
+    const starts = of('X').filter((event) => event.flow_out === true);
+    const ends = new Map(
+      of('X')
+        .filter((event) => event.flow_in === true)
+        .map((event) => [event.bind_id, event]),
+    );
+    expect(starts.length).toBeGreaterThan(500);
+    expect(ends.size).toBe(starts.length);
+    for (const start of starts) {
+      const end = must(ends.get(start.bind_id), 'the end of the arrow');
       expect(end.ts).toBeGreaterThanOrEqual(start.ts);
-      for (const { pid, tid, ts } of [start, end]) expect(slices.has(`${pid}/${tid}/${ts}`)).toBe(true);
+      expect([end.name, processes.find(({ pid }) => pid === end.pid)?.args.name]).toEqual([
+        start.name,
+        start.args.to,
+      ]);
     }
+    expect(traceEvents.filter(({ pid, tid }) => pid === tid)).toEqual([]);
     const lanes = of('M').filter((event) => event.name === 'thread_name');
     expect(lanes.map((event) => event.args.name)).toContain('Region 1');
   });

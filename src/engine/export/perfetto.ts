@@ -14,6 +14,8 @@ const LANE_WORDS: Readonly<Record<keyof typeof LANES, string>> = {
   seen: 'observed',
 };
 const REGION_LANES = 100;
+/** Perfetto writes a process's number behind its name, and takes a lane of the same number for its main thread. */
+const PID_STEP = 100_000;
 /** A step takes no simulated time; a slice must have some width to be seen and to be met by an arrow. */
 const WIDTH_US = 1;
 
@@ -26,6 +28,11 @@ export function perfetto(recording: Recording, kinds: ReadonlySet<string> | null
   for (const step of recording.steps) writer.step(step, kinds);
   for (const record of recording.outside) writer.record(record, kinds);
   return writer.lines();
+}
+
+/** Carried by the slices themselves: an event of its own would bind to any slice of the same microsecond. */
+function arrow(seq: number, end: 'flow_out' | 'flow_in'): object {
+  return { bind_id: `0x${seq.toString(16)}`, [end]: true };
 }
 
 class Writer {
@@ -47,7 +54,14 @@ class Writer {
     if (message !== null) this.message(item.seq, message);
     if (message?.dropped !== true) {
       const name = message === null ? (item.label === '' ? item.type : item.label) : message.label;
-      this.slice(item.process, item.type, name, item.at, { item: item.seq, cause: item.cause });
+      this.slice(
+        item.process,
+        item.type,
+        name,
+        item.at,
+        { item: item.seq, cause: item.cause },
+        message === null ? {} : arrow(item.seq, 'flow_in'),
+      );
     }
     for (const record of records) this.record(record, kinds);
   }
@@ -74,23 +88,10 @@ class Writer {
   }
 
   private message(seq: number, message: NonNullable<Step['item']['message']>): void {
-    const { from, to, label, sentAt, dueAt, dropped, bytes, family, region } = message;
+    const { from, to, label, sentAt, dropped, bytes, region } = message;
     const name = dropped ? `${label} (lost)` : label;
     const args = { to, bytes, ...(region === 0 ? {} : { region }) };
-    const [pid, tid] = this.slice(from, 'sent', name, sentAt, args);
-    if (dropped) return;
-    this.push({ ph: 's', id: seq, name: label, cat: family, ts: sentAt, pid, tid });
-    const receiver = this.pid(to);
-    this.push({
-      ph: 'f',
-      bp: 'e',
-      id: seq,
-      name: label,
-      cat: family,
-      ts: dueAt,
-      pid: receiver,
-      tid: this.lane(receiver, LANES.message, LANE_WORDS.message),
-    });
+    this.slice(from, 'sent', name, sentAt, args, dropped ? {} : arrow(seq, 'flow_out'));
   }
 
   private slice(
@@ -99,17 +100,17 @@ class Writer {
     name: string,
     ts: number,
     args: Readonly<Record<string, unknown>>,
-  ): readonly [number, number] {
+    flow: object,
+  ): void {
     const pid = this.pid(process);
     const tid = this.lane(pid, LANES[lane], LANE_WORDS[lane]);
-    this.push({ ph: 'X', name, cat: lane, ts, dur: WIDTH_US, pid, tid, args });
-    return [pid, tid];
+    this.push({ ph: 'X', name, cat: lane, ts, dur: WIDTH_US, pid, tid, args, ...flow });
   }
 
   private pid(process: string): number {
     const known = this.pids.get(process);
     if (known !== undefined) return known;
-    const pid = this.pids.size + 1;
+    const pid = (this.pids.size + 1) * PID_STEP;
     this.pids.set(process, pid);
     this.push({ ph: 'M', name: 'process_name', pid, tid: 0, args: { name: process } });
     return pid;

@@ -1,4 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
+import { imageOf } from './picture.ts';
 
 export interface FilmPlan {
   readonly from: SimTime;
@@ -28,10 +29,7 @@ export async function filmOf(
   progress: (share: number, leftS: number) => void,
   signal: AbortSignal,
 ): Promise<Blob | null> {
-  const [{ getFontEmbedCSS, toCanvas }, media] = await Promise.all([
-    import('html-to-image'),
-    import('mediabunny'),
-  ]);
+  const [{ getFontEmbedCSS }, media] = await Promise.all([import('html-to-image'), import('mediabunny')]);
   const { width, height } = evenSize(view);
   const canvas = new OffscreenCanvas(width, height);
   const ctx = canvas.getContext('2d');
@@ -45,7 +43,6 @@ export async function filmOf(
   const began = performance.now();
   const fonts = await getFontEmbedCSS(view);
   const properties = new Set<string>();
-  const background = getComputedStyle(document.body).backgroundColor;
   for (let i = 0; i < frames; i++) {
     if (signal.aborted) {
       await output.cancel();
@@ -54,9 +51,7 @@ export async function filmOf(
     await show(Math.round(plan.from + ((plan.to - plan.from) * i) / Math.max(1, frames - 1)));
     // Things change their looks on the way.
     if (i % 10 === 0) for (const name of usedProperties(view)) properties.add(name);
-    const picture = await toCanvas(view, {
-      backgroundColor: background,
-      pixelRatio: 1,
+    const picture = await imageOf(view, {
       fontEmbedCSS: fonts,
       includeStyleProperties: [...properties],
       filter: isSeen,

@@ -1,24 +1,37 @@
+import type { toCanvas } from 'html-to-image';
+import { svgOf } from './svg.ts';
+
 /** How a view leaves the page as a picture. */
 export type PictureFormat = 'png' | 'svg';
 
-/** What belongs to handling a view and not to what it shows. */
-const CONTROLS = 'button:not([data-ref]), [role=tablist], fieldset';
+/** What belongs to handling a view and not to what it shows. The buttons of the chart are its legend. */
+const CONTROLS = ':is(button, [role=tablist], fieldset):not([data-ref], [data-view=latency] *)';
 
-/**
- * A picture of one view as it stands, with its fonts, at twice its size for PNG. SVG holds the same as a document
- * that scales; its canvases are images in it.
- */
+/** What may not stand in XML, as it stands in a URL. */
+const UNWRITABLE = /%0[0-8BCEF]|%1[\dA-F]|%EF%BF%B[EF]/g;
+
+/** A picture of one view as it stands, with its fonts: at twice its size as PNG, as shapes and text as SVG. */
 export async function pictureOf(view: HTMLElement, format: PictureFormat): Promise<Blob> {
-  const { toBlob, toSvg } = await import('html-to-image');
-  const options = {
-    backgroundColor: getComputedStyle(document.body).backgroundColor,
-    pixelRatio: 2,
-    filter: (node: HTMLElement) => !(node instanceof HTMLElement && node.matches(CONTROLS)),
-  };
-  if (format === 'svg') return (await fetch(await toSvg(view, options))).blob();
-  const blob = await toBlob(view, options);
-  if (blob === null) throw new Error('the browser gave no picture');
-  return blob;
+  const filter = (node: Node) => !(node instanceof HTMLElement && node.matches(CONTROLS));
+  const fonts = await (await import('html-to-image')).getFontEmbedCSS(view);
+  if (format === 'svg') return new Blob([svgOf(view, fonts, filter)], { type: 'image/svg+xml' });
+  const image = await imageOf(view, { fontEmbedCSS: fonts, filter });
+  const canvas = new OffscreenCanvas(2 * image.width, 2 * image.height);
+  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return canvas.convertToBlob();
+}
+
+/** A view as the browser draws it, for a canvas. One control character in somebody's text would spoil it. */
+export async function imageOf(
+  view: HTMLElement,
+  options: Parameters<typeof toCanvas>[1],
+): Promise<HTMLImageElement> {
+  const { toSvg } = await import('html-to-image');
+  const { backgroundColor } = getComputedStyle(document.body);
+  const image = new Image();
+  image.src = (await toSvg(view, { backgroundColor, ...options })).replaceAll(UNWRITABLE, '%20');
+  await image.decode();
+  return image;
 }
 
 /** The element of a view by its name (`map`, `tide` …), null when it is not on the page now. */

@@ -1,0 +1,153 @@
+import { must } from '../../base/assert.ts';
+import { printable } from '../../base/text.ts';
+
+const SVG = 'http://www.w3.org/2000/svg';
+const FONT = ['font-family', 'font-size', 'font-style', 'font-weight', 'letter-spacing'];
+const COLOURS = ['fill', 'stroke', 'stop-color'];
+const STROKE = ['stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin', 'stroke-opacity'];
+const PAINT = [...STROKE, 'fill-opacity', 'opacity', 'paint-order', 'text-anchor', 'visibility'];
+
+/**
+ * A view as SVG that other programs than browsers show: they draw no HTML in a `foreignObject`, so boxes become rectangles and each
+ * line of text a `text`. What the page paints on a canvas stays an image. Shadows and gradients are left out.
+ */
+export function svgOf(view: HTMLElement, fonts: string, filter: (node: Node) => boolean): string {
+  const { x, y, width, height } = view.getBoundingClientRect();
+  const svg = add(null, 'svg', { width, height, viewBox: `${x} ${y} ${width} ${height}` });
+  add(svg, 'style', {}).textContent = fonts;
+  add(svg, 'rect', { x, y, width, height, fill: rgba(getComputedStyle(document.body).backgroundColor) });
+  draw(view, svg, filter);
+  return printable(new XMLSerializer().serializeToString(svg));
+}
+
+function draw(element: Element, parent: Element, filter: (node: Node) => boolean): void {
+  const style = getComputedStyle(element);
+  if (style.display === 'none' || style.visibility === 'hidden' || element.matches('.sr-only')) return;
+  const { x, y, width, height } = element.getBoundingClientRect();
+  const box = { x, y, width, height };
+  let into = style.opacity === '1' ? parent : add(parent, 'g', { opacity: style.opacity });
+  if (element instanceof SVGSVGElement) {
+    into.append(set(painted(element), { ...box, opacity: 1, overflow: style.overflow }));
+    return;
+  }
+  drawBox(box, style, into);
+  if (element instanceof HTMLCanvasElement)
+    add(into, 'image', box).setAttributeNS('http://www.w3.org/1999/xlink', 'xlink:href', element.toDataURL());
+  // An inner `svg` clips what it holds.
+  if (style.overflow !== 'visible')
+    into = add(into, 'svg', { ...box, viewBox: `${x} ${y} ${width} ${height}` });
+  for (const child of [...element.childNodes].filter(filter).toSorted((a, b) => layerOf(a) - layerOf(b))) {
+    if (child instanceof Element) draw(child, into, filter);
+    else if (child instanceof Text) drawText(child, style, into);
+  }
+}
+
+function layerOf(node: Node): number {
+  if (!(node instanceof Element)) return 0;
+  const { position, zIndex } = getComputedStyle(node);
+  return position === 'static' ? 0 : (Number(zIndex) || 0) + 0.5;
+}
+
+function drawBox(
+  box: Record<'x' | 'y' | 'width' | 'height', number>,
+  style: CSSStyleDeclaration,
+  into: Element,
+): void {
+  const { x, y, width, height } = box;
+  const rx = Math.min(parseFloat(style.borderTopLeftRadius), width / 2, height / 2);
+  const fill = rgba(style.backgroundColor);
+  if (fill !== 'none') add(into, 'rect', { ...box, rx, fill });
+  const sides = {
+    top: `M${x} ${y}h${width}`,
+    bottom: `M${x} ${y + height}h${width}`,
+    left: `M${x} ${y}v${height}`,
+    right: `M${x + width} ${y}v${height}`,
+  };
+  const borders = Object.entries(sides).flatMap(([side, d]) => {
+    const thick = parseFloat(style.getPropertyValue(`border-${side}-width`));
+    return thick > 0
+      ? [
+          {
+            d,
+            line: {
+              fill: 'none',
+              stroke: rgba(style.getPropertyValue(`border-${side}-color`)),
+              'stroke-width': thick,
+            },
+          },
+        ]
+      : [];
+  });
+  if (borders.length === 4) add(into, 'rect', { ...box, rx, ...borders[0]?.line });
+  else for (const { d, line } of borders) add(into, 'path', { d, ...line });
+}
+
+function drawText(node: Text, style: CSSStyleDeclaration, into: Element): void {
+  const lines: { text: string; box: DOMRect }[] = [];
+  const range = document.createRange();
+  // Chinese breaks between any two letters.
+  for (const { 0: letter, index } of node.data.matchAll(/\S\s*/gu)) {
+    range.setStart(node, index);
+    range.setEnd(node, index + letter.trimEnd().length);
+    const box = range.getBoundingClientRect();
+    const line = lines.at(-1);
+    if (line !== undefined && box.top < line.box.top + line.box.height / 2) line.text += letter;
+    else lines.push({ text: letter, box });
+  }
+  pen().font = `${style.fontSize} ${style.fontFamily}`;
+  const ascent = pen().measureText('x').fontBoundingBoxAscent;
+  for (const { text, box } of lines) {
+    const drawn = add(into, 'text', {
+      x: box.x,
+      y: box.y + ascent,
+      fill: rgba(style.color),
+      ...valuesOf(FONT, style),
+    });
+    drawn.textContent = style.textTransform === 'uppercase' ? text.toUpperCase() : text;
+  }
+}
+
+/** A copy that needs no style sheet. */
+function painted(element: Element): Element {
+  const style = getComputedStyle(element);
+  const copy = element.cloneNode() as Element;
+  copy.removeAttribute('class');
+  copy.removeAttribute('style');
+  set(copy, valuesOf(element instanceof SVGTextContentElement ? [...PAINT, ...FONT] : PAINT, style));
+  for (const name of COLOURS) copy.setAttribute(name, rgba(style.getPropertyValue(name)));
+  for (const child of element.childNodes)
+    copy.append(child instanceof Element ? painted(child) : child.cloneNode());
+  return copy;
+}
+
+function valuesOf(names: readonly string[], style: CSSStyleDeclaration): Record<string, string> {
+  return Object.fromEntries(names.map((name) => [name, style.getPropertyValue(name)]));
+}
+
+/** Other programs know no `oklch()`; a pixel painted with it tells what it is. */
+function rgba(colour: string): string {
+  if (colour === 'none' || /^(url|rgb)\(/.test(colour)) return colour;
+  pen().clearRect(0, 0, 1, 1);
+  pen().fillStyle = colour;
+  pen().fillRect(0, 0, 1, 1);
+  const [r, g, b, a = 0] = pen().getImageData(0, 0, 1, 1).data;
+  return a === 0 ? 'none' : `rgba(${r}, ${g}, ${b}, ${(a / 255).toFixed(2)})`;
+}
+
+let context: CanvasRenderingContext2D | null = null;
+
+function pen(): CanvasRenderingContext2D {
+  context ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true });
+  return must(context, 'a canvas');
+}
+
+function add(parent: Element | null, name: string, attributes: Record<string, string | number>): Element {
+  const element = set(document.createElementNS(SVG, name), attributes);
+  parent?.append(element);
+  return element;
+}
+
+function set(element: Element, attributes: Record<string, string | number>): Element {
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
+  return element;
+}
