@@ -11,5 +11,6 @@ test('every kind of server stands in some story', () => {
     if (!world.ok) throw new Error(world.error);
     for (const { kind } of world.value.allProcesses()) missing.delete(kind);
   }
-  expect([...missing]).toEqual([]);
+  // An action starts this one.
+  expect([...missing]).toEqual(['recovery-tool']);
 });

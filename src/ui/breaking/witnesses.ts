@@ -211,6 +211,20 @@ export function witnessesOf(says: ViolationStatement): readonly Witness[] {
             event.role === 'leader',
         ),
       );
+    case 'election-safety.other-leader': {
+      const [, region, store, follows, term, , elected] = says;
+      const inTerm = (event: EventOf<'raft.role-changed'>) => event.region === region && event.term === term;
+      return [
+        seen(
+          'raft.role-changed',
+          (event) => inTerm(event) && event.store === elected && event.role === 'leader',
+        ),
+        seen(
+          'raft.role-changed',
+          (event) => inTerm(event) && event.store === store && event.lead === follows,
+        ),
+      ];
+    }
     case 'merge-completeness.late-write':
       return [
         seen('region.merge-prepared', (event) => event.region === says[1]),
