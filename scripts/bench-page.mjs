@@ -112,7 +112,7 @@ async function taskMs(cdp) {
 }
 
 /**
- * A first visit, until the first frame in which a replica asks for votes or leads: milliseconds since the visit began, and all
+ * A first visit, until the first picture in which a message has moved: milliseconds since the visit began, and all
  * script that the page and its worker had asked for until then.
  *
  * @param {import('@playwright/test').Browser} browser
@@ -127,22 +127,24 @@ async function measureFirst(browser) {
       scripts.push({ atMs: request.timing().startTime, bytes: gzipSync(readFileSync(file)).length });
   });
   await page.addInitScript(() => {
-    const look = async () => {
-      const frame = 'raftide' in window ? await window.raftide.frame() : null;
-      if (frame?.peers.some((peer) => peer.role !== 'follower') === true) performance.mark('election');
-      else requestAnimationFrame(() => void look());
+    // Asking `window.raftide` would fetch script of its own, so this listens to what the worker answers.
+    window.Worker = class extends Worker {
+      /** @param {ConstructorParameters<typeof Worker>} args */
+      constructor(...args) {
+        super(...args);
+        this.addEventListener('message', ({ data }) => {
+          if (data.value?.newest > 0) requestAnimationFrame(() => performance.mark('moved'));
+        });
+      }
     };
-    requestAnimationFrame(() => void look());
   });
   await page.goto(`http://localhost:${PORT}/`);
   const ms = await page
-    .waitForFunction(() => performance.getEntriesByName('election')[0]?.startTime)
+    .waitForFunction(() => performance.getEntriesByName('moved')[0]?.startTime)
     .then((found) => found.jsonValue())
     .then(Number);
-  const electionMs = ms + (await page.evaluate(() => performance.timeOrigin));
-  const bytes = scripts
-    .filter(({ atMs }) => atMs <= electionMs)
-    .reduce((sum, script) => sum + script.bytes, 0);
+  const movedMs = ms + (await page.evaluate(() => performance.timeOrigin));
+  const bytes = scripts.filter(({ atMs }) => atMs <= movedMs).reduce((sum, script) => sum + script.bytes, 0);
   await page.close();
   return { ms, bytes };
 }
@@ -232,7 +234,7 @@ try {
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
   const first = await measureFirst(browser);
-  line('first animated election', first.ms, 1_500, 'ms');
+  line('first moving message', first.ms, 1_500, 'ms');
   line('script until then, gzip', first.bytes / 1_000, 250, 'kB');
   for (const story of STORIES) {
     const found = await measureStory(browser, story);

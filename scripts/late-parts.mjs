@@ -9,6 +9,7 @@ export const LATE_PARTS = [
   // Commands, faults and churn.
   'src/engine/run/churn.ts',
   'src/engine/actions/index.ts',
+  'src/engine/actions/roles.ts',
   'src/engine/actions/rolling-restart.ts',
   // Transactions, operations on many keys, retries, and workloads of other kinds.
   'src/systems/client/operations/batch.ts',
@@ -20,6 +21,7 @@ export const LATE_PARTS = [
   'src/systems/client/workloads/counter.ts',
   'src/systems/client/workloads/locks.ts',
   'src/systems/client/workloads/ycsb.ts',
+  'src/systems/tikv-client/txn/lock-inquiry.ts',
   'src/systems/tikv/gc.ts',
   'src/systems/tikv/mvcc.ts',
   'src/systems/tikv/raftstore/trace-txn.ts',
@@ -38,10 +40,14 @@ export const LATE_PARTS = [
   'src/systems/pd/unsafe-recovery.ts',
   // Replicas that pass entries on.
   'src/raft/relay.ts',
+  'src/raft/relay-agent.ts',
+  'src/raft/relay-snapshots.ts',
   'src/systems/tikv/raftstore/relaying.ts',
   // etcd as a process of its own.
   'src/systems/etcd/actor.ts',
   // Snapshots, and peers that come and go.
+  'src/systems/tikv/replicas.ts',
+  'src/systems/tikv/raftstore/log-gc.ts',
   'src/systems/tikv/raftstore/destroy.ts',
   'src/systems/tikv/raftstore/admin.ts',
   'src/systems/tikv/raftstore/force-leader.ts',
@@ -63,6 +69,7 @@ export const LATE_PARTS = [
   'src/systems/ticdc/sinks/sql/index.ts',
   'src/systems/ticdc/sinks/storage/index.ts',
   'src/systems/ticdc/sinks/watermark.ts',
+  'src/model/sql-target.ts',
   'src/systems/broker/actor.ts',
   'src/systems/object-store/actor.ts',
   'src/systems/sql-server/actor.ts',

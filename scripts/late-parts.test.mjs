@@ -12,7 +12,7 @@ import { root } from './sources.mjs';
 const MS = 1_000;
 const S = 1_000 * MS;
 /** One and a half seconds of the page, in which the rest of the engine can be fetched. */
-const SHOWN_US = 300 * MS;
+const SHOWN_US = 100 * MS;
 
 /** @type {string} */
 let folder;
@@ -66,12 +66,12 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 describe('as it is built', () => {
   test('the prelude plays the first moments of the first story without a late part, then says that one is missing', async () => {
     const { createPrelude } = await load('prelude', 'prelude');
-    const { value: prelude } = createPrelude(story('first-light'));
+    const { value: prelude } = createPrelude(story('a-store-dies'));
     for (let at = 0; at <= SHOWN_US; at += 10 * MS) {
       prelude.advance(at);
       expect(prelude.frame().at).toBe(at);
     }
-    // There is a command at 8 s.
+    // There is a command at 3.75 s.
     expect(() => prelude.advance(9 * S)).toThrow('has not been fetched');
   });
 

@@ -5,7 +5,7 @@ import type { RunCondition } from '../model/condition.ts';
 import type { EntityRef } from '../model/frame.ts';
 import type { Report } from '../model/report.ts';
 import { parseDuration } from '../model/time.ts';
-import { say } from '../ui/strings/index.ts';
+import { say, tell } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
 import type { StepKind } from '../ui/state/controller.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
@@ -86,6 +86,27 @@ declare global {
 }
 
 export function createApi(page: Page, ready: Promise<true>): RaftideApi {
+  const api = callsOf(page, ready);
+  for (const name of [
+    'load',
+    'runUntil',
+    'undo',
+    'redo',
+    'edit',
+    'openBranch',
+    'seek',
+    'do',
+    'link',
+  ] as const) {
+    const call: (...args: never[]) => Promise<unknown> = api[name].bind(api);
+    Object.assign(api, {
+      [name]: (...args: never[]) => call(...args).catch((error: unknown) => fail(String(error))),
+    });
+  }
+  return api;
+}
+
+function callsOf(page: Page, ready: Promise<true>): RaftideApi {
   const { controller, store, door } = page;
   const moment = (): Moment => {
     const { cursor, frame, playing } = store.getState();
@@ -113,6 +134,10 @@ export function createApi(page: Page, ready: Promise<true>): RaftideApi {
       const loaded = await controller.load(read.value.doc, read.value.view, read.value.origin);
       if (!loaded.ok) return loaded;
       const { title, untilUs } = store.getState();
+      document.title = say.app.pageTitle(tell(title));
+      const { encodeLink } = await import('../scenario/link/codec.ts');
+      const link = await encodeLink(read.value.doc, read.value.view);
+      history.replaceState(null, '', link.ok ? link.value : '#');
       return { ok: true, value: { title, untilUs } };
     },
     async play(rate) {
@@ -179,7 +204,8 @@ export function createApi(page: Page, ready: Promise<true>): RaftideApi {
       const us = typeof at === 'number' ? Math.round(at * 1e6) : parseDuration(at);
       if (us === null || !Number.isFinite(us) || us < 0) return fail(say.errors.unknownTime(String(at)));
       await controller.seek(us);
-      return { ok: true, value: moment() };
+      const { crash } = store.getState();
+      return crash === null ? { ok: true, value: moment() } : fail(crash.error);
     },
     async do(action) {
       await ready;

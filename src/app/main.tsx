@@ -24,6 +24,8 @@ import { createApi } from './api.ts';
 import { watchDrops } from './drops.ts';
 import { embedOptions, listenToParent } from './embed.ts';
 import { startEngine } from './door.ts';
+import { leadIn } from './lead-in.ts';
+import { keptRun, reloadWith, troubleOf } from './troubles.ts';
 
 /** Composition root of the page: worker, store, controller, views and `window.raftide`, each made once. */
 const embedded = embedOptions(location.search);
@@ -104,7 +106,11 @@ function rememberAddress(link: string): void {
 async function open(run: Opened): Promise<void> {
   // A link with a moment shows that moment; a story begins to play.
   const play = run.view.at === null || run.play === true;
-  const loaded = await controller.load(run.doc, { ...run.view, play }, run.origin);
+  const loaded = await controller.load(
+    run.doc,
+    { ...run.view, play, at: play ? null : run.view.at },
+    run.origin,
+  );
   if (!loaded.ok) {
     // A crash is said by itself.
     if (store.getState().crash === null) store.setState({ banner: tell(loaded.error) });
@@ -114,6 +120,7 @@ async function open(run: Opened): Promise<void> {
   if (versus !== undefined) store.setState({ compared: versus, dialog: 'compare' });
   document.title = say.app.pageTitle(tell(store.getState().title));
   if (run.ignored.length > 0) store.setState({ banner: say.errors.ignored(run.ignored.join(', ')) });
+  if (play && run.view.at !== null) await leadIn(page, run.view.at);
 }
 
 async function openStory(id: string): Promise<void> {
@@ -138,10 +145,16 @@ async function openAddress(): Promise<void> {
 
 /** A fresh worker with the run as it last stood, at the newest keyframe before the crash. */
 async function restart(): Promise<void> {
-  const { doc, crash, selection } = store.getState();
+  const { doc, commands, cursor, crash, selection } = store.getState();
+  const reload = () => reloadWith(doc === null ? null : { ...doc, commands }, Math.floor(cursor));
+  // A browser does not fetch a module again that has failed once.
+  if (crash?.trouble === 'unfetched') {
+    reload();
+    return;
+  }
   const loaded = await door.restart();
   if (!loaded.ok) {
-    location.reload();
+    reload();
     return;
   }
   store.setState({ crash: null });
@@ -156,22 +169,32 @@ async function crashed(error: unknown): Promise<void> {
   controller.pause();
   const { doc, keyframeAt } = store.getState();
   const text = error instanceof Error ? error.message : String(error);
-  store.setState({
-    phase: 'crashed',
-    crash: { error: text, link: doc === null ? base : `${base}#/${doc.id}`, keyframeAt },
-  });
+  const crash = {
+    trouble: troubleOf(text),
+    error: text,
+    link: doc === null ? base : `${base}#/${doc.id}`,
+    keyframeAt,
+  };
+  store.setState({ phase: 'crashed', crash });
   // The worker may be gone; what it last knew cannot be asked any more.
   const link = await page.link().catch(() => null);
-  if (link?.ok === true) store.setState({ crash: { error: text, link: link.value, keyframeAt } });
+  if (link?.ok === true) store.setState({ crash: { ...crash, link: link.value } });
 }
 
 applyTheme(store, choice, false);
 watchSystemTheme(() => applyTheme(store, store.getState().themeChoice, false));
 watchReducedMotion((reducedMotion) => store.setState({ reducedMotion }));
 window.addEventListener('hashchange', () => void openAddress());
+window.addEventListener('unhandledrejection', (event) => {
+  if (troubleOf(String(event.reason)) !== 'unfetched') return;
+  event.preventDefault();
+  void crashed(event.reason);
+});
 
 const ready = applyLanguage(store, storedLanguage(), false)
-  .then(openAddress)
+  .then(keptRun)
+  .then((kept) => (kept === null ? openAddress() : open(kept)))
+  .catch(crashed)
   .then((): true => true);
 window.raftide = createApi(page, ready);
 if (embedded !== null) listenToParent(window.raftide, store);

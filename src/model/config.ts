@@ -35,3 +35,8 @@ export function ruleOn(rules: RuleSet, id: string): boolean {
 export function extraRuleOn(rules: RuleSet, id: string): boolean {
   return (rules.on ?? []).includes(id);
 }
+
+/** Whether anything that leaders do depends on where replicas are. */
+export function needsZones({ replication }: SystemConfig): boolean {
+  return replication.mode !== 'leader' || replication.groupCommit;
+}

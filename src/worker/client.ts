@@ -15,6 +15,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { FramePacket, PackedDoor, PackedMarks } from './frame-packet.ts';
 import { FrameUnpacker } from './frame-unpacker.ts';
+import { watchLifeline } from './lifeline.ts';
 import type {
   Changed,
   EngineDoor,
@@ -27,6 +28,10 @@ import type {
   TraceWindow,
   WrittenFile,
 } from './protocol.ts';
+
+/** What is said of a worker that could not say anything itself. */
+export const NOT_STARTED = 'the worker could not be started';
+export const ENDED = 'the worker ended without a word';
 
 /** The worker failed: a bug of ours. `message` is the first line of what it said. */
 export class EngineCrash extends Error {
@@ -197,10 +202,13 @@ class Client implements EngineClient {
     worker.addEventListener('error', (event) => {
       event.preventDefault();
       const said = 'message' in event && typeof event.message === 'string' ? event.message : '';
-      this.onFailed(worker, said === '' ? 'the worker could not be started' : said);
+      this.onFailed(worker, said === '' ? NOT_STARTED : said);
     });
     worker.addEventListener('messageerror', () =>
       this.onFailed(worker, 'an answer of the worker could not be read'),
+    );
+    worker.addEventListener('message', (event) =>
+      watchLifeline('data' in event ? event.data : null, () => this.onFailed(worker, ENDED)),
     );
     return [worker, wrap<PackedDoor>(worker)];
   }

@@ -1,3 +1,4 @@
+import { needsZones } from '../../model/config.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import type {
@@ -32,7 +33,7 @@ import { checkSize, onAskSplitResponse, onOperatorStep } from './raftstore/pd-ta
 import { heartbeatPd, heartbeatStore, reportCaughtUp } from './raftstore/pd-reports.ts';
 import { onSnapshotRead, onWritten, poll } from './raftstore/poll.ts';
 import type { StorageWork } from './raftstore/command.ts';
-import { askZones, needsZones, onLogRead, onZones } from './raftstore/relaying.ts';
+import { askZones, onLogRead, onZones } from './raftstore/relaying.ts';
 import { checkStale, onCheckStalePeer, onPeerValidated } from './raftstore/stale-peers.ts';
 import { checkSnapshots, installSnapshot } from './raftstore/snapshot.ts';
 import { Store } from './raftstore/state.ts';

@@ -1,7 +1,8 @@
 import type { EntityRef, Frame, PeerRow } from '../../model/frame.ts';
 import { formatDuration } from '../../model/time.ts';
 import { bytes, bytesPerS, count, usd } from '../format.ts';
-import { say, tell } from '../strings/index.ts';
+import { tell } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
 import { linkTrouble } from './layout-links.ts';
 import { regionsById, storesById } from './lookup.ts';
 

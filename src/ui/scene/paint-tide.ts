@@ -3,7 +3,7 @@ import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { age, tickAge } from '../format.ts';
 import { regionOf } from '../refs.ts';
-import { say } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Brush } from './canvas.ts';
 import { fit, setFont, textWidth } from './canvas.ts';

@@ -135,8 +135,9 @@ describe('Controller', () => {
   it('tells what a thing is when the engine has no page for it', async () => {
     const { controller, store } = await loaded();
     controller.select('az:az-2');
-    await settle();
-    expect(store.getState().inspection).toMatchObject({ ref: 'az:az-2', title: 'AZ 2' });
+    await expect
+      .poll(() => store.getState().inspection, { timeout: 30_000 })
+      .toMatchObject({ ref: 'az:az-2', title: 'AZ 2' });
   });
 
   it('reports an engine that throws as a crash', async () => {

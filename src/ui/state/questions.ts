@@ -3,9 +3,9 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { EngineDoor, TraceFilter } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../refs.ts';
-import { describe } from '../scene/describe.ts';
 import { subjectFor } from '../subject/for-story.ts';
 import { say } from '../strings/index.ts';
+import { accountOf, BUSY_KINDS, TURNING_KINDS } from '../story/account.ts';
 import { holdsUntil } from '../story/told.ts';
 import type { UiStore } from './store.ts';
 import type { ViewId } from './views.ts';
@@ -98,10 +98,11 @@ export class Questions {
     if (session !== this.session) return;
     this.store.setState({ series });
     if (selection !== null) {
-      const inspection = (await this.door.inspect(selection)) ?? this.inspectHere(selection);
+      const inspection = (await this.door.inspect(selection)) ?? (await this.inspectHere(selection));
       if (this.store.getState().selection === selection) this.store.setState({ inspection });
     }
-    await this.queryStory(session);
+    // Without series nobody has led yet: there is nothing to tell, and no reason to fetch the whole engine.
+    if (series !== null) await this.queryStory(session);
     await this.queryDiagram(session);
     await this.queryHeat(session);
     if (this.isOpen('console')) {
@@ -131,7 +132,6 @@ export class Questions {
       (doc !== null && original !== null && holdsUntil(original, doc, commands) <= shownAt);
     if (!isWanted) return;
     const before = Math.ceil(shownAt);
-    const { accountOf, BUSY_KINDS, TURNING_KINDS } = await import('../story/account.ts');
     const turning = await this.door.trace({ ...EVERYTHING, before, limit: TURNINGS, kinds: TURNING_KINDS });
     const busy = await this.door.trace({ ...EVERYTHING, before, limit: BUSY, kinds: BUSY_KINDS });
     if (session === this.session) this.store.setState({ account: accountOf(turning.records, busy.records) });
@@ -164,7 +164,8 @@ export class Questions {
   }
 
   /** What the page itself knows of a thing that the engine has no page for, or that is gone. */
-  private inspectHere(ref: EntityRef): Inspection {
+  private async inspectHere(ref: EntityRef): Promise<Inspection> {
+    const { describe } = await import('../scene/describe.ts');
     const { frame, inspection } = this.store.getState();
     const words = frame === null ? null : describe(frame, ref);
     const title = words?.name ?? (inspection?.ref === ref ? inspection.title : ref);

@@ -150,7 +150,12 @@ export interface UiState {
   /** What is still to be said of the link's age: that its run may be another one, or from when on it is. Null: nothing, or it was read. */
   readonly linkNote: 'may-differ' | SimTime | null;
   readonly toasts: readonly Notice[];
-  readonly crash: { readonly error: string; readonly link: string; readonly keyframeAt: SimTime } | null;
+  readonly crash: {
+    readonly trouble: Trouble;
+    readonly error: string;
+    readonly link: string;
+    readonly keyframeAt: SimTime;
+  } | null;
 }
 
 export type UiStore = StoreApi<UiState>;
@@ -226,3 +231,6 @@ export const INITIAL: UiState = {
 export function createUiStore(initial: Partial<UiState> = {}): UiStore {
   return createStore<UiState>(() => ({ ...INITIAL, ...initial }));
 }
+
+/** Why the page cannot go on: a mistake of ours, a part that did not come, or a worker that the browser has ended. */
+export type Trouble = 'bug' | 'unfetched' | 'ended';

@@ -8,7 +8,7 @@ import { cellAt, layoutHeat, moved, placeAt } from '../scene/layout-heat.ts';
 import { heatColour, paintHeat } from '../scene/paint-heat.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { HeatBy, UiState } from '../state/store.ts';
-import { say } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
 import type { Paint } from './layer.tsx';
 import { coloursFor, Layer, useSize } from './layer.tsx';
 import { useListeners } from './listeners.ts';

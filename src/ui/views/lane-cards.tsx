@@ -2,7 +2,7 @@ import type { ChangefeedRow, Frame } from '../../model/frame.ts';
 import type { MapLayout } from '../scene/layout-map.ts';
 import { pdNowMs } from '../scene/layout-tide.ts';
 import { useUi } from '../state/context.ts';
-import { say } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
 import { Blame } from './cards/blame.tsx';
 import { CaptureCard } from './cards/capture-card.tsx';
 import { place } from './cards/card.tsx';

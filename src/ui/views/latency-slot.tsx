@@ -1,5 +1,5 @@
 import { Suspense } from 'react';
-import { say } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
 import { late } from './late.ts';
 import { useBegun } from './use-begun.ts';
 

@@ -17,7 +17,8 @@ import {
 import { usePage, useUi } from '../state/context.ts';
 import { CHART_WINDOW_US } from '../state/questions.ts';
 import type { UiState } from '../state/store.ts';
-import { say, tell } from '../strings/index.ts';
+import { tell } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
 import type { Paint } from './layer.tsx';
 import { coloursFor, Layer, useSize } from './layer.tsx';
 import { useListeners } from './listeners.ts';

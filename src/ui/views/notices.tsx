@@ -84,32 +84,43 @@ export function Toasts() {
   );
 }
 
-/** A bug of ours: said plainly, with the link that leads to the same moment. */
+/** Why the page cannot go on, and the way on; for a bug of ours with the link that leads to the same moment. */
 export function Crash() {
   const page = usePage();
   const crash = useUi((state) => state.crash);
   if (crash === null) return null;
+  const { title, text } = say.errors.troubles[crash.trouble];
+  const restart =
+    crash.keyframeAt > 0
+      ? say.errors.crashRestartAt(formatMoment(crash.keyframeAt))
+      : say.errors.crashRestart;
   return (
     <div
       role="alertdialog"
-      aria-label={say.errors.crashTitle}
+      aria-label={title}
       className="fixed inset-x-0 top-[60px] z-50 mx-auto w-[min(620px,calc(100vw-24px))] rounded-2xl border border-bad bg-panel p-5 shadow-float"
     >
-      <h2 className="chart-voice text-[22px] leading-[26px] text-bad">{say.errors.crashTitle}</h2>
-      <p className="mt-1 text-xs text-ink-2">{say.errors.crashText}</p>
+      <h2 className="chart-voice text-[22px] leading-[26px] text-bad">{title}</h2>
+      <p className="mt-1 text-xs text-ink-2">{text}</p>
       <pre className="num mt-3 max-h-[120px] overflow-auto rounded-md bg-shade p-2 text-2xs whitespace-pre-wrap">
         {crash.error}
       </pre>
-      <p className="num mt-2 text-2xs break-all text-ink-3 select-all">{crash.link}</p>
+      {crash.trouble === 'bug' && (
+        <p className="num mt-2 text-2xs break-all text-ink-3 select-all">{crash.link}</p>
+      )}
       <div className="mt-4 flex gap-2">
         <button type="button" className="btn btn-ink" onClick={() => page.restart()}>
-          {crash.keyframeAt > 0
-            ? say.errors.crashRestartAt(formatMoment(crash.keyframeAt))
-            : say.errors.crashRestart}
+          {crash.trouble === 'unfetched' ? say.errors.crashReload : restart}
         </button>
-        <button type="button" className="btn" onClick={() => void navigator.clipboard.writeText(crash.link)}>
-          {say.errors.crashCopy}
-        </button>
+        {crash.trouble === 'bug' && (
+          <button
+            type="button"
+            className="btn"
+            onClick={() => void navigator.clipboard.writeText(crash.link)}
+          >
+            {say.errors.crashCopy}
+          </button>
+        )}
       </div>
     </div>
   );

@@ -8,7 +8,7 @@ import { linkTrouble } from '../scene/layout-links.ts';
 import type { MapLayout } from '../scene/layout-map.ts';
 import { BUTTONS_MAX } from '../scene/layout-map.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
 import { useCalm } from './calm.ts';
 
 interface Scene {

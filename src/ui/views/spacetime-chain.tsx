@@ -1,6 +1,6 @@
 import type { SpaceTime, SpaceTimeItem } from '../../model/spacetime.ts';
 import type { Causality } from '../scene/causality.ts';
-import { say } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
 import { FamilyKey } from './family-key.tsx';
 
 /** From the root to the chosen message, each a step to go to. */

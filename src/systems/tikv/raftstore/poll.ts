@@ -1,3 +1,4 @@
+import { needsZones } from '../../../model/config.ts';
 import { regionTag } from '../../../model/effect.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import type { Context } from '../../../sim/actor.ts';
@@ -11,7 +12,7 @@ import type { Peer } from './peer.ts';
 import { proposeWrites } from './propose.ts';
 import { committedUnapplied, failReads, onReadStates } from './reads.ts';
 import { maxTsFromLog } from './region-max-ts.ts';
-import { needsZones, onPosting, readLog, tellZones } from './relaying.ts';
+import { onPosting, readLog, tellZones } from './relaying.ts';
 import { makeWantedSnapshot } from './snapshot.ts';
 import type { ApplyWork, RaftWrite, SnapshotWork, Store, WriteBatch } from './state.ts';
 import { onBecomeLeader, onCampaign } from './sync.ts';

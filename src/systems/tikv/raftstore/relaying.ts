@@ -1,4 +1,3 @@
-import type { SystemConfig } from '../../../model/config.ts';
 import { regionTag } from '../../../model/effect.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
@@ -11,11 +10,6 @@ import type { LogRead, Store } from './state.ts';
 /** What the raftstore does only where replicas pass entries on (docs/protocols.md#follower-replication). */
 
 const ASK_BYTES = 32;
-
-/** Whether anything that leaders do depends on where replicas are. */
-export function needsZones({ replication }: SystemConfig): boolean {
-  return replication.mode !== 'leader' || replication.groupCommit;
-}
 
 /** Soon again while some store is unknown, as after the start; then on a rhythm, because labels change. */
 export function askZones(s: Store, ctx: Context): void {

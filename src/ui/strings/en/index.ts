@@ -1,7 +1,4 @@
 import type { Said } from '../said.ts';
-import { captures } from './captures.ts';
-import { charts } from './charts.ts';
-import { diagrams } from './diagrams.ts';
 import { map } from './map.ts';
 import { share } from './share.ts';
 import { shell } from './shell.ts';
@@ -12,9 +9,6 @@ import { time } from './time.ts';
 export const en = {
   ...shell,
   ...map,
-  ...captures,
-  ...diagrams,
-  ...charts,
   ...time,
   ...share,
   ...story,

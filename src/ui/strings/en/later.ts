@@ -1,7 +1,10 @@
 import type { Said } from '../said.ts';
 import { acting } from './acting.ts';
 import { breaking } from './breaking.ts';
+import { captures } from './captures.ts';
+import { charts } from './charts.ts';
 import { compare } from './compare.ts';
+import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
 import type { Strings } from './index.ts';
 import { panels } from './panels.ts';
@@ -9,6 +12,9 @@ import { stories } from './stories.ts';
 
 /** The words of what opens later. */
 export const enLater = {
+  ...captures,
+  ...charts,
+  ...diagrams,
   ...panels,
   ...stories,
   ...explain,

@@ -65,9 +65,21 @@ export const shell = {
     badLink: (why: string) =>
       `This link cannot be opened: ${why.replace(/^link: /, '')}. Showing the default story.`,
     clipboard: 'The browser does not allow copying; here is the link:',
-    crashTitle: 'The simulator is wrong here',
-    crashText:
-      'This is a mistake in Raftide, not in the simulated system. The link below leads to the same moment.',
+    troubles: {
+      bug: {
+        title: 'The simulator is wrong here',
+        text: 'This is a mistake in Raftide, not in the simulated system. The link below leads to the same moment.',
+      },
+      unfetched: {
+        title: 'A part of the page did not arrive',
+        text: 'The server cannot be reached, or it has a newer Raftide by now. Load the page again when the server answers. Your run is kept.',
+      },
+      ended: {
+        title: 'The browser has ended the simulation',
+        text: 'Browsers do that when memory is short. Your run is kept, with all that you did.',
+      },
+    },
+    crashReload: 'Load the page again',
     crashCopy: 'Copy the link that reproduces it',
     crashRestart: 'Start again',
     crashRestartAt: (moment: string) => `Restart at ${moment}`,

@@ -1,7 +1,8 @@
 import type { ChangefeedRow, Frame } from '../../../model/frame.ts';
 import { age } from '../../format.ts';
 import type { Rect } from '../../scene/geometry.ts';
-import { say, tell } from '../../strings/index.ts';
+import { tell } from '../../strings/index.ts';
+import { say } from '../../strings/later.ts';
 import { place } from './card.tsx';
 
 export function Blame({ frame, box, feed }: { frame: Frame; box: Rect; feed: ChangefeedRow | undefined }) {

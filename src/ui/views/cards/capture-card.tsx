@@ -4,7 +4,7 @@ import { refTo } from '../../refs.ts';
 import { describe } from '../../scene/describe.ts';
 import type { Rect } from '../../scene/geometry.ts';
 import { known, tsMs } from '../../scene/layout-tide.ts';
-import { say } from '../../strings/index.ts';
+import { say } from '../../strings/later.ts';
 import { Card, Health } from './card.tsx';
 import { Zone } from './zone.tsx';
 

@@ -4,7 +4,7 @@ import { physicalMs } from '../../../model/ts.ts';
 import { age, count } from '../../format.ts';
 import { refTo } from '../../refs.ts';
 import type { Rect } from '../../scene/geometry.ts';
-import { say } from '../../strings/index.ts';
+import { say } from '../../strings/later.ts';
 import { Card, Health } from './card.tsx';
 
 export function DownstreamCard({

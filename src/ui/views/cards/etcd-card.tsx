@@ -3,7 +3,7 @@ import { formatDuration } from '../../../model/time.ts';
 import { refTo } from '../../refs.ts';
 import { describe } from '../../scene/describe.ts';
 import type { Rect } from '../../scene/geometry.ts';
-import { say } from '../../strings/index.ts';
+import { say } from '../../strings/later.ts';
 import { Card, Health } from './card.tsx';
 import { Zone } from './zone.tsx';
 

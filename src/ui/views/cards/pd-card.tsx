@@ -3,7 +3,8 @@ import { seconds, shortTs } from '../../format.ts';
 import { refTo } from '../../refs.ts';
 import { describe } from '../../scene/describe.ts';
 import type { Rect } from '../../scene/geometry.ts';
-import { say, tell } from '../../strings/index.ts';
+import { tell } from '../../strings/index.ts';
+import { say } from '../../strings/later.ts';
 import { Card, Health } from './card.tsx';
 import { Zone } from './zone.tsx';
 

@@ -5,7 +5,7 @@ import { age, count } from '../../format.ts';
 import { refTo } from '../../refs.ts';
 import { describe } from '../../scene/describe.ts';
 import type { Rect } from '../../scene/geometry.ts';
-import { say } from '../../strings/index.ts';
+import { say } from '../../strings/later.ts';
 import { Card, Health } from './card.tsx';
 
 /** A line of the card takes this much, px; its head and its edges about two of them. */

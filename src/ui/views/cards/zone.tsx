@@ -1,7 +1,7 @@
 import type { AzId } from '../../../model/ids.ts';
 import type { Frame } from '../../../model/frame.ts';
 import { isCut } from '../../scene/paint-zones.ts';
-import { say } from '../../strings/index.ts';
+import { say } from '../../strings/later.ts';
 
 /** The zone a server stands in, which the lane draws outside all zones, and whether that zone is cut off. */
 export function Zone({ frame, az }: { frame: Frame; az: AzId | undefined }) {

@@ -11,11 +11,13 @@ import { piecesOf } from '../../story/marked.ts';
 import { BEHIND_US, goToCaption } from '../../story/next-caption.ts';
 import { say } from '../../strings/index.ts';
 import { late } from '../late.ts';
+import { useBegun } from '../use-begun.ts';
 
 const BreakOffer = late(async () => (await import('../breaking/break-offer.tsx')).BreakOffer);
 
 /** Play, where the story stands, and what to do next. */
 export function StoryFoot({ captions }: { captions: readonly StoryCaption[] }) {
+  const begun = useBegun();
   const { controller } = usePage();
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
@@ -78,9 +80,7 @@ export function StoryFoot({ captions }: { captions: readonly StoryCaption[] }) {
         ))}
       </nav>
       <span className="story-offers">
-        <Suspense fallback={null}>
-          <BreakOffer />
-        </Suspense>
+        <Suspense fallback={null}>{begun && <BreakOffer />}</Suspense>
         {offers.map(({ words, action }, index) => (
           <button
             key={words}

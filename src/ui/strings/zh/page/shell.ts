@@ -63,8 +63,18 @@ export const shell: Said<typeof english> = {
     engineStopped: '引擎已停止',
     badLink: (why) => `这个链接打不开：${why.replace(/^link: /, '')}。现在显示默认故事。`,
     clipboard: '浏览器不允许复制；链接在此：',
-    crashTitle: '模拟器在这里出错了',
-    crashText: '这是 Raftide 的错误，不是被模拟的系统的错误。下面的链接会到达同一时刻。',
+    troubles: {
+      bug: {
+        title: '模拟器在这里出错了',
+        text: '这是 Raftide 的错误，不是被模拟的系统的错误。下面的链接会到达同一时刻。',
+      },
+      unfetched: {
+        title: '页面的一部分没有到达',
+        text: '连不上服务器，或者它已有更新的 Raftide。服务器有响应时请重新加载页面。你的运行会保留。',
+      },
+      ended: { title: '浏览器结束了模拟', text: '内存不足时浏览器会这样做。你的运行和所有操作都已保留。' },
+    },
+    crashReload: '重新加载页面',
     crashCopy: '复制能重现它的链接',
     crashRestart: '重新开始',
     crashRestartAt: (moment) => `从 ${moment} 重新开始`,
