@@ -1,7 +1,6 @@
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
 import { ListChunks } from './chunks.ts';
-import { EffectiveWrites } from './effective-writes.ts';
 
 /** What a key held from `ts` on. */
 export interface AckedVersion {
@@ -17,13 +16,7 @@ export type Visit = (key: number, version: AckedVersion) => void;
 
 /** Of every upstream key what a client was told is written, and what took effect since then without anybody being told. */
 export class AckedVersions {
-  static readonly kinds = [
-    ...EffectiveWrites.kinds,
-    'client.invoked',
-    'client.acked',
-    'client.failed',
-    'client.unknown',
-  ] as const;
+  static readonly kinds = ['client.invoked', 'client.acked', 'client.failed', 'client.unknown'] as const;
 
   private acked = new ListChunks<AckedVersion>();
   /** Few keys have any at a time. */

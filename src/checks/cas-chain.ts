@@ -4,8 +4,7 @@ import type { Basis } from './basis.ts';
 import { brief } from './brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import type { Applied, Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
 
 const INFO = {
@@ -15,7 +14,7 @@ const INFO = {
     'Of a key that is written by compare-and-swap alone, each swap expected the value that the one before it wrote, in the order of effects and of timestamps alike.',
   source: 'tikv: src/storage/txn/commands/compare_and_swap.rs; tikv#13550',
   only: 'compare-and-swap',
-  kinds: [...EffectiveWrites.kinds, 'client.invoked', 'client.acked', 'client.failed'],
+  kinds: ['client.invoked', 'client.acked', 'client.failed'],
 } as const satisfies CheckInfo;
 
 interface Swap {

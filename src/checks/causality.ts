@@ -4,8 +4,7 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { NumberChunks } from './chunks.ts';
-import type { Applied, Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
 
 const INFO = {
@@ -14,7 +13,7 @@ const INFO = {
   words:
     'A write of a key that began after another write of that key was acknowledged gets a larger timestamp.',
   source: 'rfcs: text/0069-api-v2.md',
-  kinds: [...EffectiveWrites.kinds, 'client.invoked', 'client.acked', 'client.failed'],
+  kinds: ['client.invoked', 'client.acked', 'client.failed'],
 } as const satisfies CheckInfo;
 
 /** A put or delete that began: no write of it may have a timestamp at or below `floor`. */

@@ -70,7 +70,9 @@ export interface Check extends CheckInfo {
   /** Comparisons made so far that could have failed. */
   readonly evaluations: number;
   /** It judges something with the next record, of whatever kind: at the end of a queue item, or when some time has passed. */
-  readonly waits: boolean;
+  readonly waits?: boolean;
+  /** It reads every record with which a write took effect, of whatever kind. */
+  readonly readsWrites: boolean;
   observe(record: TraceRecord, report: Report): void;
   /** Of the one check that compares clusters: how they compare right now, null before there is a changefeed. */
   comparison?(): Comparison | null;
@@ -97,23 +99,18 @@ export abstract class CheckBase implements Check {
   readonly source: string;
   readonly only?: string;
   readonly kinds: readonly TraceKind[];
+  readonly readsWrites: boolean;
   evaluations = 0;
 
-  /** `effects`: where it learns what took effect, which is known when a queue item is over. */
-  constructor(
-    info: CheckInfo,
-    private readonly effects: { readonly waits: boolean } | null = null,
-  ) {
+  /** `writes`: where it learns what took effect. */
+  constructor(info: CheckInfo, writes: Basis['writes'] | null = null) {
+    this.readsWrites = writes !== null;
     this.id = info.id;
     this.title = info.title;
     this.words = info.words;
     this.source = info.source;
     this.kinds = info.kinds;
     if (info.only !== undefined) this.only = info.only;
-  }
-
-  get waits(): boolean {
-    return this.effects !== null && this.effects.waits;
   }
 
   abstract observe(record: TraceRecord, report: Report): void;

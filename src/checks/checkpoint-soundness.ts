@@ -9,8 +9,7 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { NumberChunks } from './chunks.ts';
-import type { Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
 
 const INFO = {
@@ -19,7 +18,7 @@ const INFO = {
   words:
     'When a changefeed publishes a checkpoint, the recovery cluster shows every upstream change up to it, or a later one of the same key. A change that an incremental scan skipped, because a newer one had replaced it, is owed no more; the newer one is.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv: components/cdc/src/initializer.rs',
-  kinds: [...EffectiveWrites.kinds, ...ChangefeedScopes.kinds, 'cdc.sent'],
+  kinds: [...ChangefeedScopes.kinds, 'cdc.sent'],
 } as const satisfies CheckInfo;
 
 // The package is CommonJS: bundlers hand over its class directly, Node's own loader wraps it.

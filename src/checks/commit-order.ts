@@ -1,8 +1,8 @@
-import type { RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { onStore } from './on-store.ts';
 
 const INFO = {
   id: 'commit-order',
@@ -21,20 +21,18 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** What one peer has told of itself. Replaced, never changed. */
+/** What one peer has told of itself. */
 interface Position {
-  readonly committed: number;
-  readonly applied: number;
-  readonly persisted: number;
-  readonly leads: boolean;
+  committed: number;
+  applied: number;
+  persisted: number;
+  leads: boolean;
   /** What was committed while it led: that may be applied before its own disk has it. */
-  readonly ledTo: number;
+  ledTo: number;
 }
 
-const NOTHING: Position = { committed: 0, applied: 0, persisted: 0, leads: false, ledTo: 0 };
-
 class CommitOrder extends CheckBase {
-  private positions = new Map<StoreId, Map<RegionId, Position>>();
+  private positions = new Map<number, Position>();
 
   constructor() {
     super(INFO);
@@ -42,64 +40,42 @@ class CommitOrder extends CheckBase {
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     const { event } = record;
+    const { region, store } = event;
+    const peer = onStore(store, region);
+    const at = this.positions.get(peer) ?? this.begin(peer, 0, 0, 0);
     switch (event.kind) {
-      case 'raft.committed': {
-        const at = this.at(event.store, event.region);
+      case 'raft.committed':
         this.evaluations++;
-        const { region, store, index } = event;
-        if (index < at.committed) {
-          const says = ['commit-order.commit-fell', region, store, at.committed, index] as const;
+        if (event.index < at.committed) {
+          const says = ['commit-order.commit-fell', region, store, at.committed, event.index] as const;
           report(this.violation(record, region, store, says));
         }
-        const ledTo = at.leads ? event.index : at.ledTo;
-        this.set(event.store, event.region, { ...at, committed: event.index, ledTo });
+        at.committed = event.index;
+        if (at.leads) at.ledTo = event.index;
         return;
-      }
-      case 'raft.role-changed': {
-        const at = this.at(event.store, event.region);
-        this.set(event.store, event.region, { ...at, leads: event.role === 'leader' });
+      case 'raft.role-changed':
+        at.leads = event.role === 'leader';
         return;
-      }
-      case 'raft.persisted': {
-        const at = this.at(event.store, event.region);
-        this.set(event.store, event.region, { ...at, persisted: event.index });
+      case 'raft.persisted':
+        at.persisted = event.index;
         return;
-      }
       case 'raft.applied': {
-        const at = this.at(event.store, event.region);
         const last = event.from + event.terms.length - 1;
         this.evaluations++;
         const says = complaintAbout(event, last, at);
-        if (says !== null) report(this.violation(record, event.region, event.store, says));
-        this.set(event.store, event.region, { ...at, applied: last });
+        if (says !== null) report(this.violation(record, region, store, says));
+        at.applied = last;
         return;
       }
-      case 'raft.snapshot-applied': {
-        const { index } = event;
+      case 'raft.snapshot-applied':
         // While it was on its way to the disk, later entries may have come and been committed.
-        const { committed } = this.at(event.store, event.region);
-        this.set(event.store, event.region, {
-          committed: Math.max(committed, index),
-          applied: index,
-          persisted: index,
-          leads: false,
-          ledTo: 0,
-        });
+        this.begin(peer, Math.max(at.committed, event.index), event.index, event.index);
         return;
-      }
       case 'raft.recovered':
-        this.set(event.store, event.region, {
-          committed: event.commit,
-          applied: event.applied,
-          persisted: event.last,
-          leads: false,
-          ledTo: 0,
-        });
+        this.begin(peer, event.commit, event.applied, event.last);
         return;
       case 'region.destroyed':
-        this.positions.get(event.store)?.delete(event.region);
-        return;
-      default:
+        this.positions.delete(peer);
         return;
     }
   }
@@ -107,21 +83,14 @@ class CommitOrder extends CheckBase {
   clone(): CommitOrder {
     const copy = new CommitOrder();
     copy.evaluations = this.evaluations;
-    for (const [store, regions] of this.positions) copy.positions.set(store, new Map(regions));
+    for (const [peer, position] of this.positions) copy.positions.set(peer, { ...position });
     return copy;
   }
 
-  private at(store: StoreId, region: RegionId): Position {
-    return this.positions.get(store)?.get(region) ?? NOTHING;
-  }
-
-  private set(store: StoreId, region: RegionId, position: Position): void {
-    let regions = this.positions.get(store);
-    if (regions === undefined) {
-      regions = new Map();
-      this.positions.set(store, regions);
-    }
-    regions.set(region, position);
+  private begin(peer: number, committed: number, applied: number, persisted: number): Position {
+    const position = { committed, applied, persisted, leads: false, ledTo: 0 };
+    this.positions.set(peer, position);
+    return position;
   }
 }
 

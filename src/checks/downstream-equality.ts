@@ -8,8 +8,7 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, Comparison, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { NumberChunks } from './chunks.ts';
-import type { Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
 import { MortalVersions } from './mortal-versions.ts';
 import type { MortalVersion } from './mortal-versions.ts';
@@ -20,7 +19,7 @@ const INFO = {
   words:
     'Once writes have stopped and the checkpoint has passed them, the recovery cluster holds the same keys and values as upstream.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
-  kinds: [...EffectiveWrites.kinds, ...ChangefeedScopes.kinds],
+  kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained'],
 } as const satisfies CheckInfo;
 
 interface Early extends MortalVersion {

@@ -84,30 +84,36 @@ export abstract class EffectiveProposals<P extends Entry> {
    * each is told the same, and the work is done once.
    */
   observe(record: TraceRecord, visit: (write: P, applied: Applied) => void): void {
+    if (this.tookEffect(record)) for (const { write, applied } of this.found) visit(write, applied);
+  }
+
+  /** Whether this record, the next or the same again, tells that something did. */
+  tookEffect(record: TraceRecord): boolean {
     if (record.n !== this.newest) {
       this.newest = record.n;
       this.found = this.take(record);
     }
-    for (const { write, applied } of this.found) visit(write, applied);
+    return this.found.length > 0;
   }
 
   private take(record: TraceRecord): readonly Effective<P>[] {
     let found: readonly Effective<P>[] = NOTHING;
-    const first = this.held[0];
-    if (first !== undefined && (first.record.item !== record.item || record.event.kind === 'run.drained')) {
+    if (this.waits && (this.held[0]?.record.item !== record.item || record.event.kind === 'run.drained')) {
       found = this.flush();
     }
     const event = record.event;
     switch (event.kind) {
       case 'raft.applied': {
         const region = this.regions.get(event.region);
-        if (region === undefined || event.from + event.terms.length - 1 <= region.applied) return found;
-        this.held.push({ record, event });
+        const last = event.from + event.terms.length - 1;
+        if (region === undefined || last <= region.applied) return found;
+        if (region.pending.size === 0) region.applied = last;
+        else this.held.push({ record, event });
         return found;
       }
       case 'region.updated': {
         const region = this.regionOf(event.region);
-        const newest = region.steps[region.steps.length - 1];
+        const newest = region.steps.at(-1);
         if (newest === undefined) region.steps = [{ index: 0, version: event.version }];
         else if (event.version > newest.version) {
           region.steps = [...region.steps, { index: event.index, version: event.version }];

@@ -1,4 +1,5 @@
-import type { EventOf, TraceRecord } from '../model/trace.ts';
+import type { RegionId, StoreId } from '../model/ids.ts';
+import type { Ts } from '../model/ts.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 
@@ -19,22 +20,23 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** One write of one store between its lock and its end. */
+/** A write that has its timestamp, and was neither applied nor refused. */
 interface InFlight {
-  readonly store: number;
-  readonly region: number;
+  readonly region: RegionId;
   readonly request: number;
-  /** Of the lock, 0 while there is none; of the data, 0 before the stamp. */
-  readonly lockTs: number;
-  readonly dataTs: number;
   /** Place in the log, 0 before it is proposed. */
-  readonly index: number;
+  index: number;
+}
+
+interface StoreWrites {
+  /** Timestamps of locks whose writes have none yet, by request. */
+  readonly locked: Map<number, Ts>;
+  /** By the timestamp of the data. */
+  readonly stamped: Map<Ts, InFlight>;
 }
 
 class KeyGuard extends CheckBase {
-  /** By store and timestamp of the data; a write that is locked and not stamped stands in `locked`. */
-  private stamped = new Map<string, InFlight>();
-  private locked = new Map<string, InFlight>();
+  private stores = new Map<StoreId, StoreWrites>();
 
   constructor() {
     super(INFO);
@@ -42,29 +44,56 @@ class KeyGuard extends CheckBase {
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     const { event } = record;
+    if (event.kind === 'process.crashed') {
+      // Everything in memory is gone, the writes with it.
+      for (const store of this.stores.keys())
+        if (event.process === `store-${store}`) this.stores.delete(store);
+      return;
+    }
+    const { region, store } = event;
+    const { locked, stamped } = this.writesOf(store);
     switch (event.kind) {
       case 'raw.locked':
-        this.onLocked(event);
+        locked.set(event.request, event.ts);
         return;
-      case 'raw.stamped':
-        this.onStamped(event, record, report);
+      case 'raw.stamped': {
+        const { request, ts } = event;
+        const lockTs = locked.get(request) ?? 0;
+        locked.delete(request);
+        stamped.set(ts, { region, request, index: 0 });
+        this.evaluations++;
+        if (lockTs > 0 && lockTs < ts) return;
+        const what = lockTs === 0 ? 'key-guard.no-lock' : 'key-guard.lock-not-earlier';
+        report(this.violation(record, region, store, [what, region, request, store, ts]));
         return;
+      }
       case 'raw.proposed': {
-        const write = this.stamped.get(id(event.store, event.ts));
-        if (write !== undefined) this.put({ ...write, index: event.index });
+        const write = stamped.get(event.ts);
+        if (write !== undefined) write.index = event.index;
         return;
       }
       case 'raw.unlocked':
-        this.onUnlocked(event, record, report);
+        if (!stamped.delete(event.ts)) return;
+        this.evaluations++;
+        report(
+          this.violation(record, region, store, [
+            'key-guard.dropped-early',
+            region,
+            store,
+            event.request,
+            event.ts,
+          ]),
+        );
         return;
       case 'raft.applied':
-        this.onApplied(event.store, event.region, event.from + event.terms.length - 1);
+        // From now on observers have it, and the lock may go.
+        for (const [ts, write] of stamped)
+          if (write.region === region && write.index > 0 && write.index < event.from + event.terms.length)
+            stamped.delete(ts);
         return;
       case 'raw.refused':
-        this.onRefused(event);
-        return;
-      case 'process.crashed':
-        this.onCrashed(event.process);
+        locked.delete(event.request);
+        for (const [ts, write] of stamped) if (write.request === event.request) stamped.delete(ts);
         return;
     }
   }
@@ -72,67 +101,19 @@ class KeyGuard extends CheckBase {
   clone(): KeyGuard {
     const copy = new KeyGuard();
     copy.evaluations = this.evaluations;
-    copy.stamped = new Map(this.stamped);
-    copy.locked = new Map(this.locked);
+    for (const [store, { locked, stamped }] of this.stores)
+      copy.stores.set(store, {
+        locked: new Map(locked),
+        stamped: new Map([...stamped].map(([ts, write]) => [ts, { ...write }])),
+      });
     return copy;
   }
 
-  private onLocked({ store, region, request, ts }: EventOf<'raw.locked'>): void {
-    this.locked.set(id(store, request), { store, region, request, lockTs: ts, dataTs: 0, index: 0 });
+  private writesOf(store: StoreId): StoreWrites {
+    let writes = this.stores.get(store);
+    if (writes === undefined) this.stores.set(store, (writes = { locked: new Map(), stamped: new Map() }));
+    return writes;
   }
-
-  private onStamped(event: EventOf<'raw.stamped'>, record: TraceRecord, report: Report): void {
-    this.evaluations++;
-    const { store, region, request, ts } = event;
-    const lock = this.locked.get(id(store, request));
-    this.locked.delete(id(store, request));
-    const lockTs = lock?.lockTs ?? 0;
-    this.put({ store, region, request, lockTs, dataTs: ts, index: 0 });
-    if (lockTs > 0 && lockTs < ts) return;
-    const what = lockTs === 0 ? 'key-guard.no-lock' : 'key-guard.lock-not-earlier';
-    report(this.violation(record, region, store, [what, region, request, store, ts]));
-  }
-
-  private onUnlocked(event: EventOf<'raw.unlocked'>, record: TraceRecord, report: Report): void {
-    const write = this.stamped.get(id(event.store, event.ts));
-    if (write === undefined) return;
-    this.evaluations++;
-    this.stamped.delete(id(event.store, event.ts));
-    const { region, store, request, ts } = event;
-    report(this.violation(record, region, store, ['key-guard.dropped-early', region, store, request, ts]));
-  }
-
-  /** Applied: from now on observers have it, and the lock may go. */
-  private onApplied(store: number, region: number, upTo: number): void {
-    for (const write of this.stamped.values()) {
-      if (write.store === store && write.region === region && write.index > 0 && write.index <= upTo)
-        this.stamped.delete(id(store, write.dataTs));
-    }
-  }
-
-  private onRefused({ store, request }: EventOf<'raw.refused'>): void {
-    this.locked.delete(id(store, request));
-    for (const write of this.stamped.values()) {
-      if (write.store === store && write.request === request) this.stamped.delete(id(store, write.dataTs));
-    }
-  }
-
-  /** Everything in memory is gone, the writes with it. */
-  private onCrashed(process: string): void {
-    for (const write of [...this.stamped.values(), ...this.locked.values()]) {
-      if (process !== `store-${write.store}`) continue;
-      this.stamped.delete(id(write.store, write.dataTs));
-      this.locked.delete(id(write.store, write.request));
-    }
-  }
-
-  private put(write: InFlight): void {
-    this.stamped.set(id(write.store, write.dataTs), write);
-  }
-}
-
-function id(store: number, number: number): string {
-  return `${store}/${number}`;
 }
 
 export const keyGuard: CheckSpec = { ...INFO, create: () => new KeyGuard() };

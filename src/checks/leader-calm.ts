@@ -61,7 +61,7 @@ class LeaderCalm extends CheckBase {
     super(INFO);
   }
 
-  override get waits(): boolean {
+  get waits(): boolean {
     return this.replaced.size > 0;
   }
 
@@ -77,7 +77,8 @@ class LeaderCalm extends CheckBase {
         return;
       case 'raft.committed': {
         const leader = this.leaders.get(event.region);
-        if (leader?.store === event.store) this.leaders.set(event.region, { ...leader, heardAt: record.at });
+        if (leader?.store === event.store)
+          this.leaders.set(event.region, { store: leader.store, term: leader.term, heardAt: record.at });
         break;
       }
       case 'region.destroyed':

@@ -201,14 +201,19 @@ function firstMissing(log: TermRuns, run: Committed): number {
 }
 
 function extend(committed: Committed[], run: Committed): void {
-  const tail = committed[committed.length - 1];
+  const tail = committed.at(-1);
   if (
     tail !== undefined &&
     tail.term === run.term &&
     tail.committedIn === run.committedIn &&
     tail.end + 1 === run.start
   ) {
-    committed[committed.length - 1] = { ...tail, end: run.end };
+    committed[committed.length - 1] = {
+      start: tail.start,
+      end: run.end,
+      term: run.term,
+      committedIn: run.committedIn,
+    };
   } else {
     committed.push(run);
   }

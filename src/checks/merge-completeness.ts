@@ -3,6 +3,7 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { onStore } from './on-store.ts';
 
 const INFO = {
   id: 'merge-completeness',
@@ -39,7 +40,7 @@ interface Late {
 
 class MergeCompleteness extends CheckBase {
   /** Last entry applied, by store and Region; absent where there is no peer. */
-  private applied = new Map<string, number>();
+  private applied = new Map<number, number>();
   private prepared = new Map<RegionId, Prepared>();
   private late = new Map<RegionId, ReadonlyMap<number, Late>>();
 
@@ -54,13 +55,13 @@ class MergeCompleteness extends CheckBase {
         this.onApplied(event, record, report);
         return;
       case 'raft.snapshot-applied':
-        this.applied.set(`${event.store}/${event.region}`, event.index);
+        this.applied.set(onStore(event.store, event.region), event.index);
         return;
       case 'raft.recovered':
-        this.applied.set(`${event.store}/${event.region}`, event.applied);
+        this.applied.set(onStore(event.store, event.region), event.applied);
         return;
       case 'region.destroyed':
-        this.applied.delete(`${event.store}/${event.region}`);
+        this.applied.delete(onStore(event.store, event.region));
         return;
       case 'region.updated':
         if (event.reason === 'prepare-merge')
@@ -88,7 +89,7 @@ class MergeCompleteness extends CheckBase {
 
   private onApplied(event: EventOf<'raft.applied'>, record: TraceRecord, report: Report): void {
     const last = event.from + event.terms.length - 1;
-    this.applied.set(`${event.store}/${event.region}`, last);
+    this.applied.set(onStore(event.store, event.region), last);
     const late = this.late.get(event.region);
     if (late === undefined) return;
     for (let i = 0; i < event.terms.length; i++) {
@@ -117,7 +118,7 @@ class MergeCompleteness extends CheckBase {
 
   private onCommitted(event: EventOf<'region.merge-committed'>, record: TraceRecord, report: Report): void {
     this.evaluations++;
-    const applied = this.applied.get(`${event.store}/${event.source}`);
+    const applied = this.applied.get(onStore(event.store, event.source));
     if (applied !== undefined && applied >= event.sourceIndex) return;
     const merge = [event.store, event.region, event.source, event.sourceIndex] as const;
     const says: ViolationStatement =

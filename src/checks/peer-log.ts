@@ -1,4 +1,5 @@
 import type { TraceEvent } from '../model/trace.ts';
+import { onStore } from './on-store.ts';
 import { TermRuns } from './term-runs.ts';
 
 interface Append {
@@ -31,10 +32,9 @@ export class PeerLog {
       }
     }
     for (let i = 0; i <= upTo; i++) {
-      const write = this.writing[i] as Append;
+      const write = this.writing.shift() as Append;
       this.durable.append(write.from, write.terms);
     }
-    if (upTo >= 0) this.writing = this.writing.slice(upTo + 1);
   }
 
   /** Writes reach the disk in order: what is still being written came behind the snapshot. */
@@ -81,21 +81,12 @@ export class PeerLogs {
     'region.destroyed',
   ] as const;
 
-  /** Region, then store. */
-  private readonly logs = new Map<number, Map<number, PeerLog>>();
+  private readonly logs = new Map<number, PeerLog>();
 
   /** The log of this peer; a fresh one when nothing is known of it. */
   of(region: number, store: number): PeerLog {
-    let stores = this.logs.get(region);
-    if (stores === undefined) {
-      stores = new Map();
-      this.logs.set(region, stores);
-    }
-    let log = stores.get(store);
-    if (log === undefined) {
-      log = new PeerLog();
-      stores.set(store, log);
-    }
+    let log = this.logs.get(onStore(store, region));
+    if (log === undefined) this.logs.set(onStore(store, region), (log = new PeerLog()));
     return log;
   }
 
@@ -117,18 +108,14 @@ export class PeerLogs {
         this.of(event.region, event.store).compacted(event.index);
         return;
       case 'region.destroyed':
-        this.logs.get(event.region)?.delete(event.store);
+        this.logs.delete(onStore(event.store, event.region));
         return;
     }
   }
 
   clone(): PeerLogs {
     const copy = new PeerLogs();
-    for (const [region, stores] of this.logs) {
-      const logs = new Map<number, PeerLog>();
-      for (const [store, log] of stores) logs.set(store, log.clone());
-      copy.logs.set(region, logs);
-    }
+    for (const [peer, log] of this.logs) copy.logs.set(peer, log.clone());
     return copy;
   }
 }

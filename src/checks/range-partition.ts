@@ -66,7 +66,7 @@ class RangePartition extends CheckBase {
     super(INFO);
   }
 
-  override get waits(): boolean {
+  get waits(): boolean {
     return this.pending !== null;
   }
 

@@ -7,7 +7,7 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { NumberChunks } from './chunks.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { EffectiveWrites } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
 
 const INFO = {
@@ -17,7 +17,7 @@ const INFO = {
     'Where stores have clocks of their own, whoever comes to lead a Region has its clock above every write that took effect in it.',
   source: 'rfcs#86, first draft',
   only: 'stores with hybrid clocks',
-  kinds: [...EffectiveWrites.kinds, 'ts.led'],
+  kinds: ['region.updated', 'ts.led'],
 } as const satisfies CheckInfo;
 
 class RegionMaxTs extends CheckBase {
@@ -37,8 +37,8 @@ class RegionMaxTs extends CheckBase {
     this.writes = writes;
   }
 
-  override get waits(): boolean {
-    return this.waiting !== null || super.waits;
+  get waits(): boolean {
+    return this.waiting !== null;
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {

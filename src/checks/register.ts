@@ -49,6 +49,7 @@ interface View {
 export const ABSENT = 0;
 const OPEN_MAX = 14;
 const STATES_MAX = 4_000;
+const NONE: readonly never[] = [];
 
 export const START: RegisterState = {
   open: [],
@@ -62,24 +63,32 @@ export function begin(register: RegisterState, operation: Operation): RegisterSt
   if (register.open.length >= OPEN_MAX) return GIVEN_UP;
   const open = [...register.open, operation];
   const reads = operation.op === 'get' || operation.op === 'cas';
-  if (!reads) return { ...register, open };
+  if (!reads) return { open, states: register.states, givenUp: false };
   const states = register.states.map((state) => ({
-    ...state,
+    value: state.value,
+    done: state.done,
     views: [...state.views, { id: operation.id, values: [state.value] }],
   }));
-  return { ...register, open, states };
+  return { open, states, givenUp: false };
 }
 
 /** The operation was answered so. No states left: nothing explains it. */
 export function answer(register: RegisterState, operation: Operation, outcome: Outcome): RegisterState {
   const writes = operation.op === 'put' || operation.op === 'delete' || outcome.swapped;
   const others = register.open.filter((other) => other.id !== operation.id);
+  const explain = (state: Possible) =>
+    writes ? afterWrite(state, operation) : afterRead(state, operation, outcome);
+  // Most operations have their key to themselves.
+  const only =
+    others.length === 0 && register.states.length === 1 ? explain(register.states[0] as Possible) : null;
+  if (only !== null)
+    return { open: NONE, states: [{ value: only.value, done: NONE, views: NONE }], givenUp: false };
   const writers = others.filter((other) => other.op !== 'get');
   const found = new Map<string, Possible>();
   const met = new Set<string>();
   const waiting: Possible[] = [...register.states];
   for (let state = waiting.pop(); state !== undefined; state = waiting.pop()) {
-    const explained = writes ? afterWrite(state, operation) : afterRead(state, operation, outcome);
+    const explained = explain(state);
     if (explained !== null) found.set(nameOf(explained), explained);
     // Whoever has its explanation needs no more of the open writes; a write may still have others just before it.
     if (explained !== null && (!writes || state.done.includes(operation.id))) continue;
@@ -150,7 +159,7 @@ function forget(state: Possible, id: number): Possible {
 
 /** So that a state has one name, whatever the order of effects was. */
 function ascending(numbers: readonly number[], more: number): readonly number[] {
-  return [...numbers, more].sort((a, b) => a - b);
+  return numbers.length === 0 ? [more] : [...numbers, more].sort((a, b) => a - b);
 }
 
 function nameOf({ value, done, views }: Possible): string {

@@ -198,7 +198,7 @@ class ResolvedTsProgress extends CheckBase {
   }
 
   private judgeOrphans(record: TraceRecord, report: Report): void {
-    for (const [name, since] of [...this.orphans]) {
+    for (const [name, since] of this.orphans) {
       const known = this.subscriptions.get(name);
       if (known === undefined || !this.isCalm(known.store, since, record.at)) continue;
       this.orphans.delete(name);

@@ -89,7 +89,7 @@ class ResolvedTsQuorum extends CheckBase {
   }
 
   private onGranted(grant: Grant): void {
-    const newest = this.grants[this.grants.length - 1];
+    const newest = this.grants.at(-1);
     if (newest === undefined || grant.last > newest.last) this.grants = append(this.grants, grant);
   }
 

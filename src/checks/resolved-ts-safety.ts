@@ -8,8 +8,7 @@ import type { SubscriptionState } from '../model/words/violations/capture.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import type { Applied, Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
 import { RangeMap } from './range-map.ts';
 
 const INFO = {
@@ -19,7 +18,8 @@ const INFO = {
     'After a store published a resolved ts for a range, no write with that or a smaller timestamp takes effect there or is sent for the first time. Each subscription’s resolved ts only grows, and begins after its scan.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#12156',
   kinds: [
-    ...EffectiveWrites.kinds,
+    'region.updated',
+    'raft.applied',
     'region.destroyed',
     'raft.snapshot-applied',
     'raft.recovered',

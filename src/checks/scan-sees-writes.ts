@@ -17,7 +17,13 @@ const INFO = {
     'A scan returns keys of its range in order and each once, with a value that the key held at some moment of the scan, and leaves out none that was there all the time.',
   source: 'client-go: rawkv/rawkv.go (each Region answers for its own moment)',
   only: 'scans',
-  kinds: [...AckedVersions.kinds, 'client.scan-began', 'client.scan-failed', 'client.scanned'],
+  kinds: [
+    ...AckedVersions.kinds,
+    'raw.proposed',
+    'client.scan-began',
+    'client.scan-failed',
+    'client.scanned',
+  ],
 } as const satisfies CheckInfo;
 
 /** A scan under way: what was acknowledged when it began, and what has taken effect since. */
@@ -119,7 +125,7 @@ class ScanSeesWrites extends CheckBase {
     const { asked, range } = scan;
     const returned = new Set(found);
     // Beyond the last one it was not asked for more.
-    const last = found.length < asked.limit ? undefined : found[found.length - 1];
+    const last = found.length < asked.limit ? undefined : found.at(-1);
     const end = last === undefined ? null : encodeRawKey(last);
     let missing: string | null = null;
     for (let id = 0; id < this.basis.keys.size; id++) {

@@ -3,8 +3,7 @@ import type { SimTime } from '../model/time.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import type { Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { EffectiveWrites, Proposal } from './effective-writes.ts';
 
 const INFO = {
   id: 'single-writer',
@@ -12,7 +11,7 @@ const INFO = {
   words:
     'Once a write of the capture that took a span over has taken effect on the recovery cluster, no write of a former holder does any more.',
   source: 'tiflow#6550; tiflow#9440',
-  kinds: [...EffectiveWrites.kinds, 'sink.sent', 'span.table-state'],
+  kinds: ['sink.sent', 'span.table-state'],
 } as const satisfies CheckInfo;
 
 /** A request of a capture, and the how-manieth holder of the span it was when it sent it. */

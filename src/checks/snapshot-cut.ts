@@ -8,8 +8,7 @@ import type { Ts } from '../model/ts.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import type { Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { EffectiveWrites, Proposal } from './effective-writes.ts';
 
 const INFO = {
   id: 'snapshot-cut',
@@ -18,7 +17,6 @@ const INFO = {
     'What a subscription gets from the stream is exactly what was applied behind its snapshot: each change once, in the order of the log, none of an earlier observation, and all up to a resolved ts before that is published.',
   source: 'tikv: components/cdc/src/initializer.rs',
   kinds: [
-    ...EffectiveWrites.kinds,
     'cdc.subscribed',
     'cdc.snapshot-taken',
     'cdc.sent',
@@ -47,13 +45,13 @@ interface Subscription {
   readonly cut: number;
   /** Some writes behind the snapshot were forgotten before it was taken: what is sent may be unknown. */
   readonly partial: boolean;
-  readonly expected: readonly Write[];
+  readonly expected: Write[];
 }
 
 interface Recent {
-  readonly writes: readonly Write[];
+  writes: Write[];
   /** Writes up to here are forgotten. */
-  readonly forgotten: number;
+  forgotten: number;
 }
 
 const NOTHING: Recent = { writes: [], forgotten: 0 };
@@ -108,8 +106,10 @@ class SnapshotCut extends CheckBase {
   clone(basis: Basis): SnapshotCut {
     const copy = new SnapshotCut(basis);
     copy.evaluations = this.evaluations;
-    copy.recent = new Map(this.recent);
-    copy.subscriptions = new Map(this.subscriptions);
+    for (const [region, { writes, forgotten }] of this.recent)
+      copy.recent.set(region, { writes: writes.slice(), forgotten });
+    for (const [name, each] of this.subscriptions)
+      copy.subscriptions.set(name, { ...each, expected: each.expected.slice() });
     copy.ofRegion = new Map(this.ofRegion);
     return copy;
   }
@@ -118,18 +118,17 @@ class SnapshotCut extends CheckBase {
     if (write.cluster !== 'upstream' && !this.both) return;
     const { region, index, key, ts } = write;
     const entry: Write = { index, key, ts };
-    const { writes, forgotten } = this.recent.get(region) ?? NOTHING;
-    const drop = writes.length >= 2 * KEPT_MAX ? writes[writes.length - KEPT_MAX] : undefined;
-    this.recent.set(region, {
-      writes: drop === undefined ? [...writes, entry] : [...writes.slice(-KEPT_MAX), entry],
-      forgotten: drop === undefined ? forgotten : drop.index,
-    });
-    const encoded = encodeRawKey(key);
+    let recent = this.recent.get(region);
+    if (recent === undefined) this.recent.set(region, (recent = { writes: [], forgotten: 0 }));
+    if (recent.writes.length >= 2 * KEPT_MAX) {
+      recent.writes = recent.writes.slice(-KEPT_MAX);
+      recent.forgotten = (recent.writes[0] as Write).index;
+    }
+    recent.writes.push(entry);
     for (const name of this.ofRegion.get(region) ?? []) {
       const known = this.subscriptions.get(name);
       if (known === undefined || known.cut < 0 || index <= known.cut) continue;
-      if (!rangeContains(known.range, encoded)) continue;
-      this.subscriptions.set(name, { ...known, expected: [...known.expected, entry] });
+      if (rangeContains(known.range, encodeRawKey(key))) known.expected.push(entry);
     }
   }
 
@@ -164,7 +163,7 @@ class SnapshotCut extends CheckBase {
             : ['snapshot-cut.sent-again', ...sent];
       if (at > 0 || !known.partial) report(this.violation(record, region, store, says));
     }
-    if (at >= 0) this.subscriptions.set(name, { ...known, expected: known.expected.slice(at + 1) });
+    known.expected.splice(0, at + 1);
   }
 
   private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: Report): void {

@@ -45,7 +45,7 @@ class SnapshotIsolation extends CheckBase {
     super(INFO);
   }
 
-  override get waits(): boolean {
+  get waits(): boolean {
     return this.steps.waits;
   }
 

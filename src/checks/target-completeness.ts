@@ -11,8 +11,7 @@ import { NumberChunks } from './chunks.ts';
 import type { KeyTable } from './key-table.ts';
 import type { CheckInfo, CheckSpec, Comparison, RecordFor, Report, TargetComparison } from './check.ts';
 import { CheckBase } from './check.ts';
-import type { Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { EffectiveWrites, Proposal } from './effective-writes.ts';
 
 const INFO = {
   id: 'target-completeness',
@@ -22,7 +21,6 @@ const INFO = {
   source: 'tiflow: cdc/owner/ddl_sink.go (EmitCheckpointTs)',
   only: 'changefeeds that write to a queue, to object storage or to an SQL database',
   kinds: [
-    ...EffectiveWrites.kinds,
     'changefeed.writes-to',
     'cdc.subscribed',
     'cdc.sent',

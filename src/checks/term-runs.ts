@@ -35,7 +35,7 @@ export class TermRuns {
   extend(index: number, term: number): void {
     // After a jump, what lies between is unknown; so is everything before it.
     if (this.starts.length > 0 && index !== this.last + 1) this.forget();
-    if (this.starts.length === 0 || this.terms[this.terms.length - 1] !== term) {
+    if (this.starts.length === 0 || this.terms.at(-1) !== term) {
       this.starts.push(index);
       this.terms.push(term);
     }

@@ -44,7 +44,7 @@ class TxnAtomicity extends CheckBase {
     super(INFO);
   }
 
-  override get waits(): boolean {
+  get waits(): boolean {
     return this.steps.waits;
   }
 

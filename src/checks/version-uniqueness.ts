@@ -3,8 +3,7 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { ListChunks } from './chunks.ts';
-import type { Applied, Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
 
 const INFO = {
@@ -13,7 +12,7 @@ const INFO = {
   words:
     'No two proposals that took effect write the same key at the same timestamp. Looked at are the last eight versions of each key.',
   source: 'rfcs: text/0069-api-v2.md',
-  kinds: EffectiveWrites.kinds,
+  kinds: [],
 } as const satisfies CheckInfo;
 
 /** Bound on memory: older versions of a key are forgotten. */
@@ -69,8 +68,10 @@ class VersionUniqueness extends CheckBase {
         report(this.violation(applied, region, applied.store, says));
       }
     }
-    const versions = [...known, ts, region, index, term, value];
-    this.versions.set(key, versions.slice(-VERSIONS_KEPT * FIELDS));
+    this.versions.set(
+      key,
+      known.slice((1 - VERSIONS_KEPT) * FIELDS).concat([ts, region, index, term, value]),
+    );
   }
 }
 

@@ -15,6 +15,10 @@ const RAW_PREFIX = 'r\0\0\0';
 /** End of the range of raw keys, greater than every encoded one. */
 export const RAW_END = 's';
 
+/** Client, store, capture and checks each encode the key of one write. */
+const ENCODED = new Map<string, string>();
+const ENCODED_MAX = 8_192;
+
 /** Memcomparable encoding: groups of eight bytes, each with a marker 0xFF − padding. */
 export function encodeMemcomparable(bytes: string): string {
   let out = '';
@@ -43,7 +47,13 @@ export function decodeMemcomparable(encoded: string): string {
  * record key of TiDB. Region boundaries have this form, without ts.
  */
 export function encodeRawKey(userKey: string): string {
-  return encodeMemcomparable(isRecordKey(userKey) ? encodeRecordKey(userKey) : RAW_PREFIX + userKey);
+  let encoded = ENCODED.get(userKey);
+  if (encoded === undefined) {
+    encoded = encodeMemcomparable(isRecordKey(userKey) ? encodeRecordKey(userKey) : RAW_PREFIX + userKey);
+    if (ENCODED.size >= ENCODED_MAX) ENCODED.clear();
+    ENCODED.set(userKey, encoded);
+  }
+  return encoded;
 }
 
 export function decodeRawKey(encoded: string): string {

@@ -37,7 +37,7 @@ export function syncpointKey(feed: number, n: number): string {
 }
 
 export function isSyncpointKey(userKey: string): boolean {
-  return parseRecordKey(userKey)?.table === SYNCPOINT_TABLE;
+  return userKey.startsWith('t') && parseRecordKey(userKey)?.table === SYNCPOINT_TABLE;
 }
 
 /** The bytes of `t1_r42`. */

@@ -40,7 +40,7 @@ export interface Ready {
   readonly mustSync: boolean;
 }
 
-const NO_READS: readonly ReadState[] = Object.freeze([]);
+const NO_READS: readonly ReadState[] = [];
 
 /** What was last handed out of hard and soft state, to tell what has changed since. */
 export interface Accepted extends HardState, SoftState {
@@ -109,7 +109,7 @@ export function hasReady(r: Raft, accepted: Accepted): boolean {
     r.log.committed !== accepted.commit ||
     r.log.unstable.hasNext() ||
     r.log.unstable.nextSnapshot() !== null ||
-    r.log.hasNextCommitted(!r.settings.asyncStorageWrites)
+    (r.log.applying < r.log.committed && r.log.hasNextCommitted(!r.settings.asyncStorageWrites))
   );
 }
 
@@ -155,7 +155,7 @@ export function takeReady(r: Raft, accepted: Accepted, owed: Owed): Ready {
     mustSync: sync,
   };
   log.unstable.acceptInProgress();
-  const lastCommitted = committedEntries[committedEntries.length - 1];
+  const lastCommitted = committedEntries.at(-1);
   if (lastCommitted !== undefined) {
     log.acceptApplying(lastCommitted.index, appliedSize(r, committedEntries), !asyncStorageWrites);
   }
@@ -212,7 +212,8 @@ function withStorageWork(
     m.snapshot = snapshot;
     // The node's own acknowledgement comes before the one that drops the entries from memory.
     if (r.log.unstable.entries.length > 0 || snapshot !== null) {
-      m.responses = promises.concat(appendResponse(r, snapshot));
+      m.responses =
+        promises.length === 0 ? [appendResponse(r, snapshot)] : [...promises, appendResponse(r, snapshot)];
     } else {
       m.responses = promises;
     }

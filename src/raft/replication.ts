@@ -91,7 +91,7 @@ export function onEntriesFetched(r: Raft, to: PeerId, entries: readonly Entry[] 
   if (entries === null) return;
   const first = entries[0];
   const prevTerm = r.log.termAt(pr.next - 1);
-  const last = entries[entries.length - 1];
+  const last = entries.at(-1);
   const current = first !== undefined && first.index === pr.next && prevTerm >= 0 && !pr.isPaused();
   if (current && last !== undefined && r.log.termAt(last.index) === last.term)
     sendEntries(r, to, pr, prevTerm, entries);

@@ -134,7 +134,7 @@ export function confirmAppend(
 
 /** The state machine has applied these committed entries. */
 export function confirmApplied(r: Raft, entries: readonly Entry[]): void {
-  const last = entries[entries.length - 1];
+  const last = entries.at(-1);
   if (last === undefined) return;
   appliedTo(r, last.index, appliedSize(r, entries));
   releaseUncommitted(r, entries);

@@ -229,9 +229,9 @@ export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 export type LogSink = (level: LogLevel, text: string) => void;
 
 /** The shared empty list: allocating one per message would be most of the garbage. */
-export const NO_ENTRIES: readonly Entry[] = Object.freeze([]);
+export const NO_ENTRIES: readonly Entry[] = [];
 /** The shared empty list of messages. */
-export const NO_MESSAGES: readonly Message[] = Object.freeze([]);
+export const NO_MESSAGES: readonly Message[] = [];
 /** The hard state of a peer that has never heard anything. */
 export const EMPTY_HARD_STATE: HardState = Object.freeze({ term: 0, vote: NONE, commit: 0 });
 /** The membership of a peer that knows nobody. */

@@ -40,7 +40,9 @@ export class Mailbox {
   }
 
   push(work: Work, cost: number, tag = ''): void {
-    this.queue.push({ work, cost, tag });
+    // Most often it is alone, and `push` makes room for seventeen.
+    if (this.queue.length === 0) this.queue = [{ work, cost, tag }];
+    else this.queue.push({ work, cost, tag });
   }
 
   first(): MailboxEntry | null {

@@ -69,7 +69,7 @@ export class World {
   }
 
   process(id: ProcessId): Process {
-    return must(this.processes.get(id), `process ${id}`);
+    return this.processes.get(id) ?? must<Process>(null, `process ${id}`);
   }
 
   hasProcess(id: ProcessId): boolean {
@@ -399,7 +399,7 @@ export class World {
   }
 
   setTimer(process: Process, delayUs: number, timer: Timer): void {
-    assert(delayUs >= 0, `timer ${timer.kind} in the past`);
+    assert(delayUs >= 0, 'a timer in the past');
     this.pushLocal('timer', process, this.now + delayUs, '', timer);
   }
 

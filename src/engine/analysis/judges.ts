@@ -10,14 +10,16 @@ import { put } from '../../model/words/statement.ts';
 /** Violations of one check that are traced and kept; a broken rule can cause one per write. The rest is counted. */
 const VIOLATIONS_KEPT_MAX = 50;
 
-/** The checks of a run and what they found. Each is shown the kinds of records that it reads, and any while it waits. */
+/** Who is shown a record of some kind; more are where a write took effect with it. */
+type Readers = readonly [usual: readonly Check[], withWrites: readonly Check[]];
+
+/** The checks of a run and what they found. Each is shown the records that it reads, and any while it waits. */
 export class Judges {
   private readonly basis: Basis;
   private readonly checks: readonly Check[];
-  /** By kind, and then by place in `checks`: whether the check reads it. */
-  private readers = new Map<TraceKind, readonly boolean[]>();
-  /** By place in `checks`: whether it waited after the last record that it was shown. */
-  private waiting: boolean[];
+  private readonly readers = new Map<TraceKind, Readers>();
+  /** The few that can wait at all. */
+  private readonly waiters: readonly Check[];
   private counts: number[];
   private kept: readonly Violation[] = [];
   /** To be traced behind the record being observed. */
@@ -27,7 +29,7 @@ export class Judges {
     this.basis = basis;
     this.checks = checks;
     this.counts = checks.map(() => 0);
-    this.waiting = checks.map(() => false);
+    this.waiters = checks.filter((check) => check.waits !== undefined);
   }
 
   /** The checks named, or all. */
@@ -36,14 +38,9 @@ export class Judges {
   }
 
   observe(record: TraceRecord): void {
-    const { checks, waiting } = this;
-    const reads = this.readersOf(record.event.kind);
-    for (let i = 0; i < checks.length; i++) {
-      if (reads[i] !== true && waiting[i] !== true) continue;
-      const check = checks[i] as Check;
-      check.observe(record, this.report);
-      waiting[i] = check.waits;
-    }
+    const readers = this.readersOf(record.event.kind)[this.basis.writes.tookEffect(record) ? 1 : 0];
+    const shown = this.waiters.some(waits) ? this.withWaiting(readers) : readers;
+    for (const check of shown) check.observe(record, this.report);
   }
 
   /** Violations found since the last call. */
@@ -109,18 +106,21 @@ export class Judges {
     const basis = this.basis.clone();
     const checks = this.checks.map((check) => check.clone(basis));
     const copy = new Judges(basis, checks);
-    copy.readers = this.readers;
-    copy.waiting = this.waiting.slice();
     copy.counts = this.counts.slice();
     copy.kept = this.kept;
     copy.news = this.news.slice();
     return copy;
   }
 
-  private readersOf(kind: TraceKind): readonly boolean[] {
+  private withWaiting(readers: readonly Check[]): readonly Check[] {
+    return [...readers, ...this.waiters.filter((check) => waits(check) && !readers.includes(check))];
+  }
+
+  private readersOf(kind: TraceKind): Readers {
     let readers = this.readers.get(kind);
     if (readers === undefined) {
-      readers = this.checks.map(({ kinds }) => kinds.includes(kind));
+      const usual = this.checks.filter(({ kinds }) => kinds.includes(kind));
+      readers = [usual, this.checks.filter((check) => check.readsWrites || usual.includes(check))];
       this.readers.set(kind, readers);
     }
     return readers;
@@ -135,6 +135,8 @@ export class Judges {
     this.news.push(violation);
   };
 }
+
+const waits = (check: Check): boolean => check.waits === true;
 
 const NONE: readonly Violation[] = [];
 

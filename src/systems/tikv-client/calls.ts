@@ -118,7 +118,7 @@ export class Calls {
 
   onRoutes(response: ScanRegionsResponse, startKey: string, host: ClientHost, ctx: Context): void {
     this.routes.learn(response);
-    const last = response.routes[response.routes.length - 1];
+    const last = response.routes.at(-1);
     const complete = response.routes.length < SCAN_LIMIT || last === undefined || last.region.endKey === '';
     const waiting = this.routing;
     this.routing = [];
@@ -179,7 +179,7 @@ export class Calls {
     call.bounds = region;
     call.sentAtUs = ctx.monotonicUs();
     const { request } = host.callerOf(call.caller);
-    const message = { ...body, request, call: call.number, region: region.id, epoch: region.epoch };
+    const message = { request, call: call.number, region: region.id, epoch: region.epoch, ...body };
     host.onSent?.(call, ctx);
     ctx.send(process, message);
   }

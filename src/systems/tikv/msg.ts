@@ -27,7 +27,7 @@ export interface RegionRaftMessage {
   readonly endKey: string;
   readonly message: RaftMessage;
   /** With a broadcast: the stores of those it is to be passed on to. An agent may have yet to hear of a new member. */
-  readonly targets?: readonly StoreId[];
+  readonly targets?: readonly StoreId[] | undefined;
 }
 
 export interface LeaderInfo {

@@ -134,6 +134,13 @@ export class VersionedTree {
   }
 
   private write(key: string, value: string | null): void {
+    if (this.written.writes === null) {
+      const { tree } = this.written;
+      if (value === null) tree.delete(key);
+      else tree.set(key, value);
+      this.count = tree.size;
+      return;
+    }
     let known = this.written.tree.get(key);
     if (this.differsFromRecorded(known, value)) {
       this.part();
@@ -141,12 +148,8 @@ export class VersionedTree {
     }
     const { tree, writes } = this.written;
     this.count += (value === null ? 0 : 1) - (this.has(known) ? 1 : 0);
-    if (writes === null) {
-      if (value === null) tree.delete(key);
-      else tree.set(key, value);
-    } else if (this.place++ === writes.length) {
+    if (this.place++ === writes.length)
       tree.set(key, writes.add(value, typeof known === 'number' ? known : NEVER));
-    }
   }
 
   /** Another one has written at this place already, to another key than the one that `known` tells of, or something else. */
@@ -184,5 +187,5 @@ function newTree(): SortedBTree<string, Entry> {
 }
 
 function compareKeys(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+  return a < b ? -1 : a === b ? 0 : 1;
 }

@@ -61,7 +61,7 @@ export class BatchList {
    */
   push(last: Ts, count: number, needFlush: boolean): NoTimestamp | null {
     const next = last - count + 1;
-    const newest = this.batches[this.batches.length - 1];
+    const newest = this.batches.at(-1);
     if (newest !== undefined && next < newest.end) {
       if (needFlush) this.clear();
       return ['tso.fell-back'];

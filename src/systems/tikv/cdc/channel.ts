@@ -72,7 +72,7 @@ export class Channels {
       this.byStream.set(stream, channel);
     }
     const { to, own } = channel;
-    const message = own === undefined ? untold : { ...untold, stream: own };
+    const message = own === undefined ? untold : { stream: own, ...untold };
     if (channel.messages.length === 0 && channel.credit > 0) {
       channel.credit -= message.bytes;
       ctx.send(to, message);

@@ -191,9 +191,8 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
     startKey: region.startKey,
     endKey: region.endKey,
     message,
-    ...(message.type === 'MsgBroadcast'
-      ? { targets: message.responses.map((head) => peer.storeOf(head.to)) }
-      : {}),
+    targets:
+      message.type === 'MsgBroadcast' ? message.responses.map((head) => peer.storeOf(head.to)) : undefined,
   };
   const bytes = message.snapshot?.data?.bytes ?? 0;
   if (message.type === 'MsgSnap' && bytes > 0) {
@@ -206,7 +205,8 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
 
 function toOutbox(s: Store, to: StoreId, item: RegionRaftMessage): void {
   const queue = s.outbox.get(to);
-  if (queue === undefined) s.outbox.set(to, [item]);
+  s.posted = true;
+  if (queue === undefined || queue.length === 0) s.outbox.set(to, [item]);
   else queue.push(item);
 }
 
@@ -217,6 +217,8 @@ export function onSnapshotRead(s: Store, work: SnapshotWork, ctx: Context): void
 }
 
 function flushOutbox(s: Store, ctx: Context): void {
+  if (!s.posted) return;
+  s.posted = false;
   for (const [store, items] of s.outbox) {
     if (items.length === 0) continue;
     const batch: RaftBatch = { kind: 'raft.batch', bytes: batchBytes(s, store, items), items };

@@ -200,6 +200,8 @@ export class Store {
   dirty = new Set<RegionId>();
   pollScheduled = false;
   outbox = new Map<StoreId, RegionRaftMessage[]>();
+  /** Something waits in the outbox. */
+  posted = false;
   /** An fsync is under way; what comes meanwhile goes into the next one. */
   writing = false;
   /** How slow its disk is, as it tells PD. */
@@ -337,6 +339,7 @@ export class Store {
     copy.pd = this.pd.clone();
     copy.reportToPd = this.reportToPd;
     copy.timestamps = this.timestamps.clone(copy.pd);
+    copy.posted = this.posted;
     copy.dirty = new Set(this.dirty);
     copy.pollScheduled = this.pollScheduled;
     for (const [store, messages] of this.outbox) copy.outbox.set(store, messages.slice());

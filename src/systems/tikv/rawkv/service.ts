@@ -49,7 +49,7 @@ export class RawService {
   /* ---- writes ---------------------------------------------------------------------------------------------- */
 
   onWrite(from: ProcessId, incoming: RawWrite, ctx: Context): void {
-    const message: ReceivedWrite = { ...incoming, receivedUs: ctx.monotonicUs() };
+    const message: ReceivedWrite = { receivedUs: ctx.monotonicUs(), ...incoming };
     for (const { key, value } of message.pairs) {
       const never = neverTaken(commandOf(value, message.pairs.length), key, value);
       if (never === null) continue;
@@ -117,7 +117,8 @@ export class RawService {
       }
       return;
     }
-    this.queue(peer, { from, ...message }, stamp, 0, ctx);
+    const { request, call, receivedUs, pairs } = message;
+    this.queue(peer, { from, request, call, receivedUs, pairs }, stamp, 0, ctx);
   }
 
   /** S2 … S4. Generation `hlc` leaves it to the raftstore. Null: the cache is used up. */
@@ -147,14 +148,17 @@ export class RawService {
       const { key, value, ttlS } = pair;
       const expireS = value === null ? 0 : expiryOf(ttlS, ctx.wallMs());
       const stored = {
-        ...{ key, value },
+        key,
+        value,
         storageKey: encodeRawKey(key) + suffix,
         storageValue: encodeRawValue(value, expireS),
       };
       return expireS === 0 ? stored : { ...stored, expireS };
     });
     const write: PendingWrite = {
-      ...callerOf(message.from, message),
+      from: message.from,
+      request: message.request,
+      call: message.call,
       atomic,
       term: peer.raft.term,
       version: peer.region.epoch.version,
