@@ -81,6 +81,9 @@ export const LATE_PARTS = [
   'src/systems/tikv/cdc/scanner.ts',
 ];
 
+/** Parts that only some documents need: they arrive with an `import()` of them, and not with the engine. */
+const ON_DEMAND = [file('src/engine/streaming/index.ts')];
+
 /** Fetched at last, with all parts. */
 const WHOLE = file('src/engine/engine.ts');
 const STAND_IN = file('src/worker/stand-in.ts');
@@ -88,6 +91,7 @@ const STAND_IN = file('src/worker/stand-in.ts');
 /** Modules that are made here. */
 const STANDS_FOR = '\0stands-for:';
 const ARRIVALS = '\0arrivals';
+const ARRIVAL_OF = '\0arrival-of:';
 
 /**
  * A plugin for the build of the worker: it has the late parts fetched with the whole engine, without a line about it in the engine.
@@ -109,14 +113,18 @@ export function lateParts() {
     name: 'raftide-late-parts',
     apply: 'build',
     enforce: 'pre',
-    async resolveId(source, importer) {
+    async resolveId(source, importer, { kind }) {
       if (source === ARRIVALS || source.startsWith(STANDS_FOR)) return source;
-      if (importer === undefined || importer === ARRIVALS || parts.includes(importer)) return null;
+      if (importer === undefined || importer === ARRIVALS || importer.startsWith(ARRIVAL_OF)) return null;
       const resolved = await this.resolve(source, importer, { skipSelf: true });
-      return resolved !== null && parts.includes(resolved.id) ? STANDS_FOR + resolved.id : null;
+      if (resolved === null) return null;
+      if (ON_DEMAND.includes(resolved.id))
+        return (kind === 'dynamic-import' ? ARRIVAL_OF : STANDS_FOR) + resolved.id;
+      return parts.includes(resolved.id) && !parts.includes(importer) ? STANDS_FOR + resolved.id : null;
     },
     async load(id) {
       if (id === ARRIVALS) return parts.map(arrival).join('\n');
+      if (id.startsWith(ARRIVAL_OF)) return arrival(id.slice(ARRIVAL_OF.length), 0);
       if (!id.startsWith(STANDS_FOR)) return null;
       const part = id.slice(STANDS_FOR.length);
       unused.delete(part);

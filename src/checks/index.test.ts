@@ -50,6 +50,15 @@ describe('the list of checks', () => {
       'downstream-equality',
       'target-completeness',
       'point-in-time',
+      'stream-content',
+      'stream-epoch-order',
+      'stream-upstream-first',
+      'stream-alignment',
+      'stream-one-epoch',
+      'stream-log-kept',
+      'stream-isolation',
+      'stream-created-below',
+      'stream-answer',
     ]);
   });
 
@@ -196,6 +205,9 @@ describe('the list of checks', () => {
       'point-in-time',
     ];
     for (const check of checks)
-      expect([check.id, check.evaluations > 0]).toEqual([check.id, !idle.includes(check.id)]);
+      expect([check.id, check.evaluations > 0]).toEqual([
+        check.id,
+        !idle.includes(check.id) && !check.id.startsWith('stream-'),
+      ]);
   });
 });

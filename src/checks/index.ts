@@ -55,6 +55,7 @@ export type {
   TargetComparison,
   Violation,
 } from './check.ts';
+import { STREAM_CHECKS } from './streaming/index.ts';
 
 /** Every check there is: one property, one file, one line here. */
 export const CHECKS: readonly CheckSpec[] = [
@@ -101,7 +102,11 @@ export const CHECKS: readonly CheckSpec[] = [
   downstreamEquality,
   targetCompleteness,
   pointInTime,
+  ...STREAM_CHECKS,
 ];
+
+/** Ids of the checks of a run without a streaming cluster. */
+export const WITHOUT_STREAMING = CHECKS.filter((spec) => !STREAM_CHECKS.includes(spec)).map(({ id }) => id);
 
 /** Fresh checks for one run, all or those named, in the order of {@link CHECKS}. Ids must exist. */
 export function createChecks(ids?: readonly string[], basis = new Basis()): Check[] {

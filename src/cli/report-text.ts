@@ -1,5 +1,6 @@
 import type { Quantiles, Report } from '../model/report.ts';
 import { grouped, table } from './table.ts';
+import type { StreamReport } from '../model/streaming/rows.ts';
 
 /** The report for people; the same figures as `--json`. */
 export function reportText(report: Report): string {
@@ -62,6 +63,7 @@ export function reportText(report: Report): string {
       [1, 2],
     ),
   ];
+  sections.push(...(report.streaming ?? []).map(streamText));
   if (report.incidents.length > 0) {
     sections.push(
       table(
@@ -72,6 +74,24 @@ export function reportText(report: Report): string {
   }
   sections.push([...report.warnings.map((warning) => `warning: ${warning}`), verdict(report)].join('\n'));
   return `${sections.join('\n\n')}\n`;
+}
+
+function streamText({ id, scope, views, restarts, logKeptBytes, rowsRepeated }: StreamReport): string {
+  const time = (ms: number | null = null) => (ms === null ? '—' : seconds(ms));
+  const rows = views.map(({ name, committedEpoch, lagMs, feedLagMs, heldBy }) => [
+    name,
+    String(committedEpoch ?? '—'),
+    ...[lagMs?.p50, lagMs?.p99, feedLagMs].map(time),
+    heldBy ?? '',
+  ]);
+  return [
+    `streaming cluster ${id}: scope ${scope}, at most ${bytesText(logKeptBytes)} of log, ${grouped(rowsRepeated)} rows repeated`,
+    table([['view', 'epoch', 'age p50', 'age p99', 'feed lag', ''], ...rows], [1, 2, 3, 4]),
+    ...restarts.map(
+      ({ atMs, cause, tookMs, affected }) =>
+        `restart at ${seconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${seconds(tookMs)}`}: ${affected.join(', ')}`,
+    ),
+  ].join('\n');
 }
 
 function verdict(report: Report): string {

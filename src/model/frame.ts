@@ -22,6 +22,7 @@ import type { OperatorStatement } from './words/operators.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 import type { Statement } from './words/index.ts';
 import type { WorkloadStatement } from './words/workloads.ts';
+import type { StreamRow } from './streaming/rows.ts';
 
 /**
  * What the scene needs to draw any instant in `[at, validUntil)`: rows of ids, numbers and short strings.
@@ -49,6 +50,7 @@ export interface Frame {
   readonly changefeeds: readonly ChangefeedRow[];
   /** Queues, object stores and databases that changefeeds write to. */
   readonly targets: readonly TargetRow[];
+  readonly streams: readonly StreamRow[];
   readonly workloads: readonly WorkloadRow[];
   readonly downstream: DownstreamRow | null;
   readonly checks: readonly CheckRow[];
@@ -384,13 +386,17 @@ export type SeriesId =
   | 'write-qps'
   | 'read-qps';
 
+/** The age of a materialized view: `age:cluster/view`. */
+export type AgeId = `age:${string}`;
+export type LineId = SeriesId | AgeId;
+
 /** Columns for charts: one value per bucket of simulated time; NaN where a bucket has no data. */
 export interface SeriesWindow {
   readonly bucketUs: number;
   /** Start of each bucket, µs. */
   readonly t: Float64Array;
   /** Milliseconds (lags and latencies) or operations per second. */
-  readonly values: Readonly<Record<SeriesId, Float64Array>>;
+  readonly values: Readonly<Record<LineId, Float64Array>>;
   /** Commands and faults on the same axis. */
   readonly marks: readonly MarkRow[];
 }

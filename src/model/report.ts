@@ -1,5 +1,6 @@
 import type { RecoveryWay } from './recovery.ts';
 import type { Ts } from './ts.ts';
+import type { StreamReport } from './streaming/rows.ts';
 
 /** What `run --json` prints. A figure that a run has no data for is null, never 0. */
 export interface Report {
@@ -63,6 +64,8 @@ export interface Report {
   };
   /** What a disaster cost; null without one. */
   readonly recovery: RecoveryReport | null;
+  /** One for each streaming cluster; null without any. */
+  readonly streaming: readonly StreamReport[] | null;
   readonly drained: boolean;
   readonly incidents: readonly { readonly atMs: number; readonly words: string }[];
   /** What broke no promise and is yet not well, such as a Region without a working leader. */

@@ -25,6 +25,9 @@ export const SERVERS = {
   'sql-server': { name: 'SQL database', rank: 5, messages: { sql: 'sink' }, apart: true },
   'recovery-tool': { name: 'tool of disaster recovery', rank: 6, messages: {}, apart: true, diskless: true },
   consumer: { name: 'reader of a topic', rank: 6, messages: {}, apart: true, diskless: true },
+  'stream-meta': { name: 'streaming coordinator', rank: 7, messages: { stream: 'sink' }, apart: true },
+  'stream-compute': { name: 'compute node', rank: 8, messages: {}, apart: true, diskless: true },
+  'stream-frontend': { name: 'SQL front end', rank: 9, messages: {}, apart: true, diskless: true },
 } as const satisfies Readonly<Record<string, ServerKind>>;
 
 export type ProcessKind = keyof typeof SERVERS;

@@ -10,6 +10,7 @@ import type { TargetEvent } from './events/target.ts';
 import type { TxnEvent } from './events/txn.ts';
 import type { ProcessId } from './ids.ts';
 import type { SimTime } from './time.ts';
+import type { StreamEvent } from './events/streaming.ts';
 
 export type { SpanState } from './events/capture.ts';
 export type { RaftRole } from './events/raft.ts';
@@ -33,6 +34,7 @@ export type TraceEvent =
   | CdcEvent
   | CaptureEvent
   | TargetEvent
+  | StreamEvent
   | RunEvent;
 
 export type TraceKind = TraceEvent['kind'];

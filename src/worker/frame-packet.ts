@@ -48,6 +48,7 @@ export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
   captures: byProcess,
   changefeeds: byId,
   targets: ({ changefeed }) => changefeed,
+  streams: byId,
   workloads: byId,
   checks: byId,
   alerts: byId,

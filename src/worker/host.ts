@@ -66,6 +66,8 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   constructor(private readonly carrier: Carrier<F, M>) {}
 
   async load(doc: ScenarioDoc, print: RunPrint | null = null): Promise<Result<Loaded<F>>> {
+    if (doc.cluster.streaming !== undefined)
+      await this.fetch().then(() => import('../engine/streaming/index.ts'));
     const begun = this.create === null ? unlessLate(() => createPrelude(doc)) : null;
     const built = begun ?? (await this.fetch())(doc, { history: true });
     if (!built.ok) return built;

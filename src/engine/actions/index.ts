@@ -14,6 +14,7 @@ import { PROCESS_HANDLERS } from './processes.ts';
 import { RAW_HANDLERS } from './raw.ts';
 import { REGION_HANDLERS } from './regions.ts';
 import { STORE_HANDLERS } from './stores.ts';
+import { STREAM_HANDLERS } from './streaming.ts';
 
 /** What the engine knows of every kind of action. */
 const HANDLERS: Handlers = {
@@ -27,6 +28,7 @@ const HANDLERS: Handlers = {
   ...FAULT_HANDLERS,
   ...MESSAGE_HANDLERS,
   ...DISASTER_HANDLERS,
+  ...STREAM_HANDLERS,
 };
 
 /** Why `action` cannot be carried out now; null when it can. */

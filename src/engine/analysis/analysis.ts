@@ -1,4 +1,4 @@
-import { Basis } from '../../checks/index.ts';
+import { Basis, WITHOUT_STREAMING } from '../../checks/index.ts';
 import type { Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { describe } from '../../model/describe.ts';
@@ -25,6 +25,8 @@ import type { Lags } from '../run/watch.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
+import { streaming } from '../streaming/index.ts';
+import type { StreamStats } from '../streaming/stats.ts';
 
 /** Marks and incidents kept: more do not fit on any timeline; what comes after is in the trace. */
 const MARKS_MAX = 2_000;
@@ -41,6 +43,7 @@ export class Analysis {
   readonly totals: Totals;
   readonly collector: Collector;
   readonly alerts: Alerts;
+  readonly streams: StreamStats | null;
   readonly outages: Outages;
   marks: readonly MarkRow[] = [];
   incidents: Report['incidents'] = [];
@@ -68,7 +71,10 @@ export class Analysis {
   ) {
     this.doc = doc;
     this.forPage = forPage;
-    this.judges = from?.judges.clone() ?? Judges.of(Basis.of(doc.config.ticdc, hasPoints(doc)), checks);
+    const hasStreams = doc.cluster.streaming !== undefined;
+    this.streams = from?.streams?.clone() ?? (hasStreams ? new streaming.StreamStats(doc) : null);
+    const wanted = checks ?? (hasStreams ? undefined : WITHOUT_STREAMING);
+    this.judges = from?.judges.clone() ?? Judges.of(Basis.of(doc.config.ticdc, hasPoints(doc)), wanted);
     this.beats = from?.beats.clone() ?? new Beats(doc.beats);
     this.series = from?.series.clone() ?? new Series();
     this.heat = from?.heat.clone() ?? new Heat();
@@ -99,6 +105,7 @@ export class Analysis {
     this.length = record.n + 1;
     this.judges.observe(record);
     this.collector.observe(event);
+    this.streams?.observe(at, event);
     if (this.forPage) this.heat.observe(event);
     if (this.doc.cluster.recovery !== null) {
       this.writes.observe(event, (write) => this.onEffective(write, at));
@@ -114,6 +121,7 @@ export class Analysis {
   sample(world: World, { resolvedUs, checkpointUs }: Lags): void {
     const { now } = world;
     this.sampledAt = now;
+    this.streams?.sample(world, this.series);
     const [outage, ...more] = this.outages.sample(world).filter(({ hasMajority }) => hasMajority);
     if (outage !== undefined) this.mark(now, 'outage', ['mark.outage', outage.region, more.length]);
     if (this.doc.cluster.captures.length > 0) {
@@ -237,6 +245,8 @@ export class Analysis {
         if (event.incarnation > 1) this.incident(at, event);
         return;
       case 'client.answered':
+      case 'stream.answered':
+      case 'stream.log-lost':
       case 'process.crashed':
       case 'process.paused':
       case 'process.resumed':
@@ -267,6 +277,9 @@ export class Analysis {
 const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
   kill: 'fault',
   pause: 'fault',
+  failActor: 'fault',
+  failUpload: 'fault',
+  failCommit: 'fault',
   restart: 'heal',
   resume: 'heal',
 };

@@ -10,7 +10,10 @@ import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { warningsOf } from './warnings.ts';
 
 /** What `run --json` prints, from a run and the analysis up to its place; `wallMs` is the caller's to fill in. */
-export function reportOf(run: Run, { judges, totals, incidents, losses, outages }: Analysis): Report {
+export function reportOf(
+  run: Run,
+  { judges, totals, incidents, losses, outages, streams }: Analysis,
+): Report {
   const { doc, world, watch } = run;
   const { progress } = watch;
   const comparison = judges.comparison();
@@ -51,6 +54,7 @@ export function reportOf(run: Run, { judges, totals, incidents, losses, outages 
     replication: replicationOf(doc, world, quantiles(totals.targetLag)),
     operations: progress.operations,
     recovery: losses.report(world.now, judges.holds('point-in-time')),
+    streaming: streams?.report(world) ?? null,
     drained: progress.drained,
     incidents,
     warnings: warningsOf(run, outages.all),

@@ -1,5 +1,5 @@
 import { Sketch } from '../../base/sketch.ts';
-import type { SeriesId, SeriesWindow } from '../../model/frame.ts';
+import type { AgeId, LineId, SeriesId, SeriesWindow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { SAMPLE_US } from '../run/rates.ts';
@@ -16,6 +16,13 @@ class Bucket {
   /** Largest lag sampled, µs; −1: none. */
   resolvedLagUs = -1;
   checkpointLagUs = -1;
+  /** Largest age of each materialized view, µs. */
+  ages: Map<AgeId, number> | null = null;
+
+  onAge(id: AgeId, us: number): void {
+    this.ages ??= new Map();
+    this.ages.set(id, Math.max(us, this.ages.get(id) ?? 0));
+  }
 
   merge(other: Bucket): void {
     this.writes += other.writes;
@@ -23,6 +30,7 @@ class Bucket {
     this.write.merge(other.write);
     this.prePropose.merge(other.prePropose);
     this.cdc.merge(other.cdc);
+    other.ages?.forEach((us, id) => this.onAge(id, us));
     this.resolvedLagUs = Math.max(this.resolvedLagUs, other.resolvedLagUs);
     this.checkpointLagUs = Math.max(this.checkpointLagUs, other.checkpointLagUs);
   }
@@ -34,6 +42,7 @@ class Bucket {
     copy.write = this.write.clone();
     copy.prePropose = this.prePropose.clone();
     copy.cdc = this.cdc.clone();
+    copy.ages = this.ages && new Map(this.ages);
     copy.resolvedLagUs = this.resolvedLagUs;
     copy.checkpointLagUs = this.checkpointLagUs;
     return copy;
@@ -73,6 +82,10 @@ export class Series {
     if (checkpointUs > bucket.checkpointLagUs) bucket.checkpointLagUs = checkpointUs;
   }
 
+  onAge(at: SimTime, id: AgeId, us: number): void {
+    this.at(at).onAge(id, us);
+  }
+
   /** `[from, to)` in at most `points` buckets, none finer than what was kept. */
   window(from: SimTime, to: SimTime, points: number): Omit<SeriesWindow, 'marks'> {
     const first = Math.max(0, Math.floor(from / this.bucketUs));
@@ -80,7 +93,7 @@ export class Series {
     const step = Math.max(1, Math.ceil((end - first) / Math.max(1, points)));
     const length = Math.ceil((end - first) / step);
     const t = new Float64Array(length);
-    const values = emptyColumns(length);
+    const values: Record<LineId, Float64Array> = emptyColumns(length);
     const bucketUs = this.bucketUs * step;
     for (let i = 0; i < length; i++) {
       const start = first + i * step;
@@ -88,6 +101,8 @@ export class Series {
       const merged =
         step === 1 ? (this.buckets[start] as Bucket) : this.mergedFrom(start, Math.min(end, start + step));
       fill(values, i, merged, bucketUs);
+      for (const [id, us] of merged.ages ?? [])
+        (values[id] ??= new Float64Array(length).fill(NaN))[i] = ms(us);
     }
     return { bucketUs, t, values };
   }

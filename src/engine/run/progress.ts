@@ -41,6 +41,8 @@ export class Progress {
     const endless = doc.workload.some(isEndless);
     this.finite = endless ? null : doc.workload.map((spec) => spec.id);
     this.changefeeds = new Set(doc.cluster.changefeeds.map((changefeed) => changefeed.id));
+    // A streaming cluster is waited for like one more changefeed.
+    for (const { id } of doc.cluster.streaming ?? []) this.expectChangefeed(`stream/${id}`);
     const waited = doc.cluster.changefeeds.some((changefeed) => changefeed.after === 'first-puts');
     this.firstRound = waited ? keysOfFirstRound(doc) : null;
   }
@@ -82,6 +84,9 @@ export class Progress {
         return this.drainsNow();
       case 'changefeed.checkpoint':
         this.checkpoints.set(event.changefeed, event.checkpoint);
+        return this.drainsNow();
+      case 'stream.published':
+        this.checkpoints.set(`stream/${event.stream}`, event.upToTs);
         return this.drainsNow();
       case 'changefeed.state-changed':
         // What comes later is no concern of one that has reached its end.

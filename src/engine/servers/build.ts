@@ -19,6 +19,7 @@ import {
   upstreamStores,
 } from './stores.ts';
 import { addTargets } from './targets.ts';
+import { streaming } from '../streaming/index.ts';
 
 /**
  * The world of a scenario at time 0, processes in a fixed order: PD, stores, etcd, captures, clients, then the
@@ -48,7 +49,8 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
     });
   }
   addTargets(builder);
-  return ok(world);
+  const unbuilt = doc.cluster.streaming === undefined ? null : streaming.addStreams(builder);
+  return unbuilt === null ? ok(world) : fail(unbuilt);
 }
 
 interface ClusterPlan {

@@ -12,6 +12,8 @@ import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Engine } from '../api.ts';
 import { deedToAgent } from './agents.ts';
+import { STREAM_ACTIONS } from '../../model/actions/streaming.ts';
+import { streamHealing, streamTrouble } from './stream-trouble.ts';
 
 /** Trouble begins when the cluster has found itself. */
 const FROM_US = US_PER_S;
@@ -40,6 +42,7 @@ const APART: readonly string[] = [
   'restart',
   'resume',
   'fault',
+  ...Object.keys(STREAM_ACTIONS),
   'disaster',
   'recover',
 ];
@@ -68,6 +71,8 @@ export class Nemesis {
   strike(engine: Engine): void {
     this.nextAt = engine.at + this.rng.between(GAP_MIN_US, GAP_MAX_US);
     const frame = engine.frame();
+    for (const row of frame.streams)
+      for (const action of streamTrouble(row, frame.streams.length === 1, this.rng)) engine.act(action);
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
       const action = this.draw(frame);
       if (action === null || engine.impossible(action) !== null) continue;
@@ -239,5 +244,5 @@ function healing(frame: Frame): readonly Action[] {
   const leading = stores
     .filter((row) => row.evicted)
     .map((row): Action => ({ do: 'evictLeader', store: row.id, state: 'off' }));
-  return [...heals, ...back, ...gone, ...leading];
+  return [...heals, ...back, ...gone, ...leading, ...frame.streams.flatMap(streamHealing)];
 }

@@ -1,6 +1,7 @@
 import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { StreamingSpec } from '../../model/streaming/spec.ts';
 
 interface Path {
   readonly name: string;
@@ -35,10 +36,31 @@ function pathsOf({ cluster }: ScenarioDoc): readonly Path[] {
           path('capture lost its lease', 'capture.session-lost'),
           path('sink gave up', 'changefeed.state-changed', ({ reason }) => reason[0] === 'feed.sink-failed'),
         ]),
+    ...(cluster.streaming ?? []).flatMap(streamPaths),
     ...[...new Set(targets)].map((id) =>
       path(`${id} crashed`, 'process.crashed', ({ process }) => process === id),
     ),
   ];
+}
+
+function streamPaths({ id, scope }: StreamingSpec): readonly Path[] {
+  const causes = ['actor', 'node', 'upload', 'commit', 'meta', ...(scope === 'view' ? [] : ['channel'])];
+  const paths = [
+    ...causes.map((name) => path(`restart (${name})`, 'stream.restarting', ({ cause }) => cause === name)),
+    path('part of a snapshot committed', 'stream.backfilled', ({ done, total }) => done > 0 && done < total),
+    path('view created', 'stream.created'),
+    path('view dropped', 'stream.dropped'),
+    path('query read', 'stream.read'),
+    scope === 'view'
+      ? path('table held back', 'stream.injected', ({ held }) => held.length > 0)
+      : path('barrier waited for a merge', 'stream.merging'),
+    ...(scope === 'global' ? [] : [path('log lost', 'stream.log-lost')]),
+  ];
+  return paths.map(({ name, kind, is }) => ({
+    name: `${id}: ${name}`,
+    kind,
+    is: (event) => 'stream' in event && event.stream === id && is(event),
+  }));
 }
 
 /** Counts what trouble leads to. What never came up stands there with 0: a sweep proves nothing about it. */

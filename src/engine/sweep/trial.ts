@@ -151,7 +151,8 @@ function endOfScript({ commands, untilUs }: ScenarioDoc): SimTime {
 
 /** Runs until everything is at rest, or to the end. What the story's own script breaks or pauses is put right too. */
 function settle(engine: Engine, doc: ScenarioDoc, nemesis: Nemesis | null): void {
-  const scripted = doc.commands.length > 0;
+  // A slow view may still be created by a statement that had to wait.
+  const scripted = doc.commands.length > 0 || doc.cluster.streaming !== undefined;
   if (nemesis !== null || doc.workload.length === 0) engine.advance(endOfScript(doc));
   while (!engine.ended) {
     if (scripted) nemesis?.heal(engine);

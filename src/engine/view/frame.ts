@@ -19,6 +19,7 @@ import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
 import { lagUs } from '../run/watch.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
+import { streaming } from '../streaming/index.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -43,6 +44,7 @@ export function frameOf(run: Run): Frame {
     captures: captureRows(world),
     targets: targetRows(run, standing?.targets ?? []),
     changefeeds,
+    streams: doc.cluster.streaming === undefined ? [] : streaming.streamRows(doc, world),
     workloads: clients(world).flatMap((client) => client.view()),
     downstream:
       standing === null || standing.comparison === null

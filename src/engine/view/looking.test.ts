@@ -58,7 +58,7 @@ test('series, marks and captions follow the run', () => {
   const { t, values, marks } = engine.series(0, 3 * S, 15);
   expect(t.length).toBe(15);
   const measured = (id: keyof typeof values): number[] =>
-    [...values[id]].filter((value) => !Number.isNaN(value));
+    [...(values[id] ?? [])].filter((value) => !Number.isNaN(value));
   expect(measured('write-p50').length).toBeGreaterThan(10);
   expect(measured('cdc-p50').every((ms) => ms > 15)).toBe(true);
   expect(measured('cdc-p50').length).toBeGreaterThan(3);

@@ -20,6 +20,8 @@ import { faultActionWords, FAULT_ACTIONS } from './faults.ts';
 import type { FaultActionSentences } from './faults.ts';
 import { messageActionWords, MESSAGE_ACTIONS } from './messages.ts';
 import type { MessageActionSentences } from './messages.ts';
+import { streamActionWords, STREAM_ACTIONS } from './streaming.ts';
+import type { StreamActionSentences } from './streaming.ts';
 
 /** Every kind of action, in the order in which lists show them and a nemesis draws them. */
 export const DECLARATIONS = {
@@ -33,6 +35,7 @@ export const DECLARATIONS = {
   ...FAULT_ACTIONS,
   ...MESSAGE_ACTIONS,
   ...DISASTER_ACTIONS,
+  ...STREAM_ACTIONS,
 };
 
 export const ACTION_KINDS: readonly ActionKind[] = Object.keys(DECLARATIONS).filter(isActionKind);
@@ -51,6 +54,7 @@ export type ActionSentences = RegionActionSentences &
   ElectionActionSentences &
   FaultActionSentences &
   MessageActionSentences &
+  StreamActionSentences &
   DisasterActionSentences;
 
 export type ActionStatement = StatementOf<ActionSentences>;
@@ -66,6 +70,7 @@ export const actionWords: WordsFor<ActionSentences> = {
   ...faultActionWords,
   ...messageActionWords,
   ...disasterActionWords,
+  ...streamActionWords,
 };
 
 /** What an action does, from what it says itself: a run that carries it out may know more. */

@@ -21,6 +21,8 @@ import { violationWords } from './violations/index.ts';
 import type { ViolationSentences } from './violations/index.ts';
 import { workloadWords } from './workloads.ts';
 import type { WorkloadSentences } from './workloads.ts';
+import { streamWords } from './streaming.ts';
+import type { StreamSentences } from './streaming.ts';
 
 /** Everything that the engine can say. */
 export type Sentences = HeldSentences &
@@ -35,6 +37,7 @@ export type Sentences = HeldSentences &
   RestSentences &
   ServerSentences &
   ClientSentences &
+  StreamSentences &
   WorkloadSentences &
   ViolationSentences;
 export type Statement = StatementOf<Sentences>;
@@ -51,6 +54,7 @@ export const english: WordsFor<Sentences> = {
   ...restWords,
   ...serverWords,
   ...clientWords,
+  ...streamWords,
   ...workloadWords,
   ...markWords,
   ...violationWords,

@@ -3,6 +3,7 @@ import type { SimTime } from '../time.ts';
 import { formatMoment } from '../time.ts';
 import type { OperatorStatement } from './operators.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
+import type { SqlErrors, StreamRefusals } from './streaming.ts';
 
 /** Why an action is impossible. `all` lists what there is instead, with commas. */
 export type RefusalSentences = {
@@ -113,7 +114,7 @@ export type ExpectationSentences = {
   'expected.signed-duration': [];
 };
 
-export type RefusalStatement = StatementOf<RefusalSentences>;
+export type RefusalStatement = StatementOf<RefusalSentences & StreamRefusals & SqlErrors>;
 export type ExpectationStatement = StatementOf<ExpectationSentences>;
 
 export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {

@@ -3,6 +3,7 @@ import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { TraceKind } from '../../model/trace.ts';
 import type { RedoSpec } from '../../model/recovery.ts';
 import type { WorkloadSpec } from '../workloads/index.ts';
+import type { StreamingSpec } from '../../model/streaming/spec.ts';
 
 /**
  * A scenario document, complete (every default filled in): what a run is. A `RunSpec` is this document, its seed and
@@ -58,6 +59,8 @@ export interface ClusterSpec {
   readonly recovery: { readonly stores: number; readonly replicas: number; readonly az: string } | null;
   /** Changefeeds; `atUs` 0 means from the start. `spans`: how many spans its range is divided into. */
   readonly changefeeds: readonly ChangefeedSpec[];
+  /** Streaming databases that read the topics of changefeeds; absent when there are none. */
+  readonly streaming?: readonly StreamingSpec[];
 }
 
 export interface ChangefeedSpec {

@@ -27,6 +27,7 @@ import {
 } from './schema-parts.ts';
 import { isTraceKind } from './trace-kinds.ts';
 import { workloadSchema } from '../workloads/index.ts';
+import { streamingSchema } from './schema-streaming.ts';
 
 /** The shape of a sparse document: only what differs from the defaults is written, and this fills in the rest. */
 
@@ -111,6 +112,7 @@ const cluster = section({
     c.recovery,
   ),
   changefeeds: v.optional(list(changefeed, LIMITS.changefeeds), () => []),
+  streaming: v.exactOptional(streamingSchema),
 });
 
 /** Every action, with its moment. `do` is a literal here, so that the variant can tell them apart. */

@@ -8,6 +8,7 @@ import {
 } from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
 import { workloadDefaults } from '../workloads/index.ts';
+import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 export type JsonObject = { readonly [name: string]: Json };
@@ -24,6 +25,13 @@ export function toSparse(doc: ScenarioDoc): JsonObject {
       ...listUnlessEmpty(
         'changefeeds',
         cluster.changefeeds.map((entry) => without(plain(entry), plain(DEFAULT_CHANGEFEED))),
+      ),
+      ...listUnlessEmpty(
+        'streaming',
+        (cluster.streaming ?? []).map((entry) => ({
+          ...without(plain(entry), DEFAULT_STREAMING),
+          views: entry.views.map((view) => without(plain(view), DEFAULT_VIEW)),
+        })),
       ),
     }),
     ...unlessEmpty('config', without(plain(config), plain(DEFAULT_CONFIG))),

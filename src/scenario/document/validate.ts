@@ -6,10 +6,12 @@ import { RULE_IDS, RULES } from '../rules/index.ts';
 import { pathText } from './path-text.ts';
 import { expected, firstDuplicate, whyNotCluster } from './validate-cluster.ts';
 import { workloadKeys, workloadProblem } from '../workloads/index.ts';
+import { resolveStreams } from './validate-streaming.ts';
 
 /** What the shape cannot say: references, orders, sums. The first problem as one line, or null. */
 export function validate(doc: ScenarioDoc): string | null {
-  return whyNotCluster(doc) ?? validateConfig(doc) ?? validateRun(doc);
+  const streams = resolveStreams(doc);
+  return whyNotCluster(doc) ?? (streams.ok ? null : streams.error) ?? validateConfig(doc) ?? validateRun(doc);
 }
 
 function validateConfig(doc: ScenarioDoc): string | null {

@@ -7,6 +7,7 @@ export type GroupId =
   | 'timestamps'
   | 'capture'
   | 'disaster'
+  | 'streaming'
   | 'txn'
   | 'trouble'
   | 'scale'
@@ -115,6 +116,16 @@ const SHELVES: Readonly<Record<string, GroupId>> = {
   'dr-redo': 'disaster',
   'dr-store-outage': 'disaster',
 
+  'ckpt-whole-way': 'streaming',
+  'ckpt-slow-view': 'streaming',
+  'ckpt-global-vs-partial': 'streaming',
+  'ckpt-view-fails': 'streaming',
+  'ckpt-two-databases': 'streaming',
+  'ckpt-backfill': 'streaming',
+  'ckpt-upload-fails': 'streaming',
+  'ckpt-query-epoch': 'streaming',
+  'ckpt-retention': 'streaming',
+
   'locks-before-feed': 'txn',
   'old-observation': 'txn',
   'async-commit': 'txn',
@@ -132,6 +143,7 @@ const SHELVES: Readonly<Record<string, GroupId>> = {
   'rawkv-case-3-3-transfer': 'rawkv',
 
   'nemesis-tikv': 'trouble',
+  'nemesis-streaming': 'trouble',
 
   large: 'scale',
   huge: 'scale',
@@ -144,6 +156,7 @@ export const GROUPS: readonly GroupId[] = [
   'zones',
   'capture',
   'disaster',
+  'streaming',
   'txn',
   'rawkv',
   'trouble',

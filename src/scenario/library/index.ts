@@ -57,6 +57,7 @@ import { huge, large } from './many-regions.ts';
 import { REGION_STORIES } from './region-stories.ts';
 import { rawkvCase33Transfer } from './rawkv-case-3-3-transfer.ts';
 import { writeWithoutPd } from './write-without-pd.ts';
+import { STREAMING_STORIES } from './streaming.ts';
 
 /** The stories, in the order of the gallery. Ids are fixed: links rely on them. */
 const STORIES: readonly ScenarioDoc[] = [
@@ -117,6 +118,7 @@ const STORIES: readonly ScenarioDoc[] = [
   writeWithoutPd,
   ...FOLLOWER_REPLICATION_STORIES,
   ...DISASTER_STORIES,
+  ...STREAMING_STORIES,
   large,
   huge,
 ];

@@ -5,6 +5,7 @@ import { TIMESTAMP_RULES } from './timestamps.ts';
 import { rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 import { TXN_RULES } from './txn.ts';
+import { STREAM_RULES } from './streaming.ts';
 
 export type { RuleSpec } from './rule.ts';
 
@@ -174,6 +175,7 @@ export const RULES: readonly RuleSpec[] = [
     'Raft thesis, 6.2',
     'deaf-leader',
   ),
+  ...STREAM_RULES,
 ];
 
 export const RULE_IDS: readonly string[] = RULES.map((entry) => entry.id);

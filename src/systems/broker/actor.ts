@@ -28,6 +28,8 @@ export class BrokerActor implements Actor {
   private topics = new Map<string, Topic>();
   /** The newest one of each topic; every partition gets it. */
   private watermarks = new Map<string, Ts>();
+  /** By topic: each watermark that was higher than all before it, and when it was appended. */
+  private rises = new Map<string, SharedLog<{ readonly ts: Ts; readonly atUs: number }>>();
 
   start(): void {
     // Whoever wants something asks.
@@ -85,9 +87,18 @@ export class BrokerActor implements Actor {
     return logs.map((log, partition) => ({ name: `${topic} ${partition}`, count: log.length, upToTs }));
   }
 
+  /** When the first watermark at or above `ts` was appended. */
+  coveredAt(topic: string, ts: Ts): number | undefined {
+    const rises = this.rises.get(topic);
+    let place = rises?.length ?? 0;
+    while ((rises?.at(place - 1)?.ts ?? -1) >= ts) place--;
+    return rises?.at(place)?.atUs;
+  }
+
   clone(): BrokerActor {
     const copy = new BrokerActor();
     copy.watermarks = new Map(this.watermarks);
+    for (const [name, rises] of this.rises) copy.rises.set(name, rises.clone());
     for (const [name, logs] of this.topics)
       copy.topics.set(
         name,
@@ -123,6 +134,9 @@ export class BrokerActor implements Actor {
     for (const [i, { watermark: ts }] of records.entries())
       if (ts > TS_ZERO) {
         this.watermarks.set(topic, ts);
+        const rises = this.rises.get(topic) ?? SharedLog.empty();
+        if (this.coveredAt(topic, ts) === undefined) rises.push({ ts, atUs: ctx.monotonicUs() });
+        this.rises.set(topic, rises);
         ctx.trace({ kind: 'queue.watermark', ...where, offset: offset + i, ts });
       }
   }

@@ -26,6 +26,9 @@ const copied = (key: string): readonly Witness[] => [
   seen('txn.commit-proposed', (event) => event.cluster === 'recovery' && event.key === key),
 ];
 
+const ofView = (kind: TraceKind, stream: string, view: string): Witness =>
+  seen(kind, (event) => 'view' in event && event.stream === stream && event.view === view);
+
 /** The two or three events that cannot be true together, in the order in which they are told. */
 export function witnessesOf(says: ViolationStatement): readonly Witness[] {
   switch (says[0]) {
@@ -36,6 +39,19 @@ export function witnessesOf(says: ViolationStatement): readonly Witness[] {
         seen('tso.granted', (event) => event.pd === pd && event.to === to && event.last >= from),
       ];
     }
+    case 'stream-content.differs':
+      return [ofView('stream.took', says[1], says[2]), ofView('stream.committed', says[1], says[2])];
+    case 'stream-alignment.took':
+      return [ofView('stream.arrived', says[1], says[2]), ofView('stream.took', says[1], says[2])];
+    case 'stream-one-epoch.differs':
+      return [ofView('stream.opening', says[1], says[2]), ofView('stream.opened', says[1], says[2])];
+    case 'stream-epoch-order.not-next':
+      return [ofView('stream.opening', says[1], says[2]), ofView('stream.committed', says[1], says[2])];
+    case 'stream-upstream-first.ahead':
+    case 'stream-created-below.ahead':
+      return [ofView('stream.committed', says[1], says[4]), ofView('stream.committed', says[1], says[2])];
+    case 'stream-log-kept.truncated':
+      return [ofView('stream.defined', says[1], says[4]), ofView('stream.truncated', says[1], says[2])];
     case 'tso-window.bound-fell': {
       const [, pd, savedMs, before, beforeMs] = says;
       return [

@@ -10,6 +10,7 @@ import { regionLines } from './region.ts';
 import { runLines } from './run.ts';
 import { targetLines } from './target.ts';
 import { txnLines } from './txn.ts';
+import { streamLines } from './streaming.ts';
 
 /** English for every kind of event. */
 export const englishLines: LinesFor<TraceKind> = {
@@ -22,5 +23,6 @@ export const englishLines: LinesFor<TraceKind> = {
   ...cdcLines,
   ...captureLines,
   ...targetLines,
+  ...streamLines,
   ...runLines,
 };

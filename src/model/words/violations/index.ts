@@ -14,12 +14,15 @@ import { txnViolations } from './txns.ts';
 import type { TxnViolations } from './txns.ts';
 import { writeViolations } from './writes.ts';
 import type { FloorSentences, WriteViolations } from './writes.ts';
+import { streamViolations } from './streaming.ts';
+import type { StreamViolations } from './streaming.ts';
 
 /** What checks find. A sentence is named after its check. */
 export type Violations = RaftViolations &
   RegionViolations &
   WriteViolations &
   TxnViolations &
+  StreamViolations &
   CaptureViolations;
 export type ViolationStatement = StatementOf<Violations>;
 
@@ -36,5 +39,6 @@ export const violationWords: WordsFor<ViolationSentences> = {
   ...regionViolations,
   ...writeViolations,
   ...txnViolations,
+  ...streamViolations,
   ...captureViolations,
 };

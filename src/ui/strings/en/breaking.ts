@@ -82,6 +82,19 @@ export const breaking = {
           return `Without the rule, a merge [[|leaves writes behind]] on store ${says[1]}.`;
         case 'merge-rollback.both':
           return `Without the rule, store ${says[4]} [[|takes a merge back]] that store ${says[3]} has carried out.`;
+        case 'stream-content.differs':
+          return `Without the rule, ${says[2]} publishes [[|rows that TiKV never had]] at that position.`;
+        case 'stream-alignment.took':
+          return `Without the rule, the join ${says[2]} [[|mixes rows of two epochs]].`;
+        case 'stream-one-epoch.differs':
+          return `Without the rule, ${says[2]} restarts with old rows and a newer position: [[|it skips changes]].`;
+        case 'stream-epoch-order.not-next':
+          return `Without the rule, ${says[2]} restarts from [[|an older epoch than it publishes]].`;
+        case 'stream-upstream-first.ahead':
+        case 'stream-created-below.ahead':
+          return `Without the rule, ${says[2]} is [[|ahead of the view that it reads]].`;
+        case 'stream-log-kept.truncated':
+          return `Without the rule, [[|changes are thrown away]] that ${says[4]} has not read.`;
         case 'leader-calm.lonely':
           return `Without the rule, store ${says[2]} is alone and [[|calls one election after the other]].`;
         case 'leader-calm.still-leads':

@@ -17,6 +17,7 @@ export const stories = {
       zones: 'Across zones',
       timestamps: 'Timestamps',
       capture: 'Capture',
+      streaming: 'Streaming',
       disaster: 'Disaster recovery',
       txn: 'Transactions',
       trouble: 'Under stress',
@@ -31,6 +32,7 @@ export const stories = {
       timestamps: 'Where a write gets its time from, and what breaks when a newer write gets a smaller one.',
       capture:
         'From a store’s change log to the recovery cluster: captures, their owner, and what holds a checkpoint.',
+      streaming: 'Materialized views behind the changefeed. When one is slow or fails, who else suffers?',
       disaster:
         'Upstream is lost for good: what is left downstream, and how to get back to a state that is known.',
       txn: 'Percolator on the same Regions: locks, primaries, and changes that arrive whole.',

@@ -184,4 +184,42 @@ export const CHECKS_ZH: Readonly<Record<string, { readonly title: string; readon
     words:
       'PD 不在的最初四分之一秒里，没有别的失效且 leader 不变时，先前打过时间戳的 store 不会因缺时间戳而拒绝写。',
   },
+  'stream-content': {
+    title: '视图等于其定义',
+    words:
+      '视图提交的内容，等于其定义作用于 TiKV 的表在一同提交的 feed 位置上的结果。重启既不丢失也不重复变更。',
+  },
+  'stream-epoch-order': {
+    title: 'epoch 按序提交',
+    words: '视图按注入顺序提交其当前 actor 的 checkpoint。每一个的 epoch 都高于前一个，并以它为基础。',
+  },
+  'stream-upstream-first': {
+    title: '上游先提交',
+    words: '视图已提交的 epoch 不高于它所读的同库视图。',
+  },
+  'stream-alignment': {
+    title: 'join 对齐 barrier',
+    words: '两个输入都送达 barrier 后 join 才传递它，在此之前不取其后的行。',
+  },
+  'stream-one-epoch': {
+    title: '视图从同一个 epoch 重启',
+    words: 'actor 的所有状态表和它在 feed 中的位置，都处于视图已提交的 epoch。',
+  },
+  'stream-log-kept': {
+    title: '日志比读者活得久',
+    words: '视图的日志保留同库读者尚未提交的每个 epoch。',
+  },
+  'stream-isolation': {
+    title: '故障不越出范围',
+    words: '开启隔离时，故障只重启其范围内的视图。其间 meta 继续为其他表注入并提交 barrier。',
+  },
+  'stream-created-below': {
+    title: '新视图只读已提交的内容',
+    words: '并入所属的图之前，创建中的视图只处理上游视图已提交的 epoch。',
+  },
+  'stream-answer': {
+    title: '答案来自同一个切面',
+    words:
+      '查询的答案是其视图在所称 epoch 的内容。除非会话要求各视图的最新值，否则只有一个 epoch；单调会话从不后退。',
+  },
 };

@@ -2,6 +2,9 @@
 export const WORDS: Readonly<Record<string, string>> = {
   'tool of disaster recovery': '灾难恢复工具',
   'message queue': '消息队列',
+  'streaming coordinator': '流处理协调者',
+  'compute node': '计算节点',
+  'SQL front end': 'SQL 前端',
   'object store': '对象存储',
   'reader of a topic': 'topic 的消费者',
   'slow score': '慢分',

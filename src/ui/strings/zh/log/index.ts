@@ -10,6 +10,7 @@ import { regionLines } from './region.ts';
 import { runLines } from './run.ts';
 import { targetLines } from './target.ts';
 import { txnLines } from './txn.ts';
+import { streamLinesZh } from './streaming.ts';
 
 /** Chinese for every kind of event. */
 export const chineseLines: LinesFor<TraceKind> = {
@@ -23,4 +24,5 @@ export const chineseLines: LinesFor<TraceKind> = {
   ...captureLines,
   ...targetLines,
   ...runLines,
+  ...streamLinesZh,
 };

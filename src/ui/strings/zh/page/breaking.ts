@@ -80,6 +80,19 @@ export const breaking: Said<typeof english> = {
           return `没有这条规则，合并在 store ${says[1]} 上[[|遗漏了写入]]。`;
         case 'merge-rollback.both':
           return `没有这条规则，store ${says[4]} [[|撤销了合并]]，而 store ${says[3]} 已经执行了它。`;
+        case 'stream-content.differs':
+          return `没有这条规则，${says[2]} 发布了[[|TiKV 在该位置从未有过的行]]。`;
+        case 'stream-alignment.took':
+          return `没有这条规则，join 视图 ${says[2]} [[|混合了两个 epoch 的行]]。`;
+        case 'stream-one-epoch.differs':
+          return `没有这条规则，${says[2]} 带着旧的行和较新的位置重启：[[|它跳过了变更]]。`;
+        case 'stream-epoch-order.not-next':
+          return `没有这条规则，${says[2]} 从[[|比它发布的更旧的 epoch]] 重启。`;
+        case 'stream-upstream-first.ahead':
+        case 'stream-created-below.ahead':
+          return `没有这条规则，${says[2]} [[|跑到了它所读视图的前面]]。`;
+        case 'stream-log-kept.truncated':
+          return `没有这条规则，${says[4]} 还没读的[[|变更被丢弃了]]。`;
         case 'leader-calm.lonely':
           return `没有这条规则，孤立的 store ${says[2]} [[|一次又一次地发起选举]]。`;
         case 'leader-calm.still-leads':

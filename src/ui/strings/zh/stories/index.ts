@@ -10,6 +10,7 @@ import { TROUBLE } from './trouble.ts';
 import { TXN } from './txn.ts';
 import { ZONES } from './zones.ts';
 import type { StoryWords } from './words.ts';
+import { STREAMING } from './streaming.ts';
 
 /** 故事，按 id；每个书架一个文件。 */
 export const STORIES_ZH: Readonly<Record<string, StoryWords>> = {
@@ -19,6 +20,7 @@ export const STORIES_ZH: Readonly<Record<string, StoryWords>> = {
   ...RAWKV,
   ...REGIONS,
   ...SCALE,
+  ...STREAMING,
   ...TARGETS,
   ...TIMESTAMPS,
   ...TROUBLE,

@@ -64,4 +64,9 @@ export const actionsZh: WordsFor<ActionSentences> = {
     `把${message}再送一次${laterUs === 0 ? '' : `，晚 ${formatDuration(laterUs)}`}`,
   'message.number': (message) => `消息 ${message} `,
   'message.on-its-way': (label, from, to) => `从 ${from} 到 ${to} 的消息 ${label} `,
+  'do.sql': (text) => `执行 ${text}`,
+  'do.slow-view': (name, rowUs) => `让 ${name} 每行耗时 ${formatDuration(rowUs)}`,
+  'do.fail-actor': (name) => `让 ${name} 的 actor 失败`,
+  'do.fail-upload': (process) => `让 ${process} 的下一次上传失败`,
+  'do.fail-commit': '让下一次提交失败',
 };

@@ -15,6 +15,7 @@ import { regionsZh } from './violations/regions.ts';
 import { txnsZh } from './violations/txns.ts';
 import { writesZh } from './violations/writes.ts';
 import { workloadsZh } from './workloads.ts';
+import { streamingZh } from './streaming.ts';
 
 /** Chinese for everything that the engine can say. */
 export const engineZh: WordsFor<Sentences> = {
@@ -33,4 +34,5 @@ export const engineZh: WordsFor<Sentences> = {
   ...writesZh,
   ...txnsZh,
   ...captureZh,
+  ...streamingZh,
 };

@@ -1,0 +1,40 @@
+import type { Epoch } from '../../model/streaming/spec.ts';
+import { CATALOGUE, Catalogue } from './catalogue.ts';
+import { CHECKPOINTS, streamCheck } from './stream-check.ts';
+import type { Demand, EventIn } from './stream-check.ts';
+
+const KINDS = [...CATALOGUE, 'stream.opening', 'stream.arrived', 'stream.took', 'stream.passed'] as const;
+
+class Alignment {
+  private readonly views = new Catalogue();
+  /** By actor of a join: the barrier that each input has delivered, and that is not passed yet. */
+  private readonly delivered = new Map<string, (Epoch | null)[]>();
+
+  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+    if (!('actor' in event)) return this.views.observe(event);
+    const { stream, view } = event;
+    const key = `${stream}/${event.actor}`;
+    if (event.kind === 'stream.opening' && this.views.get(stream, view)?.inputs.length === 2)
+      this.delivered.set(key, [null, null]);
+    const delivered = this.delivered.get(key);
+    if (delivered === undefined) return;
+    if (event.kind === 'stream.arrived') delivered[event.input] = event.epoch;
+    else if (event.kind === 'stream.took') {
+      const epoch = delivered[event.input] ?? null;
+      demand(epoch === null, ['stream-alignment.took', stream, view, epoch ?? 0, event.input]);
+    } else if (event.kind === 'stream.passed' && event.epoch > 0) {
+      const missing = delivered.findIndex((epoch) => epoch !== event.epoch);
+      demand(missing < 0, ['stream-alignment.passed', stream, view, event.epoch, missing]);
+      delivered.fill(null);
+    }
+  }
+}
+
+export const streamAlignment = streamCheck(KINDS, Alignment, {
+  id: 'stream-alignment',
+  title: 'Joins align barriers',
+  words:
+    'A join passes a barrier only when both inputs have delivered it, and until then takes no row that stands behind it.',
+  source: CHECKPOINTS,
+  only: 'a materialized view with a join',
+});

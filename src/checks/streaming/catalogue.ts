@@ -1,0 +1,77 @@
+import type { ProcessId } from '../../model/ids.ts';
+import { databaseOf } from '../../model/streaming/spec.ts';
+import type { Epoch, ViewName } from '../../model/streaming/spec.ts';
+import { parseSelect } from '../../model/streaming/sql.ts';
+import type { Select } from '../../model/streaming/sql.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+
+/** A definition with those that it reads; a table has none. */
+export interface Tree {
+  readonly name: ViewName;
+  readonly select: Select;
+  readonly inputs: readonly Tree[];
+}
+
+export interface KnownView extends Tree {
+  readonly stream: string;
+  readonly process: ProcessId;
+  readonly creating: boolean;
+  readonly snapshots: readonly Epoch[];
+  readonly committed: Epoch;
+}
+
+export const CATALOGUE = ['stream.defined', 'stream.created', 'stream.dropped', 'stream.committed'] as const;
+
+export function keyOf(stream: string, view: ViewName): string {
+  return `${stream}/${view}`;
+}
+
+/** The views of all clusters, as the trace has told of them. */
+export class Catalogue {
+  private readonly views = new Map<string, KnownView>();
+
+  observe(event: TraceEvent): void {
+    if (!('stream' in event && 'view' in event)) return;
+    const { stream, view: name } = event;
+    const key = keyOf(stream, name);
+    const known = this.views.get(key);
+    if (event.kind === 'stream.defined') {
+      const { sql, process, creating, snapshots } = event;
+      const select = parseSelect(sql, databaseOf(name));
+      if (!select.ok) return;
+      const inputs = select.value.from.flatMap(({ view }) => this.get(stream, view) ?? []);
+      this.views.set(key, {
+        stream,
+        name,
+        select: select.value,
+        inputs,
+        process,
+        creating,
+        snapshots,
+        committed: 0,
+      });
+    }
+    if (known === undefined) return;
+    if (event.kind === 'stream.dropped') this.views.delete(key);
+    if (event.kind === 'stream.created') this.views.set(key, { ...known, creating: false });
+    if (event.kind === 'stream.committed') this.views.set(key, { ...known, committed: event.epoch });
+  }
+
+  get(stream: string, view: ViewName): KnownView | undefined {
+    return this.views.get(keyOf(stream, view));
+  }
+
+  all(stream: string): KnownView[] {
+    return [...this.views.values()].filter((view) => view.stream === stream);
+  }
+
+  /** What it reads in its own database, each with the epoch of its snapshot. */
+  upstreams({ stream, name, inputs, snapshots }: KnownView): (KnownView & { readonly snapshot: Epoch })[] {
+    return inputs.flatMap((input, i) => {
+      const found = this.get(stream, input.name);
+      return found === undefined || databaseOf(input.name) !== databaseOf(name)
+        ? []
+        : [{ ...found, snapshot: snapshots[i] ?? 0 }];
+    });
+  }
+}

@@ -1,0 +1,54 @@
+import { databaseOf } from '../../model/streaming/spec.ts';
+import type { Position } from '../../model/streaming/spec.ts';
+import { CATALOGUE, Catalogue } from './catalogue.ts';
+import type { Tree } from './catalogue.ts';
+import { Accounts, digestOf } from './oracle.ts';
+import { CHECKPOINTS, streamCheck } from './stream-check.ts';
+import type { Demand, EventIn } from './stream-check.ts';
+
+class Content {
+  readonly accounts = new Accounts();
+  private readonly views = new Catalogue();
+
+  observe(event: EventIn<typeof CATALOGUE>, demand: Demand): void {
+    this.views.observe(event);
+    const known = this.views.get(event.stream, event.view);
+    if (event.kind !== 'stream.committed' || known === undefined) return;
+    const { stream, view, epoch, position } = event;
+    const { rows } = this.accounts.viewAt(known, position);
+    demand(rows.length === event.rows && digestOf(rows) === event.digest, [
+      'stream-content.differs',
+      stream,
+      view,
+      epoch,
+      event.rows,
+      rows.length,
+    ]);
+    const seen = new Map<string, unknown>();
+    for (const [table, ts] of tablesOf(known, position)) {
+      if (seen.has(table))
+        demand(seen.get(table) === ts, ['stream-content.two-positions', stream, view, epoch, table]);
+      seen.set(table, ts);
+    }
+  }
+}
+
+/** The tables at the end of every path within its database, each with how far it was read on that path. */
+function tablesOf(
+  { name, inputs }: Tree,
+  position: Position[number] | undefined,
+): (readonly [string, unknown])[] {
+  if (typeof position !== 'object' || position === null) return [];
+  if (inputs.length === 0) return [[name, position[0]]];
+  return inputs.flatMap((input, i) =>
+    databaseOf(input.name) === databaseOf(name) ? tablesOf(input, position[i]) : [],
+  );
+}
+
+export const streamContent = streamCheck(CATALOGUE, Content, {
+  id: 'stream-content',
+  title: 'A view equals its definition',
+  words:
+    'What a view commits is its definition over the tables of TiKV, as of the position in the feed that it commits with it. A restart neither loses nor repeats a change.',
+  source: CHECKPOINTS,
+});

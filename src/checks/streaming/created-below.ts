@@ -1,0 +1,34 @@
+import { CATALOGUE, Catalogue, keyOf } from './catalogue.ts';
+import { PARTIAL, streamCheck } from './stream-check.ts';
+import type { Demand, EventIn } from './stream-check.ts';
+
+const KINDS = [...CATALOGUE, 'stream.injected', 'stream.joined', 'stream.opening'] as const;
+
+class CreatedBelow {
+  private readonly views = new Catalogue();
+  private readonly joined = new Set<string>();
+
+  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+    const { stream } = event;
+    this.views.observe(event);
+    if (event.kind === 'stream.joined') this.joined.add(keyOf(stream, event.view));
+    if (event.kind === 'stream.opening') this.joined.delete(keyOf(stream, event.view));
+    if (event.kind !== 'stream.injected') return;
+    for (const view of event.views.flatMap((name) => this.views.get(stream, name) ?? [])) {
+      if (!view.creating || this.joined.has(keyOf(stream, view.name))) continue;
+      for (const { name, committed, snapshot } of this.views.upstreams(view)) {
+        const epoch = Math.max(event.epoch, snapshot);
+        demand(epoch <= committed, ['stream-created-below.ahead', stream, view.name, epoch, name, committed]);
+      }
+    }
+  }
+}
+
+export const streamCreatedBelow = streamCheck(KINDS, CreatedBelow, {
+  id: 'stream-created-below',
+  title: 'A new view reads what is committed',
+  words:
+    'Until it joins its graph, a view being created works only on epochs that its upstream views have committed.',
+  source: PARTIAL,
+  only: 'a materialized view that is created during the run',
+});

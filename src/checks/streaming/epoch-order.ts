@@ -1,0 +1,44 @@
+import type { Epoch } from '../../model/streaming/spec.ts';
+import { keyOf } from './catalogue.ts';
+import { CHECKPOINTS, streamCheck } from './stream-check.ts';
+import type { Demand, EventIn } from './stream-check.ts';
+
+const KINDS = ['stream.defined', 'stream.opening', 'stream.injected', 'stream.committed'] as const;
+
+class EpochOrder {
+  private readonly committed = new Map<string, Epoch>();
+  /** Checkpoints since the view was opened that are not committed. */
+  private readonly injected = new Map<string, Epoch[]>();
+
+  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+    if (event.kind === 'stream.injected') {
+      if (event.checkpoint && event.epoch > 0)
+        for (const view of event.views) this.injected.get(keyOf(event.stream, view))?.push(event.epoch);
+      return;
+    }
+    const key = keyOf(event.stream, event.view);
+    if (event.kind === 'stream.defined') this.committed.delete(key);
+    else if (event.kind === 'stream.opening') this.injected.set(key, []);
+    else {
+      const { stream, view, epoch, prev } = event;
+      const last = this.committed.get(key) ?? 0;
+      demand(epoch === this.injected.get(key)?.shift() && epoch > last, [
+        'stream-epoch-order.not-next',
+        stream,
+        view,
+        epoch,
+        last,
+      ]);
+      demand(prev === last, ['stream-epoch-order.other-base', stream, view, epoch, prev, last]);
+      this.committed.set(key, epoch);
+    }
+  }
+}
+
+export const streamEpochOrder = streamCheck(KINDS, EpochOrder, {
+  id: 'stream-epoch-order',
+  title: 'Epochs commit in order',
+  words:
+    'A view commits the checkpoints of its present actor in the order of their injection. Each has a higher epoch than the one before, and builds on it.',
+  source: CHECKPOINTS,
+});

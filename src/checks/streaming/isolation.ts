@@ -1,0 +1,159 @@
+import { databaseOf, metaOf } from '../../model/streaming/spec.ts';
+import type { Epoch, ViewName } from '../../model/streaming/spec.ts';
+import type { EventOf } from '../../model/trace.ts';
+import { CATALOGUE, Catalogue } from './catalogue.ts';
+import type { KnownView } from './catalogue.ts';
+import { streamCheck } from './stream-check.ts';
+import type { Demand, EventIn } from './stream-check.ts';
+
+const OF_CLUSTER = [
+  ...CATALOGUE,
+  'stream.configured',
+  'stream.restarting',
+  'stream.running',
+  'stream.injected',
+  'stream.collected',
+  'stream.committing',
+  'stream.published',
+  'stream.merging',
+  'stream.joined',
+] as const;
+/** Watermarks are its clock: they come whatever meta does. */
+const KINDS = [
+  ...OF_CLUSTER,
+  'process.crashed',
+  'process.paused',
+  'process.resumed',
+  'queue.watermark',
+] as const;
+
+const PATIENCE_INTERVALS = 3;
+
+/** A running table, and what meta owes it. */
+class Table {
+  uncollected: Epoch[] = [];
+  /** When each checkpoint was collected that is not committed. */
+  readonly uncommitted: number[] = [];
+
+  /** `idleSince`: when its last barrier was collected or committed. */
+  constructor(public idleSince: number) {}
+}
+
+class Cluster {
+  /** Meta has been up, with these settings, since then; Infinity while it is not. */
+  ableSince = 0;
+  private readonly views = new Catalogue();
+  private readonly tables = new Map<ViewName, Table>();
+  private readonly restarting = new Set<ViewName>();
+  private readonly merging = new Set<ViewName>();
+  private committing = false;
+
+  constructor(private params: EventOf<'stream.configured'>) {}
+
+  observe(event: EventIn<typeof OF_CLUSTER>, demand: Demand, at: number): void {
+    this.views.observe(event);
+    if (event.kind === 'stream.configured') {
+      this.params = event;
+      this.ableSince = at;
+      this.committing = false;
+    } else if (event.kind === 'stream.committing' || event.kind === 'stream.published')
+      this.committing = event.kind === 'stream.committing';
+    else for (const view of 'view' in event ? [event.view] : event.views) this.follow(view, event, at);
+    if (event.kind === 'stream.restarting') this.judgeRestart(event, demand);
+  }
+
+  /** While others restart, meta goes on to inject and to commit. */
+  judgeProgress(demand: Demand, at: number): void {
+    const { stream, intervalUs, isolation } = this.params;
+    const [other] = this.restarting;
+    if (other === undefined || !isolation || this.committing || this.merging.size > 0) return;
+    for (const [view, { uncollected, uncommitted, idleSince }] of this.tables) {
+      const since = uncommitted[0] ?? (uncollected.length === 0 ? idleSince : at);
+      const us = at - Math.max(since, this.ableSince);
+      demand(us <= PATIENCE_INTERVALS * intervalUs, ['stream-isolation.stalled', stream, view, other, us]);
+    }
+  }
+
+  private follow(view: ViewName, event: EventIn<typeof OF_CLUSTER>, at: number): void {
+    const table = this.tables.get(view);
+    switch (event.kind) {
+      case 'stream.restarting':
+      case 'stream.dropped':
+        for (const each of [this.tables, this.merging, this.restarting]) each.delete(view);
+        if (event.kind === 'stream.restarting') this.restarting.add(view);
+        return;
+      case 'stream.running':
+        this.restarting.delete(view);
+        if (this.views.get(event.stream, view)?.inputs.length === 0) this.tables.set(view, new Table(at));
+        return;
+      case 'stream.merging':
+        this.merging.add(view);
+        return;
+      case 'stream.joined':
+        this.merging.delete(view);
+        return;
+      case 'stream.injected':
+        table?.uncollected.push(event.epoch);
+        return;
+      case 'stream.collected':
+      case 'stream.committed':
+        if (table === undefined) return;
+        table.idleSince = at;
+        table.uncollected = table.uncollected.filter((epoch) => epoch > event.epoch);
+        if (event.kind === 'stream.committed') table.uncommitted.shift();
+        else if (event.checkpoint) table.uncommitted.push(at);
+    }
+  }
+
+  private judgeRestart(
+    { stream, views, cause, culprit }: EventOf<'stream.restarting'>,
+    demand: Demand,
+  ): void {
+    if (cause === 'commit') this.committing = false;
+    if (!this.params.isolation || this.params.scope === 'global' || culprit === metaOf(stream)) return;
+    const all = this.views.all(stream);
+    // A set visits what is added to it on the way.
+    const reached = new Set(all.filter(({ name, process }) => name === culprit || process === culprit));
+    for (const view of reached)
+      for (const other of all) if (this.drags(view, other) || this.drags(other, view)) reached.add(other);
+    for (const view of views)
+      demand(
+        [...reached].some(({ name }) => name === view),
+        ['stream-isolation.restarted', stream, view, culprit],
+      );
+  }
+
+  private drags(view: KnownView, other: KnownView): boolean {
+    const { scope } = this.params;
+    if (scope === 'view' || databaseOf(view.name) !== databaseOf(other.name)) return false;
+    return scope === 'database' || other.inputs.some(({ name }) => name === view.name);
+  }
+}
+
+class Isolation {
+  /** By the process of meta. */
+  private readonly clusters = new Map<string, Cluster>();
+
+  observe(event: EventIn<typeof KINDS>, demand: Demand, at: number): void {
+    if ('stream' in event) {
+      const meta = metaOf(event.stream);
+      if (event.kind === 'stream.configured' && !this.clusters.has(meta))
+        this.clusters.set(meta, new Cluster(event));
+      this.clusters.get(meta)?.observe(event, demand, at);
+    } else if (event.kind === 'queue.watermark') {
+      for (const cluster of this.clusters.values()) cluster.judgeProgress(demand, at);
+    } else {
+      const cluster = this.clusters.get(event.process);
+      if (cluster !== undefined) cluster.ableSince = event.kind === 'process.resumed' ? at : Infinity;
+    }
+  }
+}
+
+export const streamIsolation = streamCheck(KINDS, Isolation, {
+  id: 'stream-isolation',
+  title: 'A failure stays in its scope',
+  words:
+    'With isolation on, a failure restarts only the views in its scope. Meanwhile meta goes on to inject and to commit the barriers of the other tables.',
+  source: 'risingwave#19173',
+  only: 'a restart of some materialized views',
+});

@@ -1,0 +1,29 @@
+import { CATALOGUE, Catalogue } from './catalogue.ts';
+import { PARTIAL, streamCheck } from './stream-check.ts';
+import type { Demand, EventIn } from './stream-check.ts';
+
+const KINDS = [...CATALOGUE, 'stream.truncated'] as const;
+
+class LogKept {
+  private readonly views = new Catalogue();
+
+  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+    if (event.kind !== 'stream.truncated') return this.views.observe(event);
+    const { stream, view, epoch } = event;
+    for (const reader of this.views.all(stream)) {
+      if (!reader.inputs.some(({ name }) => name === view)) continue;
+      for (const { name, snapshot } of this.views.upstreams(reader)) {
+        const has = Math.max(reader.committed, snapshot);
+        if (name === view)
+          demand(epoch <= has, ['stream-log-kept.truncated', stream, view, epoch, reader.name, has]);
+      }
+    }
+  }
+}
+
+export const streamLogKept = streamCheck(KINDS, LogKept, {
+  id: 'stream-log-kept',
+  title: 'A log outlasts its readers',
+  words: 'The log of a view keeps every epoch that a reader in the same database has not committed.',
+  source: PARTIAL,
+});

@@ -1,0 +1,34 @@
+import type { EventOf } from '../../model/trace.ts';
+import { keyOf } from './catalogue.ts';
+import { CHECKPOINTS, streamCheck } from './stream-check.ts';
+import type { Demand, EventIn } from './stream-check.ts';
+
+const KINDS = ['stream.opening', 'stream.opened'] as const;
+
+class OneEpoch {
+  private readonly openings = new Map<string, EventOf<'stream.opening'>>();
+
+  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+    const { stream, view } = event;
+    const asked = this.openings.get(keyOf(stream, view));
+    if (event.kind === 'stream.opening') this.openings.set(keyOf(stream, view), event);
+    else if (asked?.actor === event.actor)
+      for (const [i, found] of event.epochs.entries())
+        demand(found === asked.epoch, [
+          'stream-one-epoch.differs',
+          stream,
+          view,
+          asked.epoch,
+          event.tables[i] ?? '',
+          found,
+        ]);
+  }
+}
+
+export const streamOneEpoch = streamCheck(KINDS, OneEpoch, {
+  id: 'stream-one-epoch',
+  title: 'A view restarts from one epoch',
+  words:
+    'An actor finds all its state tables, and its position in the feed, at the committed epoch of its view.',
+  source: CHECKPOINTS,
+});

@@ -1,0 +1,66 @@
+import { copyOf } from '../../base/copy.ts';
+import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import type { Basis } from '../basis.ts';
+import type { CheckInfo, CheckSpec, Report } from '../check.ts';
+import { CheckBase } from '../check.ts';
+import { EffectiveWrites } from '../effective-writes.ts';
+import type { Accounts } from './oracle.ts';
+
+export const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
+export const PARTIAL = 'risingwave#14041';
+
+/** One evaluation; `says` is reported unless it holds. */
+export type Demand = (holds: boolean, says: ViolationStatement) => void;
+export type EventIn<Kinds extends readonly TraceKind[]> = EventOf<Kinds[number]>;
+
+/** The state of a check, of a kind that `copyOf` copies. */
+interface Fold<K extends TraceKind> {
+  /** Is told of every write that takes effect. */
+  readonly accounts?: Accounts;
+  observe(event: EventOf<K>, demand: Demand, at: number): void;
+}
+
+class StreamCheck<K extends TraceKind> extends CheckBase {
+  constructor(
+    private readonly info: CheckInfo,
+    private readonly fold: Fold<K>,
+    private readonly writes: EffectiveWrites | null,
+  ) {
+    super(
+      { ...info, kinds: writes === null ? info.kinds : [...info.kinds, ...EffectiveWrites.kinds] },
+      writes,
+    );
+  }
+
+  observe(record: TraceRecord, report: Report): void {
+    this.writes?.observe(record, (write) => this.fold.accounts?.write(write));
+    if (!this.info.kinds.includes(record.event.kind)) return;
+    const demand: Demand = (holds, says) => {
+      this.evaluations++;
+      if (!holds) report(this.violation(record, 0, 0, says));
+    };
+    this.fold.observe(record.event as EventOf<K>, demand, record.at);
+  }
+
+  clone(basis: Basis): StreamCheck<K> {
+    const copy = new StreamCheck(this.info, copyOf(this.fold), this.writes === null ? null : basis.writes);
+    copy.evaluations = this.evaluations;
+    return copy;
+  }
+}
+
+export function streamCheck<K extends TraceKind>(
+  kinds: readonly K[],
+  State: new () => Fold<NoInfer<K>>,
+  about: Omit<CheckInfo, 'kinds'>,
+): CheckSpec {
+  const info = { only: 'a streaming cluster', ...about, kinds };
+  return {
+    ...info,
+    create: ({ writes }) => {
+      const fold = new State();
+      return new StreamCheck(info, fold, fold.accounts === undefined ? null : writes);
+    },
+  };
+}

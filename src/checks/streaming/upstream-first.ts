@@ -1,0 +1,30 @@
+import { CATALOGUE, Catalogue } from './catalogue.ts';
+import { PARTIAL, streamCheck } from './stream-check.ts';
+import type { Demand, EventIn } from './stream-check.ts';
+
+class UpstreamFirst {
+  private readonly views = new Catalogue();
+
+  /** Within one commit the trace names upstream views first. */
+  observe(event: EventIn<typeof CATALOGUE>, demand: Demand): void {
+    this.views.observe(event);
+    const view = this.views.get(event.stream, event.view);
+    if (event.kind !== 'stream.committed' || view === undefined) return;
+    for (const { name, committed } of this.views.upstreams(view))
+      demand(event.epoch <= committed, [
+        'stream-upstream-first.ahead',
+        event.stream,
+        event.view,
+        event.epoch,
+        name,
+        committed,
+      ]);
+  }
+}
+
+export const streamUpstreamFirst = streamCheck(CATALOGUE, UpstreamFirst, {
+  id: 'stream-upstream-first',
+  title: 'Upstream commits first',
+  words: 'No view has committed a higher epoch than a view of its database that it reads.',
+  source: PARTIAL,
+});

@@ -1,0 +1,89 @@
+import { fail, ok } from '../../base/result.ts';
+import type { Result } from '../../base/result.ts';
+import type { ActionKind, ActionOf } from '../../model/command.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { noSuchView } from '../../model/streaming/plan.ts';
+import { frontendOf, metaOf } from '../../model/streaming/spec.ts';
+import { parseSql, parseViewName } from '../../model/streaming/sql.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import { sized } from '../../systems/streaming/msg.ts';
+import type { StoredView } from '../../systems/streaming/version.ts';
+import type { Handler, Situation } from '../actions/handler.ts';
+import { whyDown, whyNoProcess } from '../actions/refusals.ts';
+import { clustersOf } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
+
+/** A message for one process, or why there is none. */
+type Order = Result<readonly [ProcessId, Parameters<typeof sized>[0]], RefusalStatement>;
+
+/** It is carried out everywhere or nowhere, so that clusters side by side stay comparable. */
+function handler<K extends ActionKind>(
+  ordersOf: (action: ActionOf[K], at: Situation) => readonly Order[],
+): Handler<K> {
+  return {
+    whyNot: (action, at) =>
+      ordersOf(action, at)
+        .map((order) => (order.ok ? whyDown(order.value[0], at.world) : order.error))
+        .find((reason) => reason !== null) ?? null,
+    perform: (action, at) => {
+      for (const order of ordersOf(action, at))
+        if (order.ok) at.world.inject(order.value[0], sized(order.value[1]));
+    },
+  };
+}
+
+function inClusters(
+  stream: string | undefined,
+  { doc, world }: Situation,
+  orderFor: (cluster: Cluster) => Order,
+): Order[] {
+  const all = clustersOf(doc, world);
+  const named = all.filter(({ spec }) => stream === undefined || spec.id === stream);
+  return named.length > 0
+    ? named.map(orderFor)
+    : [fail(['no.stream', stream ?? '', all.map(({ spec }) => spec.id).join(', ')])];
+}
+
+function toView(
+  { view, stream }: { readonly view: string; readonly stream?: string },
+  at: Situation,
+  orderFor: (view: StoredView, cluster: Cluster) => Order,
+): Order[] {
+  const parsed = parseViewName(view);
+  return inClusters(stream, at, (cluster) => {
+    const { views } = cluster.meta.version;
+    const found = views.find(({ name }) => parsed.ok && name === parsed.value);
+    return found === undefined ? fail(noSuchView(view, views)) : orderFor(found, cluster);
+  });
+}
+
+export const HANDLERS = {
+  sql: handler<'sql'>(({ text, stream }, at) => {
+    const parsed = parseSql(text);
+    return parsed.ok
+      ? inClusters(stream, at, ({ spec }) => ok([frontendOf(spec.id), { kind: 'stream.sql', text }]))
+      : [parsed];
+  }),
+  slowView: handler<'slowView'>((action, at) =>
+    toView(action, at, (view, cluster) =>
+      ok([cluster.processOf(view), { kind: 'stream.slow', view: view.id, rowUs: action.rowUs }]),
+    ),
+  ),
+  failActor: handler<'failActor'>((action, at) =>
+    toView(action, at, (view, cluster) => {
+      const actor = cluster.actorOf(view)?.id;
+      return actor === undefined
+        ? fail(['no.actor', view.name])
+        : ok([cluster.processOf(view), { kind: 'stream.fail-actor', actor }]);
+    }),
+  ),
+  failUpload: handler<'failUpload'>(({ process }, { world }) => {
+    const missing = whyNoProcess(process, world);
+    if (missing !== null || world.process(process).kind !== 'stream-compute')
+      return [fail(missing ?? ['no.compute-node', process])];
+    return [ok([process, { kind: 'stream.fail-upload' }])];
+  }),
+  failCommit: handler<'failCommit'>(({ stream }, at) =>
+    inClusters(stream, at, ({ spec }) => ok([metaOf(spec.id), { kind: 'stream.fail-commit' }])),
+  ),
+};

@@ -1,0 +1,108 @@
+import { assert, AssertionError, must } from '../../base/assert.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { frontendOf, metaOf, nodeOf, nodesOf, storageOf } from '../../model/streaming/spec.ts';
+import type { StreamingSpec } from '../../model/streaming/spec.ts';
+import type { SimTime } from '../../model/time.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { resolveStreams } from '../../scenario/document/validate-streaming.ts';
+import type { World } from '../../sim/world.ts';
+import { ObjectStoreActor } from '../../systems/object-store/actor.ts';
+import { ComputeNode } from '../../systems/streaming/compute/node.ts';
+import type { StreamActor } from '../../systems/streaming/compute/stream-actor.ts';
+import { FrontendActor } from '../../systems/streaming/frontend/actor.ts';
+import { MetaActor } from '../../systems/streaming/meta/actor.ts';
+import type { MetaState } from '../../systems/streaming/meta/state.ts';
+import { isReadable, storedView, upToTsOf } from '../../systems/streaming/version.ts';
+import type { StoredView } from '../../systems/streaming/version.ts';
+import type { Builder } from '../servers/builder.ts';
+import { brokerActor } from '../servers/targets.ts';
+
+/** They stand beside the broker. Null, or one line that says why they cannot be built. */
+export function addStreams(builder: Builder): string | null {
+  const streams = resolveStreams(builder.doc);
+  if (!streams.ok) return streams.error;
+  for (const { spec, broker, topic, definitions } of streams.value) {
+    const env = { spec, rules: builder.doc.rules, broker, topic };
+    const { cluster, az } = builder.world.process(broker);
+    const { id, scope, isolation, barrierIntervalUs, checkpointFrequency, inFlightBarriers, maxLagEpochs } =
+      spec;
+    const taken = processesOf(spec).find((process) => builder.world.hasProcess(process));
+    if (taken !== undefined)
+      return `cluster.streaming: expected another id than "${id}", since there is a process ${taken}`;
+    const params = {
+      scope,
+      isolation,
+      barrierIntervalUs,
+      checkpointFrequency,
+      inFlightBarriers,
+      maxLagEpochs,
+    };
+    const version = { id: 0, params, views: definitions.map(storedView), nextViewId: definitions.length };
+    builder.add(metaOf(id), 'stream-meta', cluster, az, new MetaActor(env, version));
+    for (const node of nodesOf(spec)) builder.add(node, 'stream-compute', cluster, az, new ComputeNode(env));
+    builder.add(storageOf(id), 'object-store', cluster, az, new ObjectStoreActor());
+    builder.add(frontendOf(id), 'stream-frontend', cluster, az, new FrontendActor(env));
+  }
+  return null;
+}
+
+export function processesOf(spec: StreamingSpec): ProcessId[] {
+  return [metaOf(spec.id), ...nodesOf(spec), storageOf(spec.id), frontendOf(spec.id)];
+}
+
+export function clustersOf({ cluster }: ScenarioDoc, world: World): Cluster[] {
+  return (cluster.streaming ?? []).map((spec) => new Cluster(spec, world));
+}
+
+/** A look into all processes of a cluster at one moment. */
+export class Cluster {
+  readonly meta: MetaState;
+  readonly frontend: FrontendActor;
+
+  constructor(
+    readonly spec: StreamingSpec,
+    readonly world: World,
+  ) {
+    const meta = world.process(metaOf(spec.id)).actor;
+    const frontend = world.process(frontendOf(spec.id)).actor;
+    assert(meta instanceof MetaActor && frontend instanceof FrontendActor, 'no streaming cluster');
+    this.meta = meta.state;
+    this.frontend = frontend;
+  }
+
+  processOf({ node }: StoredView): ProcessId {
+    return nodeOf(this.spec.id, node);
+  }
+
+  nodeOf(view: StoredView): ComputeNode {
+    const { id, actor } = this.world.process(this.processOf(view));
+    if (actor instanceof ComputeNode) return actor;
+    throw new AssertionError(`${id} is no compute node`);
+  }
+
+  actorOf(view: StoredView): StreamActor | undefined {
+    if (this.world.process(this.processOf(view)).health === 'down') return undefined;
+    return this.nodeOf(view).actors.get(this.meta.job(view).actor);
+  }
+
+  /** The position in the feed that a query would see; TS_ZERO where it would see nothing. */
+  visibleTs({ id }: StoredView): Ts {
+    const visible = this.frontend.version?.views.find((view) => view.id === id);
+    return visible !== undefined && isReadable(visible) ? upToTsOf(visible) : TS_ZERO;
+  }
+
+  /** When the topic got the first watermark that covers a position. */
+  stoodAt(ts: Ts): SimTime {
+    const { broker, topic } = this.meta.env;
+    return ts === TS_ZERO
+      ? 0
+      : must(brokerActor(this.world.process(broker)).coveredAt(topic, ts), 'watermark');
+  }
+
+  ageUs(view: StoredView): number | null {
+    const ts = this.visibleTs(view);
+    return ts === TS_ZERO ? null : this.world.now - this.stoodAt(ts);
+  }
+}

@@ -1,0 +1,109 @@
+import type { ProcessId } from '../../model/ids.ts';
+import { frontendOf, metaOf, storageOf } from '../../model/streaming/spec.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { ViewHeld } from '../../model/words/streaming.ts';
+import { laggardOf, mergingInto } from '../../systems/streaming/meta/barriers.ts';
+import type { Pending } from '../../systems/streaming/meta/state.ts';
+import { whoRestarts } from '../../systems/streaming/scope.ts';
+import { progressOf, upstreamsOf, upToTsOf, viewOf } from '../../systems/streaming/version.ts';
+import type { StoredView } from '../../systems/streaming/version.ts';
+import type { Cluster } from './cluster.ts';
+
+/** A calm barrier is committed, and a calm changefeed sends its next watermark, within these. */
+const BARRIER_US = US_PER_S;
+const WATERMARK_US = 1_500 * US_PER_MS;
+
+type Chain = readonly ViewHeld[];
+
+/** Why a view is late, from what it waits for down to the cause. Empty when it is not late. */
+export function heldBy(view: StoredView, cluster: Cluster): Chain {
+  const { meta, world, spec } = cluster;
+  const {
+    restart,
+    joined,
+    pending: [oldest],
+  } = meta.job(view);
+  if (view.lost.length > 0) return [progressOf(view, meta.version)];
+  const away = firstAway([metaOf(spec.id), frontendOf(spec.id)], cluster);
+  if (away.length > 0) return away;
+  if (restart !== null)
+    return [
+      ['late.restart', restart.cause, restart.culprit, world.now - restart.atUs],
+      ...ofOpening(view, cluster),
+    ];
+  const stuck =
+    oldest !== undefined && world.now - oldest.injectedUs > BARRIER_US
+      ? ofBarrier(view, oldest, cluster)
+      : [];
+  if (view.creating || (!joined && view.committed > 0)) return [progressOf(view, meta.version), ...stuck];
+  if (stuck.length > 0) return stuck;
+  const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
+  const isLate =
+    (cluster.ageUs(view) ?? world.now) > barrierIntervalUs * checkpointFrequency + WATERMARK_US + BARRIER_US;
+  return isLate ? ofInput(view, cluster) : [];
+}
+
+function firstAway(processes: readonly ProcessId[], { world }: Cluster): Chain {
+  for (const { id, health } of processes.map((process) => world.process(process)))
+    if (health !== 'up') return [[`late.${health}`, id]];
+  return [];
+}
+
+function ofOpening(view: StoredView, cluster: Cluster): Chain {
+  const nodes = whoRestarts([view.name], cluster.meta.version)
+    .flat()
+    .map((each) => cluster.processOf(each));
+  return firstAway([...nodes, storageOf(cluster.spec.id)], cluster);
+}
+
+/** The first view on the way of the barrier that has not reported it. */
+function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain {
+  const { meta, world, spec } = cluster;
+  const holder = meta.sharesOf(barrier).find(({ share }) => !share.collected)?.view;
+  if (holder === undefined)
+    return [['late.commit', metaOf(spec.id), world.now - (meta.commit?.sinceUs ?? world.now)]];
+  const cause = ofActor(holder, cluster);
+  return holder === view
+    ? cause
+    : [['late.waits', holder.name, cluster.processOf(holder), world.now - barrier.injectedUs], ...cause];
+}
+
+function ofActor(view: StoredView, cluster: Cluster): Chain {
+  const process = cluster.processOf(view);
+  const storage = storageOf(cluster.spec.id);
+  const away = firstAway([process], cluster);
+  if (away.length > 0) return away;
+  const actor = cluster.actorOf(view);
+  const receiver = cluster.meta.version.views.find(
+    ({ name, id }) => name === actor?.blockedBy?.view && id > view.id,
+  );
+  if (receiver !== undefined) return [['late.channel-full', receiver.name], ...ofActor(receiver, cluster)];
+  const unstored = firstAway([storage], cluster);
+  if (actor?.busy === true && unstored.length === 0)
+    return [['late.busy', view.name, process, actor.backlog, actor.rowUs]];
+  return actor?.state.storage.isBusy === true
+    ? [['late.storage', process, storage], ...unstored]
+    : [['late.network', process]];
+}
+
+/** Its barriers pass, and bring nothing new. */
+function ofInput(view: StoredView, cluster: Cluster): Chain {
+  const { meta, world, spec } = cluster;
+  if (cluster.visibleTs(view) < upToTsOf(view)) return [['late.network', frontendOf(spec.id)]];
+  const merging = mergingInto(meta, meta.graphs.find((graph) => graph.includes(view)) ?? []);
+  if (merging !== undefined) return [['late.merge', merging.name], ...ofActor(merging, cluster)];
+  for (const { name } of upstreamsOf(view, meta.version).sort((a, b) => upToTsOf(a) - upToTsOf(b))) {
+    const chain = heldBy(viewOf(meta.version, name), cluster);
+    if (chain.length > 0) return [['late.upstream', name], ...chain];
+  }
+  const actor = cluster.actorOf(view);
+  const laggard = actor?.held === true ? laggardOf(view, meta.version) : undefined;
+  if (laggard !== undefined)
+    return [['late.lag-limit', laggard.name, meta.version.params.maxLagEpochs], ...ofActor(laggard, cluster)];
+  if (actor === undefined || actor.busy || actor.blockedBy !== undefined) return ofActor(view, cluster);
+  const silentUs =
+    actor.feed === null ? 0 : world.now - cluster.stoodAt(actor.feed.watermark || actor.feed.position);
+  return silentUs > WATERMARK_US
+    ? [['late.feed', spec.changefeed, silentUs], ...firstAway([meta.env.broker], cluster)]
+    : [['late.next']];
+}

@@ -1,0 +1,65 @@
+import type { PipeRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
+import { FEED } from '../../model/streaming/spec.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { World } from '../../sim/world.ts';
+import { namesOf } from '../../systems/streaming/meta/state.ts';
+import { cursorOn, isTable, logBytesOf, readersOf, upstreamsOf } from '../../systems/streaming/version.ts';
+import type { StoredView } from '../../systems/streaming/version.ts';
+import { clustersOf, processesOf } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
+import { heldBy } from './held.ts';
+
+export function streamRows(doc: ScenarioDoc, world: World): StreamRow[] {
+  return clustersOf(doc, world).map((cluster) => {
+    const { spec, meta, frontend } = cluster;
+    return {
+      id: spec.id,
+      params: meta.version.params,
+      policy: frontend.session.policy,
+      processes: processesOf(spec).map((id) => ({ id, health: world.process(id).health })),
+      views: viewRows(cluster),
+      answers: frontend.answers,
+      running: frontend.running?.text ?? '',
+    };
+  });
+}
+
+export function viewRows(cluster: Cluster): ViewRow[] {
+  const { version, graphs } = cluster.meta;
+  return version.views.map((view) => ({
+    name: view.name,
+    sql: view.sql,
+    process: cluster.processOf(view),
+    rowUs: cluster.nodeOf(view).rowUsOf(view),
+    graph: graphs.find((graph) => graph.includes(view))?.[0]?.name ?? view.name,
+    state: stateOf(view, cluster),
+    committed: view.committed,
+    rows: view.history.at(-1)?.rows ?? 0,
+    ageUs: cluster.ageUs(view),
+    heldBy: heldBy(view, cluster),
+    logBytes: logBytesOf(view),
+    logFor: namesOf(readersOf(view, version).filter((reader) => cursorOn(view, reader) < view.committed)),
+    inputs: pipesOf(view, cluster),
+  }));
+}
+
+function stateOf(view: StoredView, { meta }: Cluster): ViewRow['state'] {
+  const { restart, joined } = meta.job(view);
+  if (view.lost.length > 0) return 'truncated';
+  if (restart !== null) return 'restarting';
+  if (view.creating) return 'creating';
+  return joined || view.committed === 0 ? 'running' : 'catching-up';
+}
+
+function pipesOf(view: StoredView, cluster: Cluster): PipeRow[] {
+  const { meta } = cluster;
+  const actor = cluster.actorOf(view);
+  if (isTable(view))
+    return [{ from: FEED, kind: 'feed', rows: actor?.backlog ?? 0, barriers: actor?.barriers.length ?? 0 }];
+  return upstreamsOf(view, meta.version).map((upstream, i) => ({
+    from: upstream.name,
+    kind: meta.hasChannel(upstream, view) ? 'channel' : 'log',
+    rows: actor?.inputs[i]?.rows ?? 0,
+    barriers: actor?.inputs[i]?.items.filter(({ is }) => is === 'barrier').length ?? 0,
+  }));
+}

@@ -1,0 +1,131 @@
+import { copyOf } from '../../base/copy.ts';
+import { Sketch } from '../../base/sketch.ts';
+import type { StreamEvent } from '../../model/events/streaming.ts';
+import type { StreamReport } from '../../model/streaming/rows.ts';
+import type { Epoch, ViewName } from '../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf, TraceEvent } from '../../model/trace.ts';
+import { physicalMs } from '../../model/ts.ts';
+import { english } from '../../model/words/index.ts';
+import { putChain } from '../../model/words/statement.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { World } from '../../sim/world.ts';
+import type { Series } from '../analysis/series.ts';
+import { clustersOf } from './cluster.ts';
+import { viewRows } from './rows.ts';
+
+const RESTARTS_MAX = 500;
+
+class ViewStats {
+  readonly age = new Sketch();
+  readonly feedLag = new Sketch();
+  /** Rows that its actor has processed: in all, up to each barrier that is not committed, and up to the last commit. */
+  taken = 0;
+  marks: readonly { readonly epoch: Epoch; readonly taken: number }[] = [];
+  saved = 0;
+}
+
+class ClusterStats {
+  readonly views = new Map<ViewName, ViewStats>();
+  readonly restarts: StreamReport['restarts'][number][] = [];
+  logKeptBytes = 0;
+  rowsRepeated = 0;
+  private readonly down = new Set<ViewName>();
+
+  observe(at: SimTime, event: StreamEvent): void {
+    if (event.kind === 'stream.published') this.logKeptBytes = Math.max(this.logKeptBytes, event.logBytes);
+    else if (event.kind === 'stream.restarting') this.onRestarting(at, event);
+    else if (event.kind === 'stream.running') this.onBack(at, event.views);
+    else if (event.kind === 'stream.dropped') this.onBack(at, [event.view]);
+    else if (event.kind === 'stream.defined') this.views.set(event.view, new ViewStats());
+    else if ('view' in event) this.onWork(event, this.views.get(event.view) ?? new ViewStats());
+  }
+
+  /** Further attempts belong to the restart that is under way. */
+  private onRestarting(at: SimTime, { cause, views }: EventOf<'stream.restarting'>): void {
+    if (views.some((view) => !this.down.has(view)) && this.restarts.length < RESTARTS_MAX)
+      this.restarts.push({ cause, atMs: at / US_PER_MS, tookMs: null, affected: views });
+    for (const view of views) this.down.add(view);
+  }
+
+  private onBack(at: SimTime, views: readonly ViewName[]): void {
+    for (const view of views) this.down.delete(view);
+    for (const [i, restart] of this.restarts.entries())
+      if (restart.tookMs === null && !restart.affected.some((view) => this.down.has(view)))
+        this.restarts[i] = { ...restart, tookMs: Math.round(at - restart.atMs * US_PER_MS) / US_PER_MS };
+  }
+
+  private onWork(event: StreamEvent, view: ViewStats): void {
+    if (event.kind === 'stream.took') view.taken += event.rows;
+    else if (event.kind === 'stream.passed')
+      view.marks = [...view.marks, { epoch: event.epoch, taken: view.taken }];
+    else if (event.kind === 'stream.opening') {
+      this.rowsRepeated += view.taken - view.saved;
+      view.taken = view.saved;
+      view.marks = [];
+    } else if (event.kind === 'stream.committed' || event.kind === 'stream.backfilled') {
+      const committed = 'epoch' in event ? event.epoch : 0;
+      view.saved = view.marks.find(({ epoch }) => epoch === committed)?.taken ?? view.saved;
+      view.marks = view.marks.filter(({ epoch }) => epoch > committed);
+    }
+  }
+}
+
+/** What is measured of the streaming clusters over a whole run. */
+export class StreamStats {
+  private readonly clusters: ReadonlyMap<string, ClusterStats>;
+
+  constructor(private readonly doc: ScenarioDoc) {
+    this.clusters = new Map(doc.cluster.streaming?.map(({ id }) => [id, new ClusterStats()]));
+  }
+
+  observe(at: SimTime, event: TraceEvent): void {
+    if ('stream' in event) this.clusters.get(event.stream)?.observe(at, event);
+  }
+
+  sample(world: World, series: Series): void {
+    for (const cluster of clustersOf(this.doc, world)) {
+      const { id } = cluster.spec;
+      for (const view of cluster.meta.version.views) {
+        const ageUs = cluster.ageUs(view);
+        const stats = this.clusters.get(id)?.views.get(view.name);
+        if (ageUs === null || stats === undefined) continue;
+        stats.age.add(ageUs);
+        stats.feedLag.add(world.now - ageUs - physicalMs(cluster.visibleTs(view)) * US_PER_MS);
+        series.onAge(world.now, `age:${id}/${view.name}`, ageUs);
+      }
+    }
+  }
+
+  report(world: World): StreamReport[] {
+    return clustersOf(this.doc, world).map((cluster) => {
+      const { id } = cluster.spec;
+      const { views, restarts, logKeptBytes, rowsRepeated } = this.clusters.get(id) ?? new ClusterStats();
+      const ms = (sketch: Sketch, percent: number) => (sketch.quantile(percent) ?? 0) / US_PER_MS;
+      const rows = viewRows(cluster).map(({ name, state, committed, heldBy }) => {
+        const { age, feedLag } = views.get(name) ?? new ViewStats();
+        return {
+          name,
+          state,
+          committedEpoch: committed === 0 ? null : committed,
+          lagMs: age.count === 0 ? null : { p50: ms(age, 50), p99: ms(age, 99) },
+          feedLagMs: age.count === 0 ? null : ms(feedLag, 50),
+          heldBy: heldBy.length === 0 ? null : putChain(heldBy, english),
+        };
+      });
+      return {
+        id,
+        scope: cluster.meta.version.params.scope,
+        views: rows,
+        restarts: [...restarts],
+        logKeptBytes,
+        rowsRepeated,
+      };
+    });
+  }
+
+  clone(): StreamStats {
+    return copyOf(this);
+  }
+}

@@ -1,0 +1,86 @@
+import { must } from '../../base/assert.ts';
+import type { Rng } from '../../base/rng.ts';
+import type { Action } from '../../model/command.ts';
+import type { StreamRow } from '../../model/streaming/rows.ts';
+import { DEFAULT_VIEW, POLICIES, SCOPES } from '../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../model/time.ts';
+
+/** A view that takes longer for a row is sped up when trouble ends. */
+const HEALTHY_ROW_US = US_PER_MS;
+
+/**
+ * One move against a streaming cluster. The general draws would seldom hit one of its processes, and know no SQL. Clusters side by side
+ * keep their scopes: they are there to be told apart.
+ */
+export function streamTrouble(
+  { id: stream, views, processes }: StreamRow,
+  isAlone: boolean,
+  rng: Rng,
+): readonly Action[] {
+  const one = <T>(all: readonly T[]): T => must(all[rng.below(all.length)], 'choice');
+  const sql = (text: string): Action => ({ do: 'sql', text, stream });
+  const away = processes.find(({ health }) => health !== 'up');
+  if (away !== undefined && rng.below(3) > 0)
+    return [{ do: away.health === 'down' ? 'restart' : 'resume', process: away.id }];
+  if (views.length === 0) return [];
+  const { name: view, process } = one(views);
+  // In `bank` or another database; a view that lacks the column makes the statement fail, as it would for an operator.
+  const source = () => one(views).name.replace(/^\w+$/, 'bank.$&');
+  const query = () =>
+    one([
+      `SELECT * FROM ${source()}`,
+      `SELECT balance, count(*) AS n FROM ${source()} WHERE balance >= 95 GROUP BY balance`,
+      `SELECT a.balance FROM ${source()} a JOIN ${source()} b ON a.balance = b.balance`,
+    ]);
+  const create = () => {
+    const options = `node = ${process.slice(process.lastIndexOf('-') + 1)}, row_cost = '${one([1, 10, 80])}ms'`;
+    return [
+      sql(
+        `CREATE MATERIALIZED VIEW ${one(['bank', 'bank', 'audit'])}.v${rng.below(3)} WITH (${options}) AS ${rng.below(8) === 0 ? 'SELECT * FROM feed' : query()}`,
+      ),
+    ];
+  };
+  const read = () => [sql(`SET query_policy = '${one(POLICIES)}'`), sql(query())];
+  const settings = [
+    `barrier_interval_ms = ${one([200, 500, 1_000])}`,
+    `checkpoint_frequency = ${one([1, 2, 3])}`,
+    `in_flight_barrier_nums = ${one([1, 3, 100])}`,
+    `max_lag_epochs = ${one([0, 1, 2])}`,
+    `isolation = ${one(['on', 'off'])}`,
+  ];
+  const [from, to] = [one(processes).id, process];
+  return one<() => readonly Action[]>([
+    create,
+    create,
+    read,
+    read,
+    () => [sql(`DROP MATERIALIZED VIEW ${view}${rng.below(4) === 0 ? ' CASCADE' : ''}`)],
+    () => [sql(`ALTER SYSTEM SET ${one(settings)}`)],
+    () => [sql(`ALTER SYSTEM SET ${isAlone ? `scope = ${one(SCOPES)}` : one(settings)}`)],
+    () => [sql(one(['FLUSH', 'RECOVER', 'SHOW JOBS']))],
+    () => [{ do: 'slowView', view, rowUs: one([5, 30, 150]) * US_PER_MS, stream }],
+    () => [{ do: 'failActor', view, stream }],
+    () => [
+      one<Action>([
+        { do: 'failUpload', process },
+        { do: 'failCommit', stream },
+      ]),
+    ],
+    () => [{ do: one(['kill', 'kill', 'pause'] as const), process: from }],
+    () => [
+      {
+        do: 'fault',
+        id: `${stream}-link`,
+        fault: one(['cut-link', 'lossy-link', 'slow-link']),
+        with: { from, to },
+      },
+    ],
+    () => [{ do: 'heal', id: `${stream}-link` }],
+  ])();
+}
+
+export function streamHealing({ id: stream, views }: StreamRow): readonly Action[] {
+  return views
+    .filter(({ rowUs }) => rowUs > HEALTHY_ROW_US)
+    .map(({ name }) => ({ do: 'slowView', view: name, rowUs: DEFAULT_VIEW.rowUs, stream }));
+}

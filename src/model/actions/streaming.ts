@@ -1,0 +1,66 @@
+import { STREAM_LIMITS } from '../streaming/spec.ts';
+import { formatDuration } from '../time.ts';
+import type { WordsFor } from '../words/statement.ts';
+import { action, optional, param, rangeParam } from './declaration.ts';
+
+const stream = optional(param('name', 'the streaming cluster; all of them when left out'));
+const view = param('text', 'a materialized view, such as rich or audit.rich');
+const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
+
+/** What is done to a streaming database. */
+export const STREAM_ACTIONS = {
+  sql: action({
+    words: 'Send a statement to the front end of a streaming cluster.',
+    params: {
+      text: param('text', 'SELECT, CREATE, DROP, ALTER SYSTEM, SET, SHOW JOBS, FLUSH or RECOVER'),
+      stream,
+    },
+    says: ({ text }) => ['do.sql', text],
+    example: 'sql text="SELECT * FROM total"',
+    source: CHECKPOINTS,
+  }),
+  slowView: action({
+    words: 'Set what one changed row costs the actor of a materialized view.',
+    params: { view, rowUs: rangeParam('duration', 1, STREAM_LIMITS.rowUs, 'the time for one row'), stream },
+    says: ({ view: name, rowUs }) => ['do.slow-view', name, rowUs],
+    example: 'slowView view=levels rowUs=100ms',
+    source: 'risingwave#14041',
+  }),
+  failActor: action({
+    words: 'Make the actor of a materialized view fail.',
+    params: { view, stream },
+    says: ({ view: name }) => ['do.fail-actor', name],
+    example: 'failActor view=levels',
+    source: 'risingwave#14041',
+  }),
+  failUpload: action({
+    words: 'Make the next upload of a compute node fail.',
+    params: { process: param('process', 'the compute node') },
+    says: ({ process }) => ['do.fail-upload', process],
+    example: 'failUpload process=mv-compute-2',
+    source: CHECKPOINTS,
+  }),
+  failCommit: action({
+    words: 'Make the next commit of a streaming cluster fail.',
+    params: { stream },
+    says: () => ['do.fail-commit'],
+    example: 'failCommit',
+    source: CHECKPOINTS,
+  }),
+};
+
+export type StreamActionSentences = {
+  'do.sql': [text: string];
+  'do.slow-view': [view: string, rowUs: number];
+  'do.fail-actor': [view: string];
+  'do.fail-upload': [process: string];
+  'do.fail-commit': [];
+};
+
+export const streamActionWords: WordsFor<StreamActionSentences> = {
+  'do.sql': (text) => `run ${text}`,
+  'do.slow-view': (name, rowUs) => `let ${name} take ${formatDuration(rowUs)} a row`,
+  'do.fail-actor': (name) => `fail the actor of ${name}`,
+  'do.fail-upload': (process) => `fail the next upload of ${process}`,
+  'do.fail-commit': 'fail the next commit',
+};

@@ -1,0 +1,126 @@
+import type { Result } from '../../base/result.ts';
+import { fail, ok } from '../../base/result.ts';
+import { ACCOUNTS } from '../table-row.ts';
+import type { SqlError } from '../words/streaming.ts';
+import { databaseOf, FEED, STREAM_LIMITS } from './spec.ts';
+import type { ViewName, ViewSpec } from './spec.ts';
+import { parseSelect, parseViewName, Rejected, unlessRejected } from './sql.ts';
+import type { Comparison, Select } from './sql.ts';
+
+interface Column {
+  readonly name: string;
+  readonly type: 'int' | 'text';
+}
+
+/** A query whose names are looked up. Columns are places in the row of its input; of a join, in both rows side by side. */
+export interface Plan {
+  readonly inputs: readonly ViewName[];
+  /** The column of each side, as a place in that side's own row. */
+  readonly on: readonly [number, number] | null;
+  readonly where: readonly {
+    readonly column: number;
+    readonly op: Comparison;
+    readonly value: number | string;
+  }[];
+  /** Null: it aggregates nothing. Empty: all rows are one group. */
+  readonly groupBy: readonly number[] | null;
+  readonly columns: readonly (Column & { readonly fn: 'value' | 'count' | 'sum'; readonly of: number })[];
+  /** From the feed to here. */
+  readonly paths: number;
+}
+
+export interface Definition extends ViewSpec {
+  readonly plan: Plan;
+}
+
+/** Of a table: it has the rows of the feed as they are. */
+function tablePlan(): Plan {
+  const columns: readonly Column[] = [{ name: 'id', type: 'int' }, ...ACCOUNTS.columns];
+  return { inputs: [FEED], on: null, where: [], groupBy: null, columns: columns.map(asItIs), paths: 1 };
+}
+
+function asItIs({ name, type }: Column, of: number): Plan['columns'][number] {
+  return { name, type, fn: 'value', of };
+}
+
+/** A new view among `others`, in a cluster of so many compute nodes. */
+export function define(
+  spec: ViewSpec,
+  others: readonly Definition[],
+  nodes: number,
+): Result<Definition, SqlError> {
+  const named = parseViewName(spec.name);
+  if (!named.ok) return named;
+  const name = named.value;
+  if (name === FEED || others.some((other) => other.name === name)) return fail(['sql.exists', name]);
+  if (others.length >= STREAM_LIMITS.views) return fail(['sql.views-max', STREAM_LIMITS.views]);
+  if (spec.node > nodes) return fail(['sql.no-node', spec.node, nodes]);
+  const select = parseSelect(spec.sql, databaseOf(name));
+  if (!select.ok) return select;
+  const { from, items, on, where, groupBy } = select.value;
+  const isTable = from[0]?.view === FEED && [items, on, where, groupBy].every((part) => part.length === 0);
+  const plan = isTable ? ok(tablePlan()) : planOf(select.value, others);
+  if (!plan.ok) return plan;
+  const names = plan.value.columns.map((column) => column.name);
+  const twice = names.find((each, i) => names.indexOf(each) < i);
+  return twice === undefined ? ok({ ...spec, name, plan: plan.value }) : fail(['sql.column-twice', twice]);
+}
+
+export function planOf(select: Select, views: readonly Definition[]): Result<Plan, SqlError> {
+  return unlessRejected(() => {
+    const inputs = select.from.map(({ view, alias }) => ({ alias, ...planNamed(view, views) }));
+    const paths = inputs.reduce((sum, input) => sum + input.paths, 0);
+    if (paths > STREAM_LIMITS.paths) throw new Rejected(['sql.paths-max', STREAM_LIMITS.paths]);
+    const all = inputs
+      .flatMap(({ alias, columns }) =>
+        columns.map(({ name, type }) => ({ name, type, full: `${alias}.${name}` })),
+      )
+      .map((column, place) => ({ ...column, place }));
+    const find = (written: string, type?: Column['type']) => {
+      const [found, other] = all.filter(({ name, full }) => name === written || full === written);
+      if (found === undefined)
+        throw new Rejected(['sql.no-column', written, all.map(({ full }) => full).join(', ')]);
+      if (other !== undefined) throw new Rejected(['sql.ambiguous', written]);
+      if (type !== undefined && found.type !== type)
+        throw new Rejected(['sql.type', written, found.type, type]);
+      return found;
+    };
+    const items = select.items.map(({ fn, column, as: name }): Plan['columns'][number] => {
+      if (fn === 'count') return { name, type: 'int', fn, of: 0 };
+      const { type, place } = find(column, fn === 'sum' ? 'int' : undefined);
+      return { name, type, fn, of: place };
+    });
+    const columns = items.length > 0 ? items : all.map(asItIs);
+    const aggregates = select.groupBy.length > 0 || items.some(({ fn }) => fn !== 'value');
+    const groupBy = aggregates ? select.groupBy.map((column) => find(column).place) : null;
+    const loose = columns.find(({ fn, of }) => fn === 'value' && groupBy?.includes(of) === false);
+    if (loose !== undefined) throw new Rejected(['sql.not-grouped', loose.name]);
+    const joined = select.on.map((column) => find(column, find(select.on[0] ?? '').type).place);
+    return {
+      inputs: select.from.map(({ view }) => view),
+      on: joined.length === 0 ? null : sidesOf(joined, inputs[0]?.columns.length ?? 0),
+      where: select.where.map((test) => ({
+        ...test,
+        column: find(test.column, typeof test.value === 'number' ? 'int' : 'text').place,
+      })),
+      ...{ groupBy, columns, paths },
+    };
+  });
+}
+
+function planNamed(view: ViewName, views: readonly Definition[]): Plan {
+  if (view === FEED) throw new Rejected(['sql.feed']);
+  const found = views.find(({ name }) => name === view);
+  if (found === undefined) throw new Rejected(noSuchView(view, views));
+  return found.plan;
+}
+
+export function noSuchView(view: ViewName, views: readonly Definition[]): SqlError {
+  return ['sql.no-view', view, views.map(({ name }) => name).join(', ') || '—'];
+}
+
+function sidesOf(places: readonly number[], leftWidth: number): Plan['on'] {
+  const [left, right] = [Math.min(...places), Math.max(...places)];
+  if (left >= leftWidth || right < leftWidth) throw new Rejected(['sql.join-sides']);
+  return [left, right - leftWidth];
+}

@@ -1,0 +1,83 @@
+import type { ProcessHealth } from '../frame.ts';
+import type { ProcessId } from '../ids.ts';
+import type { SimTime } from '../time.ts';
+import type { SqlOutcome, ViewHeld } from '../words/streaming.ts';
+import type { Epoch, Policy, RestartCause, Row, Scope, SystemParams, ViewName } from './spec.ts';
+
+/** A streaming cluster in a frame. */
+export interface StreamRow {
+  readonly id: string;
+  readonly params: SystemParams;
+  readonly policy: Policy;
+  readonly processes: readonly { readonly id: ProcessId; readonly health: ProcessHealth }[];
+  readonly views: readonly ViewRow[];
+  /** The newest ones, oldest first. */
+  readonly answers: readonly SqlAnswer[];
+  /** The statement that the session is busy with, '' when it is free. */
+  readonly running: string;
+}
+
+export interface ViewRow {
+  readonly name: ViewName;
+  readonly sql: string;
+  readonly process: ProcessId;
+  readonly rowUs: number;
+  /** Views of one graph are published together. */
+  readonly graph: string;
+  readonly state: 'running' | 'restarting' | 'creating' | 'catching-up' | 'truncated';
+  readonly committed: Epoch;
+  readonly rows: number;
+  /** How old what a query would read is; null while it can read nothing. */
+  readonly ageUs: number | null;
+  /** Why it is late, down to the cause; empty when it is not. */
+  readonly heldBy: readonly ViewHeld[];
+  readonly logBytes: number;
+  readonly logFor: readonly ViewName[];
+  readonly inputs: readonly PipeRow[];
+}
+
+/** What waits in front of an actor. */
+export interface PipeRow {
+  readonly from: ViewName;
+  readonly kind: 'feed' | 'channel' | 'log';
+  readonly rows: number;
+  readonly barriers: number;
+}
+
+export interface SqlAnswer {
+  readonly at: SimTime;
+  readonly text: string;
+  readonly ok: boolean;
+  readonly says: SqlOutcome;
+  readonly columns: readonly string[];
+  /** The first ones. */
+  readonly rows: readonly Row[];
+}
+
+/** A streaming cluster in a report. */
+export interface StreamReport {
+  readonly id: string;
+  readonly scope: Scope;
+  readonly views: readonly {
+    readonly name: ViewName;
+    readonly state: ViewRow['state'];
+    readonly committedEpoch: Epoch | null;
+    /** Now minus the moment when the newest change that a query sees stood in the feed, with its watermark. */
+    readonly lagMs: { readonly p50: number; readonly p99: number } | null;
+    /** How old that watermark was by then, median: the changefeed's share. */
+    readonly feedLagMs: number | null;
+    /** Why it is late at the end of the run. */
+    readonly heldBy: string | null;
+  }[];
+  readonly restarts: readonly {
+    readonly cause: RestartCause;
+    readonly atMs: number;
+    /** Until all of them ran again; null while one does not. */
+    readonly tookMs: number | null;
+    readonly affected: readonly ViewName[];
+  }[];
+  /** The most at any time. */
+  readonly logKeptBytes: number;
+  /** Rows that actors had processed and not committed when they were restarted. */
+  readonly rowsRepeated: number;
+}

@@ -1,0 +1,142 @@
+import type { ChangefeedId, ProcessId } from '../ids.ts';
+import type { Cell } from '../table-row.ts';
+import { US_PER_MS, US_PER_S } from '../time.ts';
+import type { Ts } from '../ts.ts';
+
+/** The nouns of a streaming database (docs/streaming.md). */
+
+/** `rich` in the default database, `audit.rich` in another. */
+export type ViewName = string;
+/** Whole milliseconds of meta's clock, rising; 0 is none. */
+export type Epoch = number;
+export type Row = readonly Cell[];
+
+/**
+ * How far a view has read the feed, for each of its inputs: a watermark where the input is the feed, else the position of the view
+ * that it reads. Null: it has read nothing of that view.
+ */
+export type Position = readonly (Ts | Position | null)[];
+
+/** Which views commit and restart together. */
+export const SCOPES = ['global', 'database', 'connected', 'view'] as const;
+export type Scope = (typeof SCOPES)[number];
+
+/** How a query chooses its epoch. */
+export const POLICIES = [
+  'global-min',
+  'created-min',
+  'involved-min',
+  'latest',
+  'monotone',
+  'pinned',
+] as const;
+export type Policy = (typeof POLICIES)[number];
+
+export const RESTART_CAUSES = [
+  'actor',
+  'memory',
+  'channel',
+  'read',
+  'node',
+  'upload',
+  'commit',
+  'meta',
+  'regroup',
+  'recover',
+] as const;
+export type RestartCause = (typeof RESTART_CAUSES)[number];
+
+/** What `ALTER SYSTEM` changes. */
+export interface SystemParams {
+  readonly scope: Scope;
+  /** Off: every failure restarts all views. */
+  readonly isolation: boolean;
+  readonly barrierIntervalUs: number;
+  /** One of so many barriers is a checkpoint. */
+  readonly checkpointFrequency: number;
+  /** Barriers of a graph that may be injected and not yet committed. */
+  readonly inFlightBarriers: number;
+  /** A table stops reading the feed while a view is so many epochs of changes behind it; 0: never. */
+  readonly maxLagEpochs: number;
+}
+
+export interface ViewSpec {
+  readonly name: string;
+  readonly sql: string;
+  /** Its compute node, from 1. */
+  readonly node: number;
+  /** What one changed row costs its actor. */
+  readonly rowUs: number;
+}
+
+export interface StreamingSpec extends SystemParams {
+  readonly id: string;
+  readonly changefeed: ChangefeedId;
+  readonly computeNodes: number;
+  /** Rows that a channel takes before its sender stops. */
+  readonly channelRows: number;
+  /** Epochs that a reader of a log fetches ahead. */
+  readonly logBufferEpochs: number;
+  /** A view that catches up joins its graph when it is at most so many checkpoints behind. */
+  readonly mergeLagEpochs: number;
+  /** How long a log is kept for a reader in another database. */
+  readonly retentionUs: number;
+  /** How far back a query can read. */
+  readonly timeTravelUs: number;
+  /** Service time of a request to the object store, and of a commit; network and disk come on top. */
+  readonly storeUs: number;
+  readonly commitUs: number;
+  /** Each after those that it reads. */
+  readonly views: readonly ViewSpec[];
+}
+
+export const DEFAULT_STREAMING = {
+  scope: 'database',
+  isolation: true,
+  barrierIntervalUs: US_PER_S,
+  checkpointFrequency: 1,
+  inFlightBarriers: 10_000,
+  maxLagEpochs: 0,
+  computeNodes: 2,
+  channelRows: 2_048,
+  logBufferEpochs: 4,
+  mergeLagEpochs: 2,
+  retentionUs: 60 * US_PER_S,
+  timeTravelUs: 10 * US_PER_S,
+  storeUs: 30 * US_PER_MS,
+  commitUs: 20 * US_PER_MS,
+} as const;
+
+export const DEFAULT_VIEW = { node: 1, rowUs: 50 } as const;
+
+export const STREAM_LIMITS = {
+  clusters: 4,
+  nodes: 8,
+  views: 16,
+  /** Of one view, and of one answer. */
+  rows: 10_000,
+  /** Paths from the feed to one view: joins of joins double them. */
+  paths: 16,
+  rowUs: 10 * US_PER_S,
+  intervalMinMs: 50,
+  intervalMaxMs: 300_000,
+  count: 10_000,
+} as const;
+
+/** The topic, as a definition names it. */
+export const FEED = 'feed';
+export const DEFAULT_DATABASE = 'bank';
+
+export function databaseOf(view: ViewName): string {
+  const point = view.indexOf('.');
+  return point < 0 ? DEFAULT_DATABASE : view.slice(0, point);
+}
+
+export const metaOf = (stream: string): ProcessId => `${stream}-meta`;
+export const frontendOf = (stream: string): ProcessId => `${stream}-frontend`;
+export const storageOf = (stream: string): ProcessId => `${stream}-s3`;
+export const nodeOf = (stream: string, node: number): ProcessId => `${stream}-compute-${node}`;
+
+export function nodesOf({ id, computeNodes }: StreamingSpec): ProcessId[] {
+  return Array.from({ length: computeNodes }, (_, i) => nodeOf(id, i + 1));
+}

@@ -1,0 +1,308 @@
+import type { Result } from '../../base/result.ts';
+import { fail, ok } from '../../base/result.ts';
+import { parseDuration, US_PER_MS } from '../time.ts';
+import type { SqlError } from '../words/streaming.ts';
+import { databaseOf, DEFAULT_DATABASE, DEFAULT_VIEW, FEED, POLICIES, SCOPES, STREAM_LIMITS } from './spec.ts';
+import type { Epoch, Policy, SystemParams, ViewName, ViewSpec } from './spec.ts';
+
+/** The SQL of the streaming database, from text to syntax (docs/streaming.md has the grammar). */
+
+const COMPARISONS = ['=', '<>', '!=', '<', '<=', '>', '>='] as const;
+export type Comparison = (typeof COMPARISONS)[number];
+
+/** Columns stand as they were written: `balance`, `a.balance`. */
+export interface Select {
+  /** Empty for `*`. The column of `count(*)` is ''. */
+  readonly items: readonly {
+    readonly fn: 'value' | 'count' | 'sum';
+    readonly column: string;
+    readonly as: string;
+  }[];
+  readonly from: readonly { readonly view: ViewName; readonly alias: string }[];
+  readonly on: readonly string[];
+  readonly where: readonly {
+    readonly column: string;
+    readonly op: Comparison;
+    readonly value: number | string;
+  }[];
+  readonly groupBy: readonly string[];
+}
+
+/** What meta carries out. */
+export type SystemStatement =
+  | { readonly is: 'create'; readonly view: ViewSpec }
+  | { readonly is: 'drop'; readonly view: ViewName; readonly cascade: boolean }
+  | { readonly is: 'alter'; readonly params: Partial<SystemParams> }
+  | { readonly is: 'flush' }
+  | { readonly is: 'recover' };
+
+export type SqlStatement =
+  | SystemStatement
+  | { readonly is: 'select'; readonly select: Select }
+  /** `epoch` 0 pins the newest one that all views have. */
+  | { readonly is: 'set'; readonly policy: Policy; readonly epoch: Epoch }
+  | { readonly is: 'jobs' };
+
+export function parseSql(text: string): Result<SqlStatement, SqlError> {
+  return parsed(text, (parser) => parser.statement());
+}
+
+/** Names without a database are those of `database`. */
+export function parseSelect(text: string, database: string): Result<Select, SqlError> {
+  return parsed(text, (parser) => parser.select(database));
+}
+
+export function parseViewName(text: string): Result<ViewName, SqlError> {
+  return parsed(text, (parser) => parser.viewName(DEFAULT_DATABASE));
+}
+
+/** Ends the reading of a statement from however deep. */
+export class Rejected extends Error {
+  constructor(readonly says: SqlError) {
+    super(says[0]);
+  }
+}
+
+export function unlessRejected<T>(read: () => T): Result<T, SqlError> {
+  try {
+    return ok(read());
+  } catch (error) {
+    if (error instanceof Rejected) return fail(error.says);
+    throw error;
+  }
+}
+
+function parsed<T>(text: string, read: (parser: Parser) => T): Result<T, SqlError> {
+  return unlessRejected(() => {
+    const parser = new Parser(text);
+    const value = read(parser);
+    parser.end();
+    return value;
+  });
+}
+
+const TOKEN = /[a-z_]\w*|-?\d+|'[^']*'|<>|!=|<=|>=|\S/gi;
+/** With those of SQL that is not understood: `a LEFT JOIN b` must not pass as an inner join with the alias `left`. */
+const RESERVED =
+  /^(?:select|from|join|on|where|and|or|not|group|by|as|with|inner|left|right|full|cross|natural|order|limit|having|union|distinct)$/;
+
+class Parser {
+  private readonly tokens: readonly RegExpExecArray[];
+  private at = 0;
+
+  constructor(private readonly text: string) {
+    this.tokens = [...text.matchAll(TOKEN)];
+  }
+
+  statement(): SqlStatement {
+    const is = this.oneOf(['select', 'create', 'drop', 'alter', 'set', 'show', 'flush', 'recover']);
+    switch (is) {
+      case 'select':
+        this.at--;
+        return { is, select: this.select(DEFAULT_DATABASE) };
+      case 'create':
+        return { is, view: this.definition() };
+      case 'drop':
+        this.expect('materialized', 'view');
+        return { is, view: this.viewName(DEFAULT_DATABASE), cascade: this.take('cascade') };
+      case 'alter':
+        this.expect('system', 'set');
+        return { is, params: this.param() };
+      case 'set':
+        return this.setting(['query_policy', 'query_epoch']) === 'query_policy'
+          ? { is, policy: this.choice(POLICIES), epoch: 0 }
+          : { is, policy: 'pinned', epoch: this.whole(1, Number.MAX_SAFE_INTEGER) };
+      case 'show':
+        this.expect('jobs');
+        return { is: 'jobs' };
+      default:
+        return { is };
+    }
+  }
+
+  select(database: string): Select {
+    this.expect('select');
+    const items = this.take('*') ? [] : this.list(',', () => this.item());
+    this.expect('from');
+    const from = [this.source(database)];
+    const on: string[] = [];
+    if (this.take('inner') || this.next === 'join') {
+      this.expect('join');
+      from.push(this.source(database));
+      this.expect('on');
+      on.push(this.column());
+      this.expect('=');
+      on.push(this.column());
+    }
+    const where = this.take('where')
+      ? this.list('and', () => ({
+          column: this.column(),
+          op: this.oneOf(COMPARISONS),
+          value: this.literal(),
+        }))
+      : [];
+    if (!this.take('group')) return { items, from, on, where, groupBy: [] };
+    this.expect('by');
+    return { items, from, on, where, groupBy: this.list(',', () => this.column()) };
+  }
+
+  viewName(database: string): ViewName {
+    const first = this.name();
+    const [within, name] = this.take('.') ? [first, this.name()] : [database, first];
+    return within === DEFAULT_DATABASE || name === FEED ? name : `${within}.${name}`;
+  }
+
+  end(): void {
+    this.take(';');
+    if (this.next !== '') this.reject('<end>');
+  }
+
+  private definition(): ViewSpec {
+    this.expect('materialized', 'view');
+    const name = this.viewName(DEFAULT_DATABASE);
+    const options: { node: number; rowUs: number } = { ...DEFAULT_VIEW };
+    if (this.take('with')) {
+      this.expect('(');
+      this.list(',', () => {
+        if (this.setting(['node', 'row_cost']) === 'node') options.node = this.whole(1, STREAM_LIMITS.nodes);
+        else options.rowUs = this.rowCost();
+      });
+      this.expect(')');
+    }
+    this.expect('as');
+    const start = this.offset;
+    this.select(databaseOf(name));
+    return { name, sql: this.text.slice(start, this.offset).trim(), ...options };
+  }
+
+  private param(): Partial<SystemParams> {
+    const { intervalMinMs, intervalMaxMs, count } = STREAM_LIMITS;
+    switch (
+      this.setting([
+        'barrier_interval_ms',
+        'checkpoint_frequency',
+        'in_flight_barrier_nums',
+        'max_lag_epochs',
+        'isolation',
+        'scope',
+      ])
+    ) {
+      case 'barrier_interval_ms':
+        return { barrierIntervalUs: this.whole(intervalMinMs, intervalMaxMs) * US_PER_MS };
+      case 'checkpoint_frequency':
+        return { checkpointFrequency: this.whole(1, count) };
+      case 'in_flight_barrier_nums':
+        return { inFlightBarriers: this.whole(1, count) };
+      case 'max_lag_epochs':
+        return { maxLagEpochs: this.whole(0, count) };
+      case 'isolation':
+        return { isolation: ['on', 'true'].includes(this.choice(['on', 'off', 'true', 'false'])) };
+      case 'scope':
+        return { scope: this.choice(SCOPES) };
+    }
+  }
+
+  private setting<const T extends string>(names: readonly T[]): T {
+    const name = this.oneOf(names);
+    this.oneOf(['=', 'to']);
+    return name;
+  }
+
+  private item(): Select['items'][number] {
+    if (this.tokens[this.at + 1]?.[0] !== '(') {
+      const column = this.column();
+      return { fn: 'value', column, as: this.take('as') ? this.name() : lastPart(column) };
+    }
+    const fn = this.oneOf(['count', 'sum']);
+    this.expect('(');
+    if (fn === 'count') this.expect('*');
+    const column = fn === 'sum' ? this.column() : '';
+    this.expect(')');
+    return { fn, column, as: this.take('as') ? this.name() : fn };
+  }
+
+  private source(database: string): Select['from'][number] {
+    const view = this.viewName(database);
+    return { view, alias: this.take('as') || this.atName ? this.name() : lastPart(view) };
+  }
+
+  private column(): string {
+    const first = this.name();
+    return this.take('.') ? `${first}.${this.name()}` : first;
+  }
+
+  private literal(): number | string {
+    if (/^'.*'$/s.test(this.next)) return this.pass().slice(1, -1);
+    return /^-?\d{1,15}$/.test(this.next) ? Number(this.pass()) : this.reject("<number> | '<text>'");
+  }
+
+  private whole(min: number, max: number): number {
+    const value = /^\d+$/.test(this.next) ? Number(this.next) : -1;
+    return value >= min && value <= max ? Number(this.pass()) : this.reject(`${min} … ${max}`);
+  }
+
+  private rowCost(): number {
+    const us = parseDuration(this.next.slice(1, -1)) ?? 0;
+    if (!this.next.startsWith("'") || us < 1 || us > STREAM_LIMITS.rowUs) this.reject("'1us' … '10s'");
+    this.at++;
+    return us;
+  }
+
+  private name(): string {
+    return this.atName ? this.pass().toLowerCase() : this.reject('<name>');
+  }
+
+  private list<T>(separator: string, one: () => T): T[] {
+    const all = [one()];
+    while (this.take(separator)) all.push(one());
+    return all;
+  }
+
+  private choice<const T extends string>(values: readonly T[]): T {
+    const found = values.find((value) => this.take(value) || this.take(`'${value}'`));
+    return found ?? this.reject(values.map((value) => `'${value}'`).join(' | '));
+  }
+
+  private oneOf<const T extends string>(words: readonly T[]): T {
+    return words.find((word) => this.take(word)) ?? this.reject(words.join(' | ').toUpperCase());
+  }
+
+  private expect(...words: readonly string[]): void {
+    for (const word of words) this.oneOf([word]);
+  }
+
+  private take(word: string): boolean {
+    if (this.next !== word) return false;
+    this.at++;
+    return true;
+  }
+
+  private pass(): string {
+    return this.tokens[this.at++]?.[0] ?? '';
+  }
+
+  private reject(expected: string): never {
+    throw new Rejected([
+      'sql.syntax',
+      this.offset + 1,
+      expected,
+      this.next === '' ? '<end>' : JSON.stringify(this.pass().slice(0, 40)),
+    ]);
+  }
+
+  private get next(): string {
+    return this.tokens[this.at]?.[0].toLowerCase() ?? '';
+  }
+
+  private get offset(): number {
+    return this.tokens[this.at]?.index ?? this.text.length;
+  }
+
+  private get atName(): boolean {
+    return /^[a-z_]\w{0,62}$/.test(this.next) && !RESERVED.test(this.next);
+  }
+}
+
+function lastPart(name: string): string {
+  return name.slice(name.indexOf('.') + 1);
+}

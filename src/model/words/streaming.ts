@@ -1,0 +1,168 @@
+import type { RestartCause } from '../streaming/spec.ts';
+import { formatDuration } from '../time.ts';
+import type { StatementOf, WordsFor } from './statement.ts';
+
+/** Why a statement fails. */
+export type SqlErrors = {
+  'sql.syntax': [at: number, expected: string, got: string];
+  'sql.no-view': [view: string, all: string];
+  'sql.no-column': [column: string, all: string];
+  'sql.no-node': [node: number, nodes: number];
+  'sql.ambiguous': [column: string];
+  'sql.column-twice': [column: string];
+  'sql.type': [column: string, type: string, expected: string];
+  'sql.not-grouped': [column: string];
+  'sql.join-sides': [];
+  'sql.feed': [];
+  'sql.exists': [view: string];
+  'sql.views-max': [max: number];
+  'sql.paths-max': [max: number];
+  'sql.rows-max': [max: number];
+  'sql.depended-on': [view: string, others: string];
+  'sql.not-ready': [view: string];
+  'sql.no-epoch': [view: string, epoch: number, first: number, last: number];
+  'sql.vacuumed': [];
+  'sql.commit-failed': [];
+  'sql.no-meta': [];
+  'sql.timeout': [us: number];
+};
+
+/** What a statement answers. */
+type SqlResults = {
+  'sql.done': [];
+  'sql.creating': [view: string];
+  'sql.dropped': [views: string];
+  'sql.flushed': [epoch: number];
+  'sql.jobs': [jobs: readonly ViewHeld[]];
+  'sql.rows': [rows: number, why: EpochChoice];
+};
+
+/** Which epoch a query reads, and why. `each` lists views with their committed epochs. */
+type EpochChoices = {
+  'read.global-min': [epoch: number, view: string];
+  'read.created-min': [epoch: number, view: string];
+  'read.involved-min': [epoch: number, each: string];
+  'read.latest': [each: string];
+  'read.monotone': [epoch: number, before: number];
+  'read.pinned': [epoch: number];
+};
+
+/** Links of the chain from a late view to the cause. */
+type ViewHolds = {
+  'late.waits': [view: string, process: string, us: number];
+  'late.upstream': [view: string];
+  'late.busy': [view: string, process: string, rows: number, rowUs: number];
+  'late.channel-full': [view: string];
+  'late.lag-limit': [view: string, epochs: number];
+  'late.storage': [process: string, storage: string];
+  'late.network': [process: string];
+  'late.commit': [process: string, us: number];
+  'late.merge': [view: string];
+  'late.down': [process: string];
+  'late.paused': [process: string];
+  'late.restart': [cause: RestartCause, culprit: string, us: number];
+  'late.next': [];
+  'late.feed': [changefeed: string, us: number];
+  'late.truncated': [view: string, upstream: string];
+  'late.snapshot': [view: string, done: number, total: number];
+  'late.topic': [view: string, rows: number];
+  'late.log': [view: string, epochs: number];
+  'late.never': [view: string, epochs: number, workUs: number];
+};
+
+/** Why an action on a streaming cluster is impossible. */
+export type StreamRefusals = {
+  'no.streaming': [];
+  'no.stream': [stream: string, all: string];
+  'no.compute-node': [process: string];
+  'no.actor': [view: string];
+};
+
+export type SqlError = StatementOf<SqlErrors>;
+export type SqlOutcome = SqlError | StatementOf<SqlResults>;
+export type EpochChoice = StatementOf<EpochChoices>;
+export type ViewHeld = StatementOf<ViewHolds>;
+export type StreamSentences = SqlErrors & SqlResults & EpochChoices & ViewHolds & StreamRefusals;
+
+export function causeWords(cause: RestartCause, culprit: string): string {
+  return {
+    actor: `the actor of ${culprit} failed`,
+    memory: `${culprit} has more rows than fit into memory`,
+    channel: `a channel of ${culprit} broke`,
+    read: `an object that ${culprit} needs is gone`,
+    node: `the control stream to ${culprit} broke`,
+    upload: `an upload of ${culprit} failed`,
+    commit: `a commit of ${culprit} failed`,
+    meta: `${culprit} has started again`,
+    regroup: 'the views form other graphs now',
+    recover: 'an operator asked for it',
+  }[cause];
+}
+
+export const streamWords: WordsFor<StreamSentences> = {
+  'sql.syntax': (at, expected, got) => `syntax error at character ${at}: expected ${expected}, got ${got}`,
+  'sql.no-view': (view, all) => `there is no view ${view}; there are ${all}`,
+  'sql.no-column': (column, all) => `there is no column ${column}; there are ${all}`,
+  'sql.no-node': (node, nodes) => `there is no compute node ${node}; expected 1 to ${nodes}`,
+  'sql.ambiguous': (column) =>
+    `both sides of the join have a column ${column}; name the side by an alias of its own`,
+  'sql.column-twice': (column) => `two columns are named ${column}; rename one with AS`,
+  'sql.type': (column, type, expected) => `column ${column} is ${type}, expected ${expected}`,
+  'sql.not-grouped': (column) => `column ${column} must stand in GROUP BY or in an aggregate`,
+  'sql.join-sides': 'ON must compare a column of each side',
+  'sql.feed': 'only a view defined as SELECT * FROM feed reads the feed; select from such a view',
+  'sql.exists': (view) => `the name ${view} is taken`,
+  'sql.views-max': (max) => `a cluster has at most ${max} views`,
+  'sql.paths-max': (max) => `too many joins: at most ${max} paths may lead from the feed to a view`,
+  'sql.rows-max': (max) => `the query makes more than ${max} rows`,
+  'sql.depended-on': (view, others) => `${view} is needed by ${others}; drop those first, or add CASCADE`,
+  'sql.not-ready': (view) => `${view} cannot be read yet: it has published nothing`,
+  'sql.no-epoch': (view, epoch, first, last) => `${view} has no epoch ${epoch}; it has ${first} to ${last}`,
+  'sql.vacuumed': 'the epoch was deleted while the query read it',
+  'sql.commit-failed': 'the commit failed, and nothing was changed',
+  'sql.no-meta': 'the connection to meta broke; the statement may or may not take effect',
+  'sql.timeout': (us) => `no answer within ${formatDuration(us)}; a change may still take effect`,
+  'sql.done': 'done',
+  'sql.creating': (view) => `${view} is being created in the background`,
+  'sql.dropped': (views) => `dropped ${views}`,
+  'sql.flushed': (epoch) => `every view has published epoch ${epoch}`,
+  'sql.jobs': (jobs) => jobs.join('; ') || 'no view is being created',
+  'sql.rows': (rows, why) => `${rows} ${rows === 1 ? 'row' : 'rows'} at ${why}`,
+  'read.global-min': (epoch, view) => `epoch ${epoch}: that of ${view}, the oldest of all views`,
+  'read.created-min': (epoch, view) => `epoch ${epoch}: that of ${view}, the oldest of all finished views`,
+  'read.involved-min': (epoch, each) =>
+    `epoch ${epoch}: the newest that all views of the query have (${each})`,
+  'read.latest': (each) => `the newest epoch of each view, which need not be one moment (${each})`,
+  'read.monotone': (epoch, before) =>
+    `epoch ${epoch}: not below ${before}, which this session has read before`,
+  'read.pinned': (epoch) => `epoch ${epoch}: this session has pinned it`,
+  'late.waits': (view, process, us) => `waits for ${view} on ${process}, for ${formatDuration(us)}`,
+  'late.upstream': (view) => `${view} has published nothing newer`,
+  'late.busy': (view, process, rows, rowUs) =>
+    `${view} on ${process} has ${rows} rows to go, ${formatDuration(rowUs)} each`,
+  'late.channel-full': (view) => `the channel to ${view} is full`,
+  'late.lag-limit': (view, epochs) => `${view} has reached the lag limit of ${epochs} epochs`,
+  'late.storage': (process, storage) => `${process} waits for ${storage}`,
+  'late.network': (process) => `a message from or to ${process} has not arrived`,
+  'late.commit': (process, us) => `waits for a commit of ${process}, for ${formatDuration(us)}`,
+  'late.merge': (view) => `waits for ${view} to join the graph`,
+  'late.down': (process) => `${process} is down`,
+  'late.paused': (process) => `${process} is paused`,
+  'late.restart': (cause, culprit, us) =>
+    `restarting for ${formatDuration(us)}: ${causeWords(cause, culprit)}`,
+  'late.next': 'waits for the next checkpoint',
+  'late.feed': (changefeed, us) =>
+    `the newest watermark read from ${changefeed} came ${formatDuration(us)} ago`,
+  'late.truncated': (view, upstream) =>
+    `the log of ${upstream} was truncated: drop ${view} and create it again`,
+  'late.snapshot': (view, done, total) => `${view} has read ${done} of ${total} rows of its snapshot`,
+  'late.topic': (view, rows) => `${view} reads the topic from its beginning, with ${rows} fetched rows to go`,
+  'late.log': (view, epochs) =>
+    `${view} reads the log, ${epochs} ${epochs === 1 ? 'epoch' : 'epochs'} behind`,
+  'late.never': (view, epochs, workUs) =>
+    `${view} is ${epochs} epochs behind and will never catch up at this rate: a second of changes takes it ${formatDuration(workUs)}`,
+  'no.streaming': 'this scenario has no streaming cluster',
+  'no.stream': (stream, all) => `there is no streaming cluster ${stream}; there are ${all}`,
+  'no.compute-node': (process) => `${process} is no compute node`,
+  'no.actor': (view) => `${view} has no running actor`,
+};

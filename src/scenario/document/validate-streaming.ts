@@ -1,0 +1,57 @@
+import { fail, ok } from '../../base/result.ts';
+import type { Result } from '../../base/result.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { DEFAULT_SINK, parseSinkUri } from '../../model/sink-uri.ts';
+import type { QueueTarget } from '../../model/sink-uri.ts';
+import { define } from '../../model/streaming/plan.ts';
+import type { Definition } from '../../model/streaming/plan.ts';
+import type { StreamingSpec } from '../../model/streaming/spec.ts';
+import { put } from '../../model/words/statement.ts';
+import { streamWords } from '../../model/words/streaming.ts';
+import type { ChangefeedSpec, ScenarioDoc } from './document.ts';
+import { pathText } from './path-text.ts';
+import { expected } from './validate-cluster.ts';
+
+interface ResolvedStream {
+  readonly spec: StreamingSpec;
+  readonly broker: ProcessId;
+  readonly topic: string;
+  readonly definitions: readonly Definition[];
+}
+
+/** The streaming clusters of a document with their topics and plans, or the first problem as one line. */
+export function resolveStreams({ cluster }: ScenarioDoc): Result<readonly ResolvedStream[]> {
+  const resolved: ResolvedStream[] = [];
+  for (const [i, spec] of (cluster.streaming ?? []).entries()) {
+    const path = ['cluster', 'streaming', i];
+    if (resolved.some((other) => other.spec.id === spec.id))
+      return fail(expected([...path, 'id'], 'an id of its own', spec.id));
+    const wrongFeed = (what: string) => fail(expected([...path, 'changefeed'], what, spec.changefeed));
+    const feed = cluster.changefeeds.find(({ id }) => id === spec.changefeed);
+    if (feed === undefined) return wrongFeed('the id of an entry in cluster.changefeeds');
+    const queue = queueOf(feed);
+    if (queue?.protocol !== 'canal-json' || !queue.extension)
+      return wrongFeed('a changefeed into kafka:// with protocol=canal-json and enable-tidb-extension=true');
+    if (feed.startKey !== '' || feed.endKey !== '' || feed.targetTs !== undefined)
+      return wrongFeed('a changefeed without startKey, endKey and targetTs');
+    const { server, topic } = queue;
+    if (
+      cluster.changefeeds.map(queueOf).filter((other) => other?.server === server && other.topic === topic)
+        .length > 1
+    )
+      return wrongFeed('a changefeed that has its topic to itself');
+    const definitions: Definition[] = [];
+    for (const [k, view] of spec.views.entries()) {
+      const defined = define(view, definitions, spec.computeNodes);
+      if (!defined.ok) return fail(`${pathText([...path, 'views', k])}: ${put(defined.error, streamWords)}`);
+      definitions.push(defined.value);
+    }
+    resolved.push({ spec, broker: server, topic, definitions });
+  }
+  return ok(resolved);
+}
+
+function queueOf({ sink = DEFAULT_SINK }: ChangefeedSpec): QueueTarget | null {
+  const target = parseSinkUri(sink);
+  return target.ok && target.value.kind === 'kafka' ? target.value : null;
+}

@@ -1,0 +1,437 @@
+import { DEFAULT_VIEW, SCOPES } from '../../model/streaming/spec.ts';
+import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { DEFAULT_CLUSTER } from '../document/defaults.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
+import { SLOW_TRANSFERS, stream, streamingStory, VIEWS } from './streaming-parts.ts';
+
+const { accounts, rich, levels, total, alike, ledger, auditAccounts, auditRich, auditTotal } = VIEWS;
+
+const SLOW_US = 150 * US_PER_MS;
+/** A restart lasts long enough to be seen. */
+const SLOW_STORAGE = { storeUs: 200 * US_PER_MS, commitUs: 100 * US_PER_MS };
+const SUM = 'SELECT sum(balance) FROM accounts';
+const JOINED = 'SELECT sum(a.balance) FROM accounts a JOIN levels l ON a.balance = l.balance';
+
+const s = (seconds: number) => Math.round(seconds * US_PER_S);
+const sql = (seconds: number, text: string): ScenarioCommand => ({ at: s(seconds), do: 'sql', text });
+
+function sideBySide(views: readonly ViewSpec[], changes: Partial<StreamingSpec> = {}): StreamingSpec[] {
+  return [
+    stream(views, { ...changes, id: 'global', scope: 'global' }),
+    stream(views, { ...changes, id: 'partial', scope: 'view' }),
+  ];
+}
+
+export const STREAMING_STORIES: readonly ScenarioDoc[] = [
+  streamingStory([stream([accounts, rich, levels, total])], {
+    id: 'ckpt-whole-way',
+    title: 'From a write to an answer',
+    shows:
+      'A client moves money in TiKV. The changefeed writes each transfer to a topic, materialized views follow the topic, a barrier cuts a checkpoint, and a query reads it. The position in the topic commits with the rows, so the total is 1000 at every epoch.',
+    untilUs: s(12),
+    cluster: { stores: DEFAULT_CLUSTER.stores, replicas: 3 },
+    commands: [sql(7.5, 'SELECT * FROM total'), sql(9.5, 'FLUSH'), sql(9.5, 'SELECT * FROM rich')],
+    beats: [
+      {
+        id: 'start',
+        on: { at: 0 },
+        caption:
+          'A client moves money between ten accounts in TiKV. A changefeed writes every transfer to a topic.',
+      },
+      {
+        id: 'rows',
+        on: { at: s(1.5) },
+        caption:
+          'Once a second a watermark says how far the topic is complete. Then accounts takes whole transfers, and passes them on.',
+      },
+      {
+        id: 'barrier',
+        on: { at: s(3.5) },
+        caption:
+          'Once a second meta sends a barrier through all views. Each uploads what has changed, and one commit publishes them together.',
+      },
+      {
+        id: 'age',
+        on: { at: s(5.5) },
+        caption:
+          'Each figure says how old the data are that a query would read now. It falls with every commit.',
+      },
+      {
+        id: 'answer',
+        on: { at: s(7.6) },
+        caption: 'A query reads the last committed epoch. The total is 1000: no transfer is in by half.',
+      },
+      {
+        id: 'flush',
+        on: { at: s(9.6) },
+        caption:
+          'FLUSH cuts a checkpoint at once and waits for it. The next query sees all that the views had taken in.',
+      },
+    ],
+  }),
+  streamingStory([stream([accounts, rich, levels, total, alike])], {
+    id: 'ckpt-slow-view',
+    title: 'One slow view holds all',
+    shows:
+      'Five views of one database commit together. The join alike becomes slow, and barriers queue in front of it. The other four pass each barrier at once and still cannot publish. Each late view names who holds it.',
+    untilUs: s(16),
+    commands: [
+      { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
+      { at: s(12), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
+    ],
+    beats: [
+      {
+        id: 'start',
+        on: { at: 0 },
+        caption:
+          'Five views of one database are published together. Each figure says how old the data are that a query would read.',
+      },
+      {
+        id: 'slow',
+        on: { at: s(3) },
+        caption: 'The join alike becomes slow. Rows and barriers queue in front of it.',
+      },
+      {
+        id: 'all',
+        on: { at: s(7) },
+        caption:
+          'rich does not read alike, and is just as old: nothing is published before the slowest view is ready.',
+        tryNext: 'sql text="ALTER SYSTEM SET scope = view"',
+      },
+      {
+        id: 'quick',
+        on: { at: s(12) },
+        caption: 'alike is quick again. It works off its queue, and all five catch up together.',
+      },
+    ],
+  }),
+  streamingStory(sideBySide([accounts, rich, levels, alike]), {
+    id: 'ckpt-global-vs-partial',
+    title: 'Global and partial checkpoints',
+    shows:
+      'Two streaming clusters read the same topic and have the same views. One commits all views together, the other each by itself. The same view becomes slow in both. Partial checkpoints keep the others fresh, and pay with a log.',
+    untilUs: s(18),
+    commands: [
+      { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
+      { at: s(14), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
+    ],
+    beats: [
+      {
+        id: 'start',
+        on: { at: 0 },
+        caption: 'Two clusters, one feed. The first publishes all views together, the second each by itself.',
+      },
+      { id: 'slow', on: { at: s(3) }, caption: 'In both clusters alike becomes slow.' },
+      {
+        id: 'apart',
+        on: { at: s(6.5) },
+        caption: 'With a global checkpoint every view grows old. With partial checkpoints only alike does.',
+      },
+      {
+        id: 'price',
+        on: { at: s(10.5) },
+        caption: 'The price is a log: accounts and levels keep their changes until alike has read them.',
+        tryNext: 'sql text="ALTER SYSTEM SET max_lag_epochs = 3" stream=partial',
+      },
+      {
+        id: 'quick',
+        on: { at: s(14) },
+        caption: 'alike is quick again. It catches up, and the logs are truncated.',
+      },
+    ],
+  }),
+  streamingStory(sideBySide([accounts, rich, levels, total], SLOW_STORAGE), {
+    id: 'ckpt-view-fails',
+    title: 'A view fails',
+    shows:
+      'What commits together restarts together. First the actor of levels fails, then its compute node stays down for three seconds. With a global checkpoint all views go back to their last commit; with partial checkpoints only levels does. Queries go on in both.',
+    untilUs: s(14),
+    commands: [
+      { at: s(3.25), do: 'failActor', view: 'levels' },
+      { at: s(5.5), do: 'kill', process: 'global-compute-2' },
+      { at: s(5.5), do: 'kill', process: 'partial-compute-2' },
+      sql(7.5, 'SELECT * FROM total'),
+      { at: s(8.5), do: 'restart', process: 'global-compute-2' },
+      { at: s(8.5), do: 'restart', process: 'partial-compute-2' },
+    ],
+    beats: [
+      {
+        id: 'start',
+        on: { at: 0 },
+        caption: 'Two clusters, one feed. What is published together also restarts together.',
+      },
+      {
+        id: 'actor',
+        on: { at: s(3.25) },
+        caption:
+          'The actor of levels fails. The first cluster restarts all four views, the second only levels.',
+      },
+      {
+        id: 'node',
+        on: { at: s(5.5) },
+        caption:
+          'Now its compute node dies. In the second cluster accounts and rich go on, and total waits. Queries still read the last commit.',
+      },
+      {
+        id: 'back',
+        on: { at: s(8.5) },
+        caption:
+          'The node is back. After its back-off meta opens the views at their committed epoch, and they read on from there.',
+      },
+    ],
+  }),
+  streamingStory([stream([accounts, levels, auditAccounts, auditRich])], {
+    id: 'ckpt-two-databases',
+    title: 'Two databases',
+    shows:
+      'Each database has checkpoints of its own, as in RisingWave. A compute node with a view of bank dies, and audit goes on. Then isolation is switched off, and the same failure stops both.',
+    untilUs: s(16),
+    commands: [
+      { at: s(3.5), do: 'kill', process: 'mv-compute-2' },
+      { at: s(5.5), do: 'restart', process: 'mv-compute-2' },
+      sql(9, 'ALTER SYSTEM SET isolation = off'),
+      { at: s(9.5), do: 'kill', process: 'mv-compute-2' },
+      { at: s(11.5), do: 'restart', process: 'mv-compute-2' },
+    ],
+    beats: [
+      {
+        id: 'start',
+        on: { at: 0 },
+        caption:
+          'Two databases, bank and audit, read one feed. Each has barriers and checkpoints of its own.',
+      },
+      {
+        id: 'kill',
+        on: { at: s(3.5) },
+        caption: 'The compute node of levels dies. All of bank restarts; audit goes on.',
+      },
+      {
+        id: 'back',
+        on: { at: s(5.5) },
+        caption: 'The node is back. bank reads on from its committed position in the feed.',
+      },
+      {
+        id: 'off',
+        on: { at: s(9.5) },
+        caption:
+          'Isolation is off, and the same node dies. Now audit stops too, although it has nothing there.',
+      },
+      { id: 'again', on: { at: s(11.5) }, caption: 'The node is back, and both databases catch up.' },
+    ],
+  }),
+  streamingStory([stream([accounts, rich, levels])], {
+    id: 'ckpt-backfill',
+    title: 'A new view beside the old ones',
+    shows:
+      'A view is created while the others run. It reads a snapshot, then the log, in a graph of its own, so it holds nobody back. It is too slow ever to catch up, and says so. Once it is quicker it joins its database.',
+    untilUs: s(17),
+    commands: [
+      sql(2.5, `CREATE MATERIALIZED VIEW alike WITH (node = 2, row_cost = '130ms') AS ${alike.sql}`),
+      sql(10.5, 'SHOW JOBS'),
+      { at: s(12.5), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
+      sql(15, 'DROP MATERIALIZED VIEW levels'),
+    ],
+    beats: [
+      { id: 'start', on: { at: 0 }, caption: 'Three views follow the feed.' },
+      {
+        id: 'create',
+        on: { at: s(2.5) },
+        caption:
+          'A slow join is created. It reads a snapshot of accounts and levels, and commits its progress by itself.',
+      },
+      {
+        id: 'log',
+        on: { at: s(6.2) },
+        caption:
+          'Next it reads what has been committed since, from the log. The other views are as fresh as before.',
+      },
+      {
+        id: 'never',
+        on: { at: s(10.5) },
+        caption:
+          'A second of changes takes it more than a second. It will never catch up, and SHOW JOBS says so.',
+      },
+      {
+        id: 'joined',
+        on: { kind: 'stream.created', nth: 1 },
+        caption: 'It was made quicker, has caught up, and is now published with the others.',
+      },
+      {
+        id: 'drop',
+        on: { at: s(15) },
+        caption: 'levels cannot be dropped any more: the answer names the view that depends on it.',
+      },
+    ],
+  }),
+  streamingStory([stream([accounts, levels, total, auditAccounts], SLOW_STORAGE)], {
+    id: 'ckpt-upload-fails',
+    title: 'An upload fails, then a commit',
+    shows:
+      'A checkpoint counts only when every upload and the commit have succeeded. A failed upload restarts the databases on its compute node; a failed commit restarts all. The position in the feed goes back with the rows, so nothing is lost or counted twice.',
+    untilUs: s(12),
+    commands: [
+      { at: s(3.9), do: 'failUpload', process: 'mv-compute-2' },
+      { at: s(6.9), do: 'failCommit' },
+      sql(9.5, 'SELECT * FROM total'),
+    ],
+    beats: [
+      {
+        id: 'start',
+        on: { at: 0 },
+        caption:
+          'At each barrier the compute nodes upload what has changed. Then meta commits it in one write.',
+      },
+      {
+        id: 'upload',
+        on: { kind: 'stream.restarting', nth: 1 },
+        caption:
+          'An upload of levels fails. What accounts has uploaded does not count either: bank restarts from its last commit.',
+      },
+      {
+        id: 'commit',
+        on: { kind: 'stream.restarting', nth: 2 },
+        caption: 'Now a commit fails. All databases share the commits, so audit restarts too.',
+      },
+      {
+        id: 'answer',
+        on: { kind: 'stream.answered', nth: 1 },
+        caption: 'The total is still 1000. The position in the feed went back together with the rows.',
+      },
+    ],
+  }),
+  streamingStory([stream([accounts, levels, total], { scope: 'view' })], {
+    id: 'ckpt-query-epoch',
+    title: 'Which moment did I read?',
+    shows:
+      'With partial checkpoints each view has an epoch of its own, so a query must choose. The same join of a fresh and a late view is asked under several policies: consistent and old, fresh and wrong, or after a wait. Each answer says which epoch it read, and why.',
+    untilUs: s(21),
+    commands: [
+      { at: s(2), do: 'slowView', view: 'levels', rowUs: 2 * SLOW_US },
+      sql(5.5, SUM),
+      sql(7.5, JOINED),
+      sql(9.5, "SET query_policy = 'latest'"),
+      sql(9.5, JOINED),
+      sql(11.5, "SET query_policy = 'global-min'"),
+      sql(11.5, SUM),
+      sql(13.5, "SET query_policy = 'monotone'"),
+      sql(13.5, JOINED),
+      { at: s(15.5), do: 'slowView', view: 'levels', rowUs: DEFAULT_VIEW.rowUs },
+      sql(17.5, "SET query_policy = 'pinned'"),
+      sql(17.5, SUM),
+      sql(19.5, SUM),
+    ],
+    beats: [
+      {
+        id: 'start',
+        on: { at: 0 },
+        caption: 'Each view is published by itself. Soon levels becomes slow, and their epochs drift apart.',
+      },
+      { id: 'fresh', on: { at: s(5.6) }, caption: 'A query of accounts alone reads its newest epoch.' },
+      {
+        id: 'back',
+        on: { at: s(7.6) },
+        caption:
+          'A join with levels reads the newest epoch that both have. The sum is right, but the session has gone back in time.',
+      },
+      {
+        id: 'latest',
+        on: { at: s(9.6) },
+        caption:
+          'The policy latest joins the newest epoch of each view. That is no moment that ever was, and money is missing.',
+      },
+      {
+        id: 'global',
+        on: { at: s(11.6) },
+        caption: 'The policy global-min reads the oldest epoch of all views, even for accounts alone.',
+      },
+      {
+        id: 'monotone',
+        on: { at: s(13.6) },
+        caption:
+          'A monotone session never goes back. Its join waits until levels has the epoch that the session has already seen.',
+      },
+      {
+        id: 'pinned',
+        on: { at: s(17.6) },
+        caption: 'A pinned session reads one epoch again and again, as long as storage keeps it.',
+      },
+    ],
+  }),
+  streamingStory([stream([accounts, levels, auditTotal], { retentionUs: s(3) })], {
+    id: 'ckpt-retention',
+    title: 'The log is gone',
+    shows:
+      'A view of audit reads the log of a view of bank. bank does not wait for another database: it keeps that log for three seconds. The reader is away for longer. It keeps its old rows, says why, and must be created again.',
+    untilUs: s(18),
+    commands: [
+      { at: s(3.5), do: 'kill', process: 'mv-compute-3' },
+      { at: s(8), do: 'restart', process: 'mv-compute-3' },
+      sql(12, 'DROP MATERIALIZED VIEW audit.total'),
+      sql(12, `CREATE MATERIALIZED VIEW audit.total WITH (node = 3) AS ${auditTotal.sql}`),
+    ],
+    beats: [
+      {
+        id: 'start',
+        on: { at: 0 },
+        caption:
+          'audit.total reads the log of levels, in another database. That log is kept for three seconds at most.',
+      },
+      {
+        id: 'away',
+        on: { at: s(3.5) },
+        caption: 'Its compute node dies. bank goes on, and the log of levels grows.',
+      },
+      {
+        id: 'lost',
+        on: { kind: 'stream.log-lost', nth: 1 },
+        caption: 'Meta truncates changes that audit.total has not read.',
+      },
+      {
+        id: 'back',
+        on: { at: s(8) },
+        caption: 'The node is back, but the view cannot bridge the gap. It keeps its old rows and says why.',
+      },
+      {
+        id: 'again',
+        on: { at: s(12) },
+        caption: 'It is dropped and created again: a new snapshot needs no old log.',
+      },
+    ],
+  }),
+  streamingStory(
+    SCOPES.map((scope) =>
+      stream([accounts, levels, alike, ledger, auditTotal], {
+        id: scope,
+        scope,
+        channelRows: 4,
+        retentionUs: s(4),
+        timeTravelUs: s(2),
+        commitUs: 60 * US_PER_MS,
+      }),
+    ),
+    {
+      id: 'nemesis-streaming',
+      title: 'Four scopes in trouble',
+      shows:
+        'A streaming cluster of each scope on one feed, made for random trouble. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
+      untilUs: s(16),
+      workload: [{ ...SLOW_TRANSFERS, accounts: 5, thinkUs: 300 * US_PER_MS }],
+      beats: [
+        {
+          id: 'start',
+          on: { at: 0 },
+          caption:
+            'The same views under all four scopes. A line runs around the views that are published together.',
+        },
+        {
+          id: 'slow',
+          on: { at: s(4) },
+          caption: 'Nothing is wrong yet. Slow a view, and see who else grows old.',
+          tryNext: 'slowView view=alike rowUs=200ms',
+        },
+        { id: 'fail', on: { at: s(10) }, caption: 'Fail an actor, and see who else restarts.' },
+      ],
+    },
+  ),
+];

@@ -1,0 +1,129 @@
+import type { ProcessId } from '../../../model/ids.ts';
+import { metaOf } from '../../../model/streaming/spec.ts';
+import type { RestartCause } from '../../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import type { Actor, Context, Message, Timer } from '../../../sim/actor.ts';
+import type { FetchResponse } from '../../broker/msg.ts';
+import type { ObjectResponse } from '../../object-store/msg.ts';
+import { sized } from '../msg.ts';
+import type { ActorId, Opening, ToNode } from '../msg.ts';
+import { StreamServer } from '../server.ts';
+import type { StorageTimer } from '../storage.ts';
+import { StreamActor } from './stream-actor.ts';
+import type { ChunkTimer, Post } from './stream-actor.ts';
+
+const POLL_US = 100 * US_PER_MS;
+const POLL = { kind: 'stream.poll' } as const;
+
+/** A compute node: it runs the actors that meta has opened on it, and keeps nothing on disk. */
+export class ComputeNode extends StreamServer implements Actor {
+  readonly actors = new Map<ActorId, StreamActor>();
+  /** By id of a view that was slowed. That is in the nature of its work, so it outlasts a crash. */
+  private costs = new Map<number, number>();
+  private uploadFails = false;
+  /** An actor has sent to another of this node. */
+  private posted = false;
+
+  start(ctx: Context): void {
+    ctx.setTimer(POLL_US / 2, POLL);
+  }
+
+  rowUsOf(view: Opening['view']): number {
+    return this.costs.get(view.id) ?? view.rowUs;
+  }
+
+  receive(from: ProcessId, received: Message, ctx: Context): void {
+    const message = received as ToNode | ObjectResponse | FetchResponse;
+    switch (message.kind) {
+      case 's3.response':
+        for (const { state } of this.actors.values()) state.storage.onResponse(message);
+        break;
+      case 'mq.fetch-response':
+        for (const { feed } of this.actors.values()) feed?.onFetched(message);
+        break;
+      case 'stream.open': {
+        const { opening } = message;
+        for (const [id, former] of this.actors)
+          if (former.opening.view.id === opening.view.id) this.actors.delete(id);
+        this.actors.set(opening.actor, new StreamActor(this.env, opening, this.rowUsOf(opening.view)));
+        break;
+      }
+      case 'stream.close':
+        this.actors.delete(message.actor);
+        break;
+      case 'stream.fail-actor':
+        for (const actor of this.actors.values()) if (actor.id === message.actor) actor.failure = 'actor';
+        break;
+      case 'stream.fail-upload':
+        this.uploadFails = true;
+        break;
+      case 'stream.slow':
+        this.costs.set(message.view, message.rowUs);
+        for (const actor of this.actors.values()) actor.rowUs = this.rowUsOf(actor.opening.view);
+        break;
+      default:
+        this.actors.get(message.actor)?.receive(from, message);
+    }
+    this.run(ctx);
+  }
+
+  timer(fired: Timer, ctx: Context): void {
+    const timer = fired as ChunkTimer | StorageTimer | typeof POLL;
+    if (timer.kind === 'stream.poll') {
+      for (const { feed } of this.actors.values()) feed?.poll(ctx);
+      ctx.setTimer(POLL_US, POLL);
+    } else if (timer.kind === 'stream.chunk') {
+      this.actors.get(timer.actor)?.endChunk(timer, this.poster(ctx), ctx);
+      this.run(ctx);
+    } else this.onStorageTimer(timer, ctx);
+  }
+
+  disconnected(peer: ProcessId, ctx: Context): void {
+    if (peer === metaOf(this.env.spec.id)) this.fail([...this.actors.keys()], 'node', ctx.self, ctx);
+    for (const actor of this.actors.values())
+      if (actor.outputs.some(({ to }) => to.process === peer)) actor.failure = 'channel';
+    this.run(ctx);
+  }
+
+  afterCrash(): ComputeNode {
+    const fresh = new ComputeNode(this.env);
+    fresh.costs = new Map(this.costs);
+    return fresh;
+  }
+
+  /** All actors of a node share its uploader, which stops at its first failure. */
+  private onStorageTimer(timer: StorageTimer, ctx: Context): void {
+    for (const {
+      state: { storage },
+    } of this.actors.values()) {
+      if (!(this.uploadFails && storage.isPut(timer.id)) && storage.onTimer(timer, ctx)) continue;
+      this.uploadFails = false;
+      this.fail([...this.actors.keys()], 'upload', ctx.self, ctx);
+    }
+  }
+
+  private run(ctx: Context): void {
+    const post = this.poster(ctx);
+    do {
+      this.posted = false;
+      for (const actor of this.actors.values()) {
+        if (actor.failure === null) actor.run(post, ctx);
+        if (actor.failure !== null) this.fail([actor.id], actor.failure, actor.opening.view.name, ctx);
+      }
+    } while (this.posted);
+  }
+
+  private poster(ctx: Context): Post {
+    return (to, message) => {
+      if (to !== ctx.self) return ctx.send(to, sized(message));
+      this.actors.get(message.actor)?.receive(to, message);
+      this.posted = true;
+    };
+  }
+
+  private fail(actors: readonly ActorId[], cause: RestartCause, culprit: string, ctx: Context): void {
+    for (const id of actors) this.actors.delete(id);
+    if (actors.length > 0)
+      ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.failed', actors, cause, culprit }));
+  }
+}

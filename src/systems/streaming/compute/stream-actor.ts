@@ -1,0 +1,287 @@
+import { must } from '../../../base/assert.ts';
+import { ruleOn } from '../../../model/config.ts';
+import type { ProcessId } from '../../../model/ids.ts';
+import { metaOf } from '../../../model/streaming/spec.ts';
+import type { Epoch, RestartCause } from '../../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import { TS_ZERO } from '../../../model/ts.ts';
+import type { Context } from '../../../sim/actor.ts';
+import { sized } from '../msg.ts';
+import type { ActorId, Barrier, Change, Opening, Outlet, ToActor, Upload } from '../msg.ts';
+import type { Env } from '../server.ts';
+import { tableIn } from '../storage.ts';
+import type { Cursor } from '../storage.ts';
+import { isTable } from '../version.ts';
+import { Input, Output, takeRows } from './channel.ts';
+import { FeedReader } from './feed-reader.ts';
+import { ViewState } from './view-state.ts';
+
+/** An actor looks for barriers after so much work at the latest, unless one row takes longer. */
+const CHUNK_US = 100 * US_PER_MS;
+
+export interface ChunkTimer {
+  readonly kind: 'stream.chunk';
+  readonly actor: ActorId;
+  readonly input: number;
+  readonly place: number;
+  readonly rows: number;
+}
+
+/** Sends to an actor on this node or another. */
+export type Post = (to: ProcessId, message: ToActor) => void;
+
+/**
+ * Runs one view. Meta tells every actor of each barrier; the actor passes it when it stands at the head of all inputs.
+ *
+ *     feed, channel, log or snapshot ──▶ inputs ──▶ operators ──▶ outputs
+ *                                                      └── at a checkpoint: upload ──▶ collected
+ */
+export class StreamActor {
+  readonly state: ViewState;
+  readonly inputs: readonly Input[];
+  outputs: readonly Output[] = [];
+  feed: FeedReader | null = null;
+  /** Injected and not passed. */
+  readonly barriers: Barrier[] = [];
+  busy = false;
+  held = false;
+  failure: RestartCause | null = null;
+  private phase: 'loading' | 'loaded' | 'running' = 'loading';
+  private cursor: Cursor = { position: [], offsets: [] };
+  /** Passed and not reported. */
+  private readonly passed: { readonly epoch: Epoch; readonly upload: Upload | null }[] = [];
+  private workUs = 0;
+
+  constructor(
+    private readonly env: Env,
+    readonly opening: Opening,
+    public rowUs: number,
+  ) {
+    this.state = new ViewState(env, opening);
+    this.inputs = isTable(opening.view) ? [] : opening.view.plan.inputs.map(() => new Input());
+  }
+
+  get id(): ActorId {
+    return this.opening.actor;
+  }
+
+  get backlog(): number {
+    return this.feed?.ready ?? this.inputs.reduce((sum, { rows }) => sum + rows, 0);
+  }
+
+  /** The channel that is full. */
+  get blockedBy(): Outlet | undefined {
+    return this.outputs.find(({ waiting }) => waiting.length > 0)?.to;
+  }
+
+  receive(from: ProcessId, message: ToActor): void {
+    if (message.kind === 'stream.connect') this.connect(message.outlets);
+    else if (message.kind === 'stream.inject') this.inject(message.barrier);
+    else if (message.kind === 'stream.credit') {
+      const output = this.outputTo(message.receiver, message.input);
+      if (output !== undefined) output.credit += message.rows;
+    } else {
+      const input = must(this.inputs[message.input], 'input');
+      if (message.seq !== input.received++) this.failure = 'channel';
+      input.sender ??= { process: from, actor: message.sender };
+      input.items.push(message.item);
+    }
+  }
+
+  /** Does all that takes no time, and begins the next chunk. */
+  run(post: Post, ctx: Context): void {
+    if (this.phase === 'loading') this.load(ctx);
+    if (this.phase !== 'running') return;
+    for (;;) {
+      this.flush(post);
+      for (const input of this.inputs) this.readLog(input, ctx);
+      if (this.failure !== null) return;
+      if (this.busy || this.blockedBy !== undefined) break;
+      if (this.passBarrier(ctx)) continue;
+      this.beginChunk(ctx);
+      break;
+    }
+    this.report(ctx);
+  }
+
+  endChunk({ input, place, rows }: ChunkTimer, post: Post, ctx: Context): void {
+    const { operators } = this.state;
+    this.busy = false;
+    const changes = this.feed?.take(rows, operators.rows) ?? this.takeFrom(input, place, rows, post);
+    ctx.trace({ kind: 'stream.took', ...this.names, input, rows });
+    const result = operators.take(input, changes);
+    if (result === null) this.failure = 'memory';
+    else for (const output of this.outputs) output.pushRows(result);
+  }
+
+  private takeFrom(input: number, place: number, rows: number, post: Post): readonly Change[] {
+    const { items, sender } = must(this.inputs[input], 'input');
+    if (sender !== null)
+      post(sender.process, { kind: 'stream.credit', actor: sender.actor, receiver: this.id, input, rows });
+    if (this.state.epoch === 0) {
+      const offsets = this.inputs.map((_, i) => (this.cursor.offsets[i] ?? 0) + (i === input ? rows : 0));
+      this.cursor = { ...this.cursor, offsets };
+    }
+    return takeRows(items, place, rows);
+  }
+
+  private load(ctx: Context): void {
+    const { storage, paths } = this.state;
+    const all = [paths, ...this.opening.snapshots];
+    if (!storage.fetch(all.flat(), ctx)) return;
+    const found = all.map((each) => storage.read(each)).filter((objects) => objects !== null);
+    if (found.length < all.length) {
+      this.failure = 'read';
+      return;
+    }
+    storage.forget(all.flat());
+    const [own = [], ...snapshots] = found;
+    this.cursor = this.state.load(own, ctx);
+    const {
+      position: [ts],
+      offsets,
+    } = this.cursor;
+    if (isTable(this.opening.view))
+      this.feed = new FeedReader(this.env, typeof ts === 'number' ? ts : TS_ZERO, offsets);
+    for (const [i, objects] of snapshots.entries()) {
+      // The same objects give the same order, so a count says where to go on.
+      const changes = tableIn(objects, 'rows')
+        .flatMap(({ row, weight }) => Array.from({ length: weight }, () => ({ row, weight: 1 })))
+        .slice(offsets[i] ?? 0);
+      if (changes.length > 0) this.inputs[i]?.items.push({ is: 'rows', changes });
+    }
+    this.phase = 'loaded';
+    ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.opened', actor: this.id }));
+  }
+
+  /** A new receiver has this view as of its last checkpoint, so its channel begins with what has changed since. */
+  private connect(outlets: readonly Outlet[]): void {
+    this.phase = 'running';
+    this.outputs = outlets.map((to) => {
+      const known = this.outputTo(to.actor, to.input);
+      if (known !== undefined) return known;
+      const output = new Output(to, this.env.spec.channelRows);
+      output.pushRows(this.state.operators.rows.dirty.all);
+      return output;
+    });
+  }
+
+  private outputTo(actor: ActorId, input: number): Output | undefined {
+    return this.outputs.find(({ to }) => to.actor === actor && to.input === input);
+  }
+
+  /** A reader of a log makes the barriers of that input itself. */
+  private inject(barrier: Barrier): void {
+    this.barriers.push(barrier);
+    for (const [i, { items }] of this.inputs.entries()) {
+      const read = barrier.reads[i] ?? null;
+      if (read === null) continue;
+      for (const object of read.objects) items.push({ is: 'object', ...object });
+      items.push({ is: 'barrier', epoch: barrier.epoch, position: read.position });
+    }
+  }
+
+  /** Only the first epochs are in memory, however far behind the reader is. */
+  private readLog({ items, sender }: Input, ctx: Context): void {
+    const { storage } = this.state;
+    let room = sender === null ? this.env.spec.logBufferEpochs : 0;
+    for (const [i, item] of items.entries()) {
+      if (item.is !== 'barrier' && room-- === 0) return;
+      if (item.is !== 'object' || !storage.fetch([item.path], ctx)) continue;
+      const log = storage.read([item.path])?.[0]?.tables.find(({ name }) => name === 'rows');
+      storage.forget([item.path]);
+      if (log === undefined) this.failure = 'read';
+      else items[i] = { is: 'rows', changes: log.changes };
+    }
+  }
+
+  private flush(post: Post): void {
+    for (const output of this.outputs) {
+      const { process, actor, input } = output.to;
+      for (let item = output.next(); item !== undefined; item = output.next())
+        post(process, { kind: `stream.${item.is}`, actor, sender: this.id, input, seq: output.sent++, item });
+    }
+  }
+
+  private passBarrier(ctx: Context): boolean {
+    const aligned = this.align(ctx);
+    const [barrier] = this.barriers;
+    if (barrier === undefined || (barrier.epoch > 0 && !aligned)) return false;
+    this.barriers.shift();
+    const { epoch, checkpoint, hold } = barrier;
+    if (epoch > 0) this.moveCursor();
+    this.held = hold;
+    ctx.trace({ kind: 'stream.passed', ...this.names, epoch });
+    for (const { waiting } of this.outputs)
+      waiting.push({ is: 'barrier', epoch, position: this.cursor.position });
+    const upload = checkpoint
+      ? { ...this.state.save(epoch, this.cursor, ctx), workUs: this.workUs, left: this.backlog }
+      : null;
+    if (checkpoint) this.workUs = 0;
+    this.passed.push({ epoch, upload });
+    return true;
+  }
+
+  private align(ctx: Context): boolean {
+    for (const [i, input] of this.inputs.entries()) {
+      const [head] = input.items;
+      if (head?.is !== 'barrier' || input.arrived) continue;
+      input.arrived = true;
+      if (this.inputs.length > 1)
+        ctx.trace({ kind: 'stream.arrived', ...this.names, input: i, epoch: head.epoch });
+    }
+    return this.inputs.every(({ arrived }) => arrived);
+  }
+
+  /** Takes the barrier from every input. */
+  private moveCursor(): void {
+    const position = this.inputs.map((input, i) => {
+      const head = input.items.shift();
+      input.arrived = false;
+      return (head?.is === 'barrier' ? head.position : null) ?? this.cursor.position[i] ?? null;
+    });
+    this.cursor =
+      this.feed === null
+        ? { position, offsets: [] }
+        : { position: [this.feed.position], offsets: this.feed.offsets };
+  }
+
+  private beginChunk(ctx: Context): void {
+    const chunk = this.nextChunk(Math.max(1, Math.floor(CHUNK_US / this.rowUs)));
+    if (chunk === null) return;
+    this.busy = true;
+    this.workUs += chunk.rows * this.rowUs;
+    const timer: ChunkTimer = { kind: 'stream.chunk', actor: this.id, ...chunk };
+    ctx.setTimer(chunk.rows * this.rowUs, timer);
+  }
+
+  private nextChunk(wanted: number): Pick<ChunkTimer, 'input' | 'place' | 'rows'> | null {
+    const { feed } = this;
+    if (feed !== null && !this.held) {
+      const rows = feed.chunk(wanted);
+      // A watermark without rows moves the position too.
+      if (rows > 0 || feed.position < feed.watermark) return { input: 0, place: 0, rows };
+    }
+    for (const [input, { items }] of this.inputs.entries()) {
+      const place = ruleOn(this.env.rules, 'R-STREAM-ALIGN')
+        ? 0
+        : items.findIndex(({ is }) => is !== 'barrier');
+      const item = items[place];
+      if (item?.is === 'rows') return { input, place, rows: Math.min(wanted, item.changes.length) };
+    }
+    return null;
+  }
+
+  /** In order, and a checkpoint only when its object is durable. */
+  private report(ctx: Context): void {
+    for (let [first] = this.passed; first !== undefined; [first] = this.passed) {
+      if (first.upload !== null && this.state.storage.awaits(first.upload.path)) return;
+      this.passed.shift();
+      ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.collected', actor: this.id, ...first }));
+    }
+  }
+
+  private get names() {
+    return { stream: this.env.spec.id, view: this.opening.view.name, actor: this.id };
+  }
+}

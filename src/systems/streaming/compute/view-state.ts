@@ -1,0 +1,94 @@
+import { ruleOn } from '../../../model/config.ts';
+import type { Epoch } from '../../../model/streaming/spec.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { Opening, Upload } from '../msg.ts';
+import { Operators } from '../operators.ts';
+import type { Env } from '../server.ts';
+import { StorageClient, tableIn } from '../storage.ts';
+import type { Cursor, StateObject } from '../storage.ts';
+import { isTable } from '../version.ts';
+
+/** There is no compactor: one of so many objects has the whole state. */
+const WHOLE_EVERY = 16;
+
+/** The state tables of one actor, and their way from and to the object store. */
+export class ViewState {
+  readonly operators: Operators;
+  readonly storage: StorageClient;
+  /** Of the last checkpoint. */
+  epoch: Epoch = 0;
+  private objects: number;
+
+  constructor(
+    private readonly env: Env,
+    private readonly opening: Opening,
+  ) {
+    this.operators = new Operators(opening.view.plan);
+    this.storage = new StorageClient(env.spec);
+    this.objects = opening.state.length;
+  }
+
+  /** What `load` needs. */
+  get paths(): readonly string[] {
+    const { state } = this.opening;
+    return state.length === 0 || this.cursorPath === null ? state : [...state, this.cursorPath];
+  }
+
+  load(objects: readonly StateObject[], ctx: Context): Cursor {
+    const { actor, view } = this.opening;
+    const epochs: Epoch[] = [];
+    for (const [name, table] of this.operators.tables) {
+      for (const change of tableIn(objects, name)) table.add(change);
+      table.takeDirty();
+      epochs.push(objects.findLast(({ tables }) => tables.some((each) => each.name === name))?.epoch ?? 0);
+    }
+    const last = objects.at(-1);
+    if (last === undefined) this.operators.begin();
+    this.epoch = epochs[0] ?? 0;
+    const tables = [...this.operators.tables.keys(), 'cursor'];
+    ctx.trace({
+      kind: 'stream.opened',
+      stream: this.env.spec.id,
+      view: view.name,
+      actor,
+      tables,
+      epochs: [...epochs, last?.epoch ?? 0],
+    });
+    return last?.cursor ?? { position: view.plan.inputs.map(() => null), offsets: [] };
+  }
+
+  /** Begins to upload what has changed since the last checkpoint. */
+  save(epoch: Epoch, cursor: Cursor, ctx: Context): Omit<Upload, 'workUs' | 'left'> {
+    const { actor, view } = this.opening;
+    const { rows } = this.operators;
+    const prev = this.epoch;
+    const whole = prev === 0 || this.objects % WHOLE_EVERY === 0;
+    const path = `${view.name}/${actor}-${this.objects++}-epoch-${epoch}.json`;
+    const log = rows.dirty.all;
+    const tables = [...this.operators.tables].map(([name, table]) => ({
+      name,
+      changes: table.takeDirty(),
+      whole: whole ? table.all : null,
+    }));
+    if (this.cursorPath !== null) this.storage.put(this.cursorPath, { epoch, cursor, tables: [] }, ctx);
+    this.storage.put(path, { epoch, cursor, tables }, ctx);
+    this.epoch = epoch;
+    const logBytes = log.length === 0 ? 0 : JSON.stringify(log).length;
+    return {
+      path,
+      whole,
+      prev,
+      position: cursor.position,
+      changes: log.length,
+      logBytes,
+      rows: rows.count,
+      digest: rows.digest,
+    };
+  }
+
+  /** Without the rule a table saves its offsets by itself, as a consumer with auto-commit does. */
+  private get cursorPath(): string | null {
+    const { view } = this.opening;
+    return isTable(view) && !ruleOn(this.env.rules, 'R-STREAM-CURSOR') ? `${view.name}/cursor.json` : null;
+  }
+}

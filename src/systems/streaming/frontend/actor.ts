@@ -1,0 +1,193 @@
+import type { ProcessId } from '../../../model/ids.ts';
+import type { SqlAnswer } from '../../../model/streaming/rows.ts';
+import { metaOf } from '../../../model/streaming/spec.ts';
+import type { Epoch } from '../../../model/streaming/spec.ts';
+import { parseSql } from '../../../model/streaming/sql.ts';
+import type { Select } from '../../../model/streaming/sql.ts';
+import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
+import type { SqlOutcome } from '../../../model/words/streaming.ts';
+import type { Actor, Context, Message, Timer } from '../../../sim/actor.ts';
+import type { ObjectResponse } from '../../object-store/msg.ts';
+import { sized } from '../msg.ts';
+import type { ToFrontend } from '../msg.ts';
+import { StreamServer } from '../server.ts';
+import { requestId, StorageClient } from '../storage.ts';
+import type { StorageTimer } from '../storage.ts';
+import { isReadable, progressOf } from '../version.ts';
+import type { Version } from '../version.ts';
+import { evaluate, firstRows, prepare } from './query.ts';
+import type { Query } from './query.ts';
+import type { Session } from './read-epoch.ts';
+
+const STATEMENT_TIMEOUT_US = 10 * US_PER_S;
+const RECONNECT_US = 200 * US_PER_MS;
+const RECONNECT = { kind: 'stream.reconnect' } as const;
+const ANSWERS_KEPT = 6;
+const ROWS_KEPT = 20;
+const ROWS_TRACED = 5;
+
+interface Timeout {
+  readonly kind: 'stream.timeout';
+  readonly id: number;
+}
+
+type Outcome = Omit<SqlAnswer, 'at' | 'text'>;
+
+function said(ok: boolean, says: SqlOutcome): Outcome {
+  return { ok, says, columns: [], rows: [] };
+}
+
+/** The statement that the session is busy with. */
+class Running {
+  atMeta = false;
+  /** The epoch that a FLUSH waits for. */
+  flush: Epoch | null = null;
+  query: Query | null = null;
+  outcome: Outcome | null = null;
+
+  constructor(
+    readonly id: number,
+    readonly text: string,
+    readonly storage: StorageClient,
+  ) {}
+}
+
+/** One SQL session, one statement at a time. Queries need only a version and the object store, so they go on during restarts. */
+export class FrontendActor extends StreamServer implements Actor {
+  version: Version | null = null;
+  session: Session = { policy: 'involved-min', pinned: 0, seen: 0 };
+  answers: readonly SqlAnswer[] = [];
+  running: Running | null = null;
+  private readonly waiting: string[] = [];
+  private reconnecting = false;
+
+  start(ctx: Context): void {
+    this.reconnecting = false;
+    ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.subscribe' }));
+  }
+
+  receive(_from: ProcessId, received: Message, ctx: Context): void {
+    const message = received as ToFrontend | ObjectResponse;
+    const { running } = this;
+    if (message.kind === 'stream.sql') this.waiting.push(message.text);
+    else if (message.kind === 's3.response') running?.storage.onResponse(message);
+    else if (message.kind === 'stream.version') {
+      if (message.version.id <= (this.version?.id ?? -1)) return;
+      this.version = message.version;
+      ctx.trace({ kind: 'stream.visible', stream: this.env.spec.id, version: message.version.id });
+    } else if (message.id === running?.id) {
+      if (message.says[0] === 'sql.flushed') running.flush = message.says[1];
+      else running.outcome = said(message.ok, message.says);
+    }
+    this.proceed(ctx);
+  }
+
+  timer(fired: Timer, ctx: Context): void {
+    const timer = fired as Timeout | StorageTimer | typeof RECONNECT;
+    if (timer.kind === 'stream.reconnect') this.start(ctx);
+    else if (timer.kind === 'stream.storage') this.running?.storage.onTimer(timer, ctx);
+    else if (timer.id === this.running?.id) {
+      this.running.outcome = said(false, ['sql.timeout', STATEMENT_TIMEOUT_US]);
+      this.proceed(ctx);
+    }
+  }
+
+  disconnected(peer: ProcessId, ctx: Context): void {
+    if (peer !== metaOf(this.env.spec.id)) return;
+    if (!this.reconnecting) ctx.setTimer(RECONNECT_US, RECONNECT);
+    this.reconnecting = true;
+    if (this.running?.atMeta === true) this.running.outcome = said(false, ['sql.no-meta']);
+    this.proceed(ctx);
+  }
+
+  afterCrash(): FrontendActor {
+    return new FrontendActor(this.env);
+  }
+
+  private proceed(ctx: Context): void {
+    while ((this.running ??= this.next(ctx)) !== null) {
+      const { text } = this.running;
+      const outcome = this.running.outcome ?? this.attempt(this.running, ctx);
+      if (outcome === null) return;
+      const { ok, says, rows } = outcome;
+      const first = rows
+        .slice(0, ROWS_TRACED)
+        .map((row) => `(${row.map((cell) => cell ?? 'NULL').join(', ')})`);
+      const shown = first.join(' ') + (rows.length > ROWS_TRACED ? ' …' : '');
+      ctx.trace({ kind: 'stream.answered', stream: this.env.spec.id, text, ok, says, shown });
+      this.answers = [...this.answers, { at: ctx.monotonicUs(), text, ...outcome }].slice(-ANSWERS_KEPT);
+      this.running = null;
+    }
+  }
+
+  private next(ctx: Context): Running | null {
+    const text = this.waiting.shift();
+    if (text === undefined) return null;
+    const timeout: Timeout = { kind: 'stream.timeout', id: requestId(ctx) };
+    ctx.setTimer(STATEMENT_TIMEOUT_US, timeout);
+    return new Running(timeout.id, text, new StorageClient(this.env.spec));
+  }
+
+  /** Null: it waits. */
+  private attempt(running: Running, ctx: Context): Outcome | null {
+    const { version } = this;
+    const parsed = parseSql(running.text);
+    if (!parsed.ok) return said(false, parsed.error);
+    if (version === null) return null;
+    const statement = parsed.value;
+    if (statement.is === 'select') return this.select(statement.select, running, version, ctx);
+    if (statement.is === 'jobs')
+      return said(true, [
+        'sql.jobs',
+        version.views.filter(({ creating }) => creating).map((view) => progressOf(view, version)),
+      ]);
+    if (statement.is === 'set') {
+      const [oldest = 0] = version.views
+        .filter(isReadable)
+        .map(({ committed }) => committed)
+        .sort((a, b) => a - b);
+      this.session = { ...this.session, policy: statement.policy, pinned: statement.epoch || oldest };
+      return said(true, ['sql.done']);
+    }
+    if (!running.atMeta)
+      ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.statement', id: running.id, statement }));
+    running.atMeta = true;
+    const { flush } = running;
+    return flush !== null && version.views.every(({ creating, committed }) => creating || committed >= flush)
+      ? said(true, ['sql.flushed', flush])
+      : null;
+  }
+
+  private select(select: Select, running: Running, version: Version, ctx: Context): Outcome | null {
+    if (running.query === null) {
+      const prepared = prepare(select, version, this.session);
+      if (!prepared.ok) return said(false, prepared.error);
+      running.query = prepared.value;
+    }
+    const { query, storage, text } = running;
+    if (query === null || !storage.fetch(query.paths.flat(), ctx)) return null;
+    const result = evaluate(query, storage);
+    if (!result.ok) return said(false, result.error);
+    const { plan, epochs, why } = query;
+    const { count: rows, digest } = result.value;
+    const { policy, seen } = this.session;
+    this.session = { ...this.session, seen: Math.max(seen, ...epochs) };
+    ctx.trace({
+      kind: 'stream.read',
+      stream: this.env.spec.id,
+      views: plan.inputs,
+      text,
+      policy,
+      version: query.version,
+      epochs,
+      rows,
+      digest,
+    });
+    return {
+      ok: true,
+      says: ['sql.rows', rows, why],
+      columns: plan.columns.map(({ name }) => name),
+      rows: firstRows(result.value, ROWS_KEPT),
+    };
+  }
+}

@@ -1,0 +1,50 @@
+import type { Epoch, Policy } from '../../../model/streaming/spec.ts';
+import type { EpochChoice } from '../../../model/words/streaming.ts';
+import { epochOf } from '../version.ts';
+import type { StoredView, Version } from '../version.ts';
+
+export interface Session {
+  readonly policy: Policy;
+  readonly pinned: Epoch;
+  /** The newest epoch that it has read. */
+  readonly seen: Epoch;
+}
+
+export interface Choice {
+  /** One for each view of the query. */
+  readonly epochs: readonly Epoch[];
+  readonly why: EpochChoice;
+}
+
+/** The epoch at which a query reads these views. Null: it has to wait for a newer version. */
+export function readEpoch(
+  views: readonly StoredView[],
+  version: Version,
+  { policy, pinned, seen }: Session,
+): Choice | null {
+  const each = views.map(({ name, committed }) => `${name} ${committed}`).join(', ');
+  const common = Math.min(...views.map(({ committed }) => committed));
+  const at = (why: Exclude<EpochChoice, readonly ['read.latest', string]>): Choice => ({
+    epochs: views.map(() => why[1]),
+    why,
+  });
+  switch (policy) {
+    case 'global-min':
+    case 'created-min': {
+      // A new table has no epoch at all before its first commit.
+      const counted = version.views.filter(
+        (view) => !view.creating || (policy === 'global-min' && epochOf(view) > 0),
+      );
+      const oldest = counted.reduce((a, b) => (epochOf(b) < epochOf(a) ? b : a));
+      return at([`read.${policy}`, epochOf(oldest), oldest.name]);
+    }
+    case 'involved-min':
+      return at(['read.involved-min', common, each]);
+    case 'latest':
+      return { epochs: views.map(({ committed }) => committed), why: ['read.latest', each] };
+    case 'monotone':
+      return common < seen ? null : at(['read.monotone', common, seen]);
+    case 'pinned':
+      return at(['read.pinned', pinned]);
+  }
+}

@@ -1,0 +1,228 @@
+import { must } from '../../../base/assert.ts';
+import { samePlain } from '../../../base/same.ts';
+import type { ProcessId } from '../../../model/ids.ts';
+import { frontendOf, nodeOf } from '../../../model/streaming/spec.ts';
+import type { RestartCause } from '../../../model/streaming/spec.ts';
+import type { SystemStatement } from '../../../model/streaming/sql.ts';
+import type { SqlOutcome } from '../../../model/words/streaming.ts';
+import type { Actor, Context, Message, Timer, Work } from '../../../sim/actor.ts';
+import type { ObjectResponse } from '../../object-store/msg.ts';
+import { sized } from '../msg.ts';
+import type { ToMeta } from '../msg.ts';
+import { StreamServer } from '../server.ts';
+import type { Env } from '../server.ts';
+import type { Version } from '../version.ts';
+import { collect, injectDue, retire } from './barriers.ts';
+import { applyDdl } from './catalogue.ts';
+import type { Ddl } from './catalogue.ts';
+import { cutCheckpoint, truncated } from './commit.ts';
+import type { Commit } from './commit.ts';
+import { bringUp, restart } from './lifecycle.ts';
+import type { WAKE } from './lifecycle.ts';
+import { publish, traceDefined } from './publish.ts';
+import { MetaState, namesOf } from './state.ts';
+
+const ACTORS_PER_TERM = 1_000_000;
+const DELTA_BYTES = 128;
+const TERM = { kind: 'stream.term' } as const;
+const COMMIT = { kind: 'stream.commit' } as const;
+
+interface Tick {
+  readonly kind: 'stream.tick';
+  readonly round: number;
+}
+
+/** The coordinator. Its disk has the version and the number of its starts; after a crash it restarts every view. */
+export class MetaActor extends StreamServer implements Actor {
+  readonly state: MetaState;
+  private readonly statements: { readonly id: number; readonly ddl: Ddl }[] = [];
+  private serving = false;
+  /** Of the one timer that counts. */
+  private round = 0;
+  private sinceCheckpoint = 0;
+  private commitFails = false;
+
+  constructor(
+    env: Env,
+    version: Version,
+    private term = 0,
+  ) {
+    super(env);
+    this.state = new MetaState(env, version);
+  }
+
+  start(ctx: Context): void {
+    ctx.write(TERM, DELTA_BYTES);
+  }
+
+  receive(from: ProcessId, received: Message, ctx: Context): void {
+    const { state } = this;
+    const message = received as ToMeta | ObjectResponse;
+    const job =
+      'actor' in message ? [...state.jobs.values()].find(({ actor }) => actor === message.actor) : undefined;
+    switch (message.kind) {
+      case 'stream.opened':
+        if (job?.phase === 'opening') job.phase = 'opened';
+        break;
+      case 'stream.collected':
+        if (job === undefined || !collect(state, job, message.epoch, message.upload, ctx)) return;
+        break;
+      case 'stream.failed': {
+        const failed = state.version.views.filter((view) => message.actors.includes(state.job(view).actor));
+        restart(state, namesOf(failed), message.cause, message.culprit, ctx);
+        break;
+      }
+      case 'stream.statement':
+        this.execute(message.id, message.statement, ctx);
+        break;
+      case 'stream.subscribe':
+        ctx.send(from, sized({ kind: 'stream.version', version: state.version }));
+        return;
+      case 'stream.fail-commit':
+        this.commitFails = true;
+        return;
+      case 's3.response':
+        return;
+    }
+    this.proceed(ctx);
+  }
+
+  timer(fired: Timer, ctx: Context): void {
+    const timer = fired as Tick | typeof COMMIT | typeof WAKE;
+    if (timer.kind === 'stream.commit') this.writeCommit(ctx);
+    else if (timer.kind === 'stream.tick' && timer.round === this.round) this.tick(false, ctx);
+    this.proceed(ctx);
+  }
+
+  override written(work: Work, ctx: Context): void {
+    if (work.kind === TERM.kind) this.beginTerm(ctx);
+    else this.endCommit(ctx);
+    this.proceed(ctx);
+  }
+
+  disconnected(peer: ProcessId, ctx: Context): void {
+    const { state } = this;
+    const failed = state.version.views.filter(
+      (view) => nodeOf(state.stream, view.node) === peer && state.job(view).phase !== 'closed',
+    );
+    restart(state, namesOf(failed), 'node', peer, ctx);
+    this.proceed(ctx);
+  }
+
+  afterCrash(): MetaActor {
+    return new MetaActor(this.env, this.state.version, this.term);
+  }
+
+  private proceed(ctx: Context): void {
+    if (!this.serving) return;
+    const { state } = this;
+    retire(state);
+    bringUp(state, ctx);
+    injectDue(state, ctx);
+    if (state.commit === null) this.beginCommit(ctx);
+  }
+
+  private beginTerm(ctx: Context): void {
+    const { state } = this;
+    state.nextActor = this.term++ * ACTORS_PER_TERM + 1;
+    this.serving = true;
+    this.configure(ctx);
+    if (this.term > 1) this.restartAll('meta', ctx);
+    else for (const view of state.version.views) traceDefined(state.stream, view, ctx);
+  }
+
+  private configure(ctx: Context): void {
+    const {
+      scope,
+      isolation,
+      barrierIntervalUs: intervalUs,
+      checkpointFrequency: frequency,
+    } = this.state.version.params;
+    ctx.trace({
+      kind: 'stream.configured',
+      stream: this.state.stream,
+      scope,
+      isolation,
+      intervalUs,
+      frequency,
+    });
+    this.resetTimer(ctx);
+  }
+
+  private resetTimer(ctx: Context): void {
+    const tick: Tick = { kind: 'stream.tick', round: ++this.round };
+    ctx.setTimer(this.state.version.params.barrierIntervalUs, tick);
+  }
+
+  private tick(forced: boolean, ctx: Context): void {
+    const { state } = this;
+    state.epoch = Math.max(state.epoch + 1, ctx.wallMs());
+    if (++this.sinceCheckpoint >= state.version.params.checkpointFrequency || forced) {
+      this.sinceCheckpoint = 0;
+      state.checkpointEpoch = state.epoch;
+    }
+    this.resetTimer(ctx);
+  }
+
+  private execute(id: number, statement: SystemStatement, ctx: Context): void {
+    if (statement.is === 'flush') {
+      this.tick(true, ctx);
+      this.answer(id, true, ['sql.flushed', this.state.epoch], ctx);
+    } else if (statement.is === 'recover') {
+      if (this.serving) this.restartAll('recover', ctx);
+      this.answer(id, true, ['sql.done'], ctx);
+    } else this.statements.push({ id, ddl: statement });
+  }
+
+  private beginCommit(ctx: Context): void {
+    const { state, env } = this;
+    const next = this.nextStatement(ctx) ?? cutCheckpoint(state);
+    if (next === null) return;
+    const version = { ...truncated(next.version, env), id: state.version.id + 1 };
+    state.commit = { ...next, version, sinceUs: ctx.monotonicUs() };
+    ctx.trace({ kind: 'stream.committing', stream: state.stream, version: version.id });
+    ctx.setTimer(env.spec.commitUs, COMMIT);
+  }
+
+  private nextStatement(ctx: Context): Omit<Commit, 'sinceUs'> | null {
+    for (let next = this.statements.shift(); next !== undefined; next = this.statements.shift()) {
+      const changed = applyDdl(next.ddl, this.state.version, this.env.spec.computeNodes);
+      if (changed.ok)
+        return {
+          version: changed.value.version,
+          shares: [],
+          answer: { id: next.id, says: changed.value.says },
+        };
+      this.answer(next.id, false, changed.error, ctx);
+    }
+    return null;
+  }
+
+  private writeCommit(ctx: Context): void {
+    const { shares, answer } = must(this.state.commit, 'commit');
+    if (!this.commitFails) return ctx.write(COMMIT, DELTA_BYTES * (1 + shares.length));
+    this.commitFails = false;
+    this.state.commit = null;
+    if (answer !== null) this.answer(answer.id, false, ['sql.commit-failed'], ctx);
+    this.restartAll('commit', ctx);
+  }
+
+  private endCommit(ctx: Context): void {
+    const { state } = this;
+    const commit = must(state.commit, 'commit');
+    const { params } = state.version;
+    state.commit = null;
+    publish(state, commit, ctx);
+    if (!samePlain(params, commit.version.params)) this.configure(ctx);
+    if (params.scope !== commit.version.params.scope) this.restartAll('regroup', ctx);
+    if (commit.answer !== null) this.answer(commit.answer.id, true, commit.answer.says, ctx);
+  }
+
+  private restartAll(cause: RestartCause, ctx: Context): void {
+    restart(this.state, namesOf(this.state.version.views), cause, ctx.self, ctx);
+  }
+
+  private answer(id: number, ok: boolean, says: SqlOutcome, ctx: Context): void {
+    ctx.send(frontendOf(this.state.stream), sized({ kind: 'stream.statement-response', id, ok, says }));
+  }
+}

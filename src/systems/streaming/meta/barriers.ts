@@ -1,0 +1,161 @@
+import { ruleOn } from '../../../model/config.ts';
+import type { Epoch } from '../../../model/streaming/spec.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { LogRead, Upload } from '../msg.ts';
+import { isTied, tiedUpstreams } from '../scope.ts';
+import { checkpointsAfter, cursorOn, isTable, readersOf, upstreamsOf } from '../version.ts';
+import type { StoredView, Version } from '../version.ts';
+import { namesOf } from './state.ts';
+import type { Job, MetaState, Pending } from './state.ts';
+
+type Due = Pick<Pending, 'epoch' | 'checkpoint' | 'atUs'>;
+
+/** Gives every graph the barriers that are due. Of the ticks that a graph had to skip, it gets the last. */
+export function injectDue(meta: MetaState, ctx: Context): void {
+  for (const graph of meta.graphs)
+    for (let due = nextBarrier(meta, graph, ctx); due !== null; due = nextBarrier(meta, graph, ctx))
+      inject(meta, graph, due, ctx);
+}
+
+function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: Context): Due | null {
+  const { version, env } = meta;
+  const jobs = graph.map((view) => meta.job(view));
+  const [first] = graph;
+  if (first === undefined || jobs.some(({ phase }) => phase !== 'running')) return null;
+  if (jobs.every(({ pending }) => pending.length >= version.params.inFlightBarriers)) return null;
+  // Its snapshot may be incomplete for good.
+  if (first.committed === 0 && first.creating && first.lost.length > 0) return null;
+  const job = meta.job(first);
+  const ticked = Math.max(...jobs.map((each) => Math.max(each.ticked, each.injected)));
+  const atUs = ctx.monotonicUs();
+  if (first.snapshotRows !== null)
+    return ticked < meta.epoch && job.pending.length === 0 ? { epoch: 0, checkpoint: true, atUs } : null;
+  const followed = tiedUpstreams(first, version);
+  if (followed.length > 0 && ruleOn(env.rules, 'R-STREAM-UPSTREAM-FIRST')) return following(followed, job);
+  if (ticked >= meta.epoch || mergingInto(meta, graph) !== undefined) return null;
+  return { epoch: meta.epoch, checkpoint: meta.checkpointEpoch > ticked, atUs };
+}
+
+/** A graph that reads logs gets each epoch of its upstream views, once all of them have committed it. */
+function following(upstreams: readonly StoredView[], { injected }: Job): Due | null {
+  const [next] = upstreams
+    .flatMap((upstream) => checkpointsAfter(upstream, injected)[0] ?? [])
+    .sort((a, b) => a.epoch - b.epoch);
+  if (next === undefined || upstreams.some(({ committed }) => committed < next.epoch)) return null;
+  return { epoch: next.epoch, checkpoint: true, atUs: next.atUs };
+}
+
+export function mergingInto(meta: MetaState, graph: readonly StoredView[]): StoredView | undefined {
+  const { version } = meta;
+  return version.views.find(
+    (view) =>
+      meta.job(view).merging && tiedUpstreams(view, version).some((upstream) => graph.includes(upstream)),
+  );
+}
+
+function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: Context): void {
+  const { epoch, checkpoint } = due;
+  const barrier = meta.nextBarrier++;
+  const held = graph.filter((view) => isTable(view) && laggardOf(view, meta.version) !== undefined);
+  ctx.trace({
+    kind: 'stream.injected',
+    stream: meta.stream,
+    views: namesOf(graph),
+    epoch,
+    checkpoint,
+    held: namesOf(held),
+  });
+  for (const view of graph) {
+    const job = meta.job(view);
+    const upstreams = epoch === 0 ? [] : upstreamsOf(view, meta.version);
+    const reads = upstreams.map((upstream, i) =>
+      meta.hasChannel(upstream, view) ? null : logRead(upstream, view, job.cursors[i] ?? 0, epoch),
+    );
+    if (epoch > 0) {
+      job.injected = epoch;
+      job.cursors = reads.map((read) => read?.upTo ?? epoch);
+    } else job.ticked = meta.epoch;
+    job.pending.push({
+      ...due,
+      barrier,
+      injectedUs: ctx.monotonicUs(),
+      cursors: job.cursors,
+      collected: false,
+      upload: null,
+    });
+    meta.tell(
+      view,
+      {
+        kind: 'stream.inject',
+        actor: job.actor,
+        barrier: { epoch, checkpoint, hold: held.includes(view), reads },
+      },
+      ctx,
+    );
+  }
+}
+
+/** A reader whose log was truncated goes on passing barriers, and reads nothing. */
+function logRead(upstream: StoredView, reader: StoredView, after: Epoch, upTo: Epoch): LogRead {
+  const last = upstream.history.findLast(({ epoch }) => epoch <= upTo);
+  if (last === undefined || reader.lost.includes(upstream.name))
+    return { objects: [], upTo: after, position: null };
+  const objects = checkpointsAfter(upstream, after)
+    .filter(({ epoch, changes }) => epoch <= upTo && changes > 0)
+    .map(({ path, changes }) => ({ path, changes }));
+  return { objects, upTo: last.epoch, position: last.position };
+}
+
+/** A view downstream that has reached the lag limit. Empty epochs do not count, or a held table would never go on. */
+export function laggardOf(view: StoredView, version: Version): StoredView | undefined {
+  const { maxLagEpochs } = version.params;
+  if (maxLagEpochs === 0) return undefined;
+  for (const reader of readersOf(view, version)) {
+    if (reader.creating || !isTied(view, reader, version)) continue;
+    const behind = checkpointsAfter(view, cursorOn(view, reader)).filter(({ changes }) => changes > 0);
+    const found = behind.length >= maxLagEpochs ? reader : laggardOf(reader, version);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** True when the barrier is collected from all of its views now. */
+export function collect(
+  meta: MetaState,
+  { pending }: Job,
+  epoch: Epoch,
+  upload: Upload | null,
+  ctx: Context,
+): boolean {
+  const own = pending.find((each) => each.epoch === epoch);
+  if (own === undefined) return false;
+  pending[pending.indexOf(own)] = { ...own, collected: true, upload };
+  const shares = meta.sharesOf(own);
+  if (shares.some(({ share }) => !share.collected)) return false;
+  ctx.trace({
+    kind: 'stream.collected',
+    stream: meta.stream,
+    views: shares.map(({ view }) => view.name),
+    epoch,
+    checkpoint: own.checkpoint,
+  });
+  return true;
+}
+
+/** The oldest barrier of a view, if it is collected from all that have it and is the oldest of each. */
+export function completed(meta: MetaState, view: StoredView): Pending | null {
+  const [oldest] = meta.job(view).pending;
+  if (oldest?.collected !== true) return null;
+  return meta
+    .sharesOf(oldest)
+    .every((each) => each.share.collected && meta.job(each.view).pending[0] === each.share)
+    ? oldest
+    : null;
+}
+
+/** A barrier that is no checkpoint ends when it is collected. */
+export function retire(meta: MetaState): void {
+  for (const view of meta.version.views)
+    for (let done = completed(meta, view); done?.checkpoint === false; done = completed(meta, view))
+      for (const each of meta.sharesOf(done)) meta.job(each.view).pending.shift();
+}

@@ -1,0 +1,47 @@
+import { fail, ok } from '../../../base/result.ts';
+import type { Result } from '../../../base/result.ts';
+import { define, noSuchView } from '../../../model/streaming/plan.ts';
+import type { ViewName, ViewSpec } from '../../../model/streaming/spec.ts';
+import type { SystemStatement } from '../../../model/streaming/sql.ts';
+import type { SqlError, SqlOutcome } from '../../../model/words/streaming.ts';
+import { isReadable, isTable, storedView, upstreamsOf, withDependents } from '../version.ts';
+import type { Version } from '../version.ts';
+
+export type Ddl = Extract<SystemStatement, { is: 'create' | 'drop' | 'alter' }>;
+type Changed = Result<{ readonly version: Version; readonly says: SqlOutcome }, SqlError>;
+
+/** What a statement makes of a version, in a cluster of so many compute nodes. */
+export function applyDdl(ddl: Ddl, version: Version, nodes: number): Changed {
+  if (ddl.is === 'create') return create(ddl.view, version, nodes);
+  if (ddl.is === 'drop') return drop(ddl.view, ddl.cascade, version);
+  return ok({ version: { ...version, params: { ...version.params, ...ddl.params } }, says: ['sql.done'] });
+}
+
+/** Its snapshot is what its upstream views have committed now; its cursors pin their logs from there. */
+function create(spec: ViewSpec, version: Version, nodes: number): Changed {
+  const defined = define(spec, version.views, nodes);
+  if (!defined.ok) return defined;
+  const upstreams = upstreamsOf(defined.value, version);
+  const unready = upstreams.find((upstream) => !isReadable(upstream));
+  if (unready !== undefined) return fail(['sql.not-ready', unready.name]);
+  const view = {
+    ...storedView(defined.value, version.nextViewId),
+    creating: true,
+    snapshotRows: isTable(defined.value)
+      ? null
+      : upstreams.reduce((sum, { history }) => sum + (history.at(-1)?.rows ?? 0), 0),
+    cursors: upstreams.map(({ committed }) => committed),
+  };
+  return ok({
+    version: { ...version, views: [...version.views, view], nextViewId: view.id + 1 },
+    says: ['sql.creating', view.name],
+  });
+}
+
+function drop(view: ViewName, cascade: boolean, version: Version): Changed {
+  if (!version.views.some(({ name }) => name === view)) return fail(noSuchView(view, version.views));
+  const all = withDependents([view], version);
+  if (all.length > 1 && !cascade) return fail(['sql.depended-on', view, all.slice(1).join(', ')]);
+  const views = version.views.filter(({ name }) => !all.includes(name));
+  return ok({ version: { ...version, views }, says: ['sql.dropped', all.join(', ')] });
+}

@@ -1,0 +1,86 @@
+import { must } from '../../../base/assert.ts';
+import { ruleOn } from '../../../model/config.ts';
+import type { ViewName } from '../../../model/streaming/spec.ts';
+import { US_PER_S } from '../../../model/time.ts';
+import type { SqlOutcome } from '../../../model/words/streaming.ts';
+import { isTied } from '../scope.ts';
+import type { Env } from '../server.ts';
+import { cursorOn, epochOf, readersOf, upstreamsOf } from '../version.ts';
+import type { StoredView, Version } from '../version.ts';
+import { completed } from './barriers.ts';
+import { namesOf } from './state.ts';
+import type { MetaState, Pending } from './state.ts';
+
+/** One write of meta's disk: at most one checkpoint of each graph, or one statement. */
+export interface Commit {
+  readonly version: Version;
+  readonly shares: readonly (Pending & { readonly name: ViewName })[];
+  readonly answer: { readonly id: number; readonly says: SqlOutcome } | null;
+  readonly sinceUs: number;
+}
+
+/** The partial checkpoint that can be cut now; null when nothing is ready. */
+export function cutCheckpoint(meta: MetaState): Omit<Commit, 'sinceUs'> | null {
+  const shares: Commit['shares'][number][] = [];
+  const views = meta.version.views.map((before) => {
+    const view = before.creating && meta.job(before).joined ? { ...before, creating: false } : before;
+    const share = completed(meta, before);
+    if (share?.checkpoint !== true) return view;
+    shares.push({ ...share, name: view.name });
+    return withCheckpoint(view, share, meta.version);
+  });
+  if (views.every((view, i) => view === meta.version.views[i])) return null;
+  return { version: { ...meta.version, views }, shares, answer: null };
+}
+
+function withCheckpoint(
+  view: StoredView,
+  { epoch, atUs, cursors, upload }: Pending,
+  { params }: Version,
+): StoredView {
+  const checkpoint = { ...must(upload, 'upload of a checkpoint'), epoch, atUs };
+  if (epoch === 0)
+    return { ...view, history: [checkpoint], snapshotRows: checkpoint.left === 0 ? null : view.snapshotRows };
+  const before = view.committed === 0 ? [] : view.history;
+  const spanUs = Math.max(
+    params.barrierIntervalUs * params.checkpointFrequency,
+    atUs - (before.at(-1)?.atUs ?? atUs),
+  );
+  const loadUs = (checkpoint.workUs / spanUs) * US_PER_S;
+  return {
+    ...view,
+    committed: epoch,
+    cursors,
+    history: [...before, checkpoint],
+    loadUs: Math.floor(before.length === 0 ? loadUs : (view.loadUs + loadUs) / 2),
+  };
+}
+
+/** Without the log that no reader is owed, and the checkpoints that no query can ask for. */
+export function truncated(version: Version, { spec, rules }: Env): Version {
+  const slowest = Math.min(
+    ...version.views.filter(({ creating, lost }) => !creating || lost.length === 0).map(epochOf),
+  );
+  const views = version.views.map((view) => {
+    const { history } = view;
+    const olderThan = (us: number) =>
+      history.findLast(({ atUs }) => atUs <= (history.at(-1)?.atUs ?? 0) - us)?.epoch ?? 0;
+    const pins = (ruleOn(rules, 'R-STREAM-PIN-LOG') ? readersOf(view, version) : []).map((reader) =>
+      Math.max(cursorOn(view, reader), isTied(view, reader, version) ? 0 : olderThan(spec.retentionUs)),
+    );
+    const logFrom = Math.max(view.logFrom, Math.min(view.committed, ...pins));
+    const needed = Math.min(logFrom, slowest, olderThan(spec.timeTravelUs));
+    const first = history.findLastIndex(({ epoch, whole }) => whole && epoch <= needed);
+    return logFrom === view.logFrom && first <= 0
+      ? view
+      : { ...view, logFrom, history: history.slice(Math.max(0, first)) };
+  });
+  return { ...version, views: views.map((view) => withLosses(view, { ...version, views })) };
+}
+
+function withLosses(view: StoredView, version: Version): StoredView {
+  const lost = upstreamsOf(view, version).filter(
+    (upstream) => !view.lost.includes(upstream.name) && cursorOn(upstream, view) < upstream.logFrom,
+  );
+  return lost.length === 0 ? view : { ...view, lost: [...view.lost, ...new Set(namesOf(lost))] };
+}

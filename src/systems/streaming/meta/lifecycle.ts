@@ -1,0 +1,185 @@
+import { ruleOn } from '../../../model/config.ts';
+import { nodeOf } from '../../../model/streaming/spec.ts';
+import type { RestartCause, ViewName } from '../../../model/streaming/spec.ts';
+import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
+import { TS_ZERO } from '../../../model/ts.ts';
+import type { Context } from '../../../sim/actor.ts';
+import { channelUpstreams, groupsOf, whoRestarts } from '../scope.ts';
+import {
+  cursorOn,
+  epochOf,
+  epochsBehind,
+  isOverloaded,
+  isTable,
+  pathsAt,
+  upstreamsOf,
+  upToTsOf,
+} from '../version.ts';
+import type { StoredView } from '../version.ts';
+import { namesOf } from './state.ts';
+import type { MetaState } from './state.ts';
+
+/**
+ * How meta starts, joins and restarts actors.
+ *
+ *     closed ──back-off──▶ opening ──state loaded──▶ opened ──all of its graph──▶ running ──failure──▶ closed
+ */
+
+const BACKOFF_BASE_US = 20 * US_PER_MS;
+const BACKOFF_MAX_US = 5 * US_PER_S;
+export const WAKE = { kind: 'stream.wake' } as const;
+
+export function restart(
+  meta: MetaState,
+  failed: readonly ViewName[],
+  cause: RestartCause,
+  culprit: string,
+  ctx: Context,
+): void {
+  const groups = whoRestarts(failed, meta.version);
+  if (groups.length === 0) return;
+  const atUs = ctx.monotonicUs();
+  const views = namesOf(groups.flat().sort((a, b) => a.id - b.id));
+  ctx.trace({ kind: 'stream.restarting', stream: meta.stream, views, cause, culprit });
+  for (const group of groups) {
+    const attempts =
+      cause === 'recover' || cause === 'regroup'
+        ? 0
+        : Math.max(...group.map((view) => meta.job(view).attempts));
+    const waitUs = backoffUs(attempts, ctx);
+    ctx.setTimer(waitUs, WAKE);
+    for (const view of group) {
+      const job = meta.job(view);
+      if (job.phase !== 'closed') meta.tell(view, { kind: 'stream.close', actor: job.actor }, ctx);
+      job.phase = 'closed';
+      job.actor = 0;
+      job.merging = false;
+      job.pending = [];
+      job.attempts = attempts + 1;
+      job.opensAtUs = atUs + waitUs;
+      job.restart ??= { cause, culprit, atUs };
+    }
+  }
+}
+
+function backoffUs(attempts: number, ctx: Context): number {
+  if (attempts === 0) return 0;
+  const fullUs = Math.min(BACKOFF_MAX_US, BACKOFF_BASE_US << Math.min(attempts - 1, 10));
+  return ctx.rng('backoff').between(fullUs / 2, fullUs);
+}
+
+/** Moves every view on that is not yet running in its graph. */
+export function bringUp(meta: MetaState, ctx: Context): void {
+  if ([...meta.jobs.values()].every(({ phase, joined }) => phase === 'running' && joined)) return;
+  for (const group of groupsOf(meta.version.views, meta.version.params.scope)) {
+    const closed = group.filter((view) => meta.job(view).phase === 'closed');
+    if (closed.every((view) => mayOpen(meta, view, ctx))) for (const view of closed) open(meta, view, ctx);
+    for (const view of group) if (!meta.job(view).joined) merge(meta, view, group, ctx);
+  }
+  for (const graph of meta.graphs)
+    if (graph.every((view) => meta.job(view).phase === 'opened')) start(meta, graph, ctx);
+}
+
+function mayOpen(meta: MetaState, view: StoredView, ctx: Context): boolean {
+  const committing = meta.commit?.shares.some(({ name }) => name === view.name) === true;
+  return (
+    ctx.monotonicUs() >= meta.job(view).opensAtUs && !(committing && ruleOn(meta.env.rules, 'R-STREAM-DRAIN'))
+  );
+}
+
+function open(meta: MetaState, view: StoredView, ctx: Context): void {
+  const job = meta.job(view);
+  const actor = meta.nextActor++;
+  job.phase = 'opening';
+  job.actor = actor;
+  job.joined = !view.creating && isLevel(meta, view);
+  job.injected = epochOf(view);
+  job.cursors = view.cursors;
+  const { id, name, sql, node, rowUs, plan, committed } = view;
+  const unread = view.snapshotRows === null || view.lost.length > 0 ? [] : upstreamsOf(view, meta.version);
+  const snapshots = unread.map((upstream) => pathsAt(upstream, cursorOn(upstream, view)));
+  ctx.trace({ kind: 'stream.opening', stream: meta.stream, view: name, actor, epoch: committed });
+  const opening = {
+    actor,
+    view: { id, name, sql, node, rowUs, plan },
+    state: pathsAt(view, committed),
+    snapshots,
+  };
+  meta.tell(view, { kind: 'stream.open', opening }, ctx);
+}
+
+/** It has all that its upstream views have committed, so channels can take over from their logs. */
+function isLevel(meta: MetaState, view: StoredView): boolean {
+  return channelUpstreams(view, meta.version).every(
+    (upstream) => meta.job(upstream).joined && cursorOn(upstream, view) === upstream.committed,
+  );
+}
+
+function start(meta: MetaState, graph: readonly StoredView[], ctx: Context): void {
+  ctx.trace({ kind: 'stream.running', stream: meta.stream, views: namesOf(graph) });
+  for (const view of graph) {
+    const job = meta.job(view);
+    job.phase = 'running';
+    job.restart = null;
+    job.ticked = meta.epoch;
+    connect(meta, view, ctx);
+  }
+}
+
+/** Tells a running actor to whom it sends. */
+export function connect(meta: MetaState, view: StoredView, ctx: Context): void {
+  const { phase, actor } = meta.job(view);
+  if (phase !== 'running') return;
+  const outlets = meta.version.views.flatMap((reader) =>
+    reader.plan.inputs.flatMap((name, input) =>
+      name === view.name && meta.hasChannel(view, reader)
+        ? [
+            {
+              view: reader.name,
+              process: nodeOf(meta.stream, reader.node),
+              actor: meta.job(reader).actor,
+              input,
+            },
+          ]
+        : [],
+    ),
+  );
+  meta.tell(view, { kind: 'stream.connect', actor, outlets }, ctx);
+}
+
+/** A view that has nearly caught up makes the next barrier of its graph wait, and joins when it is level. */
+function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], ctx: Context): void {
+  const job = meta.job(view);
+  const upstreams = channelUpstreams(view, meta.version);
+  const ready =
+    hasCaughtUp(meta, view) &&
+    upstreams.every((upstream) => meta.job(upstream).joined) &&
+    [view, ...group.filter((other) => meta.job(other).joined)].every(
+      (each) => meta.job(each).phase === 'running',
+    );
+  const quiet =
+    upstreams.length === 0 || [view, ...upstreams].every((each) => meta.job(each).pending.length === 0);
+  const about = { stream: meta.stream, view: view.name };
+  if (ready && quiet && isLevel(meta, view)) {
+    job.joined = true;
+    job.merging = false;
+    ctx.trace({ kind: 'stream.joined', ...about, epoch: view.committed });
+    for (const upstream of upstreams) connect(meta, upstream, ctx);
+    return;
+  }
+  // Waiting helps only if the view gets level by the barriers that are already under way.
+  const [epoch = 0, other = epoch] = upstreams.map(
+    (upstream) =>
+      meta.job(upstream).pending.findLast(({ checkpoint }) => checkpoint)?.epoch ?? upstream.committed,
+  );
+  const merging = ready && epoch === other && (epoch > view.committed || isLevel(meta, view));
+  if (merging && !job.merging)
+    ctx.trace({ kind: 'stream.merging', ...about, views: namesOf(upstreams), epoch });
+  job.merging = merging;
+}
+
+function hasCaughtUp({ version, env }: MetaState, view: StoredView): boolean {
+  if (isTable(view)) return !view.creating || (upToTsOf(view) > TS_ZERO && view.history.at(-1)?.left === 0);
+  if (view.creating && (view.committed === 0 || view.lost.length > 0)) return false;
+  return !isOverloaded(view) && epochsBehind(view, version) <= env.spec.mergeLagEpochs;
+}

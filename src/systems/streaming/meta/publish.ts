@@ -1,0 +1,92 @@
+import { frontendOf, nodeOf, storageOf } from '../../../model/streaming/spec.ts';
+import { minTs, TS_MAX, TS_ZERO } from '../../../model/ts.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { DeleteObject } from '../../object-store/msg.ts';
+import { sized } from '../msg.ts';
+import { REQUEST_BYTES } from '../storage.ts';
+import { logBytesOf, upToTsOf, viewOf, withDependents } from '../version.ts';
+import type { StoredView } from '../version.ts';
+import type { Commit } from './commit.ts';
+import { connect } from './lifecycle.ts';
+import { Job, namesOf } from './state.ts';
+import type { MetaState } from './state.ts';
+
+/** A commit is durable: meta acts on what differs from the version before, and tells the front end. */
+export function publish(meta: MetaState, { version, shares }: Commit, ctx: Context): void {
+  const { stream, version: before } = meta;
+  meta.version = version;
+  for (const { name, barrier } of shares) {
+    const view = viewOf(version, name);
+    const job = meta.job(view);
+    // It may have been restarted meanwhile.
+    if (job.pending[0]?.barrier === barrier) job.pending.shift();
+    job.attempts = 0;
+    traceCheckpoint(stream, view, viewOf(before, name), ctx);
+  }
+  const dropped = before.views.filter(({ id }) => !version.views.some((view) => view.id === id));
+  for (const view of dropped) {
+    ctx.trace({ kind: 'stream.dropped', stream, view: view.name });
+    meta.tell(view, { kind: 'stream.close', actor: meta.job(view).actor }, ctx);
+    meta.jobs.delete(view.name);
+    vacuum(stream, view, undefined, ctx);
+  }
+  for (const view of version.views) {
+    const former = before.views.find(({ id }) => id === view.id);
+    if (former === undefined) {
+      meta.jobs.set(view.name, new Job());
+      traceDefined(stream, view, ctx);
+      continue;
+    }
+    const about = { stream, view: view.name };
+    if (former.creating && !view.creating) ctx.trace({ kind: 'stream.created', ...about });
+    if (former.logFrom < view.logFrom) ctx.trace({ kind: 'stream.truncated', ...about, epoch: view.logFrom });
+    for (const upstream of view.lost.slice(former.lost.length))
+      ctx.trace({ kind: 'stream.log-lost', ...about, upstream });
+    if (dropped.length > 0) connect(meta, view, ctx);
+    vacuum(stream, former, view.history[0]?.path, ctx);
+  }
+  const stuck = withDependents(namesOf(version.views.filter(({ lost }) => lost.length > 0)), version);
+  const upToTs = version.views
+    .filter(({ name }) => !stuck.includes(name))
+    .map((view) => (meta.job(view).joined ? upToTsOf(view) : TS_ZERO))
+    .reduce(minTs, TS_MAX);
+  const logBytes = version.views.reduce((sum, view) => sum + logBytesOf(view), 0);
+  ctx.trace({ kind: 'stream.published', stream, version: version.id, logBytes, upToTs });
+  ctx.send(frontendOf(stream), sized({ kind: 'stream.version', version }));
+}
+
+export function traceDefined(
+  stream: string,
+  { name, sql, node, creating, cursors }: StoredView,
+  ctx: Context,
+): void {
+  ctx.trace({
+    kind: 'stream.defined',
+    stream,
+    view: name,
+    sql,
+    process: nodeOf(stream, node),
+    creating,
+    snapshots: cursors,
+  });
+}
+
+function traceCheckpoint(
+  stream: string,
+  { name: view, history }: StoredView,
+  { snapshotRows: total }: StoredView,
+  ctx: Context,
+): void {
+  for (const { epoch, prev, position, rows, digest, left } of history.slice(-1))
+    if (total !== null) ctx.trace({ kind: 'stream.backfilled', stream, view, done: total - left, total });
+    else ctx.trace({ kind: 'stream.committed', stream, view, epoch, prev, position, rows, digest });
+}
+
+/** Deletes the objects of a view before the first that is kept. */
+function vacuum(stream: string, { history }: StoredView, kept: string | undefined, ctx: Context): void {
+  for (const { path } of history) {
+    if (path === kept) return;
+    const request: DeleteObject = { kind: 's3.delete', bytes: REQUEST_BYTES, id: 0, path };
+    ctx.send(storageOf(stream), request);
+  }
+}

@@ -1,0 +1,110 @@
+import type { ProcessId } from '../../model/ids.ts';
+import type { Definition } from '../../model/streaming/plan.ts';
+import type { Epoch, Position, RestartCause, Row, ViewName } from '../../model/streaming/spec.ts';
+import type { SystemStatement } from '../../model/streaming/sql.ts';
+import type { SqlOutcome } from '../../model/words/streaming.ts';
+import type { Message } from '../../sim/actor.ts';
+import type { Version } from './version.ts';
+
+/** Each start of a view's actor has an id of its own, so messages of a former one find nobody. */
+export type ActorId = number;
+
+/** A row comes (weight above 0) or goes. An update is two changes: the old value and the new one. */
+export interface Change {
+  readonly row: Row;
+  readonly weight: number;
+}
+
+/** A piece of an upstream view's log, and where that view stood at its end. */
+export interface LogRead {
+  readonly objects: readonly { readonly path: string; readonly changes: number }[];
+  readonly upTo: Epoch;
+  /** Null: it has not moved. */
+  readonly position: Position | null;
+}
+
+/** A barrier as one actor gets it. Epoch 0 only saves the progress through a snapshot. */
+export interface Barrier {
+  readonly epoch: Epoch;
+  readonly checkpoint: boolean;
+  /** A table reads nothing of the feed until the next barrier. */
+  readonly hold: boolean;
+  /** By input; null where the barrier comes through a channel, or the input is the feed. */
+  readonly reads: readonly (LogRead | null)[];
+}
+
+/** What an actor has uploaded for a checkpoint. */
+export interface Upload {
+  readonly path: string;
+  /** The object has the whole state beside the changes. */
+  readonly whole: boolean;
+  /** The epoch that the changes build on. */
+  readonly prev: Epoch;
+  readonly position: Position;
+  readonly changes: number;
+  readonly logBytes: number;
+  readonly rows: number;
+  readonly digest: number;
+  readonly workUs: number;
+  /** Rows of the snapshot, or of the feed, that the actor has still to process. */
+  readonly left: number;
+}
+
+export interface Outlet {
+  readonly view: ViewName;
+  readonly process: ProcessId;
+  readonly actor: ActorId;
+  readonly input: number;
+}
+
+export type ChannelItem =
+  | { readonly is: 'rows'; readonly changes: readonly Change[] }
+  | { readonly is: 'barrier'; readonly epoch: Epoch; readonly position: Position | null };
+
+export interface Opening {
+  readonly actor: ActorId;
+  readonly view: Definition & { readonly id: number };
+  /** Paths of its committed state, and of the snapshot of each input while it has to read one. */
+  readonly state: readonly string[];
+  readonly snapshots: readonly (readonly string[])[];
+}
+
+export type ToActor = { actor: ActorId } & (
+  | { kind: 'stream.connect'; outlets: readonly Outlet[] }
+  | { kind: 'stream.inject'; barrier: Barrier }
+  | { kind: 'stream.rows' | 'stream.barrier'; sender: ActorId; input: number; seq: number; item: ChannelItem }
+  | { kind: 'stream.credit'; receiver: ActorId; input: number; rows: number }
+);
+
+export type ToNode =
+  | ToActor
+  | { kind: 'stream.open'; opening: Opening }
+  | { kind: 'stream.close'; actor: ActorId }
+  | { kind: 'stream.fail-actor'; actor: ActorId }
+  | { kind: 'stream.fail-upload' }
+  | { kind: 'stream.slow'; view: number; rowUs: number };
+
+export type ToMeta =
+  | { kind: 'stream.opened'; actor: ActorId }
+  | { kind: 'stream.collected'; actor: ActorId; epoch: Epoch; upload: Upload | null }
+  | { kind: 'stream.failed'; actors: readonly ActorId[]; cause: RestartCause; culprit: string }
+  | { kind: 'stream.subscribe' }
+  | { kind: 'stream.statement'; id: number; statement: SystemStatement }
+  | { kind: 'stream.fail-commit' };
+
+export type ToFrontend =
+  | { kind: 'stream.sql'; text: string }
+  | { kind: 'stream.version'; version: Version }
+  | { kind: 'stream.statement-response'; id: number; ok: boolean; says: SqlOutcome };
+
+const HEADER_BYTES = 64;
+const ENTRY_BYTES = 32;
+
+/** With its size on the wire. A version counts as its difference from the one before. */
+export function sized(body: ToNode | ToMeta | ToFrontend): Message {
+  const rows = 'item' in body && body.item.is === 'rows' ? body.item.changes.length : 0;
+  return {
+    ...body,
+    bytes: HEADER_BYTES + ENTRY_BYTES * ('version' in body ? body.version.views.length : rows),
+  };
+}

@@ -1,0 +1,102 @@
+import { must } from '../../base/assert.ts';
+import type { Plan } from '../../model/streaming/plan.ts';
+import { FEED, STREAM_LIMITS } from '../../model/streaming/spec.ts';
+import type { Row } from '../../model/streaming/spec.ts';
+import type { Change } from './msg.ts';
+import { Bag, cellsOf, StateTable } from './state-table.ts';
+
+export type TableName = 'rows' | 'left' | 'right' | 'groups';
+
+/**
+ * Keeps the result of a plan up to date. A query is the same with every row as a change.
+ *
+ *     changes ──▶ join (left, right) ──▶ filter ──▶ aggregate (groups) or project ──▶ rows
+ */
+export class Operators {
+  readonly tables = new Map<TableName, StateTable>();
+
+  constructor(private readonly plan: Plan) {
+    const { inputs, on, groupBy } = plan;
+    this.tables.set('rows', new StateTable(inputs[0] === FEED ? [0] : []));
+    if (on !== null) this.tables.set('left', new StateTable([on[0]])).set('right', new StateTable([on[1]]));
+    if (groupBy !== null) this.tables.set('groups', new StateTable(groupBy.map((_, i) => i)));
+  }
+
+  get rows(): StateTable {
+    return this.table('rows');
+  }
+
+  /** Without any state: an aggregate of all rows has a result even when there are none. */
+  begin(): void {
+    if (this.plan.groupBy?.length === 0) for (const change of this.results([], [], 1)) this.rows.add(change);
+  }
+
+  /** How the result changes. Null: it has too many rows, and is of no more use. */
+  take(input: number, changes: readonly Change[]): Change[] | null {
+    const { where, groupBy, columns } = this.plan;
+    const places = columns.map(({ of }) => of);
+    const out = new Bag();
+    for (const change of changes) {
+      for (const { row, weight } of this.join(input, change)) {
+        if (!where.every((test) => passes(row, test))) continue;
+        const results =
+          groupBy === null
+            ? [{ row: cellsOf(row, places), weight }]
+            : this.aggregate(cellsOf(row, groupBy), row, weight);
+        for (const result of results) {
+          out.add(result);
+          this.rows.add(result);
+        }
+      }
+      if (this.rows.count > STREAM_LIMITS.rows) return null;
+    }
+    return out.all;
+  }
+
+  private join(input: number, change: Change): readonly Change[] {
+    const column = this.plan.on?.[input];
+    if (column === undefined) return [change];
+    const key = change.row[column] ?? null;
+    if (key === null) return [];
+    this.table(input === 0 ? 'left' : 'right').add(change);
+    return this.table(input === 0 ? 'right' : 'left')
+      .find([key])
+      .map(({ row, weight }) => ({
+        row: input === 0 ? [...change.row, ...row] : [...row, ...change.row],
+        weight: weight * change.weight,
+      }));
+  }
+
+  /** A row of `groups`: the key, the count, and for each column how many values it has and their sum. */
+  private aggregate(key: Row, row: Row, weight: number): Change[] {
+    const groups = this.table('groups');
+    const before = groups.find(key)[0]?.row.slice(key.length) ?? [];
+    const terms = this.plan.columns.flatMap(({ fn, of }) =>
+      fn === 'sum' && row[of] !== null ? [1, Number(row[of])] : [0, 0],
+    );
+    const after = [1, ...terms].map((term, i) => Number(before[i] ?? 0) + term * weight);
+    if (before.length > 0) groups.add({ row: [...key, ...before], weight: -1 });
+    if (after[0] !== 0) groups.add({ row: [...key, ...after], weight: 1 });
+    return [...this.results(key, before, -1), ...this.results(key, after, 1)];
+  }
+
+  private results(key: Row, [count = 0, ...sums]: Row, weight: number): Change[] {
+    if (count === 0 && key.length > 0) return [];
+    const row = this.plan.columns.map(({ fn, of }, i) => {
+      if (fn === 'value') return key[this.plan.groupBy?.indexOf(of) ?? 0] ?? null;
+      if (fn === 'count') return count;
+      return (sums[2 * i] ?? 0) === 0 ? null : (sums[2 * i + 1] ?? null);
+    });
+    return [{ row, weight }];
+  }
+
+  private table(name: TableName): StateTable {
+    return must(this.tables.get(name), 'state table');
+  }
+}
+
+function passes(row: Row, { column, op, value }: Plan['where'][number]): boolean {
+  const cell = row[column] ?? null;
+  if (cell === null) return false;
+  return (op === '!=' ? '<>' : op).includes(cell < value ? '<' : cell > value ? '>' : '=');
+}

@@ -1,0 +1,44 @@
+import { databaseOf } from '../../model/streaming/spec.ts';
+import type { Scope, ViewName } from '../../model/streaming/spec.ts';
+import { upstreamsOf } from './version.ts';
+import type { StoredView, Version } from './version.ts';
+
+/** The views in groups that commit and restart together, each in the order given. */
+export function groupsOf(views: readonly StoredView[], scope: Scope): StoredView[][] {
+  let groups: StoredView[][] = [];
+  for (const view of views) {
+    const own = groups.filter((group) => group.some((other) => belongTogether(other, view, scope)));
+    const merged = [...own.flat(), view].sort((a, b) => a.id - b.id);
+    groups = [...groups.filter((group) => !own.includes(group)), merged];
+  }
+  return groups;
+}
+
+function belongTogether(earlier: StoredView, view: StoredView, scope: Scope): boolean {
+  if (scope === 'global' || scope === 'view') return scope === 'global';
+  return (
+    databaseOf(earlier.name) === databaseOf(view.name) &&
+    (scope === 'database' || view.plan.inputs.includes(earlier.name))
+  );
+}
+
+/** An epoch means the same cut in both. Else the reader takes what is committed, and nobody waits for it. */
+export function isTied(upstream: StoredView, reader: StoredView, { params }: Version): boolean {
+  if (reader.lost.includes(upstream.name)) return false;
+  return params.scope === 'global' || databaseOf(upstream.name) === databaseOf(reader.name);
+}
+
+export function tiedUpstreams(view: StoredView, version: Version): StoredView[] {
+  return upstreamsOf(view, version).filter((upstream) => isTied(upstream, view, version));
+}
+
+/** Those that send it their changes through a channel, once it has joined its graph. */
+export function channelUpstreams(view: StoredView, version: Version): StoredView[] {
+  return version.params.scope === 'view' ? [] : tiedUpstreams(view, version);
+}
+
+/** The groups that restart when the actors of these views are gone. */
+export function whoRestarts(failed: readonly ViewName[], { views, params }: Version): StoredView[][] {
+  const groups = groupsOf(views, params.isolation ? params.scope : 'global');
+  return groups.filter((group) => group.some(({ name }) => failed.includes(name)));
+}

@@ -1,0 +1,29 @@
+import { copyOf } from '../../base/copy.ts';
+import type { RuleSet } from '../../model/config.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { StreamingSpec } from '../../model/streaming/spec.ts';
+import type { Context, Work } from '../../sim/actor.ts';
+
+/** What every process of a cluster is started with. */
+export interface Env {
+  readonly spec: StreamingSpec;
+  readonly rules: RuleSet;
+  readonly broker: ProcessId;
+  readonly topic: string;
+}
+
+export abstract class StreamServer {
+  constructor(readonly env: Env) {}
+
+  written(_work: Work, _ctx: Context): void {
+    // Only meta has a disk.
+  }
+
+  worked(): void {
+    // Work is timed by timers: a lane would stay busy for an actor that was closed.
+  }
+
+  clone(): this {
+    return copyOf(this);
+  }
+}

@@ -1,0 +1,148 @@
+import { must } from '../../base/assert.ts';
+import type { Definition } from '../../model/streaming/plan.ts';
+import { FEED } from '../../model/streaming/spec.ts';
+import type { Epoch, Position, SystemParams, ViewName } from '../../model/streaming/spec.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { minTs, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { ViewHeld } from '../../model/words/streaming.ts';
+import type { Upload } from './msg.ts';
+
+export interface Checkpoint extends Upload {
+  readonly epoch: Epoch;
+  /** When its epoch ended. Epochs come from a wall clock, which may step. */
+  readonly atUs: number;
+}
+
+export interface StoredView extends Definition {
+  /** A name can be used again. */
+  readonly id: number;
+  readonly creating: boolean;
+  /** Rows of its snapshot, until it has committed all of them. */
+  readonly snapshotRows: number | null;
+  readonly committed: Epoch;
+  /** Oldest first; the first is a whole one. */
+  readonly history: readonly Checkpoint[];
+  /** Its log has the changes after this epoch. */
+  readonly logFrom: Epoch;
+  /** By input: the epoch up to which it has read that view. */
+  readonly cursors: readonly Epoch[];
+  /** Inputs whose log was truncated beyond the cursor. */
+  readonly lost: readonly ViewName[];
+  /** What a second of changes has lately cost its actor. */
+  readonly loadUs: number;
+}
+
+/** All that is durable at meta. A commit replaces it. */
+export interface Version {
+  readonly id: number;
+  readonly params: SystemParams;
+  /** Each after those that it reads. */
+  readonly views: readonly StoredView[];
+  readonly nextViewId: number;
+}
+
+export function storedView(definition: Definition, id: number): StoredView {
+  const cursors = definition.plan.inputs.map(() => 0);
+  return {
+    ...definition,
+    id,
+    creating: false,
+    snapshotRows: null,
+    committed: 0,
+    history: [],
+    logFrom: 0,
+    cursors,
+    lost: [],
+    loadUs: 0,
+  };
+}
+
+export function viewOf({ views }: Version, name: ViewName): StoredView {
+  return must(
+    views.find((view) => view.name === name),
+    'view',
+  );
+}
+
+export function isTable({ plan }: Definition): boolean {
+  return plan.inputs[0] === FEED;
+}
+
+export function isReadable(view: StoredView): boolean {
+  return !view.creating && view.committed > 0;
+}
+
+/** The views that it reads, by input. */
+export function upstreamsOf(view: Definition, version: Version): StoredView[] {
+  return isTable(view) ? [] : view.plan.inputs.map((name) => viewOf(version, name));
+}
+
+export function cursorOn(upstream: StoredView, reader: StoredView): Epoch {
+  return must(reader.cursors[reader.plan.inputs.indexOf(upstream.name)], 'cursor');
+}
+
+export function readersOf({ name }: StoredView, { views }: Version): StoredView[] {
+  return views.filter(({ plan, lost }) => plan.inputs.includes(name) && !lost.includes(name));
+}
+
+/** These views and all that depend on them. */
+export function withDependents(names: readonly ViewName[], { views }: Version): ViewName[] {
+  const found = new Set(names);
+  for (const { name, plan } of views) if (plan.inputs.some((input) => found.has(input))) found.add(name);
+  return [...found];
+}
+
+/** Before its first epoch, a view being created stands at its snapshot. */
+export function epochOf(view: StoredView): Epoch {
+  return Math.max(view.committed, ...view.cursors);
+}
+
+export function checkpointsAfter({ history }: StoredView, after: Epoch): readonly Checkpoint[] {
+  return history.slice(history.findLastIndex(({ epoch }) => epoch <= after) + 1);
+}
+
+/** The objects that make up a view as of an epoch. */
+export function pathsAt({ history }: StoredView, at: Epoch): string[] {
+  const upTo = history.filter(({ epoch }) => epoch <= at);
+  return upTo.slice(upTo.findLastIndex(({ whole }) => whole)).map(({ path }) => path);
+}
+
+export function logBytesOf(view: StoredView): number {
+  return checkpointsAfter(view, view.logFrom).reduce((sum, { logBytes }) => sum + logBytes, 0);
+}
+
+/** The view has every change of the feed up to here. */
+export function upToTsOf({ history }: StoredView): Ts {
+  const lowest = (position: Position[number]): Ts =>
+    position === null
+      ? TS_ZERO
+      : typeof position === 'number'
+        ? position
+        : position.map(lowest).reduce(minTs);
+  return lowest(history.at(-1)?.position ?? null);
+}
+
+export function epochsBehind(view: StoredView, version: Version): number {
+  const followed = upstreamsOf(view, version).filter(({ name }) => !view.lost.includes(name));
+  return Math.max(
+    0,
+    ...followed.map((upstream) => checkpointsAfter(upstream, cursorOn(upstream, view)).length),
+  );
+}
+
+export function isOverloaded({ loadUs }: StoredView): boolean {
+  return loadUs >= US_PER_S;
+}
+
+/** How far a view is that is being created, or catches up. */
+export function progressOf(view: StoredView, version: Version): ViewHeld {
+  const { name, lost, snapshotRows, history } = view;
+  const left = history.at(-1)?.left;
+  if (lost[0] !== undefined) return ['late.truncated', name, lost[0]];
+  if (isTable(view)) return ['late.topic', name, left ?? 0];
+  if (snapshotRows !== null)
+    return ['late.snapshot', name, snapshotRows - (left ?? snapshotRows), snapshotRows];
+  const behind = epochsBehind(view, version);
+  return isOverloaded(view) ? ['late.never', name, behind, view.loadUs] : ['late.log', name, behind];
+}
