@@ -13,12 +13,20 @@ import { put, putChain } from '../model/words/statement.ts';
 import type { AnyStatement } from '../model/words/statement.ts';
 import { formatAction } from '../scenario/actions/index.ts';
 import type { Refused } from '../worker/protocol.ts';
+import type { SqlAnswer, StreamRow, ViewRow } from '../model/streaming/rows.ts';
 
 /**
  * A frame as scripts know it: with English sentences, whatever the page speaks. Of a changefeed `heldBy` is the whole chain, and
  * `blame` has it link by link.
  */
-export type WordedFrame = Omit<Frame, 'regions' | 'changefeeds' | 'workloads' | 'faults' | 'pd'> & {
+export type WordedFrame = Omit<
+  Frame,
+  'regions' | 'changefeeds' | 'workloads' | 'faults' | 'pd' | 'streams'
+> & {
+  readonly streams: readonly (Omit<StreamRow, 'views' | 'answer'> & {
+    readonly views: readonly (Omit<ViewRow, 'heldBy'> & { readonly heldBy: string })[];
+    readonly answer: Worded<SqlAnswer> | null;
+  })[];
   readonly regions: readonly (Omit<RegionRow, 'heldBy'> & { readonly heldBy: string })[];
   readonly changefeeds: readonly (Omit<ChangefeedRow, 'heldBy'> & {
     readonly heldBy: string;
@@ -45,6 +53,11 @@ export function wordedFrame(frame: Frame): WordedFrame {
     })),
     workloads: frame.workloads.map(worded),
     faults: frame.faults.map(worded),
+    streams: frame.streams.map((row) => ({
+      ...row,
+      views: row.views.map((view) => ({ ...view, heldBy: putChain(view.heldBy, english) })),
+      answer: row.answer === null ? null : worded(row.answer),
+    })),
     pd: frame.pd.map((row) => ({ ...row, operators: row.operators.map((each) => put(each, english)) })),
   };
 }

@@ -14,6 +14,7 @@ import type { Io } from './io.ts';
 import type { BenchFigure, Parts } from './parts.ts';
 import { median } from './stats.ts';
 import { grouped, table } from './table.ts';
+import { benchCheckpoint } from './bench-checkpoint.ts';
 
 /** The run that seeks are measured on lasts so long; fewer seconds are for a quick look. */
 const SEEK_BENCH_S = 600;
@@ -38,6 +39,8 @@ const OVERHEAD = 'overhead';
 const REPLICATION = 'replication';
 /** Where stores may keep what they know of zones: counted, in simulated time. */
 const ZONES = 'zones';
+/** What each scope of streaming checkpoints costs and saves; simulated as well. */
+const CHECKPOINT = 'checkpoint';
 /** What going back costs: takes minutes, so it runs only when named. */
 const SEEK = 'seek';
 export const BENCH_NAMES: readonly string[] = [
@@ -46,6 +49,7 @@ export const BENCH_NAMES: readonly string[] = [
   OVERHEAD,
   REPLICATION,
   ZONES,
+  CHECKPOINT,
   SEEK,
 ];
 
@@ -76,6 +80,7 @@ export async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Re
 
   if (only === OVERHEAD) return benchOverhead(runs, args.has('--json'), io, parts);
   if (only === REPLICATION) return benchReplication(args.has('--json'), io, parts);
+  if (only === CHECKPOINT) return benchCheckpoint(args.has('--json'), io, parts);
   if (only === ZONES) return benchZones(args.has('--json'), io, parts);
   const calibration = median(Array.from({ length: runs }, () => calibrate(io.now)));
   const figures: BenchFigure[] = [{ name: CALIBRATION, value: calibration, unit: 'million steps/s' }];

@@ -18,7 +18,7 @@ export function streamRows(doc: ScenarioDoc, world: World): StreamRow[] {
       policy: frontend.session.policy,
       processes: processesOf(spec).map((id) => ({ id, health: world.process(id).health })),
       views: viewRows(cluster),
-      answers: frontend.answers,
+      answer: frontend.answer,
       running: frontend.running?.text ?? '',
     };
   });
@@ -34,6 +34,7 @@ export function viewRows(cluster: Cluster): ViewRow[] {
     graph: graphs.find((graph) => graph.includes(view))?.[0]?.name ?? view.name,
     state: stateOf(view, cluster),
     committed: view.committed,
+    ready: cluster.meta.job(view).pending.filter(({ collected }) => collected).length,
     rows: view.history.at(-1)?.rows ?? 0,
     ageUs: cluster.ageUs(view),
     heldBy: heldBy(view, cluster),

@@ -11,8 +11,8 @@ export interface StreamRow {
   readonly policy: Policy;
   readonly processes: readonly { readonly id: ProcessId; readonly health: ProcessHealth }[];
   readonly views: readonly ViewRow[];
-  /** The newest ones, oldest first. */
-  readonly answers: readonly SqlAnswer[];
+  /** The newest one. */
+  readonly answer: SqlAnswer | null;
   /** The statement that the session is busy with, '' when it is free. */
   readonly running: string;
 }
@@ -26,6 +26,8 @@ export interface ViewRow {
   readonly graph: string;
   readonly state: 'running' | 'restarting' | 'creating' | 'catching-up' | 'truncated';
   readonly committed: Epoch;
+  /** Barriers that it has passed and reported, and that are not committed. */
+  readonly ready: number;
   readonly rows: number;
   /** How old what a query would read is; null while it can read nothing. */
   readonly ageUs: number | null;

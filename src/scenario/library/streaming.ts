@@ -338,7 +338,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'latest',
         on: { at: s(9.6) },
         caption:
-          'The policy latest joins the newest epoch of each view. That is no moment that ever was, and money is missing.',
+          'The policy latest joins the newest epoch of each view. That is no moment that ever was, and the sum is not 1000.',
       },
       {
         id: 'global',

@@ -1,7 +1,7 @@
 import { max, min } from 'd3-array';
 import { scaleLinear, scaleLog } from 'd3-scale';
 import type { ScaleLinear, ScaleLogarithmic } from 'd3-scale';
-import type { MarkRow, SeriesId, SeriesWindow } from '../../model/frame.ts';
+import type { AgeId, LineId, MarkRow, SeriesId, SeriesWindow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from './geometry.ts';
 import { rect } from './geometry.ts';
@@ -20,14 +20,28 @@ export const CHART_SERIES: readonly SeriesId[] = [
   'checkpoint-lag',
 ];
 
+export function isAge(id: string): id is AgeId {
+  return id.startsWith('age:');
+}
+
+/** With materialized views the chart is about their ages, beside the lag of the changefeed that feeds them. */
+export function linesOf(series: SeriesWindow | null): readonly LineId[] {
+  const ages = Object.keys(series?.values ?? {})
+    .filter(isAge)
+    .sort();
+  return ages.length === 0 ? CHART_SERIES : ['write-p99', 'checkpoint-lag', ...ages];
+}
+
 export interface ChartLayout {
   readonly plot: Rect;
   readonly x: ScaleLinear<number, number>;
   readonly y: ScaleLogarithmic<number, number>;
   /** Powers of ten inside the axis. */
   readonly decades: readonly number[];
+  /** Also those that are switched off. */
+  readonly ids: readonly LineId[];
   readonly lines: readonly {
-    readonly id: SeriesId;
+    readonly id: LineId;
     readonly points: readonly (readonly [number, number] | null)[];
   }[];
   readonly marks: readonly ChartMark[];
@@ -45,7 +59,7 @@ export interface ChartInput {
   /** The moment drawn at the left edge, and the one at the right. */
   readonly from: SimTime;
   readonly to: SimTime;
-  readonly off: readonly SeriesId[];
+  readonly off: readonly LineId[];
   readonly width: number;
   readonly height: number;
   readonly measure: (words: string) => number;
@@ -67,8 +81,8 @@ export function layoutChart(input: ChartInput): ChartLayout {
   const head = rows * LABEL_ROW_H + 5;
   const plot = rect(56, head, Math.max(40, width - 56 - 20), Math.max(30, height - head - 22));
   const x = scaleLinear([input.from, Math.max(input.from + 1, input.to)], [plot.x, plot.x + plot.w]);
-  const shown = CHART_SERIES.filter((id) => !input.off.includes(id));
-  const values = shown.flatMap((id) => Array.from(series.values[id]).filter((value) => value > 0));
+  const shown = linesOf(series).filter((id) => !input.off.includes(id));
+  const values = shown.flatMap((id) => Array.from(series.values[id] ?? []).filter((value) => value > 0));
   const y = scaleLog(axisDomain(values), [plot.y + plot.h, plot.y]);
   const [low = 1, high = 10] = y.domain();
   const decades: number[] = [];
@@ -83,6 +97,7 @@ export function layoutChart(input: ChartInput): ChartLayout {
     x,
     y,
     decades: decades.filter((_, index) => index % every === 0),
+    ids: linesOf(series),
     lines,
     marks: placeMarks(series.marks, input, x, plot, rows),
   };
@@ -91,14 +106,14 @@ export function layoutChart(input: ChartInput): ChartLayout {
 /** The line of a series inside the two axes; null where it is interrupted. */
 export function pointsOf(
   series: SeriesWindow,
-  id: SeriesId,
+  id: LineId,
   x: ScaleLinear<number, number>,
   y: ScaleLogarithmic<number, number>,
 ): readonly (readonly [number, number] | null)[] {
   const [from = 0, to = 0] = x.domain();
   const [low = 1] = y.domain();
   return bridged(
-    Array.from(series.values[id], (value, index): readonly [number, number] | null => {
+    Array.from(series.values[id] ?? [], (value, index): readonly [number, number] | null => {
       const at = (series.t[index] ?? 0) + series.bucketUs / 2;
       if (!(value > 0) || at < from || at > to) return null;
       return [x(at), y(Math.max(low, value))];
@@ -209,10 +224,10 @@ export function rateAt(series: SeriesWindow, id: SeriesId, at: SimTime, upToDate
 }
 
 /** Value of a series at a moment, or the last one before it within a few buckets; NaN when there is none. */
-export function valueAt(series: SeriesWindow, id: SeriesId, at: SimTime): number {
+export function valueAt(series: SeriesWindow, id: LineId, at: SimTime): number {
   const index = bucketAt(series, at) ?? (at > 0 ? series.t.length - 1 : null);
   if (index === null) return Number.NaN;
-  const values = series.values[id];
+  const values = series.values[id] ?? [];
   for (let i = index; i >= 0 && i > index - 8; i--) {
     const value = values[i];
     if (value !== undefined && !Number.isNaN(value)) return value;

@@ -1,5 +1,5 @@
 import { curveMonotoneX, line } from 'd3-shape';
-import type { SeriesId } from '../../model/frame.ts';
+import type { LineId } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Brush } from './canvas.ts';
@@ -7,11 +7,23 @@ import { fit, setFont, textWidth } from './canvas.ts';
 import type { ChartLayout } from './layout-chart.ts';
 import { markColour } from './mark-colour.ts';
 import { tell } from '../strings/index.ts';
+import { isAge } from './layout-chart.ts';
 
 /** Longest label of a mark; the rest is in its tooltip and in the log. */
 export const MARK_LABEL_MAX = 250;
 
-export function seriesColour(id: SeriesId, colours: Palette): string {
+const AGE_DASHES = [[], [4, 3], [1, 3], [8, 3, 1, 3]];
+
+/** The place of an age's cluster (0) or view (1) among those of the chart: a view has one colour, a cluster one dash. */
+function placeOf(id: LineId, all: readonly LineId[], part: 0 | 1): number {
+  return [...new Set(all.filter(isAge).map((each) => each.split('/')[part]))].indexOf(id.split('/')[part]);
+}
+
+export function seriesColour(id: LineId, colours: Palette, all: readonly LineId[] = []): string {
+  if (isAge(id)) {
+    const { s1, s2, s3, s4, ink } = colours;
+    return [s1, s3, s4, ink, s2][placeOf(id, all, 1) % 5] ?? ink;
+  }
   switch (id) {
     case 'pre-propose-p99':
     case 'write-p50':
@@ -31,7 +43,8 @@ export function seriesColour(id: SeriesId, colours: Palette): string {
 }
 
 /** Dashes tell lines apart without colour. */
-export function seriesDash(id: SeriesId): number[] {
+export function seriesDash(id: LineId, all: readonly LineId[] = []): number[] {
+  if (isAge(id)) return AGE_DASHES[placeOf(id, all, 0)] ?? [];
   switch (id) {
     case 'write-p99':
       return [5, 2.5];
@@ -70,14 +83,14 @@ export function paintChart(ctx: Brush, layout: ChartLayout, colours: Palette): v
     .curve(curveMonotoneX)
     .context(ctx);
   for (const { id, points } of layout.lines) {
-    ctx.strokeStyle = seriesColour(id, colours);
+    ctx.strokeStyle = seriesColour(id, colours, layout.ids);
     ctx.lineWidth = id === 'checkpoint-lag' || id === 'write-p50' ? 2 : 1.6;
-    ctx.setLineDash(seriesDash(id));
+    ctx.setLineDash(seriesDash(id, layout.ids));
     ctx.lineJoin = 'round';
     ctx.beginPath();
     draw(points);
     ctx.stroke();
-    lonely(ctx, points, seriesColour(id, colours));
+    lonely(ctx, points, seriesColour(id, colours, layout.ids));
   }
   ctx.setLineDash([]);
   ctx.restore();

@@ -6,7 +6,7 @@ import type {
   Frame,
   Inspection,
   MarkRow,
-  SeriesId,
+  LineId,
   SeriesWindow,
 } from '../../model/frame.ts';
 import type { HeatWindow } from '../../model/heat.ts';
@@ -104,7 +104,7 @@ export interface UiState {
   /** The same thing before the last step, for what changed. */
   readonly inspectionBefore: Inspection | null;
   readonly series: SeriesWindow | null;
-  readonly seriesOff: readonly SeriesId[];
+  readonly seriesOff: readonly LineId[];
   readonly familiesOff: readonly FlightFamily[];
   readonly diagram: DiagramState;
   readonly heat: HeatWindow | null;

@@ -1,3 +1,5 @@
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+
 /**
  * Every view of the page, once. `stage`: one of them stands in the large part of a wide page; `column`: beside it, always;
  * `panel`: one of them under the details. A narrow page shows one view at a time, in this order. `embed`: another page
@@ -7,6 +9,7 @@ const TABLE = {
   map: { name: 'Cluster', place: 'stage', embed: true },
   spacetime: { name: 'Space-time', place: 'stage', embed: true },
   heat: { name: 'Heatmap', place: 'stage', embed: true },
+  streams: { name: 'Views', place: 'stage', embed: true },
   tide: { name: 'Tide', place: 'column', embed: true },
   latency: { name: 'Latency', place: 'column', embed: true },
   inspector: { name: 'Inspector', place: 'panel', embed: false },
@@ -36,6 +39,11 @@ export const EMBED_VIEWS: readonly EmbedView[] = [
 export const VIEW_NAMES = Object.fromEntries(VIEWS.map((id) => [id, TABLE[id].name])) as {
   readonly [V in ViewId]: string;
 };
+
+/** Those of `views` that have something to show of a document. */
+export function offeredOf<V extends ViewId>(views: readonly V[], doc: ScenarioDoc | null): readonly V[] {
+  return views.filter((id) => id !== 'streams' || doc?.cluster.streaming !== undefined);
+}
 
 export function isStage(id: ViewId | 'story'): id is StageId {
   return id !== 'story' && TABLE[id].place === 'stage';

@@ -2,7 +2,7 @@ import type { MarkRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
-import { tell } from '../strings/index.ts';
+import { say, tell } from '../strings/index.ts';
 import type { Account } from './account.ts';
 import { captionsOf } from './captions.ts';
 import type { Scene, StoryCaption } from './captions.ts';
@@ -25,6 +25,17 @@ export function tellingOf(
     return account === null ? [] : captionsOf(account, { ...scene, tellsFrom: -1 });
   const until = holdsUntil(told.original, told.doc, told.commands);
   const own = ownCaptions(told.doc, told.marks, scene.now, until);
+  // The cards of streaming views say themselves what follows from a deed.
+  if (told.doc.cluster.streaming !== undefined)
+    return [
+      ...own,
+      ...told.marks
+        .filter(
+          ({ at, kind, command }) =>
+            (command !== null || kind === 'violation') && at >= until && at <= scene.now,
+        )
+        .map(({ at, says }) => ({ at, words: say.story.latest(tell(says)), lit: [] })),
+    ];
   return [
     ...own,
     ...(account === null || until === Infinity ? [] : captionsOf(account, { ...scene, tellsFrom: until })),

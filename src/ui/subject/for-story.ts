@@ -20,7 +20,8 @@ const NOT_OF_KEYS: ReadonlySet<string> = new Set([
 ]);
 
 /** What takes the map's place in the story view; null: the cluster itself is the subject. */
-export function subjectFor({ id, workload, commands }: ScenarioDoc): Subject | null {
+export function subjectFor({ id, workload, commands, cluster }: ScenarioDoc): Subject | null {
+  if (cluster.streaming !== undefined) return null;
   if (LOGS.has(id)) return { is: 'log', region: 1, line: null };
   if (workload.length > 0 && workload.every(({ kind }) => kind === 'bank')) return { is: 'accounts' };
   const asked = commands.find((command) => command.do === 'put' || command.do === 'get');

@@ -1,5 +1,7 @@
+import { useEffect } from 'react';
 import type { ReactNode } from 'react';
-import { usePage } from '../state/context.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { showView } from '../state/show-view.ts';
 import { Guard } from './guard.tsx';
 import { Header } from './header.tsx';
 import { NarrowBody } from './narrow-body.tsx';
@@ -14,6 +16,13 @@ const WIDE = '(min-width: 1000px)';
 export function Instruments({ notes }: { notes: ReactNode }) {
   const page = usePage();
   const wide = useMedia(WIDE);
+  const hasStreams = useUi(({ doc }) => (doc === null ? null : doc.cluster.streaming !== undefined));
+  // A document with materialized views is about them, and no other has their tab.
+  useEffect(() => {
+    if (hasStreams === true) showView(page.controller, 'streams');
+    else if (hasStreams === false && page.store.getState().stage === 'streams')
+      showView(page.controller, 'map');
+  }, [page, hasStreams]);
   return (
     <>
       <Header />

@@ -5,7 +5,7 @@ import type { SeriesWindow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatMoment } from '../../model/time.ts';
 import { ms, tickMs } from '../format.ts';
-import { CHART_SERIES, layoutChart, rateAt, valueAt } from '../scene/layout-chart.ts';
+import { CHART_SERIES, isAge, layoutChart, linesOf, rateAt, valueAt } from '../scene/layout-chart.ts';
 import type { ChartLayout } from '../scene/layout-chart.ts';
 import {
   MARK_LABEL_MAX,
@@ -203,8 +203,8 @@ export function LatencyView() {
           </p>
         )}
       </div>
-      <div className="flex shrink-0 flex-wrap items-center gap-x-1 px-[9px] pb-[6px]">
-        {CHART_SERIES.map((id) => {
+      <div className="flex max-h-[102px] shrink-0 flex-wrap items-center gap-x-1 overflow-y-auto px-[9px] pb-[6px]">
+        {linesOf(series).map((id, _, all) => {
           const on = !seriesOff.includes(id);
           const value = series === null ? Number.NaN : valueAt(series, id, moment);
           return (
@@ -212,7 +212,7 @@ export function LatencyView() {
               key={id}
               type="button"
               aria-pressed={on}
-              title={say.seriesLong[id]}
+              title={isAge(id) ? say.streams.age(id.slice('age:'.length)) : say.seriesLong[id]}
               onClick={() =>
                 store.setState({
                   seriesOff: on ? [...seriesOff, id] : seriesOff.filter((other) => other !== id),
@@ -226,13 +226,13 @@ export function LatencyView() {
                   x2="16"
                   y1="3"
                   y2="3"
-                  stroke={seriesColour(id, colours)}
+                  stroke={seriesColour(id, colours, all)}
                   strokeWidth="2.5"
-                  strokeDasharray={seriesDash(id).join(' ')}
+                  strokeDasharray={seriesDash(id, all).join(' ')}
                   opacity={on ? 1 : 0.4}
                 />
               </svg>
-              {say.series[id]}
+              {isAge(id) ? id.slice('age:'.length) : say.series[id]}
               {on && (
                 <span className="num text-ink">{Number.isNaN(value) ? say.latency.none : ms(value)}</span>
               )}

@@ -1,12 +1,13 @@
 import { usePage, useUi } from '../state/context.ts';
 import { showView } from '../state/show-view.ts';
-import { isPanel, VIEWS } from '../state/views.ts';
+import { isPanel, offeredOf, VIEWS } from '../state/views.ts';
 import { say } from '../strings/index.ts';
 import { View } from './view.tsx';
 
 /** One view at a time, as tabs over one timeline. */
 export function NarrowBody() {
   const { controller } = usePage();
+  const views = useUi((state) => offeredOf(VIEWS, state.doc));
   const view = useUi((state) => state.narrowView);
   const selected = useUi((state) => state.selection !== null);
   return (
@@ -16,7 +17,7 @@ export function NarrowBody() {
         aria-label={say.views.tabs}
         className="grid shrink-0 auto-rows-[32px] grid-cols-5 items-stretch border-b border-line bg-panel px-1 sm:flex sm:h-[40px]"
       >
-        {VIEWS.map((id, index) => (
+        {views.map((id, index) => (
           <button
             key={id}
             id={`view-${id}`}
@@ -28,7 +29,7 @@ export function NarrowBody() {
             onClick={() => showView(controller, id)}
             onKeyDown={(event) => {
               const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-              const next = VIEWS[(index + by + VIEWS.length) % VIEWS.length];
+              const next = views[(index + by + views.length) % views.length];
               if (by === 0 || next === undefined) return;
               event.preventDefault();
               event.stopPropagation();

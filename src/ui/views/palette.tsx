@@ -10,7 +10,7 @@ import { refTo } from '../refs.ts';
 import { usePage } from '../state/context.ts';
 import { resetLayout } from '../state/layout.ts';
 import { showView } from '../state/show-view.ts';
-import { VIEWS } from '../state/views.ts';
+import { offeredOf, VIEWS } from '../state/views.ts';
 import { selectMessage } from '../state/messages.ts';
 import type { Page } from '../state/page.ts';
 import type { ViewId } from '../state/views.ts';
@@ -171,7 +171,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
     ...others.map((offer) => fromOffer(offer.group)(offer)),
-    ...VIEWS.map((id) =>
+    ...offeredOf(VIEWS, store.getState().doc).map((id) =>
       plain('go', say.palette.show(say.views[id]), VIEW_KEYS[id] ?? '', () => showView(controller, id)),
     ),
     ...(frame === null

@@ -1,6 +1,6 @@
 import { usePage, useUi } from '../state/context.ts';
 import { showView } from '../state/show-view.ts';
-import { STAGES } from '../state/views.ts';
+import { offeredOf, STAGES } from '../state/views.ts';
 import type { StageId } from '../state/views.ts';
 import { say } from '../strings/index.ts';
 
@@ -10,6 +10,7 @@ let arriving: StageId | null = null;
 /** Which view stands in the large part of the page. On a narrow page the page's own tabs say that. */
 export function StageTabs() {
   const { controller } = usePage();
+  const stages = useUi((state) => offeredOf(STAGES, state.doc));
   const { stage, embed } = useUi((state) => ({ stage: state.stage, embed: state.embed }));
   // What is embedded shows what its address asked for.
   if (embed !== null) return <span className="panel-title">{say.views[stage]}</span>;
@@ -19,7 +20,7 @@ export function StageTabs() {
       aria-label={say.views.stage}
       className="flex items-center gap-[2px] max-[999px]:hidden"
     >
-      {STAGES.map((id, index) => (
+      {stages.map((id, index) => (
         <button
           key={id}
           id={`stage-${id}`}
@@ -35,7 +36,7 @@ export function StageTabs() {
           onClick={() => showView(controller, id)}
           onKeyDown={(event) => {
             const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-            const next = STAGES[(index + by + STAGES.length) % STAGES.length];
+            const next = stages[(index + by + stages.length) % stages.length];
             if (by === 0 || next === undefined) return;
             event.preventDefault();
             event.stopPropagation();

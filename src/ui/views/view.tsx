@@ -1,4 +1,4 @@
-import { Suspense } from 'react';
+import { lazy, Suspense } from 'react';
 import type { ComponentType } from 'react';
 import type { ViewId } from '../state/views.ts';
 import { late } from './late.ts';
@@ -11,6 +11,8 @@ const COMPONENTS: Readonly<Record<ViewId, ComponentType>> = {
   map: MapView,
   spacetime: late(async () => (await import('./spacetime-view.tsx')).SpaceTimeView),
   heat: late(async () => (await import('./heat-view.tsx')).HeatView),
+  // Not fetched ahead: most documents have no streaming cluster.
+  streams: lazy(async () => ({ default: (await import('./streams/streams-view.tsx')).StreamsView })),
   tide: TideView,
   latency: LatencySlot,
   inspector: late(async () => (await import('./inspector-panel.tsx')).InspectorPanel),

@@ -22,7 +22,6 @@ import type { Session } from './read-epoch.ts';
 const STATEMENT_TIMEOUT_US = 10 * US_PER_S;
 const RECONNECT_US = 200 * US_PER_MS;
 const RECONNECT = { kind: 'stream.reconnect' } as const;
-const ANSWERS_KEPT = 6;
 const ROWS_KEPT = 20;
 const ROWS_TRACED = 5;
 
@@ -56,7 +55,7 @@ class Running {
 export class FrontendActor extends StreamServer implements Actor {
   version: Version | null = null;
   session: Session = { policy: 'involved-min', pinned: 0, seen: 0 };
-  answers: readonly SqlAnswer[] = [];
+  answer: SqlAnswer | null = null;
   running: Running | null = null;
   private readonly waiting: string[] = [];
   private reconnecting = false;
@@ -115,7 +114,7 @@ export class FrontendActor extends StreamServer implements Actor {
         .map((row) => `(${row.map((cell) => cell ?? 'NULL').join(', ')})`);
       const shown = first.join(' ') + (rows.length > ROWS_TRACED ? ' …' : '');
       ctx.trace({ kind: 'stream.answered', stream: this.env.spec.id, text, ok, says, shown });
-      this.answers = [...this.answers, { at: ctx.monotonicUs(), text, ...outcome }].slice(-ANSWERS_KEPT);
+      this.answer = { at: ctx.monotonicUs(), text, ...outcome };
       this.running = null;
     }
   }

@@ -9,6 +9,7 @@ import { explain } from './explain.ts';
 import type { Strings } from './index.ts';
 import { panels } from './panels.ts';
 import { stories } from './stories.ts';
+import { streams } from './streams.ts';
 
 /** The words of what opens later. */
 export const enLater = {
@@ -21,6 +22,7 @@ export const enLater = {
   ...acting,
   ...compare,
   ...breaking,
+  ...streams,
 } as const;
 
 export type AllStrings = Strings & Said<typeof enLater>;

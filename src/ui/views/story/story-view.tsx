@@ -1,4 +1,4 @@
-import { Suspense, useMemo, useRef } from 'react';
+import { lazy, Suspense, useMemo, useRef } from 'react';
 import { piecesOf } from '../../story/marked.ts';
 import type { Piece } from '../../story/marked.ts';
 import { useUi } from '../../state/context.ts';
@@ -15,6 +15,10 @@ import { useTelling } from './use-telling.ts';
 import './story.css';
 
 const SubjectPicture = late(async () => (await import('../subject/subject-picture.tsx')).SubjectPicture);
+
+const StreamsBoard = lazy(async () => ({
+  default: (await import('../streams/streams-board.tsx')).StreamsBoard,
+}));
 
 /** One sentence, the map and one chart: what happens, for a first visit, a talk and a phone. */
 export function StoryView() {
@@ -56,26 +60,34 @@ export function StoryView() {
               )}
         </span>
       </p>
-      <ActionsMenu>
-        <section
-          ref={area}
-          className="story-map"
-          data-strip={subject === null ? undefined : ''}
-          aria-label={say.story.map(tell(doc?.title ?? ''))}
-        >
-          {frame !== null && doc !== null && size.w > 0 && (
-            <StoryMap frame={frame} size={size} lit={lit} doc={doc} />
+      {doc?.cluster.streaming !== undefined ? (
+        <Suspense fallback={<div className="flex-1" />}>
+          <StreamsBoard />
+        </Suspense>
+      ) : (
+        <>
+          <ActionsMenu>
+            <section
+              ref={area}
+              className="story-map"
+              data-strip={subject === null ? undefined : ''}
+              aria-label={say.story.map(tell(doc?.title ?? ''))}
+            >
+              {frame !== null && doc !== null && size.w > 0 && (
+                <StoryMap frame={frame} size={size} lit={lit} doc={doc} />
+              )}
+            </section>
+          </ActionsMenu>
+          {subject !== null && (
+            <div className="subject-frame story-subject">
+              <Suspense fallback={null}>
+                <SubjectPicture subject={subject} records={records} at={at} />
+              </Suspense>
+            </div>
           )}
-        </section>
-      </ActionsMenu>
-      {subject !== null && (
-        <div className="subject-frame story-subject">
-          <Suspense fallback={null}>
-            <SubjectPicture subject={subject} records={records} at={at} />
-          </Suspense>
-        </div>
+          <StoryChart account={account} />
+        </>
       )}
-      <StoryChart account={account} />
       <StoryFoot captions={captions} />
     </main>
   );

@@ -13,6 +13,7 @@ import { shell } from './shell.ts';
 import { stories } from './stories.ts';
 import { story } from './story.ts';
 import { time } from './time.ts';
+import { streams } from './streams.ts';
 
 /** 页面的简体中文。Terms that the field says in English (Region, leader, resolved ts …) stay as they are. */
 export const zh: AllStrings = {
@@ -30,4 +31,5 @@ export const zh: AllStrings = {
   ...story,
   ...compare,
   ...breaking,
+  ...streams,
 };

@@ -33,6 +33,7 @@ export const shell: Said<typeof english> = {
     map: '集群',
     spacetime: '时空图',
     heat: '热力图',
+    streams: '物化视图',
     stage: '大视图',
     captures: '捕获',
     timeline: '时间线',

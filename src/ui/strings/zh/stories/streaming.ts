@@ -92,7 +92,7 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
       start: '每个视图各自发布。levels 很快会变慢，它们的 epoch 渐渐拉开。',
       fresh: '只查 accounts 的查询读它最新的 epoch。',
       back: '与 levels 的 join 读两者都有的最新 epoch。总额是对的，但会话回到了过去。',
-      latest: 'latest 策略连接各视图最新的 epoch。这样的时刻从未存在过，钱也少了。',
+      latest: 'latest 策略连接各视图最新的 epoch。这样的时刻从未存在过，总额也不是 1000。',
       global: 'global-min 策略读所有视图中最旧的 epoch，即使只查 accounts。',
       monotone: '单调会话从不后退。它的 join 要等到 levels 拥有会话已见过的 epoch。',
       pinned: '固定的会话反复读同一个 epoch，只要存储还保留着它。',

@@ -1,0 +1,121 @@
+import { describe, expect, test } from 'vitest';
+import { SCOPES } from '../../model/streaming/spec.ts';
+import { SLOW_TRANSFERS, stream, streamingStory, VIEWS } from '../../scenario/library/streaming-parts.ts';
+import { runTrial } from '../sweep/trial.ts';
+import { storyOf } from '../testing.ts';
+import { Played } from './testing.ts';
+
+const { accounts, levels, total, alike, ledger, auditAccounts, auditRich } = VIEWS;
+/** Node 1 has views of both databases, node 2 only `levels`. */
+const SIX = [accounts, levels, total, ledger, auditAccounts, { ...auditRich, node: 1 }];
+const CHAIN = 'accounts levels total';
+const BANK = `${CHAIN} ledger`;
+const ALL = `${BANK} audit.accounts audit.rich`;
+
+/** What fails, how (`$` is the cluster), the cause, and who restarts in the scopes global, database, connected and view. */
+const MATRIX: readonly (readonly [string, readonly string[], string, readonly string[]])[] = [
+  ['an actor', ['failActor view=levels stream=$'], 'actor', [ALL, BANK, CHAIN, 'levels']],
+  [
+    'the actor of a view being created',
+    [
+      'sql text="CREATE MATERIALIZED VIEW new AS SELECT * FROM levels" stream=$',
+      'failActor view=new stream=$',
+    ],
+    'actor',
+    [`${ALL} new`, `${BANK} new`, `${CHAIN} new`, 'new'],
+  ],
+  [
+    'a node of one database',
+    ['kill process=$-compute-2', 'restart process=$-compute-2'],
+    'node',
+    [ALL, BANK, CHAIN, 'levels'],
+  ],
+  [
+    'a node of both databases',
+    ['kill process=$-compute-1', 'restart process=$-compute-1'],
+    'node',
+    [ALL, ALL, ALL, 'accounts total ledger audit.rich'],
+  ],
+  [
+    'an upload',
+    ['failUpload process=$-compute-3'],
+    'upload',
+    [ALL, 'audit.accounts audit.rich', 'audit.accounts audit.rich', 'audit.accounts'],
+  ],
+  ['a commit', ['failCommit stream=$'], 'commit', [ALL, ALL, ALL, ALL]],
+  ['meta', ['kill process=$-meta', 'restart process=$-meta'], 'meta', [ALL, ALL, ALL, ALL]],
+  ['nothing, and an operator asks', ['sql text=RECOVER stream=$'], 'recover', [ALL, ALL, ALL, ALL]],
+];
+
+describe.each([true, false])('with isolation %s', (isolation) => {
+  test.each(MATRIX)('when %s fails', (_, actions, cause, affected) => {
+    const run = Played.of(...SCOPES.map((scope) => stream(SIX, { id: scope, scope, isolation }))).to(2.5);
+    for (const action of actions) {
+      for (const scope of SCOPES) run.do(action.replace('$', scope));
+      run.wait(0.2);
+    }
+    expect(run.to(5.5).late).toEqual([]);
+    const restarts = run.reports.map((report) =>
+      report.restarts.map((restart) => [restart.cause, restart.affected.join(' ')]),
+    );
+    expect(restarts).toEqual(affected.map((views) => [[cause, isolation ? views : affected[0]]]));
+  });
+
+  test('a database that cannot start again holds the others only without it', () => {
+    const run = Played.of(stream(SIX, { isolation })).to(2.5).do('kill process=mv-compute-3');
+    run.sql('RECOVER');
+    expect(run.to(7).late).toHaveLength(isolation ? 2 : 6);
+    expect(run.view('audit.rich').why).toMatch(/^restarting for 4.50 s: .* ← mv-compute-3 is down$/);
+    expect(run.sql('SELECT sum(balance) FROM audit.accounts')).toMatch(/epoch 2002.* \| 1000$/);
+  });
+});
+
+test('restarts back off from 20 ms to 5 s', () => {
+  const run = Played.of(stream([accounts])).to(0.5);
+  const atMs: number[] = [];
+  run.engine.onRecord = ({ at, event }) => event.kind === 'stream.opening' && atMs.push(at / 1_000);
+  run.do('kill process=mv-compute-1').to(17);
+  expect(atMs.length).toBeGreaterThan(10);
+  for (const [i, at] of atMs.slice(1).entries()) {
+    const share = (at - (atMs[i] ?? 0)) / Math.min(5_000, 20 << i);
+    expect(share).toBeGreaterThanOrEqual(0.5);
+    expect(share).toBeLessThan(1.1);
+  }
+});
+
+test.each(['meta', 'compute-1', 'compute-2', 's3'])(
+  'nothing is lost wherever in a checkpoint %s crashes',
+  (process) => {
+    const run = Played.of(stream([accounts, levels, alike])).to(1.5);
+    for (const afterMs of [0.3, 0.7, 1.2, 15, 31, 32, 33, 45, 52.5, 53, 54]) {
+      run
+        .do('sql text=FLUSH')
+        .wait(afterMs / 1_000)
+        .do(`kill process=mv-${process}`)
+        .do(`restart process=mv-${process}`)
+        .wait(1.3);
+    }
+    expect(run.late).toEqual([]);
+    expect(run.sql('SELECT sum(money) FROM levels')).toMatch(/\| 1000$/);
+  },
+);
+
+test('a join that outgrows memory fails its actor, until it is dropped', () => {
+  const workload = [{ ...SLOW_TRANSFERS, accounts: 150, endAtUs: 1 }];
+  const run = new Played(
+    streamingStory([stream([accounts])], { id: 'test', title: '', shows: '', workload }),
+  ).to(2.5);
+  const pairs = 'SELECT a.id FROM accounts a JOIN accounts b ON a.balance = b.balance';
+  expect(run.sql(pairs)).toBe('the query makes more than 10000 rows');
+  run.sql(`CREATE MATERIALIZED VIEW pairs AS ${pairs}`);
+  expect(run.reports[0]?.restarts[0]?.cause).toBe('memory');
+  run.sql('DROP MATERIALIZED VIEW pairs');
+  expect(run.to(5.5).late).toEqual([]);
+});
+
+test('every scope catches up after random trouble, on 25 seeds', () => {
+  for (let seed = 0; seed < 25; seed++)
+    expect(runTrial(storyOf('nemesis-streaming', { seed }), { nemesis: true }), `seed ${seed}`).toMatchObject(
+      { ok: true, value: { failure: null } },
+    );
+}, 180_000);

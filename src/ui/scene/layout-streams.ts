@@ -1,0 +1,48 @@
+import type { ViewRow } from '../../model/streaming/rows.ts';
+
+export interface Place {
+  readonly view: ViewRow;
+  readonly column: number;
+  readonly row: number;
+}
+
+/** Views that are published together, and the cells that the line around them takes. */
+export interface GraphBox {
+  readonly id: string;
+  readonly places: readonly Place[];
+  readonly column: number;
+  readonly row: number;
+  readonly columns: number;
+  readonly rows: number;
+}
+
+/** Cells of a grid: each view to the right of those that it reads, and no view inside the line of another graph. */
+export function layoutStreams(views: readonly ViewRow[]): readonly GraphBox[] {
+  const depths = new Map<string, number>();
+  const depthOf = (name: string) => depths.get(name) ?? -1;
+  for (const { name, inputs } of views)
+    depths.set(name, 1 + Math.max(...inputs.map(({ from }) => depthOf(from))));
+  const boxes: GraphBox[] = [];
+  for (const id of new Set(views.map(({ graph }) => graph))) {
+    const own = views.filter(({ graph }) => graph === id);
+    const all = own.map(({ name }) => depthOf(name));
+    const column = Math.min(...all);
+    const columns = Math.max(...all) - column + 1;
+    const above = boxes.filter((box) => box.column < column + columns && column < box.column + box.columns);
+    const row = Math.max(0, ...above.map((box) => box.row + box.rows));
+    const places = own.map((view, i) => ({
+      view,
+      column: depthOf(view.name),
+      row: row + all.slice(0, i).filter((depth) => depth === all[i]).length,
+    }));
+    boxes.push({
+      id,
+      places,
+      column,
+      row,
+      columns,
+      rows: Math.max(...places.map((place) => place.row)) - row + 1,
+    });
+  }
+  return boxes;
+}
