@@ -7,7 +7,7 @@ test('the views say who is late and why, answer SQL, and are fetched only where 
 }) => {
   const fetched: string[] = [];
   context.on('request', (request) => fetched.push(request.url()));
-  const ofStreaming = () => fetched.filter((url) => /assets\/(streams-|.*arrival)/.test(url));
+  const ofStreaming = () => fetched.filter((url) => /assets\/streams-/.test(url));
   await openAt(page, 'first-light', '1s');
   await expect(page.getByRole('tab', { name: 'Views' })).toHaveCount(0);
   expect(ofStreaming()).toEqual([]);

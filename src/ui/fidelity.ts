@@ -160,6 +160,12 @@ export const FIDELITY: readonly FidelityEntry[] = [
       'A store leaves as with pd-ctl store delete and joins with a new id and a new address, as with tiup scale-out. Its process runs on when it is Tombstone; nothing prunes it. Unsafe recovery forces leaders by rounds of reports, as PD does, but makes no empty Region where every replica is lost, and waits where a change of peers was under way.',
   },
   {
+    kind: 'simplified',
+    what: 'Streaming',
+    words:
+      'After RisingWave, which has checkpoints per database; the other scopes and most query policies are its past or proposals. A view is one actor that stays on its compute node. Logs carry only committed changes, tables wait for watermarks, and storage has no compactor and no cache.',
+  },
+  {
     kind: 'left-out',
     what: 'Follower reads',
     words: 'Reads go to the leader.',

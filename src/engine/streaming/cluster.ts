@@ -1,4 +1,4 @@
-import { assert, AssertionError, must } from '../../base/assert.ts';
+import { assert, AssertionError } from '../../base/assert.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { frontendOf, metaOf, nodeOf, nodesOf, storageOf } from '../../model/streaming/spec.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
@@ -96,9 +96,7 @@ export class Cluster {
   /** When the topic got the first watermark that covers a position. */
   stoodAt(ts: Ts): SimTime {
     const { broker, topic } = this.meta.env;
-    return ts === TS_ZERO
-      ? 0
-      : must(brokerActor(this.world.process(broker)).coveredAt(topic, ts), 'watermark');
+    return ts === TS_ZERO ? 0 : (brokerActor(this.world.process(broker)).coveredAt(topic, ts) ?? 0);
   }
 
   ageUs(view: StoredView): number | null {

@@ -44,11 +44,11 @@ const MATRIX: readonly (readonly [string, readonly string[], string, readonly st
   ],
   ['a commit', ['failCommit stream=$'], 'commit', [ALL, ALL, ALL, ALL]],
   ['meta', ['kill process=$-meta', 'restart process=$-meta'], 'meta', [ALL, ALL, ALL, ALL]],
-  ['nothing, and an operator asks', ['sql text=RECOVER stream=$'], 'recover', [ALL, ALL, ALL, ALL]],
+  ['RECOVER', ['sql text=RECOVER stream=$'], 'recover', [ALL, ALL, ALL, ALL]],
 ];
 
 describe.each([true, false])('with isolation %s', (isolation) => {
-  test.each(MATRIX)('when %s fails', (_, actions, cause, affected) => {
+  test.each(MATRIX)('who restarts for %s', (_, actions, cause, affected) => {
     const run = Played.of(...SCOPES.map((scope) => stream(SIX, { id: scope, scope, isolation }))).to(2.5);
     for (const action of actions) {
       for (const scope of SCOPES) run.do(action.replace('$', scope));
@@ -106,7 +106,7 @@ test('a join that outgrows memory fails its actor, until it is dropped', () => {
     streamingStory([stream([accounts])], { id: 'test', title: '', shows: '', workload }),
   ).to(2.5);
   const pairs = 'SELECT a.id FROM accounts a JOIN accounts b ON a.balance = b.balance';
-  expect(run.sql(pairs)).toBe('the query makes more than 10000 rows');
+  expect(run.sql(pairs)).toContain('the query makes more than 10000 rows');
   run.sql(`CREATE MATERIALIZED VIEW pairs AS ${pairs}`);
   expect(run.reports[0]?.restarts[0]?.cause).toBe('memory');
   run.sql('DROP MATERIALIZED VIEW pairs');

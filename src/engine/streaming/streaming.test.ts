@@ -13,8 +13,8 @@ describe('the stories show what they tell', () => {
     const run = story('ckpt-global-vs-partial').to(11);
     expect(run.late).toEqual([
       'global/accounts',
-      'global/rich',
       'global/levels',
+      'global/rich',
       'global/alike',
       'partial/alike',
     ]);
@@ -78,6 +78,17 @@ test('the age of a view counts from the watermark that covers what it has commit
     if (event.kind === 'stream.committed') [position] = event.position;
   };
   expect(run.to(4.9).view('accounts').ageUs).toBe(run.engine.at - (stood.get(position) ?? NaN));
+});
+
+test('a balance passes the topic and the actor before a query reads it', () => {
+  const run = Played.of(stream([accounts]));
+  const ways = Array.from({ length: 88 }, (_, i) => run.to(i / 20).engine.frame().streams[0]?.way);
+  const balance = ways.at(-1)?.published;
+  expect(run.sql('SELECT balance FROM accounts WHERE id = 0')).toContain(`| ${balance}`);
+  const steps = (['tikv', 'topic', 'actor', 'published'] as const).map((stop) =>
+    ways.findIndex((way) => way?.[stop] === balance),
+  );
+  for (const [i, step] of steps.entries()) expect(step).toBeGreaterThan(steps[i - 1] ?? 0);
 });
 
 test('a view being created holds queries back under global-min, and not under created-min', () => {

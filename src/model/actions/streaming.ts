@@ -23,7 +23,7 @@ export const STREAM_ACTIONS = {
     words: 'Set what one changed row costs the actor of a materialized view.',
     params: { view, rowUs: rangeParam('duration', 1, STREAM_LIMITS.rowUs, 'the time for one row'), stream },
     says: ({ view: name, rowUs }) => ['do.slow-view', name, rowUs],
-    example: 'slowView view=levels rowUs=100ms',
+    example: 'slowView view=levels rowUs=100000',
     source: 'risingwave#14041',
   }),
   failActor: action({

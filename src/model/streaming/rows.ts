@@ -3,6 +3,7 @@ import type { ProcessId } from '../ids.ts';
 import type { SimTime } from '../time.ts';
 import type { SqlOutcome, ViewHeld } from '../words/streaming.ts';
 import type { Epoch, Policy, RestartCause, Row, Scope, SystemParams, ViewName } from './spec.ts';
+import type { Cell } from '../table-row.ts';
 
 /** A streaming cluster in a frame. */
 export interface StreamRow {
@@ -15,6 +16,18 @@ export interface StreamRow {
   readonly answer: SqlAnswer | null;
   /** The statement that the session is busy with, '' when it is free. */
   readonly running: string;
+  /** Of a cluster that is alone. */
+  readonly way: RowWay | null;
+}
+
+/** The balance of one account, from the client's commit to what a query of a table reads. */
+export interface RowWay {
+  readonly account: number;
+  readonly table: ViewName;
+  readonly tikv: Cell;
+  readonly topic: Cell;
+  readonly actor: Cell;
+  readonly published: Cell;
 }
 
 export interface ViewRow {

@@ -115,6 +115,8 @@ export const STREAM_LIMITS = {
   views: 16,
   /** Of one view, and of one answer. */
   rows: 10_000,
+  /** Rows of one side of a join times those of the other. */
+  pairs: 2_000_000,
   /** Paths from the feed to one view: joins of joins double them. */
   paths: 16,
   rowUs: 10 * US_PER_S,

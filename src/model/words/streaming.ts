@@ -17,7 +17,7 @@ export type SqlErrors = {
   'sql.exists': [view: string];
   'sql.views-max': [max: number];
   'sql.paths-max': [max: number];
-  'sql.rows-max': [max: number];
+  'sql.rows-max': [max: number, pairs: number];
   'sql.depended-on': [view: string, others: string];
   'sql.not-ready': [view: string];
   'sql.no-epoch': [view: string, epoch: number, first: number, last: number];
@@ -114,7 +114,8 @@ export const streamWords: WordsFor<StreamSentences> = {
   'sql.exists': (view) => `the name ${view} is taken`,
   'sql.views-max': (max) => `a cluster has at most ${max} views`,
   'sql.paths-max': (max) => `too many joins: at most ${max} paths may lead from the feed to a view`,
-  'sql.rows-max': (max) => `the query makes more than ${max} rows`,
+  'sql.rows-max': (max, pairs) =>
+    `the query makes more than ${max} rows, or its join has more than ${pairs} pairs to consider`,
   'sql.depended-on': (view, others) => `${view} is needed by ${others}; drop those first, or add CASCADE`,
   'sql.not-ready': (view) => `${view} cannot be read yet: it has published nothing`,
   'sql.no-epoch': (view, epoch, first, last) => `${view} has no epoch ${epoch}; it has ${first} to ${last}`,
@@ -139,7 +140,7 @@ export const streamWords: WordsFor<StreamSentences> = {
   'late.waits': (view, process, us) => `waits for ${view} on ${process}, for ${formatDuration(us)}`,
   'late.upstream': (view) => `${view} has published nothing newer`,
   'late.busy': (view, process, rows, rowUs) =>
-    `${view} on ${process} has ${rows} rows to go, ${formatDuration(rowUs)} each`,
+    `${view} on ${process} has ${rows} ${rows === 1 ? 'row' : 'rows'} to go, ${formatDuration(rowUs)} each`,
   'late.channel-full': (view) => `the channel to ${view} is full`,
   'late.lag-limit': (view, epochs) => `${view} has reached the lag limit of ${epochs} epochs`,
   'late.storage': (process, storage) => `${process} waits for ${storage}`,

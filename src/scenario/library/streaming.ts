@@ -5,7 +5,7 @@ import { DEFAULT_CLUSTER } from '../document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { SLOW_TRANSFERS, stream, streamingStory, VIEWS } from './streaming-parts.ts';
 
-const { accounts, rich, levels, total, alike, ledger, auditAccounts, auditRich, auditTotal } = VIEWS;
+const { accounts, levels, rich, total, alike, ledger, auditAccounts, auditRich, auditTotal } = VIEWS;
 
 const SLOW_US = 150 * US_PER_MS;
 /** A restart lasts long enough to be seen. */
@@ -24,7 +24,7 @@ function sideBySide(views: readonly ViewSpec[], changes: Partial<StreamingSpec> 
 }
 
 export const STREAMING_STORIES: readonly ScenarioDoc[] = [
-  streamingStory([stream([accounts, rich, levels, total])], {
+  streamingStory([stream([accounts, levels, rich, total])], {
     id: 'ckpt-whole-way',
     title: 'From a write to an answer',
     shows:
@@ -37,13 +37,13 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'A client moves money between ten accounts in TiKV. A changefeed writes every transfer to a topic.',
+          'A client moves money between ten accounts in TiKV, and a changefeed writes each transfer to a topic. Follow account 0.',
       },
       {
         id: 'rows',
         on: { at: s(1.5) },
         caption:
-          'Once a second a watermark says how far the topic is complete. Then accounts takes whole transfers, and passes them on.',
+          'Once a second a watermark says how far the topic is complete. Then “accounts” takes whole transfers, and passes them on.',
       },
       {
         id: 'barrier',
@@ -70,11 +70,11 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       },
     ],
   }),
-  streamingStory([stream([accounts, rich, levels, total, alike])], {
+  streamingStory([stream([accounts, levels, rich, total, alike])], {
     id: 'ckpt-slow-view',
     title: 'One slow view holds all',
     shows:
-      'Five views of one database commit together. The join alike becomes slow, and barriers queue in front of it. The other four pass each barrier at once and still cannot publish. Each late view names who holds it.',
+      'Five views of one database commit together. The join “alike” becomes slow, and barriers queue in front of it. The other four pass each barrier at once and still cannot publish. Each late view names who holds it.',
     untilUs: s(16),
     commands: [
       { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
@@ -90,23 +90,23 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'slow',
         on: { at: s(3) },
-        caption: 'The join alike becomes slow. Rows and barriers queue in front of it.',
+        caption: 'The join “alike” becomes slow. Rows and barriers queue in front of it.',
       },
       {
         id: 'all',
         on: { at: s(7) },
         caption:
-          'rich does not read alike, and is just as old: nothing is published before the slowest view is ready.',
+          '“rich” does not read “alike”, and is just as old: nothing is published before the slowest view is ready.',
         tryNext: 'sql text="ALTER SYSTEM SET scope = view"',
       },
       {
         id: 'quick',
         on: { at: s(12) },
-        caption: 'alike is quick again. It works off its queue, and all five catch up together.',
+        caption: '“alike” is quick again. It works off its queue, and all five catch up together.',
       },
     ],
   }),
-  streamingStory(sideBySide([accounts, rich, levels, alike]), {
+  streamingStory(sideBySide([accounts, levels, rich, alike]), {
     id: 'ckpt-global-vs-partial',
     title: 'Global and partial checkpoints',
     shows:
@@ -122,30 +122,31 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         on: { at: 0 },
         caption: 'Two clusters, one feed. The first publishes all views together, the second each by itself.',
       },
-      { id: 'slow', on: { at: s(3) }, caption: 'In both clusters alike becomes slow.' },
+      { id: 'slow', on: { at: s(3) }, caption: 'In both clusters “alike” becomes slow.' },
       {
         id: 'apart',
         on: { at: s(6.5) },
-        caption: 'With a global checkpoint every view grows old. With partial checkpoints only alike does.',
+        caption: 'With a global checkpoint every view grows old. With partial checkpoints only “alike” does.',
       },
       {
         id: 'price',
         on: { at: s(10.5) },
-        caption: 'The price is a log: accounts and levels keep their changes until alike has read them.',
+        caption:
+          'The price is a log: “accounts” and “levels” keep their changes until “alike” has read them.',
         tryNext: 'sql text="ALTER SYSTEM SET max_lag_epochs = 3" stream=partial',
       },
       {
         id: 'quick',
         on: { at: s(14) },
-        caption: 'alike is quick again. It catches up, and the logs are truncated.',
+        caption: '“alike” is quick again. It catches up, and the logs are truncated.',
       },
     ],
   }),
-  streamingStory(sideBySide([accounts, rich, levels, total], SLOW_STORAGE), {
+  streamingStory(sideBySide([accounts, levels, rich, total], SLOW_STORAGE), {
     id: 'ckpt-view-fails',
     title: 'A view fails',
     shows:
-      'What commits together restarts together. First the actor of levels fails, then its compute node stays down for three seconds. With a global checkpoint all views go back to their last commit; with partial checkpoints only levels does. Queries go on in both.',
+      'What commits together restarts together. First the actor of “levels” fails, then its compute node stays down for three seconds. With a global checkpoint all views go back to their last commit; with partial checkpoints only “levels” does. Queries go on in both.',
     untilUs: s(14),
     commands: [
       { at: s(3.25), do: 'failActor', view: 'levels' },
@@ -165,13 +166,13 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'actor',
         on: { at: s(3.25) },
         caption:
-          'The actor of levels fails. The first cluster restarts all four views, the second only levels.',
+          'The actor of “levels” fails. The first cluster restarts all four views, the second only “levels”.',
       },
       {
         id: 'node',
         on: { at: s(5.5) },
         caption:
-          'Now its compute node dies. In the second cluster accounts and rich go on, and total waits. Queries still read the last commit.',
+          'Now its compute node dies. In the second cluster “accounts” and “rich” go on, and “total” waits. Queries still read the last commit.',
       },
       {
         id: 'back',
@@ -185,7 +186,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     id: 'ckpt-two-databases',
     title: 'Two databases',
     shows:
-      'Each database has checkpoints of its own, as in RisingWave. A compute node with a view of bank dies, and audit goes on. Then isolation is switched off, and the same failure stops both.',
+      'Each database has checkpoints of its own, as in RisingWave. A compute node with a view of “bank” dies, and “audit” goes on. Then isolation is switched off, and the same failure stops both.',
     untilUs: s(16),
     commands: [
       { at: s(3.5), do: 'kill', process: 'mv-compute-2' },
@@ -199,28 +200,28 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Two databases, bank and audit, read one feed. Each has barriers and checkpoints of its own.',
+          'Two databases, “bank” and “audit”, read one feed. Each has barriers and checkpoints of its own.',
       },
       {
         id: 'kill',
         on: { at: s(3.5) },
-        caption: 'The compute node of levels dies. All of bank restarts; audit goes on.',
+        caption: 'The compute node of “levels” dies. All of “bank” restarts; “audit” goes on.',
       },
       {
         id: 'back',
         on: { at: s(5.5) },
-        caption: 'The node is back. bank reads on from its committed position in the feed.',
+        caption: 'The node is back. “bank” reads on from its committed position in the feed.',
       },
       {
         id: 'off',
         on: { at: s(9.5) },
         caption:
-          'Isolation is off, and the same node dies. Now audit stops too, although it has nothing there.',
+          'Isolation is off, and the same node dies. Now “audit” stops too, although it has nothing there.',
       },
       { id: 'again', on: { at: s(11.5) }, caption: 'The node is back, and both databases catch up.' },
     ],
   }),
-  streamingStory([stream([accounts, rich, levels])], {
+  streamingStory([stream([accounts, levels, rich])], {
     id: 'ckpt-backfill',
     title: 'A new view beside the old ones',
     shows:
@@ -238,7 +239,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'create',
         on: { at: s(2.5) },
         caption:
-          'A slow join is created. It reads a snapshot of accounts and levels, and commits its progress by itself.',
+          'A slow join is created. It reads a snapshot of “accounts” and “levels”, and commits its progress by itself.',
       },
       {
         id: 'log',
@@ -260,7 +261,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'drop',
         on: { at: s(15) },
-        caption: 'levels cannot be dropped any more: the answer names the view that depends on it.',
+        caption: '“levels” cannot be dropped any more: the answer names the view that depends on it.',
       },
     ],
   }),
@@ -286,12 +287,12 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'upload',
         on: { kind: 'stream.restarting', nth: 1 },
         caption:
-          'An upload of levels fails. What accounts has uploaded does not count either: bank restarts from its last commit.',
+          'An upload of “levels” fails. What “accounts” has uploaded does not count either: “bank” restarts from its last commit.',
       },
       {
         id: 'commit',
         on: { kind: 'stream.restarting', nth: 2 },
-        caption: 'Now a commit fails. All databases share the commits, so audit restarts too.',
+        caption: 'Now a commit fails. All databases share the commits, so “audit” restarts too.',
       },
       {
         id: 'answer',
@@ -325,31 +326,32 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Each view is published by itself. Soon levels becomes slow, and their epochs drift apart.',
+        caption:
+          'Each view is published by itself. Soon “levels” becomes slow, and their epochs drift apart.',
       },
-      { id: 'fresh', on: { at: s(5.6) }, caption: 'A query of accounts alone reads its newest epoch.' },
+      { id: 'fresh', on: { at: s(5.6) }, caption: 'A query of “accounts” alone reads its newest epoch.' },
       {
         id: 'back',
         on: { at: s(7.6) },
         caption:
-          'A join with levels reads the newest epoch that both have. The sum is right, but the session has gone back in time.',
+          'A join with “levels” reads the newest epoch that both have. The sum is right, but the session has gone back in time.',
       },
       {
         id: 'latest',
         on: { at: s(9.6) },
         caption:
-          'The policy latest joins the newest epoch of each view. That is no moment that ever was, and the sum is not 1000.',
+          'The policy “latest” joins the newest epoch of each view. That is no moment that ever was, and the sum is not 1000.',
       },
       {
         id: 'global',
         on: { at: s(11.6) },
-        caption: 'The policy global-min reads the oldest epoch of all views, even for accounts alone.',
+        caption: 'The policy “global-min” reads the oldest epoch of all views, even for “accounts” alone.',
       },
       {
         id: 'monotone',
         on: { at: s(13.6) },
         caption:
-          'A monotone session never goes back. Its join waits until levels has the epoch that the session has already seen.',
+          'A monotone session never goes back. Its join waits until “levels” has the epoch that the session has already seen.',
       },
       {
         id: 'pinned',
@@ -362,7 +364,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     id: 'ckpt-retention',
     title: 'The log is gone',
     shows:
-      'A view of audit reads the log of a view of bank. bank does not wait for another database: it keeps that log for three seconds. The reader is away for longer. It keeps its old rows, says why, and must be created again.',
+      'A view of “audit” reads the log of a view of “bank”. “bank” does not wait for another database: it keeps that log for three seconds. The reader is away for longer. It keeps its old rows, says why, and must be created again.',
     untilUs: s(18),
     commands: [
       { at: s(3.5), do: 'kill', process: 'mv-compute-3' },
@@ -375,17 +377,17 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'audit.total reads the log of levels, in another database. That log is kept for three seconds at most.',
+          '“audit.total” reads the log of “levels”, in another database. That log is kept for three seconds at most.',
       },
       {
         id: 'away',
         on: { at: s(3.5) },
-        caption: 'Its compute node dies. bank goes on, and the log of levels grows.',
+        caption: 'Its compute node dies. “bank” goes on, and the log of “levels” grows.',
       },
       {
         id: 'lost',
         on: { kind: 'stream.log-lost', nth: 1 },
-        caption: 'Meta truncates changes that audit.total has not read.',
+        caption: 'Meta truncates changes that “audit.total” has not read.',
       },
       {
         id: 'back',
@@ -416,6 +418,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       shows:
         'A streaming cluster of each scope on one feed, made for random trouble. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
       untilUs: s(16),
+      cluster: { captures: [{ az: 'az-3' }] },
       workload: [{ ...SLOW_TRANSFERS, accounts: 5, thinkUs: 300 * US_PER_MS }],
       beats: [
         {

@@ -48,7 +48,8 @@ export class Operators {
           this.rows.add(result);
         }
       }
-      if (this.rows.count > STREAM_LIMITS.rows) return null;
+      const pairs = this.plan.on === null ? 0 : this.table('left').count * this.table('right').count;
+      if (this.rows.count > STREAM_LIMITS.rows || pairs > STREAM_LIMITS.pairs) return null;
     }
     return out.all;
   }

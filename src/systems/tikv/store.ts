@@ -389,6 +389,11 @@ export class StoreActor implements Actor {
     this.cdc.onDisconnected(peer, ctx);
   }
 
+  /** To look at. */
+  get engine(): Store['engine'] {
+    return this.s.engine;
+  }
+
   clone(): StoreActor {
     return new StoreActor(this.s.options, {
       store: this.s.clone(),

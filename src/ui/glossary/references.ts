@@ -195,4 +195,7 @@ export const REFERENCES: Readonly<Record<TermId, Reference>> = {
   history: { source: 'Herlihy and Wing, “Linearizability” (1990)', see: ['invariant'] },
   fingerprint: { source: 'docs/architecture.md, “Time and determinism”', see: ['keyframe'] },
   keyframe: { source: 'docs/history.md', see: ['fingerprint'] },
+  'materialized-view': { source: 'risingwave: docs/dev/src/design/checkpoint.md', see: ['barrier'] },
+  barrier: { source: 'risingwave: docs/dev/src/design/checkpoint.md', see: ['partial-checkpoint'] },
+  'partial-checkpoint': { source: 'risingwave#14041', see: ['barrier', 'materialized-view'] },
 };

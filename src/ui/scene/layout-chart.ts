@@ -29,7 +29,7 @@ export function linesOf(series: SeriesWindow | null): readonly LineId[] {
   const ages = Object.keys(series?.values ?? {})
     .filter(isAge)
     .sort();
-  return ages.length === 0 ? CHART_SERIES : ['write-p99', 'checkpoint-lag', ...ages];
+  return ages.length === 0 ? CHART_SERIES : ['checkpoint-lag', ...ages];
 }
 
 export interface ChartLayout {
@@ -65,6 +65,8 @@ export interface ChartInput {
   readonly measure: (words: string) => number;
 }
 
+/** Ages are seconds: decades below this would take their room. */
+const AGE_MIN_MS = 100;
 const LABEL_ROWS_MAX = 2;
 /** Lower charts keep their height for the lines. */
 const TALL = 190;
@@ -83,7 +85,8 @@ export function layoutChart(input: ChartInput): ChartLayout {
   const x = scaleLinear([input.from, Math.max(input.from + 1, input.to)], [plot.x, plot.x + plot.w]);
   const shown = linesOf(series).filter((id) => !input.off.includes(id));
   const values = shown.flatMap((id) => Array.from(series.values[id] ?? []).filter((value) => value > 0));
-  const y = scaleLog(axisDomain(values), [plot.y + plot.h, plot.y]);
+  const [least, most] = axisDomain(values);
+  const y = scaleLog([shown.some(isAge) ? AGE_MIN_MS : least, most], [plot.y + plot.h, plot.y]);
   const [low = 1, high = 10] = y.domain();
   const decades: number[] = [];
   for (let decade = low; decade <= high * 1.001; decade *= 10) decades.push(decade);

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../../model/time.ts';
 import { maxTs, minTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
-import type { Fetch, FetchResponse } from '../../broker/msg.ts';
+import type { Fetch, FetchResponse, QueueRecord } from '../../broker/msg.ts';
 import type { Change } from '../msg.ts';
 import type { Env } from '../server.ts';
 import type { StateTable } from '../state-table.ts';
@@ -14,8 +14,6 @@ const FETCH_BYTES = 48;
 const FETCH_TIMEOUT_US = 2 * US_PER_S;
 
 interface Upsert {
-  readonly partition: number;
-  readonly offset: number;
   readonly ts: Ts;
   readonly id: number;
   /** Null: deleted. */
@@ -27,11 +25,23 @@ interface CanalEvent {
   readonly data: readonly [{ readonly id: string; readonly balance: string; readonly note: string | null }];
 }
 
+/** Null for a watermark, and for another protocol. */
+export function upsertIn({ value, changes: [change] }: QueueRecord): Upsert | null {
+  if (change === undefined || !value.startsWith('{')) return null;
+  const { type, data } = JSON.parse(value) as CanalEvent;
+  const [{ id, balance, note }] = data;
+  return {
+    ts: change.ts,
+    id: Number(id),
+    row: type === 'DELETE' ? null : [Number(id), Number(balance), note],
+  };
+}
+
 /** Reads a topic in Canal-JSON. Rows wait for a watermark of every partition, then go in by commit ts: whole transactions, once. */
 export class FeedReader {
   private watermarks: readonly Ts[] = [];
   /** By commit ts. */
-  private held: readonly Upsert[] = [];
+  private held: readonly (Upsert & { readonly partition: number; readonly offset: number })[] = [];
   private asked: { readonly id: number; readonly atUs: number } | null = null;
 
   /** `position`: every change up to here has gone in, and no later one. */
@@ -81,17 +91,11 @@ export class FeedReader {
     this.asked = null;
     if (partitions.every((records) => records.length === 0)) return;
     const arrived = partitions.flatMap((records, partition) =>
-      records.flatMap(({ value, changes: [change] }, i): Upsert[] => {
-        // What a changefeed sends again is dropped, and so is another protocol.
-        if (change === undefined || change.ts <= this.position || !value.startsWith('{')) return [];
-        const {
-          type,
-          data: [cells],
-        } = JSON.parse(value) as CanalEvent;
-        const row = type === 'DELETE' ? null : [Number(cells.id), Number(cells.balance), cells.note];
-        return [
-          { partition, offset: (this.fetched[partition] ?? 0) + i, ts: change.ts, id: Number(cells.id), row },
-        ];
+      records.flatMap((record, i) => {
+        const upsert = upsertIn(record);
+        // What a changefeed sends again is dropped.
+        if (upsert === null || upsert.ts <= this.position) return [];
+        return [{ ...upsert, partition, offset: (this.fetched[partition] ?? 0) + i }];
       }),
     );
     this.held = [...this.held, ...arrived].sort((a, b) => a.ts - b.ts);

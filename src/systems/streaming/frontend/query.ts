@@ -50,7 +50,7 @@ export function evaluate({ plan, paths }: Query, storage: StorageClient): Result
     const objects = storage.read(each);
     if (objects === null) return fail(['sql.vacuumed']);
     if (operators.take(input, tableIn(objects, 'rows')) === null)
-      return fail(['sql.rows-max', STREAM_LIMITS.rows]);
+      return fail(['sql.rows-max', STREAM_LIMITS.rows, STREAM_LIMITS.pairs]);
   }
   return ok(operators.rows);
 }

@@ -50,7 +50,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
     'A contiguous range of keys, replicated by a Raft group of its own. Regions split and merge as data and load ask for it.',
   peer: 'One replica of a Region, on one store. It has an id of its own: a replica that was removed and comes back is another peer.',
   epoch:
-    'Two numbers of a Region: confVer grows when its peers change, version when its range does. A request with an old one is refused, and the client learns the new borders.',
+    'Two numbers of a Region: confVer grows when its peers change, version when its range does. A request with an old one is refused, and the client learns the new borders. Of a materialized view: the time between two barriers.',
   split:
     'A Region is cut in two at a key by an entry of its log. Both parts live on the same stores, and the version of their epochs grows.',
   merge:
@@ -118,7 +118,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   sorter: 'Puts changes in the order of their timestamps and lets them pass up to the resolved ts.',
   sink: 'Writes changes to the recovery cluster in batches; changes of one key keep their order.',
   checkpoint:
-    'Everything up to this timestamp is safe on the recovery cluster. It never goes back and never passes the resolved ts.',
+    'Everything up to this timestamp is safe on the recovery cluster. It never goes back and never passes the resolved ts. Of materialized views: their state at a barrier, committed.',
   'checkpoint-lag': 'How old a checkpoint or a resolved ts is: time by PD minus its milliseconds.',
   rpo: 'Recovery point objective: how much of the newest data would be missing if the upstream cluster were lost now. It is the checkpoint lag.',
   etcd: 'A small replicated store for metadata: leases, elections, revisions. Captures and PD coordinate through it.',
@@ -133,4 +133,10 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
     'A hash over everything that has happened in a run. The same run gives the same one in Node and in every browser.',
   keyframe:
     'A copy of the whole simulated state. Going back restores the newest one before the moment and replays from there, comparing every record.',
+  'materialized-view':
+    'The stored result of a query, which a streaming database keeps up to date change by change.',
+  barrier:
+    'A marker that travels with the rows through materialized views and ends an epoch. When all views of a graph have passed it, their state can be committed.',
+  'partial-checkpoint':
+    'A commit of some materialized views without the others. Each view has its own committed epoch, so a slow one holds fewer back.',
 };

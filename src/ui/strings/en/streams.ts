@@ -15,6 +15,13 @@ export const streams = {
     frequency: 'checkpoint frequency',
     isolation: 'isolation',
     policy: 'query policy',
+    way: {
+      title: (account: number) => `Balance of account ${account}`,
+      tikv: 'committed in TiKV',
+      topic: 'in the topic',
+      actor: (table: string) => `taken by ${table}`,
+      published: 'read by a query',
+    },
     together: 'published together',
     pipes: { feed: 'feed', log: 'log' },
     rows: (count: number) => (count === 1 ? '1 row' : `${count} rows`),
@@ -33,6 +40,6 @@ export const streams = {
     statement: 'SQL statement',
     run: 'Run',
     waiting: 'waits …',
-    hint: 'Click a view to slow it or fail it.',
+    hint: 'Flags are waiting barriers. Click a view to slow it or fail it.',
   },
 } as const;

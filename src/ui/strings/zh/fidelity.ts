@@ -89,4 +89,8 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   'Follower reads': ['从 follower 读', '读都到 leader。'],
   'Security and quotas': ['安全与配额', '没有认证、加密与资源管控。'],
   'Backup and log backup': ['备份与日志备份', '恢复集群只由 changefeed 供给。'],
+  Streaming: [
+    '流处理',
+    '仿照 RisingWave，它按数据库做 checkpoint；其他范围和多数查询策略是它的过去或提案。一个视图就是一个 actor，固定在其计算节点上。日志只含已提交的变更，表会等待 watermark，存储没有 compactor 和缓存。',
+  ],
 };

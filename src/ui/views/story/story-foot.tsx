@@ -121,7 +121,8 @@ function nextOffers(frame: Frame): readonly Next[] {
           ({ words: say.story.reconnect(name), action: { do: 'heal', id: `cut-${id}` } }) as const,
       ),
   ];
-  if (!isWhole(frame)) return mends.slice(0, 2);
+  // Materialized views have offers of their own.
+  if (!isWhole(frame) || frame.streams.length > 0) return mends.slice(0, 2);
   const led = (store: number): number =>
     upstreamRegions(frame).filter(({ leader }) => leader === store).length;
   // The store that leads most: its loss is felt most.

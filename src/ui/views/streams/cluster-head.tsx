@@ -62,10 +62,12 @@ export function ClusterHead({ stream: { id, params, policy, processes } }: { str
             className="streams-process num"
             data-health={health}
             title={words}
-            aria-label={words}
+
             onClick={() => act(action)}
           >
-            {health === 'up' ? process.slice(id.length + 1) : words}
+            {health === 'up'
+              ? tell(statementOf({ ...action, process: process.slice(id.length + 1) }))
+              : words}
           </button>
         );
       })}

@@ -6,6 +6,7 @@ import { ClusterPicture } from './cluster-picture.tsx';
 import { SqlBox } from './sql-box.tsx';
 import { ViewDetails } from './view-details.tsx';
 import './streams.css';
+import { WayStrip } from './way-strip.tsx';
 
 /** Every streaming cluster, the view that is selected, and a line for SQL. */
 export function StreamsBoard() {
@@ -20,6 +21,7 @@ export function StreamsBoard() {
       <div className="streams-clusters">
         {streams.map((row) => (
           <section key={row.id} aria-label={say.streams.cluster(row.id)}>
+            {row.way !== null && <WayStrip way={row.way} />}
             <ClusterHead stream={row} />
             <ClusterPicture
               stream={row}

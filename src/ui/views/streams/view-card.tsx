@@ -39,7 +39,7 @@ export function ViewCard({
     >
       <span className="streams-name">
         <b>{name}</b>{' '}
-        <small className="num">
+        <small>
           {process.slice(stream.length + 1)}
           {committed > 0 && ` · epoch ${committed}`}
         </small>

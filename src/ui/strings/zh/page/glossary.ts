@@ -38,7 +38,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   region: '一段连续的键，由自己的 Raft 组复制。随数据与负载而分裂、合并。',
   peer: 'Region 在某个 store 上的一个副本，有自己的 id：移除后再来的副本是另一个 peer。',
   epoch:
-    'Region 的两个数：peer 变更时 confVer 增大，范围变更时 version 增大。带旧 epoch 的请求被拒绝，客户端由此得知新边界。',
+    'Region 的两个数：peer 变更时 confVer 增大，范围变更时 version 增大。带旧 epoch 的请求被拒绝，客户端由此得知新边界。对物化视图而言：两个 barrier 之间的时间。',
   split: '由日志中的一条把 Region 在某个键处切成两半。两半在同样的 store 上，epoch 的 version 增大。',
   merge:
     'Region 被邻居吞下：先停止接受写（prepare），邻居在每个 store 上等本地 peer 追上，再接管范围（commit），或整体放弃（rollback）。',
@@ -87,7 +87,8 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   frontier: '一个 span 全部键中最小的 resolved ts。无人订阅的范围会把它停住。',
   sorter: '按时间戳排序变更，放行到 resolved ts 为止。',
   sink: '把变更成批写入恢复集群；同一键的变更保持次序。',
-  checkpoint: '到这个时间戳为止的一切都已安全到达恢复集群。它从不倒退，也从不超过 resolved ts。',
+  checkpoint:
+    '到这个时间戳为止的一切都已安全到达恢复集群。它从不倒退，也从不超过 resolved ts。对物化视图而言：在某个 barrier 处提交的状态。',
   'checkpoint-lag': 'checkpoint 或 resolved ts 有多旧：PD 的时间减去它的毫秒。',
   rpo: 'recovery point objective：上游集群此刻丢失会缺多少最新数据，即 checkpoint 延迟。',
   etcd: '存放元数据的小型复制存储：租约、选举、修订。capture 与 PD 通过它协调。',
@@ -97,4 +98,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   history: '操作看上去在调用与答复之间的某一瞬间发生。只凭客户端所见来判断，不看如何实现。',
   fingerprint: '对一次运行中发生的一切求的散列。同一次运行在 Node 与每个浏览器中都得到同一个值。',
   keyframe: '整个模拟状态的副本。回到过去即恢复该时刻之前最新的一份并重放，逐条比对。',
+  'materialized-view': '查询的存储结果，由流处理数据库逐个变更地保持最新。',
+  barrier: '随行一起流经物化视图、结束一个 epoch 的标记。图中所有视图都通过它之后，它们的状态即可提交。',
+  'partial-checkpoint': '只提交部分物化视图。每个视图有自己已提交的 epoch，慢视图拖累的就更少。',
 };

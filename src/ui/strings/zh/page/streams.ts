@@ -16,6 +16,13 @@ export const streams: Pick<AllStrings, 'streams'> = {
     frequency: 'checkpoint 频率',
     isolation: '隔离',
     policy: '查询策略',
+    way: {
+      title: (account) => `账户 ${account} 的余额`,
+      tikv: '已在 TiKV 提交',
+      topic: '在 topic 中',
+      actor: (table) => `${table} 已取走`,
+      published: '查询读到的',
+    },
     together: '一起发布',
     pipes: { feed: '变更流', log: '日志' },
     rows: (count) => `${count} 行`,
@@ -34,6 +41,6 @@ export const streams: Pick<AllStrings, 'streams'> = {
     statement: 'SQL 语句',
     run: '执行',
     waiting: '等待中……',
-    hint: '点击视图，让它变慢或失败。',
+    hint: '小旗是等待中的 barrier。点击视图，让它变慢或失败。',
   },
 };

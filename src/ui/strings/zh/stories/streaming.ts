@@ -6,7 +6,7 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
     shows:
       '客户端在 TiKV 中转账。changefeed 把每笔转账写入 topic，物化视图跟随 topic，barrier 切出 checkpoint，查询再读取它。topic 中的位置与行一起提交，所以每个 epoch 的总额都是 1000。',
     beats: {
-      start: '客户端在 TiKV 的十个账户之间转账。changefeed 把每笔转账写入一个 topic。',
+      start: '客户端在 TiKV 的十个账户之间转账。changefeed 把每笔转账写入一个 topic。请跟随账户 0。',
       rows: '每秒一个 watermark 说明 topic 完整到哪里。随后 accounts 取走完整的转账，并向下传递。',
       barrier: 'meta 每秒让一个 barrier 穿过所有视图。各视图上传变更，一次提交把它们一起发布。',
       age: '每个数字表示现在查询会读到多旧的数据。每次提交后它都会回落。',

@@ -1,0 +1,66 @@
+import { encodeRawKey } from '../../model/key.ts';
+import { recordKey } from '../../model/record-key.ts';
+import type { RowWay } from '../../model/streaming/rows.ts';
+import { storageOf } from '../../model/streaming/spec.ts';
+import { ACCOUNTS, mountRow } from '../../model/table-row.ts';
+import type { Cell } from '../../model/table-row.ts';
+import { TS_MAX } from '../../model/ts.ts';
+import { upsertIn } from '../../systems/streaming/compute/feed-reader.ts';
+import { tableIn } from '../../systems/streaming/storage.ts';
+import type { StateObject } from '../../systems/streaming/storage.ts';
+import { isReadable, isTable, pathsAt } from '../../systems/streaming/version.ts';
+import type { StoredView } from '../../systems/streaming/version.ts';
+import { readAt } from '../../systems/tikv/mvcc.ts';
+import { isStore, storeActor } from '../servers/stores.ts';
+import { brokerActor, objectStoreActor } from '../servers/targets.ts';
+import type { Cluster } from './cluster.ts';
+
+const ACCOUNT = 0;
+const KEY = recordKey(ACCOUNTS.id, ACCOUNT);
+
+/** The balance of one account at each stop of its way, read where it is kept. Null without a table. */
+export function wayOf(cluster: Cluster): RowWay | null {
+  const table = cluster.meta.version.views.find(isTable);
+  if (table === undefined) return null;
+  const actor = cluster.actorOf(table)?.state.operators.rows.find([ACCOUNT])[0]?.row[1] ?? null;
+  return {
+    account: ACCOUNT,
+    table: table.name,
+    tikv: inTikv(cluster),
+    topic: inTopic(cluster),
+    actor,
+    published: published(table, cluster),
+  };
+}
+
+function inTikv({ world }: Cluster): Cell {
+  const stores = [...world.allProcesses()].filter(
+    (process) => isStore(process) && process.cluster === 'upstream',
+  );
+  const [newest] = stores
+    .flatMap((store) => readAt(storeActor(store).engine, encodeRawKey(KEY), TS_MAX) ?? [])
+    .sort((a, b) => b.commitTs - a.commitTs);
+  return mountRow(KEY, newest?.value ?? '')?.cells[0] ?? null;
+}
+
+function inTopic({ world, meta: { env } }: Cluster): Cell {
+  const logs = brokerActor(world.process(env.broker)).view().get(env.topic) ?? [];
+  const records = logs.flatMap(
+    (log) => log.slice(0).findLast(({ changes }) => changes[0]?.key === KEY) ?? [],
+  );
+  return records.flatMap((record) => upsertIn(record) ?? []).sort((a, b) => b.ts - a.ts)[0]?.row?.[1] ?? null;
+}
+
+function published({ id }: StoredView, { world, frontend, spec }: Cluster): Cell {
+  const view = frontend.version?.views.find((each) => each.id === id && isReadable(each));
+  const store = objectStoreActor(world.process(storageOf(spec.id)));
+  for (const path of view === undefined ? [] : pathsAt(view, view.committed).reverse()) {
+    const body = store.bodyOf(path);
+    if (body === null) return null;
+    const found = tableIn([JSON.parse(body) as StateObject], 'rows').find(
+      ({ row, weight }) => row[0] === ACCOUNT && weight > 0,
+    );
+    if (found !== undefined) return found.row[1] ?? null;
+  }
+  return null;
+}
