@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -75,13 +75,27 @@ describe('as it is built', () => {
     expect(() => prelude.advance(9 * S)).toThrow('has not been fetched');
   });
 
-  test.each(['first-light', 'txn-bank'])('the run of %s is the one that was written', async (id) => {
-    const { EngineHost } = await load(id, 'host');
-    const host = new EngineHost({ frame: (/** @type {any} */ frame) => frame, marks: () => null });
-    const doc = story(id);
-    await host.load(doc);
-    const { frame } = await host.advance(S, 60_000);
-    expect(frame.at).toBe(S);
-    expect(frame.fingerprint).toBe(fingerprintAt(doc, S));
+  test.each(['first-light', 'txn-bank', 'ckpt-slow-view'])(
+    'the run of %s is the one that was written',
+    async (id) => {
+      const { EngineHost } = await load(id, 'host');
+      const host = new EngineHost({ frame: (/** @type {any} */ frame) => frame, marks: () => null });
+      const doc = story(id);
+      await host.load(doc);
+      const { frame } = await host.advance(S, 60_000);
+      expect(frame.at).toBe(S);
+      expect(frame.fingerprint).toBe(fingerprintAt(doc, S));
+    },
+  );
+
+  test('only a document with a streaming cluster needs the file with its servers', async () => {
+    const { EngineHost } = await load('lean', 'host');
+    const files = readdirSync(path.join(folder, 'lean')).map((name) => path.join(folder, 'lean', name));
+    for (const each of files) if (readFileSync(each, 'utf8').includes('MetaActor')) rmSync(each);
+    const host = new EngineHost({ frame: () => null, marks: () => null });
+    await host.load(story('mq-consumer'));
+    expect(await host.act({ do: 'failCommit' })).toEqual({ ok: false, error: ['no.streaming'] });
+    expect((await host.report()).streaming).toBeNull();
+    await expect(host.load(story('ckpt-slow-view'))).rejects.toThrow(/streaming/);
   });
 });

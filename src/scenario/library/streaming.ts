@@ -29,7 +29,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     title: 'From a write to an answer',
     shows:
       'A client moves money in TiKV. The changefeed writes each transfer to a topic, materialized views follow the topic, a barrier cuts a checkpoint, and a query reads it. The position in the topic commits with the rows, so the total is 1000 at every epoch.',
-    untilUs: s(12),
+    untilUs: s(25),
     cluster: { stores: DEFAULT_CLUSTER.stores, replicas: 3 },
     commands: [sql(7.5, 'SELECT * FROM total'), sql(9.5, 'FLUSH'), sql(9.5, 'SELECT * FROM rich')],
     beats: [
@@ -55,12 +55,12 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'age',
         on: { at: s(5.5) },
         caption:
-          'Each figure says how old the data are that a query would read now. It falls with every commit.',
+          'Each card says how old the data are that a query would read now. It falls with every commit.',
       },
       {
         id: 'answer',
         on: { at: s(7.6) },
-        caption: 'A query reads the last committed epoch. The total is 1000: no transfer is in by half.',
+        caption: 'A query reads the last committed epoch. The total is 1000: it never sees half a transfer.',
       },
       {
         id: 'flush',
@@ -75,7 +75,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     title: 'One slow view holds all',
     shows:
       'Five views of one database commit together. The join “alike” becomes slow, and barriers queue in front of it. The other four pass each barrier at once and still cannot publish. Each late view names who holds it.',
-    untilUs: s(16),
+    untilUs: s(18),
     commands: [
       { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
       { at: s(12), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
@@ -85,7 +85,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Five views of one database are published together. Each figure says how old the data are that a query would read.',
+          'Five views of one database are published together. Each card says how old the data are that a query would read.',
       },
       {
         id: 'slow',
@@ -111,7 +111,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     title: 'Global and partial checkpoints',
     shows:
       'Two streaming clusters read the same topic and have the same views. One commits all views together, the other each by itself. The same view becomes slow in both. Partial checkpoints keep the others fresh, and pay with a log.',
-    untilUs: s(18),
+    untilUs: s(20),
     commands: [
       { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
       { at: s(14), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
@@ -147,7 +147,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     title: 'A view fails',
     shows:
       'What commits together restarts together. First the actor of “levels” fails, then its compute node stays down for three seconds. With a global checkpoint all views go back to their last commit; with partial checkpoints only “levels” does. Queries go on in both.',
-    untilUs: s(14),
+    untilUs: s(25),
     commands: [
       { at: s(3.25), do: 'failActor', view: 'levels' },
       { at: s(5.5), do: 'kill', process: 'global-compute-2' },
@@ -187,7 +187,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     title: 'Two databases',
     shows:
       'Each database has checkpoints of its own, as in RisingWave. A compute node with a view of “bank” dies, and “audit” goes on. Then isolation is switched off, and the same failure stops both.',
-    untilUs: s(16),
+    untilUs: s(25),
     commands: [
       { at: s(3.5), do: 'kill', process: 'mv-compute-2' },
       { at: s(5.5), do: 'restart', process: 'mv-compute-2' },
@@ -226,7 +226,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     title: 'A new view beside the old ones',
     shows:
       'A view is created while the others run. It reads a snapshot, then the log, in a graph of its own, so it holds nobody back. It is too slow ever to catch up, and says so. Once it is quicker it joins its database.',
-    untilUs: s(17),
+    untilUs: s(25),
     commands: [
       sql(2.5, `CREATE MATERIALIZED VIEW alike WITH (node = 2, row_cost = '130ms') AS ${alike.sql}`),
       sql(10.5, 'SHOW JOBS'),
@@ -270,7 +270,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     title: 'An upload fails, then a commit',
     shows:
       'A checkpoint counts only when every upload and the commit have succeeded. A failed upload restarts the databases on its compute node; a failed commit restarts all. The position in the feed goes back with the rows, so nothing is lost or counted twice.',
-    untilUs: s(12),
+    untilUs: s(25),
     commands: [
       { at: s(3.9), do: 'failUpload', process: 'mv-compute-2' },
       { at: s(6.9), do: 'failCommit' },
@@ -306,7 +306,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     title: 'Which moment did I read?',
     shows:
       'With partial checkpoints each view has an epoch of its own, so a query must choose. The same join of a fresh and a late view is asked under several policies: consistent and old, fresh and wrong, or after a wait. Each answer says which epoch it read, and why.',
-    untilUs: s(21),
+    untilUs: s(25),
     commands: [
       { at: s(2), do: 'slowView', view: 'levels', rowUs: 2 * SLOW_US },
       sql(5.5, SUM),
@@ -365,7 +365,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     title: 'The log is gone',
     shows:
       'A view of “audit” reads the log of a view of “bank”. “bank” does not wait for another database: it keeps that log for three seconds. The reader is away for longer. It keeps its old rows, says why, and must be created again.',
-    untilUs: s(18),
+    untilUs: s(25),
     commands: [
       { at: s(3.5), do: 'kill', process: 'mv-compute-3' },
       { at: s(8), do: 'restart', process: 'mv-compute-3' },

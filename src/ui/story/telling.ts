@@ -25,17 +25,7 @@ export function tellingOf(
     return account === null ? [] : captionsOf(account, { ...scene, tellsFrom: -1 });
   const until = holdsUntil(told.original, told.doc, told.commands);
   const own = ownCaptions(told.doc, told.marks, scene.now, until);
-  // The cards of streaming views say themselves what follows from a deed.
-  if (told.doc.cluster.streaming !== undefined)
-    return [
-      ...own,
-      ...told.marks
-        .filter(
-          ({ at, kind, command }) =>
-            (command !== null || kind === 'violation') && at >= until && at <= scene.now,
-        )
-        .map(({ at, says }) => ({ at, words: say.story.latest(tell(says)), lit: [] })),
-    ];
+  if (told.doc.cluster.streaming !== undefined) return [...own, ...deeds(told.marks, until, scene.now)];
   return [
     ...own,
     ...(account === null || until === Infinity ? [] : captionsOf(account, { ...scene, tellsFrom: until })),
@@ -60,4 +50,17 @@ function ownCaptions(
       .sort((a, b) => a.at - b.at)
       .map(({ at, caption }) => ({ at, words: pointed(tell(caption)), lit: [] }))
   );
+}
+
+/** What was done, and the first promise that broke. The cards of materialized views say themselves what follows from it. */
+function deeds(marks: readonly MarkRow[], from: SimTime, now: SimTime): readonly StoryCaption[] {
+  const broken = marks.find(({ kind }) => kind === 'violation');
+  return marks
+    .filter((mark) => (mark.command !== null || mark === broken) && mark.at >= from && mark.at <= now)
+    .filter(({ at }, i, all) => all[i + 1]?.at !== at)
+    .map((mark) => ({
+      at: mark.at,
+      words: say.story[mark === broken ? 'broken' : 'latest'](tell(mark.says)),
+      lit: [],
+    }));
 }

@@ -73,7 +73,7 @@ export const story = {
     },
     pdBack: (members: number) => (members === 1 ? 'PD is back.' : 'PD has a majority again.'),
     broken: (what: string) => `[[|A promise is broken.]] ${what}.`,
-    latest: (what: string) => `Latest: ${what}.`,
+    latest: (what: string) => `Last action: ${what}.`,
     yourTurn: 'Your turn. Kill a store, cut off a data centre, and see what it survives.',
     leads: 'leads',
     owner: 'owner',

@@ -8,7 +8,7 @@ import { ViewCard } from './view-card.tsx';
 
 /** Between cells, px. The feed comes in through a gap of its own on the left. */
 const GAP_X = 76;
-const GAP_Y = 22;
+const GAP_Y = 26;
 const FLAGS_MAX = 5;
 /** A narrower card has no room for why it is late. */
 const CARD_MIN = 170;
@@ -67,21 +67,29 @@ export function ClusterPicture({
       {wide && (
         <svg aria-hidden="true" className="streams-pipes">
           {places.flatMap((to) =>
-            to.view.inputs.map((pipe, i) => (
-              <Pipe
-                key={`${to.view.name}/${i}`}
-                pipe={pipe}
-                from={places.find(({ view }) => view.name === pipe.from)}
-                to={to}
-                share={(i + 0.5) / to.view.inputs.length}
-                step={step}
-              />
-            )),
+            to.view.inputs
+              .map((pipe) => ({ pipe, from: places.find(({ view }) => view.name === pipe.from) }))
+              .sort((a, b) => arrivesIn(a.from, to) - arrivesIn(b.from, to))
+              .map(({ pipe, from }, i) => (
+                <Pipe
+                  key={`${to.view.name}/${i}`}
+                  pipe={pipe}
+                  from={from}
+                  to={to}
+                  share={(i + 0.5) / to.view.inputs.length}
+                  step={step}
+                />
+              )),
           )}
         </svg>
       )}
     </div>
   );
+}
+
+/** The row from which a pipe comes to its view, so that the two of a join do not cross. A long one runs between two rows. */
+function arrivesIn(from: Place | undefined, to: Place): number {
+  return from?.column === to.column - 1 ? from.row : Math.max(1, to.row) - 0.5;
 }
 
 /** It keeps to the gaps between cards. Barriers that wait in it are flags. */
@@ -105,7 +113,7 @@ function Pipe({
   if (from !== undefined) {
     const bend = 11 + (from.row % 2) * 5;
     const gutter = Math.max(1, to.row) * step.y - GAP_Y / 2;
-    const around = to.column > from.column + 1 ? `V${gutter}H${x - GAP_X + 8}` : '';
+    const around = to.column > from.column + 1 ? `V${gutter}H${x - GAP_X + 19}` : '';
     way = `M${(from.column + 1) * step.x} ${from.row * step.y + height / 2}h${bend}${around}V${y}`;
   }
   return (

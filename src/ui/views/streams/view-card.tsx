@@ -40,8 +40,8 @@ export function ViewCard({
       <span className="streams-name">
         <b>{name}</b>{' '}
         <small>
+          {committed > 0 && `epoch ${committed} · `}
           {process.slice(stream.length + 1)}
-          {committed > 0 && ` · epoch ${committed}`}
         </small>
       </span>{' '}
       <span className="streams-age">
@@ -56,7 +56,13 @@ export function ViewCard({
       </span>{' '}
       <span className="streams-why">
         {why[0]?.[0] === 'late.waits' && ready > 0 && say.streams.ready(ready)}
-        {why.length > 0 ? tell(why) : calm}
+        {why.length > 0
+          ? tell(why)
+          : calm || (
+              <span aria-hidden="true" className="line-clamp-2 text-ink-3">
+                {view.sql}
+              </span>
+            )}
       </span>
     </button>
   );

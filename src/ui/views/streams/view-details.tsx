@@ -38,8 +38,8 @@ export function ViewDetails({
   return (
     <section className="streams-details" aria-label={say.streams.view(name)}>
       <p>
-        <b>{name}</b> = <span className="num">{view.sql}</span> · {say.streams.rows(view.rows)} ·{' '}
-        {say.streams.cost(formatDuration(rowUs))}
+        <b>{name}</b> = <span className="num">{view.sql}</span> · epoch {view.committed} ·{' '}
+        {say.streams.rows(view.rows)} · {say.streams.cost(formatDuration(rowUs))}
         {logFor.length > 0 && ` · ${say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', '))}`}
       </p>
       {heldBy.length > 0 && <p className="text-accent">{tell(heldBy)}</p>}

@@ -56,7 +56,7 @@ export const story: Said<typeof english> = {
     },
     pdBack: (members) => (members === 1 ? 'PD 回来了。' : 'PD 又有了多数派。'),
     broken: (what) => `[[|一个承诺被打破。]]${what}。`,
-    latest: (what) => `最新：${what}。`,
+    latest: (what) => `最近的操作：${what}。`,
     yourTurn: '轮到你了。杀死一个 store，断开一个数据中心，看看系统能承受什么。',
     leads: 'leader',
     owner: 'owner',

@@ -9,7 +9,7 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
       start: '客户端在 TiKV 的十个账户之间转账。changefeed 把每笔转账写入一个 topic。请跟随账户 0。',
       rows: '每秒一个 watermark 说明 topic 完整到哪里。随后 accounts 取走完整的转账，并向下传递。',
       barrier: 'meta 每秒让一个 barrier 穿过所有视图。各视图上传变更，一次提交把它们一起发布。',
-      age: '每个数字表示现在查询会读到多旧的数据。每次提交后它都会回落。',
+      age: '每张卡片表示现在查询会读到多旧的数据。每次提交后它都会回落。',
       answer: '查询读取最近提交的 epoch。总额是 1000：没有哪笔转账只进来一半。',
       flush: 'FLUSH 立即切出一个 checkpoint 并等待它。下一个查询能看到视图已收到的一切。',
     },
@@ -19,7 +19,7 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
     shows:
       '同一数据库的五个视图一起提交。join 视图 alike 变慢，barrier 在它面前排队。其余四个立刻通过每个 barrier，却仍无法发布。每个迟到的视图都指出是谁拖住了它。',
     beats: {
-      start: '同一数据库的五个视图一起发布。每个数字表示查询会读到多旧的数据。',
+      start: '同一数据库的五个视图一起发布。每张卡片表示查询会读到多旧的数据。',
       slow: 'join 视图 alike 变慢了。行和 barrier 在它面前排队。',
       all: 'rich 并不读 alike，却同样陈旧：最慢的视图就绪之前，什么都不会发布。',
       quick: 'alike 恢复了速度。它处理完积压，五个视图一起追上。',
