@@ -1,4 +1,5 @@
 import SortedBTree from 'sorted-btree';
+import { SETTLE } from '../../base/settle.ts';
 import { Shared } from '../../base/shared.ts';
 import type { StringPool } from '../../base/string-pool.ts';
 import { NEVER, Writes } from './writes.ts';
@@ -106,8 +107,13 @@ export class VersionedTree {
     }
   }
 
-  clone(): VersionedTree {
+  /** A keyframe is a copy too, and the first one of a store that joined during the run. */
+  [SETTLE](): void {
     if (this.written.writes === null) this.countWrites();
+  }
+
+  clone(): VersionedTree {
+    this[SETTLE]();
     return new VersionedTree(this.written, this.place, this.count);
   }
 

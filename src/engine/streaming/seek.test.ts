@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { US_PER_S } from '../../model/time.ts';
+import { Nemesis } from '../sweep/nemesis.ts';
+import { engineOf, storyOf } from '../testing.ts';
+
+// With this seed a store also joins and takes the Region over.
+test('clusters in trouble look the same when the run goes back to them', () => {
+  const doc = storyOf('nemesis-streaming', { seed: 1 });
+  const engine = engineOf(doc);
+  const nemesis = new Nemesis(doc);
+  const look = () => [engine.fingerprint, JSON.stringify(engine.frame().streams)];
+  const seen = new Map<number, string[]>();
+  while (nemesis.nextAt < 12 * US_PER_S) {
+    engine.advance(nemesis.nextAt - 1);
+    seen.set(engine.at, look());
+    engine.advance(nemesis.nextAt);
+    nemesis.strike(engine);
+  }
+  expect(engine.keyframes?.count).toBeGreaterThan(2);
+  for (const [at, before] of [...seen].reverse()) {
+    engine.seek(at);
+    expect(look(), `at ${at}`).toEqual(before);
+  }
+});
