@@ -11,6 +11,7 @@ export const LATE_PARTS = [
   'src/engine/actions/index.ts',
   'src/engine/actions/roles.ts',
   'src/engine/actions/rolling-restart.ts',
+  'src/engine/actions/failover.ts',
   // Transactions, operations on many keys, retries, and workloads of other kinds.
   'src/systems/client/operations/batch.ts',
   'src/systems/client/operations/cas.ts',
@@ -28,6 +29,7 @@ export const LATE_PARTS = [
   'src/systems/tikv/txn-records.ts',
   'src/systems/tikv/txn/percolator.ts',
   'src/systems/tikv/txn/check.ts',
+  'src/systems/tikv/txn/flashback.ts',
   // PD's initiative.
   'src/systems/pd/balance.ts',
   'src/systems/pd/cluster-view.ts',
@@ -59,10 +61,8 @@ export const LATE_PARTS = [
   // Capturing: the lease of an owner is all that captures come to.
   'src/systems/ticdc/agent.ts',
   'src/systems/ticdc/syncpoint.ts',
-  'src/systems/ticdc/redo/apply.ts',
   'src/systems/ticdc/redo/meta-log.ts',
   'src/systems/ticdc/redo/writer.ts',
-  'src/systems/ticdc/undo.ts',
   'src/systems/ticdc/coordinator.ts',
   'src/systems/ticdc/sinks/tikv/sink-worker.ts',
   'src/systems/ticdc/sinks/queue/index.ts',

@@ -66,6 +66,8 @@ const listed = [
     pure: true,
   },
   { path: 'src/systems/ticdc/', may: SERVER, packages: ['sorted-btree'], pure: true },
+  // The tools of disaster recovery read and write with the parts of a capture.
+  { path: 'src/systems/recovery/', may: [...SERVER, 'src/systems/ticdc/'], pure: true },
   { path: 'src/systems/tikv/', may: [...SERVER, RAFT], packages: ['sorted-btree'], pure: true },
   // Observers point upward: the raft store offers taps and knows none of those who listen.
   {
@@ -150,6 +152,12 @@ const listed = [
   {
     path: 'src/mirror.test.ts',
     may: [BASE, SCENARIO, ENGINE, 'src/database/'],
+    packages: ['vitest', 'sql.js'],
+  },
+  // Likewise: that the SQL of an undo does its work in a real database.
+  {
+    path: 'src/undo-sql.test.ts',
+    may: [BASE, MODEL, ENGINE, 'src/database/', 'src/formats/', 'src/systems/recovery/'],
     packages: ['vitest', 'sql.js'],
   },
   // Likewise: that what the page shows of a broken rule is what the checks found.

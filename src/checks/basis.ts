@@ -1,10 +1,28 @@
 import type { TicdcConfig } from '../model/config.ts';
+import type { ChangefeedId } from '../model/ids.ts';
+import { encodeRawKey } from '../model/key.ts';
+import type { Precautions } from '../model/recovery.ts';
 import { US_PER_S } from '../model/time.ts';
 import { EffectiveWrites } from './effective-writes.ts';
 import { KeyTable } from './key-table.ts';
 
 /** With the real settings: 20 s, 10 s, 2 s, and one for the way. */
 const WATCHDOG_US = 33 * US_PER_S;
+
+/** What a document says that a changefeed shall do. Keys are user keys. */
+export interface PlannedFeed extends Precautions {
+  readonly id: ChangefeedId;
+  readonly startKey: string;
+  readonly endKey: string;
+  readonly splitKeys?: readonly string[];
+}
+
+export function feedHolds({ startKey, endKey }: PlannedFeed, key: string): boolean {
+  return (
+    (startKey === '' || encodeRawKey(key) >= encodeRawKey(startKey)) &&
+    (endKey === '' || encodeRawKey(key) < encodeRawKey(endKey))
+  );
+}
 
 /** What the checks of one run have in common, worked out once for all of them. */
 export class Basis {
@@ -13,7 +31,7 @@ export class Basis {
   /** Only grows, and a key keeps its number: copies share it. */
   readonly keys: KeyTable;
   readonly writes: EffectiveWrites;
-  /** The clusters are compared as of moments of the past. */
+  /** There are tables and a second cluster: the two may be compared as of a moment of the past. */
   readonly hasPoints: boolean;
 
   constructor(
@@ -21,6 +39,7 @@ export class Basis {
     hasPoints = true,
     keys = new KeyTable(),
     writes = new EffectiveWrites(),
+    readonly feeds: readonly PlannedFeed[] = [],
   ) {
     this.watchdogUs = watchdogUs;
     this.keys = keys;
@@ -32,11 +51,13 @@ export class Basis {
   static of(
     { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs }: TicdcConfig,
     hasPoints: boolean,
+    feeds: readonly PlannedFeed[] = [],
   ): Basis {
-    return new Basis(resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S, hasPoints);
+    const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
+    return new Basis(watchdogUs, hasPoints, new KeyTable(), new EffectiveWrites(), feeds);
   }
 
   clone(): Basis {
-    return new Basis(this.watchdogUs, this.hasPoints, this.keys, this.writes.clone());
+    return new Basis(this.watchdogUs, this.hasPoints, this.keys, this.writes.clone(), this.feeds);
   }
 }

@@ -1,10 +1,11 @@
-import type { ChangefeedId } from '../model/ids.ts';
+import type { ChangefeedId, ClusterName } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { KeyRange } from '../model/region.ts';
 import { rangeContains } from '../model/region.ts';
 import { writesToTikv } from '../model/sink-uri.ts';
 import type { EventOf, TraceEvent } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
+import { maxTs, TS_ZERO } from '../model/ts.ts';
 
 /** What a changefeed has promised to carry: the changes of these keys after `startTs`. */
 export interface Scope extends KeyRange {
@@ -16,7 +17,7 @@ export interface Scope extends KeyRange {
 /**
  * The scope of each changefeed, learned from what it does. The range is the hull of everything it subscribed,
  * so that a hole between subscriptions stays inside; the start is the smallest checkpoint it ever asked from
- * (or its first own checkpoint, as long as it has not subscribed).
+ * (or its first own checkpoint, as long as it has not subscribed). An operator who overwrites the checkpoint moves the start there.
  */
 export class ChangefeedScopes {
   static readonly kinds = [
@@ -24,6 +25,8 @@ export class ChangefeedScopes {
     'changefeed.state-changed',
     'changefeed.checkpoint',
     'cdc.subscribed',
+    'changefeed.overwritten',
+    'recovery.reversed',
   ] as const;
 
   private scopes = new Map<ChangefeedId, Scope>();
@@ -31,9 +34,13 @@ export class ChangefeedScopes {
   private removed = new Set<ChangefeedId>();
   /** They write somewhere else, and owe the downstream cluster nothing. */
   private elsewhere = new Set<ChangefeedId>();
+  /** Checkpoints that an operator has set: a subscription from before, which was still on its way, owes nothing older. */
+  private overwritten = new Map<ChangefeedId, Ts>();
+  /** The cluster that changefeeds read: the second one after a switchover. */
+  source: ClusterName = 'upstream';
   /** Grows with every change. */
   version = 0;
-  /** One was removed: what it had copied stays downstream, and nobody keeps it up to date. */
+  /** One was removed, or has skipped changes: what it had copied stays downstream, and nobody keeps it up to date. */
   leftovers = false;
 
   get(changefeed: ChangefeedId): Scope | null {
@@ -53,6 +60,8 @@ export class ChangefeedScopes {
   observe(event: TraceEvent): boolean {
     if (event.kind === 'changefeed.writes-to') this.onSink(event);
     if ('changefeed' in event && this.elsewhere.has(event.changefeed)) return false;
+    if (event.kind === 'recovery.reversed') this.onReversed();
+    if (event.kind === 'changefeed.overwritten') this.onOverwritten(event);
     if (event.kind === 'changefeed.state-changed') {
       this.onState(event);
       return false;
@@ -64,7 +73,10 @@ export class ChangefeedScopes {
       return true;
     }
     if (event.kind !== 'cdc.subscribed' || this.removed.has(event.changefeed)) return false;
-    const { startKey, endKey, checkpointTs } = event;
+    // An undo reads the second cluster, and owes it nothing.
+    if (event.capture.startsWith('tool-')) return false;
+    const { startKey, endKey } = event;
+    const checkpointTs = maxTs(event.checkpointTs, this.overwritten.get(event.changefeed) ?? TS_ZERO);
     const known = this.scopes.get(event.changefeed);
     if (known === undefined || !known.subscribed) {
       const startTs = known !== undefined && known.startTs < checkpointTs ? known.startTs : checkpointTs;
@@ -93,6 +105,8 @@ export class ChangefeedScopes {
     copy.removed = new Set(this.removed);
     copy.elsewhere = new Set(this.elsewhere);
     copy.version = this.version;
+    copy.overwritten = new Map(this.overwritten);
+    copy.source = this.source;
     copy.leftovers = this.leftovers;
     return copy;
   }
@@ -107,7 +121,24 @@ export class ChangefeedScopes {
     if (this.scopes.has(changefeed)) this.end(changefeed);
   }
 
+  /** Both clusters are equal at this moment, so nothing is left over. */
+  private onReversed(): void {
+    for (const changefeed of this.scopes.keys()) this.removed.add(changefeed);
+    this.scopes.clear();
+    this.source = 'recovery';
+    this.leftovers = false;
+    this.version++;
+  }
+
+  private onOverwritten({ changefeed, checkpoint }: EventOf<'changefeed.overwritten'>): void {
+    const known = this.scopes.get(changefeed);
+    this.overwritten.set(changefeed, checkpoint);
+    this.leftovers = true;
+    if (known !== undefined) this.set(changefeed, { ...known, startTs: checkpoint });
+  }
+
   private end(changefeed: ChangefeedId): void {
+    this.overwritten.delete(changefeed);
     this.leftovers = true;
     this.scopes.delete(changefeed);
     this.version++;

@@ -125,3 +125,12 @@ export abstract class CheckBase implements Check {
     return { check: this.id, says, region, store, at: record.at, n: record.n };
   }
 }
+
+/** Stands for a check in a run that can give it nothing to judge: it keeps nothing. */
+export class IdleCheck extends CheckBase {
+  observe(): void {}
+
+  clone(): IdleCheck {
+    return new IdleCheck(this);
+  }
+}

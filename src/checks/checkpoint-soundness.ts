@@ -57,8 +57,14 @@ class CheckpointSoundness extends CheckBase {
     } else if (event.kind === 'changefeed.checkpoint') {
       if (this.scopes.observe(event)) this.begin(event.changefeed);
       this.onCheckpoint(event, record, report);
-    } else if (event.kind === 'changefeed.writes-to') {
+    } else if (event.kind === 'changefeed.writes-to' || event.kind === 'changefeed.overwritten') {
       this.scopes.observe(event);
+    } else if (event.kind === 'recovery.reversed') {
+      this.scopes.observe(event);
+      this.due.clear();
+      [this.upstream, this.downstream] = [this.downstream, this.upstream];
+      this.carried = new NumberChunks();
+      this.scanned = new NumberChunks();
     }
   }
 
@@ -76,7 +82,7 @@ class CheckpointSoundness extends CheckBase {
 
   private onEffective(write: Proposal): void {
     const key = this.keys.idOf(write.key);
-    if (write.cluster === 'recovery') {
+    if (write.cluster !== this.scopes.source) {
       // Rows of one batch share a timestamp there; the last of a key wins.
       if (write.ts >= this.downstream.get(key)) {
         this.downstream.set(key, write.ts);

@@ -1,7 +1,9 @@
 import { hash32 } from '../base/hash.ts';
+import { encodeRawKey } from '../model/key.ts';
+import { rangeContains } from '../model/region.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { Ts } from '../model/ts.ts';
-import type { TraceRecord } from '../model/trace.ts';
+import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Difference } from '../model/words/violations/capture.ts';
 import { ChangefeedScopes, scopeHolds, wholeSpace } from './changefeed-scopes.ts';
 import type { Basis } from './basis.ts';
@@ -19,7 +21,7 @@ const INFO = {
   words:
     'Once writes have stopped and the checkpoint has passed them, the recovery cluster holds the same keys and values as upstream.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
-  kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained'],
+  kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained', 'backup.restored'],
 } as const satisfies CheckInfo;
 
 interface Early extends MortalVersion {
@@ -89,6 +91,7 @@ export class DownstreamEquality extends CheckBase {
   private counts = new Counts();
   private firstUpstreamTs = Infinity;
   private recoveryWritten = false;
+  private restored = false;
   private changes = 0;
   private cached: { readonly changes: number; readonly scopes: number; readonly result: Comparison } | null =
     null;
@@ -103,6 +106,8 @@ export class DownstreamEquality extends CheckBase {
     this.writes.observe(record, (write) => this.onEffective(write, record.at));
     this.scopes.observe(record.event);
     if (record.event.kind === 'raw.proposed') this.mortal.onProposed(record.event);
+    if (record.event.kind === 'recovery.reversed') this.onReversed();
+    if (record.event.kind === 'backup.restored') this.onRestored(record.event, record, report);
     if (record.event.kind === 'run.drained') this.onDrained(record, report);
   }
 
@@ -135,6 +140,7 @@ export class DownstreamEquality extends CheckBase {
     copy.firstUpstreamTs = this.firstUpstreamTs;
     copy.recoveryWritten = this.recoveryWritten;
     copy.changes = this.changes;
+    copy.restored = this.restored;
     copy.cached = this.cached;
     return copy;
   }
@@ -142,7 +148,7 @@ export class DownstreamEquality extends CheckBase {
   private onEffective(write: Proposal, at: number): void {
     const key = this.keys.idOf(write.key);
     const before = this.status(key);
-    if (write.cluster === 'upstream') {
+    if (write.cluster === this.scopes.source) {
       this.upstream.write(key, write.ts, write.value);
       if (write.ts < this.firstUpstreamTs) this.firstUpstreamTs = write.ts;
     } else {
@@ -174,7 +180,29 @@ export class DownstreamEquality extends CheckBase {
     }
   }
 
+  private onReversed(): void {
+    [this.upstream, this.downstream] = [this.downstream, this.upstream];
+    [this.counts.missing, this.counts.extra] = [this.counts.extra, this.counts.missing];
+  }
+
+  /** What has not changed since the backup ts, no changefeed from there will bring. */
+  private onRestored(event: EventOf<'backup.restored'>, record: TraceRecord, report: Report): void {
+    this.restored = true;
+    for (let key = 0; key < this.keys.size; key++) {
+      const name = this.keys.keyOf(key);
+      const ts = this.upstream.ts.get(key) as Ts;
+      if (this.upstream.code.get(key) === 0 || ts > event.backupTs || this.mortal.find(name, ts) !== null)
+        continue;
+      if (!rangeContains(event, encodeRawKey(name))) continue;
+      this.evaluations++;
+      if (this.status(key) !== 'equal')
+        report(this.violation(record, 0, 0, ['downstream-equality.not-restored', event.backupTs, name, ts]));
+    }
+  }
+
   private onDrained(record: TraceRecord, report: Report): void {
+    // A restore alone promises nothing of later changes.
+    if (this.restored && this.scopes.size === 0) return;
     this.forgive(record.at);
     const comparison = this.comparison();
     if (comparison === null) return;

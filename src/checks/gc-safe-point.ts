@@ -1,3 +1,4 @@
+import { clusterOf } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import { maxTs, TS_ZERO } from '../model/ts.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
@@ -14,8 +15,8 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 class GcSafePoint extends CheckBase {
-  /** Up to where the upstream cluster may have collected. */
-  private safePoint = TS_ZERO;
+  /** Up to where each cluster may have collected. */
+  private safePoints = { upstream: TS_ZERO, recovery: TS_ZERO };
 
   constructor() {
     super(INFO);
@@ -24,23 +25,24 @@ class GcSafePoint extends CheckBase {
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     const { event } = record;
     if (event.kind === 'cdc.subscribed') this.onSubscribed(event, record, report);
-    else if (event.kind === 'pd.gc-safe-point' && event.cluster === 'upstream')
-      this.safePoint = maxTs(this.safePoint, event.ts);
+    else if (event.kind === 'pd.gc-safe-point')
+      this.safePoints[event.cluster] = maxTs(this.safePoints[event.cluster], event.ts);
   }
 
   clone(): GcSafePoint {
     const copy = new GcSafePoint();
     copy.evaluations = this.evaluations;
-    copy.safePoint = this.safePoint;
+    copy.safePoints = { ...this.safePoints };
     return copy;
   }
 
   private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: Report): void {
-    if (this.safePoint === TS_ZERO) return;
+    const safePoint = this.safePoints[clusterOf(record.by)];
+    if (safePoint === TS_ZERO) return;
     this.evaluations++;
     const { store, region, changefeed, checkpointTs } = event;
-    if (checkpointTs >= this.safePoint) return;
-    const tss = [checkpointTs, this.safePoint] as const;
+    if (checkpointTs >= safePoint) return;
+    const tss = [checkpointTs, safePoint] as const;
     const says = ['gc-safe-point.collected', region, changefeed, store, ...tss] as const;
     report(this.violation(record, region, store, says));
   }

@@ -50,6 +50,8 @@ describe('the list of checks', () => {
       'downstream-equality',
       'target-completeness',
       'point-in-time',
+      'redo-coverage',
+      'watermark-order',
       'stream-content',
       'stream-epoch-order',
       'stream-upstream-first',
@@ -203,6 +205,8 @@ describe('the list of checks', () => {
       'owner-writes',
       'gc-safe-point',
       'point-in-time',
+      'redo-coverage',
+      'watermark-order',
     ];
     for (const check of checks)
       expect([check.id, check.evaluations > 0]).toEqual([

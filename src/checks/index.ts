@@ -7,6 +7,7 @@ import { checkpointSoundness } from './checkpoint-soundness.ts';
 import { commitOrder } from './commit-order.ts';
 import { downstreamEquality } from './downstream-equality.ts';
 import { ownerWrites } from './owner-writes.ts';
+import { redoCoverage } from './redo-coverage.ts';
 import { splitKeys } from './split-keys.ts';
 import { electionSafety } from './election-safety.ts';
 import { epochArithmetic } from './epoch-arithmetic.ts';
@@ -43,9 +44,12 @@ import { targetCompleteness } from './target-completeness.ts';
 import { tsoMonotonic } from './tso-monotonic.ts';
 import { tsoSingleIssuer } from './tso-single-issuer.ts';
 import { tsoWindow } from './tso-window.ts';
+import { watermarkOrder } from './watermark-order.ts';
 import { writeAvailability } from './write-availability.ts';
 
 export { Basis } from './basis.ts';
+export { NumberChunks } from './chunks.ts';
+export type { KeyTable } from './key-table.ts';
 export type {
   Check,
   CheckInfo,
@@ -102,6 +106,8 @@ export const CHECKS: readonly CheckSpec[] = [
   downstreamEquality,
   targetCompleteness,
   pointInTime,
+  redoCoverage,
+  watermarkOrder,
   ...STREAM_CHECKS,
 ];
 

@@ -11,7 +11,7 @@ const INFO = {
     'Once a newly elected owner has written the status of a changefeed to etcd, nothing that an earlier owner wrote takes effect there any more; and the checkpoint that etcd holds never goes back.',
   source: 'tiflow: pkg/orchestrator/etcd_worker.go',
   only: 'changefeeds',
-  kinds: ['owner.elected', 'changefeed.persisted'],
+  kinds: ['owner.elected', 'changefeed.persisted', 'changefeed.overwritten', 'recovery.reversed'],
 } as const satisfies CheckInfo;
 
 /** A capture's time as owner. */
@@ -38,6 +38,12 @@ class OwnerWrites extends CheckBase {
     const { event } = record;
     if (event.kind === 'owner.elected') this.elected.set(event.process, event.revision);
     else if (event.kind === 'changefeed.persisted') this.onPersisted(event, record, report);
+    else if (event.kind === 'changefeed.overwritten') this.checkpoints.delete(event.changefeed);
+    else if (event.kind === 'recovery.reversed') {
+      // Another etcd counts its revisions from the beginning.
+      this.newest = NOBODY;
+      this.revision = 0;
+    }
   }
 
   clone(): OwnerWrites {

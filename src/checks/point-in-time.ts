@@ -1,21 +1,25 @@
 import { hash32 } from '../base/hash.ts';
+import type { ChangefeedId } from '../model/ids.ts';
 import { isRecordKey } from '../model/record-key.ts';
-import { TS_MAX, type Ts } from '../model/ts.ts';
-import type { Basis } from './basis.ts';
+import { POINTS_IN_REACH } from '../model/recovery.ts';
+import type { SyncpointPair } from '../model/recovery.ts';
+import { minTs, TS_MAX, TS_ZERO, type Ts } from '../model/ts.ts';
+import type { Basis, PlannedFeed } from './basis.ts';
+import { feedHolds } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
-import { CheckBase } from './check.ts';
-import type { Proposal } from './effective-writes.ts';
-import { EffectiveWrites } from './effective-writes.ts';
+import { CheckBase, IdleCheck } from './check.ts';
+import type { Applied, Proposal } from './effective-writes.ts';
+import type { EffectiveWrites } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
 
 const INFO = {
   id: 'point-in-time',
   title: 'Equal at a point in time',
   words:
-    'At each syncpoint, and after a recovery, the tables of the downstream cluster are exactly what they were upstream at the moment that is named: every transaction up to it, and nothing later.',
+    'At each syncpoint, and after a recovery, the tables of the downstream cluster are exactly what they were upstream at the moment that is named: every transaction up to it, and nothing later. No later write changes that.',
   source: 'tiflow: cdc/syncpointstore/mysql_syncpoint_store.go',
   only: 'syncpoints or a recovery',
-  kinds: [...EffectiveWrites.kinds, 'syncpoint.written', 'redo.durable', 'recovery.ended'],
+  kinds: ['syncpoint.written', 'redo.durable', 'recovery.began', 'recovery.ended', 'recovery.reversed'],
 } as const satisfies CheckInfo;
 
 interface Version {
@@ -24,28 +28,22 @@ interface Version {
   readonly code: number;
 }
 
-/** What a cluster held, from the last point on. Lists are replaced, never changed: copies share them. */
+/** What a cluster held, as far back as a recovery can go. Lists are replaced, never changed: copies share them. */
 class Past {
   private versions = new Map<number, readonly Version[]>();
 
-  write(key: number, { ts, value }: Proposal): void {
-    const version = { ts, code: value === null ? 0 : hash32(value) + 1 };
+  /** Nobody asks for what was before `horizon` any more. */
+  write(key: number, { ts, value }: Proposal, horizon: Ts): void {
     const before = this.versions.get(key) ?? [];
-    const at = before.findIndex((each) => each.ts > ts);
-    this.versions.set(key, at < 0 ? [...before, version] : before.toSpliced(at, 0, version));
+    const at = before.findLastIndex((each) => each.ts <= ts) + 1;
+    const all = before.toSpliced(at, 0, { ts, code: value === null ? 0 : hash32(value) + 1 });
+    const old = all.findLastIndex((each) => each.ts <= horizon);
+    this.versions.set(key, old > 0 ? all.slice(old) : all);
   }
 
   /** The code that a reader at `ts` gets. */
   codeAt(key: number, ts: Ts): number {
     return this.versions.get(key)?.findLast((each) => each.ts <= ts)?.code ?? 0;
-  }
-
-  /** Nobody asks for what was before `ts` any more. */
-  forget(ts: Ts): void {
-    for (const [key, versions] of this.versions) {
-      const newest = versions.findLastIndex((each) => each.ts <= ts);
-      if (newest > 0) this.versions.set(key, versions.slice(newest));
-    }
   }
 
   clone(): Past {
@@ -55,78 +53,124 @@ class Past {
   }
 }
 
+/** Downstream at `secondaryTs` has the keys of the changefeed as upstream had them at `primaryTs`. */
+interface Claim extends SyncpointPair {
+  readonly changefeed: ChangefeedId;
+}
+
 class PointInTime extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
   private upstream = new Past();
   private downstream = new Past();
-  private pointWritten = false;
+  /** By changefeed: its newest syncpoints, and the checkpoint of its redo log. */
+  private points = new Map<ChangefeedId, readonly Claim[]>();
+  private logged = new Map<ChangefeedId, Ts>();
+  private recovering: ChangefeedId = '';
+  /** From the end of a recovery until the next one begins, or the application moves in. */
+  private recovered: Claim | null = null;
 
-  constructor({ keys, writes }: Basis) {
+  constructor(
+    { keys, writes }: Basis,
+    private feeds: readonly PlannedFeed[],
+  ) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
-    this.writes.observe(record, (write) => {
-      if (!isRecordKey(write.key)) return;
-      const past = write.cluster === 'upstream' ? this.upstream : this.downstream;
-      past.write(this.keys.idOf(write.key), write);
-    });
+    this.writes.observe(record, (write, applied) => this.onEffective(write, applied, report));
     const { event } = record;
-    if (event.kind === 'syncpoint.written') {
-      this.compare(event.primaryTs, event.secondaryTs, record, report);
-      this.pointWritten = true;
-      this.upstream.forget(event.primaryTs);
-      this.downstream.forget(event.secondaryTs);
-    } else if (event.kind === 'redo.durable') {
-      // No recovery ends before the checkpoint, unless one goes back to a syncpoint.
-      if (this.pointWritten) return;
-      this.upstream.forget(event.checkpoint);
-      this.downstream.forget(TS_MAX);
-    } else if (event.kind === 'recovery.ended') this.compare(event.claimedTs, TS_MAX, record, report);
+    switch (event.kind) {
+      case 'syncpoint.written':
+        this.points.set(
+          event.changefeed,
+          [...(this.points.get(event.changefeed) ?? []), event].slice(-POINTS_IN_REACH),
+        );
+        this.compare(event, this.records(), record, report);
+        return;
+      case 'redo.durable':
+        this.logged.set(event.changefeed, event.checkpoint);
+        return;
+      case 'recovery.began':
+        this.recovering = event.changefeed;
+        this.recovered = null;
+        return;
+      case 'recovery.ended':
+        this.recovered = { changefeed: this.recovering, primaryTs: event.claimedTs, secondaryTs: TS_MAX };
+        this.compare(this.recovered, this.records(), record, report);
+        return;
+      case 'recovery.reversed':
+        this.recovered = null;
+        this.feeds = [];
+        this.points.clear();
+    }
   }
 
   clone(basis: Basis): PointInTime {
-    const copy = new PointInTime(basis);
+    const copy = new PointInTime(basis, this.feeds);
     copy.evaluations = this.evaluations;
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
-    copy.pointWritten = this.pointWritten;
+    copy.points = new Map(this.points);
+    copy.logged = new Map(this.logged);
+    copy.recovering = this.recovering;
+    copy.recovered = this.recovered;
     return copy;
   }
 
-  private compare(primary: Ts, secondary: Ts, record: RecordFor<typeof INFO>, report: Report): void {
-    let first = -1;
-    let wrong = 0;
-    for (let key = 0; key < this.keys.size; key++) {
-      if (!isRecordKey(this.keys.keyOf(key))) continue;
-      this.evaluations++;
-      if (this.upstream.codeAt(key, primary) === this.downstream.codeAt(key, secondary)) continue;
-      wrong++;
-      if (first < 0 || this.keys.keyOf(key) < this.keys.keyOf(first)) first = key;
+  /** A write at or below the timestamp of a claim changes what that claim was checked against. */
+  private onEffective(write: Proposal, applied: Applied, report: Report): void {
+    if (!isRecordKey(write.key)) return;
+    const side = write.cluster === 'upstream' ? 'primaryTs' : 'secondaryTs';
+    (write.cluster === 'upstream' ? this.upstream : this.downstream).write(
+      this.keys.idOf(write.key),
+      write,
+      this.horizon(side),
+    );
+    for (const claim of [...this.points.values(), this.recovered ?? []].flat())
+      if (write.ts <= claim[side]) this.compare(claim, [write.key], applied, report);
+  }
+
+  /** No claim is about anything earlier. */
+  private horizon(side: keyof SyncpointPair): Ts {
+    let horizon = TS_MAX;
+    for (const { id, syncpointIntervalUs, redo } of this.feeds) {
+      if (syncpointIntervalUs !== undefined)
+        horizon = minTs(horizon, this.points.get(id)?.[0]?.[side] ?? TS_ZERO);
+      if (redo !== undefined && side === 'primaryTs')
+        horizon = minTs(horizon, this.logged.get(id) ?? TS_ZERO);
     }
-    if (wrong === 0) return;
-    const name = this.keys.keyOf(first);
-    report(this.violation(record, 0, 0, ['point-in-time.differs', primary, name, wrong - 1]));
-  }
-}
-
-/** Judges nothing, and keeps nothing, where no such moment can come. */
-class NoPoint extends CheckBase {
-  constructor() {
-    super(INFO);
+    return horizon;
   }
 
-  observe(): void {}
+  private records(): readonly string[] {
+    return Array.from({ length: this.keys.size }, (_, id) => this.keys.keyOf(id)).filter(isRecordKey);
+  }
 
-  clone(): NoPoint {
-    return new NoPoint();
+  private compare(
+    { changefeed, primaryTs, secondaryTs }: Claim,
+    keys: readonly string[],
+    where: Omit<Applied, 'store'>,
+    report: Report,
+  ): void {
+    const feed = this.feeds.find(({ id }) => id === changefeed);
+    const owed = keys.filter((key) => feed === undefined || feedHolds(feed, key));
+    this.evaluations += owed.length;
+    const [first, ...more] = owed
+      .filter(
+        (key) =>
+          this.upstream.codeAt(this.keys.idOf(key), primaryTs) !==
+          this.downstream.codeAt(this.keys.idOf(key), secondaryTs),
+      )
+      .toSorted();
+    if (first !== undefined)
+      report(this.violation(where, 0, 0, ['point-in-time.differs', primaryTs, first, more.length]));
   }
 }
 
 export const pointInTime: CheckSpec = {
   ...INFO,
-  create: (basis) => (basis.hasPoints ? new PointInTime(basis) : new NoPoint()),
+  create: (basis) => (basis.hasPoints ? new PointInTime(basis, basis.feeds) : new IdleCheck(INFO)),
 };

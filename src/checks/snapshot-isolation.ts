@@ -1,3 +1,5 @@
+import { clusterOf } from '../model/ids.ts';
+import { isSyncpointKey } from '../model/record-key.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import { TS_ZERO } from '../model/ts.ts';
@@ -39,6 +41,7 @@ const NEW_KEY: Key = { versions: [], cut: false, readTs: 0 as Ts, reader: '' };
 
 class SnapshotIsolation extends CheckBase {
   private steps = new EffectiveTxns();
+  /** By cluster and key: after a recovery or a switchover clients read the second cluster. */
   private keys = new Map<string, Key>();
 
   constructor() {
@@ -51,7 +54,7 @@ class SnapshotIsolation extends CheckBase {
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     this.steps.observe(record, (step, applied) => {
-      if (step.kind === 'txn.commit-proposed' && step.cluster === 'upstream') {
+      if (step.kind === 'txn.commit-proposed' && !isSyncpointKey(step.key)) {
         this.onCommit(step, applied, report);
       }
     });
@@ -72,7 +75,8 @@ class SnapshotIsolation extends CheckBase {
     report: Report,
   ): void {
     const { key, startTs, ts, value } = step;
-    const known = this.keys.get(key) ?? NEW_KEY;
+    const name = `${step.cluster} ${key}`;
+    const known = this.keys.get(name) ?? NEW_KEY;
     for (const other of known.versions) {
       if (other.startTs === startTs) continue;
       this.evaluations++;
@@ -90,12 +94,13 @@ class SnapshotIsolation extends CheckBase {
     const versions = [...known.versions.filter((other) => other.ts !== ts), { startTs, ts, value }];
     versions.sort((a, b) => a.ts - b.ts);
     const cut = versions.length > VERSIONS_MAX;
-    this.keys.set(key, { ...known, versions: cut ? versions.slice(1) : versions, cut: cut || known.cut });
+    this.keys.set(name, { ...known, versions: cut ? versions.slice(1) : versions, cut: cut || known.cut });
   }
 
   private onRead(event: EventOf<'txn.read'>, record: TraceRecord, report: Report): void {
     event.keys.forEach((key, i) => {
-      const known = this.keys.get(key) ?? NEW_KEY;
+      const name = `${clusterOf(event.client)} ${key}`;
+      const known = this.keys.get(name) ?? NEW_KEY;
       let seen: Version | null = null;
       for (const version of known.versions) if (version.ts <= event.startTs) seen = version;
       if (seen !== null || !known.cut) {
@@ -110,7 +115,7 @@ class SnapshotIsolation extends CheckBase {
         }
       }
       if (event.startTs > known.readTs) {
-        this.keys.set(key, { ...known, readTs: event.startTs, reader: event.client });
+        this.keys.set(name, { ...known, readTs: event.startTs, reader: event.client });
       }
     });
   }

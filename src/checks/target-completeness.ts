@@ -22,6 +22,7 @@ const INFO = {
   only: 'changefeeds that write to a queue, to object storage or to an SQL database',
   kinds: [
     'changefeed.writes-to',
+    'changefeed.overwritten',
     'cdc.subscribed',
     'cdc.sent',
     'queue.appended',
@@ -43,6 +44,8 @@ class Debt {
   scanned = new Map<string, Ts>();
   range: KeyRange | null = null;
   startTs: Ts | null = null;
+  /** An operator has set the start: older subscriptions do not lower it. */
+  overwritten = false;
 
   constructor(
     readonly sink: string,
@@ -56,6 +59,7 @@ class Debt {
     copy.there = new Map(this.there);
     copy.scanned = new Map(this.scanned);
     copy.range = this.range;
+    copy.overwritten = this.overwritten;
     copy.startTs = this.startTs;
     return copy;
   }
@@ -86,6 +90,14 @@ class TargetCompleteness extends CheckBase {
       case 'changefeed.writes-to':
         this.onCreated(event);
         return;
+      case 'changefeed.overwritten': {
+        const debt = this.debts.get(event.changefeed);
+        if (debt === undefined) return;
+        debt.startTs = event.checkpoint;
+        debt.overwritten = true;
+        debt.scanned.clear();
+        return;
+      }
       case 'cdc.subscribed':
         this.onSubscribed(event);
         return;
@@ -161,7 +173,7 @@ class TargetCompleteness extends CheckBase {
             startKey: startKey < range.startKey ? startKey : range.startKey,
             endKey: endKey === '' || range.endKey === '' ? '' : endKey > range.endKey ? endKey : range.endKey,
           };
-    if (startTs === null || checkpointTs < startTs) debt.startTs = checkpointTs;
+    if (startTs === null || (checkpointTs < startTs && !debt.overwritten)) debt.startTs = checkpointTs;
   }
 
   private onEffective({ cluster, key, ts, value }: Proposal): void {

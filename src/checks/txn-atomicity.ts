@@ -1,4 +1,6 @@
 import type { ClusterName } from '../model/ids.ts';
+import { clusterOf } from '../model/ids.ts';
+import { encodeRawKey } from '../model/key.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { Ts } from '../model/ts.ts';
@@ -15,7 +17,7 @@ const INFO = {
     'All keys of a transaction are committed at one commit ts, or none is. A transaction that its client was told is committed stays so. On the recovery cluster each commit carries upstream transactions whole.',
   source: 'Percolator paper, 2.2; tiflow: pkg/config/sink.go (transaction-atomicity)',
   only: 'transactions',
-  kinds: [...EffectiveTxns.kinds, 'txn.committed'],
+  kinds: [...EffectiveTxns.kinds, 'txn.committed', 'recovery.began', 'recovery.ended'],
 } as const satisfies CheckInfo;
 
 /** One transaction as it is seen so far. Replaced, never changed. */
@@ -37,10 +39,13 @@ class TxnAtomicity extends CheckBase {
   private steps = new EffectiveTxns();
   /** Per cluster and start ts. */
   private txns = new Map<string, Txn>();
-  /** Upstream transactions by commit ts. */
-  private byCommit = new Map<Ts, Ts>();
+  /** Start ts by cluster and commit ts. */
+  private byCommit = new Map<string, Ts>();
+  /** A flashback rolls locks back whatever became of their primaries: it takes those back, too. */
+  private inFlashback = false;
 
-  constructor() {
+  /** `cuts`: encoded keys at which a document divides a table among spans. */
+  constructor(private readonly cuts: readonly string[]) {
     super(INFO);
   }
 
@@ -53,10 +58,13 @@ class TxnAtomicity extends CheckBase {
     const { event } = record;
     if (event.kind === 'txn.committed') this.onTold(event, record, report);
     else if (event.kind === 'run.drained') this.onDrained(record, report);
+    else if (event.kind === 'recovery.began' || event.kind === 'recovery.ended')
+      this.inFlashback = event.kind === 'recovery.began' && event.way === 'flashback';
   }
 
   clone(): TxnAtomicity {
-    const copy = new TxnAtomicity();
+    const copy = new TxnAtomicity(this.cuts);
+    copy.inFlashback = this.inFlashback;
     copy.evaluations = this.evaluations;
     copy.steps = this.steps.clone();
     copy.txns = new Map(this.txns);
@@ -66,6 +74,7 @@ class TxnAtomicity extends CheckBase {
 
   private onStep(step: TxnStep, applied: Applied, report: Report): void {
     if (step.kind === 'txn.heart-beat-proposed') return;
+    if (step.kind === 'txn.rollback-proposed' && this.inFlashback) return;
     const before = this.txnOf(step.cluster, step.startTs);
     if (step.kind === 'txn.prewrite-proposed') {
       const keys = before.keys.includes(step.key) ? before.keys : [...before.keys, step.key];
@@ -94,8 +103,8 @@ class TxnAtomicity extends CheckBase {
       ? before.committed
       : [...before.committed, step.key];
     this.set({ ...before, committed, commitTs: step.ts });
-    if (step.cluster === 'upstream') this.byCommit.set(step.ts, step.startTs);
-    else if (step.sourceTs > 0) this.judgeCarried(step, applied, report);
+    this.byCommit.set(nameOf(step.cluster, step.ts), step.startTs);
+    if (step.sourceTs > 0) this.judgeCarried(step, applied, report);
   }
 
   /** Nothing of a transaction may be committed when another part of it is rolled back. */
@@ -110,21 +119,23 @@ class TxnAtomicity extends CheckBase {
     report(this.violation(applied, step.region, step.store, says));
   }
 
-  /** A transaction downstream that carries one key of an upstream transaction locks all of them. */
+  /** A transaction downstream that carries one key of an upstream transaction locks all that are in the same span. */
   private judgeCarried(step: EventOf<'txn.commit-proposed'>, applied: Applied, report: Report): void {
-    const source = this.byCommit.get(step.sourceTs);
-    const upstream = source === undefined ? undefined : this.txns.get(nameOf('upstream', source));
+    const other = step.cluster === 'upstream' ? 'recovery' : 'upstream';
+    const source = this.byCommit.get(nameOf(other, step.sourceTs));
+    const upstream = source === undefined ? undefined : this.txns.get(nameOf(other, source));
     if (upstream === undefined) return;
-    const { keys } = this.txnOf('recovery', step.startTs);
+    const { keys } = this.txnOf(step.cluster, step.startTs);
     this.evaluations++;
-    const missing = upstream.keys.find((key) => !keys.includes(key));
+    const spanOf = (key: string): number => this.cuts.filter((cut) => cut <= encodeRawKey(key)).length;
+    const missing = upstream.keys.find((key) => !keys.includes(key) && spanOf(key) === spanOf(step.key));
     if (missing === undefined) return;
     const says = ['txn-atomicity.carried-in-part', step.ts, step.key, step.sourceTs, missing] as const;
     report(this.violation(applied, step.region, step.store, says));
   }
 
   private onTold(event: EventOf<'txn.committed'>, record: TraceRecord, report: Report): void {
-    const txn = this.txnOf('upstream', event.startTs);
+    const txn = this.txnOf(clusterOf(event.client), event.startTs);
     this.evaluations++;
     this.set({ ...txn, told: true, commitTs: event.commitTs });
     const undone = txn.rolledBack[0];
@@ -174,4 +185,7 @@ function nameOf(cluster: ClusterName, startTs: Ts): string {
   return `${cluster} ${startTs}`;
 }
 
-export const txnAtomicity: CheckSpec = { ...INFO, create: () => new TxnAtomicity() };
+export const txnAtomicity: CheckSpec = {
+  ...INFO,
+  create: ({ feeds }) => new TxnAtomicity(feeds.flatMap(({ splitKeys = [] }) => splitKeys.map(encodeRawKey))),
+};

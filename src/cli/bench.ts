@@ -6,6 +6,7 @@ import { didYouMean } from '../scenario/nearest.ts';
 import type { Args } from './args.ts';
 import { RAFT_BENCHES } from './bench-raft.ts';
 import { benchOverhead } from './bench-overhead.ts';
+import { benchRecovery } from './bench-recovery.ts';
 import { benchReplication } from './bench-replication.ts';
 import { benchZones } from './bench-zones.ts';
 import { firstLightBench, largeBench, writesBench } from './bench-scenarios.ts';
@@ -43,6 +44,9 @@ const ZONES = 'zones';
 const CHECKPOINT = 'checkpoint';
 /** What going back costs: takes minutes, so it runs only when named. */
 const SEEK = 'seek';
+/** What each way of disaster recovery loses and takes, in simulated time. */
+const RECOVERY = 'recovery';
+
 export const BENCH_NAMES: readonly string[] = [
   CALIBRATION,
   ...Object.keys(BENCHES),
@@ -50,6 +54,7 @@ export const BENCH_NAMES: readonly string[] = [
   REPLICATION,
   ZONES,
   CHECKPOINT,
+  RECOVERY,
   SEEK,
 ];
 
@@ -81,6 +86,7 @@ export async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Re
   if (only === OVERHEAD) return benchOverhead(runs, args.has('--json'), io, parts);
   if (only === REPLICATION) return benchReplication(args.has('--json'), io, parts);
   if (only === CHECKPOINT) return benchCheckpoint(args.has('--json'), io, parts);
+  if (only === RECOVERY) return benchRecovery(args.has('--json'), io);
   if (only === ZONES) return benchZones(args.has('--json'), io, parts);
   const calibration = median(Array.from({ length: runs }, () => calibrate(io.now)));
   const figures: BenchFigure[] = [{ name: CALIBRATION, value: calibration, unit: 'million steps/s' }];

@@ -118,10 +118,10 @@ function downstreamText(downstream: Report['downstream'], drained: boolean): str
 
 function recoveryText({ way, rpoMs, rtoMs, lostTxns, tornTxns }: NonNullable<Report['recovery']>): string {
   const lost = `${seconds(rpoMs)} lost (RPO): ${grouped(lostTxns)} transactions gone, ${grouped(tornTxns)} torn`;
-  if (way === null) return `nothing was done; ${lost}`;
+  if (way === null) return `not recovered; ${lost}`;
   return rtoMs === null
     ? `${way} is not done`
-    : `${way} took ${seconds(rtoMs)} from the disaster on (RTO); ${lost}`;
+    : `${way} took ${seconds(rtoMs)} ${way === 'switchover' ? 'without service' : 'from the disaster on'} (RTO); ${lost}`;
 }
 
 function replicationText({

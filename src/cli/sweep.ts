@@ -101,7 +101,9 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
         `    ${link}\n`,
     );
     const often = [...deeds].sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1));
-    const counts = args.has('--nemesis') ? [often, [...paths], [...agents]].map(countsLine).join('') : '';
+    const counts = args.has('--nemesis')
+      ? [often, [...paths], [...agents]].map(countsLine).join('')
+      : countsLine([...paths]);
     await io.out(
       `${text.join('')}${counts}${done} ${done === 1 ? 'seed' : 'seeds'}, ${lines.length} ${lines.length === 1 ? 'failure' : 'failures'}\n`,
     );

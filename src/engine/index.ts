@@ -13,3 +13,4 @@ export type {
 export { shrink, type Shrunk } from './sweep/shrink.ts';
 export { violatedIn } from './sweep/exhibit.ts';
 export { runTrial, type Failure, type Trial, type TrialOptions } from './sweep/trial.ts';
+export { atOnce, Drill } from './drill/drill.ts';

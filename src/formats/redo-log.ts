@@ -16,6 +16,8 @@ export interface RedoRow {
   readonly key: string;
   /** Null: deleted. */
   readonly value: string | null;
+  /** The key was not there before. */
+  readonly inserted: boolean;
 }
 
 /** Everything up to `resolvedTs` is in the log, everything up to `checkpointTs` also downstream. */
@@ -38,6 +40,11 @@ export function metaFile(capture: CaptureId, changefeed: ChangefeedId, number: n
   return `${redoFolder(changefeed)}${capture}_default_${changefeed}_meta_${number}.meta`;
 }
 
+/** The changefeed whose log a folder holds; '' for another folder. */
+export function changefeedOfFolder(folder: string): ChangefeedId {
+  return /^redo\/([^/]+)\/$/.exec(folder)?.[1] ?? '';
+}
+
 export function isMetaFile(path: string): boolean {
   return path.endsWith('.meta');
 }
@@ -49,9 +56,7 @@ export function maxTsOf(path: string): Ts | null {
 }
 
 export function rowsText(rows: readonly RedoRow[]): string {
-  return rows
-    .map(({ commitTs, startTs, key, value }) => `${JSON.stringify({ commitTs, startTs, key, value })}\n`)
-    .join('');
+  return rows.map((row) => `${JSON.stringify(row)}\n`).join('');
 }
 
 export function readRows(text: string): readonly RedoRow[] {

@@ -84,6 +84,11 @@ function divided(change: RowChange, apart: boolean): readonly RowChange[] {
   ];
 }
 
+/** One change as one statement that may be executed twice. */
+export function repeatableStatement(row: RowChange): string {
+  return single(row, false).text;
+}
+
 function single(row: RowChange, insert: boolean): SqlStatement {
   switch (row.type) {
     case 'INSERT':

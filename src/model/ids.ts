@@ -14,3 +14,8 @@ export type CaptureId = string;
 /** Which of the two clusters a process belongs to. */
 export type ClusterName = 'upstream' | 'recovery';
 export type AzId = string;
+
+/** Stores, PD, captures and clients of the second cluster are named `r-…`. */
+export function clusterOf(process: ProcessId): ClusterName {
+  return process.startsWith('r-') ? 'recovery' : 'upstream';
+}

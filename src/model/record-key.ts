@@ -31,7 +31,7 @@ const SYNCPOINT_TABLE = 999;
 const FEEDS = 100_000;
 const POINTS = 1_000_000_000;
 
-/** The row of point `n`, counted in intervals; `feed` tells changefeeds apart. */
+/** The row of the point at `n` ms, or for 0 the index of these rows; `feed` tells changefeeds apart. */
 export function syncpointKey(feed: number, n: number): string {
   return recordKey(SYNCPOINT_TABLE, (feed % FEEDS) * POINTS + n);
 }

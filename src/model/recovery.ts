@@ -1,16 +1,58 @@
 import type { ProcessId } from './ids.ts';
+import type { Ts } from './ts.ts';
 
 /** Ways to bring a downstream cluster into a state that upstream once had, when upstream is gone. */
-export const RECOVERY_WAYS = ['undo', 'redo'] as const;
+export const RECOVERY_WAYS = ['undo', 'redo', 'flashback'] as const;
 export type RecoveryWay = (typeof RECOVERY_WAYS)[number];
 
-/** What such a tool does, in this order. */
-export type RecoveryPhase = 'find-point' | 'read-changes' | 'write-back' | 'read-log' | 'apply-log';
+/** Ways that end with a claim: the downstream cluster is what upstream was at a timestamp. */
+export type ClaimingWay = RecoveryWay | 'switchover';
+export type ToolName = RecoveryWay | 'backup' | 'restore';
+
+/** `collapse`: each key is written once. `reverse`: each transaction is taken back, the newest first. */
+export const UNDO_MODES = ['collapse', 'reverse'] as const;
+export type UndoMode = (typeof UNDO_MODES)[number];
+
+/** What a tool or the operator does meanwhile. */
+export type RecoveryPhase =
+  | 'read-changes'
+  | 'write-back'
+  | 'read-log'
+  | 'apply-log'
+  | 'lock-regions'
+  | 'rewrite'
+  | 'stop-writes'
+  | 'drain'
+  | 'reverse'
+  | 'restore-files'
+  | 'first-commit';
+
+/** `multiple`: points lie at multiples of the interval. `resolved`: wherever the resolved ts stands when one is due (tiflow#932). */
+export const SYNCPOINT_ALIGNMENTS = ['multiple', 'resolved'] as const;
+
+/** How a changefeed prepares for a disaster. */
+export interface Precautions {
+  /** Every so often the downstream cluster is made equal to upstream, and a row there says of which moments (TiCDC: sync-point-interval). */
+  readonly syncpointIntervalUs?: number;
+  /** Older rows are deleted (sync-point-retention); absent: 24 h, longer than any run. */
+  readonly syncpointRetentionUs?: number;
+  /** Absent: `multiple`. */
+  readonly syncpointAlign?: (typeof SYNCPOINT_ALIGNMENTS)[number];
+  /** Its changes also go into an object store, and nothing goes downstream that is not there yet (consistent.level = eventual). */
+  readonly redo?: RedoSpec;
+}
+
+export function hasPrecautions({ syncpointIntervalUs, redo }: Precautions): boolean {
+  return syncpointIntervalUs !== undefined || redo !== undefined;
+}
+
+/** A flashback may go to one of so many newest syncpoints: the checks keep history for them. */
+export const POINTS_IN_REACH = 8;
 
 /** A pair of timestamps that a syncpoint has left downstream. */
 export interface SyncpointPair {
-  readonly primaryTs: number;
-  readonly secondaryTs: number;
+  readonly primaryTs: Ts;
+  readonly secondaryTs: Ts;
 }
 
 export function syncpointValue({ primaryTs, secondaryTs }: SyncpointPair): string {
@@ -21,7 +63,7 @@ export function readSyncpoint(value: string): SyncpointPair | null {
   const [, primaryTs, secondaryTs] = /^primary_ts=(\d+) secondary_ts=(\d+)$/.exec(value) ?? [];
   return secondaryTs === undefined
     ? null
-    : { primaryTs: Number(primaryTs), secondaryTs: Number(secondaryTs) };
+    : { primaryTs: Number(primaryTs) as Ts, secondaryTs: Number(secondaryTs) as Ts };
 }
 
 /** How a changefeed keeps a redo log (TiCDC: consistent.flush-interval, meta-flush-interval, max-log-size). */
@@ -45,3 +87,9 @@ export const REDO_FLUSH_MIN_US = 50_000;
 
 /** The object store with the logs: it stands beside the downstream cluster, so that a disaster leaves it. */
 export const REDO_STORE: ProcessId = 's3';
+
+/** The folder that `s3://bucket/prefix` names in that store; null for another text. Parameters are refused: they carry secrets. */
+export function folderOf(storage: string): string | null {
+  const path = /^s3:\/\/([\w.-]+(?:\/[\w.-]+)*)\/?$/.exec(storage)?.[1];
+  return path === undefined ? null : `${path}/`;
+}

@@ -28,6 +28,8 @@ export interface Region {
   readonly endKey: string;
   readonly epoch: RegionEpoch;
   readonly peers: readonly Peer[];
+  /** Between the two phases of a flashback: transactions are refused (metapb.Region.is_in_flashback). */
+  readonly inFlashback?: boolean;
 }
 
 /** Half-open range of encoded keys; `endKey === ''` is +infinity. */

@@ -1,4 +1,4 @@
-import type { RecoveryWay } from './recovery.ts';
+import type { ClaimingWay } from './recovery.ts';
 import type { Ts } from './ts.ts';
 import type { StreamReport } from './streaming/rows.ts';
 
@@ -74,14 +74,16 @@ export interface Report {
 
 export interface RecoveryReport {
   /** Null: nothing was done about it. */
-  readonly way: RecoveryWay | null;
+  readonly way: ClaimingWay | 'restore' | null;
+  /** Of a switchover: when writes were told to stop. */
   readonly disasterAtMs: number;
-  /** The downstream cluster is what upstream was then. */
+  /** The downstream cluster is what upstream was then. A restored backup claims no such moment. */
   readonly claimedTs: Ts | null;
   /** How much of the newest data is missing; without a recovery since the oldest transaction that is not wholly there. */
   readonly rpoMs: number;
-  /** From the disaster until the tool was done; null while it is not. */
+  /** From the disaster until a client's transaction commits downstream, or a restore ends; null until then. */
   readonly rtoMs: number | null;
+  /** Together they last `rtoMs`. `wait`: no tool is at work. `prepare`: one finds out what it can do. */
   readonly phases: readonly { readonly name: string; readonly ms: number }[];
   /** Transactions that clients were told are committed, and of which nothing is there, or only a part. */
   readonly lostTxns: number;

@@ -4,6 +4,7 @@ import type { PdEvent } from './events/pd.ts';
 import type { ProcessEvent } from './events/process.ts';
 import type { RaftEvent } from './events/raft.ts';
 import type { RawEvent } from './events/raw.ts';
+import type { RecoveryEvent } from './events/recovery.ts';
 import type { RegionEvent } from './events/region.ts';
 import type { RunEvent } from './events/run.ts';
 import type { TargetEvent } from './events/target.ts';
@@ -33,6 +34,7 @@ export type TraceEvent =
   | TxnEvent
   | CdcEvent
   | CaptureEvent
+  | RecoveryEvent
   | TargetEvent
   | StreamEvent
   | RunEvent;

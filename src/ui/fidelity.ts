@@ -166,6 +166,30 @@ export const FIDELITY: readonly FidelityEntry[] = [
       'After RisingWave, which has checkpoints per database; the other scopes and most query policies are its past or proposals. A view is one actor that stays on its compute node. Logs carry only committed changes, tables wait for watermarks, and storage has no compactor and no cache.',
   },
   {
+    kind: 'simplified',
+    what: 'Disaster recovery',
+    words:
+      'Syncpoints, the redo log and flashback follow TiCDC and TiKV. Undo follows a proposal that never shipped. Two spans stand for two tables, and there is no DDL. Stories write a syncpoint every 2 s; TiCDC allows no less than 30 s. A flashback goes only to one of the eight newest syncpoints. Recovery times are those of ten accounts.',
+  },
+  {
+    kind: 'simplified',
+    what: 'Backup and restore',
+    words:
+      'Raw keys only, with the safe interval, the service safe point, the rate limit and the checksum of TiKV-BR. The tool reads and writes the keys itself. With the real one, stores write and ingest SST files.',
+  },
+  {
+    kind: 'simplified',
+    what: 'The end of a capture’s lease',
+    words:
+      'The owner hands the spans on at once, as in TiKV-CDC. TiCDC first waits for half the lease, and at least 5 s. The setting ticdc.captureRemoveTtlUs adds that wait.',
+  },
+  {
+    kind: 'left-out',
+    what: 'Replication in both directions',
+    words:
+      'A switchover removes the changefeed before it creates the reversed one. Two opposite changefeeds at once are refused: writes carry no source id, so each change would circle without end.',
+  },
+  {
     kind: 'left-out',
     what: 'Follower reads',
     words: 'Reads go to the leader.',
@@ -177,7 +201,7 @@ export const FIDELITY: readonly FidelityEntry[] = [
   },
   {
     kind: 'left-out',
-    what: 'Backup and log backup',
-    words: 'The recovery cluster is fed by the changefeed alone.',
+    what: 'Log backup',
+    words: 'No backup of tables, and no point-in-time restore from a log backup.',
   },
 ];

@@ -5,6 +5,7 @@ import { fail, ok } from '../base/result.ts';
 import type { Action } from '../model/command.ts';
 import type { Committed, Followed } from '../model/committed.ts';
 import type { RunCondition } from '../model/condition.ts';
+import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
 import type { EntityRef, Inspection, SeriesWindow } from '../model/frame.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ProcessId } from '../model/ids.ts';
@@ -139,6 +140,14 @@ class Client implements EngineClient {
     return this.asResult(() =>
       this.call(async (): Promise<Result<string>> => this.remote.exportTrace(format)),
     );
+  }
+
+  prospects(): Promise<readonly Prospect[] | null> {
+    return this.call(() => this.remote.prospects());
+  }
+
+  rehearse(at: SimTime, way: DrillWay): Promise<Rehearsal | null> {
+    return this.call(() => this.remote.rehearse(at, way));
   }
 
   written(): Promise<readonly WrittenFile[]> {

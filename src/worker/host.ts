@@ -7,6 +7,7 @@ import type { Prelude } from '../engine/prelude.ts';
 import type { Action } from '../model/command.ts';
 import type { Committed, Followed } from '../model/committed.ts';
 import type { RunCondition } from '../model/condition.ts';
+import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
 import type { EntityRef, Frame, Inspection, MarkRow, SeriesWindow } from '../model/frame.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ProcessId } from '../model/ids.ts';
@@ -28,6 +29,8 @@ import type {
   WrittenFile,
 } from './protocol.ts';
 import { unlessLate } from './stand-in.ts';
+
+import type { Drills } from './drills.ts';
 
 /** Items between two looks at the clock: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
@@ -60,6 +63,7 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   /** Why it could not be fetched: said with the next answer. */
   private failure: unknown = null;
   private loadedMs = 0;
+  private drills: Drills | null = null;
   /** What the run is compared with. */
   private compared: RunPrint | null = null;
 
@@ -162,6 +166,14 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     return (await this.whole()).committed(process, since);
   }
 
+  async prospects(): Promise<readonly Prospect[] | null> {
+    return (await this.drilling()).prospects();
+  }
+
+  async rehearse(at: SimTime, way: DrillWay): Promise<Rehearsal | null> {
+    return (await this.drilling()).rehearse(at, way);
+  }
+
   async report(): Promise<Report> {
     return (await this.whole()).report();
   }
@@ -186,6 +198,13 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     this.engine = built.value;
     this.prelude = null;
     return built.value;
+  }
+
+  private async drilling(): Promise<Drills> {
+    const { Drills } = await import('./drills.ts');
+    const { doc } = await this.whole();
+    if (this.drills?.doc !== doc) this.drills = new Drills(doc, () => this.engine?.doc === doc);
+    return this.drills;
   }
 
   private fetch(): Promise<CreateEngine> {

@@ -3,6 +3,7 @@ import type { TraceFilter, TraceWindow, WrittenFile } from '../engine/index.ts';
 import type { Action } from '../model/command.ts';
 import type { Committed, Followed } from '../model/committed.ts';
 import type { RunCondition } from '../model/condition.ts';
+import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
 import type { EntityRef, Frame, Inspection, MarkRow, SeriesWindow } from '../model/frame.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ProcessId } from '../model/ids.ts';
@@ -65,6 +66,10 @@ export interface EngineDoor<F = Frame, M = readonly MarkRow[]> {
   written(): Promise<readonly WrittenFile[]>;
   /** What an SQL database has executed since; null where there is none at the cursor. */
   committed(process: ProcessId, since: Followed): Promise<Committed | null>;
+  /** What a disaster would cost at each moment of the run without its own. Null: the run was changed meanwhile. */
+  prospects(): Promise<readonly Prospect[] | null>;
+  /** One way of recovery after a disaster at that moment, on a copy of the run. */
+  rehearse(at: SimTime, way: DrillWay): Promise<Rehearsal | null>;
   report(): Promise<Report>;
   /** The document as it now stands, with every command carried out: what a link must carry. */
   document(): Promise<ScenarioDoc>;

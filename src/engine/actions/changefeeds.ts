@@ -1,19 +1,24 @@
 import { must } from '../../base/assert.ts';
+import type { ActionOf } from '../../model/command.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { isRecordKey } from '../../model/record-key.ts';
+import { hasPrecautions } from '../../model/recovery.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import { serverKind } from '../../model/servers.ts';
 import { DEFAULT_SINK, parseSinkUri, serverOf, writesToTikv } from '../../model/sink-uri.ts';
+import type { Ts } from '../../model/ts.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
 import type { ChangefeedSpec as TicdcSpec, ConsoleMessage } from '../../systems/ticdc/msg.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { pdTimeUs } from '../run/watch.ts';
 import { Builder } from '../servers/builder.ts';
 import { captureActor, captures, liveCapture } from '../servers/captures.ts';
 import { pdOf } from '../servers/pd.ts';
 import { addTarget } from '../servers/targets.ts';
+import { toolsOf } from '../servers/tools.ts';
 import type { Handlers, Situation } from './handler.ts';
 import { createChangefeed, ORDER_BYTES } from './orders.ts';
 import { whyDown, whyNoCapture } from './refusals.ts';
@@ -21,8 +26,13 @@ import { whyDown, whyNoCapture } from './refusals.ts';
 /** What an operator says to the capture cluster: any capture hands it to the owner. */
 export const CHANGEFEED_HANDLERS = {
   createChangefeed: {
-    whyNot: ({ changefeed, startKey = '', endKey = '', sink }, { doc, world, standing }) => {
-      const problem = whyNoSink(sink ?? DEFAULT_SINK, doc, world);
+    whyNot: (
+      { changefeed, startKey = '', endKey = '', sink, startTs, targetTs },
+      { doc, world, standing },
+    ) => {
+      const problem =
+        whyNoSink(sink ?? DEFAULT_SINK, doc, world) ??
+        whyNoStart(startTs, targetTs, { doc, world, standing });
       if (problem !== null) return problem;
       if (standing.changefeeds.has(changefeed)) return ['no.changefeed-twice', changefeed];
       if (endKey !== '' && encodeRawKey(startKey) >= encodeRawKey(endKey))
@@ -41,22 +51,30 @@ export const CHANGEFEED_HANDLERS = {
         ...(sink === undefined ? {} : { sink }),
         ...(targetTs === undefined ? {} : { targetTs }),
       };
-      createChangefeed(spec, startTs, world);
+      const start =
+        startTs === 'backup' ? must(standing.failover?.backupTs, 'backup ts') : tsOfMoment(startTs);
+      createChangefeed(spec, start, world);
     },
   },
   pauseChangefeed: {
     whyNot: ({ changefeed }, at) =>
       whyNoFeed(changefeed, at) ??
-      (stateOf(changefeed, at.world) === 'stopped' ? ['no.changefeed-running', changefeed] : null),
+      (stateOfFeed(changefeed, at.world) === 'stopped' ? ['no.changefeed-running', changefeed] : null),
     perform: ({ changefeed }, { world }) => setChangefeed(changefeed, 'stopped', world),
   },
   resumeChangefeed: {
-    whyNot: ({ changefeed }, at) => {
+    whyNot: ({ changefeed, overwriteCheckpointTs: from }, at) => {
       const missing = whyNoFeed(changefeed, at);
       if (missing !== null) return missing;
-      return hasStopped(changefeed, at.world) ? null : ['no.changefeed-stopped', changefeed];
+      if (!hasStopped(changefeed, at.world)) return ['no.changefeed-stopped', changefeed];
+      if (from === undefined) return null;
+      if (from !== 'now' && from > pdTimeUs(at.world)) return ['no.future-checkpoint'];
+      return hasPrecautions(infoOfFeed(changefeed, at.world) ?? {}) ? ['no.overwrite', changefeed] : null;
     },
-    perform: ({ changefeed }, { world }) => setChangefeed(changefeed, 'normal', world),
+    perform: ({ changefeed, overwriteCheckpointTs: from }, { world }) => {
+      const moved = from === undefined ? {} : { checkpoint: tsOfMoment(from) };
+      send({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to: 'normal', ...moved }, world);
+    },
   },
   removeChangefeed: {
     whyNot: ({ changefeed }, at) => whyNoFeed(changefeed, at),
@@ -75,7 +93,7 @@ export const CHANGEFEED_HANDLERS = {
       if (sink === undefined && targetTs === undefined) return ['no.change'];
       if (sink === undefined) return null;
       // Its log would go on, and the cluster that it is for would not.
-      if (!writesToTikv(sink) && infoOf(changefeed, at.world)?.redo !== undefined)
+      if (!writesToTikv(sink) && hasPrecautions(infoOfFeed(changefeed, at.world) ?? {}))
         return ['no.redo-elsewhere'];
       return whyNoSink(sink, at.doc, at.world);
     },
@@ -92,7 +110,7 @@ export const CHANGEFEED_HANDLERS = {
     whyNot: ({ changefeed, by, key }, at) => {
       const missing = whyNoFeed(changefeed, at);
       if (missing !== null) return missing;
-      const target = parseSinkUri(sinkOf(changefeed, at.world));
+      const target = parseSinkUri(sinkOfFeed(changefeed, at.world));
       // TiCDC ignores the setting for them (tiflow: pkg/config/replica_config.go).
       if (target.ok && (target.value.kind === 'mysql' || target.value.kind === 's3'))
         return ['no.whole-tables', changefeed];
@@ -103,7 +121,7 @@ export const CHANGEFEED_HANDLERS = {
       return boundsFor(changefeed, by, at.world).length === 0 ? ['no.second-region', changefeed] : null;
     },
     perform: ({ changefeed, by, key }, { world }) => {
-      const before = infoOf(changefeed, world)?.splitKeys ?? [];
+      const before = infoOfFeed(changefeed, world)?.splitKeys ?? [];
       const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
       const change = { splitKeys };
       send({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, world);
@@ -131,8 +149,23 @@ function send(order: ConsoleMessage, world: World): void {
   world.inject(must(liveCapture(world), 'running capture').id, order);
 }
 
-function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'normal' | 'removed', world: World): void {
+function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'removed', world: World): void {
   send({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to }, world);
+}
+
+function tsOfMoment<Word extends string>(moment: Word | number): Word | Ts {
+  return typeof moment === 'number' ? tsOfTarget(moment) : moment;
+}
+
+function whyNoStart(
+  startTs: ActionOf['createChangefeed']['startTs'],
+  targetTs: number | undefined,
+  { world, standing }: Situation,
+): RefusalStatement | null {
+  if (startTs === 'backup' && (standing.failover?.backupTs ?? null) === null) return ['no.backup'];
+  if (typeof startTs !== 'number') return null;
+  if (startTs > pdTimeUs(world)) return ['no.future-start'];
+  return targetTs !== undefined && targetTs <= startTs ? ['no.target-before-start'] : null;
 }
 
 function whyNoFeed(changefeed: ChangefeedId, { world, standing }: Situation): RefusalStatement | null {
@@ -152,6 +185,8 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
   const target = parseSinkUri(sink);
   if (!target.ok) return ['no.sink', target.error];
   if (cluster.recovery === null && target.value.kind === 'tikv') return ['no.downstream'];
+  const restore = toolsOf(world).find(({ tool, working }) => working && tool.name === 'restore');
+  if (restore !== undefined && target.value.kind === 'tikv') return ['no.recovery-while-written', restore.id];
   const server = serverOf(target.value);
   if (server === null || !world.hasProcess(server.id)) return null;
   const { kind } = world.process(server.id);
@@ -159,12 +194,12 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
 }
 
 function hasStopped(changefeed: ChangefeedId, world: World): boolean {
-  const state = stateOf(changefeed, world);
+  const state = stateOfFeed(changefeed, world);
   return state === 'stopped' || state === 'failed';
 }
 
 /** What the captures know of the changefeed; null before they do. */
-function infoOf(changefeed: ChangefeedId, world: World): TicdcSpec | null {
+export function infoOfFeed(changefeed: ChangefeedId, world: World): TicdcSpec | null {
   for (const process of captures(world)) {
     const known = captureActor(process).changefeed(changefeed);
     if (process.health !== 'down' && known !== null) return known;
@@ -172,8 +207,8 @@ function infoOf(changefeed: ChangefeedId, world: World): TicdcSpec | null {
   return null;
 }
 
-function sinkOf(changefeed: ChangefeedId, world: World): string {
-  return infoOf(changefeed, world)?.sink ?? DEFAULT_SINK;
+export function sinkOfFeed(changefeed: ChangefeedId, world: World): string {
+  return infoOfFeed(changefeed, world)?.sink ?? DEFAULT_SINK;
 }
 
 /** Where the Regions that PD knows, and what was written to them, divide the changefeed. */
@@ -182,7 +217,7 @@ function boundsFor(
   by: 'regions' | 'written-keys' | undefined,
   world: World,
 ): readonly string[] {
-  const { startKey = '', endKey = '' } = infoOf(changefeed, world) ?? {};
+  const { startKey = '', endKey = '' } = infoOfFeed(changefeed, world) ?? {};
   const range = {
     startKey: startKey === '' ? '' : encodeRawKey(startKey),
     endKey: endKey === '' ? '' : encodeRawKey(endKey),
@@ -198,12 +233,12 @@ function boundsFor(
     }));
   const count = captures(world).filter(({ health }) => health === 'up').length;
   const bounds = (by === 'written-keys' ? boundsByWrites : boundsByRegions)(regions, count);
-  const target = parseSinkUri(sinkOf(changefeed, world));
+  const target = parseSinkUri(sinkOfFeed(changefeed, world));
   return target.ok && target.value.kind === 'tikv' ? bounds.filter((bound) => !isRecordKey(bound)) : bounds;
 }
 
 /** As the owner shows it; '' while there is none. */
-function stateOf(changefeed: ChangefeedId, world: World): string {
+export function stateOfFeed(changefeed: ChangefeedId, world: World): string {
   return ownerRows(world).find((row) => row.id === changefeed)?.state ?? '';
 }
 

@@ -1,25 +1,30 @@
+import { must } from '../../base/assert.ts';
+import type { RedoMeta } from '../../formats/redo-log.ts';
+import { changefeedOfFolder, isMetaFile, mergeMeta, readMeta } from '../../formats/redo-log.ts';
+import type { ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import { isRecordKey } from '../../model/record-key.ts';
+import { folderOf, REDO_STORE } from '../../model/recovery.ts';
 import type { RecoveryWay } from '../../model/recovery.ts';
+import { writesToTikv } from '../../model/sink-uri.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
-import { feedWithPoints, feedWithRedo, startTool } from '../servers/tools.ts';
+import { captureActor, captures } from '../servers/captures.ts';
+import { objectStoreActor } from '../servers/targets.ts';
+import {
+  feedWithPoints,
+  feedWithRedo,
+  flashbackJob,
+  SECOND_CLIENT,
+  startBr,
+  startRecovery,
+  toolsOf,
+} from '../servers/tools.ts';
 import { endsWithUpstream } from '../servers/zones.ts';
+import { infoOfFeed, sinkOfFeed, stateOfFeed } from './changefeeds.ts';
+import { beginSwitchover, idleFailover } from './failover.ts';
 import type { Handlers, Situation } from './handler.ts';
-
-/** A capture that lives on writes until its lease ends: whoever recovers has to stop it first. */
-function whoMayWrite(world: World): ProcessId | null {
-  for (const { id, kind, health } of world.allProcesses())
-    if ((kind === 'capture' || kind === 'recovery-tool') && health !== 'down') return id;
-  return null;
-}
-
-function whyNotRecover(way: RecoveryWay, { doc, world, standing }: Situation): RefusalStatement | null {
-  if (!standing.lost) return ['no.disaster'];
-  const writer = whoMayWrite(world);
-  if (writer !== null) return ['no.recovery-while-written', writer];
-  if (way === 'redo') return feedWithRedo(doc) === null ? ['no.redo'] : null;
-  return feedWithPoints(doc) === null ? ['no.syncpoints'] : null;
-}
+import { whyDown } from './refusals.ts';
 
 export const DISASTER_HANDLERS = {
   disaster: {
@@ -34,7 +39,143 @@ export const DISASTER_HANDLERS = {
     },
   },
   recover: {
-    whyNot: ({ way }, at) => whyNotRecover(way, at),
-    perform: ({ way }, { doc, world }) => startTool(way, doc, world),
+    whyNot: (action, at) => whyNotItsParameters(action) ?? whyNotRecover(action.way, at),
+    perform: (action, { doc, world, standing }) => {
+      standing.failover ??= idleFailover();
+      startRecovery(action, doc, world);
+    },
+  },
+  redoMeta: {
+    whyNot: ({ storage }, { world }) =>
+      metasIn(storage, world).length === 0 ? ['no.redo-meta', storage] : whyDown(REDO_STORE, world),
+    perform: ({ storage }, { world }) => {
+      const { checkpointTs: checkpoint, resolvedTs: resolved } = metasIn(storage, world).reduce(mergeMeta);
+      world.trace('', { kind: 'redo.meta-read', checkpoint, resolved });
+    },
+  },
+  switchover: {
+    whyNot: (_, at) => whyNotSwitchOver(at),
+    perform: (_, on) => beginSwitchover(must([...on.standing.changefeeds][0], 'changefeed'), on),
+  },
+  backup: {
+    whyNot: (action, { world, standing }) =>
+      standing.lost ? ['no.upstream-left'] : (whyNoRawRange(action) ?? whyNoSecondTool(world)),
+    perform: (action, { doc, world, standing }) => {
+      standing.failover ??= idleFailover();
+      startBr(action, doc, world);
+    },
+  },
+  restore: {
+    whyNot: (action, at) => whyNoRawRange(action) ?? whyNotRestore(at),
+    perform: (action, { doc, world }) => startBr(action, doc, world),
   },
 } satisfies Partial<Handlers>;
+
+/** They write to the first cluster, or take it for the primary one. */
+const BEFORE_SWITCHOVER: ReadonlySet<ActionKind> = new Set<ActionKind>([
+  'put',
+  'delete',
+  'cas',
+  'batchPut',
+  'batchDelete',
+  'updateChangefeed',
+  'splitSpans',
+  'disaster',
+  'switchover',
+  'backup',
+  'restore',
+]);
+
+export function whyNotSinceSwitchover(
+  kind: ActionKind,
+  { standing: { failover } }: Situation,
+): RefusalStatement | null {
+  if (failover === null || failover.switched === null) return null;
+  if (kind === 'createChangefeed') return ['no.both-directions'];
+  return BEFORE_SWITCHOVER.has(kind) || (kind === 'removeChangefeed' && failover.step !== 'idle')
+    ? ['no.after-switchover']
+    : null;
+}
+
+/** A tool that is restarted does its work again, so it needs what its command needed. Null of other processes. */
+export function whyNotToolAgain(process: ProcessId, at: Situation): RefusalStatement | null {
+  const tools = toolsOf(at.world);
+  const name = tools.find(({ id }) => id === process)?.tool.name;
+  if (name === undefined) return null;
+  if (tools.at(-1)?.id !== process) return ['no.tool-again', process];
+  return name === 'backup' ? null : name === 'restore' ? whyNotRestore(at) : whyNotRecover(name, at);
+}
+
+function whyNotItsParameters({ way, mode, tso, storage }: ActionOf['recover']): RefusalStatement | null {
+  if (mode !== undefined && way !== 'undo') return ['no.parameter-of-way', 'mode', 'undo'];
+  if (tso !== undefined && way !== 'flashback') return ['no.parameter-of-way', 'tso', 'flashback'];
+  return storage !== undefined && way !== 'redo' ? ['no.parameter-of-way', 'storage', 'redo'] : null;
+}
+
+function whyNotRecover(way: RecoveryWay, at: Situation): RefusalStatement | null {
+  const { doc, world, standing } = at;
+  if (!standing.lost) return ['no.disaster'];
+  if (!doc.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
+  if (way === 'redo' && feedWithRedo(doc) === null) return ['no.redo'];
+  if (way !== 'redo' && feedWithPoints(doc) === null) return ['no.syncpoints'];
+  const writer = whoMayWrite(at);
+  if (writer !== null) return ['no.recovery-while-written', writer];
+  if (way !== 'flashback' && flashbackJob(world) !== null) return ['no.end-of-flashback'];
+  return way === 'redo' && standing.failover?.wentBack === true ? ['no.redo-after-undo'] : null;
+}
+
+/** A capture that outlives the disaster writes until its lease ends. */
+function whoMayWrite({ world, standing }: Situation): ProcessId | null {
+  const capture = captures(world).find(
+    (process) => process.health !== 'down' && captureActor(process).mayWrite,
+  );
+  const probing = standing.failover !== null && standing.failover.step !== 'idle';
+  return capture?.id ?? toolsOf(world).find(({ working }) => working)?.id ?? (probing ? SECOND_CLIENT : null);
+}
+
+function whyNotSwitchOver({ doc, world, standing }: Situation): RefusalStatement | null {
+  if (doc.cluster.recovery === null) return ['no.downstream'];
+  if (standing.lost) return ['no.upstream-left'];
+  if (!doc.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
+  if (doc.workload.some(({ kind }) => kind !== 'bank')) return ['no.switchover-raw'];
+  const [id = '', other] = standing.changefeeds;
+  const feed = infoOfFeed(id, world);
+  const carriesAll =
+    feed?.startKey === '' &&
+    feed.endKey === '' &&
+    feed.targetTs === undefined &&
+    writesToTikv(sinkOfFeed(id, world));
+  return carriesAll && other === undefined && stateOfFeed(id, world) === 'normal'
+    ? null
+    : ['no.switchover-feed'];
+}
+
+function whyNotRestore({ doc, world, standing }: Situation): RefusalStatement | null {
+  if (doc.cluster.recovery === null) return ['no.downstream'];
+  const feed = [...standing.changefeeds].find((id) => writesToTikv(sinkOfFeed(id, world)));
+  return feed === undefined ? whyNoSecondTool(world) : ['no.restore-under-feed', feed];
+}
+
+function whyNoSecondTool(world: World): RefusalStatement | null {
+  const other = toolsOf(world).find(({ working }) => working);
+  return other === undefined ? null : ['no.second-tool', other.id];
+}
+
+function whyNoRawRange({
+  startKey = '',
+  endKey = '',
+}: ActionOf['backup' | 'restore']): RefusalStatement | null {
+  const record = [startKey, endKey].find(isRecordKey);
+  if (record !== undefined) return ['no.raw-range', record];
+  return endKey !== '' && startKey >= endKey ? ['no.key-in-range', startKey, endKey] : null;
+}
+
+function metasIn(storage: string, world: World): readonly RedoMeta[] {
+  const folder = folderOf(storage) ?? '';
+  if (!world.hasProcess(REDO_STORE) || changefeedOfFolder(folder) === '') return [];
+  const store = objectStoreActor(world.process(REDO_STORE));
+  return store
+    .paths(folder)
+    .filter(isMetaFile)
+    .map((path) => readMeta(store.bodyOf(path) ?? ''));
+}

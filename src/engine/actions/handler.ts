@@ -6,6 +6,7 @@ import type { FaultStatement } from '../../model/words/faults.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
+import type { Failover } from './failover.ts';
 import type { RollingRestart } from './rolling-restart.ts';
 
 /** A fault that holds until it is healed. */
@@ -24,6 +25,8 @@ export interface Standing {
   rolling: RollingRestart | null;
   /** The upstream cluster is gone for good. */
   lost: boolean;
+  /** Null until somebody backs up, recovers or switches over. */
+  failover: Failover | null;
 }
 
 /** What decides whether an action is possible. */

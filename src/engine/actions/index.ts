@@ -4,7 +4,7 @@ import type { ActionStatement } from '../../model/actions/index.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { CHANGEFEED_HANDLERS } from './changefeeds.ts';
-import { DISASTER_HANDLERS } from './disasters.ts';
+import { DISASTER_HANDLERS, whyNotSinceSwitchover } from './disasters.ts';
 import { ELECTION_HANDLERS } from './elections.ts';
 import { FAULT_HANDLERS } from './faults.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
@@ -33,7 +33,7 @@ const HANDLERS: Handlers = {
 
 /** Why `action` cannot be carried out now; null when it can. */
 export function impossible(action: Action, at: Situation): RefusalStatement | null {
-  return judged(action.do, action, at);
+  return whyNotSinceSwitchover(action.do, at) ?? judged(action.do, action, at);
 }
 
 /** What a possible action does, with the names of what it meets in `world`. */

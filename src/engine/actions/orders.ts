@@ -3,7 +3,7 @@ import type { RegionId } from '../../model/ids.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { AdminRequest, Order, Step } from '../../systems/pd/msg.ts';
-import { tsOfTarget } from '../../systems/ticdc/index.ts';
+import { specOfFeed } from '../../systems/ticdc/index.ts';
 import type { CreateChangefeed } from '../../systems/ticdc/msg.ts';
 import { liveCapture } from '../servers/captures.ts';
 import { pdLeader } from '../servers/pd.ts';
@@ -19,24 +19,14 @@ export function askPd(region: RegionId, step: Step | Order, world: World): void 
 }
 
 export function createChangefeed(
-  spec: Pick<
-    ChangefeedSpec,
-    'id' | 'startKey' | 'endKey' | 'spans' | 'sink' | 'targetTs' | 'syncpointIntervalUs' | 'redo'
-  >,
+  spec: Omit<ChangefeedSpec, 'atUs'>,
   startTs: CreateChangefeed['spec']['startTs'],
   world: World,
 ): void {
-  const { id, startKey, endKey, spans, sink, targetTs, syncpointIntervalUs, redo } = spec;
   const order: CreateChangefeed = {
     kind: 'ticdc.create-changefeed',
     bytes: ORDER_BYTES,
-    spec: {
-      ...{ id, startKey, endKey, spans, startTs },
-      ...(sink === undefined ? {} : { sink }),
-      ...(targetTs === undefined ? {} : { targetTs: tsOfTarget(targetTs) }),
-      ...(syncpointIntervalUs === undefined ? {} : { syncpointIntervalUs }),
-      ...(redo === undefined ? {} : { redo }),
-    },
+    spec: specOfFeed(spec, startTs),
   };
   world.inject(must(liveCapture(world), 'running capture').id, order);
 }

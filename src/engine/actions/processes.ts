@@ -3,6 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { hasDisk } from '../servers/stores.ts';
 import { endsWithUpstream, processesToKill, processesToRestart } from '../servers/zones.ts';
+import { whyNotToolAgain } from './disasters.ts';
 import type { Handlers, Situation } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
 
@@ -19,6 +20,7 @@ export const PROCESS_HANDLERS = {
       whyNoProcess(process, world) ??
       (healthOf(process, world) === 'down' ? null : ['no.process-runs', process]) ??
       (standing.lost && endsWithUpstream(world.process(process), doc) ? ['no.upstream', process] : null) ??
+      whyNotToolAgain(process, { doc, world, standing }) ??
       (hasDisk(world.process(process)) ? null : ['no.disk', process]),
     perform: ({ process }, { world }) => world.restart(process),
   },
@@ -56,7 +58,8 @@ export const PROCESS_HANDLERS = {
 
 /** What a disaster took does not come back with the power. */
 function comingBack(az: AzId, { doc, world, standing }: Situation): readonly Process[] {
-  const down = processesToRestart(az, world);
+  // Nor does a tool: somebody has to start it.
+  const down = processesToRestart(az, world).filter(({ kind }) => kind !== 'recovery-tool');
   return standing.lost ? down.filter((process) => !endsWithUpstream(process, doc)) : down;
 }
 

@@ -1,16 +1,20 @@
 import type { Action } from '../../model/command.ts';
+import type { ProcessId } from '../../model/ids.ts';
 import type { World } from '../../sim/world.ts';
+import { cdcOwner } from '../servers/captures.ts';
 import { pdLeader } from '../servers/pd.ts';
 
-/** Stands for a process in an action: who leads PD differs from seed to seed. */
-const PD_LEADER = 'pd-leader';
+/** Names that stand for a process in an action: who has the role differs from seed to seed. */
+const ROLES = new Map<unknown, (world: World) => ProcessId | undefined>([
+  ['pd-leader', pdLeader],
+  ['cdc-owner', cdcOwner],
+]);
 
 /** The action with the process that has the role now. */
 export function withRolesFilled(action: Action, world: World): Action {
-  if ('process' in action && action.process === PD_LEADER) return { ...action, process: pdLeader(world) };
-  if (action.do !== 'fault' || !Object.values(action.with).includes(PD_LEADER)) return action;
-  const params = Object.entries(action.with).map(
-    ([name, value]) => [name, value === PD_LEADER ? pdLeader(world) : value] as const,
-  );
+  const filled = <T>(value: T) => ROLES.get(value)?.(world) ?? value;
+  if ('process' in action && ROLES.has(action.process)) return { ...action, process: filled(action.process) };
+  if (action.do !== 'fault' || !Object.values(action.with).some((value) => ROLES.has(value))) return action;
+  const params = Object.entries(action.with).map(([name, value]) => [name, filled(value)] as const);
   return { ...action, with: Object.fromEntries(params) };
 }

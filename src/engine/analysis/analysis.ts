@@ -3,6 +3,7 @@ import type { Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { describe } from '../../model/describe.ts';
 import type { MarkRow } from '../../model/frame.ts';
+import { hasPrecautions } from '../../model/recovery.ts';
 import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -14,7 +15,9 @@ import { Beats } from '../run/beats.ts';
 import { paceOf } from '../../scenario/document/pace.ts';
 import { Alerts } from '../metrics/alerts.ts';
 import { Collector } from '../metrics/collector.ts';
+import { feedWithPoints } from '../servers/tools.ts';
 import { Heat } from './heat.ts';
+import { Ledger } from './ledger.ts';
 import { Losses } from './losses.ts';
 import { Judges } from './judges.ts';
 import { Freshness } from './freshness.ts';
@@ -74,7 +77,9 @@ export class Analysis {
     const hasStreams = doc.cluster.streaming !== undefined;
     this.streams = from?.streams?.clone() ?? (hasStreams ? new streaming.StreamStats(doc) : null);
     const wanted = checks ?? (hasStreams ? undefined : WITHOUT_STREAMING);
-    this.judges = from?.judges.clone() ?? Judges.of(Basis.of(doc.config.ticdc, hasPoints(doc)), wanted);
+    this.judges =
+      from?.judges.clone() ??
+      Judges.of(Basis.of(doc.config.ticdc, hasPoints(doc), doc.cluster.changefeeds), wanted);
     this.beats = from?.beats.clone() ?? new Beats(doc.beats);
     this.series = from?.series.clone() ?? new Series();
     this.heat = from?.heat.clone() ?? new Heat();
@@ -83,7 +88,8 @@ export class Analysis {
     this.collector = from?.collector.clone() ?? new Collector();
     this.alerts = from?.alerts.clone() ?? new Alerts(paceOf(doc.config).factor);
     this.freshness = from?.freshness.clone() ?? new Freshness(doc.cluster.stores.map(({ az }) => az));
-    this.losses = from?.losses.clone() ?? new Losses(hasPoints(doc));
+    this.losses =
+      from?.losses.clone() ?? new Losses(new Ledger(this.judges.basis.keys), feedWithPoints(doc)?.id ?? null);
     this.writes = from?.writes.clone() ?? new WriteTracker();
     this.uncarried = new Map(from?.uncarried);
     this.checkpoints = new Map(from?.checkpoints);
@@ -253,6 +259,13 @@ export class Analysis {
       case 'capture.gone':
       case 'capture.session-lost':
       case 'ts.flush-failed':
+      case 'recovery.refused':
+      case 'recovery.failed':
+      case 'recovery.ended':
+      case 'recovery.served':
+      case 'redo.meta-read':
+      case 'backup.ended':
+      case 'backup.restored':
       case 'changefeed.state-changed':
         this.incident(at, event);
     }
@@ -276,6 +289,7 @@ export class Analysis {
 /** Actions that break a process or mend it; every other one is an operator's command. */
 const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
   kill: 'fault',
+  disaster: 'fault',
   pause: 'fault',
   failActor: 'fault',
   failUpload: 'fault',
@@ -283,10 +297,11 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
   restart: 'heal',
   resume: 'heal',
 };
-/** A moment will come at which the clusters are compared as of the past. */
-function hasPoints({ cluster }: ScenarioDoc): boolean {
-  return cluster.changefeeds.some(
-    ({ syncpointIntervalUs, redo }) => syncpointIntervalUs !== undefined || redo !== undefined,
+/** A moment may come at which the tables of both clusters are compared as of the past. */
+function hasPoints({ cluster, workload }: ScenarioDoc): boolean {
+  return (
+    cluster.recovery !== null &&
+    (workload.some(({ kind }) => kind === 'bank') || cluster.changefeeds.some(hasPrecautions))
   );
 }
 

@@ -15,7 +15,7 @@ type Readers = readonly [usual: readonly Check[], withWrites: readonly Check[]];
 
 /** The checks of a run and what they found. Each is shown the records that it reads, and any while it waits. */
 export class Judges {
-  private readonly basis: Basis;
+  readonly basis: Basis;
   private readonly checks: readonly Check[];
   private readonly readers = new Map<TraceKind, Readers>();
   /** The few that can wait at all. */

@@ -1,16 +1,13 @@
+import type { DataLoss, MissingTxn } from '../../model/drill.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { POINTS_IN_REACH } from '../../model/recovery.ts';
 import type { RecoveryReport } from '../../model/report.ts';
-import type { RecoveryWay } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
-import { physicalMs } from '../../model/ts.ts';
+import { physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-
-/** A transaction that clients were told is committed, and how many of its rows have come downstream. */
-interface Committed {
-  readonly rows: number;
-  readonly arrived: number;
-}
+import type { Ledger } from './ledger.ts';
 
 interface Phase {
   readonly name: string;
@@ -19,106 +16,117 @@ interface Phase {
 
 /** What a disaster costs: which transactions are gone or torn, how old the state is that one gets back, and how long that takes. */
 export class Losses {
-  /** Those that are not wholly downstream yet, by commit ts. */
-  private under = new Map<Ts, Committed>();
-  /** Commit timestamps since the last syncpoint, or else since the checkpoint of the redo log: a recovery may end before them. */
-  private sincePoint: Ts[] = [];
-  private pointWritten = false;
-  private disasterAt = -1;
-  private lost = 0;
-  private torn = 0;
-  /** The oldest commit that is missing. */
-  private oldest: Ts | null = null;
-  private way: RecoveryWay | null = null;
+  /** The newest syncpoints that an undo or a flashback can go to. */
+  private points: readonly Ts[] = [];
+  private way: RecoveryReport['way'] = null;
   private claimedTs: Ts | null = null;
+  /** The first begins with the disaster. */
   private phases: readonly Phase[] = [];
-  private endedAt = -1;
+  private ended = false;
+  private servedAt: SimTime | null = null;
 
-  constructor(private readonly hasPoints: boolean) {}
+  /** `rewindable`: the changefeed with syncpoints, if there is one. */
+  constructor(
+    readonly ledger: Ledger,
+    private readonly rewindable: ChangefeedId | null,
+  ) {}
 
   observe(at: SimTime, event: TraceEvent): void {
-    switch (event.kind) {
-      case 'txn.committed':
-        if (this.disasterAt >= 0) return;
-        this.under.set(event.commitTs, { rows: event.keys.length, arrived: 0 });
-        if (this.hasPoints) this.sincePoint.push(event.commitTs);
-        return;
-      case 'sink.wrote': {
-        const known = this.under.get(event.ts);
-        if (known === undefined) return;
-        if (known.arrived + 1 >= known.rows) this.under.delete(event.ts);
-        else this.under.set(event.ts, { ...known, arrived: known.arrived + 1 });
-        return;
-      }
-      case 'redo.durable':
-        if (!this.pointWritten) this.sincePoint = this.sincePoint.filter((ts) => ts > event.checkpoint);
-        return;
-      case 'syncpoint.written':
-        this.pointWritten = true;
-        this.sincePoint = this.sincePoint.filter((ts) => ts > event.primaryTs);
-        return;
-      case 'command.applied':
-        if (event.action === 'disaster') this.onDisaster(at);
-        return;
-      case 'recovery.began':
-        this.way = event.way;
-        this.claimedTs = event.claimedTs;
-        this.phases = [];
-        return;
-      case 'recovery.phase':
-        this.phases = [...this.phases, { name: event.phase, at }];
-        return;
-      case 'recovery.ended':
-        this.endedAt = at;
-        this.torn = 0;
-        this.lost = this.sincePoint.filter((ts) => ts > event.claimedTs).length;
-        return;
-      default:
-    }
+    // What is written after a switchover is no part of its bill.
+    if (this.way !== 'switchover' || !this.ended)
+      this.ledger.observe(event, this.rewindable === null ? TS_MAX : (this.points[0] ?? TS_ZERO));
+    if (event.kind === 'syncpoint.written' && event.changefeed === this.rewindable)
+      this.points = [...this.points, event.primaryTs].slice(-POINTS_IN_REACH);
+    if (event.kind === 'command.applied' && (event.action === 'disaster' || event.action === 'switchover')) {
+      this.way = event.action === 'switchover' ? 'switchover' : null;
+      this.enter('wait', at);
+    } else if (this.phases.length > 0) this.follow(at, event);
   }
 
   /** Null before a disaster. `equal`: nothing was found to differ after a recovery. */
   report(now: SimTime, equal: boolean): RecoveryReport | null {
-    const { disasterAt, endedAt, claimedTs, way, phases } = this;
-    if (disasterAt < 0) return null;
-    const reached = claimedTs ?? this.oldest;
-    const disasterAtMs = disasterAt / US_PER_MS;
-    const over = endedAt < 0 ? now : endedAt;
+    const { servedAt, claimedTs, way, phases, ended } = this;
+    const disasterAt = phases[0]?.at;
+    if (disasterAt === undefined) return null;
+    const over = servedAt ?? now;
+    // Between the last write of a switchover and its timestamp there is nothing to lose.
+    const { rpoMs, lostTxns, tornTxns } = dataLossOf(
+      this.ledger.missing(),
+      disasterAt,
+      way === 'switchover' ? null : claimedTs,
+    );
     return {
-      ...{ way, disasterAtMs, claimedTs },
-      rpoMs: reached === null ? 0 : Math.max(0, disasterAtMs - physicalMs(reached)),
-      rtoMs: endedAt < 0 ? null : (endedAt - disasterAt) / US_PER_MS,
-      phases: phases.map(({ name, at }, i) => ({
-        name,
-        ms: ((phases[i + 1]?.at ?? over) - at) / US_PER_MS,
-      })),
-      ...{ lostTxns: this.lost, tornTxns: this.torn },
-      equal: endedAt < 0 ? null : equal,
+      ...{ way, disasterAtMs: disasterAt / US_PER_MS, claimedTs, rpoMs },
+      rtoMs: servedAt === null ? null : (servedAt - disasterAt) / US_PER_MS,
+      phases: phases
+        .map(({ name, at }, i) => ({
+          name,
+          ms: (Math.min(over, phases[i + 1]?.at ?? over) - at) / US_PER_MS,
+        }))
+        .filter(({ ms }) => ms > 0),
+      ...{ lostTxns, tornTxns, equal: ended ? equal : null },
     };
   }
 
   clone(): Losses {
-    const copy = new Losses(this.hasPoints);
-    copy.under = new Map(this.under);
-    copy.sincePoint = this.sincePoint.slice();
-    copy.pointWritten = this.pointWritten;
-    copy.disasterAt = this.disasterAt;
-    copy.lost = this.lost;
-    copy.torn = this.torn;
-    copy.oldest = this.oldest;
+    const copy = new Losses(this.ledger.clone(), this.rewindable);
+    copy.points = this.points;
     copy.way = this.way;
     copy.claimedTs = this.claimedTs;
     copy.phases = this.phases;
-    copy.endedAt = this.endedAt;
+    copy.ended = this.ended;
+    copy.servedAt = this.servedAt;
     return copy;
   }
 
-  private onDisaster(at: SimTime): void {
-    this.disasterAt = at;
-    for (const [ts, { arrived }] of this.under) {
-      if (arrived === 0) this.lost++;
-      else this.torn++;
-      if (this.oldest === null || ts < this.oldest) this.oldest = ts;
+  private follow(at: SimTime, event: TraceEvent): void {
+    switch (event.kind) {
+      case 'process.started':
+      case 'process.crashed':
+        if (event.process.startsWith('tool-'))
+          this.enter(event.kind === 'process.started' ? 'prepare' : 'wait', at);
+        return;
+      case 'recovery.began':
+        this.begin(event.way, event.claimedTs);
+        return;
+      case 'recovery.phase':
+        if (event.phase === 'restore-files') this.begin('restore', null);
+        this.enter(event.phase, at);
+        return;
+      case 'recovery.ended':
+        this.ended = true;
+        return;
+      case 'backup.restored':
+      case 'recovery.served':
+        this.way ??= 'restore';
+        this.servedAt = at;
+        this.enter('wait', at);
+        return;
+      case 'recovery.refused':
+      case 'recovery.failed':
+        this.enter('wait', at);
     }
   }
+
+  private begin(way: RecoveryReport['way'], claimedTs: Ts | null): void {
+    this.way = way;
+    this.claimedTs = claimedTs;
+    this.ended = false;
+    this.servedAt = null;
+  }
+
+  private enter(name: string, at: SimTime): void {
+    if (this.phases.at(-1)?.name !== name) this.phases = [...this.phases, { name, at }];
+  }
+}
+
+/** Without a claimed timestamp the loss begins at the oldest transaction that is not wholly there. */
+export function dataLossOf(missing: readonly MissingTxn[], at: SimTime, claimedTs: Ts | null): DataLoss {
+  const reached = claimedTs ?? missing[0]?.ts;
+  const lostTxns = missing.filter((txn) => txn.missing.length === txn.keys.length).length;
+  return {
+    rpoMs: reached === undefined ? 0 : Math.max(0, at / US_PER_MS - physicalMs(reached)),
+    lostTxns,
+    tornTxns: missing.length - lostTxns,
+  };
 }

@@ -3,6 +3,7 @@ import { createStatements } from '../../formats/sql.ts';
 import type { World } from '../../sim/world.ts';
 import type { WrittenFile } from '../api.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
+import { undoSqlOf } from '../servers/tools.ts';
 
 /**
  * Everything that changefeeds wrote, to be taken along: `{server}/{topic}/{partition}.jsonl` with a message a line, files under the
@@ -31,6 +32,8 @@ export function writtenIn(world: World): readonly WrittenFile[] {
       const lines = [...createStatements(), ...txns.flat()].map((statement) => `${statement};\n`);
       files.push({ path: `${process.id}/statements.sql`, text: lines.join('') });
     }
+    const undo = undoSqlOf(process);
+    if (undo !== '') files.push({ path: `${process.id}/undo.sql`, text: undo });
     if (process.kind === 'object-store') {
       const store = objectStoreActor(process);
       for (const path of store.paths())

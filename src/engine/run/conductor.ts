@@ -2,8 +2,11 @@ import { Rng } from '../../base/rng.ts';
 import type { Action } from '../../model/command.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
 import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
+import type { Failover } from '../actions/failover.ts';
+import { advanceFailover, followFailover } from '../actions/failover.ts';
 import { withRolesFilled } from '../actions/roles.ts';
 import type { Refusal } from '../api.ts';
 import { fromTheStart, liveCapture } from '../servers/captures.ts';
@@ -26,7 +29,7 @@ interface Awaited {
 }
 
 /**
- * What the document wants to happen, and when: changefeeds, churn, a rolling restart, commands, in this order at one moment. It acts
+ * What the document wants to happen, and when: changefeeds, churn, a rolling restart, a failover, commands, in this order at one moment. It acts
  * from outside the world, after everything inside that is due at that moment.
  */
 export class Conductor implements Standing {
@@ -37,6 +40,7 @@ export class Conductor implements Standing {
   changefeeds: ReadonlySet<ChangefeedId>;
   rolling: RollingRestart | null = null;
   lost = false;
+  failover: Failover | null = null;
   private awaited: readonly Awaited[];
   private churns: Churn[];
 
@@ -48,6 +52,7 @@ export class Conductor implements Standing {
       this.changefeeds = from.changefeeds;
       this.rolling = from.rolling;
       this.lost = from.lost;
+      this.failover = from.failover;
       this.awaited = from.awaited;
       this.churns = from.churns.map((churn) => churn.clone());
       return;
@@ -67,11 +72,19 @@ export class Conductor implements Standing {
     for (const { dueAt } of this.awaited) if (dueAt < next) next = dueAt;
     for (const churn of this.churns) if (churn.nextAt < next) next = churn.nextAt;
     if (this.rolling !== null && this.rolling.nextAt < next) next = this.rolling.nextAt;
+    if (this.failover !== null && this.failover.nextAt < next) next = this.failover.nextAt;
     return next;
   }
 
-  /** Called with each record: true when a moment that a changefeed counts from has come just now. */
-  follow(progress: Progress, now: SimTime): boolean {
+  /** Called with each record: true when it has made something due. */
+  follow(progress: Progress, record: TraceRecord): boolean {
+    const { failover } = this;
+    if (failover !== null) this.failover = followFailover(failover, record);
+    return this.followWorkloads(progress, record.at) || this.failover !== failover;
+  }
+
+  /** True when a moment that a changefeed counts from has come just now. */
+  private followWorkloads(progress: Progress, now: SimTime): boolean {
     let found = false;
     for (const { spec, dueAt } of this.awaited)
       if (dueAt === Infinity && hasCome(spec, progress)) found = true;
@@ -100,6 +113,13 @@ export class Conductor implements Standing {
     const { rolling } = this;
     if (rolling !== null && rolling.nextAt <= now) {
       this.rolling = world.external(() => roll(rolling, doc, world));
+      return;
+    }
+    const { failover } = this;
+    if (failover !== null && failover.nextAt <= now) {
+      this.failover = world.external(() =>
+        advanceFailover(failover, { doc, world, standing: this, progress }, progress),
+      );
       return;
     }
     const command = doc.commands[this.executed];

@@ -79,6 +79,10 @@ export class Progress {
           this.finished = new Map();
         }
         return false;
+      case 'recovery.reversed':
+        // The workloads go on in the second cluster.
+        this.finished = new Map();
+        return false;
       case 'workload.finished':
         this.finished.set(event.workload, event.ts);
         return this.drainsNow();
@@ -102,6 +106,17 @@ export class Progress {
       default:
         return false;
     }
+  }
+
+  checkpointOf(changefeed: ChangefeedId): Ts {
+    return this.checkpoints.get(changefeed) ?? TS_ZERO;
+  }
+
+  /** Above all that the workloads wrote; null while one of them runs. */
+  endOfWrites(doc: ScenarioDoc): Ts | null {
+    return this.finished.size < doc.workload.length
+      ? null
+      : [...this.finished.values()].reduce(maxTs, this.newestWrite);
   }
 
   get drained(): boolean {

@@ -154,7 +154,7 @@ export class Run {
       world.trace('', { kind: 'run.drained' });
       if (doc.stopWhenDrained) this.end('ended');
     }
-    if (this.conductor.follow(watch.progress, record.at)) world.stopRequested = true;
+    if (this.conductor.follow(watch.progress, record)) world.stopRequested = true;
   }
 
   private end(state: RunState): void {

@@ -60,6 +60,7 @@ export class Watch {
     this.beats.observe(record);
     if (event.kind === 'changefeed.checkpoint')
       this.positions.set(event.changefeed, { checkpoint: event.checkpoint, resolved: event.resolved });
+    if (event.kind === 'recovery.reversed') this.positions.clear();
     if (event.kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
     return this.progress.observe(event);
   }

@@ -42,7 +42,7 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
   if (recovery !== null) {
     addCluster(builder, 'recovery', recoveryStores(recovery.stores, recovery.az), {
       pdAzs: [recovery.az],
-      splitKeys: [],
+      splitKeys: recovery.splitKeys ?? [],
       replicas: recovery.replicas,
       firstRegionId: firstRecoveryRegion(doc),
       firstPeerId: FIRST_RECOVERY_PEER,

@@ -38,8 +38,10 @@ export function addCaptures(builder: Builder): void {
   });
 }
 
+/** Those that read the primary cluster: after a switchover, those of the second one. */
 export function captures(world: World): Process[] {
-  return [...world.allProcesses()].filter((process) => process.kind === 'capture');
+  const all = [...world.allProcesses()].filter((process) => process.kind === 'capture');
+  return all.filter(({ cluster }) => cluster === all.at(-1)?.cluster);
 }
 
 /** A capture that can take an order, null when none can. */
@@ -68,4 +70,9 @@ export function captureRows(world: World): CaptureRow[] {
       eventsPerS: 0,
     };
   });
+}
+
+/** The running capture that is the owner, if one is. */
+export function cdcOwner(world: World): ProcessId | undefined {
+  return captures(world).find((process) => process.health === 'up' && captureActor(process).isOwner)?.id;
 }

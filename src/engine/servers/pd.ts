@@ -22,7 +22,9 @@ export interface PdStart {
 }
 
 export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): void {
-  const { config, rules } = builder.doc;
+  const { config: common, rules } = builder.doc;
+  const gcLifeTimeUs = cluster === 'recovery' ? builder.doc.cluster.recovery?.gcLifeTimeUs : undefined;
+  const config = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
   const { firstRegionId, firstPeerId } = start;
   const members = membersOf(cluster, builder.doc);
   const hasEtcd = cluster === 'upstream' && builder.doc.cluster.etcd === null;

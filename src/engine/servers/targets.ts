@@ -46,7 +46,7 @@ export function addTarget(sink: string, builder: Builder): void {
     builder.add(consumer, 'consumer', 'recovery', az, new ConsumerActor(server, topic));
 }
 
-function addObjectStore(id: ProcessId, builder: Builder): void {
+export function addObjectStore(id: ProcessId, builder: Builder): void {
   const { recovery, clientAz } = builder.doc.cluster;
   if (!builder.world.hasProcess(id))
     builder.add(id, 'object-store', 'recovery', recovery?.az ?? clientAz, new ObjectStoreActor());

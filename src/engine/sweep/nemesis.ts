@@ -45,6 +45,10 @@ const APART: readonly string[] = [
   ...Object.keys(STREAM_ACTIONS),
   'disaster',
   'recover',
+  'redoMeta',
+  'switchover',
+  'backup',
+  'restore',
 ];
 
 const SURVIVABLE = FAULTS.filter(({ breaksPromises }) => breaksPromises !== true);

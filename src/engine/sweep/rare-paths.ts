@@ -1,3 +1,4 @@
+import { REDO_STORE } from '../../model/recovery.ts';
 import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -18,11 +19,17 @@ function path<K extends TraceKind>(
 }
 
 /** Those that a run of this document can take. */
-function pathsOf({ cluster }: ScenarioDoc): readonly Path[] {
+function pathsOf(doc: ScenarioDoc): readonly Path[] {
+  const { cluster } = doc;
   const targets = cluster.changefeeds.flatMap(({ sink }) => {
     const target = sink === undefined ? null : parseSinkUri(sink);
     return (target?.ok === true ? serverOf(target.value)?.id : null) ?? [];
   });
+  // The sink that writes transactions to a second cluster retries without end.
+  const neverGivesUp =
+    cluster.recovery !== null &&
+    cluster.changefeeds.every(({ sink }) => sink === undefined) &&
+    doc.workload.every(({ kind }) => kind === 'bank');
   return [
     path('store crashed', 'process.crashed', ({ process }) => process.startsWith('store-')),
     path('PD crashed', 'process.crashed', ({ process }) => process.startsWith('pd-')),
@@ -34,9 +41,18 @@ function pathsOf({ cluster }: ScenarioDoc): readonly Path[] {
       : [
           path('capture crashed', 'process.crashed', ({ process }) => process.startsWith('capture-')),
           path('capture lost its lease', 'capture.session-lost'),
-          path('sink gave up', 'changefeed.state-changed', ({ reason }) => reason[0] === 'feed.sink-failed'),
+          ...(neverGivesUp
+            ? []
+            : [
+                path(
+                  'sink gave up',
+                  'changefeed.state-changed',
+                  ({ reason }) => reason[0] === 'feed.sink-failed',
+                ),
+              ]),
         ]),
     ...(cluster.streaming ?? []).flatMap(streamPaths),
+    ...recoveryPaths(doc),
     ...[...new Set(targets)].map((id) =>
       path(`${id} crashed`, 'process.crashed', ({ process }) => process === id),
     ),
@@ -63,13 +79,44 @@ function streamPaths({ id, scope }: StreamingSpec): readonly Path[] {
   }));
 }
 
+function recoveryPaths({ cluster: { changefeeds } }: ScenarioDoc): readonly Path[] {
+  return [
+    ...(changefeeds.some(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined)
+      ? [
+          path('syncpoint written', 'syncpoint.written'),
+          path('syncpoint came to a second owner', 'syncpoint.repeated'),
+        ]
+      : []),
+    ...(changefeeds.some(({ redo }) => redo !== undefined)
+      ? [
+          path('redo store crashed', 'process.crashed', ({ process }) => process === REDO_STORE),
+          path('redo file deleted', 'storage.deleted', (event) => event.path.endsWith('.log')),
+        ]
+      : []),
+  ];
+}
+
+/** What the document's own commands are to reach: a recovery that never ends violates no check. */
+function goalsOf({ commands }: ScenarioDoc): readonly Path[] {
+  const has = (...kinds: readonly string[]): boolean =>
+    commands.some((command) => kinds.includes(command.do));
+  return [
+    ...(has('recover', 'switchover')
+      ? [path('recovered and compared', 'recovery.ended'), path('service back', 'recovery.served')]
+      : []),
+    ...(has('restore')
+      ? [path('backup restored', 'backup.restored'), path('drained and compared', 'run.drained')]
+      : []),
+  ];
+}
+
 /** Counts what trouble leads to. What never came up stands there with 0: a sweep proves nothing about it. */
 export class RarePaths {
   readonly tally: Record<string, number> = {};
   private readonly byKind = new Map<TraceKind, readonly Path[]>();
 
-  constructor(doc: ScenarioDoc) {
-    for (const each of pathsOf(doc)) {
+  constructor(doc: ScenarioDoc, nemesis = true) {
+    for (const each of [...(nemesis ? pathsOf(doc) : []), ...goalsOf(doc)]) {
       this.tally[each.name] = 0;
       this.byKind.set(each.kind, [...(this.byKind.get(each.kind) ?? []), each]);
     }

@@ -41,7 +41,7 @@ export interface Trial {
   readonly deeds: Readonly<Record<string, number>>;
   /** Under the nemesis, where replicas pass entries on: what became of those; else empty. */
   readonly agents: Tally;
-  /** Under the nemesis: how often its trouble led where a calm run never goes. */
+  /** How often the nemesis led where a calm run never goes, and a recovery came to its end. */
   readonly paths: Tally;
   /** Commands that were not possible, as text. */
   readonly refused: readonly string[];
@@ -74,8 +74,8 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
   if (!built.ok) return built;
   const engine = built.value;
   const nemesis = options.nemesis ? new Nemesis(doc) : null;
-  const paths = new RarePaths(doc);
-  if (options.nemesis) engine.onRecord = ({ event }) => paths.observe(event);
+  const paths = new RarePaths(doc, options.nemesis);
+  engine.onRecord = ({ event }) => paths.observe(event);
   let failure: Failure | null = null;
   try {
     if (nemesis !== null) trouble(engine, nemesis);
@@ -109,7 +109,7 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
       nemesis === null || doc.config.replication.mode === 'leader'
         ? {}
         : agentTally(nemesis.toAgents, engine.report().replication),
-    paths: options.nemesis ? paths.tally : {},
+    paths: paths.tally,
     refused: engine.refusals.map(formatTimed),
     fingerprint: engine.fingerprint,
   });

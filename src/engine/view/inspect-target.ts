@@ -2,6 +2,7 @@ import type { InspectionFact } from '../../model/frame.ts';
 import type { Process } from '../../sim/process.ts';
 import { TABLES } from '../../model/table-row.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
+import { undoSqlOf } from '../servers/tools.ts';
 import { fact } from './inspection.ts';
 
 /** Messages of a partition that are shown: the newest ones. */
@@ -44,6 +45,14 @@ export function sqlServerFacts(process: Process): InspectionFact[] {
       .map(({ id, cells }) => fact(name, id, cells.slice(1).join(', '))),
   );
   return [...txns, ...rows];
+}
+
+/** The first transactions of an undo, as SQL. */
+export function undoFacts(process: Process): InspectionFact[] {
+  const txns = undoSqlOf(process)
+    .split('BEGIN;\n')
+    .slice(1, 1 + SHOWN_MAX);
+  return txns.map((statements, i) => fact('transactions', `${i + 1}`, printable(statements)));
 }
 
 /** Lengths of frames and the like are no letters; lines stay lines. */

@@ -18,7 +18,7 @@ import { captureActor } from '../servers/captures.ts';
 import { clientActor } from '../servers/clients.ts';
 import { etcdRow } from '../servers/etcd.ts';
 import { etcdInside, pdOf } from '../servers/pd.ts';
-import { brokerFacts, objectStoreFacts, sqlServerFacts } from './inspect-target.ts';
+import { brokerFacts, objectStoreFacts, sqlServerFacts, undoFacts } from './inspect-target.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
@@ -128,6 +128,8 @@ function serverFacts(process: Process, run: Run): InspectionFact[] {
     ];
   }
   switch (process.kind) {
+    case 'recovery-tool':
+      return undoFacts(process);
     case 'pd': {
       const row = pdOf(world, process.id).view();
       return [

@@ -1,6 +1,6 @@
 import type { ChangefeedId, ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+import { action, choiceParam, momentParam, optional, param, rangeParam } from './declaration.ts';
 
 /** What an operator says to the owner of the capture cluster, as TiCDC's console and its API do. */
 
@@ -27,9 +27,9 @@ export const CHANGEFEED_ACTIONS = {
         param('boundary', 'first key behind the range; the end of the key space when omitted'),
       ),
       startTs: optional(
-        choiceParam(
-          ['now', 'beginning'],
-          'the changes from when on; now when omitted. From the beginning fails once garbage collection has begun',
+        momentParam(
+          ['now', 'beginning', 'backup'],
+          'the changes from when on: now (when omitted), beginning, backup (the backup ts of the newest one) or a past moment such as 5s. It fails where garbage collection has passed that',
         ),
       ),
       sink: optional(
@@ -53,7 +53,15 @@ export const CHANGEFEED_ACTIONS = {
   }),
   resumeChangefeed: action({
     words: 'Let a stopped changefeed go on from its checkpoint.',
-    params: { changefeed: CHANGEFEED },
+    params: {
+      changefeed: CHANGEFEED,
+      overwriteCheckpointTs: optional(
+        momentParam(
+          ['now'],
+          'goes on from there instead: now or a past moment such as 5s. A later one skips changes, an earlier one repeats them',
+        ),
+      ),
+    },
     says: ({ changefeed }) => ['do.resume-changefeed', changefeed],
     example: 'resumeChangefeed changefeed=cf-1',
     source: SOURCE,

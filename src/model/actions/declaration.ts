@@ -26,6 +26,10 @@ export interface ValueTypes {
   readonly number: number;
   /** µs, or a duration such as `50ms`. */
   readonly duration: number;
+  /** A moment of the run, written as a duration, or one of the choices. */
+  readonly moment: number | string;
+  /** `s3://bucket/prefix` */
+  readonly storage: string;
   /** A kind of the catalogue of faults. */
   readonly fault: string;
   /** Whatever that fault takes. */
@@ -51,7 +55,7 @@ export interface Param<
 
 const base = { optional: false, min: 0, max: 0, choices: [] } as const;
 
-export function param<V extends Exclude<ValueKind, 'number' | 'duration' | 'choice'>>(
+export function param<V extends Exclude<ValueKind, 'number' | 'duration' | 'choice' | 'moment'>>(
   type: V,
   words: string,
 ): Param<V, false, never> {
@@ -74,6 +78,13 @@ export function choiceParam<const Choice extends string>(
   return { ...base, type: 'choice', words, choices };
 }
 
+export function momentParam<const Choice extends string>(
+  choices: readonly Choice[],
+  words: string,
+): Param<'moment', false, Choice> {
+  return { ...base, type: 'moment', words, choices };
+}
+
 export function optional<V extends ValueKind, Choice extends string>(
   given: Param<V, false, Choice>,
 ): Param<V, true, Choice> {
@@ -83,7 +94,11 @@ export function optional<V extends ValueKind, Choice extends string>(
 /** One for each field of the action, in the order in which they are written. */
 export type Params = Readonly<Record<string, Param>>;
 
-type ValueOf<P extends Param> = P['type'] extends 'choice' ? P['choices'][number] : ValueTypes[P['type']];
+type ValueOf<P extends Param> = P['type'] extends 'choice'
+  ? P['choices'][number]
+  : P['type'] extends 'moment'
+    ? P['choices'][number] | number
+    : ValueTypes[P['type']];
 
 type OptionalIn<P extends Params> = {
   [Field in keyof P]: P[Field]['optional'] extends true ? Field : never;

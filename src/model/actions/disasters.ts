@@ -1,7 +1,19 @@
-import { RECOVERY_WAYS } from '../recovery.ts';
+import { RECOVERY_WAYS, UNDO_MODES } from '../recovery.ts';
 import type { RecoveryWay } from '../recovery.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam } from './declaration.ts';
+import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+
+const STORAGE = param('storage', 'a folder of the object store, such as s3://backup/monday');
+const BR = {
+  storage: STORAGE,
+  startKey: optional(param('boundary', 'first key; the start of the key space when omitted')),
+  endKey: optional(param('boundary', 'first key behind the range; the end of the key space when omitted')),
+  ratelimit: optional(rangeParam('number', 1, 10_000, 'MiB a second at most')),
+  checksum: optional(
+    choiceParam(['yes', 'no'], 'compares files and cluster at the end; writes meanwhile make them differ'),
+  ),
+};
+const HOUR_US = 3_600_000_000;
 
 /** The loss of the whole upstream cluster, and what is done with the downstream one then. */
 export const DISASTER_ACTIONS = {
@@ -17,21 +29,86 @@ export const DISASTER_ACTIONS = {
     params: {
       way: choiceParam(
         RECOVERY_WAYS,
-        'undo: back to the last syncpoint, by the change log of the downstream cluster; redo: forward to the end of the redo log',
+        'undo: back to the last syncpoint, by the change log of the downstream cluster; redo: forward to the end of the redo log; flashback: back to a syncpoint, by the old versions in the stores',
       ),
+      mode: optional(
+        choiceParam(
+          UNDO_MODES,
+          'of undo. collapse (when omitted): each key once; reverse: each transaction, the newest first',
+        ),
+      ),
+      tso: optional(
+        rangeParam(
+          'number',
+          1,
+          999_999_999_999_999,
+          'of flashback: the secondary_ts of a syncpoint; that of the newest when omitted',
+        ),
+      ),
+      storage: optional(param('storage', 'of redo: where the log is, such as s3://redo/cf-1')),
     },
     says: ({ way }) => ['do.recover', way],
     example: 'recover way=undo',
     source: 'tiflow#2352',
   }),
+  redoMeta: action({
+    words: 'Read how far a redo log reaches.',
+    params: { storage: STORAGE },
+    says: ({ storage }) => ['do.redo-meta', storage],
+    example: 'redoMeta storage=s3://redo/cf-1',
+    source: 'tiflow: pkg/cmd/redo/meta.go',
+  }),
+  switchover: action({
+    words:
+      'Move the application to the second cluster as planned: stop writes, wait for the checkpoint, reverse the changefeed.',
+    params: {},
+    says: () => ['do.switchover'],
+    example: 'switchover',
+    source: 'tiflow: cdc/api/v2/changefeed.go',
+  }),
+  backup: action({
+    words: 'Copy the raw keys of the upstream cluster into the object store, Region by Region.',
+    params: {
+      ...BR,
+      safeInterval: optional(
+        rangeParam('duration', 0, HOUR_US, 'the backup ts is so much before now; 1 min when omitted'),
+      ),
+      gcttl: optional(
+        rangeParam(
+          'duration',
+          1_000,
+          HOUR_US,
+          'so long PD keeps the changes after the backup ts; 5 min when omitted',
+        ),
+      ),
+    },
+    says: ({ storage }) => ['do.backup', storage],
+    example: 'backup storage=s3://backup/monday',
+    source: 'migration: br/pkg/task/backup_raw.go',
+  }),
+  restore: action({
+    words: 'Write a backup of raw keys into the second cluster.',
+    params: BR,
+    says: ({ storage }) => ['do.restore', storage],
+    example: 'restore storage=s3://backup/monday',
+    source: 'migration: br/pkg/task/restore_raw.go',
+  }),
 };
 
 export type DisasterActionSentences = {
   'do.disaster': [];
+  'do.switchover': [];
+  'do.redo-meta': [storage: string];
+  'do.backup': [storage: string];
+  'do.restore': [storage: string];
   'do.recover': [way: RecoveryWay];
 };
 
 export const disasterActionWords: WordsFor<DisasterActionSentences> = {
   'do.disaster': 'lose the upstream cluster for good',
+  'do.switchover': 'switch over to the second cluster',
+  'do.redo-meta': (storage) => `read how far the redo log in ${storage} reaches`,
+  'do.backup': (storage) => `back raw keys up into ${storage}`,
+  'do.restore': (storage) => `restore the backup in ${storage}`,
   'do.recover': (way) => `recover the downstream cluster (${way})`,
 };

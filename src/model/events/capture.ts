@@ -1,8 +1,7 @@
 import type { CaptureId, ChangefeedId, ProcessId, RegionId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
-import type { RecoveryPhase, RecoveryWay } from '../recovery.ts';
 import type { Held } from '../words/held.ts';
-import type { FeedStateReason, RecoveryRefusal } from '../words/servers.ts';
+import type { FeedStateReason } from '../words/servers.ts';
 
 export type SpanState = 'Absent' | 'Prepare' | 'Commit' | 'Replicating' | 'Removing';
 
@@ -68,15 +67,8 @@ export type CaptureEvent =
       /** What holds it, the outermost first. */
       heldBy: readonly Held[];
     }
-  /** A tool brings the downstream cluster back to what upstream was at `claimedTs`. */
-  | { kind: 'recovery.began'; process: ProcessId; way: RecoveryWay; claimedTs: Ts }
-  | { kind: 'recovery.phase'; process: ProcessId; phase: RecoveryPhase; keys: number }
-  | { kind: 'recovery.refused'; process: ProcessId; way: RecoveryWay; reason: RecoveryRefusal }
-  | { kind: 'recovery.ended'; process: ProcessId; way: RecoveryWay; claimedTs: Ts }
-  /** Downstream has a row that says so: at `secondaryTs` it is what upstream was at `primaryTs`. */
-  | { kind: 'syncpoint.written'; changefeed: ChangefeedId; primaryTs: Ts; secondaryTs: Ts }
-  /** The redo log has every change up to `resolved`. Those up to `checkpoint` are downstream, and nobody needs them there. */
-  | { kind: 'redo.durable'; changefeed: ChangefeedId; checkpoint: Ts; resolved: Ts }
+  /** An operator has set the checkpoint: nothing is promised of changes up to it. */
+  | { kind: 'changefeed.overwritten'; changefeed: ChangefeedId; checkpoint: Ts }
   /** Created with a sink that is not the downstream TiKV cluster. */
   | { kind: 'changefeed.writes-to'; changefeed: ChangefeedId; sink: string }
   /** etcd holds this of the changefeed from its `revision` on; `fresh`: it held nothing before. `process` wrote it. */

@@ -34,6 +34,8 @@ export type TargetEvent =
       keys: readonly string[];
       tss: readonly Ts[];
     }
+  /** Only of the store that holds redo logs: a check must know which of their files are left. */
+  | { kind: 'storage.deleted'; process: ProcessId; path: string }
   | {
       kind: 'storage.put';
       process: ProcessId;

@@ -11,6 +11,11 @@ export const TICDC = {
    * hiccup.
    */
   sessionTtlUs: rhythm(10 * US_PER_S, 3 * US_PER_S),
+  /**
+   * The owner leaves the spans of a capture alone for this long after its lease has ended. TiKV-CDC does not wait; TiCDC waits half a
+   * session TTL, at least 5 s (tiflow: pkg/orchestrator/reactor_state.go).
+   */
+  captureRemoveTtlUs: time(0),
   /** TiKV-CDC: owner-flush-interval 200 ms, processor-flush-interval 100 ms. */
   ownerTickUs: rhythm(200 * US_PER_MS),
   processorTickUs: rhythm(100 * US_PER_MS),

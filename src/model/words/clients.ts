@@ -72,6 +72,7 @@ type RowSentences = {
 /** What a transaction of the bank is to do. */
 export type PurposeSentences = {
   'bank.open': [];
+  'bank.probe': [];
   'bank.add-up': [];
   'bank.move': [amount: number, from: number, to: number];
 };
@@ -149,6 +150,7 @@ export const clientWords: WordsFor<ClientSentences> = {
   'row.pair': (key, value) => `${key}: ${JSON.stringify(value)}`,
   'row.key': (key) => key,
 
+  'bank.probe': 'read all accounts and write one back unchanged',
   'bank.open': 'open the accounts',
   'bank.add-up': 'add all accounts up',
   'bank.move': (amount, from, to) => `move ${amount} from account ${from} to account ${to}`,

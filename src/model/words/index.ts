@@ -17,6 +17,8 @@ import type { RestSentences } from './rests.ts';
 import { serverWords } from './servers.ts';
 import type { ServerSentences } from './servers.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
+import type { ToolSentences } from './tools.ts';
+import { toolWords } from './tools.ts';
 import { violationWords } from './violations/index.ts';
 import type { ViolationSentences } from './violations/index.ts';
 import { workloadWords } from './workloads.ts';
@@ -36,6 +38,7 @@ export type Sentences = HeldSentences &
   ExpectationSentences &
   RestSentences &
   ServerSentences &
+  ToolSentences &
   ClientSentences &
   StreamSentences &
   WorkloadSentences &
@@ -53,6 +56,7 @@ export const english: WordsFor<Sentences> = {
   ...refusalWords,
   ...restWords,
   ...serverWords,
+  ...toolWords,
   ...clientWords,
   ...streamWords,
   ...workloadWords,

@@ -51,6 +51,25 @@ export type RefusalSentences = {
   'no.recovery-while-written': [writer: ProcessId];
   'no.syncpoints': [];
   'no.redo': [];
+  'no.redo-meta': [storage: string];
+  'no.redo-after-undo': [];
+  'no.end-of-flashback': [];
+  'no.parameter-of-way': [parameter: string, way: string];
+  'no.tables': [];
+  'no.upstream-left': [];
+  'no.switchover-feed': [];
+  'no.switchover-raw': [];
+  'no.after-switchover': [];
+  'no.both-directions': [];
+  'no.second-tool': [tool: ProcessId];
+  'no.tool-again': [tool: ProcessId];
+  'no.raw-range': [key: string];
+  'no.restore-under-feed': [changefeed: ChangefeedId];
+  'no.backup': [];
+  'no.future-start': [];
+  'no.future-checkpoint': [];
+  'no.overwrite': [changefeed: ChangefeedId];
+  'no.target-before-start': [];
   'no.redo-elsewhere': [];
   'no.rolling-twice': [];
   'no.recovery-twice': [];
@@ -162,7 +181,32 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.disaster-twice': 'the upstream cluster is lost already',
   'no.recovery-while-written': (writer) =>
     `${writer} may still write to the downstream cluster: stop it first`,
-  'no.redo-elsewhere': 'the changefeed has a redo log, which is for tikv:// only',
+  'no.redo-elsewhere': 'the changefeed has a redo log or syncpoints, which are for the second cluster only',
+  'no.redo-meta': (storage) => `ErrRedoMetaFileNotFound: there is no meta file of a redo log in ${storage}`,
+  'no.redo-after-undo':
+    'the downstream cluster was taken back to a syncpoint, and the redo log may begin later than that',
+  'no.end-of-flashback': 'a flashback has begun and cannot be cancelled: run it again first',
+  'no.parameter-of-way': (parameter, way) => `${parameter} is a parameter of way=${way} only`,
+  'no.tables': 'this is for tables, and no workload writes any: raw keys have “backup” and “restore”',
+  'no.upstream-left': 'the upstream cluster is lost, and this needs it alive',
+  'no.switchover-feed':
+    'a switchover needs exactly one changefeed, which runs without an end and carries all keys to the second cluster',
+  'no.switchover-raw': 'only the bank can move to the second cluster, and another workload writes raw keys',
+  'no.after-switchover': 'not possible once a switchover has begun: the first cluster is the standby',
+  'no.both-directions':
+    'after a switchover only the reversed changefeed runs: writes carry no source id (BDR mode), so two directions would copy each change back and forth',
+  'no.second-tool': (tool) => `${tool} is still at work: one backup or restore at a time`,
+  'no.tool-again': (tool) => `${tool} has been superseded: give its command again`,
+  'no.raw-range': (key) => `expected a raw key, got the record ${key} of a table`,
+  'no.restore-under-feed': (changefeed) =>
+    `${changefeed} fills the second cluster: a restore would put older values over its newer ones`,
+  'no.backup': 'no backup has finished',
+  'no.future-start': 'the start-ts must be smaller than current TSO',
+  'no.future-checkpoint':
+    'ErrCliCheckpointTsIsInFuture: the overwrite-checkpoint-ts must be smaller than current TSO',
+  'no.overwrite': (changefeed) =>
+    `${changefeed} has syncpoints or a redo log: from another checkpoint they would name states that upstream never had`,
+  'no.target-before-start': 'ErrTargetTsBeforeStartTs: the changefeed would end before it starts',
   'no.redo': 'no changefeed has a redo log: give one “redo”',
   'no.syncpoints': 'no changefeed writes syncpoints: give one syncpointIntervalUs',
   'no.disk': (process) => `the disk of ${process} is lost: add a new store, and take this one out of service`,

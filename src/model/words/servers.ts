@@ -67,19 +67,11 @@ export type FeedStateSentences = {
   'feed.checkpoint-too-old': [gcTtlUs: number];
 };
 
-/** Why a tool of disaster recovery does nothing. */
-export type RecoveryRefusalSentences = {
-  'tool.no-syncpoint': [];
-  'tool.no-redo-log': [];
-  'tool.no-store': [];
-};
-
 export type Loss = StatementOf<LossSentences>;
 export type PeerGone = StatementOf<PeerGoneSentences>;
 export type StepDown = StatementOf<StepDownSentences>;
 export type NoTimestamp = StatementOf<NoTimestampSentences>;
 export type SinkError = StatementOf<SinkErrorSentences>;
-export type RecoveryRefusal = StatementOf<RecoveryRefusalSentences>;
 export type FeedStateReason = StatementOf<FeedStateSentences>;
 
 export type ServerSentences = LossSentences &
@@ -87,7 +79,6 @@ export type ServerSentences = LossSentences &
   StepDownSentences &
   NoTimestampSentences &
   SinkErrorSentences &
-  RecoveryRefusalSentences &
   FeedStateSentences;
 
 export const serverWords: WordsFor<ServerSentences> = {
@@ -120,10 +111,6 @@ export const serverWords: WordsFor<ServerSentences> = {
 
   'sink.no-answer': 'the downstream does not answer',
   'sink.error': (name) => name,
-
-  'tool.no-syncpoint': 'no syncpoint was written downstream',
-  'tool.no-redo-log': 'ErrRedoMetaFileNotFound: there is no meta file of a redo log',
-  'tool.no-store': 'the object store with the redo log does not answer',
 
   'feed.created': 'created',
   'feed.starts-over': 'starts over',

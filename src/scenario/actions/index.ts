@@ -52,6 +52,8 @@ const LISTED_AS: Readonly<Record<ValueKind, ActionParam['type']>> = {
   seconds: 'text',
   number: 'number',
   duration: 'duration',
+  moment: 'duration',
+  storage: 'text',
   fault: 'fault',
   faultParams: 'fault-params',
 };

@@ -3,6 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Action, TimedCommand } from '../../model/command.ts';
 import { parseDuration, US_PER_S } from '../../model/time.ts';
+import { isCommandLine, readCommandLine } from './command-lines.ts';
 import { ACTION_SHAPES } from './shapes.ts';
 import type { ActionParam } from './index.ts';
 import { ACTIONS, actionSpec } from './index.ts';
@@ -32,6 +33,10 @@ export function parseAction(source: string): Result<Action> {
 }
 
 function readAction(source: string): Result<Action> {
+  if (isCommandLine(source)) {
+    const fields = readCommandLine(source);
+    return fields.ok ? parseActionObject(fields.value) : fields;
+  }
   const tokens = tokenize(source);
   return tokens.ok ? fromTokens(tokens.value) : tokens;
 }
@@ -63,7 +68,10 @@ function readTimed(source: string): Result<TimedCommand> {
       `at: expected a moment such as 5s or 300ms, at most ${LIMITS.untilUs / US_PER_S}s, got ${JSON.stringify(moment.value)}`,
     );
   }
-  const action = fromTokens(tokens.value.filter((token) => token.name !== 'at'));
+  const line = source.replace(/(?:^|\s)at=\S+/, '');
+  const action = isCommandLine(line)
+    ? readAction(line)
+    : fromTokens(tokens.value.filter((token) => token.name !== 'at'));
   return action.ok ? ok({ at, action: action.value }) : action;
 }
 

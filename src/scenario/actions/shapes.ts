@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Action, ActionKind } from '../../model/command.ts';
-import { parseDuration, US_PER_S } from '../../model/time.ts';
+import { folderOf } from '../../model/recovery.ts';
+import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { LIMITS } from '../document/limits.ts';
 import {
   boundary,
@@ -90,6 +91,20 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   seconds: () => seconds,
   number: ({ min, max }) => whole(min, max),
   duration: ({ min, max }) => time(min, max),
+  moment: ({ choices }) =>
+    scalar<string | number>(`${choices.join(', ')} or a moment such as 5s`, (input) => {
+      const us = v.safeParse(time(US_PER_MS), input);
+      return us.success ? us.output : choices.find((choice) => choice === input);
+    }),
+  // What was given is not repeated: it may hold a secret.
+  storage: () =>
+    v.pipe(
+      text(),
+      v.rawCheck(({ dataset, addIssue }) => {
+        if (dataset.typed && folderOf(dataset.value) === null)
+          addIssue({ message: 'expected s3://bucket/prefix without parameters, since links are shared' });
+      }),
+    ),
   fault: () => name,
   faultParams: () => faultParams,
 };

@@ -1,7 +1,7 @@
 import type { Action } from '../../model/command.ts';
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
+import type { Precautions } from '../../model/recovery.ts';
 import type { TraceKind } from '../../model/trace.ts';
-import type { RedoSpec } from '../../model/recovery.ts';
 import type { WorkloadSpec } from '../workloads/index.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 
@@ -56,14 +56,22 @@ export interface ClusterSpec {
   /** Client processes, each with routes of its own; workloads are dealt to them in turn. */
   readonly clients: number;
   /** Recovery cluster; its ids start at 101 (stores) and 1001 (Regions). Null: no capture downstream. */
-  readonly recovery: { readonly stores: number; readonly replicas: number; readonly az: string } | null;
+  readonly recovery: {
+    readonly stores: number;
+    readonly replicas: number;
+    readonly az: string;
+    /** User keys at which its first Regions are divided; absent: it begins with one. */
+    readonly splitKeys?: readonly string[];
+    /** How long it keeps replaced versions; absent: `config.pd.gcLifeTimeUs`, as upstream. */
+    readonly gcLifeTimeUs?: number;
+  } | null;
   /** Changefeeds; `atUs` 0 means from the start. `spans`: how many spans its range is divided into. */
   readonly changefeeds: readonly ChangefeedSpec[];
   /** Streaming databases that read the topics of changefeeds; absent when there are none. */
   readonly streaming?: readonly StreamingSpec[];
 }
 
-export interface ChangefeedSpec {
+export interface ChangefeedSpec extends Precautions {
   readonly id: string;
   readonly atUs: number;
   readonly startKey: string;
@@ -79,10 +87,8 @@ export interface ChangefeedSpec {
   readonly sink?: string;
   /** A moment of PD's clock, µs: once everything up to it has arrived, the changefeed is finished. Absent: it goes on. */
   readonly targetTs?: number;
-  /** Every so often the downstream cluster is made equal to upstream, and a row there says of which moments (TiCDC: sync-point-interval). */
-  readonly syncpointIntervalUs?: number;
-  /** Its changes also go into an object store, and nothing goes downstream that is not there yet (TiCDC: consistent.level = eventual). */
-  readonly redo?: RedoSpec;
+  /** User keys at which its spans are divided as well. Each span writes its part of a transaction by itself, as each table does in TiCDC. */
+  readonly splitKeys?: readonly string[];
 }
 
 export type { WorkloadSpec };

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { SystemConfig } from '../../model/config.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
 import type { Setting, SettingKind } from '../../model/settings/setting.ts';
-import { REDO_DEFAULTS, REDO_FLUSH_MIN_US } from '../../model/recovery.ts';
+import { REDO_DEFAULTS, REDO_FLUSH_MIN_US, SYNCPOINT_ALIGNMENTS } from '../../model/recovery.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { ACTION_KINDS } from '../../model/actions/index.ts';
 import { fieldsOf } from '../actions/shapes.ts';
@@ -78,7 +78,10 @@ const changefeed = section({
   after: v.exactOptional(oneOf(['first-puts', 'workload'])),
   sink: v.exactOptional(text()),
   targetTs: v.exactOptional(time()),
+  splitKeys: v.exactOptional(list(key, LIMITS.spans)),
   syncpointIntervalUs: v.exactOptional(time(US_PER_S)),
+  syncpointRetentionUs: v.exactOptional(time(US_PER_S)),
+  syncpointAlign: v.exactOptional(oneOf(SYNCPOINT_ALIGNMENTS)),
   redo: v.exactOptional(
     section({
       flushUs: or(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.flushUs),
@@ -107,6 +110,8 @@ const cluster = section({
         stores: or(whole(1, LIMITS.stores), 1),
         replicas: or(whole(1, LIMITS.replicas), 1),
         az: name,
+        splitKeys: v.exactOptional(list(key, LIMITS.spans)),
+        gcLifeTimeUs: v.exactOptional(time(US_PER_S)),
       }),
     ),
     c.recovery,

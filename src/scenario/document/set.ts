@@ -68,9 +68,11 @@ function assign(root: MutableObject, assignment: string): string | null {
   return null;
 }
 
-/** Optional fields exist only in these lists; the schema judges them. */
+/** Optional fields exist only in these parts; the schema judges them. */
 function mayBeAbsent(path: readonly (string | number)[]): boolean {
-  return path.length > 1 && ['commands', 'beats', 'changefeeds'].some((list) => path.includes(list));
+  return (
+    path.length > 1 && ['commands', 'beats', 'changefeeds', 'recovery'].some((list) => path.includes(list))
+  );
 }
 
 /** The text as JSON where it is JSON, else as it stands; durations are left to the schema. */

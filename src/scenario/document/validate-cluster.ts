@@ -49,12 +49,19 @@ function validateCluster(doc: ScenarioDoc): string | null {
       cluster.recovery.replicas,
     );
   }
-  for (let i = 1; i < cluster.splitKeys.length; i++) {
-    const before = cluster.splitKeys[i - 1] ?? '';
-    const key = cluster.splitKeys[i] ?? '';
+  return (
+    validateAscending(['cluster', 'splitKeys'], cluster.splitKeys) ??
+    validateAscending(['cluster', 'recovery', 'splitKeys'], cluster.recovery?.splitKeys ?? [])
+  );
+}
+
+function validateAscending(path: Path, keys: readonly string[]): string | null {
+  for (let i = 1; i < keys.length; i++) {
+    const before = keys[i - 1] ?? '';
+    const key = keys[i] ?? '';
     // In the order of the store, where the records of tables come after all raw keys.
     if (encodeRawKey(key) <= encodeRawKey(before))
-      return expected(['cluster', 'splitKeys', i], `a key after ${JSON.stringify(before)} (ascending)`, key);
+      return expected([...path, i], `a key after ${JSON.stringify(before)} (ascending)`, key);
   }
   return null;
 }
@@ -78,6 +85,19 @@ function validateChangefeeds(doc: ScenarioDoc): string | null {
         [...path, 'sink'],
         `${DEFAULT_SINK}, whose tables the redo log is for`,
         changefeed.sink,
+      );
+    if (changefeed.syncpointIntervalUs !== undefined && sink.value.kind !== 'tikv')
+      return `${pathText([...path, 'sink'])}: CDC:ErrSinkURIInvalid: syncpoints need tidb://, the second cluster`;
+    if (
+      changefeed.syncpointIntervalUs === undefined &&
+      (changefeed.syncpointAlign ?? changefeed.syncpointRetentionUs) !== undefined
+    )
+      return `${pathText(path)}: expected syncpointIntervalUs beside the other settings of syncpoints`;
+    if (changefeed.splitKeys !== undefined && (sink.value.kind === 'mysql' || sink.value.kind === 's3'))
+      return expected(
+        [...path, 'splitKeys'],
+        'none, since files and SQL databases take whole tables',
+        changefeed.splitKeys,
       );
     const server = serverOf(sink.value);
     const known = server === null ? undefined : servers.get(server.id);

@@ -1,43 +1,66 @@
 import { REDO_DEFAULTS, REDO_STORE } from '../../model/recovery.ts';
+import type { Precautions } from '../../model/recovery.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
+import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
+import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { story } from './story.ts';
 import { RECOVERY_SITE, TXN_AZS } from './txn-parts.ts';
 
 /** The upstream cluster is lost while money moves; each story does something else about it. */
 
-const FEED = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 };
+/** Two spans on two captures, as two tables would be: a transfer between them arrives in two parts. */
+const FEED = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, splitKeys: ['t1_r5'] };
 const EVERY_2_S = { syncpointIntervalUs: 2 * US_PER_S };
 /** Faster than in a real system, as the other clocks of these stories are. */
 const REDO_LOG = {
   redo: { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS },
 };
+const BOTH = { ...EVERY_2_S, ...REDO_LOG };
+const SECOND = { stores: 1, replicas: 1, az: 'dr' };
+const CONFIG = { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 } };
 const DISASTER = { at: 5_900 * US_PER_MS, do: 'disaster' } as const;
+/** One of the two writers falls behind first. */
+const CUT: ScenarioCommand = {
+  at: 5_200 * US_PER_MS,
+  do: 'fault',
+  id: 'cut',
+  fault: 'cut-link',
+  with: { from: 'capture-b', to: 'r-store-101' },
+};
+const OWNER_DIES = { at: 3_500 * US_PER_MS, do: 'kill', process: 'cdc-owner' } as const;
+const BACKUP = 's3://backup/monday';
 
-type Told = Pick<ScenarioDoc, 'id' | 'title' | 'shows' | 'commands' | 'beats'>;
+type Told = Pick<ScenarioDoc, 'id' | 'title' | 'shows' | 'commands' | 'beats'> &
+  Partial<Pick<ScenarioDoc, 'config'>>;
 
-function disasterStory(told: Told, prepared: Partial<ChangefeedSpec>): ScenarioDoc {
+function disasterStory(
+  told: Told,
+  prepared: Precautions,
+  recovery: ClusterSpec['recovery'] = SECOND,
+): ScenarioDoc {
   return story({
+    config: CONFIG,
     ...told,
     seed: 12,
     untilUs: 14 * US_PER_S,
     cluster: {
-      ...RECOVERY_SITE,
+      captures: [{ az: 'az-2' }, { az: 'az-3' }],
+      recovery,
       azs: TXN_AZS,
       splitKeys: ['t1_r3', 't1_r7'],
       changefeeds: [{ ...FEED, ...prepared }],
     },
-    config: { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 } },
     workload: [
       {
         ...DEFAULT_BANK,
         kind: 'bank',
         id: 'bank',
-        threads: 6,
-        endAtUs: 6 * US_PER_S,
-        thinkUs: 30 * US_PER_MS,
+        threads: 2,
+        endAtUs: 8 * US_PER_S,
+        thinkUs: 100 * US_PER_MS,
+        sumPercent: 5,
         lockTtlMs: 500,
       },
     ],
@@ -48,7 +71,7 @@ const START = {
   id: 'start',
   on: { at: 0 },
   caption:
-    'Money moves between ten accounts. A changefeed carries each transaction to a second cluster, about a second later.',
+    'Money moves between ten accounts. Two captures carry the changes to a second cluster, each those of five accounts.',
 } as const;
 
 const POINT = {
@@ -71,8 +94,8 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       id: 'dr-nothing',
       title: 'Upstream is lost, and nobody prepared for it',
       shows:
-        'The upstream cluster is lost for good. The downstream one has most of the transactions that clients were told are committed, but not the newest, and nothing there says up to which moment it is complete.',
-      commands: [DISASTER],
+        'The upstream cluster is lost for good. The downstream one has most of the transactions that clients were told are committed, but not the newest, and of some only a half. And nothing there says up to which moment it is complete.',
+      commands: [CUT, DISASTER],
       beats: [
         START,
         {
@@ -85,7 +108,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'left',
           on: { at: 7 * US_PER_S },
           caption:
-            'The downstream cluster still answers. Which transactions it lacks nobody can tell from its data: the checkpoint was kept upstream.',
+            'One capture was behind the other, so some transfers are torn: only one of their two accounts has changed. Nothing downstream says which.',
         },
       ],
     },
@@ -98,7 +121,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       shows:
         'Every two seconds the changefeed holds its newest transactions back until everything older has arrived, and writes a pair of timestamps downstream: at the second one this cluster is exactly what upstream was at the first. ' +
         'After a disaster these pairs are all that is known for sure.',
-      commands: [DISASTER],
+      commands: [CUT, DISASTER],
       beats: [
         START,
         POINT,
@@ -125,7 +148,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       shows:
         'Upstream is lost, and a tool brings the downstream cluster back to its last syncpoint. It reads that cluster’s own changes since then, with what was there before each, and writes the old values back. ' +
         'This was proposed for TiCDC (tiflow#2352) and never built.',
-      commands: [DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'undo' }],
+      commands: [CUT, DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'undo' }],
       beats: [
         START,
         POINT,
@@ -163,7 +186,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       shows:
         'Upstream is lost, but not the redo log: it stands in an object store elsewhere and has changes that the second cluster had no time to write. A tool applies them in the order of their commits. ' +
         'What is lost is what happened since the log was last written, a second or so.',
-      commands: [DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'redo' }],
+      commands: [CUT, DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'redo' }],
       beats: [
         START,
         LOGGED,
@@ -192,7 +215,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
         },
       ],
     },
-    REDO_LOG,
+    BOTH,
   ),
   disasterStory(
     {
@@ -226,6 +249,180 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
         },
       ],
     },
-    REDO_LOG,
+    BOTH,
   ),
+  disasterStory(
+    {
+      id: 'dr-syncpoint-race',
+      title: 'The owner dies right after a syncpoint',
+      shows:
+        'The owner writes a syncpoint, lets later rows pass, and dies before it stores a later checkpoint. The next owner comes to the same point again, with a timestamp at which the clusters are no longer equal. The first row must stay.',
+      commands: [OWNER_DIES],
+      beats: [
+        START,
+        POINT,
+        {
+          id: 'dies',
+          on: { at: OWNER_DIES.at },
+          caption:
+            'The owner dies. It has lifted the barrier, so the other capture writes later rows. But the checkpoint in etcd still stands at the syncpoint.',
+        },
+        {
+          id: 'again',
+          on: { kind: 'syncpoint.repeated', nth: 1 },
+          caption:
+            'The new owner comes to the same syncpoint. Its own timestamp would name a state with later rows, so the row that is there stays.',
+        },
+      ],
+    },
+    EVERY_2_S,
+  ),
+  disasterStory(
+    {
+      id: 'dr-flashback',
+      title: 'Flashback to the last syncpoint',
+      shows:
+        'Upstream is lost. The stores of the second cluster still have the versions of the last syncpoint, and FLASHBACK CLUSTER makes them the newest again. It reaches the same state as an undo, and no row leaves the stores.',
+      commands: [CUT, DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
+      beats: [
+        START,
+        POINT,
+        {
+          id: 'lost',
+          on: { at: DISASTER.at },
+          caption: 'The upstream cluster is gone. The last pair says what the downstream one can go back to.',
+        },
+        {
+          id: 'closes',
+          on: { kind: 'recovery.began', nth: 1 },
+          caption:
+            'Garbage collection has not passed the syncpoint. Each Region now refuses readers and writers, and its store writes the old values as new versions.',
+        },
+        {
+          id: 'done',
+          on: { kind: 'recovery.served', nth: 1 },
+          caption:
+            'The stores have made the versions of the syncpoint the newest again. A client has read all accounts and committed: the service is back.',
+        },
+      ],
+    },
+    EVERY_2_S,
+    { ...SECOND, splitKeys: ['t1_r4'] },
+  ),
+  disasterStory(
+    {
+      id: 'dr-gc-too-short',
+      title: 'Garbage collection has passed the syncpoint',
+      shows:
+        'The second cluster keeps old versions for two seconds, as long as the interval between syncpoints. By default both are ten minutes. While people decide what to do, the versions of the last syncpoint are collected, and neither flashback nor undo can go there.',
+      config: { ...CONFIG, pd: { ...CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
+      commands: [CUT, DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
+      beats: [
+        START,
+        POINT,
+        {
+          id: 'lost',
+          on: { at: DISASTER.at },
+          caption:
+            'The upstream cluster is gone. Garbage collection downstream goes on: nothing holds it at the last syncpoint.',
+        },
+        {
+          id: 'refused',
+          on: { kind: 'recovery.refused', nth: 1 },
+          caption:
+            'The flashback is refused: the snapshot is older than the GC safe point. No data was touched, and the torn transfers stay torn.',
+        },
+      ],
+    },
+    EVERY_2_S,
+    { ...SECOND, gcLifeTimeUs: 2 * US_PER_S },
+  ),
+  disasterStory(
+    {
+      id: 'dr-switchover',
+      title: 'A planned switchover',
+      shows:
+        'The drill that operators practise while both clusters are well: stop writes, wait for the checkpoint, reverse the changefeed, and move the application. Nothing is lost. The price is a pause in the service.',
+      commands: [{ at: 3 * US_PER_S, do: 'switchover' }],
+      beats: [
+        START,
+        {
+          id: 'stops',
+          on: { at: 3 * US_PER_S },
+          caption:
+            'The application stops writing. The operator waits until the checkpoint has passed its last transaction.',
+        },
+        {
+          id: 'equal',
+          on: { kind: 'recovery.ended', nth: 1 },
+          caption:
+            'Both clusters are equal. The operator removes the changefeed and creates one in the other direction.',
+        },
+        {
+          id: 'serves',
+          on: { kind: 'recovery.served', nth: 1 },
+          caption:
+            'Money moves again, now in the second cluster. The first one follows it, and no transaction was lost.',
+        },
+      ],
+    },
+    {},
+  ),
+  story({
+    id: 'br-restore-then-follow',
+    title: 'Restore a backup, then follow',
+    shows:
+      'A second cluster is set up while clients write raw keys to the first. The backup is no snapshot: it has every change up to its backup ts and some later ones. A changefeed from that timestamp makes the copy equal.',
+    seed: 12,
+    untilUs: 10 * US_PER_S,
+    cluster: { ...RECOVERY_SITE, azs: TXN_AZS, splitKeys: ['h', 'q'], changefeeds: [] },
+    config: WATCHABLE_CONFIG,
+    workload: [
+      {
+        ...DEFAULT_MIXED,
+        kind: 'mixed',
+        id: 'keys',
+        threads: 3,
+        endAtUs: 5 * US_PER_S,
+        thinkUs: 100 * US_PER_MS,
+        readPercent: 0,
+        deletePercent: 20,
+        valueBytes: 64,
+      },
+    ],
+    commands: [
+      { at: 2 * US_PER_S, do: 'backup', storage: BACKUP, safeInterval: 500 * US_PER_MS },
+      { at: 3 * US_PER_S, do: 'restore', storage: BACKUP },
+      { at: 4 * US_PER_S, do: 'createChangefeed', changefeed: 'cf-1', startTs: 'backup' },
+    ],
+    beats: [
+      {
+        id: 'start',
+        on: { at: 0 },
+        caption: 'Clients put and delete raw keys. The second cluster is empty, and no changefeed runs.',
+      },
+      {
+        id: 'saved',
+        on: { kind: 'backup.ended', nth: 1 },
+        caption:
+          'The backup has read each Region at a moment of its own. It is complete up to its backup ts, half a second ago.',
+      },
+      {
+        id: 'restored',
+        on: { kind: 'backup.restored', nth: 1 },
+        caption:
+          'The backup is restored. The second cluster lacks newer values, and has keys that were deleted since.',
+      },
+      {
+        id: 'follows',
+        on: { at: 4 * US_PER_S },
+        caption: 'A changefeed starts from the backup ts. It brings every later change, deletions too.',
+      },
+      {
+        id: 'equal',
+        on: { kind: 'run.drained', nth: 1 },
+        caption: 'Both clusters hold the same keys and values.',
+      },
+    ],
+  }),
 ];

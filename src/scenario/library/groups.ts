@@ -115,6 +115,11 @@ const SHELVES: Readonly<Record<string, GroupId>> = {
   'dr-undo': 'disaster',
   'dr-redo': 'disaster',
   'dr-store-outage': 'disaster',
+  'dr-syncpoint-race': 'disaster',
+  'dr-flashback': 'disaster',
+  'dr-gc-too-short': 'disaster',
+  'dr-switchover': 'disaster',
+  'br-restore-then-follow': 'disaster',
 
   'ckpt-whole-way': 'streaming',
   'ckpt-slow-view': 'streaming',

@@ -1,6 +1,7 @@
 import type { RuleSet } from '../../model/config.ts';
 import { CAPTURE_RULES } from './capture.ts';
 import { CDC_RULES } from './cdc.ts';
+import { RECOVERY_RULES } from './recovery.ts';
 import { TIMESTAMP_RULES } from './timestamps.ts';
 import { rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
@@ -38,6 +39,7 @@ export const RULES: readonly RuleSpec[] = [
   ),
 
   ...TXN_RULES,
+  ...RECOVERY_RULES,
   ...CDC_RULES,
   ...CAPTURE_RULES,
 

@@ -9,7 +9,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { Answer as Answered, Failure } from '../../model/words/clients.ts';
 import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
-import type { ClientMessage } from './msg.ts';
+import type { ClientDo } from './msg.ts';
 import type { Ending, OperationHost } from './operation.ts';
 import { operationOf } from './operations/index.ts';
 import type { ClientOptions, ClientTotals } from './options.ts';
@@ -124,8 +124,10 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   receive(from: ProcessId, message: Message, ctx: Context): void {
     if (message.kind === 'client.do') {
-      const { spec, typed } = message as ClientMessage;
+      const { spec, typed } = message as ClientDo;
       this.begin(this.slots.takeOneOff(), spec, typed, ctx);
+    } else if (message.kind === 'client.stop') {
+      for (const workload of this.workloads) workload.stopped = true;
     } else this.tikv.receive(from, message, this, ctx);
   }
 

@@ -9,4 +9,9 @@ export interface ClientDo extends Message {
   readonly typed: string;
 }
 
-export type ClientMessage = ClientDo;
+/** The bank begins no more transactions, also after a restart: its cluster becomes the standby. */
+export interface ClientStop extends Message {
+  readonly kind: 'client.stop';
+}
+
+export type ClientMessage = ClientDo | ClientStop;

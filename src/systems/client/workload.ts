@@ -50,6 +50,8 @@ export abstract class Workload {
   released = false;
   /** All threads are done: the timestamp that closes the workload is asked for, then traced. */
   closing = false;
+  /** An operator has ended it before its time. */
+  stopped = false;
 
   constructor(spec: WorkloadBase, place: WorkloadPlace) {
     assert(spec.threads >= 1, `workload ${spec.id} needs threads`);
@@ -103,12 +105,15 @@ export abstract class Workload {
     copy.meeting = this.meeting;
     copy.released = this.released;
     copy.closing = this.closing;
+    copy.stopped = this.stopped;
     return copy;
   }
 
   /** What a restarted client begins with. */
   anew(run: number): Workload {
-    return this.fresh({ ...this.place, run });
+    const next = this.fresh({ ...this.place, run });
+    next.stopped = this.stopped;
+    return next;
   }
 
   row(process: ProcessId): WorkloadRow {

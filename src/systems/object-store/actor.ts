@@ -2,6 +2,7 @@ import { must, unreachable } from '../../base/assert.ts';
 import { SharedLog } from '../../base/shared-log.ts';
 import type { TargetPart } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import { REDO_STORE } from '../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Actor, Context, Message, Work } from '../../sim/actor.ts';
 import type { ObjectMessage, ObjectRequest, ObjectResponse } from './msg.ts';
@@ -59,7 +60,8 @@ export class ObjectStoreActor implements Actor {
     const { from, request } = work as Change;
     const { id, path } = request;
     if (request.kind === 's3.delete') {
-      this.places.delete(path);
+      if (this.places.delete(path) && ctx.self === REDO_STORE)
+        ctx.trace({ kind: 'storage.deleted', process: ctx.self, path });
     } else {
       const { changefeed, body, changes } = request;
       this.places.set(path, this.bodies.length);

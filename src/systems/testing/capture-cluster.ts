@@ -84,6 +84,7 @@ export const CONFIG: SystemConfig = {
     changefeedBackoffUs: 10_000_000,
     sessionResetUs: 20_000_000,
     sessionTtlUs: 10_000_000,
+    captureRemoveTtlUs: 0,
     ownerTickUs: 200_000,
     processorTickUs: 100_000,
     heartbeatUs: 100_000,

@@ -82,6 +82,7 @@ export const TEST_CONFIG: SystemConfig = {
     changefeedBackoffUs: 10_000_000,
     sessionResetUs: 20_000_000,
     sessionTtlUs: 3_000_000,
+    captureRemoveTtlUs: 0,
     ownerTickUs: 50_000,
     processorTickUs: 50_000,
     heartbeatUs: 100_000,

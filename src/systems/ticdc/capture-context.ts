@@ -14,6 +14,7 @@ export interface Env {
   /** All members of the upstream PD. */
   readonly upstreamPdMembers: readonly ProcessId[];
   readonly recoveryPd: ProcessId;
+  readonly recoveryPdMembers?: readonly ProcessId[];
   readonly config: SystemConfig;
   readonly rules: RuleSet;
 }

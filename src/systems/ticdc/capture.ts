@@ -68,7 +68,7 @@ export class CaptureActor implements Actor {
   }
 
   start(ctx: Context): void {
-    this.creation = Creation.fromConfigured(this.options.changefeeds);
+    if (this.incarnation === 0) this.creation = Creation.fromConfigured(this.options.changefeeds);
     this.becomeFresh(ctx);
   }
 
@@ -88,7 +88,7 @@ export class CaptureActor implements Actor {
       case 'pd.tso-response':
         if (this.owner?.answer(from, known, context) === true) return;
         this.processor.receive(from, known, context);
-        if (from === this.env.recoveryPd) return;
+        if (!this.env.upstreamPdMembers.includes(from)) return;
         this.owner?.onTso(known);
         if (known.error !== null) this.onPdLost('', context);
         return;
@@ -231,12 +231,18 @@ export class CaptureActor implements Actor {
   afterCrash(): CaptureActor {
     const copy = new CaptureActor(this.options);
     copy.incarnation = this.incarnation;
+    copy.creation = this.creation.afterCrash(this.options.changefeeds);
     return copy;
   }
 
   /** As this capture knows it from etcd. */
   changefeed(id: ChangefeedId): ChangefeedSpec | null {
     return this.mirror.changefeeds().find((spec) => spec.id === id) ?? null;
+  }
+
+  /** It has a span, or writes syncpoints as the owner. */
+  get mayWrite(): boolean {
+    return this.isOwner || [...this.processor.tables()].length > 0;
   }
 
   get isOwner(): boolean {
@@ -476,6 +482,7 @@ export class CaptureActor implements Actor {
       upstreamPd: this.pd.current,
       upstreamPdMembers: upstreamPdMembers ?? [upstreamPd],
       recoveryPd,
+      recoveryPdMembers: this.options.recoveryPdMembers ?? [recoveryPd],
       config,
       rules,
     };

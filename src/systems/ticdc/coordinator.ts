@@ -6,7 +6,7 @@ import type { Held } from '../../model/words/held.ts';
 import type { FeedStateReason } from '../../model/words/servers.ts';
 import { R_EPOCH_FILTER } from './agent.ts';
 import { R_FENCE } from './sinks/tikv/sink-host.ts';
-import type { CaptureRecord } from './keys.ts';
+import type { CaptureRecord, ChangefeedStatus } from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
 import type { AgentToOwner, ChangefeedSpec, OwnerToAgent, Span, TableStatus } from './msg.ts';
 import { MetaLog } from './redo/meta-log.ts';
@@ -57,8 +57,10 @@ export class Coordinator {
   private log: MetaLog | null;
   private revision = 0;
   private tickedAtUs = 0;
-  /** Captures whose lease is over and whose writes may still be on the way, and since when (R-FENCE leaseWait). */
   private draining = new Set<CaptureId>();
+  /** The resolved ts that each span reported last; kept only without R-REDO-MONOTONE. */
+  private reported = new Map<string, Ts>();
+  /** Captures whose lease is over and whose writes may still be on the way, and since when. */
   private lost = new Map<CaptureId, number>();
 
   constructor(
@@ -113,10 +115,10 @@ export class Coordinator {
     for (const [capture, member] of this.members) if (member.process === process) this.draining.add(capture);
   }
 
-  /** Begins to keep the points of its changefeed; `checkpoint` is the stored one. */
-  keepPoints(checkpoint: Ts, context: CaptureContext): void {
-    this.syncpoints ??= Syncpoints.from(this.spec, checkpoint, context);
-    this.syncpoints?.tick(checkpoint, context);
+  /** Keeps the points of its changefeed, by what etcd holds of it. */
+  keepPoints(stored: ChangefeedStatus, context: CaptureContext): void {
+    this.syncpoints ??= Syncpoints.from(this.spec, stored.checkpoint, context);
+    this.syncpoints?.tick(stored, context);
   }
 
   /** `revision`: of etcd, as far as this owner has seen it. */
@@ -136,7 +138,7 @@ export class Coordinator {
       this.schedule(nowUs, out, context);
     }
     this.advance(context);
-    this.log?.tick(this.checkpointTs, this.resolvedTs, context);
+    this.log?.tick(this.checkpointTs, this.logged(context), context);
     const due = nowUs >= this.heartbeatAtUs + context.env.config.ticdc.heartbeatUs;
     if (due) this.heartbeatAtUs = nowUs;
     for (const [capture, { process }] of this.members) {
@@ -195,6 +197,7 @@ export class Coordinator {
     copy.revision = this.revision;
     copy.tickedAtUs = this.tickedAtUs;
     copy.lost = new Map(this.lost);
+    copy.reported = new Map(this.reported);
     copy.draining = new Set(this.draining);
     return copy;
   }
@@ -217,15 +220,15 @@ export class Coordinator {
   }
 
   /**
-   * R-FENCE leaseWait: a capture that stopped writing when its own clock said so has had all its writes answered or lost
-   * after one more lease time. Until then its spans stay with it.
+   * The spans of a capture whose lease has ended stay with it for `captureRemoveTtlUs`. With R-FENCE leaseWait for a whole lease time: a
+   * capture that stopped writing when its own clock said so has had all its writes answered or lost by then.
    */
   private mustOutwait(capture: CaptureId, context: CaptureContext): boolean {
-    const { sessionTtlUs, fence } = context.env.config.ticdc;
-    if (!extraRuleOn(context.env.rules, R_FENCE) || fence !== 'leaseWait') return false;
+    const { sessionTtlUs, captureRemoveTtlUs, fence } = context.env.config.ticdc;
+    const fenced = extraRuleOn(context.env.rules, R_FENCE) && fence === 'leaseWait';
     const since = this.lost.get(capture) ?? this.tickedAtUs;
     this.lost.set(capture, since);
-    return this.tickedAtUs - since < sessionTtlUs;
+    return this.tickedAtUs - since < Math.max(captureRemoveTtlUs, fenced ? sessionTtlUs : 0);
   }
 
   /** Answers of known captures, addressed to this owner and epoch (R-EPOCH-FILTER). */
@@ -275,6 +278,8 @@ export class Coordinator {
     const set = this.sets.get(table.span);
     if (set === undefined) return;
     if (capture === (set.primary ?? set.secondary)) this.heldBy.set(table.span, table.heldBy);
+    if (table.state === 'Replicating' && !ruleOn(context.env.rules, 'R-REDO-MONOTONE'))
+      this.reported.set(table.span, table.resolved);
     if (table.error !== undefined) this.failureNow = ['feed.sink-failed', capture, table.error];
     this.carryOut(
       set,
@@ -364,6 +369,15 @@ export class Coordinator {
     if (checkpoint === TS_MAX) return;
     this.checkpointTs = checkpoint;
     this.resolvedTs = maxTs(this.resolvedTs, resolved);
+  }
+
+  /** Up to where every span has its rows in the redo log. */
+  private logged({ env }: CaptureContext): Ts {
+    const all = ruleOn(env.rules, 'R-REDO-ALL-SPANS');
+    let logged = TS_MAX;
+    for (const [span, set] of this.sets)
+      if (all || set.state === 'Replicating') logged = minTs(logged, this.reported.get(span) ?? set.resolved);
+    return logged === TS_MAX ? this.resolvedTs : logged;
   }
 
   private carryOut(

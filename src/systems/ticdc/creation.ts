@@ -19,28 +19,11 @@ export class Creation {
 
   /** Those that exist from the start of the run. */
   static fromConfigured(changefeeds: readonly ConfiguredChangefeed[]): Creation {
-    const wanted = changefeeds
-      .filter((changefeed) => changefeed.atUs === 0)
-      .map(
-        ({
-          id,
-          startKey,
-          endKey,
-          spans,
-          startTs = 'beginning',
-          sink,
-          targetTs,
-          syncpointIntervalUs,
-          redo,
-        }) => ({
-          ...{ id, startKey, endKey, spans, startTs },
-          ...(sink === undefined ? {} : { sink }),
-          ...(targetTs === undefined ? {} : { targetTs: tsOfTarget(targetTs) }),
-          ...(syncpointIntervalUs === undefined ? {} : { syncpointIntervalUs }),
-          ...(redo === undefined ? {} : { redo }),
-        }),
-      );
-    return new Creation(wanted);
+    return new Creation(
+      changefeeds
+        .filter(({ atUs }) => atUs === 0)
+        .map((feed) => specOfFeed(feed, feed.startTs ?? 'beginning')),
+    );
   }
 
   want(spec: ChangefeedSpec): void {
@@ -67,11 +50,24 @@ export class Creation {
     }
   }
 
+  /** What was never seen in etcd of `configured`: a changefeed that somebody has removed does not come back with a restart. */
+  afterCrash(configured: readonly ConfiguredChangefeed[]): Creation {
+    return Creation.fromConfigured(configured.filter(({ id }) => this.wanted.some((spec) => spec.id === id)));
+  }
+
   clone(): Creation {
     const copy = new Creation(this.wanted);
     copy.createAtUs = this.createAtUs;
     return copy;
   }
+}
+
+/** A changefeed of a document or an action, as captures take it. */
+export function specOfFeed(
+  { targetTs, ...feed }: Omit<ConfiguredChangefeed, 'atUs'>,
+  startTs: ChangefeedSpec['startTs'],
+): ChangefeedSpec {
+  return { ...feed, startTs, ...(targetTs === undefined ? {} : { targetTs: tsOfTarget(targetTs) }) };
 }
 
 /** The first timestamp of a moment of PD's clock, µs. */

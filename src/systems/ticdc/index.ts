@@ -3,6 +3,6 @@ export type { CaptureOptions, CaptureView, ConfiguredChangefeed } from './option
 /** Where `EtcdActor.view` finds the election of the capture cluster. */
 export { OWNER_PREFIX } from './keys.ts';
 export { divideRange } from './span.ts';
-export { tsOfTarget } from './creation.ts';
+export { specOfFeed, tsOfTarget } from './creation.ts';
 export { boundsByRegions, boundsByWrites } from './span-splitters.ts';
 export { StatusTap } from './status-tap.ts';

@@ -25,6 +25,8 @@ export interface ChangefeedStatus {
   readonly resolved: Ts;
   readonly state: ChangefeedState;
   readonly epoch: number;
+  /** In the one write with which an operator sets the checkpoint. */
+  readonly overwritten?: true;
 }
 
 export function ownerKey(lease: number): string {
@@ -73,6 +75,8 @@ export function encodeInfo(spec: ChangefeedSpec): string {
     sink,
     targetTs,
     syncpointIntervalUs,
+    syncpointRetentionUs: spec.syncpointRetentionUs,
+    syncpointAlign: spec.syncpointAlign,
     redo,
     splitKeys,
   });
@@ -83,8 +87,8 @@ export function decodeInfo(value: string): ChangefeedSpec {
 }
 
 export function encodeStatus(status: ChangefeedStatus): string {
-  const { checkpoint, resolved, state, epoch } = status;
-  return JSON.stringify({ checkpoint, resolved, state, epoch });
+  const { checkpoint, resolved, state, epoch, overwritten } = status;
+  return JSON.stringify({ checkpoint, resolved, state, epoch, overwritten });
 }
 
 export function decodeStatus(value: string): ChangefeedStatus {

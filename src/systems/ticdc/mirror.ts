@@ -86,7 +86,9 @@ export class Mirror {
 
   status(id: ChangefeedId): StoredStatus | null {
     const kv = this.keys.get(statusKey(id));
-    return kv === undefined ? null : { id, status: decodeStatus(kv.value), modRevision: kv.modRevision };
+    if (kv === undefined) return null;
+    const { checkpoint, resolved, state, epoch } = decodeStatus(kv.value);
+    return { id, status: { checkpoint, resolved, state, epoch }, modRevision: kv.modRevision };
   }
 
   clone(): Mirror {

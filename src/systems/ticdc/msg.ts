@@ -1,5 +1,5 @@
 import type { CaptureId, ChangefeedId } from '../../model/ids.ts';
-import type { RedoSpec } from '../../model/recovery.ts';
+import type { Precautions } from '../../model/recovery.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { SinkError } from '../../model/words/servers.ts';
@@ -8,22 +8,18 @@ import type { Message } from '../../sim/actor.ts';
 /** Messages of the capture cluster: from the console to a capture, and between owner and captures. */
 
 /** What a person asks for when creating a changefeed. Keys are user keys; '' is "no bound". */
-export interface ChangefeedSpec {
+export interface ChangefeedSpec extends Precautions {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
   /** How many spans the range is divided into; at least 1. */
   readonly spans: number;
   /** `beginning` also copies what was written before; `now` starts at a TSO taken by the owner. */
-  readonly startTs: 'now' | 'beginning';
+  readonly startTs: 'now' | 'beginning' | Ts;
   /** Where it writes to; absent: the downstream TiKV cluster. */
   readonly sink?: string;
   /** It ends when it has written everything up to here; absent: it goes on. */
   readonly targetTs?: Ts;
-  /** How often upstream and downstream are made comparable (TiCDC: sync-point-interval); absent: never. */
-  readonly syncpointIntervalUs?: number;
-  /** Its changes also go into a redo log (TiCDC: consistent); absent: they do not. */
-  readonly redo?: RedoSpec;
   /** User keys at which its spans are divided. */
   readonly splitKeys?: readonly string[];
 }
@@ -80,6 +76,8 @@ export interface SetChangefeed extends Message {
   readonly kind: 'ticdc.set-changefeed';
   readonly changefeed: ChangefeedId;
   readonly to: 'stopped' | 'normal' | 'removed';
+  /** With `normal`: it goes on from here instead (--overwrite-checkpoint-ts). */
+  readonly checkpoint?: 'now' | Ts;
 }
 
 /** Changes what a changefeed is; to any capture. It goes on from its checkpoint, with new spans. */

@@ -1,7 +1,7 @@
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureRow, ChangefeedRow } from '../../model/frame.ts';
 import type { AzId, ChangefeedId, ProcessId } from '../../model/ids.ts';
-import type { RedoSpec } from '../../model/recovery.ts';
+import type { Precautions } from '../../model/recovery.ts';
 
 /** How a capture is started: its place, its settings and whom it talks to. */
 export interface CaptureOptions {
@@ -15,12 +15,14 @@ export interface CaptureOptions {
   readonly upstreamPd: ProcessId;
   /** All members of the upstream PD, where there are more than `upstreamPd`. */
   readonly upstreamPdMembers?: readonly ProcessId[];
+  /** PD of the cluster that it writes to, and all its members where there are more. */
   readonly recoveryPd: ProcessId;
+  readonly recoveryPdMembers?: readonly ProcessId[];
   /** Those with `atUs` 0 are created by the captures themselves; the others by `ticdc.create-changefeed`. */
   readonly changefeeds: readonly ConfiguredChangefeed[];
 }
 
-export interface ConfiguredChangefeed {
+export interface ConfiguredChangefeed extends Precautions {
   readonly id: ChangefeedId;
   readonly atUs: number;
   readonly startKey: string;
@@ -31,8 +33,7 @@ export interface ConfiguredChangefeed {
   readonly sink?: string;
   /** Of PD's clock, µs. */
   readonly targetTs?: number;
-  readonly syncpointIntervalUs?: number;
-  readonly redo?: RedoSpec;
+  readonly splitKeys?: readonly string[];
 }
 
 export interface CaptureView {

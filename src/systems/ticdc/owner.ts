@@ -49,7 +49,7 @@ export class Owner {
   private gc = new GcManager();
   private knownCaptures: readonly CaptureId[] = [];
   private backoffs = new Map<ChangefeedId, Backoff>();
-  private wanted = new Map<ChangefeedId, SetChangefeed['to']>();
+  private wanted = new Map<ChangefeedId, SetChangefeed>();
   private updates = new Map<ChangefeedId, UpdateChangefeed['change']>();
   /** When it last told the readers of a target how far everything is written. */
   private announcedUs = new Map<ChangefeedId, number>();
@@ -77,8 +77,8 @@ export class Owner {
   }
 
   /** Carried out at the next tick at which the changefeed is in another state. */
-  setChangefeed({ changefeed, to }: SetChangefeed): void {
-    this.wanted.set(changefeed, to);
+  setChangefeed(order: SetChangefeed): void {
+    this.wanted.set(order.changefeed, order);
   }
 
   updateChangefeed({ changefeed, change }: UpdateChangefeed): void {
@@ -117,7 +117,7 @@ export class Owner {
         continue;
       }
       const coordinator = this.coordinatorOf(spec, stored.status, context);
-      coordinator.keepPoints(stored.status.checkpoint, context);
+      coordinator.keepPoints(stored.status, context);
       out.push(...coordinator.tick(alive, mirror.revision, context));
       if (coordinator.failure !== null) this.becomeWarning(coordinator, stored, etcd, context);
       else this.maybeSave(coordinator, stored, etcd, context);
@@ -300,7 +300,8 @@ export class Owner {
     // 'now' needs a TSO asked for after the changefeed existed; the beginning only the proof that PD answers.
     if (spec.startTs === 'now' && this.tso.answeredSentAtUs <= seenUs) return;
     if (this.pdNowTs === TS_ZERO) return;
-    const wanted = spec.startTs === 'now' ? this.pdNowTs : BEGINNING;
+    const wanted =
+      spec.startTs === 'now' ? this.pdNowTs : spec.startTs === 'beginning' ? BEGINNING : spec.startTs;
     const { start, answered, lost } = this.gc.ensure(spec.id, 'creating', wanted, context);
     if (!answered) return;
     const state = lost === null ? 'normal' : 'failed';
@@ -358,15 +359,22 @@ export class Owner {
   /** What the console asked for. A stop gives the changefeed a new epoch, so that its processors end. */
   private maybeSetState(stored: StoredStatus, etcd: EtcdClient, context: CaptureContext): void {
     const { id, status } = stored;
-    const to = this.wanted.get(id);
-    if (to === undefined || this.saving.has(id)) return;
+    const order = this.wanted.get(id);
+    if (order === undefined || this.saving.has(id)) return;
+    const { to } = order;
     const { checkpoint, resolved } = this.coordinators.get(id) ?? status;
     if (to === 'normal' && status.state !== 'normal') {
-      const { answered, lost } = this.gc.ensure(id, 'resuming', checkpoint, context);
+      const from = order.checkpoint === 'now' ? this.pdNowTs : (order.checkpoint ?? checkpoint);
+      if (from === TS_ZERO) return;
+      const { start, answered, lost } = this.gc.ensure(id, 'resuming', from, context);
       if (!answered) return;
       this.wanted.delete(id);
       const state = lost === null ? 'normal' : 'failed';
-      this.save(stored, { ...status, state }, lost ?? ['feed.resumed-by-operator'], etcd, context);
+      const moved =
+        order.checkpoint === undefined || lost !== null
+          ? {}
+          : ({ checkpoint: start, resolved: start, overwritten: true } as const);
+      this.save(stored, { ...status, state, ...moved }, lost ?? ['feed.resumed-by-operator'], etcd, context);
       return;
     }
     this.wanted.delete(id);

@@ -14,7 +14,8 @@ export class StatusTap implements EtcdTap {
     }
     const changefeed = changefeedOfStatus(key);
     if (changefeed === null) return;
-    const { checkpoint, resolved, state } = decodeStatus(value);
+    const { checkpoint, resolved, state, overwritten } = decodeStatus(value);
+    if (overwritten === true) ctx.trace({ kind: 'changefeed.overwritten', changefeed, checkpoint });
     ctx.trace({
       kind: 'changefeed.persisted',
       changefeed,

@@ -1,5 +1,6 @@
 import { hash32 } from '../../base/hash.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import { ruleOn } from '../../model/config.ts';
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { syncpointKey } from '../../model/record-key.ts';
 import { syncpointValue } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -11,20 +12,29 @@ import type { Ending, TxnPlan, TxnWrite } from '../tikv-client/txn/host.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
 import { transaction } from '../tikv-client/txn/transaction.ts';
 import type { CaptureContext } from './capture-context.ts';
+import type { ChangefeedStatus } from './keys.ts';
 import type { ChangefeedSpec } from './msg.ts';
 import { Batch } from './sinks/tikv/sink-host.ts';
 import { TxnWriterHost } from './sinks/tikv/txn-writer.ts';
 import type { SleptTimer, TxnWriter } from './sinks/tikv/txn-writer.ts';
 
 const LOCK_TTL_MS = 3_000;
-/** So many points back one looks for the newest: the checkpoint may lag. */
-const POINTS_BACK = 64;
+/** The index names so many rows at most; older ones are deleted, whatever the retention. */
+const POINTS_MAX = 256;
 
-/** Rows that may hold a point of the changefeed, the newest first. */
-export function pointKeys(changefeed: string, everyUs: number, nowMs: number): readonly string[] {
-  const newest = Math.floor((nowMs * US_PER_MS) / everyUs);
-  const count = Math.min(POINTS_BACK, newest + 1);
-  return Array.from({ length: count }, (_, back) => syncpointKey(hash32(changefeed), newest - back));
+/** The row of the point at `ms`. */
+export function pointKey(changefeed: ChangefeedId, ms: number): string {
+  return syncpointKey(hash32(changefeed), ms);
+}
+
+/** Transactions read single keys here, so one more row names the others, as an index of the table would. */
+export function indexKey(changefeed: ChangefeedId): string {
+  return pointKey(changefeed, 0);
+}
+
+/** The moments of the points, ms, the oldest first. */
+export function readIndexRow(value: string | null): readonly number[] {
+  return value === null ? [] : value.split(',').map(Number);
 }
 
 /**
@@ -33,27 +43,34 @@ export function pointKeys(changefeed: string, everyUs: number, nowMs: number): r
  *     barrier = the next multiple of the interval ──in heartbeats──▶ tables let nothing later pass
  *     stored checkpoint = barrier ──▶ one transaction downstream: (barrier, its own start ts) ──▶ the next barrier
  *
- * A new owner may write a point again, when later rows are there already: the row that is there stays.
+ * A new owner may write a point again, when later rows are there already: the row that is there stays (R-SYNCPOINT-KEEP).
+ * With the alignment `resolved` the barrier follows the stored resolved ts, and stops wherever that stands when a point is due.
  */
 export class Syncpoints implements TxnWriter {
   batch = new Batch(0);
   private writing = false;
+  /** With the alignment `resolved`: when the barrier stops (monotonic µs); null once it has. */
+  private dueUs: number | null = null;
 
   private constructor(
     private readonly spec: ChangefeedSpec,
     private readonly everyMs: number,
     private next: Ts,
+    private readonly keepsRow: boolean,
     readonly tikv: TikvClient,
   ) {}
 
   /** Null for a changefeed that has none. `checkpoint`: where its owner finds it. */
-  static from(spec: ChangefeedSpec, checkpoint: Ts, { env }: CaptureContext): Syncpoints | null {
+  static from(spec: ChangefeedSpec, checkpoint: Ts, { env, ctx }: CaptureContext): Syncpoints | null {
     const { syncpointIntervalUs } = spec;
     if (syncpointIntervalUs === undefined) return null;
     const everyMs = Math.floor(syncpointIntervalUs / US_PER_MS);
     const reachedMs = physicalMs(checkpoint) + (logicalOf(checkpoint) > 0 ? 1 : 0);
     const next = composeTs(Math.ceil(reachedMs / everyMs) * everyMs, 0);
-    return new Syncpoints(spec, everyMs, next, new TikvClient([env.recoveryPd], env.config.client));
+    const tikv = new TikvClient([env.recoveryPd], env.config.client);
+    const points = new Syncpoints(spec, everyMs, next, ruleOn(env.rules, 'R-SYNCPOINT-KEEP'), tikv);
+    if (spec.syncpointAlign === 'resolved') points.dueUs = ctx.monotonicUs() + syncpointIntervalUs;
+    return points;
   }
 
   /** Nothing later goes downstream until this point is written. */
@@ -62,13 +79,21 @@ export class Syncpoints implements TxnWriter {
   }
 
   get plan(): TxnPlan {
-    return { reads: [this.key], lockTtlMs: LOCK_TTL_MS, asyncCommit: false, keepAlive: false };
+    return { reads: [indexKey(this.spec.id)], lockTtlMs: LOCK_TTL_MS, asyncCommit: false, keepAlive: false };
   }
 
-  /** `checkpoint`: as etcd has it. */
-  tick(checkpoint: Ts, context: CaptureContext): void {
+  /** Both as etcd has them: the next owner then knows how far rows may have gone. */
+  tick(
+    { checkpoint, resolved }: Pick<ChangefeedStatus, 'checkpoint' | 'resolved'>,
+    context: CaptureContext,
+  ): void {
     const host = this.host(context);
     this.tikv.sweep(host, context.ctx);
+    if (this.dueUs !== null) {
+      this.next = resolved;
+      if (context.ctx.monotonicUs() < this.dueUs || physicalMs(resolved) === 0) return;
+      this.dueUs = null;
+    }
     if (this.writing || checkpoint !== this.next) return;
     this.writing = true;
     this.begin(host, context);
@@ -90,12 +115,23 @@ export class Syncpoints implements TxnWriter {
     this.tikv.disconnected(peer, this.host(context), context.ctx);
   }
 
-  /** `INSERT IGNORE`. */
-  writes([there]: readonly (string | null)[]): readonly TxnWrite[] {
-    if (there !== null) return [];
-    const { startTs } = workOf(this.batch);
+  /** `INSERT IGNORE`, and the deletion of what is older than the retention. */
+  writes([index = null]: readonly (string | null)[]): readonly TxnWrite[] {
+    const { id, syncpointRetentionUs = Infinity } = this.spec;
+    const ms = physicalMs(this.next);
+    const known = readIndexRow(index);
+    // A deposed owner may come with a point that the retention has deleted already.
+    if (this.keepsRow && known.some((other) => other >= ms)) return [];
+    const kept = [...new Set([...known, ms])]
+      .filter((other) => (ms - other) * US_PER_MS <= syncpointRetentionUs)
+      .slice(-POINTS_MAX);
+    const value = syncpointValue({ primaryTs: this.next, secondaryTs: workOf(this.batch).startTs });
     return [
-      { op: 'put', key: this.key, value: syncpointValue({ primaryTs: this.next, secondaryTs: startTs }) },
+      { op: 'put', key: indexKey(id), value: kept.join(',') },
+      { op: 'put', key: pointKey(id, ms), value },
+      ...known
+        .filter((other) => !kept.includes(other))
+        .map((other): TxnWrite => ({ op: 'delete', key: pointKey(id, other), value: null })),
     ];
   }
 
@@ -106,17 +142,18 @@ export class Syncpoints implements TxnWriter {
       this.begin(host, context);
       return;
     }
-    if (mutations.length > 0)
-      context.ctx.trace({
-        ...{ kind: 'syncpoint.written', changefeed: this.spec.id },
-        ...{ primaryTs: this.next, secondaryTs: startTs },
-      });
+    const { ctx } = context;
+    const point = { changefeed: this.spec.id, primaryTs: this.next };
+    if (mutations.length > 0) ctx.trace({ kind: 'syncpoint.written', ...point, secondaryTs: startTs });
+    else ctx.trace({ kind: 'syncpoint.repeated', ...point, ignoredTs: startTs });
     this.writing = false;
-    this.next = composeTs(physicalMs(this.next) + this.everyMs, 0);
+    if (this.spec.syncpointAlign === 'resolved') this.dueUs = ctx.monotonicUs() + this.everyMs * US_PER_MS;
+    else this.next = composeTs(physicalMs(this.next) + this.everyMs, 0);
   }
 
   clone(): Syncpoints {
-    const copy = new Syncpoints(this.spec, this.everyMs, this.next, this.tikv.clone());
+    const copy = new Syncpoints(this.spec, this.everyMs, this.next, this.keepsRow, this.tikv.clone());
+    copy.dueUs = this.dueUs;
     copy.batch = this.batch.clone();
     copy.writing = this.writing;
     return copy;
@@ -125,11 +162,6 @@ export class Syncpoints implements TxnWriter {
   /** By which its timers come back. */
   get table(): string {
     return `syncpoint/${this.spec.id}`;
-  }
-
-  /** Its row in the table of pairs. */
-  private get key(): string {
-    return syncpointKey(hash32(this.spec.id), physicalMs(this.next) / this.everyMs);
   }
 
   private begin(host: TxnWriterHost, context: CaptureContext): void {

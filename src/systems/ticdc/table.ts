@@ -1,3 +1,4 @@
+import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { wantsOldValues, writesToTikv } from '../../model/sink-uri.ts';
 import type { RedoSpec } from '../../model/recovery.ts';
@@ -65,7 +66,7 @@ export class Table {
   ) {
     this.flushed = startTs;
     this.logged = goal.redo === undefined ? null : new Sorter();
-    this.kv = new KvClient(key, changefeed, span, startTs, wishesOf(goal.sink));
+    this.kv = new KvClient(key, changefeed, span, startTs, wishesOf(goal));
   }
 
   get state(): TableState {
@@ -129,24 +130,21 @@ export class Table {
 
   /** Nothing later than `barrier` may go downstream, nor than `durable`: how far the redo log reaches. */
   allow(barrier: Ts, durable: Ts, context: CaptureContext): void {
-    this.durable = durable;
-    if (barrier === this.barrier) return;
+    this.durable = ruleOn(context.env.rules, 'R-REDO-FIRST') ? durable : TS_MAX;
     this.barrier = barrier;
-    this.publish(context);
+    this.openGate();
   }
 
   /** After a message of resolved ts: publishes the frontier when it rose. */
   publish(context: CaptureContext): void {
     const { frontier } = this.kv;
-    // The redo log is not held back by a syncpoint.
-    const limit = this.logged === null ? this.barrier : TS_MAX;
-    const resolved = minTs(frontier.min, minTs(this.goal.targetTs, limit));
+    const resolved = minTs(frontier.min, this.goal.targetTs);
     if (!frontier.initialized || resolved <= this.published) return;
     this.published = resolved;
     const { changefeed, span } = this;
     const capture = context.env.capture;
     context.ctx.trace({ kind: 'puller.resolved', capture, changefeed, span: span.id, ts: this.published });
-    this.sorter.raiseGate(this.published);
+    this.openGate();
     if (this.stateNow === 'Preparing' && this.published > this.startTs) this.become('Prepared', context);
   }
 
@@ -268,6 +266,11 @@ export class Table {
     return copy;
   }
 
+  /** The redo log is not held back by a syncpoint. */
+  private openGate(): void {
+    this.sorter.raiseGate(this.logged === null ? minTs(this.published, this.barrier) : this.published);
+  }
+
   /** What rows leave for the sink from. */
   private get outlet(): Sorter {
     return this.logged ?? this.sorter;
@@ -281,8 +284,7 @@ export class Table {
     if (this.stateNow === 'Stopping') return [['held.table-stopping', inFlight]];
     if (inFlight > 0) return [['held.rows-not-acknowledged', inFlight]];
     if (queued > 0) return [['held.rows-wait-for-tick', queued]];
-    if (this.published === this.barrier) return [['held.syncpoint', this.barrier]];
-    if (this.logged !== null && this.published > minTs(this.barrier, this.durable))
+    if (this.published > minTs(this.barrier, this.durable))
       return [this.barrier < this.durable ? ['held.syncpoint', this.barrier] : ['held.redo', this.durable]];
     return this.kv.heldBy(nowUs);
   }
@@ -305,7 +307,7 @@ export class Table {
 }
 
 /** How the changes of a changefeed with a target of its own come. */
-function wishesOf(sinkUri: string): Pick<CdcRegister, 'oldValues' | 'ownStream'> {
-  if (writesToTikv(sinkUri)) return {};
+function wishesOf({ sink: sinkUri, redo }: Goal): Pick<CdcRegister, 'oldValues' | 'ownStream'> {
+  if (writesToTikv(sinkUri)) return redo === undefined ? {} : { oldValues: true };
   return wantsOldValues(sinkUri) ? { ownStream: true, oldValues: true } : { ownStream: true };
 }

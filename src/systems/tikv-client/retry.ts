@@ -37,6 +37,7 @@ export function onRegionError(call: Call, error: RegionError, routes: Routes): B
       return 'maxTimestampNotSynced';
     case 'Fenced':
       return 'staleCommand';
+    case 'FlashbackInProgress':
     case 'ProposalInMergingMode':
     case 'ReadIndexNotReady':
       return 'regionScheduling';
@@ -94,6 +95,8 @@ export function failureOf(error: RegionError): Failure {
       return ['failure.fenced', error.scope];
     case 'StaleCommand':
       return ['failure.stale-command'];
+    case 'FlashbackInProgress':
+      return ['failure.error', error.type];
     case 'ProposalDropped':
       return ['failure.proposal-dropped'];
     case 'MaxTimestampNotSynced':

@@ -130,6 +130,7 @@ export type RegionError =
   | { readonly type: 'MaxTimestampNotSynced' }
   | { readonly type: 'ProposalInMergingMode'; readonly region: RegionId }
   | { readonly type: 'ReadIndexNotReady' }
+  | { readonly type: 'FlashbackInProgress' }
   /** Raft took the proposal not in: leadership is being handed over. The real answer is a message without a kind. */
   | { readonly type: 'ProposalDropped' }
   /** A later writer has taken over (R-FENCE). Real stores know no such error. */
@@ -251,6 +252,8 @@ export interface RawScan extends Message {
   /** From the end backwards. */
   readonly reverse: boolean;
   readonly keyOnly: boolean;
+  /** For a backup: each row comes with its timestamp and the end of its life. */
+  readonly versions?: true;
 }
 
 export interface RawScanResponse extends Message {
@@ -266,6 +269,9 @@ export interface RawScanResponse extends Message {
 export interface ScannedRow {
   readonly key: string;
   readonly value: string;
+  /** Where versions were asked for. `expireS` 0: it lives for ever. */
+  readonly ts?: Ts;
+  readonly expireS?: number;
 }
 
 /** Writes `value` (null: a tombstone) if the key holds `expected` (null: nothing). */

@@ -221,6 +221,8 @@ export class StoreActor implements Actor {
       case 'kv.check-secondary-locks':
       case 'kv.resolve-lock':
       case 'kv.txn-heart-beat':
+      case 'kv.prepare-flashback':
+      case 'kv.flashback':
         wakeRegions(s, [m.region]);
         this.txn.onCommand(from, m, ctx);
         return;

@@ -15,7 +15,7 @@ export type TxnChange =
   | {
       readonly type: 'commit';
       readonly key: string;
-      readonly lock: Lock;
+      readonly lock: Pick<Lock, 'type' | 'startTs'>;
       readonly value: string | null;
       readonly commitTs: Ts;
       readonly sourceTs: Ts;

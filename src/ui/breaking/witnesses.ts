@@ -52,6 +52,14 @@ export function witnessesOf(says: ViolationStatement): readonly Witness[] {
       return [ofView('stream.committed', says[1], says[4]), ofView('stream.committed', says[1], says[2])];
     case 'stream-log-kept.truncated':
       return [ofView('stream.defined', says[1], says[4]), ofView('stream.truncated', says[1], says[2])];
+    case 'point-in-time.differs':
+      return [
+        seen('owner.elected', () => true),
+        ...copied(says[2]),
+        seen('syncpoint.written', (event) => event.primaryTs === says[1]),
+      ];
+    case 'redo-coverage.outrun':
+      return [...written(says[2], says[3]), seen('redo.durable', () => true), ...copied(says[2])];
     case 'tso-window.bound-fell': {
       const [, pd, savedMs, before, beforeMs] = says;
       return [

@@ -19,6 +19,17 @@ const TURNINGS = 2_000;
 /** Some fifteen seconds of the story that a first visit sees. */
 const BUSY = 1_200;
 const CONSOLE_LINES = 100;
+const CONSOLE_KINDS: TraceFilter['kinds'] = [
+  'client.answered',
+  'recovery.began',
+  'recovery.refused',
+  'recovery.failed',
+  'recovery.ended',
+  'recovery.served',
+  'redo.meta-read',
+  'backup.ended',
+  'backup.restored',
+];
 /** Part of the space-time diagram that lies behind the cursor in time, when that is known already. */
 const AHEAD = 0.25;
 /** Cells of the heatmap: not more than pixels that a reader can tell apart. */
@@ -107,7 +118,7 @@ export class Questions {
     await this.queryHeat(session);
     if (this.isOpen('console')) {
       const before = this.store.getState().frame?.at ?? 0;
-      const query = { ...EVERYTHING, before, limit: CONSOLE_LINES, kinds: ['client.answered'] as const };
+      const query = { ...EVERYTHING, before, limit: CONSOLE_LINES, kinds: CONSOLE_KINDS };
       const answers = await this.door.trace(query);
       if (session === this.session) this.store.setState({ console: answers });
     }

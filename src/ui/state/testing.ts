@@ -168,6 +168,14 @@ class FakeDoor implements EngineDoor {
     return Promise.resolve({ from, to, items: [], pending: [], notes: [], cut: false });
   }
 
+  prospects() {
+    return Promise.resolve(null);
+  }
+
+  rehearse() {
+    return Promise.resolve(null);
+  }
+
   written() {
     return Promise.reject(new Error('not asked for'));
   }

@@ -10,6 +10,7 @@ const TABLE = {
   spacetime: { name: 'Space-time', place: 'stage', embed: true },
   heat: { name: 'Heatmap', place: 'stage', embed: true },
   streams: { name: 'Views', place: 'stage', embed: true },
+  recovery: { name: 'Recovery', place: 'stage', embed: true },
   tide: { name: 'Tide', place: 'column', embed: true },
   latency: { name: 'Latency', place: 'column', embed: true },
   inspector: { name: 'Inspector', place: 'panel', embed: false },

@@ -1,14 +1,16 @@
 import { useEffect, useRef, useState } from 'react';
+import { DISASTER_ACTIONS } from '../../model/actions/disasters.ts';
 import { formatMoment } from '../../model/time.ts';
+import { isCommandLine } from '../../scenario/actions/command-lines.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { RAW_ACTIONS } from '../../model/actions/raw.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tellEvent } from '../strings/later.ts';
 
 const TYPED: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
 
-/** RawKV by hand: a line is typed, sent at the cursor, and answered by the cluster. Arrow keys fetch earlier lines. */
+/** RawKV and the tools of disaster recovery by hand: a line is typed, sent at the cursor, and answered by the cluster. Arrow keys fetch earlier lines. */
 export function ConsolePanel() {
   const { controller } = usePage();
   const answers = useUi((state) => state.console);
@@ -28,7 +30,7 @@ export function ConsolePanel() {
 
   const send = async (): Promise<void> => {
     const [word = ''] = line.trim().split(/\s/);
-    if (!TYPED.has(word)) {
+    if (!TYPED.has(word) && !Object.hasOwn(DISASTER_ACTIONS, word) && !isCommandLine(line)) {
       setProblem(say.console.notTyped(word, [...TYPED].join(', ')));
       return;
     }
@@ -75,7 +77,12 @@ export function ConsolePanel() {
               <br />
               <span className="num break-all text-ink-2">{tell(record.event.answer)}</span>
             </button>
-          ) : null,
+          ) : (
+            <p key={record.n} className="py-[3px] text-ink-2">
+              <span className="num mr-2 text-2xs text-ink-3">{formatMoment(record.at)}</span>
+              {tellEvent(record.event)}
+            </p>
+          ),
         )}
       </div>
       <form
@@ -112,6 +119,8 @@ export function ConsolePanel() {
         </div>
         <p id="console-hint" className="mt-1 text-2xs text-ink-3">
           {say.console.hint([...TYPED].join(', '))}
+          <br />
+          {say.console.tools}
         </p>
         {problem !== '' && (
           <p role="alert" className="mt-1 text-2xs text-bad">

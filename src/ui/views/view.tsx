@@ -13,6 +13,7 @@ const COMPONENTS: Readonly<Record<ViewId, ComponentType>> = {
   heat: late(async () => (await import('./heat-view.tsx')).HeatView),
   // Not fetched ahead: most documents have no streaming cluster.
   streams: lazy(async () => ({ default: (await import('./streams/streams-view.tsx')).StreamsView })),
+  recovery: late(async () => (await import('./recovery/recovery-view.tsx')).RecoveryView),
   tide: TideView,
   latency: LatencySlot,
   inspector: late(async () => (await import('./inspector-panel.tsx')).InspectorPanel),

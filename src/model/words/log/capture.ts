@@ -1,16 +1,7 @@
-import type { RecoveryPhase } from '../../recovery.ts';
 import type { CaptureEvent } from '../../events/capture.ts';
 import { formatTs } from '../../ts.ts';
 import type { LinesFor } from './lines.ts';
 import { fate } from './txn.ts';
-
-const PHASES: Readonly<Record<RecoveryPhase, (keys: number) => string>> = {
-  'find-point': () => 'looks for the last syncpoint',
-  'read-changes': () => 'reads what was written downstream since then',
-  'write-back': (keys) => `has ${keys} keys to write back`,
-  'read-log': (files) => `reads ${files} files of the redo log`,
-  'apply-log': (rows) => `has ${rows} rows to write`,
-};
 
 export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `The lease of ${owner} expires`,
@@ -39,16 +30,8 @@ export const captureLines: LinesFor<CaptureEvent['kind']> = {
     `Changefeed ${changefeed}: ${capture} has written all of span ${span} up to ${formatTs(ts)} downstream`,
   'changefeed.checkpoint': ({ changefeed, checkpoint, heldBy }) =>
     `Changefeed ${changefeed}: everything up to ${formatTs(checkpoint)} has arrived downstream${heldBy === '' ? '' : `; held by ${heldBy}`}`,
-  'recovery.began': ({ process, way, claimedTs }) =>
-    `${process} begins to bring the downstream cluster to what upstream was at ${formatTs(claimedTs)} (${way})`,
-  'recovery.phase': ({ process, phase, keys }) => `${process} ${PHASES[phase](keys)}`,
-  'recovery.refused': ({ process, reason }) => `${process} changes nothing: ${reason}`,
-  'recovery.ended': ({ process, claimedTs }) =>
-    `${process} is done: the downstream cluster is what upstream was at ${formatTs(claimedTs)}`,
-  'syncpoint.written': ({ changefeed, primaryTs, secondaryTs }) =>
-    `Changefeed ${changefeed}: downstream at ${formatTs(secondaryTs)} is upstream at ${formatTs(primaryTs)}, and a row there says so`,
-  'redo.durable': ({ changefeed, checkpoint, resolved }) =>
-    `Changefeed ${changefeed}: its redo log reaches up to ${formatTs(resolved)}; what is after ${formatTs(checkpoint)} is needed`,
+  'changefeed.overwritten': ({ changefeed, checkpoint }) =>
+    `Changefeed ${changefeed}: the operator sets its checkpoint to ${formatTs(checkpoint)}`,
   'changefeed.writes-to': ({ changefeed, sink }) => `Changefeed ${changefeed} writes to ${sink}`,
   'changefeed.persisted': ({ changefeed, checkpoint, process }) =>
     `Changefeed ${changefeed}: etcd holds its checkpoint ${formatTs(checkpoint)}, written by ${process}`,

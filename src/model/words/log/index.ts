@@ -6,6 +6,7 @@ import { pdLines } from './pd.ts';
 import { processLines } from './process.ts';
 import { raftLines } from './raft.ts';
 import { rawLines } from './raw.ts';
+import { recoveryLines } from './recovery.ts';
 import { regionLines } from './region.ts';
 import { runLines } from './run.ts';
 import { targetLines } from './target.ts';
@@ -22,6 +23,7 @@ export const englishLines: LinesFor<TraceKind> = {
   ...txnLines,
   ...cdcLines,
   ...captureLines,
+  ...recoveryLines,
   ...targetLines,
   ...streamLines,
   ...runLines,

@@ -99,6 +99,12 @@ export type CaptureViolations = {
   ];
 
   /** `more` keys besides the first differ, too. */
+  'downstream-equality.not-restored': [backupTs: Ts, key: string, ts: Ts];
+  'redo-coverage.outrun': [changefeed: ChangefeedId, key: string, ts: Ts, durable: Ts];
+  'redo-coverage.lacks': [changefeed: ChangefeedId, key: string, ts: Ts, durable: Ts];
+  'redo-coverage.deleted': [path: string, ts: Ts, checkpoint: Ts];
+  'watermark-order.ahead': [changefeed: ChangefeedId, checkpoint: Ts, resolved: Ts];
+  'watermark-order.went-back': [changefeed: ChangefeedId, watermark: string, before: Ts, now: Ts];
   'point-in-time.differs': [upstreamTs: Ts, key: string, more: number];
   /** `more` keys besides the first are missing, too. */
   'target-completeness.lacks': [changefeed: ChangefeedId, checkpoint: Ts, key: string, ts: Ts, more: number];
@@ -187,6 +193,18 @@ export const captureViolations: WordsFor<
     `Store ${store} keeps ${used} bytes for captures that do not take them, with a quota of ${quota}`,
   'sink-memory.of-target': (capture, changefeed, used, quota) =>
     `${capture} keeps ${used} bytes for the target of ${changefeed}, with a quota of ${quota}`,
+  'downstream-equality.not-restored': (backupTs, key, ts) =>
+    `The backup is said to be complete up to ${formatTs(backupTs)}, but after its restore the second cluster lacks ${key} of ${formatTs(ts)}`,
+  'redo-coverage.outrun': (changefeed, key, ts, durable) =>
+    `${key} of ${formatTs(ts)} is downstream, but the redo log of ${changefeed} reaches only up to ${formatTs(durable)}`,
+  'redo-coverage.lacks': (changefeed, key, ts, durable) =>
+    `The redo log of ${changefeed} is said to reach up to ${formatTs(durable)}, but no file has ${key} of ${formatTs(ts)}`,
+  'redo-coverage.deleted': (path, ts, checkpoint) =>
+    `${path} was deleted with a row of ${formatTs(ts)}, which is later than the checkpoint ${formatTs(checkpoint)}`,
+  'watermark-order.ahead': (changefeed, checkpoint, resolved) =>
+    `Changefeed ${changefeed}: the checkpoint ${formatTs(checkpoint)} is ahead of its resolved ts ${formatTs(resolved)}`,
+  'watermark-order.went-back': (changefeed, watermark, before, now) =>
+    `Changefeed ${changefeed}: its ${watermark} went back from ${formatTs(before)} to ${formatTs(now)}`,
   'point-in-time.differs': (upstreamTs, key, more) =>
     `The downstream cluster is said to be what upstream was at ${formatTs(upstreamTs)}, and ${key}${more === 0 ? '' : ` and ${more} more`} ${more === 0 ? 'is' : 'are'} not`,
   'sink-order.beyond-resolved': (capture, key, ts, span, resolved) =>

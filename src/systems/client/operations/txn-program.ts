@@ -15,6 +15,8 @@ export interface TxnSpec extends OpSpec, TxnPlan {
 export type Program =
   /** Reads only. */
   | { readonly type: 'read' }
+  /** Writes the first key back as it was read. */
+  | { readonly type: 'probe' }
   /** Creates the accounts that are read, unless they are there. */
   | { readonly type: 'open'; readonly balance: number; readonly note: string }
   /** From the first account that is read to the second. */
@@ -26,6 +28,10 @@ export function mutationsOf(spec: TxnSpec, values: readonly (string | null)[]): 
   switch (program.type) {
     case 'read':
       return [];
+    case 'probe': {
+      const [value = null] = values;
+      return [{ op: value === null ? 'delete' : 'put', key: reads[0] ?? '', value }];
+    }
     case 'open': {
       const row = encodeRow(ACCOUNTS, [program.balance, program.note]);
       return reads.filter((_key, i) => values[i] === null).map((key) => ({ op: 'insert', key, value: row }));

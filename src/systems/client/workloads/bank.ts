@@ -52,7 +52,7 @@ export class BankWorkload extends Workload {
     // One of them opens the accounts, the others wait for that.
     if (thread === 0 && made === 0) return this.move(['bank.open'], this.all(), this.opening());
     if (!this.released) return MEET;
-    if (spec.endAtUs > 0 && nowUs >= spec.endAtUs) return DONE;
+    if (this.stopped || (spec.endAtUs > 0 && nowUs >= spec.endAtUs)) return DONE;
     const chance = rng();
     if (chance.below(100) < spec.sumPercent) return this.move(['bank.add-up'], this.all(), { type: 'read' });
     const from = chance.below(spec.accounts);
@@ -84,6 +84,20 @@ export class BankWorkload extends Workload {
     const op: TxnSpec = { op: 'txn', purpose, reads, program, lockTtlMs, asyncCommit, keepAlive };
     return { type: 'op', op };
   }
+}
+
+/** The first transaction in a cluster that has taken over. It proves that all accounts can be read and one written, and changes nothing. */
+export function probeOf({ accounts, lockTtlMs }: BankSpec): TxnSpec {
+  const reads = Array.from({ length: accounts }, (_, i) => accountKey(i));
+  return {
+    op: 'txn',
+    purpose: ['bank.probe'],
+    reads,
+    program: { type: 'probe' },
+    lockTtlMs,
+    asyncCommit: false,
+    keepAlive: false,
+  };
 }
 
 function accountKey(account: number): string {

@@ -9,6 +9,8 @@ import {
   redoFolder,
 } from '../../../formats/redo-log.ts';
 import type { RedoMeta } from '../../../formats/redo-log.ts';
+import type { RuleSet } from '../../../model/config.ts';
+import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { RedoSpec } from '../../../model/recovery.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -64,6 +66,7 @@ export class MetaLog {
   /** `resolved`: every span has its rows up to there in files. */
   tick(checkpoint: Ts, resolved: Ts, context: CaptureContext): void {
     this.wanted = mergeMeta(this.wanted, { checkpointTs: checkpoint, resolvedTs: resolved });
+    if (!ruleOn(context.env.rules, 'R-REDO-MONOTONE')) this.wanted = { ...this.wanted, resolvedTs: resolved };
     // The captures end the changefeed when the store is away for too long. Until then the owner goes on asking.
     if (!this.request.tick(context)) this.begin(must(this.job, 'job under way'), context);
     this.next(context);
@@ -120,7 +123,9 @@ export class MetaLog {
   private hasNews(): boolean {
     const { written, wanted } = this;
     return (
-      written === null || wanted.checkpointTs > written.checkpointTs || wanted.resolvedTs > written.resolvedTs
+      written === null ||
+      wanted.checkpointTs > written.checkpointTs ||
+      wanted.resolvedTs !== written.resolvedTs
     );
   }
 
@@ -147,10 +152,10 @@ export class MetaLog {
     }
   }
 
-  private onAnswer(job: Job, { body, paths }: ObjectResponse, { ctx }: CaptureContext): void {
+  private onAnswer(job: Job, { body, paths }: ObjectResponse, { ctx, env }: CaptureContext): void {
     switch (job.do) {
       case 'list':
-        this.onListed(paths);
+        this.onListed(paths, env.rules);
         return;
       case 'read':
         // Its owner still lives and has written a newer one meanwhile: look again.
@@ -174,14 +179,15 @@ export class MetaLog {
     }
   }
 
-  private onListed(paths: readonly string[]): void {
+  private onListed(paths: readonly string[], rules: RuleSet): void {
     const { written } = this;
     if (written === null) {
       this.unread = paths.filter(isMetaFile);
       this.obsolete = [];
       return;
     }
-    const old = paths.filter((path) => (maxTsOf(path) ?? Infinity) < written.checkpointTs);
+    const needed = ruleOn(rules, 'R-REDO-KEEP') ? written.checkpointTs : written.resolvedTs;
+    const old = paths.filter((path) => (maxTsOf(path) ?? Infinity) < needed);
     this.obsolete = [...this.obsolete, ...old];
   }
 }

@@ -1,5 +1,6 @@
 import { logFile, rowsText } from '../../../formats/redo-log.ts';
 import type { RedoRow } from '../../../formats/redo-log.ts';
+import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { RedoSpec } from '../../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../../model/ts.ts';
@@ -48,7 +49,7 @@ export class RedoWriter {
   add(row: CdcRow): void {
     const { startTs, ts: commitTs, key, value } = row;
     if (startTs === undefined) return;
-    this.rows.push({ commitTs, startTs, key, value });
+    this.rows.push({ commitTs, startTs, key, value, inserted: value !== null && row.oldValue === null });
     this.kept += rowBytes(row);
   }
 
@@ -140,6 +141,7 @@ export class RedoWriter {
       path: logFile(context.env.capture, changefeed, maxTs, id),
       changes: rows.map(({ key, commitTs: ts }) => ({ key, ts })),
     };
+    this.request = storeRequest(ruleOn(context.env.rules, 'R-REDO-PATIENCE'));
     this.request.send(put, context);
   }
 

@@ -141,6 +141,7 @@ function applyTxn(s: Store, peer: Peer, command: TxnCommand): void {
       peer.bytes += key.length + value.length;
     }
   }
+  if (command.inFlashback !== undefined) peer.region = { ...peer.region, inFlashback: command.inFlashback };
   peer.writesApplied += command.changes.length;
   if (command.ts > peer.maxTs) peer.maxTs = command.ts;
 }

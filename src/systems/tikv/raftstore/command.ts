@@ -41,6 +41,8 @@ export interface TxnCommand extends CommandBase {
   readonly modifies: readonly Modify[];
   /** What that means for each key: for the trace. */
   readonly changes: readonly TxnChange[];
+  /** The Region enters a flashback with it, or leaves one. */
+  readonly inFlashback?: boolean;
 }
 
 /** A pair as the client gave it and as it is stored. */
@@ -158,6 +160,7 @@ export function txnCommand(
   request: number,
   modifies: readonly Modify[],
   changes: readonly TxnChange[],
+  inFlashback?: boolean,
 ): TxnCommand {
   let digest = hash32('txn', request);
   let bytes = COMMAND_OVERHEAD_BYTES;
@@ -167,7 +170,17 @@ export function txnCommand(
   }
   let ts: Ts = TS_ZERO;
   for (const change of changes) if (change.type === 'commit') ts = maxTs(ts, change.commitTs);
-  return { type: 'txn', version, request, ts, modifies, changes, digest: digest >>> 0, bytes };
+  const command: TxnCommand = {
+    type: 'txn',
+    version,
+    request,
+    ts,
+    modifies,
+    changes,
+    digest: digest >>> 0,
+    bytes,
+  };
+  return inFlashback === undefined ? command : { ...command, inFlashback };
 }
 
 export function splitCommand(

@@ -31,15 +31,15 @@ export function traceTxn(
     }
     const { lock } = change;
     if (change.type === 'heart-beat') {
-      const { startTs, ttlMs } = lock;
+      const { startTs, ttlMs } = change.lock;
       ctx.trace({ kind: 'txn.heart-beat-proposed', ...where, key, startTs, ttlMs });
       continue;
     }
     const value = readableValue(key, change.value);
     const { startTs } = lock;
     if (change.type === 'prewrite') {
-      const primary = decodeRawKey(lock.primary);
-      const { ttlMs, minCommitTs, type: op, asyncCommit } = lock;
+      const primary = decodeRawKey(change.lock.primary);
+      const { ttlMs, minCommitTs, type: op, asyncCommit } = change.lock;
       ctx.trace({
         kind: 'txn.prewrite-proposed',
         ...where,

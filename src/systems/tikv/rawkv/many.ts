@@ -1,5 +1,11 @@
 import type { ProcessId } from '../../../model/ids.ts';
-import { decodeRawKey, decodeRawValue, expiryOfRawValue, stripTs } from '../../../model/key.ts';
+import {
+  decodeRawKey,
+  decodeRawValue,
+  decodeTsSuffix,
+  expiryOfRawValue,
+  stripTs,
+} from '../../../model/key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { epochNotMatch, NEVER_BYTES } from '../errors.ts';
@@ -78,20 +84,27 @@ export class ReadsOfMany {
     const rows: ScannedRow[] = [];
     let key = '';
     let newest = '';
+    let newestKey = '';
     const take = () => {
       const value = key === '' ? null : decodeRawValue(newest);
       if (value === null || expired(expiryOfRawValue(newest), nowMs)) return;
-      rows.push({ key: decodeRawKey(key), value: keyOnly ? '' : value });
+      const row = { key: decodeRawKey(key), value: keyOnly ? '' : value };
+      rows.push(
+        message.versions === true
+          ? { ...row, ts: decodeTsSuffix(newestKey), expireS: expiryOfRawValue(newest) }
+          : row,
+      );
     };
     const visit = (storageKey: string, storageValue: string) => {
       const encoded = stripTs(storageKey);
       if (encoded === key) {
-        if (reverse) newest = storageValue;
+        if (reverse) [newestKey, newest] = [storageKey, storageValue];
         return true;
       }
       take();
       if (rows.length >= limit) return false;
       key = encoded;
+      newestKey = storageKey;
       newest = storageValue;
       return true;
     };

@@ -5,7 +5,7 @@ import { epochNotMatch, notLeader } from '../errors.ts';
 import type { RegionError } from '../msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
-import type { TxnCommandMessage, TxnReadMessage } from './msg.ts';
+import type { KvFlashback, KvPrepareFlashback, TxnCommandMessage, TxnReadMessage } from './msg.ts';
 
 /** What every transactional request is checked for, a command as well as a read: the leader's peer, or why not. */
 export function checkRequest(
@@ -19,8 +19,15 @@ export function checkRequest(
   if (!peer.isLeader) return notLeader(peer);
   if (peer.region.epoch.version !== epoch.version) return epochNotMatch(peer);
   if (peer.mergeState !== null) return { type: 'ReadIndexNotReady' };
+  if (peer.region.inFlashback === true && !isFlashback(message)) return { type: 'FlashbackInProgress' };
   const inside = keys.every((key) => rangeContains(peer.region, encodeRawKey(key)));
   return inside ? peer : { type: 'KeyNotInRegion', region };
+}
+
+export function isFlashback(
+  message: TxnCommandMessage | TxnReadMessage,
+): message is KvPrepareFlashback | KvFlashback {
+  return message.kind === 'kv.prepare-flashback' || message.kind === 'kv.flashback';
 }
 
 /** `error`: its real name. */

@@ -207,6 +207,25 @@ export interface KvTxnHeartBeatResponse extends KvResponse {
   readonly ttlMs: number;
 }
 
+/** The first phase of a flashback: the Region refuses transactions until the second is over. */
+export interface KvPrepareFlashback extends KvRequest {
+  readonly kind: 'kv.prepare-flashback';
+}
+
+/** The second: rolls all locks back, and gives each record a new version with its value as of `version`. One batch a request. */
+export interface KvFlashback extends KvRequest {
+  readonly kind: 'kv.flashback';
+  readonly version: Ts;
+  readonly startTs: Ts;
+  readonly commitTs: Ts;
+}
+
+export interface KvFlashbackResponse extends KvResponse {
+  readonly kind: 'kv.flashback-response';
+  /** `more`: ask again. */
+  readonly outcome: 'done' | 'more' | 'FlashbackNotPrepared';
+}
+
 /** What does not go through the scheduler. */
 export type TxnReadMessage = KvGet | KvScanLock;
 export type TxnReadResponse = KvGetResponse | KvScanLockResponse;
@@ -219,6 +238,8 @@ export type TxnCommandMessage =
   | KvCheckTxnStatus
   | KvCheckSecondaryLocks
   | KvResolveLock
+  | KvPrepareFlashback
+  | KvFlashback
   | KvTxnHeartBeat;
 
 export type TxnResponse =
@@ -229,6 +250,7 @@ export type TxnResponse =
   | KvCheckTxnStatusResponse
   | KvCheckSecondaryLocksResponse
   | KvResolveLockResponse
+  | KvFlashbackResponse
   | KvTxnHeartBeatResponse;
 
 export type TxnMessage = TxnReadMessage | TxnCommandMessage | TxnResponse;

@@ -6,8 +6,7 @@ import { KvEngine } from '../engine.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { readAt } from '../mvcc.ts';
 import { Actions } from './percolator.ts';
-import type { ResponseBody } from './percolator.ts';
-import type { TxnCommandMessage } from './msg.ts';
+import type { KeyCommand, ResponseBody } from './percolator.ts';
 
 const RULES = { conflictCheck: true, rollbackRecord: true, maxTsPush: true };
 const ROUTE = { bytes: 0, request: 1, call: 1, region: 1, epoch: { confVer: 1, version: 1 } };
@@ -17,7 +16,7 @@ const ts = (n: number): Ts => n as Ts;
 class Bench {
   readonly engine = KvEngine.over(new StringPool());
 
-  do(message: TxnCommandMessage, rules = RULES, maxReadTs = 0): ResponseBody {
+  do(message: KeyCommand, rules = RULES, maxReadTs = 0): ResponseBody {
     const { modifies, body } = new Actions(this.engine, rules).run(message, ts(maxReadTs));
     for (const { cf, key, value } of modifies) {
       if (value === null) this.engine.deleteCf(cf, key);
@@ -26,23 +25,23 @@ class Bench {
     return body;
   }
 
-  error(message: TxnCommandMessage, rules = RULES): string {
+  error(message: KeyCommand, rules = RULES): string {
     return this.do(message, rules).keyError?.type ?? '';
   }
 }
 
-function prewrite(startTs: number, value = 'v', asyncCommit = false): TxnCommandMessage {
+function prewrite(startTs: number, value = 'v', asyncCommit = false): KeyCommand {
   const mutations = [{ op: 'put', key: KEY, value }] as const;
   const times = { startTs: ts(startTs), ttlMs: 3_000, minCommitTs: ts(startTs + 1) };
   return { kind: 'kv.prewrite', ...ROUTE, ...times, primary: KEY, mutations, asyncCommit, secondaries: [] };
 }
 
-function commit(startTs: number, commitTs: number): TxnCommandMessage {
+function commit(startTs: number, commitTs: number): KeyCommand {
   const times = { startTs: ts(startTs), commitTs: ts(commitTs), sourceTs: [] };
   return { kind: 'kv.commit', ...ROUTE, keys: [KEY], ...times };
 }
 
-function rollback(startTs: number): TxnCommandMessage {
+function rollback(startTs: number): KeyCommand {
   return { kind: 'kv.rollback', ...ROUTE, keys: [KEY], startTs: ts(startTs) };
 }
 

@@ -9,6 +9,8 @@ import type {
   KvCheckSecondaryLocks,
   KvCheckTxnStatus,
   KvCommit,
+  KvFlashback,
+  KvPrepareFlashback,
   KvPrewrite,
   KvResolveLock,
   KvRollback,
@@ -33,6 +35,9 @@ export interface TxnRules {
   readonly maxTsPush: boolean;
 }
 
+/** A command that names its keys. */
+export type KeyCommand = Exclude<TxnCommandMessage, KvPrepareFlashback | KvFlashback>;
+
 type Body<R extends TxnResponse> = Omit<R, 'request' | 'call' | 'error' | 'bytes'>;
 export type ResponseBody = {
   [K in TxnResponse['kind']]: Body<Extract<TxnResponse, { kind: K }>>;
@@ -43,6 +48,8 @@ export interface Result {
   readonly modifies: readonly Modify[];
   readonly changes: readonly TxnChange[];
   readonly body: ResponseBody;
+  /** The Region enters a flashback with it, or leaves one. */
+  readonly inFlashback?: boolean;
   /** Locks of an asynchronous commit that readers must see before they are applied. */
   readonly memoryLocks: readonly { readonly key: string; readonly lock: Lock }[];
 }
@@ -71,14 +78,14 @@ export class Actions {
     this.rules = rules;
   }
 
-  run(message: TxnCommandMessage, maxReadTs: Ts): Result {
+  run(message: KeyCommand, maxReadTs: Ts): Result {
     const body = this.dispatch(message, maxReadTs);
     // A command that fails for one key changes none.
     if (body.keyError !== null) return { modifies: [], changes: [], body, memoryLocks: [] };
     return { modifies: this.modifies, changes: this.changes, body, memoryLocks: this.memoryLocks };
   }
 
-  private dispatch(message: TxnCommandMessage, maxReadTs: Ts): ResponseBody {
+  private dispatch(message: KeyCommand, maxReadTs: Ts): ResponseBody {
     switch (message.kind) {
       case 'kv.prewrite':
         return this.prewrite(message, maxReadTs);

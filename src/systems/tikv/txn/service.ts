@@ -14,9 +14,10 @@ import type { Store } from '../raftstore/state.ts';
 import type { TxnServer } from '../raftstore/observers.ts';
 import { STORAGE_LANE } from '../rawkv/service.ts';
 import { regionTag } from '../../../model/effect.ts';
+import { flashback } from './flashback.ts';
 import { Actions } from './percolator.ts';
 import type { Result, ResponseBody, TxnRules } from './percolator.ts';
-import { checkRequest, traceRefused } from './check.ts';
+import { checkRequest, isFlashback, traceRefused } from './check.ts';
 import { Latches } from './latches.ts';
 import type { KeyError, TxnCommandMessage } from './msg.ts';
 import { TxnReads } from './reads.ts';
@@ -120,11 +121,13 @@ export class TxnService implements TxnServer {
       this.finish(id, { type: 'MaxTimestampNotSynced' }, ctx);
       return;
     }
-    const result = new Actions(s.engine, this.rules).run(message, s.locks.maxTs);
+    const result = isFlashback(message)
+      ? flashback(s.engine, peer.region, this.rules, message)
+      : new Actions(s.engine, this.rules).run(message, s.locks.maxTs);
     const body = result.body;
     const memory = this.lockInMemory(peer.region.id, result, ctx);
     this.tasks.set(id, { ...task, body, memory });
-    if (result.modifies.length === 0) {
+    if (result.modifies.length === 0 && result.inFlashback === undefined) {
       this.finish(id, null, ctx);
       return;
     }
@@ -136,7 +139,7 @@ export class TxnService implements TxnServer {
       call: message.call,
       term: peer.raft.term,
       version,
-      command: txnCommand(version, request, result.modifies, result.changes),
+      command: txnCommand(version, request, result.modifies, result.changes, result.inFlashback),
       task: id,
       atomic: 0,
       sourceTs: [],
@@ -204,6 +207,8 @@ const NO_TS: Ts = TS_ZERO;
 /** The fields of an answer that says only why not. */
 const EMPTY: Readonly<Record<TxnCommandMessage['kind'], ResponseBody>> = {
   'kv.prewrite': { kind: 'kv.prewrite-response', keyError: null, minCommitTs: NO_TS },
+  'kv.prepare-flashback': { kind: 'kv.flashback-response', keyError: null, outcome: 'more' },
+  'kv.flashback': { kind: 'kv.flashback-response', keyError: null, outcome: 'more' },
   'kv.commit': { kind: 'kv.commit-response', keyError: null },
   'kv.rollback': { kind: 'kv.rollback-response', keyError: null },
   'kv.check-txn-status': {
@@ -232,6 +237,9 @@ function keysOf(message: TxnCommandMessage): readonly string[] {
     case 'kv.check-txn-status':
     case 'kv.txn-heart-beat':
       return [message.primary];
+    case 'kv.prepare-flashback':
+    case 'kv.flashback':
+      return [];
     default:
       return message.keys;
   }

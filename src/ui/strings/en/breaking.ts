@@ -25,6 +25,10 @@ export const breaking = {
           return `Without the rule, [[|stores ${says[5]} and ${says[2]} disagree]] about line ${says[3]} of their log.`;
         case 'checkpoint-soundness.lacks':
           return 'Without the rule, [[|a change is missing]] in the second cluster, which was said to have it.';
+        case 'point-in-time.differs':
+          return 'Without the rule, a syncpoint names [[|a state that upstream never had]].';
+        case 'redo-coverage.outrun':
+          return 'Without the rule, the second cluster is [[|ahead of the redo log]], which could not make it consistent now.';
         case 'downstream-equality.differs':
           return 'Without the rule, the second cluster ends up [[|with other data]].';
         case 'causality.earlier':

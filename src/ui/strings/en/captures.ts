@@ -41,6 +41,9 @@ export const captures = {
     lostTxns: (count: string) => `${count} transactions that clients were told are committed`,
     recovered: (moment: string, took: string) =>
       `Equal to upstream at ${moment}, ${took} after the disaster.`,
+    switching: 'Writes have stopped. The service is moving here.',
+    switched: (took: string) => `The service runs here, after a pause of ${took}.`,
+    restored: (took: string) => `The backup is restored, ${took} after the disaster.`,
     recovering: 'A tool brings it back to a state that is known.',
     notRecovered: 'Up to which moment it is complete is not known.',
     lagUnknown: 'no checkpoint yet',

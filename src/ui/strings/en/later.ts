@@ -8,6 +8,7 @@ import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
 import type { Strings } from './index.ts';
 import { panels } from './panels.ts';
+import { recovery } from './recovery.ts';
 import { stories } from './stories.ts';
 import { streams } from './streams.ts';
 
@@ -23,6 +24,7 @@ export const enLater = {
   ...compare,
   ...breaking,
   ...streams,
+  ...recovery,
 } as const;
 
 export type AllStrings = Strings & Said<typeof enLater>;

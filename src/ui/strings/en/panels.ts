@@ -76,6 +76,7 @@ export const panels = {
     send: 'Send',
     nothing: 'Type an operation; the cluster answers when it is done.',
     hint: (ops: string) => `${ops} · store=2 asks that store whoever leads · ↑ earlier lines`,
+    tools: 'Also disaster, switchover, cdc redo apply, cdc cli undo (proposed), FLASHBACK CLUSTER, tikv-br',
     notTyped: (word: string, ops: string) => `${word} is not an operation on keys; there are ${ops}`,
   },
 } as const;

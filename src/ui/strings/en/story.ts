@@ -109,6 +109,7 @@ export const story = {
     next: 'Next caption',
     kill: (id: number) => `Kill store ${id}`,
     restart: (id: number) => `Start store ${id} again`,
+    compareWays: 'Compare the ways to recover',
     cutZone: (name: string) => `Cut off ${name}`,
     reconnect: (name: string) => `Reconnect ${name}`,
     map: (title: string) => `Stores and Regions of ${title}`,

@@ -138,6 +138,16 @@ export const CHECKS_ZH: Readonly<Record<string, { readonly title: string; readon
     title: 'sink 的次序',
     words: 'capture 按时间戳次序写一个键的变更，且不早于其 span 的 resolved ts 越过它。',
   },
+  'redo-coverage': {
+    title: 'redo log 覆盖下游',
+    words:
+      '下游没有任何变更晚于 redo log 的 resolved ts。它的 checkpoint 与 resolved ts 之间的每个变更都在文件里，这样的文件不会被删除。',
+  },
+  'watermark-order': {
+    title: '水位的顺序',
+    words:
+      'checkpoint 不超过它的 resolved ts。changefeed 的 resolved ts、redo log 与 syncpoint 从不后退，换了 owner 也一样。',
+  },
   'point-in-time': {
     title: '在某一时刻相等',
     words:

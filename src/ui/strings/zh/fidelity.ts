@@ -88,9 +88,25 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'Follower reads': ['从 follower 读', '读都到 leader。'],
   'Security and quotas': ['安全与配额', '没有认证、加密与资源管控。'],
-  'Backup and log backup': ['备份与日志备份', '恢复集群只由 changefeed 供给。'],
   Streaming: [
     '流处理',
     '仿照 RisingWave，它按数据库做 checkpoint；其他范围和多数查询策略是它的过去或提案。一个视图就是一个 actor，固定在其计算节点上。日志只含已提交的变更，表会等待 watermark，存储没有 compactor 和缓存。',
   ],
+  'Disaster recovery': [
+    '灾难恢复',
+    'Syncpoint、redo 日志和 flashback 依照 TiCDC 与 TiKV。Undo 依照一项从未发布的提案。两个 span 代表两张表，没有 DDL。故事每 2 秒写一个 syncpoint；TiCDC 不允许少于 30 秒。Flashback 只能回到最新的八个 syncpoint 之一。恢复时间是十个账户的恢复时间。',
+  ],
+  'Backup and restore': [
+    '备份与恢复',
+    '只针对 raw key，带有 TiKV-BR 的安全间隔、服务安全点、限速和校验和。工具自己读写 key。真实的工具让 store 写出和导入 SST 文件。',
+  ],
+  'The end of a capture’s lease': [
+    'Capture 的租约结束时',
+    'Owner 立即转交 span，与 TiKV-CDC 相同。TiCDC 会先等待租约的一半，且至少 5 秒。设置 ticdc.captureRemoveTtlUs 可加上这段等待。',
+  ],
+  'Replication in both directions': [
+    '双向复制',
+    '计划切换先删除 changefeed，再创建反向的 changefeed。同时存在两个方向的 changefeed 会被拒绝：写入不带来源 id，每个变更都会无休止地循环。',
+  ],
+  'Log backup': ['日志备份', '没有表的备份，也没有基于日志备份的按时间点恢复。'],
 };

@@ -59,22 +59,25 @@ export function DownstreamCard({
 
 /** Upstream is gone: what is left here, and what is not. */
 function AfterDisaster({ bill }: { bill: RecoveryReport }) {
-  const { rpoMs, lostTxns, claimedTs, rtoMs, way } = bill;
-  const known = claimedTs !== null && rtoMs !== null;
+  const { rpoMs, lostTxns, way, rtoMs } = bill;
+  const moving = way === 'switchover' && rtoMs === null;
   return (
     <>
       <div className="num mt-[3px] text-[26px] leading-[30px] font-semibold tracking-tight">{age(rpoMs)}</div>
-      <div className="text-2xs text-ink-3">{say.lane.newestLost}</div>
-      <div className="mt-[7px] text-2xs text-ink-2">{say.lane.lostTxns(count(lostTxns))}</div>
-      <div className="mt-auto w-full text-2xs text-ink-2">
-        {known
-          ? say.lane.recovered(age(physicalMs(claimedTs)), age(rtoMs))
-          : way === null
-            ? say.lane.notRecovered
-            : say.lane.recovering}
-      </div>
+      <div className="text-2xs text-ink-3">{moving ? say.lane.behind : say.lane.newestLost}</div>
+      {!moving && <div className="mt-[7px] text-2xs text-ink-2">{say.lane.lostTxns(count(lostTxns))}</div>}
+      <div className="mt-auto w-full text-2xs text-ink-2">{stateOf(bill)}</div>
     </>
   );
+}
+
+function stateOf({ way, claimedTs, rtoMs }: RecoveryReport): string {
+  if (way === null) return say.lane.notRecovered;
+  if (way === 'switchover') return rtoMs === null ? say.lane.switching : say.lane.switched(age(rtoMs));
+  if (rtoMs === null) return say.lane.recovering;
+  return claimedTs === null
+    ? say.lane.restored(age(rtoMs))
+    : say.lane.recovered(age(physicalMs(claimedTs)), age(rtoMs));
 }
 
 /**

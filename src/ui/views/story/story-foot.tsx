@@ -5,6 +5,7 @@ import type { Frame } from '../../../model/frame.ts';
 import { formatMoment } from '../../../model/time.ts';
 import { actAlone } from '../../state/act-alone.ts';
 import { usePage, useUi } from '../../state/context.ts';
+import { showView } from '../../state/show-view.ts';
 import { isWhole, storeZones, upstreamRegions } from '../../story/captions.ts';
 import type { StoryCaption } from '../../story/captions.ts';
 import { piecesOf } from '../../story/marked.ts';
@@ -39,7 +40,9 @@ export function StoryFoot({ captions }: { captions: readonly StoryCaption[] }) {
     rate: state.rate,
     frame: state.shown,
   }));
-  const offers = frame === null ? [] : nextOffers(frame);
+  // What a disaster took cannot be started again.
+  const struck = frame !== null && frame.recovery !== null;
+  const offers = frame === null || struck ? [] : nextOffers(frame);
   return (
     <footer className="story-foot">
       <button
@@ -81,6 +84,18 @@ export function StoryFoot({ captions }: { captions: readonly StoryCaption[] }) {
       </nav>
       <span className="story-offers">
         <Suspense fallback={null}>{begun && <BreakOffer />}</Suspense>
+        {struck && (
+          <button
+            type="button"
+            className="btn btn-ink"
+            onClick={() => {
+              controller.store.setState({ look: 'instruments' });
+              showView(controller, 'recovery');
+            }}
+          >
+            {say.story.compareWays}
+          </button>
+        )}
         {offers.map(({ words, action }, index) => (
           <button
             key={words}

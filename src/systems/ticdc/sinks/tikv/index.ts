@@ -26,7 +26,8 @@ export class TikvSink implements SpanSink {
   ) {}
 
   static begin(scope: SpanScope, startTs: Ts, { env }: CaptureContext): TikvSink {
-    const client = (): TikvClient => new TikvClient([env.recoveryPd], env.config.client);
+    const client = (): TikvClient =>
+      new TikvClient(env.recoveryPdMembers ?? [env.recoveryPd], env.config.client);
     return new TikvSink(
       new RawSink(scope, startTs, env.config.ticdc.sinkWorkers, client()),
       new TxnSink(scope, startTs, client()),

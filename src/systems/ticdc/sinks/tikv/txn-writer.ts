@@ -1,3 +1,4 @@
+import type { KeyRange } from '../../../../model/region.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import type { Failure } from '../../../../model/words/clients.ts';
 import type { Context } from '../../../../sim/actor.ts';
@@ -79,7 +80,7 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
   }
 
   /** Its calls are about one key each. */
-  onScattered(): void {}
+  onScattered(_call: Call, _range: KeyRange): void {}
 
   onTs(_caller: number, ts: Ts, ctx: Context): void {
     transaction.onTs(this.writer.batch, ts, this, ctx);

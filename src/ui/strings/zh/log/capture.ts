@@ -1,16 +1,7 @@
-import type { RecoveryPhase } from '../../../../model/recovery.ts';
 import type { CaptureEvent } from '../../../../model/events/capture.ts';
 import { formatTs } from '../../../../model/ts.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
 import { fate } from './txn.ts';
-
-const PHASES: Readonly<Record<RecoveryPhase, (keys: number) => string>> = {
-  'find-point': () => '寻找最后一个 syncpoint',
-  'read-changes': () => '读取此后写到下游的内容',
-  'write-back': (keys) => `要写回 ${keys} 个键`,
-  'read-log': (files) => `读取 redo log 的 ${files} 个文件`,
-  'apply-log': (rows) => `要写 ${rows} 行`,
-};
 
 export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `${owner} 的租约到期`,
@@ -38,16 +29,8 @@ export const captureLines: LinesFor<CaptureEvent['kind']> = {
     `Changefeed ${changefeed}：${capture} 已把 span ${span} 到 ${formatTs(ts)} 为止的全部写到下游`,
   'changefeed.checkpoint': ({ changefeed, checkpoint, heldBy }) =>
     `Changefeed ${changefeed}：到 ${formatTs(checkpoint)} 为止的一切都已到达下游${heldBy === '' ? '' : `；被拖住于 ${heldBy}`}`,
-  'recovery.began': ({ process, way, claimedTs }) =>
-    `${process} 开始把下游集群带回上游在 ${formatTs(claimedTs)} 的样子（${way}）`,
-  'recovery.phase': ({ process, phase, keys }) => `${process} ${PHASES[phase](keys)}`,
-  'recovery.refused': ({ process, reason }) => `${process} 什么也不改：${reason}`,
-  'recovery.ended': ({ process, claimedTs }) =>
-    `${process} 完成：下游集群等于上游在 ${formatTs(claimedTs)} 的样子`,
-  'syncpoint.written': ({ changefeed, primaryTs, secondaryTs }) =>
-    `Changefeed ${changefeed}：下游在 ${formatTs(secondaryTs)} 等于上游在 ${formatTs(primaryTs)}，下游有一行记下这一对`,
-  'redo.durable': ({ changefeed, checkpoint, resolved }) =>
-    `Changefeed ${changefeed}：redo log 已到 ${formatTs(resolved)}；${formatTs(checkpoint)} 之后的内容仍需要`,
+  'changefeed.overwritten': ({ changefeed, checkpoint }) =>
+    `Changefeed ${changefeed}：运维人员把它的 checkpoint 设为 ${formatTs(checkpoint)}`,
   'changefeed.writes-to': ({ changefeed, sink }) => `Changefeed ${changefeed} 写入 ${sink}`,
   'changefeed.persisted': ({ changefeed, checkpoint, process }) =>
     `Changefeed ${changefeed}：etcd 保存其 checkpoint ${formatTs(checkpoint)}，由 ${process} 写入`,

@@ -23,6 +23,10 @@ export const breaking: Said<typeof english> = {
           return `没有这条规则，[[|store ${says[5]} 与 store ${says[2]} 不一致]]：日志第 ${says[3]} 条各执行了不同的内容。`;
         case 'checkpoint-soundness.lacks':
           return '没有这条规则，第二个集群[[|缺少一个变更]]，而它据说已经有了。';
+        case 'point-in-time.differs':
+          return '没有这条规则，一个 syncpoint 指向[[|上游从未有过的状态]]。';
+        case 'redo-coverage.outrun':
+          return '没有这条规则，第二个集群[[|跑到了 redo log 前面]]，此时日志已无法让它恢复一致。';
         case 'downstream-equality.differs':
           return '没有这条规则，第二个集群最终的[[|数据不同]]。';
         case 'causality.earlier':

@@ -8,6 +8,7 @@ import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
 import { map } from './map.ts';
 import { panels } from './panels.ts';
+import { recovery } from './recovery.ts';
 import { share } from './share.ts';
 import { shell } from './shell.ts';
 import { stories } from './stories.ts';
@@ -32,4 +33,5 @@ export const zh: AllStrings = {
   ...compare,
   ...breaking,
   ...streams,
+  ...recovery,
 };

@@ -77,6 +77,7 @@ export const panels: Said<typeof english> = {
     send: '发送',
     nothing: '输入一个操作；完成后集群会答复。',
     hint: (ops) => `${ops} · store=2 直接询问该 store，不论谁是 leader · ↑ 之前的输入`,
+    tools: '还有 disaster、switchover、cdc redo apply、cdc cli undo（仅为提案）、FLASHBACK CLUSTER、tikv-br',
     notTyped: (word, ops) => `${word} 不是键操作；可用的有 ${ops}`,
   },
 };

@@ -34,6 +34,7 @@ export const shell: Said<typeof english> = {
     spacetime: '时空图',
     heat: '热力图',
     streams: '物化视图',
+    recovery: '灾备',
     stage: '大视图',
     captures: '捕获',
     timeline: '时间线',

@@ -92,6 +92,7 @@ export const story: Said<typeof english> = {
     next: '下一条说明',
     kill: (id) => `杀死 store ${id}`,
     restart: (id) => `重新启动 store ${id}`,
+    compareWays: '比较各种恢复方式',
     cutZone: (name) => `断开${name}`,
     reconnect: (name) => `重新连接${name}`,
     map: (title) => `${title}的 store 与 Region`,

@@ -1,6 +1,6 @@
 import type { StoryWords } from './words.ts';
 
-const START = '钱在十个账户之间移动。changefeed 约一秒后把每个事务带到第二个集群。';
+const START = '钱在十个账户之间移动。两个 capture 把变更带到第二个集群，各管五个账户。';
 const POINT =
   '一个 syncpoint：在这一刻为止的一切到达之前，changefeed 不让更晚的内容通过。然后它把两个时间戳写进下游的一行。';
 
@@ -11,11 +11,11 @@ export const DISASTERS: Readonly<Record<string, StoryWords>> = {
   'dr-nothing': {
     title: '失去上游，而没有人做过准备',
     shows:
-      '上游集群永久失去。下游有客户端被告知已提交的大部分事务，但没有最新的；那里也没有任何东西说明它完整到哪一刻。',
+      '上游集群永久失去。下游有客户端被告知已提交的大部分事务，但没有最新的，有些只有一半；那里也没有任何东西说明它完整到哪一刻。',
     beats: {
       start: START,
       lost: '上游集群没了，连同它的磁盘与 capture。changefeed 还没写下的内容丢失。',
-      left: '下游集群仍在应答。它缺哪些事务，从它的数据看不出来：checkpoint 存在上游。',
+      left: '一个 capture 落后于另一个，所以有些转账被撕裂：两个账户只变了一个。下游没有任何东西说明是哪些。',
     },
   },
   'dr-syncpoint': {
@@ -53,6 +53,63 @@ export const DISASTERS: Readonly<Record<string, StoryWords>> = {
       reads: '工具读到了日志到哪里为止，以及从哪里起下游可能缺少内容。它读取其间的文件。',
       writes: '它按提交顺序把每一行照原样写下，不管那里有什么。有些行早已到达；再写一次不改变什么。',
       done: '完成：每个账户都是它在日志所说那一刻在上游的样子。',
+    },
+  },
+  'dr-syncpoint-race': {
+    title: 'owner 在 syncpoint 之后立即死去',
+    shows:
+      'owner 写下一个 syncpoint，放行更晚的行，还没保存更晚的 checkpoint 就死了。下一个 owner 再次来到同一个点，而在它的时间戳上两个集群已不相等。第一行必须保留。',
+    beats: {
+      start: START,
+      point: POINT,
+      dies: 'owner 死了。它已抬起 barrier，所以另一个 capture 写下更晚的行。但 etcd 中的 checkpoint 仍停在 syncpoint。',
+      again: '新 owner 来到同一个 syncpoint。它自己的时间戳对应的状态含有更晚的行，所以已有的那一行保留。',
+    },
+  },
+  'dr-flashback': {
+    title: 'flashback 到最后一个 syncpoint',
+    shows:
+      '失去上游。第二个集群的 store 仍有最后一个 syncpoint 的版本，FLASHBACK CLUSTER 让它们重新成为最新版本。它达到与 undo 相同的状态，而没有一行离开 store。',
+    beats: {
+      start: START,
+      point: POINT,
+      lost: '上游集群没了。最后一对说明下游可以回到哪里。',
+      closes: '垃圾回收还没有越过 syncpoint。每个 Region 现在拒绝读写，它的 store 把旧值写成新版本。',
+      done: 'store 已让 syncpoint 的版本重新成为最新。一个客户端读取了所有账户并提交：服务已恢复。',
+    },
+  },
+  'dr-gc-too-short': {
+    title: '垃圾回收越过了 syncpoint',
+    shows:
+      '第二个集群把旧版本保留两秒，与 syncpoint 的间隔一样长。默认两者都是十分钟。人们还在决定怎么办时，最后一个 syncpoint 的版本被回收，flashback 与 undo 都回不到那里。',
+    beats: {
+      start: START,
+      point: POINT,
+      lost: '上游集群没了。下游的垃圾回收仍在继续：没有什么让它停在最后一个 syncpoint。',
+      refused: 'flashback 被拒绝：快照早于 GC safe point。数据没有被改动，撕裂的转账依然撕裂。',
+    },
+  },
+  'dr-switchover': {
+    title: '计划内切换',
+    shows:
+      '两个集群都正常时运维人员的演练：停止写入，等待 checkpoint，反转 changefeed，再迁移应用。什么也不丢。代价是服务暂停片刻。',
+    beats: {
+      start: START,
+      stops: '应用停止写入。运维人员等待 checkpoint 越过它的最后一个事务。',
+      equal: '两个集群相等。运维人员删除 changefeed，并创建反方向的一个。',
+      serves: '钱又开始移动，现在是在第二个集群。第一个集群跟随它，没有事务丢失。',
+    },
+  },
+  'br-restore-then-follow': {
+    title: '先恢复备份，再跟随',
+    shows:
+      '客户端向第一个集群写 raw 键的同时，建立第二个集群。备份不是快照：它有到 backup ts 为止的每个变更，以及一些更晚的。从这个时间戳开始的 changefeed 让副本变得相等。',
+    beats: {
+      start: '客户端写入和删除 raw 键。第二个集群是空的，也没有 changefeed。',
+      saved: '备份在各自不同的时刻读取了每个 Region。它完整到半秒之前的 backup ts。',
+      restored: '备份已恢复。第二个集群缺少更新的值，还留着此后被删除的键。',
+      follows: '一个 changefeed 从 backup ts 开始。它带来每个更晚的变更，包括删除。',
+      equal: '两个集群的键和值都相同。',
     },
   },
   'dr-store-outage': {

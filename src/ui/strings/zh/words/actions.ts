@@ -36,6 +36,10 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.restart-zone': (az) => `让可用区 ${az} 重新启动`,
 
   'do.disaster': '永久失去上游集群',
+  'do.switchover': '切换到第二个集群',
+  'do.redo-meta': (storage) => `读取 ${storage} 中的 redo log 到哪里为止`,
+  'do.backup': (storage) => `把 raw 键备份到 ${storage}`,
+  'do.restore': (storage) => `恢复 ${storage} 中的备份`,
   'do.recover': (way) => `恢复下游集群（${way}）`,
 
   'do.typed': (text) => text,

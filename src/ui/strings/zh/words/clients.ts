@@ -60,6 +60,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'row.pair': (key, value) => `${key}：${JSON.stringify(value)}`,
   'row.key': (key) => key,
 
+  'bank.probe': '读取所有账户，并原样写回一个',
   'bank.open': '开设账户',
   'bank.add-up': '求所有账户的总和',
   'bank.move': (amount, from, to) => `从账户 ${from} 向账户 ${to} 转 ${amount}`,

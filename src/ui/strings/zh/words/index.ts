@@ -9,6 +9,7 @@ import { operatorsZh } from './operators.ts';
 import { refusalsZh } from './refusals.ts';
 import { restsZh } from './rests.ts';
 import { serversZh } from './servers.ts';
+import { toolsZh } from './tools.ts';
 import { captureZh } from './violations/capture.ts';
 import { raftZh } from './violations/raft.ts';
 import { regionsZh } from './violations/regions.ts';
@@ -26,6 +27,7 @@ export const engineZh: WordsFor<Sentences> = {
   ...refusalsZh,
   ...restsZh,
   ...serversZh,
+  ...toolsZh,
   ...clientsZh,
   ...workloadsZh,
   ...marksZh,

@@ -35,10 +35,6 @@ export const serversZh: WordsFor<ServerSentences> = {
   'sink.no-answer': '下游没有应答',
   'sink.error': (name) => name,
 
-  'tool.no-redo-log': 'ErrRedoMetaFileNotFound：没有 redo log 的 meta 文件',
-  'tool.no-store': '存放 redo log 的对象存储没有应答',
-  'tool.no-syncpoint': '下游没有写下任何 syncpoint',
-
   'feed.created': '已创建',
   'feed.starts-over': '重新开始',
   'feed.set-by-operator': (state) => `由操作员设为 ${state}`,

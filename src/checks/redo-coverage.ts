@@ -1,0 +1,135 @@
+import { isRecordKey } from '../model/record-key.ts';
+import type { TraceRecord } from '../model/trace.ts';
+import { maxTs, TS_ZERO } from '../model/ts.ts';
+import type { Ts } from '../model/ts.ts';
+import { feedHolds } from './basis.ts';
+import type { PlannedFeed, Basis } from './basis.ts';
+import { CheckBase, IdleCheck } from './check.ts';
+import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
+import type { Applied, Proposal } from './effective-writes.ts';
+import type { EffectiveWrites } from './effective-writes.ts';
+
+const INFO = {
+  id: 'redo-coverage',
+  title: 'The redo log covers the downstream',
+  words:
+    'No change downstream is later than the resolved ts of the redo log. Each change between its checkpoint and its resolved ts is in a file, and no such file is deleted.',
+  source: 'tiflow#5587; tiflow: cdc/redo/meta_manager.go',
+  only: 'a redo log',
+  kinds: ['storage.put', 'storage.deleted', 'redo.durable', 'recovery.began', 'recovery.reversed'],
+} as const satisfies CheckInfo;
+
+/** What is known of the log of one changefeed. */
+class Log {
+  checkpoint = TS_ZERO;
+  resolved = TS_ZERO;
+  /** Upstream changes that no file has had yet, by timestamp and key. */
+  unlogged = new Map<string, { readonly key: string; readonly ts: Ts }>();
+  /** By path, the newest row. */
+  files = new Map<string, Ts>();
+
+  constructor(readonly feed: PlannedFeed) {}
+
+  clone(): Log {
+    const copy = new Log(this.feed);
+    copy.checkpoint = this.checkpoint;
+    copy.resolved = this.resolved;
+    copy.unlogged = new Map(this.unlogged);
+    copy.files = new Map(this.files);
+    return copy;
+  }
+}
+
+class RedoCoverage extends CheckBase {
+  private readonly writes: EffectiveWrites;
+
+  constructor(
+    { writes }: Basis,
+    private logs: readonly Log[],
+  ) {
+    super(INFO, writes);
+    this.writes = writes;
+  }
+
+  observe(record: RecordFor<typeof INFO>, report: Report): void {
+    this.writes.observe(record, (write, applied) => this.onEffective(write, applied, report));
+    const { event } = record;
+    if (event.kind === 'recovery.reversed') this.logs = [];
+    for (const log of this.logs) {
+      if (event.kind === 'storage.deleted') this.onDeleted(log, event.path, record, report);
+      if (!('changefeed' in event) || event.changefeed !== log.feed.id) continue;
+      if (event.kind === 'storage.put' && event.keys.length > 0) {
+        log.files.set(event.path, event.tss.reduce(maxTs));
+        event.keys.forEach((key, i) => log.unlogged.delete(`${event.tss[i]} ${key}`));
+      } else if (event.kind === 'redo.durable') {
+        log.checkpoint = maxTs(log.checkpoint, event.checkpoint);
+        this.onReached(log, event.resolved, record, report);
+      } else if (event.kind === 'recovery.began' && event.way === 'redo') {
+        // The last owner may have died before it heard that its meta file was written.
+        this.onReached(log, event.claimedTs, record, report);
+      }
+    }
+  }
+
+  clone(basis: Basis): RedoCoverage {
+    const copy = new RedoCoverage(
+      basis,
+      this.logs.map((log) => log.clone()),
+    );
+    copy.evaluations = this.evaluations;
+    return copy;
+  }
+
+  private onEffective(
+    { cluster, key, ts, sourceTs, region, store }: Proposal,
+    applied: Applied,
+    report: Report,
+  ): void {
+    for (const { feed, unlogged, resolved } of this.logs) {
+      if (!isRecordKey(key) || !feedHolds(feed, key)) continue;
+      if (cluster === 'upstream') unlogged.set(`${ts} ${key}`, { key, ts });
+      else if (sourceTs > 0) {
+        this.evaluations++;
+        if (sourceTs > resolved)
+          report(
+            this.violation(applied, region, store, [
+              'redo-coverage.outrun',
+              feed.id,
+              key,
+              sourceTs,
+              resolved,
+            ]),
+          );
+      }
+    }
+  }
+
+  private onReached(log: Log, resolved: Ts, record: TraceRecord, report: Report): void {
+    log.resolved = maxTs(log.resolved, resolved);
+    this.evaluations++;
+    const passed = [...log.unlogged].filter(([, { ts }]) => ts <= resolved);
+    for (const [name] of passed) log.unlogged.delete(name);
+    const lacking = passed.find(([, { ts }]) => ts > log.checkpoint)?.[1];
+    if (lacking !== undefined)
+      report(
+        this.violation(record, 0, 0, ['redo-coverage.lacks', log.feed.id, lacking.key, lacking.ts, resolved]),
+      );
+  }
+
+  private onDeleted({ files, checkpoint }: Log, path: string, record: TraceRecord, report: Report): void {
+    const newest = files.get(path);
+    if (newest === undefined) return;
+    files.delete(path);
+    this.evaluations++;
+    if (newest > checkpoint)
+      report(this.violation(record, 0, 0, ['redo-coverage.deleted', path, newest, checkpoint]));
+  }
+}
+
+export const redoCoverage: CheckSpec = {
+  ...INFO,
+  create: (basis) => {
+    const logs = basis.feeds.filter(({ redo }) => redo !== undefined).map((feed) => new Log(feed));
+    return logs.length > 0 ? new RedoCoverage(basis, logs) : new IdleCheck(INFO);
+  },
+};

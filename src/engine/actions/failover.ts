@@ -1,0 +1,180 @@
+import { must } from '../../base/assert.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { RecoveryPhase } from '../../model/recovery.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { Progress } from '../run/progress.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { World } from '../../sim/world.ts';
+import type { ClientDo, ClientStop } from '../../systems/client/msg.ts';
+import { probeOf } from '../../systems/client/workloads/bank.ts';
+import type { SetChangefeed } from '../../systems/ticdc/msg.ts';
+import { cdcOwner } from '../servers/captures.ts';
+import { clientActor } from '../servers/clients.ts';
+import { SECOND_CLIENT, startReversedFeed, startSecondClient } from '../servers/tools.ts';
+import { infoOfFeed, stateOfFeed } from './changefeeds.ts';
+import type { Stage } from './handler.ts';
+import { ORDER_BYTES } from './orders.ts';
+
+/**
+ * What the operator does around the tools, and remembers of them:
+ *
+ *     switchover ──▶ stop-writes ──▶ drain ──▶ remove ──▶ create ──┐
+ *                                          a tool has ended ───────┴──▶ open ──▶ probe ──▶ served ──▶ idle
+ */
+export interface Failover {
+  readonly step: 'idle' | 'stop-writes' | 'drain' | 'remove' | 'create' | 'open' | 'probe' | 'served';
+  /** When the operator looks next. */
+  readonly nextAt: SimTime;
+  /** The changefeed that a switchover reverses; null without one. */
+  readonly switched: ChangefeedId | null;
+  /** Of a switchover: above all that the workloads wrote to the first cluster. */
+  readonly stopTs: Ts;
+  /** Undo or flashback has begun to write. */
+  readonly wentBack: boolean;
+  /** Of the newest finished backup. */
+  readonly backupTs: Ts | null;
+}
+
+const OPERATOR = 'operator';
+const LOOK_EVERY_US = 100 * US_PER_MS;
+
+export function idleFailover(): Failover {
+  return { step: 'idle', nextAt: Infinity, switched: null, stopTs: TS_ZERO, wentBack: false, backupTs: null };
+}
+
+export function beginSwitchover(changefeed: ChangefeedId, { world, standing, progress }: Stage): void {
+  standing.failover = { ...idleFailover(), step: 'stop-writes', nextAt: world.now, switched: changefeed };
+  progress.expectChangefeed(reversedId(changefeed));
+  enter('stop-writes', world);
+}
+
+/** What the operator learns from a record; the same object where that is nothing. */
+export function followFailover(failover: Failover, { at, event }: TraceRecord): Failover {
+  switch (event.kind) {
+    case 'backup.ended':
+      return { ...failover, backupTs: event.backupTs };
+    case 'recovery.began':
+      return event.way === 'undo' || event.way === 'flashback' ? { ...failover, wentBack: true } : failover;
+    case 'recovery.ended':
+      return event.way === 'switchover' ? failover : { ...failover, step: 'open', nextAt: at };
+    case 'txn.committed':
+      return failover.step === 'probe' && event.client === SECOND_CLIENT
+        ? { ...failover, step: 'served', nextAt: at }
+        : failover;
+    default:
+      return failover;
+  }
+}
+
+/** The operator looks, and takes the next step if it is time for that. */
+export function advanceFailover(failover: Failover, on: Stage, progress: Progress): Failover {
+  const change = stepOf(failover, on, progress);
+  return { ...failover, nextAt: on.world.now + (change === null ? LOOK_EVERY_US : 0), ...change };
+}
+
+function stepOf(
+  { step, switched, stopTs }: Failover,
+  on: Stage,
+  progress: Progress,
+): Partial<Failover> | null {
+  const { doc, world } = on;
+  const changefeed = switched ?? '';
+  switch (step) {
+    case 'stop-writes':
+      return stopWrites(changefeed, on, progress);
+    case 'drain':
+      if (progress.checkpointOf(changefeed) < stopTs) return null;
+      world.trace('', { kind: 'recovery.ended', process: OPERATOR, way: 'switchover', claimedTs: stopTs });
+      enter('reverse', world);
+      return { step: 'remove' };
+    case 'remove':
+      return reverse(changefeed, on, progress);
+    case 'create':
+      // Only what is written after its start ts will reach the first cluster.
+      return stateOfFeed(reversedId(changefeed), world) === 'normal' ? { step: 'open' } : null;
+    case 'open':
+      enter('first-commit', world);
+      // After a disaster the workloads stay off, so that the recovered state can be looked at and another way tried.
+      if (!world.hasProcess(SECOND_CLIENT))
+        startSecondClient(switched === null ? [] : doc.workload, doc, world);
+      return { step: 'probe' };
+    case 'probe':
+      probe(doc, world);
+      return null;
+    case 'served':
+    case 'idle':
+      world.trace('', { kind: 'recovery.served', client: SECOND_CLIENT });
+      return { step: 'idle', nextAt: Infinity };
+  }
+}
+
+function stopWrites(
+  changefeed: ChangefeedId,
+  { doc, world }: Stage,
+  progress: Progress,
+): Partial<Failover> | null {
+  const stop: ClientStop = { kind: 'client.stop', bytes: ORDER_BYTES };
+  for (const { id, kind, health } of world.allProcesses())
+    if (kind === 'client' && health === 'up') world.inject(id, stop);
+  const stopTs = progress.endOfWrites(doc);
+  if (stopTs === null) return null;
+  world.trace('', {
+    kind: 'recovery.began',
+    process: OPERATOR,
+    way: 'switchover',
+    changefeed,
+    claimedTs: stopTs,
+  });
+  enter('drain', world);
+  return { step: 'drain', stopTs };
+}
+
+/** The old changefeed must be gone first: it would copy back what the new one writes. */
+function reverse(
+  changefeed: ChangefeedId,
+  { doc, world, standing }: Stage,
+  progress: Progress,
+): Partial<Failover> | null {
+  const owner = cdcOwner(world);
+  if (owner === undefined) return null;
+  if (infoOfFeed(changefeed, world) !== null) {
+    const order: SetChangefeed = {
+      kind: 'ticdc.set-changefeed',
+      bytes: ORDER_BYTES,
+      changefeed,
+      to: 'removed',
+    };
+    world.inject(owner, order);
+    return null;
+  }
+  const reversed = reversedId(changefeed);
+  standing.changefeeds = new Set([reversed]);
+  progress.forgetChangefeed(changefeed);
+  world.trace('', { kind: 'recovery.reversed', changefeed: reversed });
+  startReversedFeed(reversed, doc, world);
+  return { step: 'create' };
+}
+
+/** Again whenever the client has given the last one up. */
+function probe(doc: ScenarioDoc, world: World): void {
+  const client = world.process(SECOND_CLIENT);
+  if (client.health !== 'up' || clientActor(client).totals().inFlight > 0) return;
+  const bank = must(
+    doc.workload.find((spec) => spec.kind === 'bank'),
+    'bank',
+  );
+  const order: ClientDo = { kind: 'client.do', bytes: ORDER_BYTES, spec: probeOf(bank), typed: '' };
+  world.inject(SECOND_CLIENT, order);
+}
+
+function enter(phase: RecoveryPhase, world: World): void {
+  world.trace('', { kind: 'recovery.phase', process: OPERATOR, phase, keys: 0 });
+}
+
+function reversedId(changefeed: ChangefeedId): ChangefeedId {
+  return `${changefeed}-back`;
+}

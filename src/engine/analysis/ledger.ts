@@ -1,0 +1,161 @@
+import { NumberChunks } from '../../checks/index.ts';
+import type { KeyTable } from '../../checks/index.ts';
+import type { MissingTxn } from '../../model/drill.ts';
+import { clusterOf } from '../../model/ids.ts';
+import { isSyncpointKey } from '../../model/record-key.ts';
+import type { EventOf, TraceEvent } from '../../model/trace.ts';
+import { maxTs, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+
+/** What a client was told is committed. The pairs of a raw batch get a timestamp per Region, and share `unit`. */
+interface Told {
+  readonly unit: number;
+  readonly key: string;
+  readonly ts: Ts;
+  readonly deletes: boolean;
+}
+
+interface Written {
+  readonly key: string;
+  readonly ts: Ts;
+  readonly value: string | null;
+}
+
+/** A lock downstream. `before`: what its key showed until its primary was committed; null while that is not. */
+interface Locked extends Written {
+  readonly before: number | null;
+}
+
+const TIDY_FROM = 256;
+
+/** Holds what clients were told against what a reader of the second cluster gets, whoever wrote that. */
+export class Ledger {
+  /** What is not known to be there for good. */
+  private told: Told[] = [];
+  /** Upstream versions of records: an undo or a flashback does not say which one it brings back. */
+  private versions: Written[] = [];
+  /** By key, the upstream timestamp of what the second cluster shows. */
+  private shown = new NumberChunks();
+  private locks = new Map<string, Locked>();
+  private batches = new Map<number, number>();
+  private tidyAt = TIDY_FROM;
+  /** The newest change that has arrived. */
+  applied = TS_ZERO;
+
+  constructor(private readonly keys: KeyTable) {}
+
+  /** `horizon`: no recovery goes further back. */
+  observe(event: TraceEvent, horizon: Ts): void {
+    switch (event.kind) {
+      case 'txn.committed':
+        if (clusterOf(event.client) === 'recovery') return;
+        for (const key of event.keys)
+          this.told.push({ unit: event.request, key, ts: event.commitTs, deletes: false });
+        break;
+      case 'client.invoked':
+        if (event.batch !== undefined && event.op !== 'get') this.batches.set(event.request, event.batch);
+        return;
+      case 'client.acked': {
+        const { request, op, key, ts } = event;
+        if (op !== 'get' && ts > 0)
+          this.told.push({ unit: this.batches.get(request) ?? request, key, ts, deletes: op === 'delete' });
+        this.batches.delete(request);
+        break;
+      }
+      case 'raw.proposed':
+        if (event.cluster === 'recovery') this.show(event.key, event.sourceTs);
+        return;
+      case 'txn.prewrite-proposed':
+      case 'txn.commit-proposed':
+      case 'txn.rollback-proposed':
+        if (event.cluster === 'recovery') this.onDownstream(event);
+        else if (event.kind === 'txn.commit-proposed')
+          this.versions.push({ key: event.key, ts: event.ts, value: event.value });
+        return;
+      case 'backup.restored':
+        // A backup has no deletions: the key is just not in it.
+        for (const { key, ts, deletes } of this.told.toReversed())
+          if (deletes && this.shownOf(key) === 0) this.show(key, ts);
+        return;
+      default:
+        return;
+    }
+    if (this.told.length >= this.tidyAt) this.tidy(horizon);
+  }
+
+  /** What the second cluster lacks, the oldest first; with `ts`, what it would lack as a copy of that moment. */
+  missing(ts: Ts | null = null): readonly MissingTxn[] {
+    const lacks = (row: Told): boolean => row.ts > (ts ?? this.shownOf(row.key));
+    const units = new Map(
+      this.told
+        .filter(lacks)
+        .map((row) => [row.unit, { ts: row.ts, keys: [] as string[], missing: [] as string[] }]),
+    );
+    for (const row of this.told) {
+      const unit = units.get(row.unit);
+      unit?.keys.push(row.key);
+      if (unit !== undefined && lacks(row)) unit.missing.push(row.key);
+    }
+    return [...units.values()].toSorted((a, b) => a.ts - b.ts);
+  }
+
+  clone(): Ledger {
+    const copy = new Ledger(this.keys);
+    copy.told = this.told.slice();
+    copy.versions = this.versions.slice();
+    copy.shown = this.shown.clone();
+    copy.locks = new Map(this.locks);
+    copy.batches = new Map(this.batches);
+    copy.tidyAt = this.tidyAt;
+    copy.applied = this.applied;
+    return copy;
+  }
+
+  /** With its first key a whole transaction is committed: readers resolve the other locks. */
+  private onDownstream(
+    event: EventOf<'txn.prewrite-proposed' | 'txn.commit-proposed' | 'txn.rollback-proposed'>,
+  ): void {
+    const { key, startTs } = event;
+    if (isSyncpointKey(key)) return;
+    if (event.kind === 'txn.prewrite-proposed') {
+      this.locks.set(key, { key, ts: startTs, value: event.value, before: null });
+      return;
+    }
+    const before = this.locks.get(key)?.before ?? null;
+    this.locks.delete(key);
+    if (event.kind === 'txn.rollback-proposed') {
+      if (before !== null) this.show(key, before as Ts);
+      return;
+    }
+    this.show(key, event.sourceTs > 0 ? event.sourceTs : this.sourceOf(event));
+    if (before !== null) return;
+    for (const lock of this.locks.values()) {
+      if (lock.ts !== startTs || lock.before !== null) continue;
+      this.locks.set(lock.key, { ...lock, before: this.shownOf(lock.key) });
+      this.show(lock.key, this.sourceOf(lock));
+    }
+  }
+
+  private sourceOf({ key, value }: Written): Ts {
+    return this.versions.findLast((each) => each.key === key && each.value === value)?.ts ?? TS_ZERO;
+  }
+
+  private shownOf(key: string): number {
+    return this.shown.get(this.keys.idOf(key));
+  }
+
+  private show(key: string, ts: Ts): void {
+    this.shown.set(this.keys.idOf(key), ts);
+    this.applied = maxTs(this.applied, ts);
+  }
+
+  /** Whenever the list has doubled, so that a changefeed that stands still costs no more per write. */
+  private tidy(horizon: Ts): void {
+    const isOpen = ({ key, ts }: Told | Written): boolean => ts > horizon || ts > this.shownOf(key);
+    const open = new Set(this.told.filter(isOpen).map(({ unit }) => unit));
+    this.told = this.told.filter(({ unit }) => open.has(unit));
+    const settled = new Map(this.versions.filter((each) => !isOpen(each)).map((each) => [each.key, each]));
+    this.versions = [...settled.values(), ...this.versions.filter(isOpen)];
+    this.tidyAt = Math.max(TIDY_FROM, 2 * this.told.length);
+  }
+}

@@ -1,0 +1,173 @@
+import { AssertionError } from '../../base/assert.ts';
+import type { Result } from '../../base/result.ts';
+import { ok } from '../../base/result.ts';
+import type { Action } from '../../model/command.ts';
+import type { DrillWay, Prospect, Rehearsal } from '../../model/drill.ts';
+import type { UndoMode } from '../../model/recovery.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { impossible } from '../actions/index.ts';
+import { Analysis } from '../analysis/analysis.ts';
+import { violationEvent } from '../analysis/judges.ts';
+import { SAMPLE_US } from '../run/rates.ts';
+import type { Run } from '../run/run.ts';
+import { startRun } from '../run/start.ts';
+import { undoSqlOf } from '../servers/tools.ts';
+import { Prospects } from './prospects.ts';
+
+/** A computation that gives way now and then, so that a page can do other things meanwhile. */
+export type Sliced<T> = Generator<void, T>;
+
+/** A run with all that was found of it. */
+interface Judged {
+  readonly run: Run;
+  readonly analysis: Analysis;
+}
+
+/** So much of a run is looked at, and so long a way may take. */
+const SPAN_US = 120 * US_PER_S;
+const COPIES = 20;
+const MISSING_MAX = 200;
+
+/**
+ * Plays a document without its disaster, and lets one happen on copies:
+ *
+ *     0 ──────┬──────┬──────┬──────▶   a prospect with each sample
+ *             └─ copy ──▶ disaster ──▶ recover, as soon as nobody else writes ──▶ first commit      a rehearsal
+ */
+export class Drill {
+  private readonly prospects: Prospect[] = [];
+  private readonly watermarks: Prospects;
+  private readonly copies: Judged[];
+  /** Where the last rehearsal began: the next one is mostly another way at the same moment. */
+  private last: Judged;
+  private readonly untilUs: SimTime;
+
+  private constructor(
+    private readonly calm: Judged,
+    untilUs: SimTime,
+  ) {
+    this.untilUs = Math.min(untilUs, SPAN_US);
+    this.watermarks = new Prospects(calm.run.doc);
+    calm.run.listener = ({ event }) => this.watermarks.observe(event);
+    this.last = copyOf(calm);
+    this.copies = [this.last];
+  }
+
+  /** `checks`: ids of those that judge; all when absent. */
+  static of(doc: ScenarioDoc, checks?: readonly string[]): Result<Drill> {
+    const calm = {
+      ...doc,
+      commands: doc.commands.filter(isCalm),
+      untilUs: doc.untilUs + SPAN_US,
+      stopWhenDrained: false,
+      stopOnViolation: false,
+      beats: [],
+    };
+    const started = startRun(calm, false);
+    return started.ok
+      ? ok(new Drill(judged(started.value, new Analysis(calm, false, checks)), doc.untilUs))
+      : started;
+  }
+
+  /** Of each sample, until the run has drained. */
+  *survey(): Sliced<readonly Prospect[]> {
+    const { run, analysis } = this.calm;
+    while (run.world.now < this.untilUs && !run.watch.progress.drained) {
+      run.advance(Math.min(this.untilUs, run.world.now + SAMPLE_US), Infinity);
+      this.prospects.push(this.watermarks.at(run.world.now, analysis.losses.ledger));
+      if (run.world.now >= (this.copies.length * this.untilUs) / COPIES) this.copies.push(copyOf(this.calm));
+      yield;
+    }
+    return this.prospects;
+  }
+
+  *rehearse(at: SimTime, way: DrillWay, mode?: UndoMode): Sliced<Rehearsal> {
+    const { run, analysis } = yield* this.copyAt(at);
+    const heard: { refusal: Rehearsal['refusal']; served: boolean } = {
+      refusal: null,
+      served: way === 'nothing',
+    };
+    run.listener = ({ event }) => {
+      if (event.kind === 'recovery.refused' || event.kind === 'recovery.failed') heard.refusal = event.reason;
+      if (event.kind === 'recovery.served') heard.served = true;
+    };
+    heard.refusal = act(run, { do: way === 'switchover' ? way : 'disaster' });
+    let recover: Action | null =
+      way === 'nothing' || way === 'switchover'
+        ? null
+        : { do: 'recover', way, ...(mode === undefined ? {} : { mode }) };
+    while (heard.refusal === null && run.world.now < at + SPAN_US) {
+      const reason = recover === null ? null : act(run, recover);
+      if (reason === null) recover = null;
+      else if (reason[0] !== 'no.recovery-while-written') heard.refusal = reason;
+      run.advance(run.world.now + SAMPLE_US, Infinity);
+      if (heard.served) break;
+      yield;
+    }
+    const { losses, judges } = analysis;
+    const { refusal } = heard;
+    return {
+      ...{ way, refusal, commands: run.doc.commands, violations: judges.total },
+      report: refusal === null ? losses.report(run.world.now, judges.holds('point-in-time')) : null,
+      missing: losses.ledger.missing().slice(0, MISSING_MAX),
+      sql: [...run.world.allProcesses()].map(undoSqlOf).join(''),
+    };
+  }
+
+  private *copyAt(at: SimTime): Sliced<Judged> {
+    const before = [...this.copies, this.last].filter(({ run }) => run.world.now <= at);
+    const copy = copyOf(before.reduce((a, b) => (a.run.world.now > b.run.world.now ? a : b)));
+    if (copy.run.world.now === at) return copy;
+    while (copy.run.world.now < at && copy.run.state === 'running') {
+      copy.run.advance(Math.min(at, copy.run.world.now + SAMPLE_US), Infinity);
+      yield;
+    }
+    this.last = copyOf(copy);
+    return copy;
+  }
+}
+
+/** Without giving way. */
+export function atOnce<T>(work: Sliced<T>): T {
+  for (;;) {
+    const step = work.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+function isCalm(command: ScenarioCommand): boolean {
+  return (
+    command.do !== 'disaster' &&
+    command.do !== 'recover' &&
+    command.do !== 'switchover' &&
+    !('process' in command && command.process.startsWith('tool-'))
+  );
+}
+
+function judged(run: Run, analysis: Analysis): Judged {
+  run.witness = {
+    observe: (record) => analysis.observe(record).map(violationEvent),
+    sample: () => {},
+    standing: () => {
+      throw new AssertionError('nobody draws a drill');
+    },
+  };
+  return { run, analysis };
+}
+
+function copyOf({ run, analysis }: Judged): Judged {
+  return judged(run.clone(), analysis.clone());
+}
+
+/** As a command of this moment, so that the commands of the copy replay it. */
+function act(run: Run, action: Action): RefusalStatement | null {
+  const { doc, world, conductor } = run;
+  const reason = impossible(action, conductor.situation(doc, world));
+  if (reason !== null) return reason;
+  run.doc = { ...doc, commands: doc.commands.toSpliced(conductor.executed, 0, { at: world.now, ...action }) };
+  run.advance(world.now, Infinity);
+  return null;
+}

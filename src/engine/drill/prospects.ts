@@ -1,0 +1,75 @@
+import type { DataLoss, Prospect } from '../../model/drill.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { writesToTikv } from '../../model/sink-uri.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Ledger } from '../analysis/ledger.ts';
+import { dataLossOf } from '../analysis/losses.ts';
+import { feedWithPoints, feedWithRedo } from '../servers/tools.ts';
+
+/** Follows how far the changes of one changefeed have come. */
+export class Prospects {
+  private readonly spans = new Map<string, Ts>();
+  private readonly marks = { flushed: TS_ZERO, durable: TS_ZERO, checkpoint: TS_ZERO, syncpoint: TS_ZERO };
+  private secondaryTs = TS_ZERO;
+  private collected = TS_ZERO;
+  private readonly pointsOf: ChangefeedId | undefined;
+  private readonly logOf: ChangefeedId | undefined;
+  /** The one with a redo log or with syncpoints, else the first that fills the second cluster. */
+  private followed: ChangefeedId | undefined;
+  private readonly elsewhere = new Set<ChangefeedId>();
+
+  constructor(doc: ScenarioDoc) {
+    this.pointsOf = feedWithPoints(doc)?.id;
+    this.logOf = feedWithRedo(doc)?.id;
+    this.followed = this.logOf ?? this.pointsOf;
+  }
+
+  observe(event: TraceEvent): void {
+    const { marks } = this;
+    switch (event.kind) {
+      case 'changefeed.writes-to':
+        if (!writesToTikv(event.sink)) this.elsewhere.add(event.changefeed);
+        return;
+      case 'puller.resolved':
+        if (!this.elsewhere.has(event.changefeed)) this.followed ??= event.changefeed;
+        if (event.changefeed === this.followed) this.spans.set(event.span, event.ts);
+        return;
+      case 'changefeed.checkpoint':
+        if (event.changefeed !== this.followed) return;
+        marks.checkpoint = event.checkpoint;
+        if (this.logOf !== undefined) marks.flushed = maxTs(marks.flushed, event.resolved);
+        // Spans that were divided anew are heard of no more.
+        for (const [span, ts] of this.spans) if (ts < event.checkpoint) this.spans.delete(span);
+        return;
+      case 'redo.durable':
+        if (event.changefeed !== this.logOf) return;
+        marks.durable = maxTs(marks.durable, event.resolved);
+        marks.flushed = maxTs(marks.flushed, event.resolved);
+        return;
+      case 'syncpoint.written':
+        if (event.changefeed === this.pointsOf)
+          [marks.syncpoint, this.secondaryTs] = [event.primaryTs, event.secondaryTs];
+        return;
+      case 'pd.gc-safe-point':
+        if (event.cluster === 'recovery') this.collected = event.ts;
+    }
+  }
+
+  at(at: SimTime, ledger: Ledger): Prospect {
+    const { marks, secondaryTs, spans } = this;
+    const asOf = (ts: Ts | null): DataLoss | null =>
+      ts === TS_ZERO ? null : dataLossOf(ledger.missing(ts), at, ts);
+    const undo = secondaryTs < this.collected ? null : asOf(marks.syncpoint);
+    const pulled = spans.size === 0 ? TS_ZERO : [...spans.values()].reduce(minTs);
+    return {
+      at,
+      secondaryTs,
+      marks: { ...marks, pulled, applied: ledger.applied },
+      losses: { nothing: asOf(null), undo, flashback: undo, redo: asOf(marks.durable), switchover: null },
+    };
+  }
+}

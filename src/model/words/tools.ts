@@ -1,0 +1,40 @@
+import type { Ts } from '../ts.ts';
+import { formatTs } from '../ts.ts';
+import type { StatementOf, WordsFor } from './statement.ts';
+
+/** Why a tool of disaster recovery gives up; in the words of the real tool, where there is one. */
+export type ToolSentences = {
+  'tool.no-syncpoint': [];
+  'tool.not-a-syncpoint': [tso: Ts, newest: Ts];
+  'tool.future': [];
+  'tool.collected': [wanted: Ts, safePoint: Ts];
+  'tool.no-redo-log': [storage: string];
+  'tool.no-store': [];
+  'tool.duplicate-entry': [key: string];
+  'tool.backup-exists': [storage: string];
+  'tool.backup-locked': [storage: string];
+  'tool.no-backupmeta': [storage: string];
+  'tool.not-backed-up': [];
+  'tool.checksum': [inFiles: number, inCluster: number];
+};
+
+export type ToolError = StatementOf<ToolSentences>;
+
+export const toolWords: WordsFor<ToolSentences> = {
+  'tool.no-syncpoint': 'no syncpoint was written downstream',
+  'tool.not-a-syncpoint': (tso, newest) =>
+    `expected the secondary_ts of a recent syncpoint, such as ${newest}, got ${tso}`,
+  'tool.future': 'cannot set flashback timestamp to future time',
+  'tool.collected': (wanted, safePoint) =>
+    `snapshot is older than GC safe point ${formatTs(safePoint)}: it is of ${formatTs(wanted)}`,
+  'tool.no-redo-log': (storage) =>
+    `ErrRedoMetaFileNotFound: there is no meta file of a redo log in ${storage}`,
+  'tool.no-store': 'the object store does not answer',
+  'tool.duplicate-entry': (key) => `ErrMySQLTxnError: Error 1062: Duplicate entry ${key}`,
+  'tool.backup-exists': (storage) => `backup meta file exists in ${storage}: name another folder`,
+  'tool.backup-locked': (storage) => `backup lock file and sst file exist in ${storage}: name another folder`,
+  'tool.no-backupmeta': (storage) => `load backupmeta failed: there is no finished backup in ${storage}`,
+  'tool.not-backed-up': 'the backup does not cover the range to be restored',
+  'tool.checksum': (inFiles, inCluster) =>
+    `checksum mismatch: ${inFiles} of the files, ${inCluster} of the cluster`,
+};

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { parseAction, parseTimed } from './parse-action.ts';
+
+test.each([
+  [
+    'cdc redo apply --tmp-dir=/tmp/redo --storage="s3://redo/cf-1" --sink-uri \'tidb://\'',
+    'recover way=redo storage=s3://redo/cf-1',
+  ],
+  ['cdc cli undo --mode=reverse', 'recover way=undo mode=reverse'],
+  ['flashback cluster to tso 1310720101;', 'recover way=flashback tso=1310720101'],
+  [
+    'tikv-br backup raw --pd pd-1:2379 -s s3://b/p/ --start 61 --end=6d --dst-api-version V2 --gcttl=5m --checksum',
+    'backup storage=s3://b/p/ startKey=a endKey=m gcttl=300s checksum=yes',
+  ],
+  [
+    'tikv-br restore raw --format raw --start a --ratelimit 8 --storage s3://b',
+    'restore storage=s3://b startKey=a ratelimit=8',
+  ],
+  [
+    'tikv-cdc cli changefeed create -c cf-2 --sink-uri tikv:// --start-ts 524288000',
+    'createChangefeed changefeed=cf-2 sink=tikv:// startTs=2s',
+  ],
+])('%s', (line, text) => {
+  expect(parseAction(text).ok).toBe(true);
+  expect(parseAction(line)).toEqual(parseAction(text));
+  expect(parseTimed(`at=8s ${line}`)).toEqual(parseTimed(`at=8s ${text}`));
+});
+
+test.each([
+  ['cdc redo apply --storage s3://redo/cf-1', 'cdc redo apply: required flag(s) "sink-uri" not set'],
+  ['cdc redo apply --force', 'unknown flag: --force'],
+  ['cdc redo meta --storage', 'flag needs an argument: --storage'],
+  ['cdc redo replay', 'unknown command "cdc redo replay"'],
+  ['cdc cli undo --sink-uri mysql://root:hunter2@db/', 'expected tidb://'],
+  ['tikv-br backup raw -s s3://b?secret-access-key=hunter2', 'without parameters'],
+  ['tikv-br backup raw -s s3://b --start k', 'expected hex digits'],
+  ['FLASHBACK TABLE accounts', 'expected FLASHBACK CLUSTER TO TSO'],
+])('%s is refused', (line, answer) => {
+  const parsed = parseAction(line);
+  expect(parsed.ok ? '' : parsed.error).toContain(answer);
+  expect(JSON.stringify(parsed)).not.toContain('hunter2');
+});

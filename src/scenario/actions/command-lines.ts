@@ -1,0 +1,187 @@
+import type { Result } from '../../base/result.ts';
+import { fail, ok } from '../../base/result.ts';
+import { writesToTikv } from '../../model/sink-uri.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { Ts } from '../../model/ts.ts';
+import { physicalMs } from '../../model/ts.ts';
+
+/** The command lines of the real tools of disaster recovery, read as the fields of actions. */
+
+type Fields = Readonly<Record<string, string | number>>;
+/** What the value of a flag means; `given` are all flags of the line. */
+type Flag = (value: string, given: ReadonlyMap<string, string>) => Result<Fields>;
+
+interface CommandLine {
+  readonly fields: Fields;
+  readonly required: readonly string[];
+  readonly flags: Readonly<Record<string, Flag>>;
+}
+
+const got = (what: string, value: string): Result<Fields> =>
+  fail(`expected ${what}, got ${JSON.stringify(value)}`);
+const text =
+  (field: string): Flag =>
+  (value) =>
+    ok({ [field]: value });
+const among =
+  (...choices: readonly string[]): Flag =>
+  (value) =>
+    choices.includes(value.toLowerCase()) ? ok({}) : got(choices.join(' or '), value);
+/** Addresses, folders and logs of the machine that a real tool runs on. */
+const ignored: Flag = () => ok({});
+
+/** A TSO of the run, to its millisecond; or a word that the action knows. */
+const tso =
+  (field: string): Flag =>
+  (value) =>
+    ok({ [field]: /^\d+$/.test(value) ? physicalMs(Number(value) as Ts) * US_PER_MS : value });
+
+const secondCluster: Flag = (value) =>
+  writesToTikv(value) ? ok({}) : fail('expected tidb://, the second cluster');
+
+/** Keys are hex unless --format says otherwise. */
+const key =
+  (field: string): Flag =>
+  (value, given) => {
+    const letter = (_: string, hex: string): string => String.fromCharCode(Number.parseInt(hex, 16));
+    const format = given.get('format')?.toLowerCase() ?? 'hex';
+    if (format === 'escaped') return ok({ [field]: value.replaceAll(/\\x([\da-f]{2})/gi, letter) });
+    if (format !== 'hex') return ok({ [field]: value });
+    return /^(?:[\da-f]{2})*$/i.test(value)
+      ? ok({ [field]: value.replaceAll(/(..)/g, letter) })
+      : got('hex digits, or --format=raw', value);
+  };
+
+const CLI = { server: ignored, pd: ignored, 'log-level': ignored, 'no-confirm': ignored };
+const FEED = { ...CLI, 'changefeed-id': text('changefeed') };
+const REDO = { storage: text('storage'), 'tmp-dir': ignored, 'log-level': ignored };
+const FORMAT = among('raw', 'escaped', 'hex');
+const BR: CommandLine['flags'] = {
+  pd: ignored,
+  'log-file': ignored,
+  'log-level': ignored,
+  storage: text('storage'),
+  start: key('startKey'),
+  end: key('endKey'),
+  format: FORMAT,
+  ratelimit: (value) =>
+    /^\d+$/.test(value) ? ok(value === '0' ? {} : { ratelimit: Number(value) }) : got('MiB a second', value),
+  checksum: (value) =>
+    value === 'true' || value === 'false'
+      ? ok({ checksum: value === 'true' ? 'yes' : 'no' })
+      : got('true or false', value),
+};
+
+const LINES: Readonly<Record<string, CommandLine>> = {
+  'cdc redo apply': {
+    fields: { do: 'recover', way: 'redo' },
+    required: ['storage', 'sink-uri'],
+    flags: { ...REDO, 'sink-uri': secondCluster, 'enable-profiling': ignored, 'memory-limit': ignored },
+  },
+  'cdc redo meta': { fields: { do: 'redoMeta' }, required: ['storage'], flags: REDO },
+  // Proposed in tiflow#2352, without flags, and never built: these are Raftide's.
+  'cdc cli undo': {
+    fields: { do: 'recover', way: 'undo' },
+    required: [],
+    flags: { ...CLI, 'sink-uri': secondCluster, mode: text('mode') },
+  },
+  'cdc cli changefeed create': {
+    fields: { do: 'createChangefeed' },
+    required: ['changefeed-id', 'sink-uri'],
+    flags: {
+      ...FEED,
+      'sink-uri': text('sink'),
+      'start-ts': tso('startTs'),
+      'target-ts': tso('targetTs'),
+      'start-key': key('startKey'),
+      'end-key': key('endKey'),
+      format: FORMAT,
+    },
+  },
+  'cdc cli changefeed pause': { fields: { do: 'pauseChangefeed' }, required: ['changefeed-id'], flags: FEED },
+  'cdc cli changefeed resume': {
+    fields: { do: 'resumeChangefeed' },
+    required: ['changefeed-id'],
+    flags: { ...FEED, 'overwrite-checkpoint-ts': tso('overwriteCheckpointTs') },
+  },
+  'cdc cli changefeed remove': {
+    fields: { do: 'removeChangefeed' },
+    required: ['changefeed-id'],
+    flags: FEED,
+  },
+  'tikv-br backup raw': {
+    fields: { do: 'backup' },
+    required: ['storage'],
+    flags: {
+      ...BR,
+      'dst-api-version': among('v2'),
+      'safe-interval': text('safeInterval'),
+      gcttl: text('gcttl'),
+    },
+  },
+  'tikv-br restore raw': { fields: { do: 'restore' }, required: ['storage'], flags: BR },
+};
+
+const SHORT = new Map([
+  ['-s', 'storage'],
+  ['-c', 'changefeed-id'],
+  ['-u', 'pd'],
+]);
+const SWITCHES = new Set(['checksum', 'no-confirm', 'enable-profiling']);
+
+export function isCommandLine(source: string): boolean {
+  return /^\s*(?:(?:tikv-)?cdc|tikv-br|flashback)(?:\s|$)/i.test(source);
+}
+
+/** Mistakes in flags get the answers of the real tools' library, cobra. */
+export function readCommandLine(source: string): Result<Fields> {
+  if (/^\s*flashback/i.test(source)) return readFlashback(source);
+  const words = (source.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? [])
+    .filter((word) => word !== '\\')
+    .map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2'));
+  const names: string[] = [];
+  const given = new Map<string, string>();
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    const [, written, value] = /^(--?[^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+    if (written === undefined) {
+      names.push(word);
+      continue;
+    }
+    const flag = SHORT.get(written) ?? written.replace(/^--?/, '');
+    given.set(flag, value ?? (SWITCHES.has(flag) ? 'true' : (words.shift() ?? MISSING)));
+  }
+  const name = names.join(' ').replace(/^tikv-cdc/, 'cdc');
+  const line = LINES[name];
+  if (line === undefined)
+    return fail(`unknown command ${JSON.stringify(name)}; there are ${Object.keys(LINES).join(', ')}`);
+  const fields = fieldsOf(line, given);
+  return fields.ok ? fields : fail(`${name}: ${fields.error}`);
+}
+
+/** Stands for the value of a flag that ends the line. */
+const MISSING = '\0';
+
+function fieldsOf(
+  { fields, required, flags }: CommandLine,
+  given: ReadonlyMap<string, string>,
+): Result<Fields> {
+  const all = { ...fields };
+  for (const [flag, value] of given) {
+    const read = Object.hasOwn(flags, flag) ? flags[flag] : undefined;
+    if (read === undefined)
+      return fail(`unknown flag: --${flag}; there are --${Object.keys(flags).join(', --')}`);
+    if (value === MISSING) return fail(`flag needs an argument: --${flag}`);
+    const meant = read(value, given);
+    if (!meant.ok) return fail(`--${flag}: ${meant.error}`);
+    Object.assign(all, meant.value);
+  }
+  const missing = required.filter((flag) => !given.has(flag));
+  return missing.length === 0 ? ok(all) : fail(`required flag(s) "${missing.join('", "')}" not set`);
+}
+
+function readFlashback(source: string): Result<Fields> {
+  const digits = /^flashback\s+cluster\s+to\s+tso\s+(\d+)\s*;?$/i.exec(source.trim())?.[1];
+  return digits === undefined
+    ? got('FLASHBACK CLUSTER TO TSO and the secondary_ts of a syncpoint', source.trim())
+    : ok({ do: 'recover', way: 'flashback', tso: Number(digits) });
+}

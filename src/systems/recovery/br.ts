@@ -1,0 +1,116 @@
+import { hash32 } from '../../base/hash.ts';
+import type { RecoveryEvent } from '../../model/events/recovery.ts';
+import { encodeRawKey, RAW_END } from '../../model/key.ts';
+import type { KeyRange } from '../../model/region.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { CaptureContext } from '../ticdc/capture-context.ts';
+import { REQUEST_BYTES } from '../ticdc/redo/store.ts';
+import type { RawScan, RawScanResponse, ScannedRow, Unrouted } from '../tikv/msg.ts';
+import type { Reply, ToolOptions } from './tool.ts';
+import { Tool } from './tool.ts';
+
+/** What `tikv-br backup raw` and `restore raw` share. Their files are JSON here, SST and protocol buffers there. */
+
+export const BACKUP_META = 'backupmeta';
+
+/** Written last: without it there is no backup. */
+export interface BackupMeta extends KeyRange {
+  readonly backupTs: Ts;
+  readonly files: readonly string[];
+}
+
+export type BackupRow = Required<ScannedRow>;
+
+export interface BrOptions extends ToolOptions {
+  readonly folder: string;
+  /** User keys; '' is no bound. */
+  readonly startKey: string;
+  readonly endKey: string;
+  /** Infinity: no limit. */
+  readonly bytesPerS: number;
+  readonly checksum: boolean;
+}
+
+export interface BrState {
+  readonly meta: BackupMeta;
+  /** Of what it has copied. */
+  readonly keys: number;
+  readonly bytes: number;
+  readonly sum: number;
+  /** Of the cluster, as far as that was read for the comparison; null before. */
+  readonly clusterSum: number | null;
+}
+
+export function brStart({ startKey, endKey }: BrOptions): BrState {
+  const range = { startKey: encodeRawKey(startKey), endKey: endKey === '' ? RAW_END : encodeRawKey(endKey) };
+  return { meta: { ...range, backupTs: TS_ZERO, files: [] }, keys: 0, bytes: 0, sum: 0, clusterSum: null };
+}
+
+export abstract class Br<Options extends BrOptions, State extends BrState> extends Tool<Options, State> {
+  /** Gets each reply until `finish`. */
+  protected abstract work(reply: Reply, context: CaptureContext): void;
+  protected abstract summary(): RecoveryEvent;
+
+  onReply(reply: Reply, context: CaptureContext): void {
+    const { sum, clusterSum: before } = this.state;
+    if (before === null || reply.to !== 'call') {
+      this.work(reply, context);
+      return;
+    }
+    const clusterSum = checksumOf((reply.answer as RawScanResponse).rows, before);
+    this.state = { ...this.state, clusterSum };
+    const next = this.behind(reply.bounds);
+    if (next !== null) this.scan(next, context);
+    else if (clusterSum === sum) this.end(this.summary(), context);
+    else this.giveUp('failed', ['tool.checksum', sum, clusterSum], context);
+  }
+
+  protected get storage(): string {
+    return `s3://${this.options.folder}`;
+  }
+
+  /** Reads one Region from `startKey` on, as it is at that moment. */
+  protected scan(startKey: string, context: CaptureContext): void {
+    const { endKey } = this.state.meta;
+    const body: Unrouted<RawScan> = {
+      kind: 'raw.scan',
+      startKey,
+      endKey,
+      limit: Number.MAX_SAFE_INTEGER,
+      reverse: false,
+      keyOnly: false,
+      versions: true,
+    };
+    this.call([startKey], { ...body, bytes: REQUEST_BYTES }, context);
+  }
+
+  /** Where the range goes on behind a Region; null at its end. */
+  protected behind({ endKey }: KeyRange): string | null {
+    return endKey === '' || endKey >= this.state.meta.endKey ? null : endKey;
+  }
+
+  /** Counts the rows, and sleeps as long as they take at the rate limit. */
+  protected pace(rows: readonly ScannedRow[], context: CaptureContext): void {
+    const { keys, bytes, sum } = this.state;
+    const more = bytesOfRows(rows);
+    this.state = { ...this.state, keys: keys + rows.length, bytes: bytes + more, sum: checksumOf(rows, sum) };
+    this.sleep(Math.ceil((more * US_PER_S) / this.options.bytesPerS), context);
+  }
+
+  protected finish(context: CaptureContext): void {
+    this.state = { ...this.state, clusterSum: 0 };
+    if (this.options.checksum) this.scan(this.state.meta.startKey, context);
+    else this.end(this.summary(), context);
+  }
+}
+
+function bytesOfRows(rows: readonly ScannedRow[]): number {
+  return rows.reduce((bytes, { key, value }) => bytes + key.length + value.length, 0);
+}
+
+/** The same in any order, and however the rows are divided into Regions. */
+function checksumOf(rows: readonly ScannedRow[], before: number): number {
+  return rows.reduce((sum, { key, value }) => (sum ^ hash32(value, hash32(key))) >>> 0, before);
+}

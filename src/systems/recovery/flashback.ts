@@ -1,0 +1,103 @@
+import type { KeyRange } from '../../model/region.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { CaptureContext } from '../ticdc/capture-context.ts';
+import type { KvFlashback, KvFlashbackResponse, KvPrepareFlashback, Unrouted } from '../tikv/msg.ts';
+import { Rewind, REWIND_START } from './rewind.ts';
+import type { RewindOptions, RewindState } from './rewind.ts';
+import type { Reply } from './tool.ts';
+
+export interface FlashbackOptions extends RewindOptions {
+  /** Null: the secondary ts of the newest syncpoint. */
+  readonly tso: Ts | null;
+  /** The job that a crashed predecessor had begun: its Regions are closed, so the syncpoints cannot be read. */
+  readonly job: RewindState | null;
+}
+
+interface FlashbackState extends RewindState {
+  /** Where the next Region begins. */
+  readonly key: string;
+  readonly prepared: number;
+  /** Taken when all Regions are closed; null until then. */
+  readonly commitTs: Ts | null;
+}
+
+const CALL_BYTES = 96;
+
+/**
+ * TiDB's part of `FLASHBACK CLUSTER TO TSO` (tidb: pkg/ddl/cluster.go). No row passes through it:
+ *
+ *     each Region: prepare ──▶ a commit ts ──▶ each Region: flashback, batch by batch
+ *
+ * It is a DDL job there, which outlives the server that runs it and cannot be cancelled. So a crash keeps the job here.
+ */
+export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
+  constructor(options: FlashbackOptions) {
+    super(
+      'flashback',
+      options,
+      { ...(options.job ?? REWIND_START), key: '', prepared: 0, commitTs: null },
+      options.tso,
+    );
+  }
+
+  /** What it has begun and not finished. */
+  get job(): RewindState | null {
+    const { step, pair } = this.state;
+    return step === 'work' && !this.over ? { step, pair, startTs: TS_ZERO } : null;
+  }
+
+  protected fresh(): Flashback {
+    return new Flashback(this.options);
+  }
+
+  protected override successor(): Flashback {
+    return new Flashback({ ...this.options, job: this.job });
+  }
+
+  protected override begin(context: CaptureContext): void {
+    if (this.job === null) super.begin(context);
+    else this.onReply({ to: 'hold' }, context);
+  }
+
+  protected work(reply: Reply, context: CaptureContext): void {
+    if (reply.to === 'call') this.onRegion(reply.answer as KvFlashbackResponse, reply.bounds, context);
+    else if (reply.to === 'transact') this.onTs(reply.startTs, context);
+    else this.startOver(context);
+  }
+
+  private startOver(context: CaptureContext): void {
+    this.update({ prepared: 0, commitTs: null });
+    this.enter('lock-regions', 0, context);
+    this.transact([], [], context);
+  }
+
+  /** The start ts before the first phase, the commit ts before the second. */
+  private onTs(ts: Ts, context: CaptureContext): void {
+    const { prepared } = this.state;
+    this.update(prepared === 0 ? { startTs: ts } : { commitTs: ts });
+    if (prepared > 0) this.enter('rewrite', prepared, context);
+    this.ask('', context);
+  }
+
+  private onRegion({ outcome }: KvFlashbackResponse, { endKey }: KeyRange, context: CaptureContext): void {
+    const { key, prepared, commitTs } = this.state;
+    if (commitTs === null) this.update({ prepared: prepared + 1 });
+    // The Region has split since, or its last answer was lost.
+    if (outcome === 'FlashbackNotPrepared') this.startOver(context);
+    else if (outcome === 'more') this.ask(key, context);
+    else if (endKey !== '') this.ask(endKey, context);
+    else if (commitTs === null) this.transact([], [], context);
+    else this.done(context);
+  }
+
+  private ask(key: string, context: CaptureContext): void {
+    const { pair, startTs, commitTs } = this.state;
+    const body: Unrouted<KvPrepareFlashback | KvFlashback> =
+      commitTs === null
+        ? { kind: 'kv.prepare-flashback' }
+        : { kind: 'kv.flashback', version: pair.secondaryTs, startTs, commitTs };
+    this.update({ key });
+    this.call([key], { ...body, bytes: CALL_BYTES }, context);
+  }
+}

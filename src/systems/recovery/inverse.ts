@@ -1,0 +1,39 @@
+import type { ChangedRow } from '../../formats/row-change.ts';
+import { rowChangeOf } from '../../formats/row-change.ts';
+import { repeatableStatement } from '../../formats/sql.ts';
+import type { UndoMode } from '../../model/recovery.ts';
+import type { Ts } from '../../model/ts.ts';
+
+/** A change that takes another one back: the key holds `oldValue`, and shall hold `value`. Null: no row. */
+export type Inverse = Required<Pick<ChangedRow, 'key' | 'value' | 'oldValue' | 'ts'>>;
+
+/** Keys that one transaction of a collapsed undo writes. */
+const BATCH = 64;
+
+/** The transactions that take `changes` back, which are in the order of their commits. None where these cancel each other out. */
+export function inversesOf(changes: readonly ChangedRow[], mode: UndoMode): readonly (readonly Inverse[])[] {
+  const net = new Map<string, Inverse>();
+  const txns = new Map<Ts, Map<string, Inverse>>();
+  for (const { key, value, oldValue = null, ts } of changes) {
+    const inverse = { key, value: oldValue, oldValue: value, ts };
+    net.set(key, { ...(net.get(key) ?? inverse), oldValue: value });
+    // By key, since a Region that is subscribed again sends its changes again.
+    if (value !== oldValue) txns.set(ts, (txns.get(ts) ?? new Map<string, Inverse>()).set(key, inverse));
+  }
+  const changed = [...net.values()].filter(({ value, oldValue }) => value !== oldValue);
+  if (mode === 'reverse' && changed.length > 0)
+    return [...txns.values()].map((rows) => [...rows.values()].toReversed()).toReversed();
+  return Array.from({ length: Math.ceil(changed.length / BATCH) }, (_, i) =>
+    changed.slice(i * BATCH, (i + 1) * BATCH),
+  );
+}
+
+/** The same as SQL, a statement a line. */
+export function sqlOfInverses(txns: readonly (readonly Inverse[])[]): string {
+  const lines = txns.flatMap((rows) => [
+    'BEGIN',
+    ...rows.flatMap((row) => rowChangeOf(row) ?? []).map(repeatableStatement),
+    'COMMIT',
+  ]);
+  return lines.map((line) => `${line};\n`).join('');
+}

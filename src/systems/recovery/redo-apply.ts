@@ -1,0 +1,201 @@
+import type { RedoMeta, RedoRow } from '../../formats/redo-log.ts';
+import {
+  changefeedOfFolder,
+  isMetaFile,
+  maxTsOf,
+  mergeMeta,
+  readMeta,
+  readRows,
+} from '../../formats/redo-log.ts';
+import { ruleOn } from '../../model/config.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { CaptureContext } from '../ticdc/capture-context.ts';
+import { rowBytes } from '../ticdc/row-bytes.ts';
+import type { TxnWrite } from '../tikv-client/txn/host.ts';
+import type { Reply, ToolOptions } from './tool.ts';
+import { Tool } from './tool.ts';
+
+export interface RedoApplyOptions extends ToolOptions {
+  readonly folder: string;
+}
+
+interface RedoState {
+  /** Still to be read; null: it is not known which there are. */
+  readonly metaFiles: readonly string[] | null;
+  readonly logFiles: readonly string[];
+  readonly meta: RedoMeta;
+  /** Still to be written; in order once all files are read. */
+  readonly rows: readonly RedoRow[];
+}
+
+/** Rows that one transaction writes, unless a single one upstream had more. */
+const BATCH = 64;
+
+/**
+ * `cdc redo apply`: brings a downstream cluster forward to where the redo log ends (tiflow: pkg/applier/redo.go):
+ *
+ *     meta files: (checkpoint, resolved] ──▶ files that reach beyond the checkpoint ──▶ rows by commit ts ──▶ written over what is there
+ *
+ * Downstream some of these rows are there already, and none that is later. Rows are written as they were, whatever stands there, so that
+ * who starts it again after a crash ends in the same state. Everything is read and sorted before anything is written: on disk there.
+ */
+export class RedoApply extends Tool<RedoApplyOptions, RedoState> {
+  constructor(options: RedoApplyOptions) {
+    super('redo', options, {
+      metaFiles: null,
+      logFiles: [],
+      meta: { checkpointTs: TS_ZERO, resolvedTs: TS_ZERO },
+      rows: [],
+    });
+  }
+
+  onReply(reply: Reply, context: CaptureContext): void {
+    const { metaFiles } = this.state;
+    if (reply.to === 'transact') this.onWritten(reply.values, context);
+    if (reply.to !== 'store') return;
+    if (metaFiles === null) this.onListed(reply.paths, context);
+    else if (metaFiles.length > 0) this.onMeta(reply.body, metaFiles.slice(1), context);
+    else this.onRows(readRows(reply.body ?? ''), context);
+  }
+
+  protected fresh(): RedoApply {
+    return new RedoApply(this.options);
+  }
+
+  protected begin(context: CaptureContext): void {
+    this.update({ metaFiles: null });
+    this.askStore({ kind: 's3.list', prefix: this.options.folder }, context);
+  }
+
+  private get changefeed(): ChangefeedId {
+    return changefeedOfFolder(this.options.folder);
+  }
+
+  private onListed(paths: readonly string[], context: CaptureContext): void {
+    const metaFiles = paths.filter(isMetaFile);
+    this.update({ metaFiles, logFiles: paths });
+    if (metaFiles.length > 0 && this.changefeed !== '') this.readNext(context);
+    else this.giveUp('refused', ['tool.no-redo-log', `s3://${this.options.folder}`], context);
+  }
+
+  private onMeta(body: string | null, metaFiles: readonly string[], context: CaptureContext): void {
+    // A slow store has carried out the last owner's requests since it was listed.
+    if (body === null) {
+      this.begin(context);
+      return;
+    }
+    const { process, rules } = this.options;
+    const meta = mergeMeta(this.state.meta, readMeta(body));
+    this.update({ meta, metaFiles });
+    if (metaFiles.length === 0) {
+      const limit = ruleOn(rules, 'R-REDO-APPLY-ALL') ? TS_MAX : meta.resolvedTs;
+      const logFiles = this.state.logFiles.filter((path) => {
+        const newest = maxTsOf(path) ?? TS_ZERO;
+        return newest > meta.checkpointTs && newest <= limit;
+      });
+      this.update({ logFiles });
+      context.ctx.trace({
+        kind: 'recovery.began',
+        process,
+        way: 'redo',
+        changefeed: this.changefeed,
+        claimedTs: meta.resolvedTs,
+      });
+      this.enter('read-log', logFiles.length, context);
+    }
+    this.readNext(context);
+  }
+
+  private onRows(read: readonly RedoRow[], context: CaptureContext): void {
+    const { rows, logFiles } = this.state;
+    this.update({ rows: [...rows, ...read], logFiles: logFiles.slice(1) });
+    this.readNext(context);
+  }
+
+  private readNext(context: CaptureContext): void {
+    const { metaFiles, logFiles, rows, meta } = this.state;
+    const path = metaFiles?.[0] ?? logFiles[0];
+    if (path !== undefined) {
+      this.askStore({ kind: 's3.get', path }, context);
+      return;
+    }
+    this.update({ rows: rowsToApply(rows, meta) });
+    this.enter('apply-log', this.state.rows.length, context);
+    this.writeNext(context);
+  }
+
+  /** `found`: what stood where a plain INSERT was to go. */
+  private onWritten(found: readonly (string | null)[], context: CaptureContext): void {
+    const duplicate = this.plan.reads.find((_, i) => found[i] !== null);
+    if (duplicate === undefined) this.writeNext(context);
+    else this.giveUp('failed', ['tool.duplicate-entry', duplicate], context);
+  }
+
+  /** A duplicate entry aborts the transaction. */
+  override writes(found: readonly (string | null)[] = []): readonly TxnWrite[] {
+    return found.some((value) => value !== null) ? [] : super.writes();
+  }
+
+  private writeNext(context: CaptureContext): void {
+    const { process, rules } = this.options;
+    const { rows, meta } = this.state;
+    if (rows.length === 0) {
+      this.end({ kind: 'recovery.ended', process, way: 'redo', claimedTs: meta.resolvedTs }, context);
+      return;
+    }
+    const batch = this.takeBatch(context);
+    const inserts = ruleOn(rules, 'R-REDO-SAFE-MODE') ? [] : batch.filter((row) => row.inserted);
+    const last = new Map(
+      batch.map(({ key, value, commitTs: sourceTs }): [string, TxnWrite] => [
+        key,
+        { op: value === null ? 'delete' : 'put', key, value, sourceTs },
+      ]),
+    );
+    this.transact(
+      inserts.map(({ key }) => key),
+      [...last.values()],
+      context,
+    );
+  }
+
+  /** Whole transactions, until the batch or the memory is full. */
+  private takeBatch({ ctx, env }: CaptureContext): readonly RedoRow[] {
+    const { rows } = this.state;
+    const quota = env.config.ticdc.memoryQuotaBytes;
+    const bounded = ruleOn(env.rules, 'R-REDO-APPLY-QUOTA');
+    let count = 0;
+    let used = 0;
+    let ofTxn = 0;
+    let largest = 0;
+    for (const { key, value, commitTs: ts } of rows) {
+      const opensTxn = ts !== rows[count - 1]?.commitTs;
+      if (bounded && opensTxn && count > 0 && (count >= BATCH || used >= quota)) break;
+      const bytes = rowBytes({ key, value, ts });
+      ofTxn = opensTxn ? bytes : ofTxn + bytes;
+      largest = Math.max(largest, ofTxn);
+      used += bytes;
+      count++;
+    }
+    ctx.trace({
+      kind: 'sink.memory',
+      capture: env.capture,
+      changefeed: this.changefeed,
+      used,
+      quota,
+      largest,
+    });
+    this.update({ rows: rows.slice(count) });
+    return rows.slice(0, count);
+  }
+}
+
+/** Those in (checkpoint, resolved], by commit ts and start ts, each once: a span that moved was written by two captures. */
+export function rowsToApply(
+  rows: readonly RedoRow[],
+  { checkpointTs, resolvedTs }: RedoMeta,
+): readonly RedoRow[] {
+  const wanted = rows.filter(({ commitTs }) => commitTs > checkpointTs && commitTs <= resolvedTs);
+  const once = new Map(wanted.map((row) => [`${row.commitTs} ${row.key}`, row]));
+  return [...once.values()].toSorted((a, b) => a.commitTs - b.commitTs || a.startTs - b.startTs);
+}

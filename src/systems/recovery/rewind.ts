@@ -1,0 +1,114 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import { POINTS_IN_REACH, readSyncpoint } from '../../model/recovery.ts';
+import type { SyncpointPair } from '../../model/recovery.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { CaptureContext } from '../ticdc/capture-context.ts';
+import { indexKey, pointKey, readIndexRow } from '../ticdc/syncpoint.ts';
+import type { Reply, ToolOptions } from './tool.ts';
+import { Tool } from './tool.ts';
+
+export interface RewindOptions extends ToolOptions {
+  /** Whose syncpoints count. */
+  readonly changefeed: ChangefeedId;
+}
+
+export interface RewindState {
+  readonly step: 'index' | 'rows' | 'hold' | 'work';
+  readonly pair: SyncpointPair;
+  /** Taken after all other writers had stopped: whatever is later is this tool's. */
+  readonly startTs: Ts;
+}
+
+export const REWIND_START: RewindState = {
+  step: 'index',
+  pair: { primaryTs: TS_ZERO, secondaryTs: TS_ZERO },
+  startTs: TS_ZERO,
+};
+
+/** Outlasts the tool, so that a second run finds the same versions. */
+const HOLD_US = 600 * US_PER_S;
+
+/**
+ * What undo and flashback share. Until the last step nothing is written:
+ *
+ *     table of syncpoints ──▶ a pair (P, S) ──▶ PD keeps the versions of S ──▶ back to S
+ */
+export abstract class Rewind<Options extends RewindOptions, State extends RewindState> extends Tool<
+  Options,
+  State
+> {
+  /** `tso`: the secondary ts of the pair; null: the newest. */
+  constructor(
+    private readonly way: 'undo' | 'flashback',
+    options: Options,
+    state: State,
+    private readonly tso: Ts | null,
+  ) {
+    super(way, options, state);
+  }
+
+  /** Begins with the reply of PD, and gets each later one. */
+  protected abstract work(reply: Reply, context: CaptureContext): void;
+
+  protected begin(context: CaptureContext): void {
+    this.transact([indexKey(this.options.changefeed)], [], context);
+  }
+
+  onReply(reply: Reply, context: CaptureContext): void {
+    const { process, changefeed } = this.options;
+    const { step, pair } = this.state;
+    if (reply.to === 'hold') {
+      this.state = { ...this.state, step: 'work' };
+      context.ctx.trace({
+        kind: 'recovery.began',
+        process,
+        way: this.way,
+        changefeed,
+        claimedTs: pair.primaryTs,
+      });
+    }
+    if (reply.to !== 'transact' || step === 'work') this.work(reply, context);
+    else if (step === 'rows')
+      this.choose(
+        reply.values.flatMap((value) => readSyncpoint(value ?? '') ?? []),
+        reply.startTs,
+        context,
+      );
+    else {
+      this.state = { ...this.state, step: 'rows' };
+      const newest = readIndexRow(reply.values[0] ?? null).slice(-POINTS_IN_REACH);
+      this.transact(
+        newest.map((ms) => pointKey(changefeed, ms)),
+        [],
+        context,
+      );
+    }
+  }
+
+  protected done(context: CaptureContext): void {
+    this.end(
+      {
+        kind: 'recovery.ended',
+        process: this.options.process,
+        way: this.way,
+        claimedTs: this.state.pair.primaryTs,
+      },
+      context,
+    );
+  }
+
+  private choose(pairs: readonly SyncpointPair[], startTs: Ts, context: CaptureContext): void {
+    const newest = pairs.at(-1)?.secondaryTs;
+    const tso = this.tso ?? newest ?? TS_ZERO;
+    const pair = pairs.find(({ secondaryTs }) => secondaryTs === tso);
+    if (tso > startTs) this.giveUp('refused', ['tool.future'], context);
+    else if (newest === undefined) this.giveUp('refused', ['tool.no-syncpoint'], context);
+    else if (pair === undefined) this.giveUp('refused', ['tool.not-a-syncpoint', tso, newest], context);
+    else {
+      this.state = { ...this.state, step: 'hold', pair, startTs };
+      this.hold(tso, HOLD_US, context);
+    }
+  }
+}

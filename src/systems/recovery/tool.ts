@@ -1,0 +1,300 @@
+import { AssertionError } from '../../base/assert.ts';
+import type { RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RecoveryEvent } from '../../model/events/recovery.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { RecoveryPhase, ToolName } from '../../model/recovery.ts';
+import type { KeyRange } from '../../model/region.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { ToolError } from '../../model/words/tools.ts';
+import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
+import type { ObjectRequest, ObjectResponse } from '../object-store/msg.ts';
+import type { UpdateSafePoint, UpdateSafePointResponse } from '../pd/msg.ts';
+import type { CaptureContext, CaptureTimer } from '../ticdc/capture-context.ts';
+import { IdSource, requestNumber, setTimer } from '../ticdc/capture-context.ts';
+import { REQUEST_BYTES, storeRequest } from '../ticdc/redo/store.ts';
+import type { SpanScope } from '../ticdc/sinks/span-sink.ts';
+import { Batch } from '../ticdc/sinks/tikv/sink-host.ts';
+import type { SleptTimer, TxnWriter } from '../ticdc/sinks/tikv/txn-writer.ts';
+import { TxnWriterHost } from '../ticdc/sinks/tikv/txn-writer.ts';
+import type { Answer, Call } from '../tikv-client/call.ts';
+import type { ClientTimer } from '../tikv-client/client.ts';
+import { TikvClient } from '../tikv-client/client.ts';
+import type { Ending, TxnPlan, TxnWrite } from '../tikv-client/txn/host.ts';
+import { workOf } from '../tikv-client/txn/send.ts';
+import { transaction } from '../tikv-client/txn/transaction.ts';
+
+/** How every tool is started. */
+export interface ToolOptions {
+  readonly process: ProcessId;
+  /** The members of PD of the cluster that it works on. */
+  readonly pd: readonly ProcessId[];
+  readonly config: SystemConfig;
+  readonly rules: RuleSet;
+}
+
+/** The answer to what a tool asked last. */
+export type Reply =
+  /** The transaction has committed; `values` are what it read. */
+  | { readonly to: 'transact'; readonly startTs: Ts; readonly values: readonly (string | null)[] }
+  /** `answer` is null where the keys of the call are not in one Region: `bounds` are those of the first. */
+  | { readonly to: 'call'; readonly answer: Answer | null; readonly bounds: KeyRange }
+  | { readonly to: 'store'; readonly body: string | null; readonly paths: readonly string[] }
+  | { readonly to: 'hold' | 'sleep' };
+
+type Unsent<M> = M extends unknown ? Omit<M, 'id' | 'bytes'> : never;
+
+const LOCK_TTL_MS = 3_000;
+const NO_TXN = { reads: [], writes: [] };
+
+/**
+ * A process that an operator starts, and that ends by itself. It asks one thing at a time, of a cluster, of its PD or of the object store,
+ * until that is answered. It has no disk: after a crash it begins again.
+ */
+export abstract class Tool<Options extends ToolOptions = ToolOptions, State extends object = object>
+  implements Actor, TxnWriter
+{
+  tikv: TikvClient;
+  batch = new Batch(0);
+  /** It has ended, well or not. */
+  over = false;
+  private starts = 0;
+  private ids = IdSource.forIncarnation(0);
+  private router = new Map<number, string>();
+  private store = storeRequest();
+  private txn: { readonly reads: readonly string[]; readonly writes: readonly TxnWrite[] } | null = null;
+  private holding: { readonly request: UpdateSafePoint; readonly tries: number } | null = null;
+
+  /** `state`: how far it is; replaced, never changed. */
+  constructor(
+    readonly name: ToolName,
+    protected readonly options: Options,
+    protected state: State,
+  ) {
+    this.tikv = new TikvClient(options.pd, options.config.client);
+  }
+
+  protected abstract begin(context: CaptureContext): void;
+  abstract onReply(reply: Reply, context: CaptureContext): void;
+  /** One with the same options that has done nothing. */
+  protected abstract fresh(): Tool<Options, State>;
+
+  /** The one that a restart brings. */
+  protected successor(): Tool<Options, State> {
+    return this.fresh();
+  }
+
+  /* ---- Actor -------------------------------------------------------------------------------------- */
+
+  start(ctx: Context): void {
+    this.starts++;
+    this.ids = IdSource.forIncarnation(this.starts, this.options.process);
+    const context = this.context(ctx);
+    this.begin(context);
+    this.tick(context);
+  }
+
+  receive(from: ProcessId, message: Message, ctx: Context): void {
+    if (!this.over) this.take(from, message, this.context(ctx));
+  }
+
+  timer(timer: Timer, ctx: Context): void {
+    const due = timer as CaptureTimer;
+    if (!this.over && due.incarnation === this.starts) this.onTimer(due, this.context(ctx));
+  }
+
+  written(): void {}
+
+  worked(): void {}
+
+  disconnected(peer: ProcessId, ctx: Context): void {
+    const context = this.context(ctx);
+    this.store.disconnected(peer, context);
+    this.tikv.disconnected(peer, this.host(context), ctx);
+  }
+
+  clone(): Tool<Options, State> {
+    return this.copyInto(this.fresh());
+  }
+
+  afterCrash(): Actor {
+    const next = this.successor();
+    next.starts = this.starts;
+    return next;
+  }
+
+  /* ---- TxnWriter ---------------------------------------------------------------------------------- */
+
+  get plan(): TxnPlan {
+    return {
+      reads: (this.txn ?? NO_TXN).reads,
+      lockTtlMs: LOCK_TTL_MS,
+      asyncCommit: false,
+      keepAlive: false,
+    };
+  }
+
+  writes(): readonly TxnWrite[] {
+    return (this.txn ?? NO_TXN).writes;
+  }
+
+  onEnded(how: Ending, _host: TxnWriterHost, context: CaptureContext): void {
+    const { startTs, values } = workOf(this.batch);
+    this.tikv.forget(this.batch);
+    if (how === 'acked') this.onReply({ to: 'transact', startTs, values }, context);
+    else this.transact(this.plan.reads, this.writes(), context);
+  }
+
+  /* ---- asking ------------------------------------------------------------------------------------- */
+
+  /** Without reads and writes it only takes a timestamp. */
+  protected transact(reads: readonly string[], writes: readonly TxnWrite[], context: CaptureContext): void {
+    this.txn = { reads, writes };
+    this.batch.request = requestNumber(context);
+    transaction.begin(this.batch, this.host(context), context.ctx);
+  }
+
+  /** Asks the leader of the Region that holds all of `keys`, which are encoded. */
+  protected call(keys: readonly string[], body: Message, context: CaptureContext): void {
+    this.txn = null;
+    this.batch.request = requestNumber(context);
+    const spec = { encodedKey: keys[0] ?? '', keys, body, readOnly: false, tag: 0, pinned: 0 };
+    this.tikv.call(this.batch, spec, this.host(context), context.ctx);
+  }
+
+  protected askStore(request: Unsent<ObjectRequest>, context: CaptureContext): void {
+    const bytes = REQUEST_BYTES + ('body' in request ? request.body.length : 0);
+    this.store.send({ ...request, bytes, id: requestNumber(context) }, context);
+  }
+
+  /** Has PD keep every version that a reader at `ts` or later needs. Where it is too late for that, the tool refuses. */
+  protected hold(ts: Ts, ttlUs: number, context: CaptureContext): void {
+    const { process: service } = this.options;
+    this.holding = {
+      request: { kind: 'pd.update-safe-point', bytes: 48, service, ts, ttlUs, id: context.ids.next() },
+      tries: 0,
+    };
+    this.askPd(context);
+  }
+
+  protected sleep(us: number, context: CaptureContext): void {
+    setTimer(context, us, 'ticdc.sink');
+  }
+
+  /* ---- telling ------------------------------------------------------------------------------------ */
+
+  protected update(change: Partial<State>): void {
+    this.state = { ...this.state, ...change };
+  }
+
+  protected enter(phase: RecoveryPhase, keys: number, { ctx }: CaptureContext): void {
+    ctx.trace({ kind: 'recovery.phase', process: ctx.self, phase, keys });
+  }
+
+  protected giveUp(how: 'refused' | 'failed', reason: ToolError, context: CaptureContext): void {
+    this.end({ kind: `recovery.${how}`, process: context.ctx.self, way: this.name, reason }, context);
+  }
+
+  protected end(event: RecoveryEvent, { ctx }: CaptureContext): void {
+    this.over = true;
+    ctx.trace(event);
+  }
+
+  /* ---- for a tool with parts of its own ----------------------------------------------------------- */
+
+  /** False when the message answers nothing that was asked here. */
+  protected take(from: ProcessId, message: Message, context: CaptureContext): boolean {
+    if (message.kind === 'pd.update-safe-point-response')
+      this.onHeld(message as UpdateSafePointResponse, context);
+    else if (this.store.takes(from, message))
+      this.onReply({ ...(message as ObjectResponse), to: 'store' }, context);
+    else return this.tikv.receive(from, message, this.host(context), context.ctx);
+    return true;
+  }
+
+  protected onTimer(timer: CaptureTimer, context: CaptureContext): void {
+    const due = timer.due as ClientTimer | SleptTimer | undefined;
+    if (timer.kind === 'ticdc.sink-tick') this.tick(context);
+    else if (due === undefined) this.onReply({ to: 'sleep' }, context);
+    else if (due.kind !== 'txn.slept') this.tikv.timer(due, this.host(context), context.ctx);
+    else if (due.request === this.batch.request)
+      transaction.onWake(this.batch, this.host(context), context.ctx);
+  }
+
+  protected tick(context: CaptureContext): void {
+    if (!this.store.tick(context)) this.giveUp('failed', ['tool.no-store'], context);
+    this.askPd(context);
+    this.tikv.sweep(this.host(context), context.ctx);
+    setTimer(context, context.env.config.ticdc.sinkTickUs, 'ticdc.sink-tick');
+  }
+
+  protected copyInto<T extends Tool<Options, State>>(copy: T): T {
+    copy.state = this.state;
+    copy.tikv = this.tikv.clone();
+    copy.batch = this.batch.clone();
+    copy.over = this.over;
+    copy.starts = this.starts;
+    copy.ids = this.ids.clone();
+    copy.router = new Map(this.router);
+    copy.store = this.store.clone();
+    copy.txn = this.txn;
+    copy.holding = this.holding;
+    return copy;
+  }
+
+  /** That of a capture without lease and owner, whose upstream and downstream are one cluster. */
+  protected context(ctx: Context): CaptureContext {
+    const { process, pd, config, rules } = this.options;
+    const [first = ''] = pd;
+    const env = {
+      ...{ process, config, rules, incarnation: this.starts, capture: `${process}#${this.starts}` },
+      ...{ etcd: '', upstreamPd: first, upstreamPdMembers: pd, recoveryPd: first },
+    };
+    return { ctx, env, ids: this.ids, router: this.router };
+  }
+
+  /** Each member in turn, until the leader answers. */
+  private askPd({ ctx }: CaptureContext): void {
+    if (this.holding === null) return;
+    const { request, tries } = this.holding;
+    const { pd } = this.options;
+    ctx.send(pd[tries % pd.length] ?? '', request);
+    this.holding = { request, tries: tries + 1 };
+  }
+
+  private onHeld({ id, refused, min }: UpdateSafePointResponse, context: CaptureContext): void {
+    const request = this.holding?.request;
+    if (request?.id !== id) return;
+    this.holding = null;
+    if (refused) this.giveUp('refused', ['tool.collected', request.ts, min], context);
+    else this.onReply({ to: 'hold' }, context);
+  }
+
+  private host(context: CaptureContext): TxnWriterHost {
+    const scope = { table: this.name, changefeed: this.name, span: '', token: 0 };
+    return this.txn === null ? new CallHost(context, scope, this) : new TxnWriterHost(context, scope, this);
+  }
+}
+
+/** Hands the answer to a single call to the tool, and not to a transaction. */
+class CallHost extends TxnWriterHost {
+  constructor(
+    context: CaptureContext,
+    scope: SpanScope,
+    private readonly tool: TxnWriter & Pick<Tool, 'onReply'>,
+  ) {
+    super(context, scope, tool);
+  }
+
+  override onAnswered({ bounds }: Call, answer: Answer): void {
+    this.tool.onReply({ to: 'call', answer, bounds }, this.context);
+  }
+
+  override onScattered(_call: Call, bounds: KeyRange): void {
+    this.tool.onReply({ to: 'call', answer: null, bounds }, this.context);
+  }
+
+  /** A tool has no deadline, and writes only what a store has taken before. */
+  override onGaveUp({ spec }: Call): void {
+    throw new AssertionError(`a tool's ${spec.body.kind} was given up`);
+  }
+}

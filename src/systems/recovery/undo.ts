@@ -1,0 +1,147 @@
+import type { ProcessId } from '../../model/ids.ts';
+import { isRecordKey, isSyncpointKey } from '../../model/record-key.ts';
+import type { UndoMode } from '../../model/recovery.ts';
+import type { Context, Message } from '../../sim/actor.ts';
+import type { ScanRegionsResponse } from '../pd/msg.ts';
+import type { CaptureContext, CaptureTimer } from '../ticdc/capture-context.ts';
+import { Intake } from '../ticdc/intake.ts';
+import { KvClient } from '../ticdc/kv-client.ts';
+import { LockResolver } from '../ticdc/lock-resolver.ts';
+import type { Span } from '../ticdc/msg.ts';
+import { Sorter } from '../ticdc/sorter.ts';
+import type { CdcEventBatch, CdcResolved, CdcRow } from '../tikv/msg.ts';
+import type { Inverse } from './inverse.ts';
+import { inversesOf, sqlOfInverses } from './inverse.ts';
+import { Rewind, REWIND_START } from './rewind.ts';
+import type { RewindOptions, RewindState } from './rewind.ts';
+import type { Reply } from './tool.ts';
+
+export interface UndoOptions extends RewindOptions {
+  /** The keys of the changefeed: others are left alone. */
+  readonly span: Span;
+  readonly mode: UndoMode;
+}
+
+interface UndoState extends RewindState {
+  readonly txns: readonly (readonly Inverse[])[];
+  /** How many of them were begun. */
+  readonly begun: number;
+}
+
+/**
+ * Brings a downstream cluster back to its last syncpoint, by its own change log (proposed as `cdc cli undo` in tiflow#2352, never built):
+ *
+ *     changes after S, with what was there before ──▶ puller, sorter ──▶ their inverses ──▶ written back
+ *
+ * Started again after a crash, it reads its own writes as further changes, and so ends in the same state.
+ */
+export class Undo extends Rewind<UndoOptions, UndoState> {
+  private feed: KvClient | null = null;
+  private sorter = new Sorter();
+  private intake = new Intake();
+  private resolver = new LockResolver();
+
+  constructor(options: UndoOptions) {
+    super('undo', options, { ...REWIND_START, txns: [], begun: 0 }, null);
+  }
+
+  /** What it writes; '' until it has read the changes. */
+  get sql(): string {
+    return sqlOfInverses(this.state.txns);
+  }
+
+  override disconnected(peer: ProcessId, ctx: Context): void {
+    const context = this.context(ctx);
+    this.intake.reset(peer);
+    this.feed?.onDisconnected(peer, context);
+    this.resolver.disconnected(peer, this.feeds, context);
+    super.disconnected(peer, ctx);
+  }
+
+  override clone(): Undo {
+    const copy = this.copyInto(this.fresh());
+    copy.feed = this.feed?.clone() ?? null;
+    copy.sorter = this.sorter.clone();
+    copy.intake = this.intake.clone();
+    copy.resolver = this.resolver.clone();
+    return copy;
+  }
+
+  protected fresh(): Undo {
+    return new Undo(this.options);
+  }
+
+  protected work(reply: Reply, context: CaptureContext): void {
+    if (reply.to === 'transact') {
+      this.writeNext(context);
+      return;
+    }
+    this.enter('read-changes', 0, context);
+    this.feed = new KvClient(this.name, this.name, this.options.span, this.state.pair.secondaryTs, {
+      oldValues: true,
+    });
+    this.feed.start(context);
+    // A capture that died in a commit has left locks, and these hold the resolved ts.
+    this.resolver.start(context);
+  }
+
+  protected override take(from: ProcessId, message: Message, context: CaptureContext): boolean {
+    const known = message as CdcEventBatch | CdcResolved | ScanRegionsResponse;
+    if (known.kind !== 'cdc.events' && known.kind !== 'cdc.resolved')
+      return (
+        super.take(from, message, context) ||
+        this.resolver.receive(from, message, this.feeds, context) ||
+        (known.kind === 'pd.scan-regions-response' && this.feed?.onScanRegions(known, context) === true)
+      );
+    this.intake.take(from, known.bytes, known.stream, context);
+    if (known.kind === 'cdc.events') this.feed?.onEvents(known, this.sorter, context);
+    else for (const request of known.requestIds) this.feed?.onResolved(request, known.ts, context);
+    this.maybeInvert(context);
+    return true;
+  }
+
+  protected override onTimer(timer: CaptureTimer, context: CaptureContext): void {
+    if (timer.kind === 'ticdc.kv-retry') this.feed?.onRetry(timer.id, context);
+    else if (timer.kind === 'ticdc.resolve-locks') this.resolver.tick(this.feeds, context);
+    else if (timer.kind === 'ticdc.lock-resolver') this.resolver.timer(timer.due ?? {}, this.feeds, context);
+    else super.onTimer(timer, context);
+  }
+
+  protected override tick(context: CaptureContext): void {
+    this.feed?.checkTimeouts(context.env.config.client.rpcTimeoutUs, context);
+    super.tick(context);
+  }
+
+  /** Once everything has come that was written before the tool began. */
+  private maybeInvert(context: CaptureContext): void {
+    const { feed, sorter } = this;
+    const { rules, mode } = this.options;
+    if (feed === null || !feed.frontier.initialized || feed.frontier.min < this.state.startTs) return;
+    feed.close(context);
+    this.feed = null;
+    sorter.raiseGate(this.state.startTs);
+    const changes: CdcRow[] = [];
+    for (let row = sorter.next(rules); row !== null; row = sorter.next(rules))
+      if (isRecordKey(row.key) && !isSyncpointKey(row.key)) changes.push(row);
+    this.update({ txns: inversesOf(changes, mode) });
+    this.enter('write-back', this.state.txns.flat().length, context);
+    this.writeNext(context);
+  }
+
+  private writeNext(context: CaptureContext): void {
+    const { txns, begun } = this.state;
+    const rows = txns[begun];
+    this.update({ begun: begun + 1 });
+    if (rows === undefined) this.done(context);
+    else
+      this.transact(
+        [],
+        rows.map(({ key, value }) => ({ op: value === null ? 'delete' : 'put', key, value })),
+        context,
+      );
+  }
+
+  private get feeds() {
+    return this.feed?.subscriptions ?? [];
+  }
+}

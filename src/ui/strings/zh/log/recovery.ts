@@ -1,0 +1,44 @@
+import type { RecoveryEvent } from '../../../../model/events/recovery.ts';
+import type { RecoveryPhase } from '../../../../model/recovery.ts';
+import { formatTs } from '../../../../model/ts.ts';
+import type { LinesFor } from '../../../../model/words/log/lines.ts';
+
+const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
+  'read-changes': () => '读取此后写到下游的内容',
+  'write-back': (rows) => `要写回 ${rows} 行`,
+  'read-log': (files) => `读取 redo log 的 ${files} 个文件`,
+  'apply-log': (rows) => `要写 ${rows} 行`,
+  'lock-regions': () => '禁止每个 Region 的读写',
+  rewrite: (regions) => `让 store 重写 ${regions} 个 Region`,
+  'stop-writes': () => '让应用停止写入',
+  drain: () => '等待 checkpoint 越过最后一次写入',
+  reverse: () => '删除 changefeed，以便创建反方向的一个',
+  'restore-files': (files) => `恢复 ${files} 个文件`,
+  'first-commit': () => '把应用指向第二个集群',
+};
+
+export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
+  'syncpoint.written': ({ changefeed, primaryTs, secondaryTs }) =>
+    `Changefeed ${changefeed}：下游在 ${formatTs(secondaryTs)} 等于上游在 ${formatTs(primaryTs)}，下游有一行记下这一对`,
+  'syncpoint.repeated': ({ changefeed, primaryTs, ignoredTs }) =>
+    `Changefeed ${changefeed}：${formatTs(primaryTs)} 的 syncpoint 已有一行；${formatTs(ignoredTs)} 被忽略`,
+  'redo.durable': ({ changefeed, checkpoint, resolved }) =>
+    `Changefeed ${changefeed}：它的 redo log 到 ${formatTs(resolved)} 为止；${formatTs(checkpoint)} 之后的内容仍然需要`,
+  'redo.meta-read': ({ checkpoint, resolved }) =>
+    `redo log 写明 checkpoint-ts:${checkpoint}, resolved-ts:${resolved}`,
+  'recovery.began': ({ process, way, claimedTs }) =>
+    `${process} 开始把下游集群带到上游在 ${formatTs(claimedTs)} 的样子（${way}）`,
+  'recovery.phase': ({ process, phase, keys }) => `${process} ${PHASES[phase](keys)}`,
+  'recovery.refused': ({ process, reason }) => `${process} 什么也不改：${reason}`,
+  'recovery.failed': ({ process, reason }) => `${process} 失败：${reason}`,
+  'recovery.ended': ({ process, claimedTs }) =>
+    `${process} 完成：下游集群等于上游在 ${formatTs(claimedTs)} 的样子`,
+  'recovery.reversed': ({ changefeed }) => `Changefeed ${changefeed} 将把变更从第二个集群带到第一个`,
+  'recovery.served': ({ client }) => `${client} 在第二个集群提交了一个事务：服务已恢复`,
+  'backup.began': ({ process, storage, backupTs }) =>
+    `${process} 把 raw 键备份到 ${storage}，完整到 ${formatTs(backupTs)}`,
+  'backup.ended': ({ process, backupTs, files, keys, bytes }) =>
+    `${process} 完成备份：[backup-total-regions=${files}] [backup-ts=${backupTs}] [total-kv=${keys}] [total-kv-size=${bytes}B]`,
+  'backup.restored': ({ process, backupTs, keys }) =>
+    `${process} 恢复了 ${keys} 个键：到 ${formatTs(backupTs)} 为止的每个变更，以及一些更晚的`,
+};

@@ -1,0 +1,20 @@
+import { formatTs } from '../../../../model/ts.ts';
+import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { ToolSentences } from '../../../../model/words/tools.ts';
+
+export const toolsZh: WordsFor<ToolSentences> = {
+  'tool.no-syncpoint': '下游没有写下任何 syncpoint',
+  'tool.not-a-syncpoint': (tso, newest) =>
+    `应为最近某个 syncpoint 的 secondary_ts，例如 ${newest}，得到的是 ${tso}`,
+  'tool.future': '不能 flashback 到未来的时间',
+  'tool.collected': (wanted, safePoint) =>
+    `${formatTs(wanted)} 的快照早于 GC safe point ${formatTs(safePoint)}`,
+  'tool.no-redo-log': (storage) => `ErrRedoMetaFileNotFound：${storage} 中没有 redo log 的 meta 文件`,
+  'tool.no-store': '对象存储没有应答',
+  'tool.duplicate-entry': (key) => `ErrMySQLTxnError：Error 1062：${key} 主键重复`,
+  'tool.backup-exists': (storage) => `${storage} 中已有 backupmeta：请换一个目录`,
+  'tool.backup-locked': (storage) => `${storage} 中已有 backup.lock 与 sst 文件：请换一个目录`,
+  'tool.no-backupmeta': (storage) => `无法加载 backupmeta：${storage} 中没有已完成的备份`,
+  'tool.not-backed-up': '备份没有覆盖要恢复的范围',
+  'tool.checksum': (inFiles, inCluster) => `校验和不符：文件为 ${inFiles}，集群为 ${inCluster}`,
+};

@@ -1,0 +1,95 @@
+import initSqlJs from 'sql.js';
+import { expect, test } from 'vitest';
+import { must } from './base/assert.ts';
+import { Rng } from './base/rng.ts';
+import { Mirror } from './database/mirror.ts';
+import { Played, variantOf } from './engine/recovery/testing.ts';
+import type { ChangedRow } from './formats/row-change.ts';
+import { UNDO_MODES } from './model/recovery.ts';
+import { ACCOUNTS, encodeRow, readableValue } from './model/table-row.ts';
+import type { Ts } from './model/ts.ts';
+import { inversesOf, sqlOfInverses } from './systems/recovery/inverse.ts';
+
+const sql = await initSqlJs();
+const SELECT = "SELECT 't1_r' || id, 'balance=' || balance || ' note=' || note FROM bank.accounts";
+
+/** What a real SQLite holds that begins with these rows and executes the script. */
+function afterScript(rows: Readonly<Record<string, string | null>>, script: string): unknown {
+  const inserts = Object.entries(rows).map(([key, value]) =>
+    `${key} ${value}`.replace(
+      /^t1_r(\d+) balance=(\d+) note=(.*)$/,
+      "INSERT INTO bank.accounts VALUES ($1, $2, '$3')",
+    ),
+  );
+  const txns = script
+    .split('BEGIN;\n')
+    .slice(1)
+    .map((txn) => txn.split(';\n').slice(0, -2));
+  const mirror = new Mirror(sql);
+  mirror.follow({ from: 0, txns: [inserts, ...txns], length: 1, digest: 0 });
+  const answer = mirror.query(SELECT);
+  return answer.ok
+    ? Object.fromEntries(answer.value.rows.map(([key, value]) => [String(key), value]))
+    : answer.error;
+}
+
+test.each(UNDO_MODES)(
+  'undo.sql takes SQLite from the state of the disaster to that of the syncpoint: %s',
+  (mode) => {
+    const run = new Played(variantOf('dr-undo', ['at=4.7s disaster']), 4.8);
+    run.type(`cdc cli undo --mode ${mode}`, 0);
+    run.until('recovery.phase', 2);
+    const torn = run.accounts('recovery');
+    const then = run.accounts('upstream', must(run.bill.claimedTs, 'claim'));
+    const { text } = must(
+      run.engine.written().find(({ path }) => path === 'tool-1/undo.sql'),
+      'script',
+    );
+    expect(torn).not.toEqual(then);
+    expect(afterScript(torn, text)).toEqual(then);
+    expect(afterScript(torn, text + text)).toEqual(then);
+  },
+);
+
+test('both modes reach the same state from random histories, also when cut short after any transaction and begun again', () => {
+  const stateOf = (changes: readonly ChangedRow[]) => [
+    ...new Map(changes.map(({ key, value }) => [key, value])),
+  ];
+  const rowsOf = (changes: readonly ChangedRow[]) =>
+    Object.fromEntries(
+      stateOf(changes).flatMap(([key, value]) =>
+        value === null ? [] : [[key, readableValue(key, value)] as const],
+      ),
+    );
+  /** With the old values that a change log would tell. */
+  const commit = (log: ChangedRow[], rows: readonly Pick<ChangedRow, 'key' | 'value'>[]): void => {
+    const ts = (log.length + 1) as Ts;
+    for (const { key, value } of rows)
+      log.push({ key, value, ts, oldValue: new Map(stateOf(log)).get(key) ?? null });
+  };
+  for (let seed = 0; seed < 20; seed++) {
+    const rng = Rng.fromSeed(seed);
+    const log: ChangedRow[] = [];
+    for (let txn = 0; txn < 14; txn++)
+      commit(
+        log,
+        [rng.below(3), 3 + rng.below(3)].map((id) => ({
+          key: `t1_r${id}`,
+          value: rng.below(3) === 0 ? null : encodeRow(ACCOUNTS, [rng.below(3), 'x']),
+        })),
+      );
+    const point = 2 * rng.below(8);
+    const then = rowsOf(log.slice(0, point));
+    for (const mode of UNDO_MODES) {
+      const txns = inversesOf(log.slice(point), mode);
+      expect(afterScript(rowsOf(log), sqlOfInverses(txns))).toEqual(then);
+      for (let done = 0; done <= txns.length; done++) {
+        const again = [...log];
+        for (const rows of txns.slice(0, done)) commit(again, rows);
+        for (const rows of inversesOf(again.slice(point), mode)) commit(again, rows);
+        expect(rowsOf(again)).toEqual(then);
+        expect(inversesOf(again.slice(point), mode)).toEqual([]);
+      }
+    }
+  }
+});

@@ -1,0 +1,41 @@
+import { Drill } from '../engine/drill/drill.ts';
+import type { Sliced } from '../engine/drill/drill.ts';
+import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
+import type { SimTime } from '../model/time.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+
+/** Then the run on the page gets its turn. */
+const SLICE_MS = 12;
+
+/** The drill of one document, computed between the frames of its run. */
+export class Drills {
+  private readonly drill: Drill | null;
+
+  constructor(
+    readonly doc: ScenarioDoc,
+    private readonly isWanted: () => boolean,
+  ) {
+    const built = Drill.of(doc, ['point-in-time']);
+    this.drill = built.ok ? built.value : null;
+  }
+
+  prospects(): Promise<readonly Prospect[] | null> {
+    return this.inSlices(this.drill?.survey());
+  }
+
+  rehearse(at: SimTime, way: DrillWay): Promise<Rehearsal | null> {
+    return this.inSlices(this.drill?.rehearse(at, way));
+  }
+
+  private async inSlices<T>(work: Sliced<T> | undefined): Promise<T | null> {
+    if (work === undefined) return null;
+    while (this.isWanted()) {
+      for (const endMs = performance.now() + SLICE_MS; performance.now() < endMs;) {
+        const step = work.next();
+        if (step.done === true) return step.value;
+      }
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    return null;
+  }
+}
