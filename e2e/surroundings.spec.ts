@@ -39,6 +39,14 @@ test('a worker that ends without a word is noticed, and the run goes on in a new
   expect(await momentOf(page)).toEqual(before);
 });
 
+test('a run that would take too much memory stops, says so, and leaves the page alive', async ({ page }) => {
+  await open(page);
+  const workload = [{ kind: 'bank', id: 'w', threads: 1_000, accounts: 1_000, sumPercent: 100 }];
+  await page.evaluate((doc) => window.raftide.load(doc), { v: 1, id: 'large', workload });
+  await seek(page, '10s');
+  await expect(page.getByText('it holds all the memory that a run may have')).toBeVisible();
+});
+
 test('window.raftide has its calls, and what it loads stands in the title and the address', async ({
   page,
 }) => {

@@ -87,7 +87,7 @@ function runWhole(
   note: (words: string) => void,
 ): Result<Ran> {
   const beforeBytes = usedBytes();
-  const built = createEngine(doc, { history });
+  const built = createEngine(doc, { history, memoryBytes: Infinity });
   if (!built.ok) return built;
   const engine = built.value;
   const startedMs = now();

@@ -5,6 +5,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { Args } from './args.ts';
 import { RAFT_BENCHES } from './bench-raft.ts';
+import { benchMemory } from './bench-memory.ts';
 import { benchOverhead } from './bench-overhead.ts';
 import { benchRecovery } from './bench-recovery.ts';
 import { benchReplication } from './bench-replication.ts';
@@ -34,6 +35,8 @@ const BENCHES: Readonly<Record<string, Measure>> = {
 };
 /** The calibration is always measured; alone when it is named. */
 const CALIBRATION = 'calibration';
+/** Whether runs keep to their budget: a search, so it runs only when named. */
+const MEMORY = 'memory';
 /** What capture costs writers, in simulated time: its figures say nothing of this machine, so it runs only when named. */
 const OVERHEAD = 'overhead';
 /** What one copy per zone saves and costs; simulated as well. */
@@ -50,6 +53,7 @@ const RECOVERY = 'recovery';
 export const BENCH_NAMES: readonly string[] = [
   CALIBRATION,
   ...Object.keys(BENCHES),
+  MEMORY,
   OVERHEAD,
   REPLICATION,
   ZONES,
@@ -83,6 +87,7 @@ export async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Re
       `--seconds: expected a whole number from 1 to ${SEEK_BENCH_S}, got ${JSON.stringify(secondsText)}`,
     );
 
+  if (only === MEMORY) return benchMemory(args.has('--json'), io);
   if (only === OVERHEAD) return benchOverhead(runs, args.has('--json'), io, parts);
   if (only === REPLICATION) return benchReplication(args.has('--json'), io, parts);
   if (only === CHECKPOINT) return benchCheckpoint(args.has('--json'), io, parts);

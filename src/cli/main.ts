@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import process, { argv, exit, stderr, stdout } from 'node:process';
 import { pathToFileURL } from 'node:url';
+import { getHeapStatistics } from 'node:v8';
 import { decodeText } from '../base/text.ts';
 import { CHECKS } from '../checks/index.ts';
 import { createEngine } from '../engine/index.ts';
@@ -19,7 +20,9 @@ import { serve } from './serve.ts';
 
 /** The composition root of the headless runner: the real engine, checks, files and clock. */
 const PARTS: Parts = {
-  createEngine,
+  // Whoever gives Node more memory wants a larger run.
+  createEngine: (doc, options) =>
+    createEngine(doc, { ...options, memoryBytes: 0.75 * getHeapStatistics().heap_size_limit }),
   checks: CHECKS,
   runScriptText: (name, text) => {
     const report = runScriptText(name, text);

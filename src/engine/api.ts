@@ -20,6 +20,8 @@ export interface EngineOptions {
   readonly history: boolean;
   /** Trace records kept at once; older ones are made again by a replay. */
   readonly recordsMax?: number;
+  /** The run stops when it holds so much; 1 GB when absent. */
+  readonly memoryBytes?: number;
   /** Ids of the checks that judge the run; all of them when absent. */
   readonly checks?: readonly string[] | undefined;
 }
@@ -92,6 +94,8 @@ export interface Engine {
   readonly state: RunState;
   /** `state` is not `running`: nothing more will happen. */
   readonly ended: boolean;
+  /** What the run holds at most, by its own count. */
+  readonly memoryBytes: number;
   readonly drained: boolean;
   /** No load goes on, every operation has ended and every changefeed has caught up; also in a run without a workload. */
   readonly atRest: boolean;

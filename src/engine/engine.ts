@@ -60,7 +60,7 @@ interface History {
 
 /** Builds the cluster of a document and stands at time 0. Fails with one line when it cannot be built. */
 export function createEngine(doc: ScenarioDoc, options: EngineOptions): Result<Engine> {
-  const started = startRun(doc, options.history);
+  const started = startRun(doc, options.history, options.memoryBytes);
   return started.ok ? ok(new RunEngine(started.value, options)) : started;
 }
 
@@ -134,6 +134,10 @@ class RunEngine implements Engine {
 
   get unequalRegions(): readonly RegionId[] {
     return unequalRegions(this.run.world);
+  }
+
+  get memoryBytes(): number {
+    return this.run.watch.memory.bytes;
   }
 
   get events(): number {

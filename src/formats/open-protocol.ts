@@ -1,4 +1,5 @@
 import type { Ts } from '../model/ts.ts';
+import { writtenOut } from '../model/value.ts';
 import { base64 } from './base64.ts';
 import type { ChangedRow, ColumnInfo, RowChange } from './row-change.ts';
 import { wireTs } from './wire-time.ts';
@@ -56,7 +57,8 @@ export function openRaw({ key, value, ts, expireS }: ChangedRow): OpenEvent {
   const ex = expireS === undefined ? '' : `,"ex":${expireS}`;
   return {
     key: `{"ts":${wireTs(ts)},"k":"${base64(key)}","t":${RAW}}`,
-    value: value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT},"v":"${base64(value)}"${ex}}`,
+    value:
+      value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT},"v":"${base64(writtenOut(value))}"${ex}}`,
   };
 }
 

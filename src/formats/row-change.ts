@@ -1,6 +1,7 @@
 import type { Cell, Column, Table } from '../model/table-row.ts';
 import { mountRow } from '../model/table-row.ts';
 import type { Ts } from '../model/ts.ts';
+import { writtenOut } from '../model/value.ts';
 
 /** A change of one record, as formats write it: all values are text or null. */
 export interface RowChange {
@@ -56,5 +57,5 @@ export function columnsOf(table: Table): readonly ColumnInfo[] {
 }
 
 function textsOf(handle: number, cells: readonly Cell[]): readonly (string | null)[] {
-  return [String(handle), ...cells.map((cell) => (cell === null ? null : String(cell)))];
+  return [String(handle), ...cells.map((cell) => (cell === null ? null : writtenOut(String(cell))))];
 }

@@ -64,7 +64,8 @@ export interface Frame {
 }
 
 /** `ended`: `until` reached or drained. `violated`: stopped at a violation because the run was asked to. */
-export type RunState = 'running' | 'ended' | 'violated';
+/** `full`: stopped at its budget of memory. */
+export type RunState = 'running' | 'ended' | 'violated' | 'full';
 
 export interface AzRow {
   readonly id: AzId;

@@ -40,6 +40,8 @@ export class World {
   stopRequested = false;
   /** Where trace records go. Not part of the state. */
   onRecord: ((record: TraceRecord) => void) | null = null;
+  /** Told after each item. Not part of the state. */
+  onHandled: (() => void) | null = null;
   conditions = new Conditions();
   traffic = new Traffic();
   fingerprint = new Fingerprint();
@@ -103,6 +105,19 @@ export class World {
       if (item.type === 'deliver') found.push(item);
     });
     return found.sort((a, b) => a.seq - b.seq);
+  }
+
+  /** Everything that is still to be handled; a message counts as its parts. */
+  countWaiting(partsOf: (message: Message) => number): number {
+    let count = 0;
+    const add = (item: Item) => void (count += item.type === 'deliver' ? partsOf(item.message) : 1);
+    this.queue.forEach(add);
+    for (const { held, disk, lanes } of this.processes.values()) {
+      held.forEach(add);
+      count += disk.depth;
+      for (const lane of lanes.values()) count += lane.depth;
+    }
+    return count;
   }
 
   /** The message on its way under this number, null when there is none (any more). */
@@ -174,6 +189,7 @@ export class World {
     this.stopRequested = false;
     while (count < itemsMax && this.queue.firstKey <= until) {
       this.step();
+      this.onHandled?.();
       count++;
       if (this.stopRequested) return count;
     }

@@ -7,7 +7,7 @@ import type { Page } from './state/page.ts';
 import { watchVotes } from './state/slow-vote.ts';
 import { say } from './strings/index.ts';
 import { fetchWhenIdle, late } from './views/late.ts';
-import { Banner, Crash, Journey, LinkNote, Toasts } from './views/notices.tsx';
+import { Banner, Crash, Journey, LinkNote, MemoryNote, Toasts } from './views/notices.tsx';
 import { StoryHeader } from './views/story/story-header.tsx';
 import { StoryView } from './views/story/story-view.tsx';
 import { useBegun } from './views/use-begun.ts';
@@ -67,6 +67,7 @@ function Everything() {
     <>
       <Banner />
       <LinkNote />
+      <MemoryNote />
     </>
   );
   return (

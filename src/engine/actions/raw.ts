@@ -2,6 +2,7 @@ import type { ActionOf } from '../../model/command.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { RAW_ACTIONS } from '../../model/actions/raw.ts';
 import { SCAN_DEFAULT, typedText } from '../../model/actions/raw.ts';
+import { padded } from '../../model/value.ts';
 import type {
   BatchItem,
   BatchSpec,
@@ -18,7 +19,7 @@ import { whyDown } from './refusals.ts';
 /** Operations typed by hand, as the client takes them. */
 export const RAW_HANDLERS = {
   put: sends<'put'>(({ key, value, bytes = 0, ttl, store }) => ({
-    ...{ op: 'put', key, value: value.padEnd(bytes, '.') },
+    ...{ op: 'put', key, value: padded(value, bytes) },
     ...(ttl === undefined ? {} : { ttlS: ttl }),
     ...asking(store),
   })),

@@ -26,6 +26,10 @@ export function warningsOf(run: Run, outages: readonly Outage[]): string[] {
   }
   if (run.state === 'ended' && doc.stopWhenDrained && !watch.progress.atRest)
     warnings.push('the run did not come to rest before its end');
+  if (run.state === 'full')
+    warnings.push(
+      `stopped at ${formatMoment(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with fewer threads, shorter values or pauses between operations`,
+    );
   return warnings;
 }
 

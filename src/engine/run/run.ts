@@ -55,6 +55,7 @@ export class Run {
     this.watch = watch;
     this.conductor = conductor;
     world.onRecord = (record) => this.onRecord(record);
+    world.onHandled = () => this.mindMemory();
   }
 
   /** Moment of the newest sample, 0 before the first. */
@@ -155,6 +156,17 @@ export class Run {
       if (doc.stopWhenDrained) this.end('ended');
     }
     if (this.conductor.follow(watch.progress, record)) world.stopRequested = true;
+  }
+
+  private mindMemory(): void {
+    const { world, conductor } = this;
+    const { memory, sinks } = this.watch;
+    if (world.handled >= memory.nextLook)
+      memory.look(
+        world,
+        [...conductor.changefeeds].map((id) => sinks.get(id) ?? ''),
+      );
+    if (memory.bytes > memory.budget) this.end('full');
   }
 
   private end(state: RunState): void {

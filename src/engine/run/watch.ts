@@ -5,9 +5,11 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { physicalMs } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
 import { Beats } from './beats.ts';
 import { pdLeader } from '../servers/pd.ts';
+import { Memory } from './memory.ts';
 import { Progress } from './progress.ts';
 import { Rates } from './rates.ts';
 
@@ -31,6 +33,7 @@ export class Watch {
   readonly progress: Progress;
   readonly beats: Beats;
   readonly rates: Rates;
+  readonly memory: Memory;
   private readonly doc: ScenarioDoc;
   private readonly forPage: boolean;
   private readonly positions: Map<ChangefeedId, Position>;
@@ -39,25 +42,32 @@ export class Watch {
   /** As last sampled. */
   private sampled: Lags = { resolvedUs: -1, checkpointUs: -1 };
 
-  constructor(doc: ScenarioDoc, forPage: boolean, from: Watch | null = null) {
+  constructor(
+    doc: ScenarioDoc,
+    forPage: boolean,
+    memoryBytes: number = LIMITS.memoryBytes,
+    from: Watch | null = null,
+  ) {
     this.doc = doc;
     this.forPage = forPage;
     this.progress = from?.progress.clone(doc) ?? new Progress(doc);
     this.beats = from?.beats.clone() ?? new Beats(doc.beats);
     this.rates = from?.rates.clone() ?? new Rates();
+    this.memory = from?.memory.clone() ?? new Memory(doc, memoryBytes);
     this.positions = new Map(from?.positions);
     this.sinks = new Map(from?.sinks ?? doc.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
     if (from !== null) this.sampled = from.sampled;
   }
 
   clone(): Watch {
-    return new Watch(this.doc, this.forPage, this);
+    return new Watch(this.doc, this.forPage, this.memory.budget, this);
   }
 
   /** True with the one record that makes the run drained. */
   observe(record: TraceRecord): boolean {
     const { event } = record;
     this.beats.observe(record);
+    this.memory.observe(event);
     if (event.kind === 'changefeed.checkpoint')
       this.positions.set(event.changefeed, { checkpoint: event.checkpoint, resolved: event.resolved });
     if (event.kind === 'recovery.reversed') this.positions.clear();

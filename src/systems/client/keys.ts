@@ -1,3 +1,5 @@
+import { padded } from '../../model/value.ts';
+
 const LETTERS = 26;
 const A = 97;
 /** Coprime to 26: one thread's successive keys, and neighbouring threads, visit every letter equally often. */
@@ -18,5 +20,5 @@ export function keyOf(thread: number, i: number): string {
 
 /** The `n`-th value of `key`: `hc-t017k0042=2`, padded with dots to `bytes`. No two versions of a key are alike. */
 export function valueOf(key: string, n: number, bytes: number): string {
-  return `${key}=${n}`.padEnd(bytes, '.');
+  return padded(`${key}=${n}`, bytes);
 }

@@ -2,6 +2,7 @@ import type { StringPool } from '../../base/string-pool.ts';
 import { decodeRawValue, decodeTsSuffix, expiryOfRawValue } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
+import { sizeOf } from '../../model/value.ts';
 import type { ColumnFamily } from './txn-records.ts';
 import type { KvSnapshot } from './raftstore/observers.ts';
 import { VersionedTree } from './versioned-tree.ts';
@@ -134,7 +135,7 @@ export class KvEngine {
       from.scanCf(cf, range.startKey, range.endKey, (key, value) => {
         tree.set(key, value);
         entries++;
-        bytes += key.length + value.length;
+        bytes += key.length + sizeOf(value);
         return true;
       });
     }

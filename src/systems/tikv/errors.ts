@@ -1,3 +1,4 @@
+import { sizeOf } from '../../model/value.ts';
 import type { Context } from '../../sim/actor.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -30,7 +31,7 @@ export function answerGet(
   const value = found?.value ?? null;
   const response: RawGetResponse = {
     kind: 'raw.get-response',
-    bytes: 32 + (value?.length ?? 0),
+    bytes: 32 + sizeOf(value),
     request: to.request,
     call: to.call,
     value,

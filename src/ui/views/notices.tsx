@@ -38,6 +38,11 @@ export function LinkNote() {
   );
 }
 
+export function MemoryNote() {
+  const isFull = useUi((state) => state.shown?.run === 'full');
+  return isFull && <output className={`${LINE} bg-warn-soft text-ink`}>{say.timeline.full}</output>;
+}
+
 function Close({ onClick }: { readonly onClick: () => void }) {
   return (
     <button

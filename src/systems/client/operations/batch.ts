@@ -3,6 +3,7 @@ import { encodeRawKey } from '../../../model/key.ts';
 import { rangeContains } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
+import { sizeOf } from '../../../model/value.ts';
 import type { Answer as Answered, Failure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RawBatchGetResponse, RawFound, RawWriteResponse } from '../../tikv/msg.ts';
@@ -149,7 +150,7 @@ function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: Con
   const chosen = part.map((i) => must(items[i], 'item'));
   const keys = chosen.map(({ key }) => encodeRawKey(key));
   let bytes = REQUEST_BYTES;
-  for (const { key, value } of chosen) bytes += key.length + (value?.length ?? 0);
+  for (const { key, value } of chosen) bytes += key.length + sizeOf(value);
   const body =
     op === 'batchGet'
       ? { kind: 'raw.batch-get', bytes, ...{ keys: chosen.map(({ key }) => key) } }

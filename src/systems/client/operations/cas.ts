@@ -1,6 +1,7 @@
 import type { StoreId } from '../../../model/ids.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
+import { sizeOf } from '../../../model/value.ts';
 import type { Failure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RawCasResponse } from '../../tikv/msg.ts';
@@ -37,7 +38,7 @@ export const cas: OperationKind = {
     const { key, value, expected, store = 0 } = slot.spec as CasSpec;
     const { request } = slot;
     ctx.trace({ kind: 'client.invoked', client: host.process, request, op: 'cas', key, value, expected });
-    const bytes = REQUEST_BYTES + key.length + value.length + (expected?.length ?? 0);
+    const bytes = REQUEST_BYTES + key.length + sizeOf(value) + (expected?.length ?? 0);
     const call = {
       encodedKey: encodeRawKey(key),
       body: { kind: 'raw.cas', bytes, ...{ key, expected, value } },

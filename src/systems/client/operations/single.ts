@@ -2,6 +2,7 @@ import type { StoreId } from '../../../model/ids.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { sizeOf } from '../../../model/value.ts';
 import type { Answer as Answered, Failure } from '../../../model/words/clients.ts';
 import type { Context, Message } from '../../../sim/actor.ts';
 import type { RawGetResponse, RawPair, RawWriteResponse } from '../../tikv/msg.ts';
@@ -82,7 +83,7 @@ export function rawPair(key: string, value: string | null, ttlS?: number): RawPa
 
 /** What is sent, without its route. */
 function bodyOf({ op, key, value, ttlS }: SingleSpec): Message {
-  const bytes = REQUEST_BYTES + key.length + (value === null ? 0 : value.length);
+  const bytes = REQUEST_BYTES + key.length + sizeOf(value);
   if (op === 'get') return { kind: 'raw.get', bytes, ...{ key } };
   return { kind: 'raw.write', bytes, ...{ pairs: [rawPair(key, value, ttlS)] } };
 }

@@ -2,6 +2,7 @@ import { assert } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import { ACCOUNTS } from '../../../model/table-row.ts';
 import { recordKey } from '../../../model/record-key.ts';
+import { padded } from '../../../model/value.ts';
 import type { Purpose } from '../../../model/words/clients.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { exponential } from '../../../sim/draw.ts';
@@ -58,7 +59,7 @@ export class BankWorkload extends Workload {
     const from = chance.below(spec.accounts);
     const to = (from + 1 + chance.below(spec.accounts - 1)) % spec.accounts;
     const amount = 1 + chance.below(AMOUNT_MAX);
-    const note = `${thread}.${made}`.padEnd(spec.noteBytes, '.');
+    const note = padded(`${thread}.${made}`, spec.noteBytes);
     const keys = [accountKey(from), accountKey(to)];
     return this.move(['bank.move', amount, from, to], keys, { type: 'transfer', amount, note });
   }
@@ -76,7 +77,7 @@ export class BankWorkload extends Workload {
   }
 
   private opening(): Program {
-    return { type: 'open', balance: this.spec.balance, note: 'opened'.padEnd(this.spec.noteBytes, '.') };
+    return { type: 'open', balance: this.spec.balance, note: padded('opened', this.spec.noteBytes) };
   }
 
   private move(purpose: Purpose, reads: readonly string[], program: Program): Move {

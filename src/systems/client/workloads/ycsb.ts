@@ -40,7 +40,6 @@ type Step = 'load' | 'run' | { readonly write: string };
 
 /** What clones share: made once from the spec, and never changed. */
 interface Tables {
-  readonly keys: readonly string[];
   readonly zipfian: ScrambledZipfian;
   readonly latest: SkewedLatest | null;
 }
@@ -80,7 +79,7 @@ export class YcsbWorkload extends Workload {
     const step = must(this.steps[thread], 'thread');
     if (step === 'load') {
       const record = thread + made * spec.threads;
-      if (record < spec.records) return this.put(keyOfRecord(this.tables, record), thread, made);
+      if (record < spec.records) return this.put(ycsbKey(record), thread, made);
       if (!this.released) return MEET;
       this.steps[thread] = 'run';
     } else if (step !== 'run') {
@@ -96,10 +95,10 @@ export class YcsbWorkload extends Workload {
   private mixed(thread: number, made: number, rng: Rng): Move {
     const { mix } = this.spec;
     const reads = rng.below(100) < READ_PERCENT[mix];
-    if (mix === 'd' && !reads) return this.put(keyOfRecord(this.tables, this.inserted++), thread, made);
+    if (mix === 'd' && !reads) return this.put(ycsbKey(this.inserted++), thread, made);
     const { latest, zipfian } = this.tables;
     const record = latest === null ? zipfian.next(rng) : latest.next(this.known, rng);
-    const key = keyOfRecord(this.tables, record);
+    const key = ycsbKey(record);
     if (!reads && mix !== 'f') return this.put(key, thread, made);
     if (!reads) this.steps[thread] = { write: key };
     return move({ op: 'get', key, value: null });
@@ -145,14 +144,9 @@ export class YcsbWorkload extends Workload {
 
 function tablesOf(spec: YcsbSpec): Tables {
   return {
-    keys: Array.from({ length: spec.records }, (_, record) => ycsbKey(record)),
     zipfian: new ScrambledZipfian(spec.records),
     latest: spec.mix === 'd' ? new SkewedLatest(spec.records + INSERTS_MAX) : null,
   };
-}
-
-function keyOfRecord(tables: Tables, record: number): string {
-  return tables.keys[record] ?? ycsbKey(record);
 }
 
 /** Record numbers are hashed, so that successive inserts go to all Regions. */

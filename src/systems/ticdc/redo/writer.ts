@@ -4,6 +4,7 @@ import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { RedoSpec } from '../../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../../model/ts.ts';
+import { sizeOf } from '../../../model/value.ts';
 import type { Message } from '../../../sim/actor.ts';
 import type { PutObject } from '../../object-store/msg.ts';
 import type { CdcRow } from '../../tikv/msg.ts';
@@ -112,7 +113,7 @@ export class RedoWriter {
     const parts: RedoRow[][] = [];
     let bytes = 0;
     for (const row of rows) {
-      const size = row.key.length + (row.value?.length ?? 0);
+      const size = row.key.length + sizeOf(row.value);
       const last = parts.at(-1);
       if (last === undefined || bytes + size > this.spec.fileBytesMax) {
         parts.push([row]);

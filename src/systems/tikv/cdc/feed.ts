@@ -2,6 +2,7 @@ import type { RegionId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { RegionChange } from '../../../model/trace.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { sizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CdcError, CdcEventBatch, CdcResolved, CdcRow, CdcTxnRow, RegionError } from '../msg.ts';
 import type { StreamId } from './channel.ts';
@@ -15,7 +16,7 @@ const ROW_OVERHEAD_BYTES = 24;
 /** What rows take on the wire and in memory. */
 export function rowBytes(rows: readonly CdcRow[]): number {
   let bytes = 16;
-  for (const row of rows) bytes += ROW_OVERHEAD_BYTES + row.key.length + (row.value?.length ?? 0);
+  for (const row of rows) bytes += ROW_OVERHEAD_BYTES + row.key.length + sizeOf(row.value);
   return bytes;
 }
 
@@ -50,7 +51,7 @@ export function sendRows(
 export function txnBytes(txns: readonly CdcTxnRow[]): number {
   let bytes = 16;
   for (const { key, value, oldValue } of txns) {
-    bytes += ROW_OVERHEAD_BYTES + key.length + (value?.length ?? 0) + (oldValue?.length ?? 0);
+    bytes += ROW_OVERHEAD_BYTES + key.length + sizeOf(value) + sizeOf(oldValue);
   }
   return bytes;
 }

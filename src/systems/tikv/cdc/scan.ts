@@ -9,6 +9,7 @@ import {
 } from '../../../model/key.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { sizeOf } from '../../../model/value.ts';
 import type { CdcRow, CdcTxnRow } from '../msg.ts';
 import type { KvSnapshot } from '../raftstore/observers.ts';
 import type { Scan } from './delegate.ts';
@@ -65,7 +66,7 @@ export function scanChunk(
       return false;
     }
     entries++;
-    bytes += storageKey.length + storageValue.length;
+    bytes += storageKey.length + sizeOf(storageValue);
     if (!newest) return true;
     lastKey = key;
     const ts = decodeTsSuffix(storageKey);

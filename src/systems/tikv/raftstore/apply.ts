@@ -1,3 +1,4 @@
+import { sizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { regionTag } from '../../../model/effect.ts';
 import { entrySize } from '../../../raft/index.ts';
@@ -123,7 +124,7 @@ function applyWrite(s: Store, peer: Peer, command: WriteCommand): void {
   for (const pair of command.pairs) {
     s.engine.put(pair.storageKey, pair.storageValue);
     peer.keys++;
-    peer.bytes += pair.storageKey.length + pair.storageValue.length;
+    peer.bytes += pair.storageKey.length + sizeOf(pair.storageValue);
   }
   peer.writesApplied += command.pairs.length;
   raiseMaxTs(peer, command.ts);
@@ -138,7 +139,7 @@ function applyTxn(s: Store, peer: Peer, command: TxnCommand): void {
     } else {
       s.engine.putCf(cf, key, value);
       peer.keys++;
-      peer.bytes += key.length + value.length;
+      peer.bytes += key.length + sizeOf(value);
     }
   }
   if (command.inFlashback !== undefined) peer.region = { ...peer.region, inFlashback: command.inFlashback };

@@ -1,4 +1,5 @@
 import { encodeRawKey } from '../../../model/key.ts';
+import { sizeOf } from '../../../model/value.ts';
 import type { Failure } from '../../../model/words/clients.ts';
 
 /** What RawKV takes at all. */
@@ -15,7 +16,7 @@ const RAW_MODE = 'r';
 export function neverTaken(command: string, key: string, value: string | null): Failure | null {
   if (key.length > KEY_BYTES_MAX) return ['failure.key-too-large', key.length, KEY_BYTES_MAX];
   if (!encodeRawKey(key).startsWith(RAW_MODE)) return ['failure.invalid-key-mode', command, key];
-  return value !== null && value.length > ENTRY_BYTES_MAX
-    ? ['failure.entry-too-large', value.length, ENTRY_BYTES_MAX]
+  return value !== null && sizeOf(value) > ENTRY_BYTES_MAX
+    ? ['failure.entry-too-large', sizeOf(value), ENTRY_BYTES_MAX]
     : null;
 }

@@ -6,6 +6,7 @@ import { rangeContains } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { sizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { epochNotMatch } from '../errors.ts';
 import type { RegionError } from '../msg.ts';
@@ -98,7 +99,7 @@ export class TxnReads {
     }
     const found = readAt(s.engine, key, ts);
     const value = found?.value ?? null;
-    const bytes = ANSWER_BYTES + (value?.length ?? 0);
+    const bytes = ANSWER_BYTES + sizeOf(value);
     answer(from, message, { bytes, value, commitTs: found?.commitTs ?? TS_ZERO }, ctx);
   }
 

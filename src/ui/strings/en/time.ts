@@ -20,6 +20,7 @@ export const time = {
     achieved: (words: string) => `engine gives ${words}`,
     tryNext: 'Try:',
     ended: 'The run has ended.',
+    full: 'The run stops here: it holds all the memory that a run may have. It gets further with fewer threads, shorter values or pauses between operations.',
     violated: 'Stopped: a check was violated here.',
     toNewest: 'To the newest moment',
     computed: (words: string) => `computed up to ${words}`,

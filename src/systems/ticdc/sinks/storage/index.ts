@@ -13,6 +13,7 @@ import {
 import type { StorageTarget } from '../../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../../model/ts.ts';
 import type { Ts } from '../../../../model/ts.ts';
+import { sizeOf } from '../../../../model/value.ts';
 import type { ObjectRequest, ObjectResponse } from '../../../object-store/msg.ts';
 import type { CdcRow } from '../../../tikv/msg.ts';
 import { requestNumber } from '../../capture-context.ts';
@@ -100,7 +101,7 @@ export class StorageSink extends ServerSink {
     const { flushIntervalUs, fileBytesMax } = this.target;
     if (nowUs - this.flushedAtUs >= flushIntervalUs) return true;
     let bytes = 0;
-    for (const { key, value } of this.rows) bytes += key.length + (value?.length ?? 0);
+    for (const { key, value } of this.rows) bytes += key.length + sizeOf(value);
     return bytes >= fileBytesMax;
   }
 

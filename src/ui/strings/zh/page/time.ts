@@ -22,6 +22,7 @@ export const time: Said<typeof english> = {
     achieved: (words) => `引擎给出 ${words}`,
     tryNext: '试试：',
     ended: '运行已结束。',
+    full: '运行停在这里：它已用满一次运行可用的内存。减少线程、缩短值或在操作之间暂停，可以走得更远。',
     violated: '停在这里：一项检查被违反。',
     toNewest: '到最新时刻',
     computed: (words) => `已算到 ${words}`,

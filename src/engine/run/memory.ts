@@ -1,0 +1,117 @@
+import type { TraceEvent } from '../../model/trace.ts';
+import { sizeOf } from '../../model/value.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Message } from '../../sim/actor.ts';
+import type { World } from '../../sim/world.ts';
+
+/** Bytes of heap in Node, rounded up; `raftide bench memory` holds them against real runs. A browser needs less. */
+const BYTES = {
+  peer: 14_000,
+  thread: 3_000,
+  /** A request of a transaction that reads every account. */
+  read: 1_500,
+  /** A version with what the checks keep of it; then its copy on each replica, and in each changefeed. */
+  write: 900,
+  replica: 100,
+  change: 400,
+  subscription: 4_000,
+  /** An entry of etcd's log. */
+  saved: 1_500,
+  /** A message, a timer or a piece of work that waits. */
+  waiting: 600,
+};
+/** A value is there as it was given, and as it is stored. */
+const VALUE_COPIES = 2;
+/** In a queue, a file or a database it is written out, before and after the change, and encoded. */
+const SINK_COPIES = 5;
+const ITEMS_BETWEEN_LOOKS = 512;
+
+/**
+ * What a run holds, counted from what it does: a worker cannot ask how much memory it has, and a run must stop at the same moment
+ * wherever it is opened.
+ */
+export class Memory {
+  /** When so many items are handled, what waits is counted again. */
+  nextLook = 0;
+  private kept = 0;
+  private waiting = 0;
+  /** Upstream: each changefeed may come to hold them all. */
+  private writes = 0;
+  private writtenBytes = 0;
+  private subscriptions = 0;
+
+  constructor(
+    private readonly doc: ScenarioDoc,
+    readonly budget: number,
+  ) {
+    for (const spec of doc.workload) {
+      const reads = spec.kind === 'bank' && spec.sumPercent > 0 ? spec.accounts : 0;
+      this.kept += spec.threads * (BYTES.thread + reads * BYTES.read);
+    }
+  }
+
+  observe(event: TraceEvent): void {
+    switch (event.kind) {
+      case 'client.invoked':
+        this.kept += VALUE_COPIES * heldOf(event.value);
+        return;
+      case 'raw.proposed':
+      case 'txn.prewrite-proposed':
+      case 'txn.commit-proposed':
+        this.kept += BYTES.write + this.doc.cluster.replicas * BYTES.replica;
+        if (event.kind !== 'raw.proposed' || event.cluster !== 'upstream')
+          this.kept += VALUE_COPIES * heldOf(event.value);
+        if (event.cluster !== 'upstream' || event.kind === 'txn.commit-proposed') return;
+        this.writes++;
+        this.writtenBytes += sizeOf(event.value);
+        return;
+      case 'txn.rollback-proposed':
+        this.kept += BYTES.write;
+        return;
+      case 'region.updated':
+        if (event.reason === 'bootstrap' || event.reason === 'split-new') this.kept += BYTES.peer;
+        return;
+      case 'cdc.subscribed':
+        this.subscriptions++;
+        return;
+      case 'cdc.error':
+      case 'cdc.unsubscribed':
+        this.subscriptions = Math.max(0, this.subscriptions - 1);
+        return;
+      case 'changefeed.persisted':
+      case 'tso.window-saved':
+        this.kept += BYTES.saved;
+        return;
+      default:
+    }
+  }
+
+  /** Counts what waits. `sinks`: the URI of each changefeed, '' for a second cluster. */
+  look(world: World, sinks: readonly string[]): void {
+    const waiting = world.countWaiting(partsOf);
+    this.nextLook = world.handled + Math.max(ITEMS_BETWEEN_LOOKS, Math.ceil(waiting / 16));
+    this.waiting = waiting * BYTES.waiting + this.subscriptions * BYTES.subscription;
+    for (const sink of sinks)
+      this.waiting +=
+        this.writes * BYTES.change +
+        (sink === '' ? 0 : SINK_COPIES * (this.writtenBytes + this.writes * BYTES.change));
+  }
+
+  get bytes(): number {
+    return this.kept + this.waiting;
+  }
+
+  clone(): Memory {
+    return Object.assign(new Memory(this.doc, this.budget), this);
+  }
+}
+
+/** One that stands for a longer one has two bytes to a letter. */
+function heldOf(value: string | null): number {
+  if (value === null) return 0;
+  return sizeOf(value) === value.length ? value.length : 2 * value.length;
+}
+
+function partsOf(message: Message): number {
+  return 'items' in message && Array.isArray(message.items) ? message.items.length : 1;
+}
