@@ -222,3 +222,19 @@ test('a Region that is being merged answers ReadIndexNotReady', () => {
     expect.stringContaining('ReadIndexNotReady'),
   );
 });
+
+test('a peer that missed its removal goes although its Region has been merged away since', () => {
+  const run = replay({
+    seconds: 16,
+    cluster: { splitKeys: ['m'] },
+    script: [
+      '1s kill process=store-3',
+      '1.5s removePeer region=1 store=3',
+      '2s removePeer region=2 store=3',
+      '3s mergeRegion region=1 target=2',
+      '5s restart process=store-3',
+    ],
+  });
+  expect(run.all('region.merge-committed', 3, 5)).toHaveLength(2);
+  expect(run.all('region.destroyed', 5).map(({ region }) => region)).toEqual([2, 1]);
+});

@@ -396,6 +396,7 @@ export type * from './txn/msg.ts';
 /** A peer without a leader asks whether it still belongs. */
 export interface CheckStalePeer extends Message {
   readonly kind: 'raft.check-stale-peer';
+  readonly confVer: number;
   readonly region: RegionId;
   readonly peer: PeerId;
   readonly store: StoreId;

@@ -1,4 +1,5 @@
 import type { PeerId, RegionId, StoreId } from '../../../model/ids.ts';
+import type { Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { GcPeer, GcPeerResponse, RegionRaftMessage } from '../msg.ts';
 import { destroyPeer } from './destroy.ts';
@@ -28,13 +29,11 @@ export function remindRemoved(s: Store, peer: Peer, ctx: Context): void {
  * with a newer confVer knows of a change that is still to be applied here.
  */
 export function fromRemoved(peer: Peer, item: RegionRaftMessage): boolean {
-  const { confVer } = item.epoch;
-  return (
-    peer.initialized &&
-    peer.peerById(item.fromPeer) === null &&
-    confVer !== 0 &&
-    confVer < peer.region.epoch.confVer
-  );
+  return peer.initialized && wasRemoved(peer.region, item.fromPeer, item.epoch.confVer);
+}
+
+export function wasRemoved(region: Region, peer: PeerId, itsConfVer: number): boolean {
+  return itsConfVer !== 0 && itsConfVer < region.epoch.confVer && !region.peers.some(({ id }) => id === peer);
 }
 
 export function onGcPeer(s: Store, message: GcPeer, ctx: Context): void {
@@ -43,7 +42,7 @@ export function onGcPeer(s: Store, message: GcPeer, ctx: Context): void {
   if (peer !== undefined && peer.id <= id) destroyPeer(s, peer, ['gone.removed-meanwhile'], ctx, 'removed');
   const tombstone = s.tombstones.get(region);
   if (id !== ANY_PEER && (tombstone === undefined || tombstone.peer < id))
-    s.tombstones.set(region, { peer: id, merged: tombstone?.merged ?? false });
+    s.tombstones.set(region, { merged: false, ...tombstone, peer: id });
   const answer: GcPeerResponse = { kind: 'raft.gc-peer-response', bytes: 32, region, peer: id };
   ctx.send(s.processOf(store), answer);
 }

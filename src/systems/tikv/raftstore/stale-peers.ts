@@ -2,7 +2,7 @@ import type { PdMessage, ValidatePeer, ValidatePeerResponse } from '../../pd/msg
 import type { Context } from '../../../sim/actor.ts';
 import type { CheckStalePeer } from '../msg.ts';
 import { destroyPeer } from './destroy.ts';
-import { ANY_PEER, sendGc } from './gc-peers.ts';
+import { ANY_PEER, sendGc, wasRemoved } from './gc-peers.ts';
 import { wake } from './hibernate.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
@@ -47,6 +47,7 @@ function askOthers(s: Store, peer: Peer, ctx: Context): void {
       region: peer.region.id,
       peer: peer.id,
       store: s.storeId,
+      confVer: peer.region.epoch.confVer,
       // As long as the target is here it will absorb this peer itself.
       mergedElsewhere: target !== 0 && !s.peers.has(target),
     };
@@ -61,6 +62,9 @@ export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: Context
   const tombstone = s.tombstones.get(region);
   if (peer === undefined) {
     if (tombstone?.merged === true && message.mergedElsewhere) sendGc(s, region, ANY_PEER, store, ctx);
+    // It missed its own removal before the merge: no target will ever absorb it.
+    else if (tombstone?.last !== undefined && wasRemoved(tombstone.last, id, message.confVer))
+      sendGc(s, region, id, store, ctx);
     return;
   }
   // Only a leader that has applied the removal remembers it; ids rise, so a newer peer there proves it as well.

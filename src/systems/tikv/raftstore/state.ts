@@ -152,6 +152,8 @@ export interface Tombstone {
   readonly peer: PeerId;
   /** The Region itself is gone. */
   readonly merged: boolean;
+  /** The Region as it was then. */
+  readonly last?: Region;
 }
 
 export type MemberStep = Extract<Step, { type: 'change-peer' | 'enter-joint' | 'leave-joint' }>;
