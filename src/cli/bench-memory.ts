@@ -11,7 +11,7 @@ import type { Io } from './io.ts';
 import { heapBytesOf } from './memory.ts';
 import { table } from './table.ts';
 
-const SEEDS = 100;
+const SEEDS = 70;
 /** Small, so that a search is quick: what a run holds grows evenly. */
 export const SEARCH_BUDGET = 40_000_000;
 /** A run that holds less than its budget after so much work is none of the worst. */
