@@ -62,6 +62,10 @@ describe.each(libraryList().map((entry) => entry.id))('%s', (id) => {
     expect(existsSync(file), `${file} is missing: write it with UPDATE_GOLDEN=1`).toBe(true);
     expect(golden).toEqual(JSON.parse(readFileSync(file, 'utf8')));
     expect(engine.violations).toEqual([]);
+    const told = doc.beats
+      .map(({ on, caption }) => ('at' in on ? on.at : (engine.marks().find(({ says }) => says === caption)?.at ?? Infinity)))
+      .map((at) => Math.min(at, untilUs));
+    expect(told, 'captions come in their order').toEqual(told.toSorted((a, b) => a - b));
   });
 
   test('is the same in random portions with random seeks on the way', () => {

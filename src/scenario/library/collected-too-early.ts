@@ -33,7 +33,7 @@ export const collectedTooEarly = story({
     },
     {
       id: 'paused',
-      on: { at: 3 * US_PER_S },
+      on: { at: 3.5 * US_PER_S },
       caption: 'The changefeed is paused. Its checkpoint stands still, and so must the safe point.',
     },
     {

@@ -107,9 +107,9 @@ export const firstLight = story({
     },
     {
       id: 'capture-gone',
-      on: { kind: 'capture.gone', nth: 1 },
+      on: { kind: 'owner.elected', nth: 2 },
       caption:
-        'The lease ran out. The owner gives the orphaned spans to capture B, which starts again from the checkpoint: some changes are ' +
+        'The lease ran out. Capture B becomes the owner, takes the orphaned spans and starts again from the checkpoint: some changes are ' +
         'sent twice, none is lost.',
     },
     {

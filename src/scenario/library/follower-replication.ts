@@ -378,11 +378,6 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
         tryNext: 'kill process=store-3',
       },
       {
-        id: 'away',
-        on: { kind: 'raft.snapshot-sent', nth: 1 },
-        caption: 'A replica was away for longer than the log reaches back: it gets a snapshot.',
-      },
-      {
         id: 'over',
         on: { kind: 'workload.finished', nth: 1 },
         caption:

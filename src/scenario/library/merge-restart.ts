@@ -29,7 +29,7 @@ export const mergeRestart = drill({
     },
     {
       id: 'back',
-      on: { kind: 'raft.recovered', nth: 1 },
+      on: { kind: 'raft.recovered', nth: 1, process: 'store-3' },
       caption: 'All stores crashed, two are back. Their Region is still merging: writes are turned away.',
     },
     {

@@ -42,7 +42,7 @@ export const slowSinkBackpressure = story({
     },
     {
       id: 'sink',
-      on: { kind: 'sink.memory', nth: 6 },
+      on: { kind: 'sink.memory', nth: 8 },
       caption: 'Rows wait in the sink. When its quota is full, the next ones stay in the sorter.',
     },
     {
@@ -65,7 +65,7 @@ export const slowSinkBackpressure = story({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Nothing was lost, and no part ever kept more than its quota.',
+      caption: 'Nothing was lost, and each part stopped taking rows in at its quota.',
     },
   ],
   untilUs: 20 * US_PER_S,

@@ -30,7 +30,7 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
       'capture-down':
         'capture A 被杀死。还没有人知道：它在 etcd 的租约要先到期。写继续进行，它的 span 的 checkpoint 停住，图上的延迟上升。',
       'capture-gone':
-        '租约到期。owner 把无主的 span 交给 capture B，它从 checkpoint 重新开始：有些变更发送两次，没有一个丢失。',
+        '租约到期。capture B 成为 owner，接过无主的 span，从 checkpoint 重新开始：有些变更发送两次，没有一个丢失。',
       'capture-back': 'capture A 以新身份回来。对集群而言它是陌生者，旧身份所说的一律忽略。',
       merge: 'Region 3 并入右邻。它停止接受写，邻居在每个 store 上等本地副本追上，然后吞下它的范围。',
       merged: '完成：少了一个 Region，接管的 leader 取得一批新时间戳，理由与转移之后相同。',

@@ -57,7 +57,7 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
       congested:
         'store 的配额也用完了：Congested。它对所有订阅者放弃这个 Region，包括第二个 changefeed，他们将重新扫描它。',
       healed: '队列又快了，并接收积攒下来的内容。',
-      drained: '什么都没有丢失，也没有哪一部分保留过超出配额的内容。',
+      drained: '什么都没有丢失，每一部分到了配额就不再接收新的行。',
     },
   },
   'span-hot-key': {
