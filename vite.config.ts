@@ -18,7 +18,8 @@ export default defineConfig({
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
       onwarn(warning, warn) {
         // Tailwind's plugin gives no source map for the stylesheet; nobody steps through that.
-        if (warning.code !== 'SOURCEMAP_BROKEN') warn(warning);
+        // On a busy machine every plugin is called slow.
+        if (warning.code !== 'SOURCEMAP_BROKEN' && warning.code !== 'PLUGIN_TIMINGS') warn(warning);
       },
     },
   },

@@ -7,9 +7,9 @@ import { runNode } from './run.mjs';
 import { root } from './sources.mjs';
 
 /**
- * `npm run demos [-- --story id[,id…]] [--video] [--headed] [--out folder]`: plays each story of the library in a real
+ * `npm run demos [-- --story id[,id…]] [--screens] [--video] [--headed] [--out folder]`: plays each story of the library in a real
  * browser by its captions, checks that they come in order and that the verdict is as told, and takes a picture per
- * caption; with `--video` also a film of each.
+ * caption; with `--video` also a film of each. `--screens` takes the story view instead, in three sizes and both themes.
  */
 const HOUR_MS = 3_600_000;
 
@@ -17,6 +17,7 @@ async function main() {
   const { values } = parseArgs({
     options: {
       story: { type: 'string', default: '' },
+      screens: { type: 'boolean', default: false },
       video: { type: 'boolean', default: false },
       headed: { type: 'boolean', default: false },
       out: { type: 'string', default: 'test-results/demos/pictures' },
@@ -36,6 +37,7 @@ async function main() {
   const env = {
     DEMO_PICTURES: path.resolve(values.out),
     DEMO_STORY: values.story,
+    ...(values.screens ? { DEMO_SCREENS: '1' } : {}),
     ...(values.video ? { DEMO_VIDEO: '1' } : {}),
     ...(values.headed ? { DEMO_HEADED: '1' } : {}),
     ...(browser.path === undefined ? {} : { CHROMIUM_PATH: browser.path }),

@@ -12,6 +12,10 @@ for (const { id } of libraryList()) {
   const doc = libraryDoc(id);
   if (doc === null || (only !== '' && !only.split(',').includes(id))) continue;
   test(id, async ({ page }) => {
-    await playStory(page, doc, { pictures, readingMs: film ? 3_500 : 0 });
+    await playStory(page, doc, {
+      pictures,
+      screens: process.env['DEMO_SCREENS'] !== undefined,
+      readingMs: film ? 3_500 : 0,
+    });
   });
 }

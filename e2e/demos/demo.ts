@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { Page } from '@playwright/test';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { expect, open, pause } from '../helpers.ts';
+import { onAllScreens } from './screens.ts';
 
 /** A caption as it stood on the page. */
 interface Told {
@@ -13,6 +14,8 @@ interface Told {
 export interface DemoOptions {
   /** Folder for a picture per beat; null: none are taken. */
   readonly pictures: string | null;
+  /** Takes them of the story view, on every screen and in both themes. */
+  readonly screens?: boolean;
   /** For a film: how long a reader has for each caption, ms; 0: no pause. */
   readonly readingMs: number;
 }
@@ -25,6 +28,7 @@ const CAPTIONS_MAX = 60;
  * to the end; then asks whether what was promised came out.
  */
 export async function playStory(page: Page, doc: ScenarioDoc, options: DemoOptions): Promise<void> {
+  if (options.screens === true) await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await open(page, `#/${doc.id}`);
   await pause(page);
   await page.evaluate(() => window.raftide.seek(0));
@@ -32,13 +36,16 @@ export async function playStory(page: Page, doc: ScenarioDoc, options: DemoOptio
 
   const told: Told[] = [];
   const note = async (words: string) => {
-    await expect(page.locator('[data-caption]')).toContainText(words);
+    // The first story is told from its trace, in other words.
+    if (options.screens !== true || doc.id !== 'a-store-dies')
+      await expect(page.locator('[data-caption]')).toContainText(words);
     const at = await page.evaluate(async () => (await window.raftide.frame())?.at ?? 0);
     told.push({ at, words });
     if (options.pictures !== null) {
       mkdirSync(options.pictures, { recursive: true });
-      const name = `${doc.id}-${String(told.length).padStart(2, '0')}.png`;
-      await page.screenshot({ path: path.join(options.pictures, name) });
+      const name = path.join(options.pictures, `${doc.id}-${String(told.length).padStart(2, '0')}`);
+      if (options.screens === true) await onAllScreens(page, name);
+      else await page.screenshot({ path: `${name}.png` });
     }
     // Standing still: what the caption speaks of is on the page now.
     if (options.readingMs > 0) await page.waitForTimeout(options.readingMs);

@@ -140,7 +140,10 @@ export function accountOf(turning: readonly TraceRecord[], busy: readonly TraceR
   for (const { at, event } of busy) {
     if (event.kind === 'changefeed.checkpoint') {
       lags.push({ at, us: (physicalMs(event.pdNow) - physicalMs(event.checkpoint)) * 1_000 });
-    } else if (event.kind === 'txn.begun' || (event.kind === 'client.invoked' && event.op !== 'get')) {
+    } else if (
+      (event.kind === 'txn.begun' && event.says[0] !== 'bank.add-up') ||
+      (event.kind === 'client.invoked' && event.op !== 'get')
+    ) {
       writes.set(event.request, { request: event.request, at, until: null, how: null });
     } else if ('request' in event) {
       const write = writes.get(event.request);

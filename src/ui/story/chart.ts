@@ -1,3 +1,4 @@
+import type { SeriesWindow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { WAITS_US } from './account.ts';
@@ -22,6 +23,23 @@ export function depthOf({ lags }: Account, { from, to }: ChartWindow): number {
   let worst = 0;
   for (const { at, us } of lags) if (at >= from && at <= to) worst = Math.max(worst, us);
   return Math.max(3, Math.ceil((worst * 1.1) / US_PER_S)) * US_PER_S;
+}
+
+/**
+ * The account with the sampled lag where its own checkpoints do not tell it: before the oldest that it has, and throughout where there are
+ * several changefeeds, of which the slowest counts.
+ */
+export function withSampledLags(account: Account, series: SeriesWindow | null, changefeeds: number): Account {
+  if (series === null) return account;
+  const own = changefeeds > 1 ? [] : account.lags;
+  const sampled = Array.from(series.t, (at, i) => ({
+    at,
+    us: (series.values['checkpoint-lag'][i] ?? NaN) * 1_000,
+  }));
+  return {
+    ...account,
+    lags: [...sampled.filter(({ at, us }) => us >= 0 && at < (own[0]?.at ?? Infinity)), ...own],
+  };
 }
 
 /** The lag at `at`, as of the last checkpoint, growing since. */

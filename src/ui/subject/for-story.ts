@@ -19,9 +19,23 @@ const NOT_OF_KEYS: ReadonlySet<string> = new Set([
   'split-behind-leader',
 ]);
 
+/** A subject that is drawn from the present frame, without records. */
+export type Present = 'tide' | 'sinks' | 'traffic';
+
+export function presentFor({ id, title, beats, cluster }: ScenarioDoc): Present | null {
+  if (id.startsWith('fr-') && !LOGS.has(id)) return 'traffic';
+  if (id === 'alerts-fire' || cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink)))
+    return 'sinks';
+  const ofTide = [title, ...beats.map(({ caption }) => caption)].filter((words) =>
+    /resolved ts|\btide\b|water\b/.test(words),
+  );
+  return cluster.captures.length > 0 && ofTide.length * 3 >= Math.max(1, beats.length) ? 'tide' : null;
+}
+
 /** What takes the map's place in the story view; null: the cluster itself is the subject. */
-export function subjectFor({ id, workload, commands, cluster }: ScenarioDoc): Subject | null {
-  if (cluster.streaming !== undefined) return null;
+export function subjectFor(doc: ScenarioDoc): Subject | null {
+  const { id, workload, commands, cluster } = doc;
+  if (cluster.streaming !== undefined || presentFor(doc) !== null) return null;
   if (LOGS.has(id)) return { is: 'log', region: 1, line: null };
   if (workload.length > 0 && workload.every(({ kind }) => kind === 'bank')) return { is: 'accounts' };
   const asked = commands.find((command) => command.do === 'put' || command.do === 'get');

@@ -21,9 +21,9 @@ export const captures = {
     recoveryTitle: 'Recovery cluster',
     stores: (count: number) => `${count} ${count === 1 ? 'store' : 'stores'}`,
     equal: (equal: string, keys: string) => `${equal} of ${keys} keys equal`,
-    messages: (count: string) => `${count} messages`,
-    files: (count: string) => `${count} files`,
-    rows: (count: string) => `${count} rows`,
+    messages: (count: string) => `${count} message${count === '1' ? '' : 's'}`,
+    files: (count: string) => `${count} file${count === '1' ? '' : 's'}`,
+    rows: (count: string) => `${count} row${count === '1' ? '' : 's'}`,
     /** Of all balances in a database that a changefeed keeps up to date. */
     sum: (sum: string) => `sum ${sum}, as upstream`,
     sumOff: (sum: string, off: string) => `sum ${sum}: off by ${off}`,

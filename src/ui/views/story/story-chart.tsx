@@ -3,7 +3,15 @@ import { US_PER_S } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { Account } from '../../story/account.ts';
 import type { Trouble } from '../../story/chart.ts';
-import { depthOf, lagAt, STROKE_ROWS, strokesOf, troublesOf, windowAt } from '../../story/chart.ts';
+import {
+  depthOf,
+  lagAt,
+  STROKE_ROWS,
+  strokesOf,
+  troublesOf,
+  windowAt,
+  withSampledLags,
+} from '../../story/chart.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { opensAt } from '../../story/opening.ts';
 import { say, tell } from '../../strings/index.ts';
@@ -11,16 +19,18 @@ import { useSize } from '../layer.tsx';
 import { scaleOf, useStage } from './use-stage.ts';
 
 /** The tide over time: the upper edge is now, the water is what the second cluster has; below it, each write. */
-export function StoryChart({ account }: { account: Account | null }) {
+export function StoryChart({ account: told }: { account: Account | null }) {
   const { controller } = usePage();
   const area = useRef<HTMLDivElement>(null);
   const { w, h } = useSize(area);
-  const { at, openedAt, frame, newest } = useUi((state) => ({
+  const { at, openedAt, frame, newest, series } = useUi((state) => ({
     at: state.shownAt,
     openedAt: opensAt(state.doc?.id ?? ''),
     frame: state.shown,
     newest: state.newest,
+    series: state.series,
   }));
+  const account = told === null ? null : withSampledLags(told, series, frame?.changefeeds.length ?? 0);
   const narrow = w < 500;
   const { onStage } = useStage();
   // What is drawn grows with the letters of `story.css`.
@@ -30,7 +40,7 @@ export function StoryChart({ account }: { account: Account | null }) {
   const view = windowAt(at, openedAt);
   const x = (time: SimTime) => left + ((time - view.from) / (view.to - view.from)) * (w - left);
   const axisH = 22 * unit;
-  const writesH = Math.max(34 * unit, (h - axisH) * (captured ? 0.27 : 0.6));
+  const writesH = Math.max(34 * unit, (h - axisH) * (captured ? 0.27 : 0.8));
   const seaH = captured ? h - axisH - writesH - 8 : 0;
   const depth = account === null ? 3 * US_PER_S : depthOf(account, view);
   const y = (us: number) => (Math.min(us, depth) / depth) * seaH;
@@ -49,22 +59,40 @@ export function StoryChart({ account }: { account: Account | null }) {
   const seconds = Array.from(
     { length: 8 },
     (_, i) => (Math.ceil(view.from / US_PER_S) + i) * US_PER_S,
-  ).filter((t) => t <= view.to);
+  ).filter((t) => x(t) < w - 20 * unit);
   // Where the playhead is near the edge its figures stand before it.
   const isNear = x(at) + 110 * unit > w;
   const besides = isNear ? x(at) - 12 : x(at) + 26;
   const anchor = isNear ? 'end' : 'start';
   const troubles = account === null ? [] : troublesOf(account, at);
-  /** Up to what is written before the next mark, or to the playhead. */
-  const roomBehind = (time: SimTime) => {
-    const next = troubles.find(({ blow }) => blow.at > time);
-    return next === undefined ? x(at) - x(time) : x(next.blow.at) - 130 * unit - x(time);
-  };
+  /** Words stand before their mark: where another mark is near, they are left out. */
+  const hasRoom = (time: SimTime, marks: readonly SimTime[]) =>
+    x(time) >= left + 130 * unit &&
+    !(isNear && captured && x(at) - x(time) < 80) &&
+    marks.filter((other) => other <= time && x(time) - x(other) < 130 * unit).length === 1;
+  const targets = [...new Set(frame?.targets.map(({ process }) => process))].join(', ');
+  const title = !captured
+    ? say.story.chartBare
+    : targets === ''
+      ? say.story.chart
+      : say.story.chartTo(targets);
+  const faults = frame?.faults.map(({ says }) => tell(says)).join('; ') ?? '';
+  // Of a busy run only the newest writes are at hand.
+  const firstWrite = account?.writes[0]?.at ?? 0;
+  const hasEarlier =
+    series?.t.some(
+      (time, i) => time + series.bucketUs < firstWrite && (series.values['write-qps'][i] ?? 0) > 0,
+    ) === true;
   const rowY = (row: number) => seaH + 12 + (row / STROKE_ROWS) * (writesH - 8);
   return (
-    <section className="story-chart" aria-label={captured ? say.story.chart : say.story.chartBare}>
+    <section className="story-chart" aria-label={title}>
       <header>
-        <strong>{captured ? say.story.chart : say.story.chartBare}</strong>
+        <strong className="truncate">{title}</strong>
+        {faults !== '' && (
+          <em className="story-pill story-fault truncate" title={faults}>
+            {faults}
+          </em>
+        )}
         <span className="story-legend">
           <i className="story-dot" /> {say.story.atOnce} <i className="story-dash" /> {say.story.thatWaits}
         </span>
@@ -106,10 +134,10 @@ export function StoryChart({ account }: { account: Account | null }) {
                     y2={y(second * US_PER_S)}
                     stroke="var(--hairline)"
                   />
-                  {(depth <= 6 * US_PER_S || second % 5 === 0) && (
+                  {second % Math.ceil((24 * unit) / y(US_PER_S)) === 0 && (
                     <text
                       x={left - 8}
-                      y={y(second * US_PER_S) + (second === 0 ? 11 : 4) * unit}
+                      y={y(second * US_PER_S) + (second === 0 ? 13 : 4) * unit}
                       textAnchor="end"
                     >
                       {second === 0 ? say.story.now : `−${second} s`}
@@ -143,21 +171,29 @@ export function StoryChart({ account }: { account: Account | null }) {
                   {x(blow.at) >= left && (
                     <line x1={from} x2={from} y1={0} y2={seaH + writesH + 6} className="story-blow" />
                   )}
-                  {until < at && x(until) >= left + 90 && (
-                    <text x={end - 6} y={seaH - 8} textAnchor="end" className="story-label">
-                      {blow.type === 'down' ? say.story.comesBack(name(trouble)) : ''}
-                    </text>
-                  )}
-                  {blow.type === 'down' && x(blow.at) >= left + 90 && (
-                    <text x={from - 6} y={16 * unit} textAnchor="end" className="story-label">
-                      {say.story.down(name(trouble))}
-                    </text>
-                  )}
-                  {blow.type === 'fault' && roomBehind(blow.at) > 240 * unit && (
-                    <text x={from + 6} y={16 * unit} className="story-label">
-                      {does(trouble)}
-                    </text>
-                  )}
+                  {until < at &&
+                    hasRoom(
+                      until,
+                      troubles.map((each) => each.until),
+                    ) && (
+                      <text
+                        x={end - 6}
+                        y={captured ? seaH - 8 : writesH}
+                        textAnchor="end"
+                        className="story-label"
+                      >
+                        {blow.type === 'down' ? say.story.comesBack(name(trouble)) : ''}
+                      </text>
+                    )}
+                  {blow.type === 'down' &&
+                    hasRoom(
+                      blow.at,
+                      troubles.map((each) => each.blow.at),
+                    ) && (
+                      <text x={from - 6} y={16 * unit} textAnchor="end" className="story-label">
+                        {say.story.down(name(trouble))}
+                      </text>
+                    )}
                 </g>
               );
             })}
@@ -182,6 +218,11 @@ export function StoryChart({ account }: { account: Account | null }) {
                   />
                 )
               ),
+            )}
+            {hasEarlier && x(firstWrite) > left + 230 * unit && (
+              <text x={left} y={seaH + 14 + writesH / 2}>
+                {say.story.notDrawn}
+              </text>
             )}
             {seconds.map((time) => (
               <text key={time} x={x(time)} y={h - 5} textAnchor="middle" className="num">
@@ -209,7 +250,7 @@ export function StoryChart({ account }: { account: Account | null }) {
                 )}
                 <text
                   x={besides}
-                  y={Math.max(22 * unit, Math.min(seaH - 18 * unit, y(lag) / 2 + 10 * unit))}
+                  y={Math.max(26 * unit, Math.min(seaH - 18 * unit, y(lag) / 2 + 10 * unit))}
                   textAnchor={anchor}
                   className="story-figure"
                 >
@@ -217,7 +258,7 @@ export function StoryChart({ account }: { account: Account | null }) {
                 </text>
                 <text
                   x={besides}
-                  y={Math.max(40 * unit, Math.min(seaH, y(lag) / 2 + 28 * unit))}
+                  y={Math.max(44 * unit, Math.min(seaH, y(lag) / 2 + 28 * unit))}
                   textAnchor={anchor}
                 >
                   {say.story.behind}
@@ -239,12 +280,6 @@ export function StoryChart({ account }: { account: Account | null }) {
       </div>
     </section>
   );
-}
-
-/** What a fault does, as far as there is room for it. */
-function does({ blow }: Trouble): string {
-  const words = blow.says === undefined ? '' : tell(blow.says);
-  return words.length > 36 ? `${words.slice(0, 35)}…` : words;
 }
 
 const tenths = (us: number): string => `${(us / 1e6).toFixed(1)} s`;

@@ -74,6 +74,7 @@ function Server({
 }) {
   const ref = refTo.process(row.id);
   const capture = frame.captures.find(({ process }) => process === row.id);
+  const spans = capture?.spans.filter(({ tableState }) => tableState === 'Replicating').length ?? 0;
   const isFirst = capture?.owner ?? frame.pd.some(({ process, leader }) => process === row.id && leader);
   const words =
     row.health === 'down'
@@ -95,7 +96,9 @@ function Server({
       box={box}
     >
       <b>{row.id}</b>
-      <small>{words}</small>
+      <small className="truncate">
+        {[words, spans > 0 && box.w > 180 ? say.story.spans(spans) : ''].filter(Boolean).join(' · ')}
+      </small>
     </Spot>
   );
 }
@@ -122,6 +125,13 @@ function Zone({
         <strong className="truncate">{zone.name}</strong>
         {isCut && <em className="story-pill">{say.story.cut}</em>}
         {!isCut && zone.stores.length === 1 && store !== undefined && <StoreName store={store} />}
+        {!isCut && zone.stores.length > 1 && (
+          <span className="story-quiet truncate">
+            {zone.stores
+              .map(({ row }) => `${row.health === 'up' ? '' : '✕ '}${say.map.storeName(row.id)}`)
+              .join(' · ')}
+          </span>
+        )}
       </div>
       {zone.stores.map((each) => (
         <StoreFrame
@@ -229,7 +239,10 @@ function Cell({
         : say.story.leads
       : state === 'lost'
         ? say.story.noLeader
-        : '';
+        : peer.learner && !down
+          ? say.story.learner
+          : '';
+  const note = down || asks || peer.note === '' ? '' : say.notes[peer.note];
   return (
     <Spot
       target={refTo.peer(region, store)}
@@ -242,9 +255,13 @@ function Cell({
       {heat > 0 && state === 'leads' && (
         <i aria-hidden="true" className="story-heat" style={{ height: `${(rate / heat) * 100}%` }} />
       )}
-      <b>{region}</b>
+      {box.w >= 20 * String(region).length && box.h >= 20 && <b>{region}</b>}
       {asks && <Votes granted={peer.votesGranted} voters={peer.votesNeeded} />}
-      {box.w > 56 && box.h > 44 && <small>{words}</small>}
+      {box.w > 56 && box.h > 44 && (
+        <small className="max-w-full truncate" data-note={note !== '' || undefined}>
+          {note === '' || state === 'lost' ? words : note}
+        </small>
+      )}
     </Spot>
   );
 }

@@ -2,7 +2,7 @@ import { lazy, Suspense, useMemo, useRef } from 'react';
 import { piecesOf } from '../../story/marked.ts';
 import type { Piece } from '../../story/marked.ts';
 import { useUi } from '../../state/context.ts';
-import { subjectFor } from '../../subject/for-story.ts';
+import { presentFor, subjectFor } from '../../subject/for-story.ts';
 import { say, tell } from '../../strings/index.ts';
 import { ActionsMenu } from '../actions-menu.tsx';
 import { late } from '../late.ts';
@@ -15,6 +15,7 @@ import { useTelling } from './use-telling.ts';
 import './story.css';
 
 const SubjectPicture = late(async () => (await import('../subject/subject-picture.tsx')).SubjectPicture);
+const PresentPicture = late(async () => (await import('../subject/present-picture.tsx')).PresentPicture);
 
 const StreamsBoard = lazy(async () => ({
   default: (await import('../streams/streams-board.tsx')).StreamsBoard,
@@ -33,6 +34,7 @@ export function StoryView() {
     at: state.shownAt,
   }));
   const subject = useMemo(() => (doc === null ? null : subjectFor(doc)), [doc]);
+  const present = useMemo(() => (doc === null ? null : presentFor(doc)), [doc]);
   const { captions } = useTelling();
   const { onStage, isStill } = useStage();
   const current = captions.at(-1) ?? null;
@@ -70,7 +72,7 @@ export function StoryView() {
             <section
               ref={area}
               className="story-map"
-              data-strip={subject === null ? undefined : ''}
+              data-strip={subject === null && present === null ? undefined : ''}
               aria-label={say.story.map(tell(doc?.title ?? ''))}
             >
               {frame !== null && doc !== null && size.w > 0 && (
@@ -82,6 +84,13 @@ export function StoryView() {
             <div className="subject-frame story-subject">
               <Suspense fallback={null}>
                 <SubjectPicture subject={subject} records={records} at={at} />
+              </Suspense>
+            </div>
+          )}
+          {present !== null && frame !== null && (
+            <div className="subject-frame story-subject">
+              <Suspense fallback={null}>
+                <PresentPicture subject={present} frame={frame} />
               </Suspense>
             </div>
           )}

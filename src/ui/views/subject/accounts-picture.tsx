@@ -27,7 +27,7 @@ export function AccountsPicture({
           {accounts.map(({ key, balance, pending }) => (
             <li key={key} data-locked={pending !== null || undefined}>
               <b className="num">{balance}</b>
-              <i style={{ height: `${(Math.max(0, balance) / most) * 100}%` }} />
+              <i style={{ height: `${(Math.max(0, balance) / most) * 70}%` }} />
               <small className="num">{accountNumber(key)}</small>
             </li>
           ))}

@@ -1,0 +1,76 @@
+import { Fragment } from 'react';
+import type { Frame } from '../../../model/frame.ts';
+import { bytesPerS, count } from '../../format.ts';
+import { pdNowMs } from '../../scene/layout-tide.ts';
+import { say } from '../../strings/later.ts';
+import type { Present } from '../../subject/for-story.ts';
+import { linesOf } from '../cards/target-card.tsx';
+import { TideView } from '../tide-view.tsx';
+import './subject.css';
+
+/** What a story is about, where the frame alone tells it. */
+export function PresentPicture({ subject, frame }: { subject: Present; frame: Frame }) {
+  if (subject === 'tide')
+    return (
+      <div className="flex h-full">
+        <TideView />
+      </div>
+    );
+  return subject === 'sinks' ? <Sinks frame={frame} /> : <Traffic frame={frame} />;
+}
+
+/** What waits in the captures, what has arrived, and the alerts that fire. */
+function Sinks({ frame }: { frame: Frame }) {
+  const alerts = [...new Set(frame.alerts.map(({ alert }) => alert))];
+  return (
+    <figure className="subject subject-way" aria-label={say.views.captures}>
+      <div>
+        {frame.captures.slice(0, 3).map(({ process, health, spans, sorterDepth, sinkInFlight }) => (
+          <Fragment key={process}>
+            <div className="truncate">
+              <b>{process}</b>{' '}
+              {health === 'down' ? `✕ ${say.story.serverDown}` : say.story.spans(spans.length)}
+            </div>
+            <div className="truncate text-ink-2">
+              {say.lane.sorter} {count(sorterDepth)} · {say.lane.sink} {count(sinkInFlight)}
+            </div>
+          </Fragment>
+        ))}
+      </div>
+      {frame.targets.slice(0, 3).map((row) => (
+        <div key={row.changefeed} data-down={row.health === 'down' || undefined}>
+          <div className="truncate">
+            <b>→ {row.process}</b> {row.health === 'down' ? `✕ ${say.story.serverDown}` : row.changefeed}
+          </div>
+          {linesOf(row, pdNowMs(frame, frame.at)).slice(0, frame.targets.length > 1 ? 4 : 6)}
+        </div>
+      ))}
+      {alerts.length > 0 && <p>⚠ {alerts.join(', ')}</p>}
+    </figure>
+  );
+}
+
+/** Bytes from zone to zone: the busier direction of each pair. */
+function Traffic({ frame }: { frame: Frame }) {
+  const rate = (from: string, to: string) =>
+    frame.links.find((link) => link.from === from && link.to === to)?.bytesPerS ?? 0;
+  const pairs = frame.azs.flatMap((a, i) =>
+    frame.azs
+      .slice(i + 1)
+      .map((b) => (rate(a.id, b.id) >= rate(b.id, a.id) ? ([a, b] as const) : ([b, a] as const))),
+  );
+  const most = Math.max(1, ...pairs.map(([from, to]) => rate(from.id, to.id)));
+  return (
+    <figure className="subject subject-traffic">
+      {pairs.slice(0, 3).map(([from, to]) => (
+        <Fragment key={`${from.id} ${to.id}`}>
+          <span>
+            {from.name} → {to.name}
+          </span>
+          <i style={{ width: `${(rate(from.id, to.id) / most) * 100}%` }} />
+          <b className="num text-right">{bytesPerS(rate(from.id, to.id))}</b>
+        </Fragment>
+      ))}
+    </figure>
+  );
+}
