@@ -5,6 +5,8 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { Args } from './args.ts';
 import { RAFT_BENCHES } from './bench-raft.ts';
+import { benchCheckpoint } from './bench-checkpoint.ts';
+import { benchFailover } from './bench-failover.ts';
 import { benchMemory } from './bench-memory.ts';
 import { benchOverhead } from './bench-overhead.ts';
 import { benchRecovery } from './bench-recovery.ts';
@@ -16,7 +18,6 @@ import type { Io } from './io.ts';
 import type { BenchFigure, Parts } from './parts.ts';
 import { median } from './stats.ts';
 import { grouped, table } from './table.ts';
-import { benchCheckpoint } from './bench-checkpoint.ts';
 
 /** The run that seeks are measured on lasts so long; fewer seconds are for a quick look. */
 const SEEK_BENCH_S = 600;
@@ -35,30 +36,26 @@ const BENCHES: Readonly<Record<string, Measure>> = {
 };
 /** The calibration is always measured; alone when it is named. */
 const CALIBRATION = 'calibration';
-/** Whether runs keep to their budget: a search, so it runs only when named. */
-const MEMORY = 'memory';
-/** What capture costs writers, in simulated time: its figures say nothing of this machine, so it runs only when named. */
-const OVERHEAD = 'overhead';
-/** What one copy per zone saves and costs; simulated as well. */
-const REPLICATION = 'replication';
-/** Where stores may keep what they know of zones: counted, in simulated time. */
-const ZONES = 'zones';
-/** What each scope of streaming checkpoints costs and saves; simulated as well. */
-const CHECKPOINT = 'checkpoint';
 /** What going back costs: takes minutes, so it runs only when named. */
 const SEEK = 'seek';
-/** What each way of disaster recovery loses and takes, in simulated time. */
-const RECOVERY = 'recovery';
+
+type Study = (json: boolean, io: Io, parts: Parts, runs: number) => Promise<Result<number>>;
+
+/** Each prints a table of its own, mostly in simulated time. They run only when named. */
+const STUDIES: Readonly<Record<string, Study>> = {
+  overhead: (json, io, parts, runs) => benchOverhead(runs, json, io, parts),
+  failover: benchFailover,
+  replication: benchReplication,
+  zones: benchZones,
+  checkpoint: benchCheckpoint,
+  recovery: benchRecovery,
+  memory: benchMemory,
+};
 
 export const BENCH_NAMES: readonly string[] = [
   CALIBRATION,
   ...Object.keys(BENCHES),
-  MEMORY,
-  OVERHEAD,
-  REPLICATION,
-  ZONES,
-  CHECKPOINT,
-  RECOVERY,
+  ...Object.keys(STUDIES),
   SEEK,
 ];
 
@@ -87,12 +84,8 @@ export async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Re
       `--seconds: expected a whole number from 1 to ${SEEK_BENCH_S}, got ${JSON.stringify(secondsText)}`,
     );
 
-  if (only === MEMORY) return benchMemory(args.has('--json'), io);
-  if (only === OVERHEAD) return benchOverhead(runs, args.has('--json'), io, parts);
-  if (only === REPLICATION) return benchReplication(args.has('--json'), io, parts);
-  if (only === CHECKPOINT) return benchCheckpoint(args.has('--json'), io, parts);
-  if (only === RECOVERY) return benchRecovery(args.has('--json'), io);
-  if (only === ZONES) return benchZones(args.has('--json'), io, parts);
+  const study = STUDIES[only ?? ''];
+  if (study !== undefined) return study(args.has('--json'), io, parts, runs);
   const calibration = median(Array.from({ length: runs }, () => calibrate(io.now)));
   const figures: BenchFigure[] = [{ name: CALIBRATION, value: calibration, unit: 'million steps/s' }];
   for (const [name, measure] of Object.entries(BENCHES)) {

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { loseZone } from './zone-loss.ts';
+
+test.each([0, 1, 2])('any zone may die: seed %i', (seed) => {
+  for (const [config, withinMs] of [
+    [DEFAULT_CONFIG, 30_000],
+    [WATCHABLE_CONFIG, 5_000],
+  ] as const) {
+    const { ok, writesMs, lagMs } = loseZone(seed, config);
+    expect(ok).toBe(true);
+    expect(writesMs).toBeGreaterThan(0);
+    expect(writesMs).toBeLessThan(withinMs);
+    expect(lagMs).toBeLessThan(2 * withinMs);
+  }
+});

@@ -1,0 +1,50 @@
+import { must } from '../../base/assert.ts';
+import type { SystemConfig } from '../../model/config.ts';
+import { physicalMs } from '../../model/ts.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
+import { createEngine } from '../engine.ts';
+
+export interface ZoneLoss {
+  /** From the loss until the last write that had to wait, or failed, has ended. */
+  readonly writesMs: number;
+  /** Until the changefeed's lag stays within one and a half times its largest before. */
+  readonly lagMs: number;
+  readonly ok: boolean;
+}
+
+/** The cluster of the first story loses one of its three zones for good; the seed says which. */
+export function loseZone(seed: number, config: SystemConfig): ZoneLoss {
+  const electionUs = config.raft.electionTicks * config.raft.tickUs;
+  const lostAt = electionUs + 5_000 * US_PER_MS;
+  const untilUs = lostAt + 6 * electionUs + 5_000 * US_PER_MS;
+  const commands = [{ at: lostAt, do: 'killAz', az: `az-${(seed % 3) + 1}` } as const];
+  const workload = aStoreDies.workload.map((spec) => ({ ...spec, threads: 4 }));
+  const built = createEngine(
+    { ...aStoreDies, seed, config, workload, commands, untilUs },
+    { history: false },
+  );
+  const engine = must(built.ok ? built.value : null, 'the first story');
+  let [waited, lagged, answered, published] = [lostAt, lostAt, lostAt, lostAt];
+  let [calmMs, checkpointMs] = [0, 0];
+  engine.onRecord = ({ at, event }) => {
+    if (event.kind === 'client.failed' || event.kind === 'client.unknown') waited = at;
+    else if (event.kind === 'client.acked') {
+      answered = at;
+      if (event.latencyUs > electionUs / 10) waited = Math.max(waited, at);
+    } else if (event.kind === 'changefeed.checkpoint') {
+      // The lag is largest just before the checkpoint moves.
+      const lagMs = physicalMs(event.pdNow) - checkpointMs;
+      [published, checkpointMs] = [at, physicalMs(event.checkpoint)];
+      if (at > lostAt && lagMs > 1.5 * calmMs) lagged = at;
+      else if (at <= lostAt && at > (2 * lostAt) / 3) calmMs = Math.max(calmMs, lagMs);
+    }
+  };
+  engine.advance(untilUs);
+  const goesOn = Math.min(answered, published) > untilUs - electionUs;
+  return {
+    writesMs: (waited - lostAt) / US_PER_MS,
+    lagMs: (lagged - lostAt) / US_PER_MS,
+    ok: goesOn && engine.report().ok,
+  };
+}
