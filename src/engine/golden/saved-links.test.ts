@@ -45,7 +45,7 @@ test('ten links are kept with what they came to', () => {
   expect(files).toHaveLength(10);
 });
 
-test.each(files)('%s comes to the same operations, leaders and recovery cluster', async (file) => {
+test.each(files)('%s comes to the same operations, leaders and second cluster', async (file) => {
   const saved = read(file);
   const outcome = await outcomeOf(saved.link);
   if (env['UPDATE_GOLDEN'] === '1')

@@ -27,11 +27,11 @@ export const spanHotKey = story({
   },
   config: { ...BARE_CONFIG, store: { ...BARE_CONFIG.store, regionHeartbeatUs: 500 * US_PER_MS } },
   workload: [
-    traffic({ threads: 2, thinkUs: 100 * US_PER_MS, endAtUs: 15 * US_PER_S }),
+    traffic({ threads: 1, thinkUs: 250 * US_PER_MS, endAtUs: 15 * US_PER_S }),
     {
       ...DEFAULT_BANK,
-      ...{ kind: 'bank', id: 'bank', threads: 12, accounts: 120, sumPercent: 0 },
-      ...{ endAtUs: 15 * US_PER_S, thinkUs: 20 * US_PER_MS, lockTtlMs: 500 },
+      ...{ kind: 'bank', id: 'bank', threads: 3, accounts: 120, sumPercent: 0 },
+      ...{ endAtUs: 15 * US_PER_S, thinkUs: 80 * US_PER_MS, lockTtlMs: 500 },
     },
   ],
   commands: [

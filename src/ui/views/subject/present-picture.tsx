@@ -25,17 +25,20 @@ function Sinks({ frame }: { frame: Frame }) {
   return (
     <figure className="subject subject-way" aria-label={say.views.captures}>
       <div>
-        {frame.captures.slice(0, 3).map(({ process, health, spans, sorterDepth, sinkInFlight }) => (
-          <Fragment key={process}>
-            <div className="truncate">
-              <b>{process}</b>{' '}
-              {health === 'down' ? `✕ ${say.story.serverDown}` : say.story.spans(spans.length)}
-            </div>
-            <div className="truncate text-ink-2">
-              {say.lane.sorter} {count(sorterDepth)} · {say.lane.sink} {count(sinkInFlight)}
-            </div>
-          </Fragment>
-        ))}
+        {frame.captures
+          .slice(0, 3)
+          .map(({ process, health, spans, sorterDepth, sinkInFlight, eventsPerS }) => (
+            <Fragment key={process}>
+              <div className="truncate">
+                <b>{process}</b>{' '}
+                {health === 'down' ? `✕ ${say.story.serverDown}` : say.story.spans(spans.length)}
+              </div>
+              <div className="truncate text-ink-2">
+                {say.story.rate(Math.round(eventsPerS))} · {say.lane.sorter} {count(sorterDepth)} ·{' '}
+                {say.lane.sink} {count(sinkInFlight)}
+              </div>
+            </Fragment>
+          ))}
       </div>
       {frame.targets.slice(0, 3).map((row) => (
         <div key={row.changefeed} data-down={row.health === 'down' || undefined}>
