@@ -116,7 +116,7 @@ describe('causality', () => {
     expect(judge(causality, refused(2)).words).toHaveLength(1);
   });
 
-  it('leaves the recovery cluster out', () => {
+  it('leaves the second cluster out', () => {
     const history = trace().invoke(1, 'put', 'a', '1').ack(1, 'put', 'a', '1', 50).mirrored('a', 3, 50);
     expect(judge(causality, history).words).toEqual([]);
   });

@@ -128,7 +128,7 @@ describe('downstream equality', () => {
     expect(comparisonOf(new TraceBuilder().write('a', 10))).toBeNull();
   });
 
-  it('follows the recovery cluster live', () => {
+  it('follows the second cluster live', () => {
     const history = feed().write('a', 10, '1').write('b', 11, '1').write('c', 12, '1').write('d', 13, null);
     expect(comparisonOf(history)).toEqual({ keys: 3, equal: 0, missing: 3, stale: 0, extra: 0 });
     history.mirrored('a', 5, 10, '1').mirrored('b', 6, 3, '0').mirrored('d', 7, 2, '0');

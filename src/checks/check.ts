@@ -19,7 +19,7 @@ export interface Violation {
 
 export type Report = (violation: Violation) => void;
 
-/** How the recovery cluster compares with upstream, key by key, at one moment. */
+/** How the second cluster compares with upstream, key by key, at one moment. */
 export interface Comparison {
   /** Keys live upstream that a changefeed carries: `equal + missing + stale`. */
   readonly keys: number;

@@ -16,7 +16,7 @@ const INFO = {
   id: 'checkpoint-soundness',
   title: 'Checkpoint soundness',
   words:
-    'When a changefeed publishes a checkpoint, the recovery cluster shows every upstream change up to it, or a later one of the same key. A change that an incremental scan skipped, because a newer one had replaced it, is owed no more; the newer one is.',
+    'When a changefeed publishes a checkpoint, the second cluster shows every upstream change up to it, or a later one of the same key. A change that an incremental scan skipped, because a newer one had replaced it, is owed no more; the newer one is.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv: components/cdc/src/initializer.rs',
   kinds: [...ChangefeedScopes.kinds, 'cdc.sent'],
 } as const satisfies CheckInfo;
@@ -35,7 +35,7 @@ class CheckpointSoundness extends CheckBase {
   private due = new Map<ChangefeedId, Due>();
   /** Per key: the newest upstream timestamp. */
   private upstream = new NumberChunks();
-  /** Per key, what a reader of the recovery cluster gets: its own timestamp there, and the upstream one it carries. */
+  /** Per key, what a reader of the second cluster gets: its own timestamp there, and the upstream one it carries. */
   private downstream = new NumberChunks();
   private carried = new NumberChunks();
   /** Per key: the newest version an incremental scan has sent; older ones may never be sent. */
@@ -134,7 +134,7 @@ class CheckpointSoundness extends CheckBase {
     return ts > scope.startTs && ts >= this.scanned.get(key) && scopeHolds(scope, this.keys.keyOf(key));
   }
 
-  /** What a reader of the recovery cluster gets. */
+  /** What a reader of the second cluster gets. */
   private insteadOf(key: number): Instead {
     if (this.downstream.get(key) === 0) return ['instead.nothing'];
     const source = this.carried.get(key);

@@ -19,7 +19,7 @@ const INFO = {
   id: 'downstream-equality',
   title: 'Downstream equality',
   words:
-    'Once writes have stopped and the checkpoint has passed them, the recovery cluster holds the same keys and values as upstream.',
+    'Once writes have stopped and the checkpoint has passed them, the second cluster holds the same keys and values as upstream.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
   kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained', 'backup.restored'],
 } as const satisfies CheckInfo;

@@ -86,7 +86,7 @@ describe('read your writes', () => {
     expect(judge(readYourWrites, unknown).words).toEqual([]);
   });
 
-  it('does not serve the recovery cluster’s values to upstream readers', () => {
+  it('does not serve the second cluster’s values to upstream readers', () => {
     const history = written().mirrored('a', 90, 50, 'other').got(3, 'a', 'other');
     expect(judge(readYourWrites, history).words).toHaveLength(1);
   });

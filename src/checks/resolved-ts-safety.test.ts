@@ -148,7 +148,7 @@ describe('resolved ts safety', () => {
     expect(judge(resolvedTsSafety, ended.sent(1, 1, 11, 'a', 190)).words[0]).toContain('after it had ended');
   });
 
-  it('leaves the recovery cluster out, whose keys are the same', () => {
+  it('leaves the second cluster out, whose keys are the same', () => {
     expect(judge(resolvedTsSafety, captured().resolved(1, 100, [1, 11]).mirrored('a', 20, 90)).words).toEqual(
       [],
     );

@@ -154,7 +154,7 @@ export class TraceBuilder {
     );
   }
 
-  /** A change arriving on the recovery cluster. */
+  /** A change arriving on the second cluster. */
   mirrored(key: string, ts: number, sourceTs: number, value: string | null = 'v'): this {
     return this.write(key, ts, value, { cluster: 'recovery', sourceTs: sourceTs as Ts });
   }

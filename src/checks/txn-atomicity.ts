@@ -14,7 +14,7 @@ const INFO = {
   id: 'txn-atomicity',
   title: 'Transaction atomicity',
   words:
-    'All keys of a transaction are committed at one commit ts, or none is. A transaction that its client was told is committed stays so. On the recovery cluster each commit carries upstream transactions whole.',
+    'All keys of a transaction are committed at one commit ts, or none is. A transaction that its client was told is committed stays so. On the second cluster each commit carries upstream transactions whole.',
   source: 'Percolator paper, 2.2; tiflow: pkg/config/sink.go (transaction-atomicity)',
   only: 'transactions',
   kinds: [...EffectiveTxns.kinds, 'txn.committed', 'recovery.began', 'recovery.ended'],

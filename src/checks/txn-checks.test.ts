@@ -44,7 +44,7 @@ test('what a client was told is committed must be, everywhere', () => {
   expect(words(txnAtomicity, forgotten)[0]).toContain('never was');
 });
 
-test('a commit of the recovery cluster carries upstream transactions whole', () => {
+test('a commit of the second cluster carries upstream transactions whole', () => {
   const upstream = (): TraceBuilder =>
     both(started())
       .commitKey('t1_r0', 10, 20)

@@ -39,7 +39,7 @@ export interface Frame {
   readonly processes: readonly ProcessRow[];
   readonly stores: readonly StoreRow[];
   readonly peers: readonly PeerRow[];
-  /** Upstream Regions in key order, as the newest epoch among live peers has them; then the recovery cluster's. */
+  /** Upstream Regions in key order, as the newest epoch among live peers has them; then the second cluster's. */
   readonly regions: readonly RegionRow[];
   readonly flights: readonly FlightRow[];
   /** Messages in flight in all (flights may be capped for drawing). */
@@ -324,7 +324,7 @@ export interface WorkloadRow {
 }
 
 export interface DownstreamRow {
-  /** Keys live upstream, and how the recovery cluster compares right now. */
+  /** Keys live upstream, and how the second cluster compares right now. */
   readonly keys: number;
   readonly equal: number;
   readonly missing: number;

@@ -105,7 +105,7 @@ export const FIDELITY: readonly FidelityEntry[] = [
     kind: 'simplified',
     what: 'Event feed',
     words:
-      'The event feeds of the stores have a memory quota, and so have the sorters of a changefeed with a sink URI. Those of one that writes to the recovery cluster never hold anything up.',
+      'The event feeds of the stores have a memory quota, and so have the sorters of a changefeed with a sink URI. Those of one that writes to the second cluster never hold anything up.',
   },
   {
     kind: 'simplified',
@@ -121,7 +121,7 @@ export const FIDELITY: readonly FidelityEntry[] = [
     kind: 'simplified',
     what: 'Sink',
     words:
-      'Writes to the recovery cluster through the same RawKV protocol; batches are limited by entries and bytes.',
+      'Writes to the second cluster through the same RawKV protocol; batches are limited by entries and bytes.',
   },
   {
     kind: 'simplified',
@@ -145,7 +145,7 @@ export const FIDELITY: readonly FidelityEntry[] = [
     kind: 'simplified',
     what: 'Transactions downstream',
     words:
-      'Written by one worker per table, in transactions of the recovery cluster that hold upstream ones whole. A capture that sees a Region’s resolved ts stand still resolves its dead locks upstream; it goes by its own clock for that, not by PD’s.',
+      'Written by one worker per table, in transactions of the second cluster that hold upstream ones whole. A capture that sees a Region’s resolved ts stand still resolves its dead locks upstream; it goes by its own clock for that, not by PD’s.',
   },
   {
     kind: 'simplified',

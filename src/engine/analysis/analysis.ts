@@ -60,7 +60,7 @@ export class Analysis {
   private readonly freshness: Freshness;
   readonly losses: Losses;
   private readonly writes: WriteTracker;
-  /** When each upstream write took effect, by timestamp, in that order; until the recovery cluster has it. */
+  /** When each upstream write took effect, by timestamp, in that order; until the second cluster has it. */
   private readonly uncarried: Map<Ts, SimTime>;
   private readonly checkpoints: Map<ChangefeedId, Ts>;
   /** The command being carried out, as its place in the document. */

@@ -8,7 +8,7 @@ import { DeltaLists } from './delta-lists.ts';
 /** How the checks stood at a place of the trace. */
 export interface Standing {
   readonly checks: readonly CheckRow[];
-  /** How the recovery cluster compares; null where nothing is to be compared. */
+  /** How the second cluster compares; null where nothing is to be compared. */
   readonly comparison: Comparison | null;
   /** The same for what changefeeds write to other systems. */
   readonly targets: readonly TargetComparison[];

@@ -61,7 +61,7 @@ export class Judges {
     return total;
   }
 
-  /** How the recovery cluster compares; null before there is a changefeed. */
+  /** How the second cluster compares; null before there is a changefeed. */
   comparison(): Comparison | null {
     for (const check of this.checks) if (check.comparison !== undefined) return check.comparison();
     return null;

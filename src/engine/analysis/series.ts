@@ -70,7 +70,7 @@ export class Series {
     this.at(at).reads++;
   }
 
-  /** A change became visible on the recovery cluster so long after it did upstream. */
+  /** A change became visible on the second cluster so long after it did upstream. */
   onCarried(at: SimTime, latencyUs: number): void {
     this.at(at).cdc.add(latencyUs);
   }

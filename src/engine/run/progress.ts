@@ -24,7 +24,7 @@ export class Progress {
   private finished = new Map<string, Ts>();
   private changefeeds: ReadonlySet<ChangefeedId>;
   private checkpoints = new Map<ChangefeedId, Ts>();
-  /** The latest timestamp that the recovery cluster must have. */
+  /** The latest timestamp that the second cluster must have. */
   private newestWrite: Ts = TS_ZERO;
   private writesOutstanding = 0;
   private opsOutstanding = 0;

@@ -35,7 +35,7 @@ export type CaptureEvent =
   /** The transaction of a lock is over: its key is told commit ts, or TS_ZERO for rolled back. */
   | { kind: 'puller.lock-resolved'; capture: CaptureId; key: string; lockTs: Ts; commitTs: Ts }
   | { kind: 'puller.resolved'; capture: CaptureId; changefeed: ChangefeedId; span: string; ts: Ts }
-  /** Rows of one span left for a store of the recovery cluster. */
+  /** Rows of one span left for a store of the second cluster. */
   | {
       kind: 'sink.sent';
       capture: CaptureId;

@@ -97,7 +97,7 @@ export type RawEvent =
       value: string | null;
       ts: Ts;
       request: number;
-      /** On the recovery cluster: the upstream timestamp of the change being applied (hidden ground truth); else 0. */
+      /** On the second cluster: the upstream timestamp of the change being applied (hidden ground truth); else 0. */
       sourceTs: Ts;
       /** UNIX second from which the value counts as absent; absent: never. */
       expireS?: number;

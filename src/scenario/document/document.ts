@@ -55,7 +55,7 @@ export interface ClusterSpec {
   readonly clientAz: string;
   /** Client processes, each with routes of its own; workloads are dealt to them in turn. */
   readonly clients: number;
-  /** Recovery cluster; its ids start at 101 (stores) and 1001 (Regions). Null: no capture downstream. */
+  /** Second cluster; its ids start at 101 (stores) and 1001 (Regions). Null: no capture downstream. */
   readonly recovery: {
     readonly stores: number;
     readonly replicas: number;

@@ -59,7 +59,7 @@ export const asyncCommit = story({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'The sum was right at every moment, here and on the recovery cluster.',
+      caption: 'The sum was right at every moment, here and on the second cluster.',
     },
   ],
   rate: 0.1,

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** Everything between apply and the recovery cluster is slow enough to be overtaken. */
+/** Everything between apply and the second cluster is slow enough to be overtaken. */
 export const busyFeed = story({
   id: 'busy-feed',
   title: 'A busy feed',

@@ -7,7 +7,7 @@ export const collectedTooEarly = story({
   title: 'Deleted, and forgotten before anybody was told',
   shows:
     'Old versions are collected when they are older than two seconds: what a newer one has replaced, and deletes together with their mark. A changefeed is paused for longer than that. The owner keeps PD’s safe point below its ' +
-    'checkpoint (R-GC-SAFEPOINT), so its scan finds every delete when it goes on. With the rule off the marks are gone, the scan sees nothing where a key was deleted, and the recovery cluster keeps it for ever. Set ' +
+    'checkpoint (R-GC-SAFEPOINT), so its scan finds every delete when it goes on. With the rule off the marks are gone, the scan sees nothing where a key was deleted, and the second cluster keeps it for ever. Set ' +
     'config.ticdc.gcTtlUs to 2s: then the wait is over before the changefeed goes on, and it fails with ErrGCTTLExceeded.',
   seed: 21,
   cluster: CAPTURED,

@@ -7,7 +7,7 @@ export const firstLight = story({
   id: 'first-light',
   title: 'First light',
   shows:
-    'Three zones replicate six Regions while two captures copy every change to a recovery cluster. Follow a write from the ' +
+    'Three zones replicate six Regions while two captures copy every change to a second cluster. Follow a write from the ' +
     'client to the far side, then split, merge, transfer and kill, and watch the latency chart answer.',
   seed: 7,
   cluster: {
@@ -80,7 +80,7 @@ export const firstLight = story({
       on: { kind: 'changefeed.checkpoint', nth: 12 },
       caption:
         'The tide is rising. A Region’s water stands at its resolved ts: no write will come below it. A changefeed is as far as the lowest; ' +
-        'up to its checkpoint, the recovery cluster has everything. The gap up to now is what a disaster would cost.',
+        'up to its checkpoint, the second cluster has everything. The gap up to now is what a disaster would cost.',
     },
     {
       id: 'transfer',

@@ -7,7 +7,7 @@ export const fullHands = story({
   id: 'full-hands',
   title: 'A capture that dies with its hands full',
   shows:
-    'The line from capture B to the recovery cluster is slow, and changes pile up in its sink. The resolved ts of its span rises, the checkpoint waits for what is flushed (R-CKPT-AFTER-FLUSH). Then B dies, and ' +
+    'The line from capture B to the second cluster is slow, and changes pile up in its sink. The resolved ts of its span rises, the checkpoint waits for what is flushed (R-CKPT-AFTER-FLUSH). Then B dies, and ' +
     'capture A must begin at the checkpoint (R-REDISPATCH-FROM-CKPT): whatever lies between it and the resolved ts was in nobody’s hands but B’s.',
   seed: 11,
   cluster: {
@@ -35,7 +35,7 @@ export const fullHands = story({
       id: 'slow',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'The line from capture B to the recovery cluster is slower by two seconds. B goes on receiving; the checkpoint stands still until its first batch is answered.',
+        'The line from capture B to the second cluster is slower by two seconds. B goes on receiving; the checkpoint stands still until its first batch is answered.',
     },
     {
       id: 'dead',

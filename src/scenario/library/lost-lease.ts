@@ -31,7 +31,7 @@ export const lostLease = story({
     {
       id: 'cut',
       on: { at: 3 * US_PER_S },
-      caption: 'Capture B loses etcd. It still reads the stores and writes the recovery cluster.',
+      caption: 'Capture B loses etcd. It still reads the stores and writes the second cluster.',
     },
     {
       id: 'lost',

@@ -43,7 +43,7 @@ export const MATRIX_CONFIG: SystemConfig = {
 
 export const MATRIX_CHANGEFEED: ChangefeedSpec = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 };
 
-/** Cases 1 and 2: one PD, one store, one capture, and a recovery cluster of one PD and one store (T1, T2). */
+/** Cases 1 and 2: one PD, one store, one capture, and a second cluster of one PD and one store (T1, T2). */
 export const SINGLE_STORE: Partial<ClusterSpec> = {
   azs: [
     { id: 'az-1', name: 'AZ 1' },

@@ -14,7 +14,7 @@ export const nemesisTikv = story({
   shows:
     'Raw operations and transactions on four stores, made for random trouble: sweep it with --nemesis, and each seed splits, merges, ' +
     'moves, kills, cuts and stalls something else for thirty seconds, then heals, and must come to rest with both clusters equal and ' +
-    'no money lost. The recovery cluster refuses a capture that lost its lease (R-FENCE). TiKV-CDC has no such rule, and would lose to some of these seeds.',
+    'no money lost. The second cluster refuses a capture that lost its lease (R-FENCE). TiKV-CDC has no such rule, and would lose to some of these seeds.',
   cluster: {
     azs: [
       { id: 'az-1', name: 'AZ 1' },

@@ -8,7 +8,7 @@ export const oneBatchTwice = story({
   title: 'One batch names a key twice',
   shows:
     'All pairs of a batch share one timestamp, so a key that a batch names twice has two values at one moment; the store keeps the later one. The capture gets both, and the timestamp ' +
-    'does not say which came first: the sorter must let equal timestamps out in the order they came (R-STABLE-TIE). A heap without it swaps them, and the recovery cluster keeps the wrong one.',
+    'does not say which came first: the sorter must let equal timestamps out in the order they came (R-STABLE-TIE). A heap without it swaps them, and the second cluster keeps the wrong one.',
   cluster: CAPTURED,
   config: BARE_CONFIG,
   workload: [traffic({ thinkUs: 200 * US_PER_MS, endAtUs: 4 * US_PER_S })],

@@ -7,7 +7,7 @@ export const ownerSwitch = story({
   id: 'owner-switch',
   title: 'A new owner in the middle of a move',
   shows:
-    'A span moves from capture C to B. C has stopped, but its last writes are still on a slow line to the recovery cluster. Then the owner resigns, and the new one asks everybody what they have: ' +
+    'A span moves from capture C to B. C has stopped, but its last writes are still on a slow line to the second cluster. Then the owner resigns, and the new one asks everybody what they have: ' +
     'C is stopping, B is prepared, nobody leads the span. It must wait until C is done; promoting B at once lets old writes of C land behind it.',
   seed: 17,
   cluster: {
@@ -42,7 +42,7 @@ export const ownerSwitch = story({
       id: 'slow',
       on: { at: 4 * US_PER_S },
       caption:
-        'The line from capture C to the recovery cluster is two seconds slower. What C sends is on the way for that long.',
+        'The line from capture C to the second cluster is two seconds slower. What C sends is on the way for that long.',
     },
     {
       id: 'move',

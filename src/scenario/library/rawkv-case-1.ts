@@ -5,7 +5,7 @@ export const rawkvCase1 = matrixCase({
   id: 'rawkv-case-1',
   title: 'RawKV case 1: the pipeline',
   shows:
-    'One store, one capture, one recovery store. Every key is put twice; in the end the recovery cluster must hold the second value of each.',
+    'One store, one capture, one recovery store. Every key is put twice; in the end the second cluster must hold the second value of each.',
   cluster: SINGLE_STORE,
   beats: [
     {

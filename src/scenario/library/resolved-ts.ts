@@ -52,7 +52,7 @@ export const resolvedTs = story({
       id: 'feed',
       on: { at: 3_900 * US_PER_MS },
       caption:
-        'A changefeed is no further than its lowest Region: that is its resolved ts. The rows below go to the recovery cluster in the order of ' +
+        'A changefeed is no further than its lowest Region: that is its resolved ts. The rows below go to the second cluster in the order of ' +
         'their timestamps; when they are there, the checkpoint follows.',
     },
     {
@@ -66,7 +66,7 @@ export const resolvedTs = story({
       id: 'waiting',
       on: { at: 7 * US_PER_S },
       caption:
-        'Rows of the other Regions wait in the sorter: without the missing ones, the recovery cluster would get a state that never was. ' +
+        'Rows of the other Regions wait in the sorter: without the missing ones, the second cluster would get a state that never was. ' +
         'The lag grows on the chart, and below the map stands who holds it.',
       tryNext: 'heal id=slow-apply',
     },

@@ -10,7 +10,7 @@ export const txnBank = story({
   title: 'The bank',
   shows:
     'Six threads move money between ten accounts that lie in three Regions, each time in a transaction, while the Regions split and their leaders ' +
-    'move. Whoever adds all accounts up, as of any moment, gets 1000; and so does the recovery cluster.',
+    'move. Whoever adds all accounts up, as of any moment, gets 1000; and so does the second cluster.',
   seed: 12,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,

@@ -9,7 +9,7 @@ export const ycsbA = story({
   title: 'YCSB A: half reads, half updates',
   shows:
     'Sixteen threads read and update 500 records of 1 KB, a few of them far more often than all others, while a capture carries ' +
-    'every update to the recovery cluster. The report says operations per second, how long writes and reads took, what a write ' +
+    'every update to the second cluster. The report says operations per second, how long writes and reads took, what a write ' +
     'cost before it was proposed, and how long a change took to arrive.',
   cluster: { ...THREE_STORES, splitKeys: ['user3', 'user5', 'user7'], changefeeds: [MATRIX_CHANGEFEED] },
   config: MATRIX_CONFIG,

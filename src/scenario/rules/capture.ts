@@ -7,11 +7,11 @@ const CHECKPOINT = 'checkpoint-soundness';
 const DOWNSTREAM = 'downstream-equality';
 const PROGRESS = 'resolved-ts-progress';
 
-/** The capture cluster: from the event feed to the recovery cluster. */
+/** The capture cluster: from the event feed to the second cluster. */
 export const CAPTURE_RULES: readonly RuleSpec[] = [
   extraRule(
     'R-FENCE',
-    'A capture that lost its lease cannot write any more; config.ticdc.fence says how: the owner waits one more lease time, or the recovery cluster refuses an older token.',
+    'A capture that lost its lease cannot write any more; config.ticdc.fence says how: the owner waits one more lease time, or the second cluster refuses an older token.',
     [WRITER],
     'tiflow#9440; ticdc#6092',
     'zombie-writer',

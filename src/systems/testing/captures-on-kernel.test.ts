@@ -19,7 +19,7 @@ function commit(cluster: CaptureCluster, key: string, value: string | null): Cdc
   return fresh;
 }
 
-/** What a reader of the recovery cluster would see. */
+/** What a reader of the second cluster would see. */
 function contents(cluster: CaptureCluster): Record<string, string | null> {
   const map: Record<string, string | null> = {};
   for (const { key, value } of cluster.recovery.pairs) map[key] = value;

@@ -150,7 +150,7 @@ export interface RawWrite extends Message {
   readonly call: number;
   readonly region: RegionId;
   readonly epoch: RegionEpoch;
-  /** User keys; `value` null deletes. `sourceTs` is 0 except on the recovery cluster (hidden ground truth). */
+  /** User keys; `value` null deletes. `sourceTs` is 0 except on the second cluster (hidden ground truth). */
   readonly pairs: readonly RawPair[];
   /** Only the newest token of a scope may write (R-FENCE); absent for ordinary clients. */
   readonly fence?: Fence;

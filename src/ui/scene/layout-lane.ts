@@ -3,7 +3,7 @@ import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { Rect } from './geometry.ts';
 import { MAP_PAD, rect } from './geometry.ts';
 
-/** PD, etcd, the captures and the recovery cluster, and the sentence that names who holds the checkpoint. */
+/** PD, etcd, the captures and the second cluster, and the sentence that names who holds the checkpoint. */
 export interface LaneBoxes {
   readonly box: Rect;
   readonly title: Rect;

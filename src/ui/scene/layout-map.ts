@@ -217,7 +217,7 @@ function anchorsOf(
     });
   for (const { process, box } of lane.captures) anchors.set(process, { x: box.x, y: box.y + box.h / 2 });
   if (lane.recovery !== null) {
-    // Processes of the recovery cluster share its card.
+    // Processes of the second cluster share its card.
     const far = frame.processes.filter((process) => process.cluster === 'recovery');
     far.forEach((process, index) => {
       const box = lane.recovery;

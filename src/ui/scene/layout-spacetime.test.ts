@@ -62,7 +62,7 @@ const layout = (messages: readonly SpaceTimeMessage[], axis: 'time' | 'order', h
   });
 
 describe('layoutSpaceTime', () => {
-  it('draws clients above stores, and the recovery cluster last', () => {
+  it('draws clients above stores, and the second cluster last', () => {
     expect(layout([], 'time').lanes.map((lane) => lane.row.id)).toEqual([
       'client-1',
       'store-1',

@@ -75,7 +75,7 @@ export interface SpaceTimeInput {
   readonly height: number;
 }
 
-/** Upstream first (clients, PD, stores, etcd, captures), then the recovery cluster; as given within a kind. */
+/** Upstream first (clients, PD, stores, etcd, captures), then the second cluster; as given within a kind. */
 export function laneOrder(processes: readonly ProcessRow[]): ProcessRow[] {
   const key = (row: ProcessRow) => (row.cluster === 'recovery' ? 10 : 0) + serverKind(row.kind).rank;
   return [...processes].sort((a, b) => key(a) - key(b));

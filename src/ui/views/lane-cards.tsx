@@ -53,7 +53,7 @@ export function LaneCards({ frame, layout }: { frame: Frame; layout: MapLayout }
   );
 }
 
-/** Hairlines from captures to the recovery cluster: where changes go. */
+/** Hairlines from captures to the second cluster: where changes go. */
 function Pipes({ layout }: { layout: MapLayout }) {
   const { captures, recovery, targets } = layout.lane;
   const target = recovery ?? targets[0]?.box;

@@ -124,7 +124,7 @@ export interface KvCommit extends KvRequest {
   readonly keys: readonly string[];
   readonly startTs: Ts;
   readonly commitTs: Ts;
-  /** On the recovery cluster: upstream commit ts of the change that each key carries; [] upstream (hidden ground truth). */
+  /** On the second cluster: upstream commit ts of the change that each key carries; [] upstream (hidden ground truth). */
   readonly sourceTs: readonly Ts[];
 }
 

@@ -1,4 +1,4 @@
-/** The captures lane: PD, etcd, captures, changefeeds and the recovery cluster. */
+/** The captures lane: PD, etcd, captures, changefeeds and the second cluster. */
 export const captures = {
   lane: {
     changefeed: 'changefeed',
@@ -18,7 +18,7 @@ export const captures = {
     unregistered: 'not registered',
     sorter: 'sorter',
     sink: 'sink',
-    recoveryTitle: 'Recovery cluster',
+    recoveryTitle: 'Second cluster',
     stores: (count: number) => `${count} ${count === 1 ? 'store' : 'stores'}`,
     equal: (equal: string, keys: string) => `${equal} of ${keys} keys equal`,
     messages: (count: string) => `${count} message${count === '1' ? '' : 's'}`,

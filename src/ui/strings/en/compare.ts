@@ -79,7 +79,7 @@ export const compare = {
       opsPerS: 'operations per second',
       readsPerS: 'reads per second',
       writesPerS: 'writes per second',
-      downstream: 'recovery cluster',
+      downstream: 'second cluster',
       compared: 'keys compared',
       missing: 'missing',
       extra: 'extra',

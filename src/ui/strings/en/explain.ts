@@ -48,7 +48,7 @@ export const explain = {
       time: 'Timestamps',
       write: 'Writes and transactions',
       cdc: 'Capturing changes in TiKV',
-      ticdc: 'Captures and the recovery cluster',
+      ticdc: 'Captures and the second cluster',
       run: 'Runs and checks',
     } satisfies Record<Area, string>,
   },

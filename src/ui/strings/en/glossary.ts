@@ -70,7 +70,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   'tso-window':
     'The bound up to which PD may grant timestamps. It is saved in etcd before it is used; a new leader starts behind it, so that timestamps never go back.',
   'causal-ts':
-    'The timestamp of a raw write: of two writes to a key, the one that happened later has the larger one, whichever store led. Without it a recovery cluster would keep the older value.',
+    'The timestamp of a raw write: of two writes to a key, the one that happened later has the larger one, whichever store led. Without it a second cluster would keep the older value.',
   'causal-provider':
     'The part of a store that stamps raw writes from a batch of timestamps fetched from PD ahead of need.',
   flush:
@@ -105,7 +105,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   'check-leader':
     'Asks the other stores whether they agree who leads each Region. Without a quorum of them no resolved ts is given.',
   capture:
-    'A server that subscribes to changes, sorts them and writes them to the recovery cluster. It lives in etcd under a lease; after losing it it comes back as another one.',
+    'A server that subscribes to changes, sorts them and writes them to the second cluster. It lives in etcd under a lease; after losing it it comes back as another one.',
   owner: 'The capture that was elected to run the changefeeds: it hands out spans and advances checkpoints.',
   changefeed: 'A replication task: which keys, from when, to where.',
   span: 'A changefeed’s share of the keys that one capture carries at a time.',
@@ -116,9 +116,9 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   frontier:
     'The smallest resolved ts over all keys of a span. A range that nobody is subscribed to holds it where it is.',
   sorter: 'Puts changes in the order of their timestamps and lets them pass up to the resolved ts.',
-  sink: 'Writes changes to the recovery cluster in batches; changes of one key keep their order.',
+  sink: 'Writes changes to the second cluster in batches; changes of one key keep their order.',
   checkpoint:
-    'Everything up to this timestamp is safe on the recovery cluster. It never goes back and never passes the resolved ts. Of materialized views: their state at a barrier, committed.',
+    'Everything up to this timestamp is safe on the second cluster. It never goes back and never passes the resolved ts. Of materialized views: their state at a barrier, committed.',
   'checkpoint-lag': 'How old a checkpoint or a resolved ts is: time by PD minus its milliseconds.',
   rpo: 'Recovery point objective: how much of the newest data would be missing if the upstream cluster were lost now. It is the checkpoint lag.',
   etcd: 'A small replicated store for metadata: leases, elections, revisions. Captures and PD coordinate through it.',

@@ -65,7 +65,7 @@ export const map = {
     link: (a: string, b: string, words: string) => `link ${a} to ${b}, ${words}`,
     capture: (id: string, health: string, owner: boolean, spans: number) =>
       `${id}, ${health}${owner ? ', owner' : ''}, ${spans} ${spans === 1 ? 'span' : 'spans'}`,
-    recovery: 'recovery cluster',
+    recovery: 'second cluster',
   },
   roles: {
     leader: 'leader',

@@ -31,7 +31,7 @@ export const stories = {
       zones: 'What replicas in several zones cost, and a design that sends each write once per zone.',
       timestamps: 'Where a write gets its time from, and what breaks when a newer write gets a smaller one.',
       capture:
-        'From a store’s change log to the recovery cluster: captures, their owner, and what holds a checkpoint.',
+        'From a store’s change log to the second cluster: captures, their owner, and what holds a checkpoint.',
       streaming: 'Materialized views behind the changefeed. When one is slow or fails, who else suffers?',
       disaster:
         'Upstream is lost for good: what is left downstream, and how to get back to a state that is known.',

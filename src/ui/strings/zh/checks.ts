@@ -101,7 +101,7 @@ export const CHECKS_ZH: Readonly<Record<string, { readonly title: string; readon
   'txn-atomicity': {
     title: '事务原子性',
     words:
-      '一个事务的所有键在同一 commit ts 提交，或都不提交。客户端被告知已提交的事务保持已提交。恢复集群上每次提交完整携带上游事务。',
+      '一个事务的所有键在同一 commit ts 提交，或都不提交。客户端被告知已提交的事务保持已提交。第二个集群上每次提交完整携带上游事务。',
   },
   'snapshot-isolation': {
     title: '快照隔离',
@@ -159,7 +159,7 @@ export const CHECKS_ZH: Readonly<Record<string, { readonly title: string; readon
   },
   'single-writer': {
     title: '每个 span 一个写者',
-    words: '接管一个 span 的 capture 的写在恢复集群上生效之后，先前持有者的写不再生效。',
+    words: '接管一个 span 的 capture 的写在第二个集群上生效之后，先前持有者的写不再生效。',
   },
   'owner-writes': {
     title: '只有一个 owner 写 checkpoint',
@@ -174,7 +174,7 @@ export const CHECKS_ZH: Readonly<Record<string, { readonly title: string; readon
   'checkpoint-soundness': {
     title: 'checkpoint 可靠',
     words:
-      'changefeed 发布 checkpoint 时，恢复集群显示到它为止的每个上游变更，或同一键的更晚变更。增量扫描因有更新者而跳过的变更不再要求；更新者要求。',
+      'changefeed 发布 checkpoint 时，第二个集群显示到它为止的每个上游变更，或同一键的更晚变更。增量扫描因有更新者而跳过的变更不再要求；更新者要求。',
   },
   'target-completeness': {
     title: '队列、文件与数据库得到每个变更',
@@ -183,7 +183,7 @@ export const CHECKS_ZH: Readonly<Record<string, { readonly title: string; readon
   },
   'downstream-equality': {
     title: '下游相等',
-    words: '写停止且 checkpoint 越过之后，恢复集群持有与上游相同的键与值。',
+    words: '写停止且 checkpoint 越过之后，第二个集群持有与上游相同的键与值。',
   },
   'lease-disjoint': {
     title: '租约在别人开始之前结束',

@@ -60,11 +60,11 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   'Disk writes': ['磁盘写', '每个 store 每次 fsync 一批 Raft 日志；apply 写入不等待自己的磁盘。'],
   'Event feed': [
     '事件流',
-    'store 的事件流有内存配额，带 sink URI 的 changefeed 的 sorter 也有；写入恢复集群的从不阻塞。',
+    'store 的事件流有内存配额，带 sink URI 的 changefeed 的 sorter 也有；写入第二个集群的从不阻塞。',
   ],
   'CPU time': ['CPU 时间', '只有轮询、apply 与 capture endpoint 花时间。其余都是瞬时的。'],
   'Time scales': ['时间尺度', '故事可以让慢时钟（选举、租约）走得更快以便观看；它会说明。'],
-  Sink: ['Sink', '经同样的 RawKV 协议写入恢复集群；批受条目数与字节数限制。'],
+  Sink: ['Sink', '经同样的 RawKV 协议写入第二个集群；批受条目数与字节数限制。'],
   Sizes: ['大小', '值按字节计入磁盘与网络，内容很短。'],
   Transactions: [
     '事务',
@@ -72,7 +72,7 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'Transactions downstream': [
     '下游事务',
-    '每张表由一个 worker 写，用恢复集群的事务完整包含上游事务。capture 看到 Region 的 resolved ts 停住时，会解决上游那些主人已死的锁；为此它按自己的时钟，而不是 PD 的。',
+    '每张表由一个 worker 写，用第二个集群的事务完整包含上游事务。capture 看到 Region 的 resolved ts 停住时，会解决上游那些主人已死的锁；为此它按自己的时钟，而不是 PD 的。',
   ],
   'Follower replication': [
     'Follower 复制',

@@ -47,7 +47,7 @@ export const explain: Said<typeof english> = {
       time: '时间戳',
       write: '写与事务',
       cdc: 'TiKV 中的变更捕获',
-      ticdc: 'capture 与恢复集群',
+      ticdc: 'capture 与第二个集群',
       run: '运行与检查',
     },
   },

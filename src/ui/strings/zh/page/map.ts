@@ -61,7 +61,7 @@ export const map: Said<typeof english> = {
     az: (name) => `可用区 ${name}`,
     link: (a, b, words) => `链路 ${a} 到 ${b}，${words}`,
     capture: (id, health, owner, spans) => `${id}，${health}${owner ? '，owner' : ''}，${spans} 个 span`,
-    recovery: '恢复集群',
+    recovery: '第二个集群',
   },
   roles: {
     leader: 'leader',

@@ -15,7 +15,7 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
   'first-light': {
     title: '第一缕光',
     shows:
-      '三个可用区复制六个 Region，两个 capture 把每个变更复制到恢复集群。跟随一次写从客户端到远端，然后分裂、合并、转移、杀死，看延迟图如何回应。',
+      '三个可用区复制六个 Region，两个 capture 把每个变更复制到第二个集群。跟随一次写从客户端到远端，然后分裂、合并、转移、杀死，看延迟图如何回应。',
     beats: {
       welcome:
         '每一列是一个可用区，每张卡片是一个 store，每一格是一个 Region（键空间的一段）的一个副本。小点是一个真实运行的系统的消息，放慢了。',
@@ -23,7 +23,7 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
       'first-ack':
         '写开始得到答复。每个写从其 store 取得时间戳，送到其他可用区，三块磁盘中有两块写好就算数。',
       captured:
-        '潮水在上涨。Region 的水面是它的 resolved ts：其下不会再有写。changefeed 最远到最低的水面；checkpoint 说明恢复集群已拥有到那里为止的一切，与现在的距离就是灾难会造成的损失。',
+        '潮水在上涨。Region 的水面是它的 resolved ts：其下不会再有写。changefeed 最远到最低的水面；checkpoint 说明第二个集群已拥有到那里为止的一切，与现在的距离就是灾难会造成的损失。',
       transfer:
         'Region 2 把 leader 交给 store 3。新 leader 接受写之前先丢弃缓存的时间戳：其中可能有比已确认的写更旧的。',
       split: 'Region 5 在数据中间分裂。带旧 epoch 的请求被拒绝，客户端得知新边界，capture 订阅两半。',
@@ -48,10 +48,10 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
       stamped: '写先取得时间戳，然后复制、apply。这之间它在途：潮汐上的一个点，时间戳已经过去，行还没有。',
       resolved:
         '所以 Region 不能说自己到现在为止是完整的。它的 resolved ts 说它到了哪里：低于每一个在途的写。这就是它的水面；水面以下不会再有写。',
-      feed: 'changefeed 不会比最低的 Region 更远：这就是它的 resolved ts。其下的行按时间戳的顺序送往恢复集群；送到之后，checkpoint 跟上。',
+      feed: 'changefeed 不会比最低的 Region 更远：这就是它的 resolved ts。其下的行按时间戳的顺序送往第二个集群；送到之后，checkpoint 跟上。',
       held: '现在 store 2 停止 apply Region 2。它的写一直在途，它的水面停住。Region 1 和 3 继续上涨，但 changefeed 的线留在最低处。',
       waiting:
-        '其他 Region 的行在 sorter 中等待：少了缺的那些，恢复集群会得到一个从未存在过的状态。图上的延迟增长，集群图下方写着是谁拖住了它。',
+        '其他 Region 的行在 sorter 中等待：少了缺的那些，第二个集群会得到一个从未存在过的状态。图上的延迟增长，集群图下方写着是谁拖住了它。',
       healed:
         'store 2 又开始 apply。它的水面上涨，等待的一切按顺序流走。resolved ts：什么是完整的。checkpoint：什么已送达。与现在的距离：灾难会造成的损失。',
     },
@@ -59,7 +59,7 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
   'ycsb-a': {
     title: 'YCSB A：一半读，一半更新',
     shows:
-      '十六个线程读写 500 条 1 KB 的记录，少数几条远比其他频繁，一个 capture 把每次更新带到恢复集群。报告给出每秒操作数、读写耗时、写在提议前的开销，以及变更到达所需时间。',
+      '十六个线程读写 500 条 1 KB 的记录，少数几条远比其他频繁，一个 capture 把每次更新带到第二个集群。报告给出每秒操作数、读写耗时、写在提议前的开销，以及变更到达所需时间。',
     beats: {
       load: '先把每条记录写一次。',
       mix: '现在一半操作是读，一半是更新。五百条中的一条得到每百次操作中的四次：在潮汐上看它的 Region。',

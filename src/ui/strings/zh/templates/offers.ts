@@ -107,7 +107,7 @@ export const OFFERS: readonly Template[] = [
   ['there is no store {s} in the upstream cluster; there are {n}', '上游集群没有 store {s}；共有 {n} 个'],
   ['this cluster has no captures', '这个集群没有 capture'],
   ['no capture is running', '没有 capture 在运行'],
-  ['there is no recovery cluster to replicate to', '没有可供复制的恢复集群'],
+  ['there is no second cluster to replicate to', '没有可供复制的第二个集群'],
   ['the link is cut', '链路已切断'],
   ['the receiver is down', '接收者宕机'],
   ['no: the link is cut or the receiver is down', '否：链路已切断或接收者宕机'],
