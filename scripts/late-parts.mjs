@@ -21,6 +21,7 @@ export const LATE_PARTS = [
   'src/systems/client/workloads/bank.ts',
   'src/systems/client/workloads/counter.ts',
   'src/systems/client/workloads/locks.ts',
+  'src/systems/client/workloads/ranges.ts',
   'src/systems/client/workloads/ycsb.ts',
   'src/systems/tikv-client/txn/lock-inquiry.ts',
   'src/systems/tikv/gc.ts',
@@ -30,6 +31,8 @@ export const LATE_PARTS = [
   'src/systems/tikv/txn/percolator.ts',
   'src/systems/tikv/txn/check.ts',
   'src/systems/tikv/txn/flashback.ts',
+  // Regions that a document places itself.
+  'src/engine/servers/given.ts',
   // PD's initiative.
   'src/systems/pd/balance.ts',
   'src/systems/pd/cluster-view.ts',

@@ -68,3 +68,11 @@ function decodeInt(bytes: string): number {
   for (let i = 1; i < NUMBER_BYTES; i++) value = value * 256 + bytes.charCodeAt(i);
   return value;
 }
+
+/**
+ * The table that a Region boundary lies in, '' for none. Besides records, it knows the boundaries of a real cluster as documents
+ * write them: `t060`, `t060:r0120000`, and `x:000001:t060` in a keyspace.
+ */
+export function tableOfBoundary(userKey: string): string {
+  return /^(?:x:[\da-f]{6}:)?t~?\d+(?=$|_r|[:!])/.exec(userKey)?.[0] ?? '';
+}

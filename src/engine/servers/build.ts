@@ -1,13 +1,14 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { AzId, ClusterName, RegionId } from '../../model/ids.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { whyNotCluster } from '../../scenario/document/validate-cluster.ts';
 import { World } from '../../sim/world.ts';
 import { Builder } from './builder.ts';
 import { addCaptures } from './captures.ts';
 import { addClients } from './clients.ts';
 import { addEtcd } from './etcd.ts';
+import { knownToPd, layOutGiven } from './given.ts';
 import type { StorePlace } from './layout.ts';
 import { layOut } from './layout.ts';
 import { addPd } from './pd.ts';
@@ -31,10 +32,10 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
   if (problem !== null) return fail(problem);
   const world = new World({ seed: doc.seed, net: doc.config.net, disk: doc.config.disk });
   const builder = new Builder(doc, world);
-  const { pd, splitKeys, replicas, recovery } = doc.cluster;
+  const { pd, splitKeys, regions, replicas, recovery } = doc.cluster;
   addCluster(builder, 'upstream', upstreamStores(doc), {
     pdAzs: [pd.az, ...pd.otherAzs],
-    ...{ splitKeys, replicas, firstRegionId: 1, firstPeerId: 1 },
+    ...{ splitKeys, regions, replicas, firstRegionId: 1, firstPeerId: 1 },
   });
   addEtcd(builder);
   addCaptures(builder);
@@ -56,6 +57,7 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
 interface ClusterPlan {
   readonly pdAzs: readonly AzId[];
   readonly splitKeys: readonly string[];
+  readonly regions?: readonly RegionSpec[] | undefined;
   readonly replicas: number;
   readonly firstRegionId: RegionId;
   readonly firstPeerId: number;
@@ -68,13 +70,16 @@ function addCluster(
   stores: readonly StorePlace[],
   plan: ClusterPlan,
 ): void {
-  const placed = layOut({ stores, ...plan });
+  const placed =
+    plan.regions === undefined ? layOut({ stores, ...plan }) : layOutGiven(plan.splitKeys, plan.regions);
+  const isGiven = plan.regions !== undefined || stores.some(({ offline }) => offline === true);
   addPd(builder, cluster, {
     azs: plan.pdAzs,
     firstRegionId: plan.firstRegionId + placed.length,
     firstPeerId: plan.firstPeerId + placed.reduce((sum, { region }) => sum + region.peers.length, 0),
     regions: placed.map((entry) => entry.region),
     leaders: placed.map((entry) => entry.leaderStore),
+    ...(isGiven ? { known: knownToPd(stores, placed, plan.replicas) } : {}),
   });
   addStores(builder, cluster, stores, placed);
 }

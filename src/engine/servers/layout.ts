@@ -7,6 +7,8 @@ import type { Peer, Region } from '../../model/region.ts';
 export interface PlacedRegion {
   readonly region: Region;
   readonly leaderStore: StoreId;
+  /** What it holds already, and who is behind; absent where it begins empty. */
+  readonly given?: { readonly bytes: number; readonly keys: number; readonly pending: readonly PeerId[] };
 }
 
 export interface StorePlace {
@@ -14,6 +16,7 @@ export interface StorePlace {
   readonly az: AzId;
   /** It holds a learner of every Region, and no voter. */
   readonly learners?: boolean;
+  readonly offline?: boolean;
 }
 
 export interface LayoutSpec {

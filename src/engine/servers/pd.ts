@@ -8,6 +8,7 @@ import type { World } from '../../sim/world.ts';
 import { EtcdMember } from '../../systems/etcd/member.ts';
 import { PdServer } from '../../systems/pd-server/index.ts';
 import { PdActor } from '../../systems/pd/index.ts';
+import type { Known } from '../../systems/pd/index.ts';
 import { StatusTap } from '../../systems/ticdc/index.ts';
 import type { Builder } from './builder.ts';
 import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
@@ -19,6 +20,7 @@ export interface PdStart {
   readonly firstPeerId: number;
   readonly regions: readonly Region[];
   readonly leaders: readonly StoreId[];
+  readonly known?: Known;
 }
 
 export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): void {
@@ -31,7 +33,7 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
   members.forEach((process, i) => {
     const etcd = hasEtcd ? { etcd: process } : members.length > 1 ? { etcd: ETCD } : {};
     const pd = new PdActor({ process, cluster, config, rules, firstRegionId, firstPeerId, ...etcd });
-    pd.bootstrap(start.regions, start.leaders);
+    pd.bootstrap(start.regions, start.leaders, start.known);
     const actor: Actor = hasEtcd ? new PdServer(pd, etcdMember(process, members, builder)) : pd;
     builder.add(process, 'pd', cluster, start.azs[i] ?? '', actor);
   });

@@ -47,12 +47,16 @@ export function addStores(
   const pdMembers = membersOf(cluster, doc);
   const [pd = ''] = pdMembers;
   const storeProcesses = processesOf(cluster, stores);
+  const sizes = new Map(
+    placed.flatMap(({ region, given }) => (given === undefined ? [] : [[region.id, given]])),
+  );
   for (const { id: storeId, az, learners } of stores) {
     const process = storeProcess(storeId);
     const options: StoreOptions = {
       ...{ process, storeId, cluster, az, config, rules, pd, storeProcesses, strings },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
       ...(learners === true ? { learners } : {}),
+      ...(sizes.size > 0 ? { sizes } : {}),
       bootstrap: regions.filter((region) => hasPeerOn(region, storeId)),
       campaign: placed.filter((entry) => entry.leaderStore === storeId).map((entry) => entry.region.id),
       rng: chance.fork(`${process}/raft`),

@@ -16,7 +16,7 @@ import type { Process } from '../../sim/process.ts';
 import type { DirectReason } from '../../raft/index.ts';
 import type { PeerDetail } from '../../systems/tikv/index.ts';
 import { frameOf } from './frame.ts';
-import { fact, offer, told } from './inspection.ts';
+import { fact, offer, realFacts, told } from './inspection.ts';
 import { storeIds, storeProcess, storeActor } from '../servers/stores.ts';
 import { mergeTarget } from '../actions/regions.ts';
 import type { Run } from '../run/run.ts';
@@ -40,6 +40,7 @@ export function inspectRegion(id: RegionId, run: Run): Inspection | null {
     title: `Region ${id}`,
     subtitle: `${row.startWords} … ${row.endWords}, ${row.leader === 0 ? 'no leader' : `leader on store ${row.leader}`}`,
     facts: [
+      ...realFacts(run.doc.cluster.regions?.[id - 1]),
       ...regionFacts(row),
       ...(row.cluster === 'upstream' ? idleFacts(id, run) : []),
       ...raftFacts(row, details, run),

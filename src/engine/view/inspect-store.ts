@@ -4,19 +4,19 @@ import type { Process } from '../../sim/process.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { hasDisk, storeActor } from '../servers/stores.ts';
-import { fact, offer, told } from './inspection.ts';
+import { fact, offer, realFacts, told } from './inspection.ts';
 
 /** Regions named at most: the first ones tell why. */
 const REGIONS_MAX = 5;
 
 /** How a store stands with PD, and what keeps one that is leaving. */
-export function standingFacts(process: Process, { world }: Run): InspectionFact[] {
+export function standingFacts(process: Process, { world, doc }: Run): InspectionFact[] {
   const { store } = storeActor(process).view(world.now);
   if (store.cluster !== 'upstream') return [];
   const { service } = pdOf(world);
   const standing = service.storeStanding(store.id);
   if (standing === null) return [];
-  const facts = [fact('PD', 'state', standing.state)];
+  const facts = [...realFacts(doc.cluster.stores[store.id - 1]), fact('PD', 'state', standing.state)];
   if (standing.evicted) facts.push(fact('PD', 'may lead', 'no'));
   if (!hasDisk(process)) facts.push(fact('disk', 'lost', 'yes'));
   if (standing.state !== 'Offline') return facts;

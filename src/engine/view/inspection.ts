@@ -20,3 +20,14 @@ export function told(group: string, name: string, says: Statement, term = ''): I
 export function offer(words: string, action: Action, run: Run): OfferedAction {
   return { words, action, impossible: impossible(action, run.conductor.situation(run.doc, run.world)) };
 }
+
+/** What a store or Region is in the real cluster that the document was made of. */
+export function realFacts(
+  spec: { readonly realId?: number; readonly standsFor?: number } = {},
+): InspectionFact[] {
+  const { realId, standsFor } = spec;
+  return [
+    ...(realId === undefined ? [] : [fact('real cluster', 'real id', String(realId))]),
+    ...(standsFor === undefined ? [] : [fact('real cluster', 'Regions it stands for', String(standsFor))]),
+  ];
+}

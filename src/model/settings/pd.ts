@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { count, long, MIB, rhythm, someOf, time, upTo, whole } from './setting.ts';
+import { count, flag, long, MIB, rhythm, someOf, time, upTo, whole } from './setting.ts';
 
 /** What PD may do by itself: schedulers, which even things out, and checkers, which put things right. */
 export const PD_SCHEDULERS = [
@@ -68,6 +68,8 @@ export const PD = {
   maxMergeRegionBytes: whole(0, 1_099_511_627_776, 54 * MIB),
   maxMergeRegionKeys: whole(0, 1_000_000_000, 540_000),
   splitMergeIntervalUs: time(3_600 * US_PER_S, 2 * US_PER_S),
+  /** Whether Regions that begin in different tables may be merged. enable-cross-table-merge true. */
+  crossTableMerge: flag(true),
   /** Replicas wanted of each Region; 0: as many as it had at the start. */
   maxReplicas: whole(0, 100, 0),
   /**

@@ -33,6 +33,7 @@ export type RestSentences = {
   'rest.hot': [region: RegionId];
   'rest.no-neighbour': [];
   'rest.neighbour': [why: RestStatement];
+  'rest.other-table': [region: RegionId];
   'rest.offline-peer': [region: RegionId, store: StoreId];
   'rest.target-too-large': [region: RegionId, size: number];
   'rest.split-again': [region: RegionId, size: number];
@@ -83,6 +84,8 @@ export const restWords: WordsFor<RestSentences> = {
   'rest.hot': (region) => `Region ${region} is hot`,
   'rest.no-neighbour': 'it has no neighbour',
   'rest.neighbour': (why) => `no neighbour can take it: ${why}`,
+  'rest.other-table': (region) =>
+    `Region ${region} begins in another table, and enable-cross-table-merge is off`,
   'rest.offline-peer': (region, store) =>
     `Region ${region} has a replica on store ${store}, which is leaving`,
   'rest.target-too-large': (region, size) => `Region ${region} is too large to merge into: ${size} MiB`,

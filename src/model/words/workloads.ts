@@ -6,6 +6,7 @@ export type WorkloadSentences = {
   /** `readBack` is 1 where each value is read, too. */
   'workload.counter': [threads: number, keys: number, readBack: number];
   'workload.mixed': [threads: number, keys: number, puts: number, deletes: number, gets: number];
+  'workload.ranges': [threads: number, ranges: number];
   'workload.locks': [threads: number, locks: number];
   /** `opsPerS` 0: as fast as they are answered. */
   'workload.ycsb': [mix: YcsbMix, threads: number, records: number, opsPerS: number];
@@ -21,6 +22,8 @@ export const workloadWords: WordsFor<WorkloadSentences> = {
     `${threads} threads × ${keys} keys: put v, put v+1${readBack === 1 ? ', read back' : ''}`,
   'workload.mixed': (threads, keys, puts, deletes, gets) =>
     `${threads} threads over ${keys} keys: ${puts} % put, ${deletes} % delete, ${gets} % get`,
+  'workload.ranges': (threads, ranges) =>
+    `${threads} threads put and get by the weights of key ranges: ${ranges}`,
   'workload.locks': (threads, locks) =>
     `${threads} threads take and give up ${locks} ${locks === 1 ? 'lock' : 'locks'} by compare-and-swap`,
   'workload.ycsb': (mix, threads, records, opsPerS) =>

@@ -43,9 +43,11 @@ export interface ClusterSpec {
    * Upstream stores, in id order; store ids are 1, 2, 3 … One with `learners` holds a learner of every Region and no voter, as
    * columnar replicas (TiFlash) do.
    */
-  readonly stores: readonly { readonly az: string; readonly learners?: boolean }[];
+  readonly stores: readonly StoreSpec[];
   /** Boundaries between the initial Regions (user keys, ascending): n keys make n + 1 Regions. */
   readonly splitKeys: readonly string[];
+  /** The initial Regions in key order, one more than `splitKeys`. Absent: they are empty, and spread evenly. */
+  readonly regions?: readonly RegionSpec[];
   readonly replicas: number;
   /** PD's first member, and where its others are: with any, they elect a leader through etcd. */
   readonly pd: { readonly az: string; readonly otherAzs: readonly string[] };
@@ -69,6 +71,32 @@ export interface ClusterSpec {
   readonly changefeeds: readonly ChangefeedSpec[];
   /** Streaming databases that read the topics of changefeeds; absent when there are none. */
   readonly streaming?: readonly StreamingSpec[];
+}
+
+export interface StoreSpec {
+  readonly az: string;
+  readonly learners?: boolean;
+  /** PD is emptying it from the start. */
+  readonly offline?: boolean;
+  /** Its id in the real cluster that the document was made of. */
+  readonly realId?: number;
+}
+
+/** A Region as a run finds it. Replicas are named by their stores. */
+export interface RegionSpec {
+  readonly voters: readonly number[];
+  readonly learners?: readonly number[];
+  /** Replicas that PD believes to be behind, until the leader reports. */
+  readonly pending?: readonly number[];
+  /** The voter that campaigns at once; 0: none does before its election timeout. */
+  readonly leader: number;
+  /** Data that counts in heartbeats and snapshots. Nobody can read it. */
+  readonly mib: number;
+  readonly keys: number;
+  /** Its id in the real cluster that the document was made of. */
+  readonly realId?: number;
+  /** It stands for so many real Regions, from `realId` on in key order. Absent: one. */
+  readonly standsFor?: number;
 }
 
 export interface ChangefeedSpec extends Precautions {

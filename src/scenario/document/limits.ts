@@ -12,6 +12,8 @@ export const LIMITS = {
   stores: 100,
   /** Each Region costs replicas × (raft state + log + ticks); a thousand with three replicas stays interactive. */
   regions: 1_000,
+  /** The size that a Region begins with is only a number; the bytes of all Regions stay a safe integer. */
+  regionMib: 4 * 1_048_576,
   /** Raft groups are at most seven wide in practice; wider only slows every commit. */
   replicas: 7,
   /** A cluster runs three or five; more only slows etcd. */

@@ -66,7 +66,24 @@ function mapValues<A, B>(record: Readonly<Record<string, A>>, change: (value: A)
 }
 
 const az = section({ az: name });
-const store = section({ az: name, learners: v.exactOptional(flag) });
+const amount = whole(0, Number.MAX_SAFE_INTEGER);
+const store = section({
+  az: name,
+  learners: v.exactOptional(flag),
+  offline: v.exactOptional(flag),
+  realId: v.exactOptional(amount),
+});
+const storeIds = (min: number) => list(whole(1, LIMITS.stores), LIMITS.replicas, min);
+const region = section({
+  voters: storeIds(1),
+  learners: v.exactOptional(storeIds(0)),
+  pending: v.exactOptional(storeIds(0)),
+  leader: or(whole(0, LIMITS.stores), 0),
+  mib: or(whole(0, LIMITS.regionMib), 0),
+  keys: or(amount, 0),
+  realId: v.exactOptional(amount),
+  standsFor: v.exactOptional(numberId),
+});
 const c = DEFAULT_CLUSTER;
 
 const changefeed = section({
@@ -95,6 +112,7 @@ const cluster = section({
   azs: v.optional(list(section({ id: name, name: text(LIMITS.nameChars) }), LIMITS.azs, 1), () => [...c.azs]),
   stores: v.optional(list(store, LIMITS.stores, 1), () => [...c.stores]),
   splitKeys: v.optional(list(key, LIMITS.regions - 1), () => [...c.splitKeys]),
+  regions: v.exactOptional(list(region, LIMITS.regions, 1)),
   replicas: or(whole(1, LIMITS.replicas), c.replicas),
   pd: v.optional(
     section({ az: or(name, c.pd.az), otherAzs: v.optional(list(name, LIMITS.pdMembers - 1), () => []) }),

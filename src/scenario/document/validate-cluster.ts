@@ -13,7 +13,7 @@ export function expected(path: Path, what: string, got: unknown): string {
 
 /** What the cluster of a document lacks to be built, as one line; null when it can be. */
 export function whyNotCluster(doc: ScenarioDoc): string | null {
-  return validateCluster(doc) ?? validateChangefeeds(doc);
+  return validateCluster(doc) ?? validateRegions(doc) ?? validateChangefeeds(doc);
 }
 
 function validateCluster(doc: ScenarioDoc): string | null {
@@ -62,6 +62,29 @@ function validateAscending(path: Path, keys: readonly string[]): string | null {
     // In the order of the store, where the records of tables come after all raw keys.
     if (encodeRawKey(key) <= encodeRawKey(before))
       return expected([...path, i], `a key after ${JSON.stringify(before)} (ascending)`, key);
+  }
+  return null;
+}
+
+function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDoc): string | null {
+  if (regions === undefined) return null;
+  if (regions.length !== splitKeys.length + 1)
+    return expected(
+      ['cluster', 'regions'],
+      `${splitKeys.length + 1}, one more than splitKeys`,
+      regions.length,
+    );
+  for (const [i, { voters, learners = [], pending = [], leader }] of regions.entries()) {
+    const path = ['cluster', 'regions', i];
+    const all = [...voters, ...learners];
+    if (all.some((store, k) => store > stores.length || all.indexOf(store) < k))
+      return expected(path, `stores from 1 to ${stores.length}, each once`, all);
+    if (voters.some((store) => stores[store - 1]?.learners === true))
+      return expected([...path, 'voters'], 'no store of learners', voters);
+    if (leader !== 0 && !voters.includes(leader))
+      return expected([...path, 'leader'], 'a voter, or 0', leader);
+    if (pending.some((store) => !all.includes(store)))
+      return expected([...path, 'pending'], 'stores with a replica', pending);
   }
   return null;
 }

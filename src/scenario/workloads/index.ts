@@ -7,12 +7,15 @@ import { DEFAULT_LOCKS, locksSchema } from './locks.ts';
 import type { LocksWorkload } from './locks.ts';
 import { DEFAULT_MIXED, mixedProblem, mixedSchema } from './mixed.ts';
 import type { MixedWorkload } from './mixed.ts';
+import { DEFAULT_RANGES, rangesProblem, rangesSchema } from './ranges.ts';
+import type { RangesWorkload } from './ranges.ts';
 import { DEFAULT_YCSB, ycsbProblem, ycsbSchema } from './ycsb.ts';
 import type { YcsbWorkload } from './ycsb.ts';
 import type { Problem } from './parts.ts';
 
 /** The kinds of workload a document may name: one file each, a line in each list here. What they do is the client's. */
-export type WorkloadSpec = CounterWorkload | LocksWorkload | MixedWorkload | YcsbWorkload | BankWorkload;
+export type WorkloadSpec =
+  CounterWorkload | LocksWorkload | MixedWorkload | YcsbWorkload | BankWorkload | RangesWorkload;
 
 export const workloadSchema = v.variant('kind', [
   counterSchema,
@@ -20,6 +23,7 @@ export const workloadSchema = v.variant('kind', [
   mixedSchema,
   ycsbSchema,
   bankSchema,
+  rangesSchema,
 ]);
 
 /** What else has to be known of a kind; each spec goes only to the row of its own kind. */
@@ -52,6 +56,13 @@ function row(spec: WorkloadSpec): KindRow {
         keys: spec.keys,
         endless: spec.endAtUs === 0,
         problem: mixedProblem(spec),
+      };
+    case 'ranges':
+      return {
+        defaults: DEFAULT_RANGES,
+        keys: spec.ranges.length * spec.threads,
+        endless: spec.endAtUs === 0,
+        problem: rangesProblem(spec),
       };
     case 'ycsb':
       return {

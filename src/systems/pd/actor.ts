@@ -7,7 +7,7 @@ import type { StepDown } from '../../model/words/servers.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import type { EtcdResponse } from '../etcd/msg.ts';
 import { PdDisk, isPdWork } from './disk.ts';
-import type { PdWork } from './disk.ts';
+import type { Known, PdWork } from './disk.ts';
 import { Election } from './election.ts';
 import type { ElectionNews, ElectionTimer } from './election.ts';
 import type { GcTimer } from './gc-worker.ts';
@@ -94,10 +94,13 @@ export class PdActor implements Actor {
    * The Regions a cluster is created with, before anything runs; `leaders[i]` is the store expected to lead
    * `regions[i]` (0: nobody yet). They are on PD's disk from the start.
    */
-  bootstrap(regions: readonly Region[], leaders: readonly StoreId[]): void {
+  bootstrap(regions: readonly Region[], leaders: readonly StoreId[], known?: Known): void {
     assert(regions.length === leaders.length, 'one leader for each Region');
     for (const region of regions) this.disk.apply({ kind: 'pd.save-region', region });
-    this.service.bootstrap(regions, leaders);
+    for (const record of known?.stores ?? []) this.disk.apply({ kind: 'pd.save-store', record });
+    // Stores do not report that they are leaving, and dead ones report nothing: whoever is elected must find it saved.
+    if (known !== undefined) this.first = this.disk.clone();
+    this.service.bootstrap(regions, leaders, known);
   }
 
   /* ---- looking ------------------------------------------------------------------------------------ */

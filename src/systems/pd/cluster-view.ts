@@ -164,7 +164,9 @@ export function canLead(view: ClusterView, row: RegionRow, store: StoreId): bool
  * The store that should get a replica of the Region in place of `instead` (0: in addition): up, without one, free by
  * the store limit; of those the best isolated, then the emptiest. Null when there is none.
  */
-export function bestTarget(view: ClusterView, region: Region, instead: StoreId, load: Load): StoreId | null {
+export function bestTarget(view: ClusterView, region: Region, instead: StoreId): StoreId | null {
+  // Counted only when a store is in question: it takes a pass over all Regions.
+  let load: Load | null = null;
   const rest = region.peers.map((peer) => peer.storeId).filter((store) => store !== instead);
   let best: { readonly store: StoreId; readonly score: number; readonly size: number } | null = null;
   for (const facts of view.stores) {
@@ -172,6 +174,7 @@ export function bestTarget(view: ClusterView, region: Region, instead: StoreId, 
     if (!takesReplicas(facts) || peerOnStore(region, store) !== null || !view.mayChange('add', store))
       continue;
     const score = isolation(view, store, rest);
+    load ??= new Load(view);
     const size = load.sizes.get(store) ?? 0;
     if (best !== null && (score < best.score || (score === best.score && size >= best.size))) continue;
     best = { store, score, size };

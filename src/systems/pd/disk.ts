@@ -103,3 +103,15 @@ export class PdDisk {
 export function isPdWork(work: Work): work is PdWork {
   return work.kind.startsWith('pd.save-');
 }
+
+/** What PD knows at the start of a cluster that has been running before. */
+export interface Known {
+  readonly stores: readonly StoreRecord[];
+  readonly replicas: number;
+  /** What the last heartbeat of each Region said, in the order of the Regions. */
+  readonly reports: readonly {
+    readonly bytes: number;
+    readonly keys: number;
+    readonly pending: readonly number[];
+  }[];
+}

@@ -42,7 +42,7 @@ export function idleCheckers(
   ];
   return resting([
     ask('rule-checker', rules, () => checkRules(rowToCheck(row, around), view)),
-    ask('merge-checker', picture.isOn('merge-checker'), () => checkMerge(row, view)),
+    ask('merge-checker', picture.isOn('merge-checker'), () => checkMerge(rowToCheck(row, around), view)),
   ]);
 }
 

@@ -2,3 +2,4 @@
 export { PdActor } from './actor.ts';
 export type { PdOptions } from './actor.ts';
 export * from './msg.ts';
+export type { Known } from './disk.ts';

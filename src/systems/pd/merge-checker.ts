@@ -1,13 +1,17 @@
-import { isJoint, peerOnStore, rangesTouch } from '../../model/region.ts';
+import { decodeRawKey } from '../../model/key.ts';
+import { tableOfBoundary } from '../../model/record-key.ts';
+import { isJoint, peerOnStore, rangesTouch, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
 import type { Advice, ClusterView } from './cluster-view.ts';
-import { isHealthy, sizeOf } from './cluster-view.ts';
+import { sizeOf, stateOf } from './cluster-view.ts';
 import type { RegionRow } from './operators.ts';
 
 /** A target may be this large, or four times what a Region may have: larger ones take too long. */
 const TARGET_MAX_MIB = 500;
 const TARGET_MAX_REGIONS = 4;
+/** TiKV derives region-split-keys from region-split-size. */
+const KEYS_PER_MIB = 10_000;
 
 /**
  * Small neighbours become one (pd: pkg/schedule/checker/merge_checker.go). What was split lately stays split; what was merged may
@@ -17,7 +21,7 @@ export function checkMerge(row: RegionRow, view: ClusterView): Advice {
   const { region } = row;
   const why = whyNotMerge(row, view);
   if (why !== null) return why;
-  const at = view.regions.indexOf(row);
+  const at = view.regions.findIndex((each) => each.region.id === region.id);
   const adjacent = [view.regions[at + 1], view.regions[at - 1]].filter(
     (each) => each !== undefined && (rangesTouch(region, each.region) || rangesTouch(each.region, region)),
   ) as RegionRow[];
@@ -45,7 +49,9 @@ function whyNotMerge(row: RegionRow, view: ClusterView): RestStatement | null {
   if (view.startedLeftUs > 0) return ['rest.pd-started', view.startedLeftUs];
   if (view.splitLeftUs(id) > 0) return ['rest.split-lately', id, view.splitLeftUs(id)];
   if (row.leaderStore === 0) return ['rest.no-leader', id];
-  if (row.bytes > maxMergeRegionBytes || row.keys > maxMergeRegionKeys)
+  // PD hears of whole MiB. Stories with limits below that count bytes.
+  const bytes = row.bytes < MIB ? row.bytes : sizeOf(row) * MIB;
+  if (bytes > maxMergeRegionBytes || row.keys > maxMergeRegionKeys)
     return ['rest.too-large', id, sizeOf(row), row.keys];
   return whyUnfit(row, view);
 }
@@ -54,6 +60,7 @@ function whyNotMerge(row: RegionRow, view: ClusterView): RestStatement | null {
 function whyNotInto(target: RegionRow, row: RegionRow, view: ClusterView): RestStatement | null {
   const { id, peers } = target.region;
   if (view.splitLeftUs(id) > 0) return ['rest.split-lately', id, view.splitLeftUs(id)];
+  if (!view.config.crossTableMerge && tableOf(target) !== tableOf(row)) return ['rest.other-table', id];
   // Else the source would bring a replica to a store that is being emptied.
   const leaving = peers.find(
     ({ storeId }) => view.leaving.includes(storeId) && peerOnStore(row.region, storeId) === null,
@@ -62,11 +69,19 @@ function whyNotInto(target: RegionRow, row: RegionRow, view: ClusterView): RestS
   return whyUnfit(target, view);
 }
 
+function tableOf({ region }: RegionRow): string {
+  return tableOfBoundary(decodeRawKey(region.startKey));
+}
+
 function whyUnfit(row: RegionRow, view: ClusterView): RestStatement | null {
   const { region } = row;
   if (view.busy(region.id)) return ['rest.busy', region.id];
   if (isJoint(region)) return ['rest.joint-state', region.id];
-  if (!isHealthy(view, row)) return ['rest.unhealthy', region.id];
+  if (row.leaderStore === 0) return ['rest.no-leader', region.id];
+  if (row.pending.length > 0 || region.peers.some(({ storeId }) => stateOf(view, storeId) !== 'up'))
+    return ['rest.unhealthy', region.id];
+  const voters = region.peers.filter(staysVoter).length;
+  if (voters < view.maxReplicas) return ['rest.replicas', region.id, voters, view.maxReplicas];
   if (region.peers.length !== view.maxReplicas)
     return ['rest.replicas', region.id, region.peers.length, view.maxReplicas];
   return view.flow(region.id).hotDegree > 0 ? ['rest.hot', region.id] : null;
@@ -81,7 +96,13 @@ function whyTooLarge(row: RegionRow, target: RegionRow, view: ClusterView): Rest
   if (size > Math.max(TARGET_MAX_MIB, TARGET_MAX_REGIONS * maxMib))
     return ['rest.target-too-large', id, size];
   const both = size + sizeOf(row);
-  if (splitMib === 0 || both < maxMib) return null;
-  const rest = both % splitMib;
-  return rest !== 0 && rest * MIB <= config.maxMergeRegionBytes ? ['rest.split-again', id, both] : null;
+  if (splitMib === 0) return null;
+  const leavesSmall = (total: number, perMib: number, small: number): boolean => {
+    const rest = total % (splitMib * perMib);
+    return total >= maxMib * perMib && rest !== 0 && rest <= small;
+  };
+  return leavesSmall(both, 1, config.maxMergeRegionBytes / MIB) ||
+    leavesSmall(row.keys + target.keys, KEYS_PER_MIB, config.maxMergeRegionKeys)
+    ? ['rest.split-again', id, both]
+    : null;
 }

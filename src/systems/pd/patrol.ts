@@ -117,7 +117,7 @@ export class Patrol {
       });
     if (picture.isOn('merge-checker'))
       this.showRegions(around, (row) => {
-        const advice = checkMerge(row, view());
+        const advice = checkMerge(rowToCheck(row, around), view());
         if (isProposal(advice)) this.propose(advice, around, ctx);
       });
     const rng = ctx.rng('patrol');

@@ -14,12 +14,11 @@ export function checkRules(row: RegionRow, view: ClusterView): Advice {
   const { region, leaderStore } = row;
   if (leaderStore === 0) return ['rest.no-leader', region.id];
   if (isJoint(region)) return ['rest.joint-state', region.id];
-  const load = new Load(view);
   return (
     checkLearners(row, view) ??
-    checkLost(row, view, load) ??
-    checkNumber(row, view, load) ??
-    checkPlacement(row, view, load) ?? ['rest.nothing-wrong']
+    checkLost(row, view) ??
+    checkNumber(row, view) ??
+    checkPlacement(row, view) ?? ['rest.nothing-wrong']
   );
 }
 
@@ -47,7 +46,7 @@ function checkLearners(row: RegionRow, view: ClusterView): Advice | null {
 }
 
 /** A replica whose store has been silent for long, or is leaving, gets another one in its place. */
-function checkLost(row: RegionRow, view: ClusterView, load: Load): Advice | null {
+function checkLost(row: RegionRow, view: ClusterView): Advice | null {
   const { region } = row;
   const stores = region.peers.map((peer) => peer.storeId);
   const down = stores.find((store) => stateOf(view, store) === 'down');
@@ -58,21 +57,21 @@ function checkLost(row: RegionRow, view: ClusterView, load: Load): Advice | null
     const what = isDown ? 'operator.remove-down-replica' : 'operator.remove-offline-replica';
     return propose(row, { type: 'remove-peer', store: lost }, [what, region.id, lost]);
   }
-  const to = bestTarget(view, region, lost, load);
+  const to = bestTarget(view, region, lost);
   if (to === null) return ['rest.no-store', region.id];
   const what = isDown ? 'operator.replace-down-replica' : 'operator.replace-offline-replica';
   return propose(row, { type: 'move-peer', from: lost, to }, [what, region.id, lost, to]);
 }
 
-function checkNumber(row: RegionRow, view: ClusterView, load: Load): Advice | null {
+function checkNumber(row: RegionRow, view: ClusterView): Advice | null {
   const { region } = row;
   if (region.peers.length < view.maxReplicas) {
-    const store = bestTarget(view, region, 0, load);
+    const store = bestTarget(view, region, 0);
     if (store === null) return ['rest.no-store', region.id];
     return propose(row, { type: 'add-peer', store }, ['operator.add-missing-replica', region.id, store]);
   }
   if (region.peers.length === view.maxReplicas || row.pending.length > 0) return null;
-  const store = worst(row, view, load);
+  const store = worst(row, view, new Load(view));
   return propose(row, { type: 'remove-peer', store }, ['operator.remove-extra-replica', region.id, store]);
 }
 
@@ -95,7 +94,7 @@ function worst(row: RegionRow, view: ClusterView, load: Load): StoreId {
 }
 
 /** Placement by zone: a replica moves where it is better isolated from the others (location label `zone`). */
-function checkPlacement(row: RegionRow, view: ClusterView, load: Load): Advice | null {
+function checkPlacement(row: RegionRow, view: ClusterView): Advice | null {
   const { region } = row;
   if (!isHealthy(view, row)) return null;
   const stores = region.peers.map((peer) => peer.storeId);
@@ -104,8 +103,10 @@ function checkPlacement(row: RegionRow, view: ClusterView, load: Load): Advice |
   for (const from of order) {
     if (!view.mayChange('remove', from)) continue;
     const rest = stores.filter((store) => store !== from);
-    const to = bestTarget(view, region, from, load);
-    if (to === null || isolation(view, to, rest) <= isolation(view, from, rest)) continue;
+    const now = isolation(view, from, rest);
+    if (view.stores.every(({ store }) => isolation(view, store, rest) <= now)) continue;
+    const to = bestTarget(view, region, from);
+    if (to === null || isolation(view, to, rest) <= now) continue;
     const says: Proposal['says'] = [
       'operator.isolate-replica',
       region.id,

@@ -7,7 +7,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Context } from '../../sim/actor.ts';
-import type { PdDisk, PdWork, Schedule } from './disk.ts';
+import type { Known, PdDisk, PdWork, Schedule } from './disk.ts';
 import { GC_WORKER, GC_WORKER_TTL_US, GcWorker } from './gc-worker.ts';
 import type { GcTimer } from './gc-worker.ts';
 import { IdAllocator } from './id-allocator.ts';
@@ -104,8 +104,10 @@ export class PdService {
   }
 
   /** The Regions of a new cluster; `leaders[i]` is the store expected to lead `regions[i]`. */
-  bootstrap(regions: readonly Region[], leaders: readonly StoreId[]): void {
-    this.patrol.picture.replicas = regions[0]?.peers.filter(staysVoter).length ?? 0;
+  bootstrap(regions: readonly Region[], leaders: readonly StoreId[], known?: Known): void {
+    if (known !== undefined)
+      this.stores = new StoreRegistry(new Map(known.stores.map((each) => [each.store, each])));
+    this.patrol.picture.replicas = known?.replicas ?? regions[0]?.peers.filter(staysVoter).length ?? 0;
     regions.forEach((region, i) => {
       this.regionService.table.upsert({
         region,
@@ -114,6 +116,7 @@ export class PdService {
         bytes: 0,
         keys: 0,
         pending: [],
+        ...known?.reports[i],
       });
     });
   }

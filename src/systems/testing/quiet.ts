@@ -20,6 +20,7 @@ export const PD_QUIET: Omit<PdConfig, 'tsoUpdateUs' | 'tsoWindowMs' | 'operatorT
     maxMergeRegionBytes: 1 << 20,
     maxMergeRegionKeys: 10_000,
     splitMergeIntervalUs: 1_000_000,
+    crossTableMerge: true,
     maxReplicas: 0,
     hotRegionOpsPerS: 100,
     gcLifeTimeUs: 600_000_000,

@@ -134,6 +134,9 @@ export class StoreActor implements Actor {
       const mine = region.peers.find((peer) => peer.storeId === s.storeId);
       if (mine === undefined) continue;
       const peer = s.createPeer(region, mine.id);
+      const size = s.options.sizes?.get(region.id);
+      peer.bytes = size?.bytes ?? 0;
+      peer.keys = size?.keys ?? 0;
       traceBeginning(s, peer, ctx);
       traceRegion(s, peer, 'bootstrap', peer.appliedIndex, ctx);
       if (s.options.campaign.includes(region.id)) peer.raft.campaign();

@@ -7,13 +7,15 @@ import { LocksWorkload } from './locks.ts';
 import type { LocksSpec } from './locks.ts';
 import { MixedWorkload } from './mixed.ts';
 import type { MixedSpec } from './mixed.ts';
+import { RangesWorkload } from './ranges.ts';
+import type { RangesSpec } from './ranges.ts';
 import { YcsbWorkload } from './ycsb.ts';
 import type { YcsbSpec } from './ycsb.ts';
 
 export type { BankSpec, CounterSpec, LocksSpec, MixedSpec, YcsbSpec };
 
 /** The same shapes as a scenario document's workloads. */
-export type WorkloadSpec = CounterSpec | LocksSpec | MixedSpec | YcsbSpec | BankSpec;
+export type WorkloadSpec = CounterSpec | LocksSpec | MixedSpec | YcsbSpec | BankSpec | RangesSpec;
 
 /** Every kind of workload there is: one file, one line here. */
 export function makeWorkload(spec: WorkloadSpec, place: WorkloadPlace): Workload {
@@ -26,6 +28,8 @@ export function makeWorkload(spec: WorkloadSpec, place: WorkloadPlace): Workload
       return new LocksWorkload(spec, place);
     case 'mixed':
       return new MixedWorkload(spec, place);
+    case 'ranges':
+      return new RangesWorkload(spec, place);
     case 'ycsb':
       return new YcsbWorkload(spec, place);
   }

@@ -24,6 +24,7 @@ export function makeWantedSnapshot(s: Store, peer: Peer): boolean {
     region: peer.region,
     data: s.engine.snapshot(peer.appliedIndex),
     maxTs: peer.maxTs,
+    ...(s.options.sizes === undefined ? {} : { size: { bytes: peer.bytes, keys: peer.keys } }),
   };
   peer.storage.createSnapshot(peer.appliedIndex, confStateOf(peer.region), data, peer.appliedTerm);
   return true;
@@ -62,7 +63,7 @@ function covers(outer: KeyRange, inner: KeyRange): boolean {
 
 /** The snapshot is durable: log, metadata and data of the Region are replaced together. */
 export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: Context): void {
-  const { region, data, maxTs } = snapshot.data as RegionSnapshot;
+  const { region, data, maxTs, size } = snapshot.data as RegionSnapshot;
   if (!peer.storage.applySnapshot(snapshot)) return;
   peer.storage.releaseSnapshot();
   const stale = [...s.peers.values()].filter(
@@ -72,8 +73,8 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: C
   const { entries, bytes } = s.engine.replaceRange(region, data);
   clearOutside(s, peer.region, region);
   peer.region = region;
-  peer.keys = entries;
-  peer.bytes = bytes;
+  peer.keys = size?.keys ?? entries;
+  peer.bytes = size?.bytes ?? bytes;
   peer.appliedIndex = snapshot.index;
   peer.appliedTerm = snapshot.term;
   peer.persisted = snapshot.index;

@@ -46,6 +46,8 @@ export interface StoreOptions {
   readonly bootstrap: readonly Region[];
   /** Of these, the ones whose leader starts here. */
   readonly campaign: readonly RegionId[];
+  /** What Regions hold at the start: it counts in their size, but is in no engine. */
+  readonly sizes?: ReadonlyMap<RegionId, { readonly bytes: number; readonly keys: number }>;
   /** Process of every store of the cluster. */
   readonly storeProcesses: ReadonlyMap<StoreId, ProcessId>;
   /** It holds learners only. */

@@ -2,6 +2,29 @@ import type { Template } from '../../translator.ts';
 
 /** Facts of the inspector. */
 export const FACTS: readonly Template[] = [
+  ['Imported from PD', '从 PD 导入'],
+  ['{a} stores and {b} Regions as PD reported them.', 'PD 所报告的 {a} 个 store 和 {b} 个 Region。'],
+  [
+    'Your cluster: replicas and leaders start where PD reported them.',
+    '你的集群：副本和 leader 从 PD 所报告的位置开始。',
+  ],
+  [
+    'Your cluster, reduced: one Region here stands for up to {i} real ones.',
+    '缩减后的集群：这里的一个 Region 代表至多 {i} 个真实的 Region。',
+  ],
+  [
+    'Every Region keeps its majority. Those that have lost their leader elect another.',
+    '每个 Region 都保有多数派。失去 leader 的会另选一个。',
+  ],
+  [
+    'The outage leaves {a} of {b} Regions without a majority. Region {r} here is your Region {i}.',
+    '这次宕机使 {b} 个 Region 中的 {a} 个失去多数派。这里的 Region {r} 就是你的 Region {i}。',
+  ],
+  ['no zone label', '无可用区标签'],
+  ['Zone {i}', '可用区 {i}'],
+  ['real cluster', '真实集群'],
+  ['real id', '真实 id'],
+  ['Regions it stands for', '代表的 Region 数'],
   ['entry {i}', '第 {i} 条'],
   ['entries {a} to {b}', '第 {a} 到 {b} 条'],
   ['{range}, leader on store {s}', '{range}，leader 在 store {s}'],

@@ -35,6 +35,7 @@ export const restsZh: WordsFor<RestSentences> = {
   'rest.hot': (region) => `Region ${region} 是热点`,
   'rest.no-neighbour': '它没有相邻的 Region',
   'rest.neighbour': (why) => `相邻的 Region 都不能接收它：${why}`,
+  'rest.other-table': (region) => `Region ${region} 起于另一张表，而 enable-cross-table-merge 已关闭`,
   'rest.offline-peer': (region, store) => `Region ${region} 有副本在正在下线的 store ${store} 上`,
   'rest.target-too-large': (region, size) => `Region ${region} 太大，不能并入：${size} MiB`,
   'rest.split-again': (region, size) =>

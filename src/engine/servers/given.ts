@@ -1,0 +1,48 @@
+import { encodeRawKey } from '../../model/key.ts';
+import type { Peer } from '../../model/region.ts';
+import { MIB } from '../../model/settings/setting.ts';
+import type { RegionSpec } from '../../scenario/document/document.ts';
+import type { Known } from '../../systems/pd/index.ts';
+import type { PlacedRegion, StorePlace } from './layout.ts';
+import { storeProcess } from './stores.ts';
+
+/** The Regions of the upstream cluster where its document puts them. */
+export function layOutGiven(splitKeys: readonly string[], regions: readonly RegionSpec[]): PlacedRegion[] {
+  const bounds = splitKeys.map(encodeRawKey);
+  let peerId = 1;
+  return regions.map(({ voters, learners = [], pending = [], leader, mib, keys }, i) => {
+    const peers = [...voters, ...learners].map((storeId): Peer => ({
+      id: peerId++,
+      storeId,
+      role: voters.includes(storeId) ? 'voter' : 'learner',
+    }));
+    const behind = peers.filter(({ storeId }) => pending.includes(storeId)).map(({ id }) => id);
+    return {
+      region: {
+        id: i + 1,
+        startKey: bounds[i - 1] ?? '',
+        endKey: bounds[i] ?? '',
+        epoch: { confVer: 1, version: 1 },
+        peers,
+      },
+      leaderStore: leader,
+      given: { bytes: mib * MIB, keys, pending: behind },
+    };
+  });
+}
+
+export function knownToPd(
+  stores: readonly StorePlace[],
+  placed: readonly PlacedRegion[],
+  replicas: number,
+): Known {
+  return {
+    replicas,
+    reports: placed.flatMap(({ given }) => given ?? []),
+    stores: stores.map(({ id, az, learners, offline }) => ({
+      ...{ store: id, process: storeProcess(id), az },
+      ...(learners === true ? { learners } : {}),
+      ...(offline === true ? { leaving: 'offline' } : {}),
+    })),
+  };
+}

@@ -1,0 +1,49 @@
+import * as v from 'valibot';
+import { US_PER_MS } from '../../model/time.ts';
+import { LIMITS } from '../document/limits.ts';
+import { boundary, list, name, or, section, time, whole } from '../document/schema-parts.ts';
+import { endProblem, threads, valueBytes } from './parts.ts';
+import type { Problem } from './parts.ts';
+
+/** Puts and gets that fall on key ranges by weights, as the flow of a real cluster does. */
+export interface RangesWorkload {
+  readonly kind: 'ranges';
+  readonly id: string;
+  readonly threads: number;
+  /** Keys are `from`, `!` and the number of the thread. Weights count against the sum of all of them. */
+  readonly ranges: readonly { readonly from: string; readonly puts: number; readonly gets: number }[];
+  readonly startAtUs: number;
+  /** Stops issuing here, 0: never. */
+  readonly endAtUs: number;
+  /** Mean time between operations of one thread. */
+  readonly thinkUs: number;
+  readonly valueBytes: number;
+}
+
+export const DEFAULT_RANGES = {
+  threads: 32,
+  startAtUs: 0,
+  endAtUs: 0,
+  thinkUs: 400 * US_PER_MS,
+  valueBytes: 128,
+} as const;
+
+export const rangesSchema = section({
+  kind: v.literal('ranges'),
+  id: name,
+  threads: or(threads, DEFAULT_RANGES.threads),
+  ranges: list(
+    section({ from: boundary, puts: or(whole(0, 1_000_000), 0), gets: or(whole(0, 1_000_000), 0) }),
+    LIMITS.regions,
+    1,
+  ),
+  startAtUs: or(time(), DEFAULT_RANGES.startAtUs),
+  endAtUs: or(time(), DEFAULT_RANGES.endAtUs),
+  thinkUs: or(time(), DEFAULT_RANGES.thinkUs),
+  valueBytes: or(valueBytes, DEFAULT_RANGES.valueBytes),
+});
+
+export function rangesProblem(spec: RangesWorkload): Problem | null {
+  if (spec.ranges.some(({ puts, gets }) => puts + gets > 0)) return endProblem(spec);
+  return { field: 'ranges', expected: 'a weight above 0', got: 0 };
+}

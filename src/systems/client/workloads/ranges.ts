@@ -1,0 +1,68 @@
+import { AssertionError } from '../../../base/assert.ts';
+import type { Rng } from '../../../base/rng.ts';
+import type { WorkloadStatement } from '../../../model/words/workloads.ts';
+import { exponential } from '../../../sim/draw.ts';
+import { valueOf } from '../keys.ts';
+import type { SingleSpec } from '../operations/single.ts';
+import { DONE, Workload } from '../workload.ts';
+import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+
+/** Operations arrive at random and choose their range by its weights. Each thread has one key in each range. */
+export interface RangesSpec extends WorkloadBase {
+  readonly kind: 'ranges';
+  readonly ranges: readonly { readonly from: string; readonly puts: number; readonly gets: number }[];
+  /** 0: never. */
+  readonly endAtUs: number;
+  readonly thinkUs: number;
+  readonly valueBytes: number;
+}
+
+/** Values of a thread are numbered from here in each run of the client process. */
+const VALUES_PER_RUN = 1_000_000_000;
+
+export class RangesWorkload extends Workload {
+  readonly total = 0;
+  private readonly spec: RangesSpec;
+  private readonly weight: number;
+
+  constructor(spec: RangesSpec, place: WorkloadPlace) {
+    super(spec, place);
+    this.spec = spec;
+    this.weight = spec.ranges.reduce((sum, { puts, gets }) => sum + puts + gets, 0);
+  }
+
+  get says(): WorkloadStatement {
+    return ['workload.ranges', this.spec.threads, this.spec.ranges.length];
+  }
+
+  next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
+    const { spec, place } = this;
+    if (spec.endAtUs > 0 && nowUs >= spec.endAtUs) return DONE;
+    let draw = rng().below(this.weight);
+    for (const { from, puts, gets } of spec.ranges) {
+      if (draw < puts + gets) {
+        // `!` is the first visible character: the key stays before a boundary that begins with `from`.
+        const key = `${from}!${place.firstThread + thread}`;
+        const value =
+          draw < gets ? null : valueOf(key, place.run * VALUES_PER_RUN + made + 1, spec.valueBytes);
+        const op: SingleSpec = { op: value === null ? 'get' : 'put', key, value };
+        return { type: 'op', op };
+      }
+      draw -= puts + gets;
+    }
+    throw new AssertionError(`workload ${spec.id} needs a weight`);
+  }
+
+  nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
+    if (this.spec.thinkUs === 0) return nowUs;
+    return Math.max(nowUs, dueUs + exponential(rng(), this.spec.thinkUs));
+  }
+
+  override get spread(): boolean {
+    return true;
+  }
+
+  protected fresh(place: WorkloadPlace): Workload {
+    return new RangesWorkload(this.spec, place);
+  }
+}
