@@ -26,6 +26,7 @@ const RAFT = 'src/raft/';
 const FAULTS = 'src/faults/';
 const CHECKS = 'src/checks/';
 const SCENARIO = 'src/scenario/';
+const DUMP = 'src/dump/';
 const SYSTEMS = 'src/systems/';
 const ENGINE = 'src/engine/';
 const WORKER = 'src/worker/';
@@ -52,6 +53,8 @@ const listed = [
   { path: FAULTS, may: [BASE, MODEL], pure: true },
   { path: CHECKS, may: [BASE, MODEL], packages: ['sorted-btree'], pure: true },
   { path: SCENARIO, may: [BASE, MODEL], packages: ['valibot'], pure: true },
+  // Facts about real clusters share no code with the simulated PD, so a test can hold one against the other.
+  { path: DUMP, may: [BASE, MODEL, SCENARIO], pure: true },
 
   // One folder per simulated server, and two libraries: `timestamps/` is shared by PD and TiKV, `tikv-client/` by
   // everybody who reads and writes a TiKV cluster.
@@ -86,7 +89,7 @@ const listed = [
   { path: WORKER, may: [BASE, MODEL, SCENARIO, ENGINE], packages: ['comlink'] },
   {
     path: UI,
-    may: [BASE, MODEL, FAULTS, SCENARIO, 'src/worker/protocol.ts', 'src/database/client.ts'],
+    may: [BASE, MODEL, FAULTS, SCENARIO, DUMP, 'src/worker/protocol.ts', 'src/database/client.ts'],
     packages: [
       'cmdk',
       'd3-array',
@@ -118,6 +121,7 @@ const listed = [
       MODEL,
       ENGINE,
       SCENARIO,
+      DUMP,
       FAULTS,
       CHECKS,
       'src/raft/script/',

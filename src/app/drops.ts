@@ -1,8 +1,8 @@
 import type { Page } from '../ui/state/page.ts';
 
-/** A file dropped anywhere on the page is opened as a scenario document. */
+/** Files may be dropped anywhere on the page. */
 export function watchDrops(page: Page): void {
-  const { store, controller } = page;
+  const { store } = page;
   const carriesFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
   window.addEventListener('dragover', (event) => {
     if (!carriesFile(event)) return;
@@ -16,10 +16,7 @@ export function watchDrops(page: Page): void {
     if (!carriesFile(event)) return;
     event.preventDefault();
     store.setState({ dropping: false });
-    const file = event.dataTransfer?.files[0];
-    if (file === undefined) return;
-    void page.openFile(file).then((opened) => {
-      if (!opened.ok) controller.toast('problem', opened.error);
-    });
+    const files = [...(event.dataTransfer?.files ?? [])];
+    void import('../ui/state/pasted.ts').then(({ openDropped }) => openDropped(files, page));
   });
 }

@@ -65,11 +65,14 @@ const page: Page = {
       controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
     }
   },
+  async openDocument(doc) {
+    store.setState({ banner: '', dialog: null });
+    await open(fresh(doc));
+  },
   async openFile(file) {
     const doc = await readFile(file);
     if (!doc.ok) return doc;
-    store.setState({ banner: '', dialog: null });
-    await open(fresh(doc.value));
+    await page.openDocument(doc.value);
     return { ok: true, value: true };
   },
   async oneFile() {

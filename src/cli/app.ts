@@ -15,6 +15,7 @@ import { drive } from './drive.ts';
 import { exhibit, EXHIBIT_FLAGS } from './exhibit.ts';
 import { COMMANDS, helpText } from './help.ts';
 import { IMPORT_FLAGS, importCommand } from './import.ts';
+import { INSPECT_FLAGS, inspectCommand } from './inspect.ts';
 import type { Io } from './io.ts';
 import { printableIo } from './io.ts';
 import { readChecks } from './judged-by.ts';
@@ -79,6 +80,7 @@ const TABLE: Readonly<Record<string, Command>> = {
   compare: { flags: COMPARE_FLAGS, words: [1, 1], run: compare },
   sweep: { flags: SWEEP_FLAGS, words: [1, 1], run: sweep },
   exhibit: { flags: EXHIBIT_FLAGS, words: [0, 1_000], run: exhibit },
+  inspect: { flags: INSPECT_FLAGS, words: [1, 10_000], run: inspectCommand },
   import: { flags: IMPORT_FLAGS, words: [1, 1], run: importCommand },
   'raft-fuzz': { flags: RAFT_FUZZ_FLAGS, words: [0, 0], run: raftFuzz },
   bench: {

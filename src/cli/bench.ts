@@ -8,6 +8,7 @@ import { RAFT_BENCHES } from './bench-raft.ts';
 import { benchCheckpoint } from './bench-checkpoint.ts';
 import { benchFailover } from './bench-failover.ts';
 import { benchMemory } from './bench-memory.ts';
+import { benchInspect } from './bench-inspect.ts';
 import { benchOverhead } from './bench-overhead.ts';
 import { benchRecovery } from './bench-recovery.ts';
 import { benchReplication } from './bench-replication.ts';
@@ -52,11 +53,14 @@ const STUDIES: Readonly<Record<string, Study>> = {
   memory: benchMemory,
 };
 
+/** Reading a large cluster: it reports the memory of the whole process, so it runs only when named. */
+const INSPECT = 'inspect';
 export const BENCH_NAMES: readonly string[] = [
   CALIBRATION,
   ...Object.keys(BENCHES),
   ...Object.keys(STUDIES),
   SEEK,
+  INSPECT,
 ];
 
 /**
@@ -95,6 +99,7 @@ export async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Re
     if (!measured.ok) return measured;
     figures.push(...measured.value);
   }
+  if (only === INSPECT) figures.push(...benchInspect(runs, io, parts));
   if (only === SEEK) {
     const measured = await parts.benchSeek(io.now, seconds, (words) => io.err(`${words}\n`));
     if (!measured.ok) return measured;

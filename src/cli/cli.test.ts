@@ -395,7 +395,7 @@ describe('bad input gets one line on stderr, exit code 2, and nothing else', () 
     [['import', 'pd', '--stores', 'no.json', '--regions', 'no.json'], 'no.json: there is no such file'],
     [
       ['import', 'pd', '--stores', 'broken.json', '--regions', 'broken.json'],
-      'broken.json: not valid JSON: ',
+      'broken.json: cut or damaged in line 1',
     ],
     [['run'], 'run: something is missing; usage: run <scenario>'],
     [['run', 'first-light', 'extra'], 'run: too much: "extra"; usage: run <scenario>'],

@@ -69,8 +69,14 @@ export const COMMANDS: readonly CommandHelp[] = [
     words: 'the story of each protocol rule, with the rule and without it, on many seeds',
   },
   {
+    name: 'inspect',
+    usage: 'inspect <file>… [--json] [--zone-label LABEL] [--price 0.02] [--document [--keep-names]]',
+    words:
+      'the facts in output of pd-ctl and cdc cli, log lines and await-trees; - is standard input; --document prints the cluster as a scenario, with names and keys replaced',
+  },
+  {
     name: 'import',
-    usage: 'import pd --stores FILE --regions FILE',
+    usage: 'import pd --stores FILE --regions FILE [--zone-label LABEL]',
     words: "a scenario like a real cluster, from the JSON of pd-ctl's store and region (or of PD's API)",
   },
   {

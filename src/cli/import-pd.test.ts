@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { createEngine } from '../engine/index.ts';
+import { rowKey } from '../dump/compose.ts';
+import { engineAt } from '../engine/testing.ts';
 import { encodeRawKey } from '../model/key.ts';
-import { importPd } from '../scenario/import-pd/import-pd.ts';
+import { parseScenario } from '../scenario/document/parse.ts';
+import { cli } from './testing.ts';
 
 const hex = (key: string) =>
   key === ''
@@ -38,53 +40,82 @@ const REGIONS = [
   region(30, hex('g'), hex('m'), [1, 4, 7], 4),
 ];
 
-function imported(stores: readonly unknown[], regions: readonly unknown[]) {
-  return importPd(
-    { name: 'stores.json', text: JSON.stringify({ count: stores.length, stores }) },
-    { name: 'regions.json', text: JSON.stringify({ count: regions.length, regions }) },
-  );
+type Given = string | readonly unknown[];
+const listText = (name: string, list: Given): string =>
+  typeof list === 'string' ? list : JSON.stringify({ count: list.length, [name]: list });
+
+function run(stores: Given, regions: Given) {
+  const files = { 'stores.json': listText('stores', stores), 'regions.json': listText('regions', regions) };
+  return cli(['import', 'pd', '--stores', 'stores.json', '--regions', 'regions.json'], { files });
+}
+
+async function imported(stores: Given, regions: Given) {
+  const { out, err } = await run(stores, regions);
+  const parsed = parseScenario(JSON.parse(out || 'null'));
+  if (!parsed.ok) throw new Error(err);
+  return { doc: parsed.value, notes: err };
 }
 
 describe('import pd', () => {
-  test('takes zones, stores, boundaries and leaders over, and the result runs', () => {
-    const result = imported(STORES, REGIONS);
-    if (!result.ok) throw new Error(result.error);
-    const { doc } = result.value;
-    expect(doc.cluster.azs.map((az) => az.name)).toEqual(['east', 'west', 'north']);
-    expect(doc.cluster.stores).toEqual([{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }]);
+  test('takes zones, stores, boundaries and leaders over, and the result runs', async () => {
+    const { doc } = await imported(STORES, REGIONS);
+    expect(doc.cluster.azs.map((az) => az.name)).toEqual(['east', 'north', 'west']);
+    expect(doc.cluster.stores.map(({ az }) => az)).toEqual(['az-1', 'az-3', 'az-2']);
     expect(doc.cluster.splitKeys).toEqual(['g', 'm']);
     expect(doc.cluster.replicas).toBe(3);
-    const built = createEngine({ ...doc, untilUs: 9_000_000 }, { history: false });
-    if (!built.ok) throw new Error(built.error);
-    built.value.advance(9_000_000);
-    expect(built.value.refusals).toEqual([]);
+    const engine = engineAt(doc, 4_000_000);
+    expect(engine.refusals).toEqual([]);
     // PD's stores 4, 4, 7 are ours 2, 2, 3.
-    expect(built.value.frame().regions.map((row) => row.leader)).toEqual([2, 2, 3]);
-    expect(built.value.report().ok).toBe(true);
+    expect(engine.frame().regions.map((row) => row.leader)).toEqual([2, 2, 3]);
+    expect(engine.report().ok).toBe(true);
   });
 
-  test('says what it leaves out', () => {
-    const binary = '7480000000000000FF0500000000000000F8';
-    const stores = [...STORES, store(9, 'east', { state_name: 'Tombstone' }), store(8, null)];
-    const result = imported(stores, [
-      region(1, '', binary, [1, 4, 7], 1),
-      region(2, binary, '', [1, 4, 7], 4),
+  test('reads prompts, fences and the pages of region scan', async () => {
+    const pages = REGIONS.map((each) => listText('regions', [each])).join('\n');
+    expect(
+      await imported(`\`\`\`json\n${listText('stores', STORES)},\n\`\`\``, `» region scan\r\n${pages}\n» `),
+    ).toEqual(await imported(STORES, REGIONS));
+  });
+
+  test.each(['az', 'Zone', 'topology.kubernetes.io/zone'])(
+    'finds zones under the label %s',
+    async (label) => {
+      const { doc } = await imported(listText('stores', STORES).replaceAll('"zone"', `"${label}"`), REGIONS);
+      expect(doc.cluster.azs).toHaveLength(3);
+    },
+  );
+
+  test('says what it leaves out, and lets dead stores stay dead', async () => {
+    const stores = [
+      ...STORES,
+      store(8, null, { state_name: 'Down' }),
+      store(9, 'east', { state_name: 'Tombstone' }),
+      store(10, 'east', { state_name: 'Tombstone' }),
+      store(11, null, { labels: [{ key: 'engine', value: 'tiflash_compute' }] }),
+    ];
+    const { doc, notes } = await imported(stores, [
+      region(1, '', rowKey(5), [1, 4, 7, 9], 1),
+      region(2, rowKey(5), '', [1, 4, 8], 4),
     ]);
-    if (!result.ok) throw new Error(result.error);
-    expect(result.value.doc.cluster.splitKeys).toEqual(['748000000000000005']);
-    expect(result.value.doc.cluster.azs.map((az) => az.name)).toContain('no zone label');
-    expect(result.value.notes.join('\n')).toMatch(
-      /1 tombstone[\s\S]*hexadecimal[\s\S]*spread by the simulator/,
-    );
+    expect(doc.cluster.splitKeys).toEqual(['t5']);
+    expect(doc.cluster.azs.map((az) => az.name)).toContain('no zone label');
+    expect(doc.commands).toEqual(['store-4', 'store-5'].map((process) => ({ at: 0, do: 'kill', process })));
+    expect(notes).toMatch(/stores 8, 9.*1 TiFlash store and 1 tombstone.*Voters are left on store 9/s);
   });
 
-  test.each<[string, readonly unknown[], readonly unknown[], string]>([
-    ['no stores', [], REGIONS, 'stores.json: stores: expected at least one store'],
+  test('says when there are more zones than the map draws', async () => {
+    const stores = Array.from({ length: 10 }, (_, i) => store(i + 1, `z${i}`));
+    expect((await imported(stores, REGIONS)).notes).toContain('at most 9 zones, not 10');
+  });
+
+  test.each<[string, Given, Given, string]>([
+    ['no stores', [], REGIONS, 'needs every store'],
+    ['one store', JSON.stringify(STORES[0]), REGIONS, '`pd-ctl store`, without a number'],
     [
       'a store without id',
       [{ store: {} }],
       REGIONS,
-      'stores.json: stores.0.store.id: expected "id", got undefined',
+      'stores.json: stores.0.store.id: expected a number, got nothing',
     ],
     [
       'a key that is no hex',
@@ -92,23 +123,12 @@ describe('import pd', () => {
       [region(1, '', 'xyz', [1], 1)],
       'regions.json: regions.0.end_key: expected hexadecimal digits, got "xyz"',
     ],
-    [
-      'an unknown store',
-      STORES,
-      [region(1, '', '', [5], 5)],
-      'regions.json: regions.0.peers.0.store_id: there is no store 5',
-    ],
-    ['a gap', STORES, [REGIONS[0], REGIONS[1]], 'regions.json: regions: Region 44 begins at "72'],
-    ['a cut list', STORES, [REGIONS[1]], 'regions.json: regions: no Region reaches the end of the key space'],
-    [
-      'too many zones',
-      Array.from({ length: 10 }, (_, i) => store(i + 1, `z${i}`)),
-      REGIONS,
-      'stores.json: stores: at most 9 zones are drawn, got 10',
-    ],
-  ])('refuses %s with one line', (_, stores, regions, line) => {
-    const result = imported(stores, regions);
-    expect(result.ok ? '' : result.error.slice(0, line.length)).toBe(line);
-    expect(result.ok ? '' : result.error).not.toContain('\n');
+    ['another cluster', STORES, [region(1, '', '', [5], 5)], 'No voter lies on a listed store'],
+    ['a gap', STORES, [REGIONS[0], REGIONS[1]], 'needs the whole key space'],
+    ['a cut list', STORES, [REGIONS[1]], 'needs the whole key space'],
+    ['region check', STORES, [{ id: 3, peers: [{ store_id: 1 }] }], 'Region 3 has no start_key'],
+  ])('refuses %s with one line', async (_, stores, regions, line) => {
+    const { code, err } = await run(stores, regions);
+    expect([code, err.trim().split('\n')]).toEqual([2, [expect.stringContaining(line)]]);
   });
 });

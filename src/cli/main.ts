@@ -74,11 +74,23 @@ async function writeTextFile(path: string, text: string): Promise<string | null>
   }
 }
 
+async function readInput(maxBytes: number): ReturnType<Io['readFile']> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
+    size += chunk.length;
+    if (size > maxBytes) return { problem: `at most ${maxBytes} bytes are read` };
+    chunks.push(chunk);
+  }
+  return { text: decodeText(Buffer.concat(chunks)) };
+}
+
 async function readTextFile(
   path: string,
   maxBytes: number,
 ): Promise<{ readonly text: string } | { readonly problem: string }> {
   try {
+    if (path === '-') return await readInput(maxBytes);
     const { size } = await stat(path);
     if (size > maxBytes) return { problem: `${size} bytes, at most ${maxBytes} are read` };
     return { text: decodeText(await readFile(path)) };

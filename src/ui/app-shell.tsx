@@ -35,6 +35,9 @@ const FidelityDialog = lazy(async () => ({
 const CompareDialog = lazy(async () => ({
   default: (await import('./views/compare-dialog.tsx')).CompareDialog,
 }));
+const InspectDialog = lazy(async () => ({
+  default: (await import('./views/inspect/inspect-dialog.tsx')).InspectDialog,
+}));
 const RulesDialog = lazy(async () => ({ default: (await import('./views/rules-dialog.tsx')).RulesDialog }));
 
 export function AppShell({ page }: { page: Page }) {
@@ -136,6 +139,7 @@ function Dialogs() {
       {dialog === 'help' && <HelpDialog />}
       {dialog === 'glossary' && <GlossaryDialog />}
       {dialog === 'fidelity' && <FidelityDialog />}
+      {dialog === 'inspect' && <InspectDialog />}
       {dialog === 'rules' && <RulesDialog />}
       {dialog === 'compare' && <CompareDialog />}
     </Suspense>

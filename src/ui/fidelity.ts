@@ -155,6 +155,12 @@ export const FIDELITY: readonly FidelityEntry[] = [
   },
   {
     kind: 'simplified',
+    what: 'Your own cluster',
+    words:
+      'Replicas, leaders, sizes and the shares of the load are those of the dump. The data itself, the rate of requests, TiFlash, changefeeds, store weights, disk space and placement rules are not. Lagging replicas catch up at once. Above a thousand Regions, neighbours are joined, and counts are those of the joined ones.',
+  },
+  {
+    kind: 'simplified',
     what: 'Stores that come and go',
     words:
       'A store leaves as with pd-ctl store delete and joins with a new id and a new address, as with tiup scale-out. Its process runs on when it is Tombstone; nothing prunes it. Unsafe recovery forces leaders by rounds of reports, as PD does, but makes no empty Region where every replica is lost, and waits where a change of peers was under way.',

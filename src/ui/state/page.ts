@@ -3,6 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { fail } from '../../base/result.ts';
 import type { Database } from '../../database/client.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { EngineDoor } from '../../worker/protocol.ts';
 import { say, speak, storeLanguage } from '../strings/index.ts';
 import type { Language } from '../strings/index.ts';
@@ -25,6 +26,7 @@ export interface Page {
   /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
   openStory(id: string): void;
+  openDocument(doc: ScenarioDoc): Promise<void>;
   /** The link to this run at this moment with this selection. */
   link(): Promise<Result<string>>;
   copyLink(): Promise<void>;

@@ -33,7 +33,7 @@ export type { FlightFamily } from '../../model/frame.ts';
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
 export type DialogId =
-  'share' | 'author' | 'stories' | 'help' | 'glossary' | 'fidelity' | 'rules' | 'compare';
+  'share' | 'author' | 'stories' | 'help' | 'glossary' | 'fidelity' | 'rules' | 'compare' | 'inspect';
 
 export interface Notice {
   readonly id: number;

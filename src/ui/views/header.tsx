@@ -22,6 +22,7 @@ import { showView } from '../state/show-view.ts';
 import { LANGUAGES, say, tell } from '../strings/index.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
+import { InspectButton } from './inspect-button.tsx';
 import { Logo } from './logo.tsx';
 
 const THEME_ICONS: Readonly<Record<ThemeChoice, LucideIcon>> = {
@@ -79,6 +80,7 @@ export function Header() {
         <ChecksPill />
         <AlertsPill />
         <Stamp />
+        <InspectButton compact />
         <button
           type="button"
           className="btn max-lg:hidden"

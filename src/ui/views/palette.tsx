@@ -196,6 +196,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('page', say.stories.title, 'G', () => store.setState({ dialog: 'stories' })),
     plain('page', say.author.title, 'E', () => store.setState({ dialog: 'author' })),
     plain('page', say.compare.open, 'V', () => store.setState({ dialog: 'compare' })),
+    plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),
     plain('page', say.rules.title, '', () => store.setState({ dialog: 'rules' })),
     plain('page', say.fidelity.open, '', () => store.setState({ dialog: 'fidelity' })),
     plain('page', say.glossary.title, 'H', () => store.setState({ dialog: 'glossary' })),

@@ -7,6 +7,7 @@ import { compare } from './compare.ts';
 import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
 import type { Strings } from './index.ts';
+import { inspect } from './inspect.ts';
 import { panels } from './panels.ts';
 import { recovery } from './recovery.ts';
 import { stories } from './stories.ts';
@@ -21,6 +22,7 @@ export const enLater = {
   ...stories,
   ...explain,
   ...acting,
+  ...inspect,
   ...compare,
   ...breaking,
   ...streams,

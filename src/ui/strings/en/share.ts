@@ -41,7 +41,7 @@ export const share = {
     notJson: (name: string, why: string) => `${name} is not a scenario document: ${why}`,
     tooLarge: (name: string) => `${name} is larger than a scenario document can be (4 MB)`,
     failed: (why: string) => `That could not be saved: ${why}`,
-    dropHere: 'Drop a scenario document to run it',
+    dropHere: 'Drop a scenario, output of pd-ctl, or a log',
     openHere: 'Open in Raftide',
   },
 } as const;

@@ -11,6 +11,7 @@ export const shell = {
     working: 'Going over the run again …',
   },
   header: {
+    inspect: 'Your cluster',
     checksHold: (count: number) => `${count} ${count === 1 ? 'check holds' : 'checks hold'}`,
     checks: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'}`,
     checksBroken: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'} violated`,

@@ -82,6 +82,10 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
     '均衡',
     'PD 的调度器（balance-leader、balance-region、hot-region、evict-slow-store）与检查器（按可用区放置副本、合并、联合状态）用真实的容差和上限，除非故事或人打开，否则关闭。没有 witness，也没有超出一个可用区标签的放置规则。',
   ],
+  'Your own cluster': [
+    '你自己的集群',
+    '副本、leader、大小和负载份额取自导出数据。数据本身、请求速率、TiFlash、changefeed、store 权重、磁盘空间和放置规则则不是。落后的副本会立即追上。超过一千个 Region 时相邻者合为一个，计数按合并后的算。',
+  ],
   'Stores that come and go': [
     'store 的加入与离开',
     'store 像 pd-ctl store delete 那样离开，像 tiup scale-out 那样以新的 id 和新的地址加入。成为 Tombstone 后进程仍在运行，没有什么会清理它。unsafe recovery 像 PD 那样按一轮轮报告强制选出 leader，但所有副本都丢失时不创建空 Region；正在变更 peer 的 Region 会等待。',

@@ -2,6 +2,7 @@ import { ChevronDown, LayoutDashboard, Link2, Maximize, Share2 } from 'lucide-re
 import { usePage, useUi } from '../../state/context.ts';
 import { say, tell } from '../../strings/index.ts';
 import { toggleFullScreen } from '../../full-screen.ts';
+import { InspectButton } from '../inspect-button.tsx';
 import { Logo } from '../logo.tsx';
 
 /** As little as a talk or a first visit needs: which story, the whole screen, everything else, and the link. */
@@ -27,6 +28,7 @@ export function StoryHeader({ title: given }: { title?: string }) {
         </button>
       </h1>
       <div className="ml-auto flex items-center gap-2">
+        <InspectButton />
         <button type="button" className="btn max-md:hidden" title="F" onClick={() => void toggleFullScreen()}>
           <Maximize size={13} aria-hidden="true" />
           {say.story.fullScreen}

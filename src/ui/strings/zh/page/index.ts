@@ -6,6 +6,7 @@ import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
+import { inspect } from './inspect.ts';
 import { map } from './map.ts';
 import { panels } from './panels.ts';
 import { recovery } from './recovery.ts';
@@ -28,6 +29,7 @@ export const zh: AllStrings = {
   ...stories,
   ...explain,
   ...acting,
+  ...inspect,
   ...share,
   ...story,
   ...compare,

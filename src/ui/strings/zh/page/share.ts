@@ -40,7 +40,7 @@ export const share: Said<typeof english> = {
     notJson: (name, why) => `${name} 不是场景文档：${why}`,
     tooLarge: (name) => `${name} 超过场景文档的上限（4 MB）`,
     failed: (why) => `无法保存：${why}`,
-    dropHere: '放下场景文档即可运行',
+    dropHere: '放下场景文档、pd-ctl 的输出或日志',
     openHere: '在 Raftide 中打开',
   },
 };

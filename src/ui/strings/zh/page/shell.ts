@@ -11,6 +11,7 @@ export const shell: Said<typeof english> = {
     working: '正在重新推演 …',
   },
   header: {
+    inspect: '你的集群',
     checksHold: (count) => `${count} 项检查成立`,
     checks: (count) => `${count} 项检查`,
     checksBroken: (count) => `${count} 项检查被违反`,

@@ -1,0 +1,81 @@
+import { AxeBuilder } from '@axe-core/playwright';
+import type { Page } from '@playwright/test';
+import { regionText, storeText } from '../src/dump/compose.ts';
+import { EXAMPLE } from '../src/dump/example.ts';
+import { changefeedText, QUESTIONS, slowTableLine } from '../src/dump/testing.ts';
+import { decodeLink } from '../src/scenario/link/codec.ts';
+import { copiedBy, expect, frameOf, open, pause, seek, test } from './helpers.ts';
+
+/** From the text that an operator has to the answer, and on to the simulation. */
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+
+async function paste(page: Page, text: string): Promise<void> {
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+  await page.getByRole('textbox').press('ControlOrMeta+v');
+}
+
+test('each of ten questions is answered from a pasted text, and a log line leads to its story', async ({
+  page,
+}) => {
+  await open(page, '');
+  await press(page, 'Your cluster');
+  for (const [question, text, answer] of QUESTIONS)
+    await test.step(question, async () => {
+      await expect(page.getByRole('region', { name: 'I see …' })).toBeVisible();
+      await paste(page, text);
+      await expect(page.getByText(answer)).toBeVisible();
+      await press(page, /^Remove Paste/);
+    });
+  await press(page, 'Try an example');
+  await paste(page, slowTableLine(600, 2));
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(1);
+  await press(page, 'A slow queue, all the way back');
+  await expect(page).toHaveURL(/#\/slow-sink-backpressure$/);
+});
+
+test('dropped files add up, a zone dies with one click, and nothing private leaves the page', async ({
+  page,
+  baseURL,
+}) => {
+  await open(page, '');
+  const sent: string[] = [];
+  page.on('request', (request) =>
+    sent.push(`${request.method()} ${request.url().replace(baseURL ?? '', '')}`),
+  );
+  await page.evaluate(
+    (texts) => {
+      const dataTransfer = new DataTransfer();
+      for (const [i, text] of texts.entries()) dataTransfer.items.add(new File([text], `${i}.txt`));
+      window.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+    },
+    [regionText(EXAMPLE), changefeedText('normal', 5), storeText(EXAMPLE)],
+  );
+  const north = page.getByRole('listitem').filter({ hasText: 'If north dies' });
+  await north.getByRole('button', { name: '1 Region' }).click();
+  await expect(north.getByRole('row').last()).toContainText('60t1103 (north), 4 (north), 2 (east)');
+  await page.getByLabel('Dollars a GB').fill('0.1');
+  await expect(page.getByText('$1,313 in 30 days')).toBeVisible();
+  expect((await new AxeBuilder({ page }).include('[role=dialog]').analyze()).violations).toEqual([]);
+
+  await north.getByRole('button', { name: 'Watch it happen' }).click();
+  await expect(page).toHaveTitle(/Imported from PD/);
+  await pause(page);
+  await seek(page, '6s');
+  expect((await frameOf(page)).regions.filter(({ leader }) => leader === 0).map(({ id }) => id)).toEqual([6]);
+  await expect(page.getByText('Region 6 here is your Region 60').first()).toBeVisible();
+  const carried = async () =>
+    JSON.stringify(
+      await decodeLink(new URL(await copiedBy(page, page.getByRole('button', { name: 'Copy link' }))).hash),
+    );
+  const hidden = await carried();
+  expect(hidden).toContain('Zone 2');
+  expect(hidden).not.toMatch(/north|t108|example|machine|payroll|hunter2/);
+
+  await press(page, 'Your cluster');
+  await page.getByLabel('Keep real zone names').check();
+  await press(page, 'Run this cluster');
+  await expect.poll(carried).toMatch(/north.*t108/);
+  expect(await carried()).not.toMatch(/example|machine|payroll|hunter2/);
+  expect(sent.filter((request) => !/^GET (assets\/[\w.-]+|favicon\.svg)$/.test(request))).toEqual([]);
+});

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { exampleText } from '../dump/example.ts';
+import { changefeedText, dumpFrom, sentencesOf } from '../dump/testing.ts';
+import { inWords } from './inspect.ts';
+import { cli } from './testing.ts';
+
+const files = { dump: exampleText(), feed: changefeedText('warning', 900), prose: 'hello' };
+const inspect = (...words: string[]) => cli(['inspect', ...words], { files });
+
+test('prints every sentence of the page, as text and as JSON, and no sink address', async () => {
+  const text = await inspect('feed', 'dump');
+  const json = await inspect('feed', 'dump', '--json');
+  expect([text.code, json.code]).toEqual([0, 0]);
+  for (const words of sentencesOf(dumpFrom(files.dump, files.feed)).map(inWords)) {
+    expect(text.out.replaceAll(/\s+/g, ' ')).toContain(words);
+    expect(json.out).toContain(words);
+  }
+  expect(JSON.parse(json.out)).toHaveProperty('sections.0.facts.0.regions', [64]);
+  expect(text.out + json.out).not.toMatch(/hunter2|ledger/);
+});
+
+test('takes a price and a zone label', async () => {
+  expect((await inspect('dump', '--json', '--price', '0.1')).out).toContain('$1,313 in 30 days');
+  expect((await inspect('dump', '--zone-label', 'Host')).out).toContain('If machine-3 dies');
+});
+
+test('a document has real names only when they are asked for', async () => {
+  expect((await inspect('dump', '--document')).out).not.toMatch(/north|t108|r700000/);
+  expect((await inspect('dump', '--document', '--keep-names')).out).toMatch(/north.*t108:r700000/s);
+});
+
+test.each([
+  [['prose'], 'prose: nothing recognised; expected'],
+  [['dump', '--price', 'low'], '--price: expected dollars'],
+  [['dump', '--zone-label', 'rack'], '(host, zone), got "rack"'],
+  [['feed', '--document'], 'feed: A simulation needs every store'],
+])('refuses %j with one line', async (words, line) => {
+  const { code, err } = await inspect(...words);
+  expect([code, err.trim().split('\n')]).toEqual([2, [expect.stringContaining(line)]]);
+});

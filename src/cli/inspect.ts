@@ -1,0 +1,104 @@
+import { fail, ok } from '../base/result.ts';
+import type { Result } from '../base/result.ts';
+import { simulationOf } from '../dump/document/index.ts';
+import { dumpOf } from '../dump/dump.ts';
+import type { Dump } from '../dump/dump.ts';
+import { SYMPTOMS } from '../dump/questions/fact.ts';
+import { findingsOf } from '../dump/questions/index.ts';
+import type { Findings } from '../dump/questions/index.ts';
+import { USD_PER_GB } from '../dump/questions/traffic.ts';
+import type { Reading } from '../dump/read/reading.ts';
+import { readText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
+import { english } from '../dump/words/index.ts';
+import type { Sentence } from '../dump/words/index.ts';
+import { put } from '../model/words/statement.ts';
+import { toSparse } from '../scenario/document/sparse.ts';
+import { libraryDoc } from '../scenario/library/index.ts';
+import type { Args, FlagSpec } from './args.ts';
+import type { Io } from './io.ts';
+import { wrap } from './table.ts';
+
+export const INSPECT_FLAGS: FlagSpec = {
+  '--json': 'switch',
+  '--zone-label': 'value',
+  '--price': 'value',
+  '--document': 'switch',
+  '--keep-names': 'switch',
+};
+
+export const inWords = (sentence: Sentence): string => put(sentence, english);
+
+/** What the files say together; `-` is standard input. */
+export async function readDump(names: readonly string[], args: Args, io: Io): Promise<Result<Dump>> {
+  const readings: Reading[] = [];
+  for (const name of names) {
+    const file = await io.readFile(name, TEXT_BYTES_MAX);
+    if ('problem' in file) return fail(`${name}: ${file.problem}`);
+    readings.push(readText(name, file.text));
+  }
+  const label = args.value('--zone-label');
+  const dump = dumpOf(readings, label);
+  if (label === null || dump.zoneLabel === label.toLowerCase()) return ok(dump);
+  return fail(
+    `--zone-label: expected a label of the stores (${dump.labels.join(', ') || 'they have none'}), got ${JSON.stringify(label)}`,
+  );
+}
+
+/** The scenario goes to stdout; what it does not carry over goes to stderr. */
+export async function printDocument(dump: Dump, keepNames: boolean, io: Io): Promise<Result<number>> {
+  const problems = dump.readings.flatMap((reading) => reading.problems);
+  const made = simulationOf(dump, { keepNames });
+  if (made.doc === null) {
+    const names = dump.readings.map(({ name }) => name).join(', ');
+    return fail(problems[0] === undefined ? `${names}: ${inWords(made.why)}` : inWords(problems[0]));
+  }
+  for (const note of [...problems, ...made.notes]) io.err(`note: ${inWords(note)}\n`);
+  await io.out(`${JSON.stringify(toSparse(made.doc), null, 2)}\n`);
+  return ok(0);
+}
+
+/** The facts in what a real cluster says of itself. A broken cluster is no failure of the command. */
+export async function inspectCommand(args: Args, io: Io): Promise<Result<number>> {
+  const price = args.value('--price') ?? String(USD_PER_GB);
+  if (!/^\d{0,6}\.?\d{1,6}$/.test(price))
+    return fail(`--price: expected dollars a GB, such as 0.02, got ${JSON.stringify(price)}`);
+  if (args.has('--keep-names') && !args.has('--document')) return fail('--keep-names: needs --document');
+  const dump = await readDump(args.positional, args, io);
+  if (!dump.ok) return dump;
+  if (args.has('--document')) return printDocument(dump.value, args.has('--keep-names'), io);
+  const report = worded(findingsOf(dump.value, Number(price)));
+  if (report.sections.length === 0) return fail(report.problems.join(' '));
+  await io.out(`${args.has('--json') ? JSON.stringify(report) : asText(report)}\n`);
+  return ok(0);
+}
+
+function worded({ summary, problems, sections }: Findings) {
+  return {
+    summary: summary.map(inWords).join(', '),
+    problems: problems.map(inWords),
+    sections: sections.map(({ topic, facts }) => ({
+      topic,
+      title: inWords([`topic.${topic}`]),
+      facts: facts.map(({ more, symptom, ...rest }) => ({
+        ...rest,
+        words: inWords(rest.says),
+        more: more.map(inWords),
+        stories: symptom === undefined ? [] : SYMPTOMS[symptom].filter((id) => libraryDoc(id) !== null),
+      })),
+    })),
+  };
+}
+
+function asText({ summary, problems, sections }: ReturnType<typeof worded>): string {
+  const blocks = sections.map(({ title, facts }) => [
+    title,
+    ...facts.map(({ state, words, more, stories }) => {
+      const said = [words, ...more, ...(stories.length > 0 ? [`Stories: ${stories.join(', ')}.`] : [])];
+      return `  ${state.padEnd(9)}${wrap(said.join(' '), 100, 11)}`;
+    }),
+  ]);
+  return [[summary, ...problems], ...blocks]
+    .map((lines) => lines.filter(Boolean).join('\n'))
+    .filter(Boolean)
+    .join('\n\n');
+}

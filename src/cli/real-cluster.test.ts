@@ -1,0 +1,151 @@
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { answerText, randomSketch, regionText, storeText } from '../dump/compose.ts';
+import { UNTOUCHED_US } from '../dump/document/config.ts';
+import { simulationOf } from '../dump/document/index.ts';
+import { hasMajority } from '../dump/dump.ts';
+import type { Dump } from '../dump/dump.ts';
+import { exampleText } from '../dump/example.ts';
+import { holding } from '../dump/questions/fact.ts';
+import type { Outage } from '../dump/questions/fact.ts';
+import { loss } from '../dump/questions/loss.ts';
+import { mergeVerdicts } from '../dump/questions/merge-checker.ts';
+import { add, ascending, idsOf, sum } from '../dump/lists.ts';
+import { dumpFrom } from '../dump/testing.ts';
+import { engineOf } from '../engine/testing.ts';
+import { MIB } from '../model/settings/setting.ts';
+import { US_PER_S } from '../model/time.ts';
+
+/** The facts of a dump and its simulation share no code that decides. Here they have to agree. */
+
+function troubled(seed: number): string {
+  const sketch = randomSketch(40, seed);
+  const states = seed % 2 === 0 ? { 13: 'Down' } : { 16: 'Offline' };
+  const stores = sketch.stores.map((store) => ({
+    ...store,
+    state: (states as Record<number, string>)[store.id] ?? 'Up',
+  }));
+  const regions = sketch.regions.map((region, i) => ({
+    ...region,
+    ...[
+      { leader: 0 },
+      { pending: region.voters.slice(2) },
+      { voters: [11, 14], leader: 11 },
+      { mib: 700 },
+      { mib: 3 },
+      { mib: 800 },
+      { mib: 190 },
+      { mib: 9 },
+      { mib: 191 },
+      { voters: [11, 16, 17], leader: 11 },
+      { voters: [11, 14, 17], leader: 11, mib: 1 },
+      { voters: [11, 16, 17], leader: 11 },
+    ][i % 19],
+  }));
+  return (
+    storeText({ stores, regions }) +
+    regionText({ regions }) +
+    answerText('config show', { schedule: { 'enable-cross-table-merge': seed < 3 } })
+  );
+}
+
+const CLUSTERS: [string, Dump][] = [
+  ['the example', dumpFrom(exampleText())],
+  ['a cluster with a store down', dumpFrom(troubled(2))],
+];
+const listed = process.env['OPERATOR_SAMPLES'];
+if (listed !== undefined)
+  for (const file of Object.keys(JSON.parse(readFileSync(listed, 'utf8')) as object)) {
+    const dump = dumpFrom(readFileSync(resolve(dirname(listed), file), 'utf8'));
+    if (dump.whole.has('region')) CLUSTERS.push([file, dump]);
+  }
+
+const started = (dump: Dump, outage?: Outage) =>
+  engineOf(must(simulationOf(dump, { outage }).doc, 'a scenario'), false);
+
+test('the simulated PD gives each Region the reason of the facts', () => {
+  const seen = new Set<string | null>();
+  const healthy = randomSketch(80, 7);
+  // Lagging replicas recover within moments. A healthy cluster is asked later, when PD knows it from heartbeats alone.
+  const moments = [
+    ...CLUSTERS.map(([, dump]) => [dump, 1] as const),
+    ...[1, 4].map((seed) => [dumpFrom(troubled(seed)), 1] as const),
+    [dumpFrom(storeText(healthy), regionText(healthy)), UNTOUCHED_US] as const,
+  ];
+  for (const [dump, at] of moments) {
+    const engine = started(dump);
+    engine.advance(at);
+    for (const [i, { why, ofNeighbour, region }] of mergeVerdicts(dump).entries()) {
+      const { facts } = must(engine.inspect(`region:${i + 1}`), 'the Region');
+      const said = JSON.stringify(facts.find(({ name }) => name === 'merge-checker')?.says ?? []);
+      expect(said.match(/(?<=rest\.)[\w-]+/g) ?? [null], `Region ${region.id} at ${at}`).toEqual(
+        ofNeighbour ? ['neighbour', why] : [why],
+      );
+      seen.add(why);
+    }
+  }
+  expect(seen).toEqual(
+    new Set([
+      null,
+      'no-leader',
+      'too-large',
+      'unhealthy',
+      'replicas',
+      'other-table',
+      'offline-peer',
+      'target-too-large',
+      'split-again',
+    ]),
+  );
+});
+
+test.each(CLUSTERS)('in %s, each outage stops the Regions that the facts name', (_, dump) => {
+  const outages = holding(loss(dump)).filter(({ outage }) => outage !== undefined);
+  expect(outages).toHaveLength(4);
+  for (const { outage, regions } of outages) {
+    const engine = started(dump, outage);
+    engine.advance(6 * US_PER_S);
+    const unled = engine.frame().regions.filter(({ leader }) => leader === 0);
+    const already = idsOf(dump.regions.filter((region) => !hasMajority(region, dump)));
+    expect(ascending(unled.map(({ id }) => dump.regions[id - 1]?.id ?? 0))).toEqual(
+      ascending([...regions, ...already]),
+    );
+    expect([engine.refusals, engine.report().ok]).toEqual([[], true]);
+  }
+});
+
+test('replicas, leaders and sizes start as in the dump; then PD does what the facts expect', () => {
+  const dump = dumpFrom(exampleText(), '{"store-id-ranges": {"2": []}}');
+  const engine = engineOf(must(simulationOf(dump).doc, 'a scenario'));
+  const rows = () =>
+    engine
+      .frame()
+      .regions.map((row) => [ascending(row.stores), row.leader, Math.floor(row.bytes / MIB)] as const);
+  engine.advance(UNTOUCHED_US);
+  expect(rows()).toEqual(dump.regions.map(({ voters, leader, mib }) => [ascending(voters), leader, mib]));
+  engine.advance(8 * US_PER_S);
+  const later = rows();
+  expect(later.filter(([stores, leader]) => stores.includes(6) || leader === 2)).toEqual([]);
+  expect(later.map(([, , mib]) => mib)).toEqual([30, 1, 1, 102, 96, 1, 96]);
+  engine.seek(US_PER_S / 2);
+  engine.seek(8 * US_PER_S);
+  expect(rows()).toEqual(later);
+});
+
+test('load falls on the Regions as their flow does', () => {
+  const dump = dumpFrom(exampleText());
+  const engine = started(dump);
+  const counts = new Map<string, number>();
+  engine.onRecord = ({ event }) => {
+    if (event.kind === 'client.invoked')
+      add(counts, `${event.op} ${engine.doc.cluster.splitKeys.filter((key) => key <= event.key).length}`, 1);
+  };
+  engine.advance(6 * US_PER_S);
+  const all = sum([...counts.values()], Number);
+  for (const [i, { written, read }] of dump.regions.entries()) {
+    expect((counts.get(`put ${i}`) ?? 0) / all).toBeCloseTo(written / 200e6, 1);
+    expect((counts.get(`get ${i}`) ?? 0) / all).toBeCloseTo(read / 200e6, 1);
+  }
+});

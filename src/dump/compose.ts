@@ -1,0 +1,105 @@
+import { Rng } from '../base/rng.ts';
+import { sum } from './lists.ts';
+import type { Region } from './read/reading.ts';
+
+/** Writes invented clusters as pd-ctl prints them: for the example on the page, the benchmark and tests. */
+
+export interface StoreSketch {
+  readonly id: number;
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly state?: string;
+  /** In place of what is counted from the Regions. */
+  readonly status?: object;
+}
+
+export type RegionSketch = Pick<Region, 'id' | 'voters'> & Partial<Region>;
+
+export interface Sketch {
+  readonly stores: readonly StoreSketch[];
+  /** In key order; each ends where the next begins, unless it says otherwise. */
+  readonly regions: readonly RegionSketch[];
+}
+
+/** The memcomparable form of a key in hexadecimal. */
+export function encoded(hex: string): string {
+  return hex.length >= 16
+    ? `${hex.slice(0, 16)}ff${encoded(hex.slice(16))}`
+    : hex.padEnd(16, '0') + (0xf7 + hex.length / 2).toString(16);
+}
+
+/** Where a table of TiDB begins, or a row of it. */
+export function rowKey(table: number, row = 0): string {
+  const signed = (value: number): string => `8${value.toString(16).padStart(15, '0')}`;
+  return encoded(`74${signed(table)}${row === 0 ? '' : `5f72${signed(row)}`}`);
+}
+
+export const answerText = (command: string, value: unknown): string =>
+  `» ${command}\n${JSON.stringify(value, null, 2)}\n`;
+
+export function storeText({ stores, regions }: Sketch): string {
+  const list = stores.map(({ id, labels = {}, state = 'Up', status }) => {
+    const held = regions.filter(({ voters }) => voters.includes(id));
+    const led = held.filter(({ voters, leader = voters[0] }) => leader === id);
+    return {
+      store: {
+        id,
+        address: `tikv-${id}.db.example:20160`,
+        labels: Object.entries(labels).map(([key, value]) => ({ key, value })),
+        version: '7.5.2',
+        state_name: state,
+      },
+      status: {
+        ...{ capacity: '2TiB', available: '1.4TiB', last_heartbeat_ts: '2025-03-04T10:00:00Z' },
+        ...{ leader_count: led.length, leader_size: sum(led, ({ mib = 96 }) => mib) },
+        ...{ region_count: held.length, region_size: sum(held, ({ mib = 96 }) => mib) },
+        ...status,
+      },
+    };
+  });
+  return answerText('store', { count: list.length, stores: list });
+}
+
+export function regionText({ regions }: Pick<Sketch, 'regions'>, command = 'region'): string {
+  const list = regions.map(({ id, voters, learners = [], leader = voters[0], mib = 96, ...rest }, i) => {
+    const peer = (store: number) => ({
+      id: id * 1_000 + store,
+      store_id: store,
+      role_name: learners.includes(store) ? 'Learner' : 'Voter',
+    });
+    return {
+      id,
+      start_key: (rest.start ?? '').toUpperCase(),
+      end_key: (rest.end ?? regions[i + 1]?.start ?? '').toUpperCase(),
+      epoch: { conf_ver: 5, version: rest.version ?? 9 },
+      peers: [...voters, ...learners].map(peer),
+      leader: leader ? peer(leader) : { role_name: 'Voter' },
+      pending_peers: rest.pending?.map(peer),
+      down_peers: rest.down?.map((store) => ({ down_seconds: 700, peer: peer(store) })),
+      ...{ written_bytes: rest.written ?? 0, read_bytes: rest.read ?? 0 },
+      ...{ approximate_size: mib, approximate_keys: rest.keys ?? (mib - 1) * 5_000 },
+    };
+  });
+  return answerText(command, { count: list.length, regions: list });
+}
+
+/** Nine stores in three zones, with skewed leaders and load. One Region in fifty has two voters in one zone. */
+export function randomSketch(count: number, seed: number): Sketch {
+  const rng = Rng.fromSeed(seed);
+  const skewed = (): number => Math.min(rng.below(3), rng.below(4));
+  const stores = Array.from({ length: 9 }, (_, i) => ({
+    id: i + 11,
+    labels: { zone: `site-${Math.floor(i / 3)}` },
+  }));
+  const regions = Array.from({ length: count }, (_, i): RegionSketch => {
+    const voters = rng.chance(1, 50)
+      ? [14, 15, 17 + skewed()]
+      : [11, 14, 17].map((first) => first + skewed());
+    const flow = (): number => rng.below(rng.chance(1, 200) ? 5_000_000 : 50_000);
+    return {
+      ...{ id: 100 + i, voters, leader: voters[skewed()] ?? 0, written: flow(), read: flow() },
+      start: i === 0 ? '' : rowKey(100 + Math.floor(i / 4), (i % 4) * 250_000),
+      mib: rng.chance(1, 4) ? 1 : rng.between(2, 140),
+    };
+  });
+  return { stores, regions };
+}

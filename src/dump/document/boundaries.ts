@@ -1,0 +1,81 @@
+import { isRecordKey } from '../../model/record-key.ts';
+import { decoded, printable, tableKey, tableOf } from '../keys.ts';
+
+/**
+ * Region boundaries as keys of a document: printable, short, in the same order, and in the same tables (`tableOfBoundary`). Behind
+ * each there is room for the keys of the load, which add `!` and a number.
+ */
+
+const CHARS_MAX = 100;
+/** TiDB numbers some system tables down from 2^48: they must not widen the ids of all others. */
+const SYSTEM_TABLES = 100_000_000_000_000;
+
+const padded = (value: number, most: number): string => String(value).padStart(String(most).length, '0');
+
+/** Only the rank of each key and of its table is left. */
+export function numberedKeys(keys: readonly string[]): string[] {
+  let tables = 0;
+  return keys.map((key, i) => {
+    const table = tableOf(key);
+    const rank = padded(i + 1, keys.length);
+    if (table !== '' && table !== tableOf(keys[i - 1] ?? '')) return `t${padded(++tables, keys.length)}`;
+    return tables === 0 ? `k${rank}` : `t${padded(tables, keys.length)}${table === '' ? '~' : ':'}${rank}`;
+  });
+}
+
+/** The most readable spelling that keeps the order; null when none does. */
+export function spelledKeys(keys: readonly string[]): string[] | null {
+  const userKeys = withoutCommonKeyspace(keys.map(decoded));
+  const hasTables = keys.some((key) => tableOf(key) !== '');
+  const spellings = [
+    spelled(userKeys, true),
+    spelled(userKeys, false),
+    ...(hasTables ? [] : [userKeys, keys]),
+  ];
+  return (
+    spellings
+      .map((names) =>
+        names.map((name, i) =>
+          name.length > CHARS_MAX ? `${name.slice(0, CHARS_MAX)}~${padded(i, keys.length)}` : name,
+        ),
+      )
+      .find((names) => names.every((name, i) => !isRecordKey(name) && name >= `${names[i - 1] ?? ''}"`)) ??
+    null
+  );
+}
+
+/** API V2 puts `r` or `x` and three bytes before a key. Three letters there are a word, such as `report`. */
+function keyspaceOf(userKey: string): string {
+  return /^7[28].{6}/.test(userKey) && printable(userKey.slice(2, 8)) === null ? userKey.slice(0, 8) : '';
+}
+
+function withoutCommonKeyspace(userKeys: string[]): string[] {
+  const prefix = keyspaceOf(userKeys[0] ?? '');
+  return userKeys.every((key) => key.startsWith(prefix) && key !== prefix)
+    ? userKeys.map((key) => key.slice(prefix.length))
+    : userKeys;
+}
+
+function spelled(userKeys: readonly string[], decimalRows: boolean): string[] {
+  const inTables = userKeys.flatMap((key) => tableKey(key) ?? []);
+  const lastTable = Math.max(0, ...inTables.map(({ table }) => (table < SYSTEM_TABLES ? table : 0)));
+  const lastRow = Math.max(0, ...inTables.map(({ row }) => row ?? 0));
+  const letters = (hex: string): string =>
+    printable(hex) ?? [printable(hex.slice(0, 2)) ?? '', hex].filter(Boolean).join(':');
+  return userKeys.map((key) => {
+    const prefix = keyspaceOf(key);
+    const parts = [printable(prefix.slice(0, 2)), prefix.slice(2)];
+    const found = tableKey(key);
+    if (found === null) parts.push(letters(key.slice(prefix.length)));
+    else {
+      const { table, row, rest } = found;
+      parts.push(table < SYSTEM_TABLES ? `t${padded(table, lastTable)}` : `t~${table}`);
+      if (!decimalRows) parts.push(rest);
+      else
+        parts.push(
+          row === null ? rest.replace(/^5f72/, 'r').replace(/^5f69/, 'i') : `r${padded(row, lastRow)}`,
+        );
+    }
+    return parts.filter(Boolean).join(':');
+  });
+}

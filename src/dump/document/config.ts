@@ -1,0 +1,59 @@
+import { MIB } from '../../model/settings/setting.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import { runs } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { holding } from '../questions/fact.ts';
+
+const SCHEDULERS = {
+  'balance-leader': 'balance-leader-scheduler',
+  'balance-region': 'balance-region-scheduler',
+  'hot-region': 'balance-hot-region-scheduler',
+};
+/** From here on idle Regions hibernate, as real ones do: their heartbeats would be most of the work. */
+const HIBERNATE_FROM = 200;
+
+/** PD's first round comes after this. Until then the cluster is the one of the dump. */
+export const UNTOUCHED_US = US_PER_S;
+
+/** The settings of the dump, with the fast clocks of stories. Joined Regions have sizes and counts that PD must not act on. */
+export function configOf(dump: Dump, isReduced: boolean) {
+  const { settings } = dump;
+  const { pd, store, raft } = WATCHABLE_CONFIG;
+  // Without sizes every Region would look empty.
+  const hasSizes = dump.regions.some(({ mib }) => mib > 0);
+  const limit = (value: number): number => Math.min(Math.floor(value), 1_000_000);
+  return {
+    ...WATCHABLE_CONFIG,
+    raft: { ...raft, hibernate: dump.regions.length >= HIBERNATE_FROM },
+    store: { ...store, regionSplitBytes: isReduced ? 0 : settings.splitMib * MIB },
+    pd: {
+      ...pd,
+      schedulers: holding([
+        ...Object.entries(SCHEDULERS).map(([ours, real]) => !isReduced && runs(real, dump) && ours),
+        dump.schedulers.includes('evict-slow-store-scheduler') && 'evict-slow-store',
+        'rule-checker',
+        !isReduced && settings.mergeMib > 0 && hasSizes && 'merge-checker',
+        'joint-state-checker',
+      ]),
+      patrolUs: UNTOUCHED_US,
+      // The real PD has been running for long.
+      splitMergeIntervalUs: 0,
+      maxStoreDownUs: Math.min(
+        LIMITS.untilUs,
+        Math.max(US_PER_S, Math.round(settings.storeDownMs * US_PER_MS)),
+      ),
+      maxReplicas: settings.maxReplicas,
+      maxMergeRegionBytes: settings.mergeMib * MIB,
+      maxMergeRegionKeys: settings.mergeKeys,
+      crossTableMerge: settings.crossTableMerge,
+      tolerantSizeRatio: Math.ceil(settings.tolerantSizeRatio),
+      leaderScheduleLimit: limit(settings.leaderLimit),
+      regionScheduleLimit: limit(settings.regionLimit),
+      replicaScheduleLimit: limit(settings.replicaLimit),
+      mergeScheduleLimit: limit(settings.mergeLimit),
+      hotRegionScheduleLimit: limit(settings.hotLimit),
+    },
+  };
+}

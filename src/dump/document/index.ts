@@ -1,0 +1,180 @@
+import { US_PER_S } from '../../model/time.ts';
+import type { RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import { parseScenario } from '../../scenario/document/parse.ts';
+import { hasMajority, isDead, isTiflash, replicasOf, silentOf, zoneOf } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { holding } from '../questions/fact.ts';
+import type { Maybe, Outage } from '../questions/fact.ts';
+import { ascending, idsOf, sum } from '../lists.ts';
+import type { Sentence } from '../words/index.ts';
+import { beatsOf } from './beats.ts';
+import { numberedKeys, spelledKeys } from './boundaries.ts';
+import { configOf, UNTOUCHED_US } from './config.ts';
+import { reduce } from './reduce.ts';
+import type { Group } from './reduce.ts';
+
+export interface Wishes {
+  /** Names of zones and keys stay. Addresses and changefeeds never enter a document. */
+  readonly keepNames?: boolean;
+  readonly outage?: Outage | undefined;
+}
+
+/** A scenario and where it differs from the real cluster, or why there is none. */
+export type Simulation =
+  | { readonly doc: ScenarioDoc; readonly notes: readonly Sentence[] }
+  | { readonly doc: null; readonly why: Sentence };
+
+const PD_MEMBERS_MAX = 5;
+const UNTIL_US = 30 * US_PER_S;
+/** The sum of the weights of the load. */
+const WEIGHTS = 100_000;
+
+/** The cluster of a dump as a scenario: replicas and leaders stand where they are. */
+export function simulationOf(dump: Dump, { keepNames = false, outage }: Wishes = {}): Simulation {
+  const voting = ascending(dump.regions.flatMap(({ voters }) => voters));
+  const stores = ascending([...idsOf(dump.tikv), ...voting]);
+  const why = whyNoSimulation(dump, voting, stores);
+  if (why !== null) return { doc: null, why };
+
+  const { groups, alone, each } = reduce(dump, LIMITS.regions);
+  const starts = groups.slice(1).map(({ members }) => members[0].start ?? '');
+  const spelled = keepNames ? spelledKeys(starts) : null;
+  const splitKeys = spelled ?? numberedKeys(starts);
+  const zones = dump.zones.size > LIMITS.azs ? [''] : [...dump.zones.keys()];
+  const nameOf = (zone: string): string =>
+    zone === '' ? 'no zone label' : keepNames ? zone : `Zone ${zones.indexOf(zone) + 1}`;
+  const azOf = (zone: string): string => `az-${Math.max(0, zones.indexOf(zone)) + 1}`;
+  // Clients and PD's first member stand where they can watch the outage.
+  const homes = zones.toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone)).map(azOf);
+  const members = Math.min(PD_MEMBERS_MAX, homes.length + 1 - (homes.length % 2));
+  const here = (ids: readonly number[]): number[] => ids.map((id) => stores.indexOf(id) + 1).filter(Boolean);
+  const kills = (at: number, ids: readonly number[]) =>
+    here(ids).map((id) => ({ at, do: 'kill', process: `store-${id}` }));
+  const dead = stores.filter((id) => isDead(id, dump));
+  const leaving = idsOf(dump.tikv.filter(({ state }) => state === 'Offline'));
+
+  const parsed = parseScenario({
+    v: 1,
+    id: 'imported',
+    title: 'Imported from PD',
+    shows: `${dump.tikv.length} stores and ${dump.regions.length} Regions as PD reported them.`,
+    cluster: {
+      azs: zones.map((zone) => ({ id: azOf(zone), name: nameOf(zone) })),
+      stores: stores.map((id) => ({
+        az: azOf(zoneOf(id, dump)),
+        realId: id,
+        ...(leaving.includes(id) ? { offline: true } : {}),
+      })),
+      splitKeys,
+      regions: groups.map((group) => regionOf(group, here, dump)),
+      replicas: Math.min(dump.settings.maxReplicas, stores.length),
+      pd: {
+        az: homes[0],
+        otherAzs: Array.from({ length: members - 1 }, (_, i) => homes[(i + 1) % homes.length]),
+      },
+      etcd: null,
+      clientAz: homes[0],
+    },
+    config: configOf(dump, each > 1),
+    workload: [
+      {
+        kind: 'ranges',
+        id: 'load',
+        ranges: rangesOf(groups, splitKeys, dump),
+        endAtUs: UNTIL_US - 5 * US_PER_S,
+      },
+    ],
+    commands: [
+      ...kills(0, dead),
+      ...here(dump.evicted).map((store) => ({ at: 0.9 * UNTOUCHED_US, do: 'evictLeader', store })),
+      ...(outage?.zone !== undefined && zones.length > 1
+        ? [{ at: UNTOUCHED_US, do: 'killAz', az: azOf(outage.zone) }]
+        : kills(UNTOUCHED_US, outage?.stores.filter((id) => !dead.includes(id)) ?? [])),
+    ],
+    beats: beatsOf(dump, groups, each, outage),
+    untilUs: UNTIL_US,
+    rate: 0.25,
+  });
+  if (!parsed.ok) return { doc: null, why: ['run.invalid', parsed.error] };
+  const named = zones.filter((zone) => zone !== '' && !keepNames);
+  const notes = holding<Sentence>([
+    each > 1 && ['run.reduced', dump.regions.length, groups.length, alone, each],
+    ['run.renumbered', stores.flatMap((id, i) => (id === i + 1 ? [] : `${id} → ${i + 1}`)).join(', ')],
+    named.length > 0 && ['run.renamed', named.map((zone) => `${zone} → ${nameOf(zone)}`).join(', ')],
+    spelled === null && ['run.keys-replaced'],
+    dead.length > 0 && ['run.dead', dead],
+    leaving.length > 0 && ['run.offline', leaving],
+    ...departures(dump, stores),
+  ]);
+  return { doc: parsed.value, notes };
+}
+
+function whyNoSimulation(dump: Dump, voting: readonly number[], stores: readonly number[]): Sentence | null {
+  if (dump.tikv.length === 0 || (!dump.whole.has('store') && voting.some((id) => !dump.stores.has(id))))
+    return ['run.needs-stores'];
+  const keyless = dump.regions.find(({ start }) => start === null);
+  if (keyless !== undefined) return ['run.needs-keys', keyless.id];
+  if (!dump.whole.has('region')) return ['run.needs-regions'];
+  if (!voting.some((id) => dump.stores.has(id))) return ['run.other-cluster'];
+  return stores.length > LIMITS.stores ? ['run.too-many-stores', stores.length, LIMITS.stores] : null;
+}
+
+/** `here` gives the simulated stores for real ones. */
+function regionOf(
+  { members, like }: Group,
+  here: (ids: readonly number[]) => number[],
+  dump: Dump,
+): RegionSpec {
+  const learners = here(like.learners);
+  const pending = here(
+    replicasOf(like).filter((id) => like.pending.includes(id) || silentOf(like, dump).includes(id)),
+  );
+  return {
+    voters: here(like.voters),
+    ...(learners.length > 0 ? { learners } : {}),
+    ...(pending.length > 0 ? { pending } : {}),
+    leader: here(like.voters.filter((id) => id === like.leader))[0] ?? 0,
+    mib: Math.min(
+      LIMITS.regionMib,
+      sum(members, ({ mib }) => mib),
+    ),
+    keys: sum(members, ({ keys }) => keys),
+    realId: members[0].id,
+    ...(members.length > 1 ? { standsFor: members.length } : {}),
+  };
+}
+
+function rangesOf(groups: readonly Group[], splitKeys: readonly string[], dump: Dump) {
+  const flow = sum(dump.regions, ({ written, read }) => written + read);
+  return groups
+    .map(({ members }, i) => {
+      const weight = (of: 'written' | 'read'): number =>
+        flow === 0 ? members.length : Math.round((WEIGHTS * sum(members, (each) => each[of])) / flow);
+      return { from: splitKeys[i - 1] ?? '', puts: weight('written'), gets: weight('read') };
+    })
+    .filter(({ puts, gets }) => puts + gets > 0);
+}
+
+/** What a simulation leaves out or has to assume. */
+function departures(dump: Dump, stores: readonly number[]): Maybe<Sentence> {
+  const leftOut = [...dump.stores.values()].filter(({ id }) => !stores.includes(id));
+  const tiflash = leftOut.filter(isTiflash).length;
+  const removed = stores.filter((id) => !idsOf(dump.tikv).includes(id));
+  const recovering = dump.regions.filter(
+    (region) =>
+      hasMajority({ ...region, down: [], outgoing: [] }, dump) &&
+      (region.leader === 0 ||
+        region.outgoing.length > 0 ||
+        [...region.down, ...region.pending].some((id) => !isDead(id, dump))),
+  );
+  return [
+    dump.zoneLabel === null && ['missing.zones', dump.labels.join(', ')],
+    dump.zones.size > LIMITS.azs && ['run.one-zone', dump.zones.size, LIMITS.azs],
+    leftOut.length > 0 && ['run.left-out', tiflash, leftOut.length - tiflash],
+    removed.length > 0 && ['run.removed', removed],
+    recovering.length > 0 && ['run.recovers', idsOf(recovering)],
+    dump.regions.every(({ written, read }) => written + read === 0) && ['run.even-load'],
+    ['run.assumed'],
+  ];
+}

@@ -1,0 +1,79 @@
+import { hasMajority, zoneOf } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { add, highest, sum } from '../lists.ts';
+import type { Region } from '../read/reading.ts';
+
+/** Neighbours that one simulated Region stands for. */
+export interface Group {
+  readonly members: readonly [Region, ...Region[]];
+  /** The member whose replicas and leader it takes. */
+  readonly like: Region;
+}
+
+const flowOf = ({ written, read }: Region): number => written + read;
+
+/** At most `limit` groups, in key order. `alone` were kept apart on purpose; the others have up to `each` members. */
+export function reduce(dump: Dump, limit: number): { groups: Group[]; alone: number; each: number } {
+  const { regions } = dump;
+  if (regions.length <= limit)
+    return { groups: regions.map((like) => ({ members: [like], like })), alone: regions.length, each: 1 };
+  const alone = standingOut(dump, limit);
+  // Each Region that stays alone may also cut one group in two.
+  const each = Math.ceil((regions.length - alone.size) / (limit - 2 * alone.size));
+  const runs: [Region, ...Region[]][] = [];
+  for (const region of regions) {
+    const last = runs.at(-1);
+    if (last === undefined || last.length === each || alone.has(region) || alone.has(last[0]))
+      runs.push([region]);
+    else last.push(region);
+  }
+  return { groups: arranged(runs, regions), alone: alone.size, each };
+}
+
+/** Regions that stand still, that one zone would stop, or that have more flow than a whole group: a twentieth of `limit` of each. */
+function standingOut(dump: Dump, limit: number): Set<Region> {
+  const { regions } = dump;
+  const groupFlow = sum(regions, flowOf) / limit;
+  const needsZoneOf = (region: Region, voter: number): boolean =>
+    !hasMajority(region, dump, (store) => zoneOf(store, dump) === zoneOf(voter, dump));
+  const kinds = [
+    regions.filter((region) => region.leader === 0 || !hasMajority(region, dump)),
+    regions.filter(
+      (region) => dump.zones.size > 1 && region.voters.some((voter) => needsZoneOf(region, voter)),
+    ),
+    regions.filter((region) => flowOf(region) > groupFlow).sort((a, b) => flowOf(b) - flowOf(a)),
+  ];
+  return new Set(kinds.flatMap((kind) => kind.slice(0, Math.floor(limit / 20))));
+}
+
+/** Error diffusion: each group takes after the member that best pays what stores are owed so far, so rounding does not add up. */
+function arranged(runs: readonly Group['members'][], all: readonly Region[]): Group[] {
+  const meanWritten = sum(all, ({ written }) => written) / all.length || 1;
+  const meanRead = sum(all, ({ read }) => read) / all.length || 1;
+  /** What stores get when a Region's arrangement stands for so many Regions, with so much flow. */
+  const shares = ({ leader, voters }: Region, count: number, written: number, read: number) => {
+    const list: [string, number][] = [
+      [`leads ${leader}`, count],
+      [`writes ${leader}`, written / meanWritten],
+      [`reads ${leader}`, read / meanRead],
+    ];
+    for (const a of voters) for (const b of voters) if (a <= b) list.push([`${a} ${b}`, count]);
+    return list;
+  };
+  const owed = new Map<string, number>();
+  return runs.map((members) => {
+    for (const member of members)
+      for (const [what, share] of shares(member, 1, member.written, member.read)) add(owed, what, share);
+    const totals = [
+      members.length,
+      sum(members, ({ written }) => written),
+      sum(members, ({ read }) => read),
+    ] as const;
+    // By how much the squares of all debts fall.
+    const gain = (member: Region): number =>
+      sum(shares(member, ...totals), ([what, share]) => share * (2 * (owed.get(what) ?? 0) - share));
+    const like = highest(members, gain) ?? members[0];
+    for (const [what, share] of shares(like, ...totals)) add(owed, what, -share);
+    return { members, like };
+  });
+}

@@ -1,0 +1,193 @@
+import { ascending, bestOfEach, commonest, compareText, groupBy, highest, unique } from './lists.ts';
+import type { LogKind, LogLine, Reading, Region, Store } from './read/reading.ts';
+import { settingsOf } from './settings.ts';
+import { MINUTE } from './time.ts';
+
+/** What several texts say together. */
+export type Dump = ReturnType<typeof dumpOf>;
+
+/** Labels that usually name a place, the widest first. */
+const ZONE_LABELS = [
+  'zone',
+  'az',
+  'topology.kubernetes.io/zone',
+  'failure-domain.beta.kubernetes.io/zone',
+  'dc',
+  'region',
+];
+const LOCAL_LABELS = ['rack', 'host', 'kubernetes.io/hostname'];
+
+/** Adds readings up. Of two reports of one thing the newer counts; where neither tells its age, the later one. */
+export function dumpOf(readings: readonly Reading[], chosenLabel: string | null = null) {
+  const all = <T>(of: (reading: Reading) => Iterable<T>): T[] => readings.flatMap((each) => [...of(each)]);
+  const reports = all((each) => each.stores);
+  const stores = bestOfEach(
+    reports,
+    ({ id }) => id,
+    ({ heartbeatMs }) => heartbeatMs ?? 0,
+  ).sort((a, b) => a.id - b.id);
+  const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
+  const regions = newestRegions(all((each) => each.regions));
+  const holes = holesIn(regions);
+  const whole = new Set(all((each) => each.whole));
+  // Ranges that join from the first key to the last are all there are, whatever the command was.
+  if (regions.length > 0 && holes.length === 0) whole.add('region');
+  const config = new Map(all((each) => each.config));
+  const versions = [
+    commonest(tikv.map((store) => store.version)),
+    config.get('cluster-version'),
+    ...readings.map((each) => each.version),
+  ];
+  const version = (versions.find((each) => /\d\.\d/.test(each ?? '')) ?? '').replace(/^v/, '');
+  const voters = whole.has('region') ? commonest(regions.map((region) => region.voters.length)) : undefined;
+  const settings = settingsOf(config, version, voters ?? 3);
+  const labels = unique(tikv.flatMap((store) => [...store.labels.keys()])).sort();
+  const places = [...settings.locationLabels, ...ZONE_LABELS, ...LOCAL_LABELS].filter((label) =>
+    labels.includes(label),
+  );
+  const zoneLabel =
+    labels.find((label) => label === chosenLabel?.toLowerCase()) ??
+    places.find((label) => zonesBy(label, tikv).size > 1) ??
+    places[0] ??
+    null;
+  const times = [...stores.map((store) => store.heartbeatMs), ...readings.map((each) => each.loggedMs)];
+  const schedulers =
+    readings.findLast((each) => each.whole.has('scheduler'))?.schedulers ?? all((each) => each.schedulers);
+  return {
+    ...{ readings, whole, version, config, settings, labels, zoneLabel, schedulers },
+    kinds: new Set(all((each) => each.kinds)),
+    /** The newest heartbeat or log line: the "now" of all facts. */
+    nowMs: highest(times, (ms) => ms ?? 0) ?? null,
+    stores: new Map(stores.map((store) => [store.id, store])),
+    /** Every report of a store: two of them give a rate. */
+    reports,
+    /** The stores that can hold voters. */
+    tikv,
+    /** By name; '' has the stores without the label. */
+    zones: zonesBy(zoneLabel ?? '', tikv),
+    /** In key order. */
+    regions,
+    holes,
+    checks: all((each) => each.checks),
+    paused: all((each) => each.paused),
+    evicted: ascending(all((each) => each.evicted)),
+    granted: ascending(all((each) => each.granted)),
+    operators: all((each) => each.operators),
+    safePoints: bestOfEach(
+      all((each) => each.safePoints),
+      ({ service }) => service,
+      ({ atMs }) => atMs,
+    ),
+    gcSafePoint: highest(readings.map((each) => each.gcSafePoint).filter(Boolean), Number) ?? '',
+    changefeeds: bestOfEach(
+      all((each) => each.changefeeds),
+      ({ id, checkpointMs }) => (id === '?' ? checkpointMs : id),
+      (feed) => 2 * feed.checkpointMs + Number(feed.resolvedMs !== null),
+    ),
+    heat: bestOfEach(
+      all((each) => each.heat),
+      (each) => `${each.of} ${each.store} ${each.regions === null}`,
+      () => 0,
+    ),
+    logs: all((each) => each.logs).sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)),
+    actors: bestOfEach(
+      all((each) => each.actors),
+      ({ id }) => id,
+      () => 0,
+    ),
+  };
+}
+
+function zonesBy(label: string, stores: readonly Store[]): ReadonlyMap<string, readonly Store[]> {
+  return new Map(
+    [...groupBy(stores, (store) => store.labels.get(label) ?? '')].sort(([a], [b]) => compareText(a, b)),
+  );
+}
+
+/** Where ranges overlap, a split or merge came between two answers: the higher version holds. */
+function newestRegions(reports: readonly Region[]): Region[] {
+  const sorted = bestOfEach(
+    reports,
+    ({ id }) => id,
+    ({ version, confVer, start }) => (start === null ? -1 : version + confVer),
+  ).sort((a, b) => compareText(a.start ?? '~', b.start ?? '~') || a.id - b.id);
+  const kept: Region[] = [];
+  for (const region of sorted) {
+    const last = kept.at(-1);
+    const end = last?.end ?? null;
+    if (last === undefined || end === null || region.start === null || (end !== '' && end <= region.start))
+      kept.push(region);
+    else if (region.version > last.version) kept[kept.length - 1] = region;
+  }
+  return kept;
+}
+
+/** Regions that do not begin where the one before ends, and a last one that stops short. */
+function holesIn(regions: readonly Region[]): Region[] {
+  return regions.filter(
+    ({ start, end }, i) =>
+      start === null ||
+      start !== (i === 0 ? '' : regions[i - 1]?.end) ||
+      (i === regions.length - 1 && end !== ''),
+  );
+}
+
+export const isTiflash = (store: Store | undefined): boolean =>
+  store?.labels.get('engine')?.toLowerCase().startsWith('tiflash') === true;
+
+/** Whether a store answers no more. PD calls one Offline whether it runs or not, and lists no tombstones unless asked. */
+export function isDead(id: number, dump: Dump): boolean {
+  const store = dump.stores.get(id);
+  if (store === undefined) return dump.whole.has('store');
+  return store.state === 'Offline' ? store.silentMs > MINUTE : store.state !== 'Up';
+}
+
+export function zoneOf(store: number, dump: Dump): string {
+  return dump.stores.get(store)?.labels.get(dump.zoneLabel ?? '') ?? '';
+}
+
+export const replicasOf = ({ voters, learners }: Region): readonly number[] =>
+  learners.length === 0 ? voters : [...voters, ...learners];
+
+/** More than half of its own voters live, without those that are dead already. In a joint change both sets need that. */
+export function hasMajority(
+  region: Region,
+  dump: Dump,
+  dies: (store: number) => boolean = () => false,
+): boolean {
+  const holds = (voters: readonly number[]): boolean => {
+    let living = 0;
+    for (const store of voters)
+      if (!dies(store) && !region.down.includes(store) && !isDead(store, dump)) living++;
+    return 2 * living > voters.length;
+  };
+  return holds(region.voters) && (region.outgoing.length === 0 || holds(region.outgoing));
+}
+
+/** The stores on which a replica of it does not answer. */
+export const silentOf = (region: Region, dump: Dump): number[] =>
+  replicasOf(region).filter((store) => region.down.includes(store) || isDead(store, dump));
+
+/** PD scores a full store with 2^30 less its free MiB. The sizes that it prints are rounded. */
+const FULL_SCORE = 1_000_000_000;
+
+export function isFull({ available, capacity, regionScore }: Store, dump: Dump): boolean {
+  return regionScore > FULL_SCORE || available < capacity * (1 - dump.settings.lowSpaceRatio);
+}
+
+/** Without the whole list, PD is taken to run its default schedulers. */
+export function runs(scheduler: string, dump: Dump): boolean {
+  return (
+    !dump.paused.includes(scheduler) && (!dump.whole.has('scheduler') || dump.schedulers.includes(scheduler))
+  );
+}
+
+export const linesOf = (kind: LogKind, dump: Dump): LogLine[] =>
+  dump.logs.filter((line) => line.kind === kind);
+
+/** Of the lines of one kind, the newest about each Region. */
+export function linesByRegion(kind: LogKind, dump: Dump): Map<number, LogLine> {
+  const lines = new Map(linesOf(kind, dump).map((line) => [Number(line.fields['regionid']), line]));
+  lines.delete(Number.NaN);
+  return lines;
+}

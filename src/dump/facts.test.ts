@@ -1,0 +1,359 @@
+import fc from 'fast-check';
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { put } from '../model/words/statement.ts';
+import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
+import { answerText, randomSketch, regionText, rowKey, storeText } from './compose.ts';
+import { simulationOf } from './document/index.ts';
+import { reduce } from './document/reduce.ts';
+import type { Dump } from './dump.ts';
+import { EXAMPLE } from './example.ts';
+import { holding } from './questions/fact.ts';
+import { lossBounds } from './questions/loss-bounds.ts';
+import { loss } from './questions/loss.ts';
+import { decoded, describeKey } from './keys.ts';
+import { idsOf, sum } from './lists.ts';
+import type { Region } from './read/reading.ts';
+import {
+  answerTo,
+  changefeedText,
+  dumpFrom,
+  logLine,
+  NOW_S,
+  QUESTIONS,
+  safePointText,
+  sentencesOf,
+  slowTableLine,
+  storesWith,
+  tso,
+} from './testing.ts';
+import { english } from './words/index.ts';
+import type { Sentence } from './words/index.ts';
+
+const STORES = storeText(EXAMPLE);
+const REGIONS = regionText(EXAMPLE);
+const SLOW = slowTableLine(600, 2);
+const SINK = 'The sink adds 9 min 58 s.';
+const UNRESOLVED = 'region not receiving resolved event from tikv';
+const setting = (schedule: object): string => answerText('config show', { schedule });
+const operator = (name: string, steps: string): string =>
+  `${name} {…} (kind:region, region:48(9, 5), currentStep:0, steps:[${steps}])`;
+const heat = (bytes: number, ...flows: number[]) => ({
+  store_bytes: bytes,
+  statistics: flows.map((flow_bytes, i) => ({ region_id: 50 + i, flow_bytes })),
+});
+const renewal = (time: string, leftS: number): string =>
+  logLine(
+    'update service GC safe point',
+    { 'service-id': 'br', 'expire-at': NOW_S + leftS, safepoint: tso(60) },
+    time,
+  );
+const JOINT = ['Voter', 'Voter', 'IncomingVoter', 'DemotingVoter'].map((role_name, i) => ({
+  store_id: i + 1,
+  role_name,
+}));
+
+const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
+  ...QUESTIONS,
+  ['a line without stages', SLOW, SINK],
+  ['a line from grep, with curly quotes', `cdc.log:${SLOW.replace(/"(.*?)"/, '“$1”')}`, SINK],
+  ['a line from Docker', JSON.stringify({ log: SLOW, stream: 'stderr' }), SINK],
+  [
+    'a log in JSON',
+    `{"level":"INFO","time":"2025/03/04 10:00:00.000 +00:00","message":"slow table","checkpointTs":${tso(600)},"resolvedTs":${tso(2)}}`,
+    SINK,
+  ],
+  ['a wait before the sink', slowTableLine(600, 590), 'It waits 9 min 50 s before the sink'],
+  ['a slow sorter', slowTableLine(600, 590, [1, 2, 590]), 'The sorter adds 9 min 48 s.'],
+  [
+    'a lock',
+    logLine(UNRESOLVED, { regionID: 52, span: `[${rowKey(108)}, )`, lastEvent: '80ms', resolvedTs: tso(90) }),
+    'Region 52 is 1 min 30 s old. It holds table 108 back. Events arrive',
+  ],
+  [
+    'a dead subscription',
+    logLine(UNRESOLVED, { regionID: 52, lastEvent: '3m2s', resolvedTs: tso(190) }),
+    'Region 52 has sent nothing for 3 min 2 s',
+  ],
+  [
+    'a gap in TiKV',
+    logLine('the max gap of follower safe-ts is large', { gap: '45000ms', region_id: 9 }),
+    'follows, Region 9 is furthest behind: 45 s',
+  ],
+  [
+    'a paused changefeed',
+    changefeedText('stopped', 3_600),
+    'must go on before 2025-03-05 09:00:00 UTC',
+    'carries no time',
+  ],
+  [
+    'a changefeed beyond its TTL, by the time of a log',
+    changefeedText('stopped', 90_000) + SLOW,
+    '1 d 1 h before',
+    'had to go on before',
+  ],
+  [
+    'safe points one apart',
+    safePointText(['br', tso(60, 2)], ['gc_worker', tso(60, 1)]),
+    'Only TiDB itself',
+    'br is less than 1 ms ahead',
+  ],
+  [
+    'TiDB held at the safe point of another',
+    safePointText(['gc_worker', tso(60)], ['br', tso(60)]),
+    'br holds garbage collection',
+    'never expires',
+  ],
+  [
+    'an expired safe point',
+    safePointText(['br', tso(900), -5], ['gc_worker', tso(600)]) + SLOW,
+    'Only TiDB itself',
+    'br expired',
+  ],
+  [
+    'a late renewal',
+    renewal('18:00:00', 60) + renewal('18:03:00', 240),
+    'from 2025-03-04 10:01:00 UTC to 2025-03-04 10:03:00 UTC',
+  ],
+  [
+    'leaders 10 apart',
+    storesWith({ leader_count: 30 }, { leader_count: 20 }),
+    'PD leaves the leaders where they are',
+  ],
+  [
+    'leaders 11 apart',
+    storesWith({ leader_count: 31 }, { leader_count: 20 }),
+    'more uneven than PD tolerates',
+  ],
+  [
+    'leaders by weight',
+    storesWith({ leader_count: 200, leader_weight: 2 }, { leader_count: 100 }),
+    'The difference is 0',
+  ],
+  [
+    'an SQL table',
+    '| STORE_ID | LEADER_COUNT | REGION_COUNT |\n| 1 | 90 | 99 |\n| 4 | 9 | 99 |',
+    'keeps leaders off store 4',
+  ],
+  [
+    'no balancer',
+    answerText('scheduler show', ['balance-region-scheduler']),
+    'balance-leader-scheduler does not run',
+  ],
+  [
+    'a full and a slow store',
+    storesWith({ available: '300GiB' }, { slow_score: 90 }),
+    'Store 1 counts as full',
+    'Store 2 has a slow score of 90',
+  ],
+  [
+    'two reports of a store, the newer first',
+    storesWith(
+      { state: 'Offline', region_count: 600, last_heartbeat_ts: '2025-03-04T10:10:00Z' },
+      {},
+      {},
+      {},
+    ) + storesWith({ state: 'Offline' }, {}, {}, {}),
+    '300 replicas left it in 10 min. At that rate it is empty in 20 min.',
+  ],
+  [
+    'the last store of a zone under isolation-level',
+    storeText({ regions: [], stores: EXAMPLE.stores.filter(({ id }) => id !== 5) }) +
+      regionText({ regions: EXAMPLE.regions.slice(2, 3) }, 'region store 6') +
+      setting({ 'location-labels': 'zone,host', 'isolation-level': 'zone' }),
+    'no store can take Region 48',
+  ],
+  [
+    'a joint change',
+    JSON.stringify({
+      id: 5,
+      peers: JOINT,
+      leader: JOINT[0],
+      down_peers: [{ peer: JOINT[0] }, { peer: JOINT[3] }],
+    }),
+    'Region 5 has lost the majority',
+  ],
+  [
+    'a snapshot that does not arrive',
+    logLine('operator timeout', {
+      operator: operator(
+        'replace-rule-offline-peer',
+        '0:{add learner peer 7 on store 5}, 1:{remove peer on store 6}',
+      ),
+    }),
+    'That keeps store 6 Offline. The snapshot did not arrive on store 5.',
+  ],
+  [
+    'a merge',
+    answerText('operator show', [
+      operator('merge-region', 'add learner peer 7 on store 5, merge region 48 into region 44'),
+    ]),
+    'into Region 44, and first moves 1 replica',
+  ],
+  ['merges switched off', setting({ 'merge-schedule-limit': 0 }), 'PD merges nothing'],
+  [
+    'one hot Region',
+    answerText('hot read', { as_leader: { 1: heat(1_000, 900), 2: heat(10) } }),
+    'Region 50 alone makes 90 % of the reads',
+  ],
+  [
+    'several hot Regions',
+    answerText('hot write', { as_leader: { 1: heat(900, 300, 300), 2: heat(100) } }),
+    'Store 1 takes 90 % of the writes',
+  ],
+  ['an error', 'Failed to get store: connection refused', 'did not reach its server'],
+  ['prose', 'why is it slow?', 'nothing recognised'],
+];
+
+// Real texts are not part of the project: a JSON file names them, each with phrases of its answer.
+const listed = process.env['OPERATOR_SAMPLES'];
+if (listed !== undefined)
+  for (const [file, answers] of Object.entries(
+    JSON.parse(readFileSync(listed, 'utf8')) as Record<string, string[]>,
+  ))
+    CASES.push([file, readFileSync(resolve(dirname(listed), file), 'utf8'), ...answers]);
+
+const ofAllRegions = (dump: Dump): Sentence[] => sentencesOf(dump).filter(([id]) => id.startsWith('all.'));
+
+describe.each(CASES)('%s', (_, text, ...answers) => {
+  test('gets its answer', () => {
+    for (const answer of answers) expect(answerTo(text)).toContain(answer);
+  });
+
+  test('cut at any line, either half gets words, and none about all Regions from some', () => {
+    const lines = text.split('\n');
+    const count = (part: string): number => part.split('"start_key"').length;
+    const wrong = lines
+      .flatMap((_line, i) => [lines.slice(0, i).join('\n'), lines.slice(i).join('\n')])
+      .filter((part) => {
+        const said = sentencesOf(dumpFrom(part));
+        const words = said.map((sentence) => put(sentence, english)).join(' ');
+        const claimsAll = said.some(([id]) => id.startsWith('all.')) || /\b(no|every) Region/i.test(words);
+        return (
+          !words.includes(' ') ||
+          /\n|NaN|undefined|Infinity/.test(words) ||
+          (claimsAll && count(part) < count(text))
+        );
+      });
+    expect(wrong).toEqual([]);
+  });
+
+  test('leaves no address, host, key or changefeed in a link', async () => {
+    const dump = dumpFrom(text).whole.has('region')
+      ? dumpFrom(text)
+      : dumpFrom(STORES, REGIONS, text.replaceAll('"peers"', '"_"'));
+    const link = await encodeLink(must(simulationOf(dump).doc, 'a scenario'));
+    const opened = link.ok ? await decodeLink(link.value) : link;
+    if (!opened.ok) throw new Error(opened.error);
+    const carried = JSON.stringify(opened.value.doc).toLowerCase();
+    const secrets = [
+      ...[...dump.stores.values()].flatMap(({ address, labels }) => [
+        address.split(':')[0] ?? '',
+        ...labels.values(),
+      ]),
+      ...dump.regions.flatMap(({ start }) =>
+        start ? [start, decoded(start), `"${describeKey(start)}"`] : [],
+      ),
+      ...[...text.matchAll(/(?:changefeed=|"id": "|-c |:\/\/)([^\s"\]]+)/g)].map(([, name = '']) => name),
+      // Every document numbers its zones and tables so, whatever the real ones are called.
+    ].filter((secret) => !/^(az-\d|"t\d\d?"|)$/.test(secret));
+    expect(secrets.length).toBeGreaterThan(20);
+    expect(secrets.filter((secret) => carried.includes(secret.toLowerCase()))).toEqual([]);
+  });
+});
+
+test('texts add up in any order, and twice is as once', () => {
+  expect(answerTo(SLOW, REGIONS, STORES, REGIONS)).toBe(answerTo(STORES + REGIONS + SLOW));
+});
+
+test('a cut text does not swallow the next answer', () => {
+  expect(answerTo(`${REGIONS.split('\n').slice(0, 90).join('\n')}\n${STORES}`)).toMatch(
+    /^6 stores 3 zones.* 2 of 8 Regions read/,
+  );
+});
+
+test('Regions are all Regions only where their ranges join', () => {
+  const { regions } = dumpFrom(REGIONS);
+  for (const [i, region] of regions.entries()) {
+    const others = regionText({ regions: regions.toSpliced(i, 1) }, 'region topwrite');
+    expect(ofAllRegions(dumpFrom(STORES, others))).toEqual([]);
+    expect(ofAllRegions(dumpFrom(STORES, others, regionText({ regions: [region] }, 'region scan')))).toEqual(
+      ofAllRegions(dumpFrom(STORES, REGIONS)),
+    );
+  }
+});
+
+test('damage anywhere in a text gets words', () => {
+  const junk = fc.constantFrom('', '"', '{', ']', '\n', 'null', '-1', '1e999', '…', '\\');
+  fc.assert(
+    fc.property(fc.constantFrom(...CASES), fc.nat(), fc.nat(30), junk, ([, text], where, length, put) => {
+      const at = where % text.length;
+      const damaged = text.slice(0, at) + put + text.slice(at + length);
+      expect(answerTo(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
+      expect(simulationOf(dumpFrom(damaged))).toHaveProperty('doc');
+    }),
+    { seed: 5, numRuns: 1_000 },
+  );
+});
+
+const stopped = (regions: readonly { voters: readonly number[] }[], dead: readonly number[]): number =>
+  regions.filter(({ voters }) => 2 * voters.filter((store) => !dead.includes(store)).length <= voters.length)
+    .length;
+
+test('losses are those of a plain count, and lie within the bounds that stores alone give', () => {
+  const placements = fc.integer({ min: 1, max: 5 }).chain((width) =>
+    fc.array(fc.shuffledSubarray([1, 2, 3, 4, 5, 6], { minLength: width, maxLength: width }), {
+      minLength: 1,
+    }),
+  );
+  const seen = { pairs: 0, bounds: 0 };
+  fc.assert(
+    fc.property(placements, fc.nat(6), (lists, down) => {
+      const regions = lists.map((voters, i) => ({ id: i + 1, voters, start: i === 0 ? '' : rowKey(i) }));
+      const stores = EXAMPLE.stores.map((store) => ({ ...store, state: store.id === down ? 'Down' : 'Up' }));
+      const text = storeText({ stores, regions }) + setting({ 'max-replicas': lists[0]?.length });
+      for (const pair of holding(loss(dumpFrom(text, regionText({ regions })))).flatMap(
+        ({ pairs = [] }) => pairs,
+      )) {
+        expect(pair.stop).toBe(stopped(regions, [down, ...pair.stores]) - stopped(regions, [down]));
+        seen.pairs++;
+      }
+      for (const { says, stores: dying } of lossBounds(dumpFrom(text))) {
+        expect(stopped(regions, [down, ...dying])).toBeGreaterThanOrEqual(Number(says[2]));
+        expect(stopped(regions, [down, ...dying])).toBeLessThanOrEqual(Number(says[3]));
+        seen.bounds++;
+      }
+    }),
+    { seed: 3, numRuns: 100 },
+  );
+  expect(Math.min(seen.pairs, seen.bounds)).toBeGreaterThan(300);
+});
+
+test.each([1_001, 3_500, 10_000])(
+  '%i Regions are reduced with each share within one point of a hundred, and fit into a link',
+  async (count) => {
+    const sketch = randomSketch(count, count);
+    const dump = dumpFrom(storeText(sketch), regionText(sketch));
+    const { groups } = reduce(dump, 1_000);
+    const reduced = groups.flatMap(({ members, like }) =>
+      members.map((each) => ({ ...each, voters: like.voters, leader: like.leader })),
+    );
+    const stores = idsOf(dump.tikv);
+    const shares = (regions: readonly Region[]): number[] => [
+      ...[...dump.zones.values()].map((zone) => stopped(regions, idsOf(zone)) / count),
+      ...stores.flatMap((store) => [
+        sum(regions, ({ leader }) => Number(leader === store)) / count,
+        sum(regions, ({ voters }) => Number(voters.includes(store))) / count,
+        sum(regions, ({ leader, written }) => (leader === store ? written : 0)) /
+          sum(regions, ({ written }) => written),
+        ...stores.map((other) => stopped(regions, [store, other]) / count),
+      ]),
+    ];
+    const real = shares(dump.regions);
+    expect(idsOf(reduced)).toEqual(idsOf(dump.regions));
+    expect(Math.max(...shares(reduced).map((each, i) => Math.abs(each - (real[i] ?? 0))))).toBeLessThan(0.01);
+    expect((await encodeLink(must(simulationOf(dump, { keepNames: true }).doc, 'a scenario'))).ok).toBe(true);
+  },
+);

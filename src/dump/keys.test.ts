@@ -1,0 +1,108 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { encodeRawKey } from '../model/key.ts';
+import { tableOfBoundary } from '../model/record-key.ts';
+import { encoded, rowKey } from './compose.ts';
+import { numberedKeys, spelledKeys } from './document/boundaries.ts';
+import { decoded, describeKey, readKey, tableOf } from './keys.ts';
+import { unique } from './lists.ts';
+import { momentMs, tsoMs, utc } from './time.ts';
+
+const SEEDED = { seed: 11, numRuns: 300 };
+const hexOf = (text: string | Uint8Array): string => Buffer.from(text).toString('hex');
+const anyBytes = fc.uint8Array({ maxLength: 40, size: 'max' });
+const id = fc.oneof(fc.integer({ min: 1, max: 120 }), fc.integer({ min: 1, max: 0xffff_ffff_ffff }));
+const sorted = (keys: string[]): string[] => unique(keys).sort();
+
+test('a key is the same in hexadecimal and in the escapes of old versions, with or without a timestamp', () => {
+  fc.assert(
+    fc.property(anyBytes, fc.constantFrom('', 'f9e1d2c3b4a59687'), fc.boolean(), (raw, ts, octal) => {
+      const key = encoded(hexOf(raw)) + ts;
+      const escaped = [...Buffer.from(key, 'hex')].map((byte) => {
+        if (byte === 9 || byte === 10 || (byte >= 32 && byte < 127))
+          return JSON.stringify(String.fromCharCode(byte)).slice(1, -1);
+        return octal ? `\\${byte.toString(8).padStart(3, '0')}` : `\\x${byte.toString(16).padStart(2, '0')}`;
+      });
+      expect([readKey(key.toUpperCase()), readKey(escaped.join(''))]).toEqual([key, key]);
+      expect(decoded(key)).toBe(hexOf(raw));
+    }),
+    SEEDED,
+  );
+});
+
+test('keys that the simulated stores encode are read back as TiDB writes them', () => {
+  fc.assert(
+    fc.property(id, id, (table, row) => {
+      const text = `t${table}_r${row}`;
+      expect(describeKey(Buffer.from(encodeRawKey(text), 'latin1').toString('hex'))).toBe(text);
+    }),
+    SEEDED,
+  );
+});
+
+test('any text is a key of whole bytes, or none', () => {
+  const text = fc.string({ unit: fc.constantFrom('\\', 'x', '0', '7', 'F', 't', '键', '\n') });
+  fc.assert(
+    fc.property(text, (each) => {
+      expect(readKey(each) ?? '').toMatch(/^([\da-f]{2})*$/);
+    }),
+    SEEDED,
+  );
+});
+
+test('boundaries keep their order and their tables, and leave room for the load', () => {
+  const ofTidb = fc.tuple(id, fc.oneof(fc.constant(0), id)).map(([table, row]) => rowKey(table, row));
+  const prefix = fc.constantFrom(
+    '61',
+    '6d',
+    '72000000',
+    '78000001',
+    '7480000000000000075f69',
+    '7480000000000000075f72',
+  );
+  const other = fc.tuple(prefix, anyBytes).map(([head, raw]) => encoded(head + hexOf(raw).repeat(2)));
+  const borders = (tables: string[]): boolean[] => tables.map((table, i) => table === (tables[i - 1] ?? ''));
+  let spelled = 0;
+  fc.assert(
+    fc.property(fc.array(fc.oneof(ofTidb, other)).map(sorted), (keys) => {
+      spelled += Number(spelledKeys(keys) !== null);
+      for (const names of [numberedKeys(keys), spelledKeys(keys) ?? numberedKeys(keys)]) {
+        const withLoad = ['!31', ...names.flatMap((name) => [name, `${name}!31`])];
+        expect(withLoad.filter((name) => !/^[!-~]{1,128}$/.test(name))).toEqual([]);
+        expect(sorted(withLoad.map(encodeRawKey))).toEqual(withLoad.map(encodeRawKey));
+        expect(borders(names.map(tableOfBoundary))).toEqual(borders(keys.map(tableOf)));
+      }
+    }),
+    SEEDED,
+  );
+  expect(spelled).toBeGreaterThan(0.8 * SEEDED.numRuns);
+});
+
+test.each([
+  [
+    ['report/2024', 'review/9'],
+    ['report/2024', 'review/9'],
+  ],
+  [
+    ['r\0\0\0g', 'r\0\0\0m'],
+    ['g', 'm'],
+  ],
+  [
+    ['r\0\0\0', 'r\0\0\0user5', 'r\0\0\x01', 'x\0\0\0'],
+    ['r:000000', 'r:000000:user5', 'r:000001', 'x:000000'],
+  ],
+])('the boundaries %j are spelled %j', (keys, names) => {
+  expect(spelledKeys(keys.map((key) => encoded(hexOf(key))))).toEqual(names);
+});
+
+test('times agree with the platform', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 1.5e12, max: 4e12 }), fc.nat(262_143), (ms, logical) => {
+      const iso = new Date(ms).toISOString();
+      expect(tsoMs(String(BigInt(ms) * 262_144n + BigInt(logical)))).toBe(ms);
+      expect(momentMs(iso.replace('Z', '-05:30'))).toBe(ms + 19_800_000);
+      expect(utc(ms)).toBe(`${iso.slice(0, 19).replace('T', ' ')} UTC`);
+    }),
+    SEEDED,
+  );
+});

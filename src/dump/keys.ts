@@ -1,0 +1,74 @@
+/** Keys as PD prints them. They stay hexadecimal text here, in lower case: that sorts as the bytes do. */
+
+const GROUP = 16;
+const ESCAPES: Readonly<Record<string, number>> = { a: 7, b: 8, t: 9, n: 10, v: 11, f: 12, r: 13 };
+
+/** Hexadecimal, or Go's escapes as up to v2.1; null when it is neither. */
+export function readKey(text: string): string | null {
+  if (text.length % 2 === 0 && /^[\da-f]*$/i.test(text)) return text.toLowerCase();
+  if (!text.includes('\\')) return null;
+  return text.replaceAll(/\\x[\da-f]{2}|\\[0-3][0-7]{2}|\\?./gis, (piece) => {
+    const last = piece.charCodeAt(piece.length - 1);
+    const numbered =
+      piece[1] === 'x' ? Number.parseInt(piece.slice(2), 16) : Number.parseInt(piece.slice(1), 8);
+    const byte = piece.length === 4 ? numbered : (ESCAPES[piece.slice(1)] ?? last);
+    return (byte & 0xff).toString(16).padStart(2, '0');
+  });
+}
+
+/** What a memcomparable key stands for, without a timestamp behind it; the key itself where it is none. */
+export function decoded(key: string): string {
+  let out = '';
+  for (let i = 0; i + GROUP < key.length; i += GROUP + 2) {
+    const pad = 2 * (0xff - Number.parseInt(key.slice(i + GROUP, i + GROUP + 2), 16));
+    if (pad > GROUP) return key;
+    out += key.slice(i, i + GROUP - pad);
+    if (pad > 0) return out;
+  }
+  return key;
+}
+
+/** Its letters; null when one of them is not visible. */
+export function printable(hex: string): string | null {
+  const text = hex.replaceAll(/../g, (byte) => String.fromCharCode(Number.parseInt(byte, 16)));
+  return /^[!-~]+$/.test(text) ? text : null;
+}
+
+export interface TableKey {
+  /** Of API V2, in hexadecimal; '' without one. */
+  readonly keyspace: string;
+  readonly table: number;
+  /** What follows the table's id: `_r` and a row, or `_i` and an index. */
+  readonly rest: string;
+  /** The row, where it is a whole number of a safe size. */
+  readonly row: number | null;
+}
+
+/** Reads a decoded key of TiDB: `t`, and the table's id with its sign bit flipped. */
+export function tableKey(userKey: string): TableKey | null {
+  const found = /^(?:78(.{6}))?74800(.{13})(.*)$/.exec(userKey);
+  if (found === null) return null;
+  const [, keyspace = '', table = '', rest = ''] = found;
+  const row = /^5f72800(.{13})$/.exec(rest)?.[1];
+  return {
+    keyspace,
+    table: Number.parseInt(table, 16),
+    rest,
+    row: row === undefined ? null : Number.parseInt(row, 16),
+  };
+}
+
+/** The same for two keys of one table; '' outside of tables. */
+export function tableOf(key: string): string {
+  const found = tableKey(decoded(key));
+  return found === null ? '' : `${found.keyspace}/${found.table}`;
+}
+
+/** For people: `t60_r120000`, as TiDB writes it. */
+export function describeKey(key: string): string {
+  const userKey = decoded(key);
+  const found = tableKey(userKey);
+  if (found === null) return printable(userKey) ?? userKey;
+  const rest = found.rest.replace(/^5f72/, '_r').replace(/^5f69/, '_i');
+  return `t${found.table}${found.row === null ? rest : `_r${found.row}`}`;
+}

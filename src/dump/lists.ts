@@ -1,0 +1,46 @@
+/** Folds over lists that may be too long to spread into arguments. */
+
+export function sum<T>(items: readonly T[], of: (item: T) => number): number {
+  return items.reduce((total, item) => total + of(item), 0);
+}
+
+/** The first item with the highest value. */
+export function highest<T>(items: readonly T[], of: (item: T) => number): T | undefined {
+  const values = items.map((item) => of(item));
+  return items[values.indexOf(values.reduce((most, value) => Math.max(most, value), -Infinity))];
+}
+
+export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, [T, ...T[]]> {
+  const groups = new Map<K, [T, ...T[]]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}
+
+/** Of the items with one key, the last with the highest value. */
+export function bestOfEach<T>(
+  items: readonly T[],
+  keyOf: (item: T) => unknown,
+  of: (item: T) => number,
+): T[] {
+  return [...groupBy(items, keyOf).values()].map((group) =>
+    group.reduce((best, item) => (of(item) >= of(best) ? item : best)),
+  );
+}
+
+export function commonest<T>(values: readonly T[]): T | undefined {
+  return highest([...groupBy(values, (value) => value).values()], ({ length }) => length)?.[0];
+}
+
+export function add<K>(counts: Map<K, number>, key: K, by: number): void {
+  counts.set(key, (counts.get(key) ?? 0) + by);
+}
+
+export const unique = <T>(values: readonly T[]): T[] => [...new Set(values)];
+export const ascending = (values: readonly number[]): number[] => unique(values).sort((a, b) => a - b);
+export const idsOf = (items: readonly { readonly id: number }[]): number[] => items.map(({ id }) => id);
+export const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);

@@ -1,0 +1,46 @@
+import type { Dump } from '../dump.ts';
+import type { StreamActor } from '../read/reading.ts';
+import { fact } from './fact.ts';
+import type { Fact } from './fact.ts';
+
+/** Calls in which an actor only waits for another one: for input, or for room in its output. */
+const WAITS_FOR_OTHERS = /Input|Output|^Merge|^Receiver|^dispatch|receive_barrier|^Epoch|^Subtask/;
+const EXECUTOR = /^(?!Epoch)[A-Z]\w+ [\dA-F]+\b/;
+
+/** In an await-tree a line waits for the lines below it. Of the actors that are busy themselves, the one in the oldest epoch holds the barrier. */
+export function barrier({ actors }: Dump): Fact[] {
+  if (actors.length === 0) return [];
+  const busy = actors
+    .flatMap((actor) => workOf(actor) ?? [])
+    .sort((a, b) => a.epoch - b.epoch || b.ms - a.ms);
+  if (busy[0] === undefined) return [fact('unknown', ['barrier.elsewhere'], [], { symptom: 'barrier' })];
+  const { id, ms, executor, call } = busy[0];
+  const isShared = busy.length > 1 && /store|hummock/.test(call) && busy.every((each) => each.call === call);
+  return [
+    fact(
+      'risk',
+      ['barrier.actor', id, ms, executor],
+      [
+        !call.startsWith(executor) && ['barrier.leaf', call],
+        isShared && ['barrier.state-store'],
+        ['barrier.among', actors.length],
+      ],
+      { symptom: 'barrier' },
+    ),
+  ];
+}
+
+function workOf({ id, spans }: StreamActor) {
+  const epoch = spans.find(({ name }) => name.startsWith('Epoch'));
+  // The last leaf: a subtask stands below the executor that waits for it.
+  const at = spans.findLastIndex(
+    ({ name, indent }, i) => (spans[i + 1]?.indent ?? 0) <= indent && !WAITS_FOR_OTHERS.test(name),
+  );
+  const leaf = spans[at];
+  if (epoch === undefined || leaf === undefined) return null;
+  let owner = leaf;
+  for (const span of spans.slice(0, at).reverse())
+    if (!EXECUTOR.test(owner.name) && span.indent < owner.indent) owner = span;
+  const executor = EXECUTOR.exec(owner.name)?.[0] ?? leaf.name;
+  return { id, epoch: Number(/\d+/.exec(epoch.name)?.[0] ?? 0), ms: epoch.ms, executor, call: leaf.name };
+}

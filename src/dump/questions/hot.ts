@@ -1,0 +1,31 @@
+import type { Dump } from '../dump.ts';
+import { groupBy, highest, idsOf, sum } from '../lists.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+
+/** A store with so many times the mean flow stands out. */
+const SKEW = 1.5;
+
+/** The busiest store of each list, and whether one Region or several make it so. */
+export function hot(dump: Dump): Maybe<Fact> {
+  const lists = [...groupBy(dump.heat, ({ of, regions }) => `${of} ${regions === null}`).values()];
+  return [
+    dump.settings.hotLimit === 0 && fact('risk', ['hot.no-limit']),
+    ...lists.map((list) => {
+      const { store, of, bytes, regions } = highest(list, (each) => each.bytes) ?? list[0];
+      if (bytes === 0) return false;
+      const all = sum(list, (each) => each.bytes);
+      const standsOut = bytes * list.length > SKEW * all;
+      const about = { stores: [store], regions: idsOf(regions ?? []), symptom: 'hot' } as const;
+      const top = highest(regions ?? [], (each) => each.bytes);
+      if (top !== undefined && 2 * top.bytes > bytes && (standsOut || list.length === 1))
+        return fact('risk', ['hot.one', top.id, store, of, top.bytes, bytes], [['hot.split']], about);
+      return fact(
+        standsOut ? 'risk' : 'note',
+        ['hot.store', store, of, bytes, all],
+        [standsOut && about.regions.length > 1 && ['hot.several', about.regions]],
+        about,
+      );
+    }),
+  ];
+}

@@ -1,0 +1,96 @@
+import type { Dump } from '../dump.ts';
+import { unique } from '../lists.ts';
+import type { Sentence } from '../words/index.ts';
+import { barrier } from './barrier.ts';
+import { broken } from './broken.ts';
+import { fact, holding, STATES } from './fact.ts';
+import type { Fact } from './fact.ts';
+import { gc } from './gc.ts';
+import { hot } from './hot.ts';
+import { lag } from './lag.ts';
+import { leaders } from './leaders.ts';
+import { loss } from './loss.ts';
+import { merges } from './merges.ts';
+import { offline } from './offline.ts';
+import { operators } from './operators.ts';
+import { restart } from './restart.ts';
+import { slow } from './slow.ts';
+import { traffic, USD_PER_GB } from './traffic.ts';
+
+/** One file for each, the most important first. */
+const TOPICS = {
+  broken,
+  offline,
+  loss,
+  lag,
+  gc,
+  barrier,
+  slow,
+  restart,
+  leaders,
+  hot,
+  operators,
+  merges,
+  traffic,
+};
+
+/** A log of a day has thousands of one kind. */
+const FACTS_MAX = 24;
+
+export interface Section {
+  readonly topic: keyof typeof TOPICS | 'missing';
+  readonly facts: readonly Fact[];
+}
+
+export interface Findings {
+  /** What the texts are of. */
+  readonly summary: readonly Sentence[];
+  /** What could not be read. */
+  readonly problems: readonly Sentence[];
+  readonly sections: readonly Section[];
+}
+
+/** Everything that the texts say without a simulation. Topics in which something is broken come first. */
+export function findingsOf(dump: Dump, usdPerGb = USD_PER_GB): Findings {
+  const { version, nowMs, stores, zones, zoneLabel, regions, whole } = dump;
+  const isBroken = ({ facts }: Section): number => Number(facts[0]?.state === 'broken');
+  const sections = (Object.keys(TOPICS) as (keyof typeof TOPICS)[])
+    .map((topic): Section => ({ topic, facts: mostUrgent(holding(TOPICS[topic](dump, usdPerGb))) }))
+    .filter(({ facts }) => facts.length > 0)
+    .sort((a, b) => isBroken(b) - isBroken(a));
+  const facts = missing(dump, sections.length > 0).map((says) => fact('unknown', says));
+  return {
+    summary: holding<Sentence>([
+      stores.size > 0 && ['read.stores', stores.size, whole.has('store')],
+      zoneLabel !== null && ['read.zones', zones.size - Number(zones.has('')), zoneLabel],
+      regions.length > 0 && ['read.regions', regions.length, whole.has('region')],
+      version !== '' && ['read.version', version],
+      nowMs !== null && ['read.time', nowMs],
+    ]),
+    problems: dump.readings.flatMap(({ problems }) => problems),
+    sections: facts.length === 0 ? sections : [...sections, { topic: 'missing', facts }],
+  };
+}
+
+function mostUrgent(facts: Fact[]): Fact[] {
+  const rest = facts.sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state)).splice(FACTS_MAX);
+  if (rest[0] === undefined) return facts;
+  const regions = unique(rest.flatMap((each) => each.regions));
+  const stores = unique(rest.flatMap((each) => each.stores));
+  return [...facts, fact(rest[0].state, ['more', rest.length], [], { regions, stores })];
+}
+
+function missing(dump: Dump, isAnswered: boolean): Sentence[] {
+  const { kinds, whole, settings } = dump;
+  const ofCluster = kinds.has('store') || kinds.has('region');
+  return holding<Sentence>([
+    !isAnswered && kinds.size > 0 && ['missing.answer'],
+    ofCluster && !whole.has('store') && ['missing.store'],
+    (ofCluster || kinds.has('config')) && !whole.has('region') && ['missing.region'],
+    ofCluster && !whole.has('config') && ['missing.config', settings.maxReplicas, settings.mergeMib],
+    (kinds.has('store') || kinds.has('scheduler')) && !whole.has('scheduler') && ['missing.scheduler'],
+    whole.has('store') && dump.zoneLabel === null && ['missing.zones', dump.labels.join(', ')],
+    dump.changefeeds.length > 0 && dump.nowMs === null && ['missing.time'],
+    whole.has('region') && ['missing.rules'],
+  ]);
+}

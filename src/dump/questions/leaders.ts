@@ -1,0 +1,111 @@
+import { runs } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { highest, idsOf, sum, unique } from '../lists.ts';
+import type { Store } from '../read/reading.ts';
+import { MINUTE } from '../time.ts';
+import type { Sentence } from '../words/index.ts';
+import { fact, holding } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+import { SLOW_SCORE } from './slow.ts';
+
+const BALANCE_LEADER = 'balance-leader-scheduler';
+/** Leaders that one store may have too many, and the other too few. */
+const TOLERANCE = 5;
+/** By size, the tolerance is this share of the Regions of the fullest store, and at least one. */
+const SIZE_TOLERANCE = 0.005;
+const YOUNG_MS = 30 * MINUTE;
+
+/** Whether PD would even leaders out, and what keeps it from that. */
+export function leaders(dump: Dump): Maybe<Fact> {
+  const ordered = holding(orders(dump));
+  return [
+    ...ordered,
+    balance(dump),
+    largeRegions(dump),
+    dump.whole.has('scheduler') && ordered.length === 0 && fact('fine', ['leaders.schedulers']),
+  ];
+}
+
+/** What people have told PD. */
+function orders(dump: Dump): Maybe<Fact> {
+  const { evicted, granted, paused, settings } = dump;
+  return [
+    evicted[0] === undefined
+      ? dump.schedulers.includes('evict-leader-scheduler') && fact('risk', ['leaders.evicted-where'])
+      : fact(
+          'risk',
+          ['leaders.evicted', evicted],
+          [evicted.length >= settings.maxReplicas && ['leaders.no-heir'], ['leaders.remove', evicted[0]]],
+          { stores: evicted },
+        ),
+    granted.length > 0 && fact('risk', ['leaders.granted', granted], [], { stores: granted }),
+    settings.leaderLimit === 0 && fact('risk', ['leaders.no-limit']),
+    ...unique([BALANCE_LEADER, 'balance-region-scheduler', ...paused]).map(
+      (name) =>
+        !runs(name, dump) &&
+        fact('risk', [paused.includes(name) ? 'leaders.paused' : 'leaders.no-scheduler', name]),
+    ),
+  ];
+}
+
+function balance(dump: Dump): Fact | false {
+  const { settings } = dump;
+  const stores = dump.tikv.filter(
+    ({ id, state, slowScore, replicas, leaderWeight }) =>
+      state === 'Up' &&
+      replicas > 0 &&
+      leaderWeight > 0 &&
+      slowScore < SLOW_SCORE &&
+      !dump.evicted.includes(id),
+  );
+  // Without a version or settings, the scores tell what PD compares.
+  const bySize =
+    settings.leadersBySize ||
+    stores.some(
+      (store) =>
+        store.leaderWeight === 1 && store.leaderScore === store.leaderMib && store.leaderMib > store.leaders,
+    );
+  const score = (store: Store): number => (bySize ? store.leaderMib : store.leaders) / store.leaderWeight;
+  const [most, ...others] = stores.toSorted((a, b) => score(b) - score(a));
+  const least = others.at(-1);
+  if (most === undefined || least === undefined) return false;
+  const meanMib =
+    sum(stores, (store) => store.leaderMib) /
+    Math.max(
+      1,
+      sum(stores, (store) => store.leaders),
+    );
+  const fullest = highest(stores, (store) => store.replicas) ?? most;
+  const regions =
+    settings.tolerantSizeRatio || (bySize ? Math.max(1, fullest.replicas * SIZE_TOLERANCE) : TOLERANCE);
+  const tolerance = regions * (bySize ? meanMib : 1) * (1 / most.leaderWeight + 1 / least.leaderWeight);
+  const difference = score(most) - score(least);
+  const ends = [most.id, most.leaders, least.id, least.leaders] as const;
+  const rule: Maybe<Sentence> = [
+    [bySize ? 'leaders.by-size' : 'leaders.by-count', difference, tolerance],
+    stores.some(({ leaderWeight }) => leaderWeight !== 1) && ['leaders.weights'],
+  ];
+  const about = { stores: idsOf(dump.tikv), symptom: 'leaders' } as const;
+  if (difference <= tolerance)
+    return dump.whole.has('store') && fact('fine', ['leaders.rests', ...ends], rule, about);
+  const uptimeMs = least.uptimeMs ?? Infinity;
+  const cause: Sentence =
+    uptimeMs < YOUNG_MS ? ['leaders.young', least.id, uptimeMs] : ['leaders.kept-away', least.id];
+  return fact(
+    'risk',
+    ['leaders.uneven', ...ends],
+    [...rule, runs(BALANCE_LEADER, dump) && settings.leaderLimit > 0 && cause],
+    about,
+  );
+}
+
+/** Counts may be even while one store leads nearly all data, in Regions that are larger than TiKV makes them. */
+function largeRegions({ tikv, whole, settings }: Dump): Fact | false {
+  const store = highest(tikv, ({ leaderMib }) => leaderMib);
+  if (store === undefined || !whole.has('store') || tikv.length < 2) return false;
+  const all = sum(tikv, ({ leaderMib }) => leaderMib);
+  return (
+    store.leaderMib > Math.max(0.8 * all, store.leaders * settings.splitMib) &&
+    fact('risk', ['leaders.data', store.id, store.leaderMib, all], [], { stores: [store.id] })
+  );
+}

@@ -1,0 +1,117 @@
+import { hasMajority, isDead, silentOf } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { add, ascending, idsOf, unique } from '../lists.ts';
+import type { Region } from '../read/reading.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+import { lossBounds } from './loss-bounds.ts';
+
+const PAIRS_MAX = 100;
+/** So few Regions were asked for one by one. */
+const FEW = 3;
+
+/** What stops and what moves when stores die, by each Region's own voters. */
+export function loss(dump: Dump): Maybe<Fact> {
+  const working = dump.regions.filter((region) => hasMajority(region, dump));
+  const isWhole = dump.whole.has('region');
+  const regions = idsOf(working.filter((region) => vitalOf(region, dump).length > 0));
+  const stores = ascending(working.flatMap((region) => vitalOf(region, dump)));
+  const fragile =
+    regions.length > 0 && fact('risk', ['loss.fragile', regions, stores], [], { regions, stores });
+  const zones = [...dump.zones].map(
+    ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), working, dump),
+  );
+  if (!isWhole)
+    return [
+      ...zones,
+      fragile,
+      ...lossBounds(dump),
+      ...(dump.regions.length <= FEW ? working : []).map((region) => answers(region, dump)),
+    ];
+  return working.length === 0
+    ? []
+    : [...zones, fragile || fact('fine', ['all.any-store']), pairLoss(working, dump)];
+}
+
+const votersOf = ({ voters, outgoing }: Region): readonly number[] =>
+  outgoing.length === 0 ? voters : unique([...voters, ...outgoing]);
+
+/** The stores that it cannot do without. */
+function vitalOf(region: Region, dump: Dump): number[] {
+  return votersOf(region).filter((voter) => !hasMajority(region, dump, (store) => store === voter));
+}
+
+function answers(region: Region, dump: Dump): Fact | false {
+  const { id, voters, leader } = region;
+  const living = voters.filter((store) => !silentOf(region, dump).includes(store));
+  return (
+    living.includes(leader) &&
+    fact('fine', ['region.answers', id, living.length, voters.length, leader], [], { regions: [id] })
+  );
+}
+
+function zoneLoss(
+  zone: string,
+  stores: readonly number[],
+  working: readonly Region[],
+  dump: Dump,
+): Fact | false {
+  const dying = new Set(stores);
+  const dies = (store: number): boolean => dying.has(store);
+  const regions = idsOf(
+    working.filter((region) => votersOf(region).some(dies) && !hasMajority(region, dump, dies)),
+  );
+  if (!dump.whole.has('region') || !dump.whole.has('store'))
+    return regions.length > 0 && fact('risk', ['loss.zone', zone, regions.length], [], { regions, stores });
+  const moving = working.filter((region) => dies(region.leader) && hasMajority(region, dump, dies));
+  const stopped = dump.regions.length - working.length;
+  return fact(
+    regions.length > 0 ? 'risk' : 'fine',
+    ['all.zone', zone, regions.length, moving.length],
+    [stopped > 0 && ['loss.besides', stopped]],
+    {
+      regions,
+      stores,
+      outage: { zone, stores },
+    },
+  );
+}
+
+/** One pass over the Regions: a pair stops what either store stops alone, corrected for the Regions that are on both. */
+function pairLoss(working: readonly Region[], dump: Dump): Fact | false {
+  const alone = new Map<number, number>(dump.tikv.map(({ id }) => [id, 0]));
+  const both = new Map<string, number>();
+  for (const region of working) {
+    const voters = votersOf(region);
+    const vital = vitalOf(region, dump);
+    for (const a of voters) {
+      add(alone, a, Number(vital.includes(a)));
+      for (const b of voters.filter((other) => other > a)) {
+        const stops = !hasMajority(region, dump, (store) => store === a || store === b);
+        add(both, `${a} ${b}`, Number(stops) - Number(vital.includes(a)) - Number(vital.includes(b)));
+      }
+    }
+  }
+  const living = [...alone].filter(([store]) => !isDead(store, dump)).sort(([a], [b]) => a - b);
+  let pairs: NonNullable<Fact['pairs']> = [];
+  let least = Infinity;
+  for (const [i, [a, ofA]] of living.entries()) {
+    const withA = living
+      .slice(i + 1)
+      .map(([b, ofB]) => ({ stores: [a, b] as const, stop: ofA + ofB + (both.get(`${a} ${b}`) ?? 0) }));
+    for (const { stop } of withA) least = Math.min(least, stop);
+    pairs = [...pairs, ...withA].sort((x, y) => y.stop - x.stop).slice(0, PAIRS_MAX);
+  }
+  if (pairs[0] === undefined) return false;
+  const { stores, stop } = pairs[0];
+  if (stop === 0) return fact('fine', ['all.any-pair']);
+  const regions = idsOf(
+    working.filter((region) => !hasMajority(region, dump, (store) => stores.includes(store))),
+  );
+  return fact('note', ['all.pairs', ...stores, stop, least], [], {
+    regions,
+    stores,
+    pairs,
+    outage: { stores },
+  });
+}

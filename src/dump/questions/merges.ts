@@ -1,0 +1,73 @@
+import { linesByRegion } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { groupBy, idsOf } from '../lists.ts';
+import type { Region } from '../read/reading.ts';
+import type { Sentence } from '../words/index.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+import { isSmall, mergeVerdicts } from './merge-checker.ts';
+
+/** PD reports 1 MiB for an empty Region, and 0 for one that it has not heard from. */
+const isEmpty = ({ mib }: Region): boolean => mib === 1;
+
+/** Why small Regions are still there. */
+export function merges(dump: Dump): Maybe<Fact> {
+  const { settings, whole } = dump;
+  const off =
+    settings.mergeLimit === 0
+      ? 'merge-schedule-limit'
+      : settings.mergeMib === 0
+        ? 'max-merge-region-size'
+        : null;
+  const small = mergeVerdicts(dump).filter(
+    ({ region }) => isEmpty(region) || (region.mib > 0 && isSmall(region, settings)),
+  );
+  const empty = idsOf(dump.regions.filter(isEmpty));
+  const groups = groupBy(
+    off === null ? small : [],
+    ({ why, ofNeighbour, region }) => why && `${why} ${ofNeighbour} ${isEmpty(region)}`,
+  );
+  const waits: Sentence = ['merge.interval', settings.splitMergeMs];
+  return [
+    off !== null && fact('risk', ['merge.off', off]),
+    whole.has('region') &&
+      dump.regions.some(({ mib }) => mib > 0) &&
+      fact(
+        small.length > 0 ? 'note' : 'fine',
+        ['all.empty', empty.length, small.length - empty.length, dump.regions.length],
+        [],
+        { regions: empty },
+      ),
+    ...[...groups.values()]
+      .sort((a, b) => Number(isEmpty(b[0].region)) - Number(isEmpty(a[0].region)) || b.length - a.length)
+      .map((group) => {
+        const [{ region, why, ofNeighbour = false, target = 0 }] = group;
+        const regions = group.map((each) => each.region.id);
+        return why === null
+          ? fact('fine', ['merge.may', regions], [['merge.into', region.id, target], waits], { regions })
+          : fact(
+              why === 'unknown' ? why : 'note',
+              ['merge.stays', regions, isEmpty(region)],
+              [ofNeighbour && ['merge.neighbour'], [`why.${why}`]],
+              { regions },
+            );
+      }),
+    off === null &&
+      whole.has('config') &&
+      !whole.has('region') &&
+      fact(
+        settings.crossTableMerge ? 'fine' : 'note',
+        ['merge.settings', settings.mergeMib, settings.mergeKeys, settings.crossTableMerge],
+        [waits],
+      ),
+    ...[...linesByRegion('merge-gap', dump)].map(([region, { message }]) => {
+      const found = /matched: (\d+).*last index: (\d+)/.exec(message);
+      return fact(
+        'risk',
+        ['merge.log-gap', region],
+        [found !== null && ['merge.matched', Number(found[1]), Number(found[2])]],
+        { regions: [region], symptom: 'merges' },
+      );
+    }),
+  ];
+}

@@ -1,0 +1,71 @@
+import type { Dump } from '../dump.ts';
+import { ascending, bestOfEach, groupBy, highest, unique } from '../lists.ts';
+import type { Operator } from '../read/reading.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+
+const STATE = { timeout: 'broken', running: 'note', finished: 'fine' } as const;
+
+/** PD's operators, grouped by what they do and the step that they have reached. */
+export function operators(dump: Dump): Maybe<Fact> {
+  // A log tells of an operator when it begins and again when it ends.
+  const all = bestOfEach(
+    dump.operators,
+    ({ region, steps }) => `${region} ${steps.join()}`,
+    ({ end }) => Number(end !== 'running'),
+  );
+  const isMerging = (each: Operator): boolean =>
+    each.end === 'running' && stepOf(each, -1).startsWith('merge region');
+  const groups = groupBy(
+    all.filter((each) => !isMerging(each)),
+    (each) => `${each.name} ${each.end} ${stepOf(each)}`,
+  );
+  // A merge is two operators; that of the target only waits.
+  const merges = bestOfEach(
+    all.filter(isMerging),
+    (each) => stepOf(each, -1),
+    ({ steps }) => steps.length,
+  );
+  return [
+    ...[...groups.values()].sort((a, b) => b.length - a.length).map(ofGroup),
+    ...merges.map(ofMerge),
+    all.length === 0 && dump.whole.has('operator') && fact('fine', ['operator.none']),
+  ];
+}
+
+/** Without the ids of peers, which no two operators share. */
+function stepOf({ steps, step }: Operator, index = step): string {
+  return (steps.at(index) ?? steps.at(-1) ?? '').replaceAll(/peer \d+/g, 'peer');
+}
+
+const storeIn = (step: string): number => Number(/store (\d+)\D*$/.exec(step)?.[1] ?? 0);
+
+function ofGroup(group: readonly [Operator, ...Operator[]]): Fact {
+  const [first] = group;
+  const { name, end } = first;
+  const step = stepOf(first);
+  const store = storeIn(step);
+  const regions = ascending(group.map(({ region }) => region));
+  const takesMs = highest(group, (each) => each.takesMs ?? 0)?.takesMs ?? null;
+  const kept = end === 'timeout' && name.includes('offline') ? storeIn(stepOf(first, -1)) : 0;
+  return fact(
+    STATE[end],
+    [`operator.${end}`, name, regions, step],
+    [
+      takesMs !== null && ['operator.took', takesMs, group.length],
+      kept > 0 && ['operator.keeps', kept],
+      end === 'timeout' && step.startsWith('add ') && ['operator.snapshot', store],
+      end === 'running' && step.startsWith('transfer leader') && ['operator.transfer', store],
+    ],
+    { regions, stores: unique([store, kept]).filter(Boolean), ...(kept > 0 ? { symptom: 'offline' } : {}) },
+  );
+}
+
+function ofMerge(operator: Operator): Fact {
+  const [source = 0, target = 0] = stepOf(operator, -1).match(/\d+/g)?.map(Number) ?? [];
+  const moves = operator.steps.filter((step) => step.startsWith('add ')).length;
+  return fact('note', ['merge.operator', source, target, moves], [], {
+    regions: [source, target],
+    symptom: 'merges',
+  });
+}

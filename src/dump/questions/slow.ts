@@ -1,0 +1,46 @@
+import { linesOf } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { bestOfEach } from '../lists.ts';
+import { durationMs } from '../time.ts';
+import { fact } from './fact.ts';
+import type { Fact } from './fact.ts';
+
+/** From this score on, PD counts a store as slow. */
+export const SLOW_SCORE = 80;
+/** No healthy store needs so long for one log entry. */
+const STALLED_MS = 10;
+
+/** Stores that say of themselves that they are slow: by their score, or in their log. */
+export function slow(dump: Dump): Fact[] {
+  const polls = linesOf('slow-poll', dump).flatMap(({ message, fields, atMs }) => {
+    const found = /store (\d+)\].* (\d+) entries/.exec(message);
+    const ms = durationMs(fields['takes']);
+    return found === null || ms === null
+      ? []
+      : [{ id: Number(found[1]), entries: Number(found[2]), ms, atMs }];
+  });
+  return [
+    ...bestOfEach(
+      polls,
+      ({ id }) => id,
+      ({ ms }) => ms,
+    ).map(({ id, entries, ms, atMs }) =>
+      fact(
+        'risk',
+        [ms > entries * STALLED_MS ? 'slow.stalled' : 'slow.busy', id, ms, entries],
+        [['slow.everybody'], atMs !== null && ['slow.look', atMs]],
+        { stores: [id], symptom: 'slow' },
+      ),
+    ),
+    ...dump.tikv
+      .filter(({ slowScore }) => slowScore >= SLOW_SCORE)
+      .map(({ id, slowScore, leaders }) =>
+        fact(
+          'risk',
+          ['slow.score', id, slowScore, leaders],
+          [leaders > 0 && ['slow.everybody'], ['slow.evicts']],
+          { stores: [id], symptom: 'slow' },
+        ),
+      ),
+  ];
+}

@@ -1,0 +1,47 @@
+import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
+import { isDead, replicasOf, zoneOf } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { add, idsOf, sum } from '../lists.ts';
+import type { Sentence } from '../words/index.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+
+/** The price that runs are billed at. */
+export const USD_PER_GB = DEFAULT_CONFIG.replication.centsPerGb / 100;
+const MINUTES_A_MONTH = 30 * 24 * 60;
+const SENDERS_MAX = 5;
+
+/** A leader sends what is written to each replica outside of its zone. */
+export function traffic(dump: Dump, usdPerGb: number): Maybe<Fact> {
+  const noWrites = fact('unknown', ['traffic.no-writes']);
+  if (!dump.whole.has('region') || !dump.whole.has('store') || dump.zones.size < 2) {
+    const rates = dump.heat.filter(({ of, regions }) => of === 'write' && regions === null);
+    return [rates.length > 0 && rates.every(({ bytes }) => bytes === 0) && noWrites];
+  }
+  const written = dump.regions
+    .filter((region) => region.written > 0 && region.leader !== 0)
+    .sort((a, b) => b.written - a.written);
+  if (written.length === 0) return [noWrites];
+  const sent = new Map<string, number>();
+  for (const region of written) {
+    const from = zoneOf(region.leader, dump);
+    for (const store of replicasOf(region)) {
+      const to = zoneOf(store, dump);
+      if (from !== to && from !== '' && to !== '' && !isDead(store, dump)) add(sent, from, region.written);
+    }
+  }
+  const senders = [...sent].sort(([, a], [, b]) => b - a);
+  const crossing = sum(senders, ([, bytes]) => bytes);
+  return [
+    fact(
+      'note',
+      ['all.traffic', crossing, sum(written, (region) => region.written)],
+      [
+        ['traffic.price', (crossing / 1e9) * MINUTES_A_MONTH * usdPerGb, usdPerGb],
+        ...senders.slice(0, SENDERS_MAX).map((sender): Sentence => ['traffic.from', ...sender]),
+        ['traffic.logical'],
+      ],
+      { regions: idsOf(written), symptom: 'traffic' },
+    ),
+  ];
+}

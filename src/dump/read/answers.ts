@@ -1,0 +1,179 @@
+import { plausible, SECOND, tsoMs } from '../time.ts';
+import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
+import type { Fields, Json } from './json.ts';
+import { readJsonLog, readLogLine } from './logs.ts';
+import { readOperator } from './operators.ts';
+import { complain, misread } from './reading.ts';
+import type { Reading } from './reading.ts';
+import { readRegion } from './regions.ts';
+import { readStores } from './stores.ts';
+
+/** Where a JSON value stood. */
+export interface Source {
+  readonly into: Reading;
+  /** The command above it; '' when none was copied. */
+  readonly command: string;
+  /** Regions that were taken out of it while it was read. */
+  readonly regions: number;
+  readonly isWhole: (value: Json | undefined) => boolean;
+}
+
+/** Recognises a JSON value by what is in it, and reads it. */
+export function readAnswer(value: Json | undefined, source: Source): void {
+  if (Array.isArray(value)) return readList(value, source);
+  const { into, command, isWhole } = source;
+  const fields = fieldsOf(value);
+  const has = (...names: string[]): boolean => names.some((name) => name in fields);
+  if (has('regions')) return readRegionList(fields, source);
+  if (has('stores') && !has('region_id')) return readStoreList(fields, source);
+  if (has('service_gc_safe_points')) return readSafePoints(fields, source);
+  if (has('schedule', 'replication', 'max-replicas', 'merge-schedule-limit'))
+    return readConfig(fields, source);
+  if (has('items', 'record_regions'))
+    return readList(listOf(fields['items'] ?? fields['record_regions']), source);
+  if (has('summary', 'checkpoint_tso', 'checkpoint_ts', 'info')) return readChangefeed(fields, source);
+  if (has('bytes-write-rate', 'bytes-read-rate')) return readStoreRates(fields, source);
+  if (has('store-id-ranges')) {
+    const stores = command.includes('grant-leader') ? into.granted : into.evicted;
+    for (const store of Object.keys(fieldsOf(fields['store-id-ranges']))) stores.push(numberOf(store) ?? 0);
+    into.kinds.add('scheduler');
+  } else if (has('log')) readLogLine(textOf(fields['log']), into);
+  else if (has('level') && has('message')) readJsonLog(fields, into);
+  else if (has('store') && isWhole(value)) readStores([fields], into);
+  else if (has('peers') && has('id', 'region_id') && isWhole(value)) readRegion(fields, 'region', into);
+  else readHeat(fields, source);
+}
+
+function readList(list: Json[], source: Source): void {
+  const { into, command } = source;
+  const names = list.map(textOf).filter((text) => /^[a-z-]+-scheduler(?:-\d+)?$/.test(text));
+  const isNone = list.length === 0 && source.isWhole(list);
+  if (names.length > 0 || (isNone && /scheduler(?: show|s)/.test(command))) {
+    into.kinds.add('scheduler');
+    const resting = /paused|disabled/.test(command);
+    if (source.isWhole(list) && !resting) into.whole.add('scheduler');
+    for (const name of names) {
+      (resting ? into.paused : into.schedulers).push(name);
+      const [, what, store] = /^(evict|grant)-leader-scheduler-(\d+)$/.exec(name) ?? [];
+      if (what !== undefined && !resting)
+        (what === 'evict' ? into.evicted : into.granted).push(Number(store));
+    }
+  } else if (isNone) {
+    const kind = (['operator', 'changefeed'] as const).find((word) => command.includes(word));
+    if (kind !== undefined) {
+      into.kinds.add(kind);
+      into.whole.add(kind);
+    } else if (command === '') complain(into, ['read.empty', into.name]);
+  } else {
+    for (const element of list) {
+      if (typeof element === 'string') readOperator(element, into);
+      else readAnswer(element, source);
+    }
+  }
+}
+
+function readRegionList(fields: Fields, { into, command, regions, isWhole }: Source): void {
+  const count = numberOf(fields['count']) ?? regions;
+  into.kinds.add('region');
+  if (count > regions) complain(into, ['read.some-regions', into.name, regions, count]);
+  if (!isWhole(fields['regions']) || count !== regions) return;
+  const what = /regions?[ /]check[ /]([a-z-]+)/.exec(command)?.[1];
+  if (what !== undefined) into.checks.push({ what, found: regions });
+  else if (regions === 0) complain(into, ['read.empty', into.name]);
+  else if ('count' in fields && /(?:^|\s)region$|v1\/regions$/.test(command)) into.whole.add('region');
+}
+
+function readStoreList(fields: Fields, { into, command, isWhole }: Source): void {
+  const elements = listOf(fields['stores']);
+  const stores = readStores(elements, into);
+  const count = numberOf(fields['count']) ?? elements.length;
+  if (count > stores.length) complain(into, ['read.some-stores', into.name, stores.length, count]);
+  // Without its command, a list in which no store is Up is likelier the answer to `store check`.
+  const chosen =
+    command === '' ? stores.every(({ state }) => state !== 'Up') : /\b(?:check|state|jq)\b/.test(command);
+  if (isWhole(fields['stores']) && count <= stores.length && count > 0 && !chosen) into.whole.add('store');
+}
+
+function readConfig(fields: Fields, { into, isWhole }: Source): void {
+  into.kinds.add('config');
+  if (isWhole(fields['schedule']) || ('merge-schedule-limit' in fields && isWhole(fields)))
+    into.whole.add('config');
+  for (const section of [fields, fields['schedule'], fields['replication'], fields['pd-server']])
+    for (const [name, value] of Object.entries(fieldsOf(section)))
+      if (isWhole(value))
+        into.config.set(name, Array.isArray(value) ? value.map(textOf).join(',') : textOf(value));
+}
+
+function readSafePoints(fields: Fields, { into, isWhole }: Source): void {
+  const list = fields['service_gc_safe_points'];
+  into.kinds.add('service-gc-safepoint');
+  if (isWhole(list)) into.whole.add('service-gc-safepoint');
+  into.gcSafePoint = textOf(fields['gc_safe_point']);
+  for (const [i, point] of listOf(list).map(fieldsOf).entries()) {
+    const tso = textOf(point['safe_point']);
+    const atMs = tso === '0' ? 0 : tsoMs(tso);
+    const expiresMs = plausible((numberOf(point['expired_at']) ?? 0) * SECOND);
+    if (atMs !== null) into.safePoints.push({ service: textOf(point['service_id']), tso, atMs, expiresMs });
+    else {
+      misread(into, `service_gc_safe_points.${i}.safe_point`, 'a timestamp', tso);
+      into.whole.delete('service-gc-safepoint');
+    }
+  }
+}
+
+/** An element of `changefeed list`, or `changefeed query` before and after v6.2. */
+function readChangefeed(fields: Fields, { into, command }: Source): void {
+  const all = {
+    ...fields,
+    ...fieldsOf(fields['summary']),
+    ...fieldsOf(fields['info']),
+    ...fieldsOf(fields['status']),
+  };
+  const checkpointMs = tsoMs(
+    textOf(all['tso'] ?? all['checkpoint_tso'] ?? all['checkpoint_ts'] ?? all['checkpoint-ts']),
+  );
+  if (checkpointMs === null) return;
+  const id = textOf(all['id']) || (/\s(?:-c|--changefeed-id)[ =]["']?([\w-]+)/.exec(command)?.[1] ?? '?');
+  const namespace = textOf(all['namespace']);
+  into.kinds.add('changefeed');
+  into.changefeeds.push({
+    id: namespace === '' || namespace === 'default' ? id : `${namespace}/${id}`,
+    state: textOf(all['state']) || '?',
+    checkpointMs,
+    resolvedMs: tsoMs(textOf(all['resolved_ts'] ?? all['resolved-ts'])),
+    error: textOf(fieldsOf(all['error'] ?? all['warning'])['code']),
+  });
+}
+
+/** `hot store`. */
+function readStoreRates(fields: Fields, { into, isWhole }: Source): void {
+  into.kinds.add('hot');
+  for (const of of ['write', 'read'] as const) {
+    const rates = fields[`bytes-${of}-rate`];
+    for (const [store, bytes] of Object.entries(isWhole(rates) ? fieldsOf(rates) : {}))
+      into.heat.push({ of, store: numberOf(store) ?? 0, bytes: numberOf(bytes) ?? 0, regions: null });
+  }
+}
+
+/** `hot read` and `hot write`, or some stores out of them. */
+function readHeat(fields: Fields, { into, command, isWhole }: Source): void {
+  const stores = [fields['as_leader'], fields['as_peer'], fields]
+    .map((each) => Object.entries(fieldsOf(each)))
+    .find(({ length }) => length > 0);
+  for (const [store, value] of stores ?? []) {
+    const each = fieldsOf(value);
+    if (!('statistics' in each) || !isWhole(value)) continue;
+    const hot = listOf(each['statistics']).map(fieldsOf);
+    const kinds = ['write', 'read'] as const;
+    into.kinds.add('hot');
+    into.heat.push({
+      of: kinds.find((word) => command.includes(word)) ?? kinds[numberOf(hot[0]?.['kind']) ?? -1] ?? 'flow',
+      store: numberOf(store) ?? 0,
+      bytes: Math.max(numberOf(each['store_bytes']) ?? 0, numberOf(each['total_flow_bytes']) ?? 0),
+      regions: hot.map((one) => ({
+        id: numberOf(one['region_id']) ?? 0,
+        bytes: numberOf(one['flow_bytes']) ?? 0,
+      })),
+    });
+  }
+}

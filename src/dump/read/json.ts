@@ -1,0 +1,182 @@
+/**
+ * JSON as people paste it. `JSON.parse` will not do: it rounds timestamps, gives nothing of a text that is cut, and holds a
+ * hundred thousand Regions at once. Whole numbers of 16 digits and more stay text here.
+ */
+export type Json = null | boolean | number | string | Json[] | Fields;
+export interface Fields {
+  [name: string]: Json | undefined;
+}
+
+const DEPTH_MAX = 64;
+const SCALAR = /-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y;
+const ELLIPSIS = /\[\.{3,}\]|\.{3,}|…+/y;
+const LINE_FEED = 10;
+const QUOTE = 34;
+const COMMA = 44;
+const BACKSLASH = 92;
+const NO_BREAK_SPACE = 0xa0;
+
+export class JsonReader {
+  private readonly text: string;
+  at: number;
+  /** Reading stopped at `at`, inside of the value. */
+  broken = false;
+  /** Where something was left out first; −1: nowhere. */
+  gap = -1;
+  private gaps = 0;
+  private indented = false;
+  private readonly partial = new Set<Json | undefined>();
+  /** Takes each whole element of the list `regions`, which then stays empty. */
+  private readonly onRegion: (element: Json) => void;
+
+  constructor(text: string, at: number, onRegion: (element: Json) => void) {
+    this.text = text;
+    this.at = at;
+    this.onRegion = onRegion;
+  }
+
+  /** An object, a list, or members whose opening brace was not copied. */
+  read(): Json | undefined {
+    return this.text[this.at] === '"' ? this.members(0, true) : this.value(0, false);
+  }
+
+  isWhole(value: Json | undefined): boolean {
+    return value !== undefined && !this.partial.has(value);
+  }
+
+  private value(depth: number, streams: boolean): Json | undefined {
+    const { text } = this;
+    const char = text[this.at];
+    if (char === '"') return this.string();
+    if (char === '{' || char === '[') {
+      // In an indented text, what opens in the first column is the next answer.
+      if (depth > DEPTH_MAX || (this.indented && text[this.at - 1] === '\n')) return this.stop();
+      this.at++;
+      return char === '{' ? this.members(depth, false) : this.elements(depth, streams);
+    }
+    SCALAR.lastIndex = this.at;
+    // A number at the very end may have lost digits.
+    if (!SCALAR.test(text) || SCALAR.lastIndex === text.length) return this.stop();
+    const word = text.slice(this.at, SCALAR.lastIndex);
+    this.at += word.length;
+    if (char === 'n') return null;
+    if (char === 't' || char === 'f') return char === 't';
+    return word.length >= 16 && /^\d+$/.test(word) ? word : Number(word);
+  }
+
+  private members(depth: number, headless: boolean): Fields {
+    const fields: Fields = {};
+    const gaps = this.gaps;
+    while (this.goesOn('}')) {
+      if (headless && this.text[this.at] !== '"') {
+        this.gaps++;
+        break;
+      }
+      const name = this.string();
+      if (name === undefined) break;
+      this.skip();
+      if (this.text[this.at] !== ':') {
+        this.stop();
+        break;
+      }
+      this.at++;
+      this.skip();
+      const value = this.value(depth + 1, depth === 0 && name === 'regions');
+      if (name !== '__proto__') fields[name] = value;
+    }
+    if (this.gaps > gaps) this.partial.add(fields);
+    return fields;
+  }
+
+  private elements(depth: number, streams: boolean): Json[] {
+    const list: Json[] = [];
+    const gaps = this.gaps;
+    while (this.goesOn(']')) {
+      const value = this.value(depth + 1, false);
+      if (value === undefined || !this.isWhole(value)) continue;
+      if (streams) this.onRegion(value);
+      else list.push(value);
+    }
+    if (this.gaps > gaps) this.partial.add(list);
+    return list;
+  }
+
+  /** Goes to the next member or element; false at the end of them. */
+  private goesOn(closing: string): boolean {
+    while (!this.broken) {
+      this.skip();
+      const char = this.text[this.at];
+      if (char === closing) {
+        this.at++;
+        return false;
+      }
+      ELLIPSIS.lastIndex = this.at;
+      if (char === '"' || !ELLIPSIS.test(this.text)) return true;
+      this.leftOut();
+      this.at = ELLIPSIS.lastIndex;
+    }
+    return false;
+  }
+
+  private string(): string | undefined {
+    const { text, at } = this;
+    if (text.charCodeAt(at) !== QUOTE) return this.stop();
+    let escaped = false;
+    for (let i = at + 1; i < text.length; i++) {
+      const code = text.charCodeAt(i);
+      if (code === LINE_FEED) break;
+      if (code === QUOTE) {
+        this.at = i + 1;
+        return escaped ? unquote(text.slice(at, i + 1)) : text.slice(at + 1, i);
+      }
+      if (code === BACKSLASH) {
+        escaped = true;
+        i++;
+      }
+    }
+    return this.stop();
+  }
+
+  /** Commas count as blanks: one too many or too few changes no meaning. */
+  private skip(): void {
+    const { text } = this;
+    for (; this.at < text.length; this.at++) {
+      const code = text.charCodeAt(this.at);
+      if (code > 32 && code !== COMMA && code !== NO_BREAK_SPACE) return;
+      if (code === LINE_FEED) this.indented ||= text[this.at + 1] === ' ' || text[this.at + 1] === '\t';
+    }
+  }
+
+  private leftOut(): void {
+    if (this.gap < 0) this.gap = this.at;
+    this.gaps++;
+  }
+
+  private stop(): undefined {
+    this.leftOut();
+    this.broken = true;
+    return undefined;
+  }
+}
+
+/** What stands between quotes; escapes that JSON does not know stay as they are. */
+export function unquote(quoted: string): string {
+  if (!quoted.startsWith('"')) return quoted;
+  try {
+    return JSON.parse(quoted) as string;
+  } catch {
+    return quoted.slice(1, -1);
+  }
+}
+
+export const fieldsOf = (value: Json | undefined): Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) ? value : {};
+export const listOf = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : []);
+export const textOf = (value: Json | undefined): string =>
+  value === undefined || typeof value === 'object' ? '' : String(value).trim();
+
+/** A figure that is not negative, written as a number or as text; else null. */
+export function numberOf(value: Json | undefined): number | null {
+  const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value;
+  return typeof number === 'number' && Number.isFinite(number) && number >= 0 ? number : null;
+}

@@ -1,0 +1,169 @@
+import { put } from '../model/words/statement.ts';
+import { answerText, regionText, storeText } from './compose.ts';
+import { dumpOf } from './dump.ts';
+import type { Dump } from './dump.ts';
+import { EXAMPLE, exampleText } from './example.ts';
+import { findingsOf } from './questions/index.ts';
+import { readText } from './read/text.ts';
+import { english } from './words/index.ts';
+import type { Sentence } from './words/index.ts';
+
+/** Invented texts in the forms of the real tools. Tests only. */
+
+export const dumpFrom = (...texts: string[]): Dump => dumpOf(texts.map((text) => readText('text', text)));
+
+export function sentencesOf(dump: Dump): Sentence[] {
+  const { summary, problems, sections } = findingsOf(dump);
+  return [
+    ...summary,
+    ...problems,
+    ...sections.flatMap(({ facts }) => facts.flatMap(({ says, more }) => [says, ...more])),
+  ];
+}
+
+/** All that is said of the texts, as the page shows it. */
+export const answerTo = (...texts: string[]): string =>
+  sentencesOf(dumpFrom(...texts))
+    .map((sentence) => put(sentence, english).replaceAll('`', ''))
+    .join(' ');
+
+/** 2025-03-04 10:00:00 UTC, as in `storeText`. */
+export const NOW_S = 1_741_082_400;
+
+/** The timestamp of so many seconds before now. */
+export const tso = (agoS: number, logical = 0): string =>
+  `${(NOW_S - agoS) * 262_144}${String(logical).padStart(3, '0')}`;
+
+export function logLine(
+  message: string,
+  fields: Readonly<Record<string, string | number>>,
+  time = '18:00:00',
+): string {
+  const rest = Object.entries(fields).map(
+    ([name, value]) => `[${name}=${/[\s"[]/.test(String(value)) ? JSON.stringify(value) : value}]`,
+  );
+  return `[2025/03/04 ${time}.000 +08:00] [WARN] [file.go:12] ["${message}"] ${rest.join(' ')}\n`;
+}
+
+/** Ages in seconds; `stages` are those of puller-ingress, puller-egress and sorter-egress. */
+export function slowTableLine(checkpoint: number, resolved: number, stages: readonly number[] = []): string {
+  const names = ['puller-ingress', 'puller-egress', 'sorter-egress'];
+  return logLine('schedulerv3: slow table', {
+    ...{ changefeed: 'payroll-copy', tableID: 108, checkpointTs: tso(checkpoint), resolvedTs: tso(resolved) },
+    tableStatus: stages
+      .map(
+        (age, i) =>
+          `stage_checkpoints:<key:"${names[i]}" value:<checkpoint_ts:${tso(checkpoint)} resolved_ts:${tso(age)} > >`,
+      )
+      .join(' '),
+  });
+}
+
+export function safePointText(
+  ...points: (readonly [service: string, tso: string, leftS?: number])[]
+): string {
+  const list = points.map(
+    ([service, at, leftS]) =>
+      `  {"service_id": "${service}", "expired_at": ${leftS === undefined ? '9223372036854775807' : NOW_S + leftS}, "safe_point": ${at}}`,
+  );
+  return `{"service_gc_safe_points": [\n${list.join(',\n')}\n]}\n`;
+}
+
+export const changefeedText = (
+  state: string,
+  agoS: number,
+): string => `$ cdc cli changefeed query -c payroll-copy
+{
+  "id": "payroll-copy",
+  "sink_uri": "mysql://writer:hunter2@ledger.example:3306/",
+  "resolved_ts": ${tso(2)},
+  "checkpoint_tso": ${tso(agoS)},
+  "state": "${state}"
+}
+`;
+
+/** Stores 1, 2, 3 … with 900 replicas each, and these figures. */
+export const storesWith = (
+  ...figures: { readonly state?: string; readonly [name: string]: unknown }[]
+): string =>
+  storeText({
+    regions: [],
+    stores: figures.map(({ state = 'Up', ...status }, i) => ({
+      id: i + 1,
+      state,
+      status: { region_count: 900, ...status },
+    })),
+  });
+
+const AWAIT_TREE = `>> Actor 7
+Actor 7: \`totals\` [912.4s]
+  Epoch 8112233445566464 [!!! 44.0s]
+    Materialize 700000004 [!!! 44.0s]
+      Merge 700000002 [!!! 44.0s]
+        LocalInput (actor 8) [!!! 44.0s]
+>> Actor 8
+Actor 8: \`totals\` [912.4s]
+  Epoch 8112233445566464 [!!! 42.5s]
+    Project 800000009 [!!! 42.5s]
+      HashAgg 80000000A [!!! 42.5s]
+        store_iter [3.1ms]
+>> Actor 9
+Actor 9: \`totals\` [912.4s]
+  Epoch 8112233511102464 [!!! 43.0s]
+    dispatch_chunk [!!! 12.0s]
+      LocalOutput (actor 8) [!!! 12.0s]
+`;
+
+/** What operators ask most, the text that they have, and its answer. */
+export const QUESTIONS: readonly (readonly [question: string, text: string, answer: string])[] = [
+  [
+    'who holds the checkpoint',
+    slowTableLine(600, 595, [1, 591, 595]),
+    'Table 108 is 10 min behind. The puller adds 9 min 50 s.',
+  ],
+  ['why empty Regions stay', exampleText(), 'It lies in another table, and enable-cross-table-merge is off.'],
+  [
+    'why leaders are uneven',
+    storesWith({ leader_count: 450 }, { leader_count: 0 }, { leader_count: 450 }) +
+      answerText('scheduler config evict-leader-scheduler', { 'store-id-ranges': { 2: [] } }),
+    'evict-leader-scheduler keeps leaders off store 2.',
+  ],
+  [
+    'why a store stays Offline',
+    storesWith({}, {}, { state: 'Offline' }),
+    'Store 3 stays Offline: no store can take its replicas. It needs 3 other stores Up, and has 2.',
+  ],
+  [
+    'what stops when a zone dies',
+    storeText(EXAMPLE) + regionText(EXAMPLE),
+    'If north dies, 1 Region stops and 3 leaders move.',
+  ],
+  [
+    'what crosses zones',
+    regionText(EXAMPLE) + storeText(EXAMPLE),
+    'Replication sends 304 MB a minute between zones, for 154 MB written.',
+  ],
+  [
+    'why one node slows everybody',
+    logLine('[store 5] handle 9 pending peers include 9 ready, 4 entries, 20 messages and 0 snapshots', {
+      takes: 5_200,
+    }),
+    'Store 5 stood still for 5.2 s over 4 log entries: its disk or its CPU stalled.',
+  ],
+  [
+    'who holds garbage collection',
+    safePointText(['gc_worker', tso(600)], ['ticdc-7', tso(7_200), 3_600]),
+    'ticdc-7 holds garbage collection at 2025-03-04 08:00:00 UTC.',
+  ],
+  [
+    'how long the lag lasts after a restart',
+    storesWith({ leader_count: 300 }, { leader_count: 540 }) +
+      logLine('cdc resolver initialized and schedule resolver ready', { takes: '40.2s', region_id: 52 }),
+    'After a restart of store 2, TiCDC scans up to 540 Regions again: 1 min 30 s of lag if a scan takes one second.',
+  ],
+  [
+    'which actor holds the barrier',
+    AWAIT_TREE,
+    'Actor 8 holds the barrier: its epoch has been open for 42.5 s, and it waits in HashAgg 80000000A.',
+  ],
+];

@@ -1,0 +1,81 @@
+import { utc } from '../time.ts';
+import { size, span } from './figures.ts';
+import type { Ids } from './figures.ts';
+import { n, regions } from './grammar.ts';
+
+/** Who holds checkpoints, garbage collection and barriers back. */
+export const captureWords = {
+  'lag.stage': (table: string, ms: number, stage: string, addsMs: number) =>
+    `Table ${table} is ${span(ms)} behind. The ${stage} adds ${span(addsMs)}.`,
+  'lag.before-sink': (table: string, ms: number, addsMs: number) =>
+    `Table ${table} is ${span(ms)} behind. It waits ${span(addsMs)} before the sink: in TiKV, the puller or the sorter.`,
+  'lag.stages': (source: number, puller: number, sorter: number, sink: number) =>
+    `Source ${span(source)}, puller ${span(puller)}, sorter ${span(sorter)}, sink ${span(sink)}.`,
+  'lag.source': 'Even its newest Region is late: look at TiKV and the network.',
+  'lag.puller':
+    'At least one of its Regions does not resolve while others do. Lines with `region not receiving resolved event` name it.',
+  'lag.sorter':
+    'Changes have arrived and wait in the sorter: its disk is slow, or the sink does not take them.',
+  'lag.sink':
+    'Changes have arrived and are not written: the downstream is slow, an error is retried, or a DDL or syncpoint holds them.',
+  'lag.of': (feed: string) => `Changefeed: \`${feed}\`.`,
+  'lag.unresolved': (region: number, ms: number) => `The resolved ts of Region ${region} is ${span(ms)} old.`,
+  'lag.silent': (region: number, ms: number) =>
+    `Region ${region} has sent nothing for ${span(ms)}: its subscription is dead. A lock would not stop its events.`,
+  'lag.table': (table: number) => `It holds table ${table} back.`,
+  'lag.ddl': 'It holds the list of DDL jobs, so all tables wait.',
+  'lag.events': 'Events arrive, so a lock or a stuck resolver in TiKV holds it.',
+  'lag.no-lock': 'TiCDC found no lock to resolve. Look for `the max gap of` in TiKV’s log.',
+  'lag.fell-back': (region: number, ms: number) =>
+    `The resolved ts of Region ${region} went back by ${span(ms)}. TiCDC ignores it; if that goes on, suspect a bug and upgrade.`,
+  'lag.gap': (region: number, ms: number, leads: boolean) =>
+    `Of the Regions that this store ${leads ? 'leads' : 'follows'}, Region ${region} is furthest behind: ${span(ms)}.`,
+  'lag.lock': (key: string) => `The last attempt stopped at a lock on \`${key}\`.`,
+  'lag.lock-gone': 'The lock is gone now, so the Region will catch up.',
+  'feed.none': 'There is no changefeed.',
+  'feed.state': (id: string, state: string, ms: number) =>
+    `Changefeed \`${id}\` is in the state \`${state}\`, with its checkpoint at ${utc(ms)}.`,
+  'feed.lag': (ms: number) => `That is ${span(ms)} before the newest heartbeat or log line.`,
+  'feed.sink': (ms: number) => `The sink adds ${span(ms)}.`,
+  'feed.normal': '`normal` means that no error has stopped it, not that it keeps up.',
+  'feed.error': (code: string) => `Its last error is \`${code}\`.`,
+  'feed.hidden-error': 'It retries an error that this text does not print. The log of the owner has it.',
+  'gc.feed': (id: string, ms: number, untilMs: number) =>
+    `Changefeed \`${id}\` holds garbage collection at ${utc(ms)}. It must go on before ${utc(untilMs)}.`,
+  'gc.feed-late': (id: string, untilMs: number) =>
+    `Changefeed \`${id}\` had to go on before ${utc(untilMs)}: the versions that it needs may be collected.`,
+  'gc.ttl': 'That assumes the default `gc-ttl` of 24 h. Afterwards it can only be created anew.',
+  'gc.tidb': (ms: number) => `Only TiDB itself (\`gc_worker\`) holds garbage collection, at ${utc(ms)}.`,
+  'gc.life-time':
+    'That is normal. If it is much older than `tidb_gc_life_time`, look for a long transaction.',
+  'gc.holder': (service: string, ms: number) => `\`${service}\` holds garbage collection at ${utc(ms)}.`,
+  'gc.later': (service: string, ms: number) =>
+    `\`${service}\` is ${ms === 0 ? 'less than 1 ms' : span(ms)} ahead of that, and holds nothing back.`,
+  'gc.point': (service: string, ms: number) => `\`${service}\` has a safe point at ${utc(ms)}.`,
+  'gc.part': 'The list is incomplete: another service may have an older one.',
+  'gc.nobody': 'No service holds garbage collection back.',
+  'gc.expires': (ms: number) => `Unless it is renewed, it expires at ${utc(ms)}.`,
+  'gc.for-ever': 'It never expires.',
+  'gc.expired': (service: string, ms: number) => `The safe point of \`${service}\` expired at ${utc(ms)}.`,
+  'gc.not-run': '`gc_safe_point` is 0: nothing has been collected yet.',
+  'gc.no-timestamp': (text: string) => `\`gc_safe_point\` ${text} is no timestamp, and is ignored.`,
+  'gc.lapses': (service: string, count: number) =>
+    `\`${service}\` renews its safe point too late: it lapsed ${n(count, 'time')}, unless lines are missing.`,
+  'gc.lapse': (fromMs: number, toMs: number) =>
+    `Nothing protected its snapshot from ${utc(fromMs)} to ${utc(toMs)}.`,
+  'restart.scanned': (ids: Ids, ms: number) =>
+    `${regions(ids)} took up to ${span(ms)} from subscription to the end of the incremental scan.`,
+  'restart.queue': (count: number) =>
+    `By default a store scans ${count} Regions at a time, and the others queue. The checkpoint stands until the last one is done.`,
+  'restart.total': 'Paste `pd-ctl store` for an estimate of the whole lag.',
+  'restart.rounds': (id: number, leaders: number, ms: number) =>
+    `After a restart of store ${id}, TiCDC scans up to ${n(leaders, 'Region')} again: ${span(ms)} of lag if a scan takes one second.`,
+  'restart.bytes': (mib: number, ms: number) =>
+    `If the scans have to send all ${size(mib)}, the default speed limit makes that at least ${span(ms)}.`,
+  'barrier.actor': (id: number, ms: number, executor: string) =>
+    `Actor ${id} holds the barrier: its epoch has been open for ${span(ms)}, and it waits in \`${executor}\`.`,
+  'barrier.leaf': (name: string) => `The innermost call is \`${name}\`.`,
+  'barrier.among': (count: number) => `That is judged from ${n(count, 'actor')}, as far as the text goes.`,
+  'barrier.state-store': 'All busy actors wait in that call: look at the state store.',
+  'barrier.elsewhere': 'These actors only wait for others. Paste the await-trees of all compute nodes.',
+};

@@ -1,0 +1,84 @@
+import { utc } from '../time.ts';
+import { bytes, dollars, num, size, span } from './figures.ts';
+import type { Ids } from './figures.ts';
+import { does, have, n, regions, stores } from './grammar.ts';
+
+/** Stores and Regions: what is broken, what would be, and what crosses zones. */
+export const clusterWords = {
+  'all.healthy': (count: number) => `Every Region has a leader and all its replicas (${num(count)} checked).`,
+  'all.holes': (ids: Ids) => `PD knows no Region for the keys next to ${regions(ids)}.`,
+  'region.no-majority': (ids: Ids) => `${have(ids)} lost the majority of voters: reads and writes stop.`,
+  'region.no-leader': (ids: Ids) => `${have(ids)} no leader that PD knows of.`,
+  'region.few-voters': (ids: Ids, wanted: number) => `${have(ids)} fewer than ${wanted} voters.`,
+  'region.down': (ids: Ids, on: Ids) => `${have(ids)} a silent replica, on ${stores(on)}.`,
+  'region.pending': (ids: Ids, on: Ids) => `${have(ids)} a replica that lags, on ${stores(on)}.`,
+  'region.answers': (id: number, living: number, voters: number, leader: number) =>
+    `Region ${id} answers: ${living} of ${voters} voters live, and store ${leader} leads.`,
+  'region.recover':
+    'Bring the stores of the voters back. Only if they are gone for good, use `unsafe remove-failed-stores`, which can lose writes.',
+  'region.check': (what: string, found: number) =>
+    `\`region check ${what}\` finds ${found === 0 ? 'nothing' : n(found, 'Region')}.`,
+  'region.check-late':
+    'A leader reports a replica as down only after 10 min of silence. Regions without a leader report nothing.',
+  'store.up': (count: number) => `Every store is Up (${count} checked).`,
+  'store.state': (id: number, state: string, replicas: number, leaders: number) =>
+    `Store ${id} is ${state}. PD counts ${n(replicas, 'replica')} and ${n(leaders, 'leader')} on it.`,
+  'store.silent': (ms: number) => `The silence has lasted ${span(ms)}.`,
+  'store.replaced': (ms: number) =>
+    `PD replaces the replicas of a store after ${span(ms)} of silence (\`max-store-down-time\`), if another store can take them.`,
+  'store.being-replaced': 'PD replaces its replicas now, if another store can take them.',
+  'store.full': (id: number, freeMib: number, mib: number, ratio: number) =>
+    `Store ${id} counts as full and gets no replicas: ${size(freeMib)} of ${size(mib)} are free (\`low-space-ratio\` ${ratio}).`,
+  'offline.no-leader': (id: number, ids: Ids) =>
+    `Store ${id} stays Offline because ${have(ids)} no leader. PD moves replicas only through a leader.`,
+  'offline.few-stores': (id: number, up: number, wanted: number) =>
+    `Store ${id} stays Offline: no store can take its replicas. It needs ${n(wanted, 'other store')} Up, and has ${up}.`,
+  'offline.no-target': (id: number, ids: Ids) =>
+    `Store ${id} stays Offline: no store can take ${regions(ids)}. The others have a replica already, are full, or break \`isolation-level\`.`,
+  'offline.no-limit': (id: number) => `Store ${id} stays Offline: \`replica-schedule-limit\` is 0.`,
+  'offline.empty': (id: number) =>
+    `Store ${id} is Offline and counts 0 replicas. If it stays so, \`region store ${id}\` shows what keeps it.`,
+  'offline.left': (id: number, replicas: number, mib: number, leaders: number) =>
+    `Store ${id} is being emptied: ${n(replicas, 'replica')} (${size(mib)}) and ${n(leaders, 'leader')} to go. Keep it running until it is Tombstone.`,
+  'offline.target': (region: number, store: number) => `Region ${region} can go to store ${store}.`,
+  'offline.sending': (count: number) => `It is sending ${n(count, 'snapshot')}.`,
+  'offline.again': 'Paste the store again in ten minutes: the difference gives the time left.',
+  'offline.rate': (moved: number, ms: number, leftMs: number) =>
+    `${n(moved, 'replica')} left it in ${span(ms)}. At that rate it is empty in ${span(leftMs)}.`,
+  'offline.still': (ms: number) =>
+    `Its count has not fallen in ${span(ms)}. Look for \`operator timeout\` in PD’s log.`,
+  'all.zone': (zone: string, stop: number, move: number) =>
+    `If ${zone} dies, ${does(stop, 'Region', 'stop')} and ${does(move, 'leader', 'move')}.`,
+  'all.any-store': 'Any one store may die: no Region stops for it.',
+  'all.any-pair': 'Any two stores may die: no Region stops for it.',
+  'all.pairs': (a: number, b: number, most: number, least: number) =>
+    `If two stores die, ${least === most ? '' : `${num(least)} to `}${does(most, 'Region', 'stop')}. ${least === most ? 'One such' : 'The worst'} pair is ${a} and ${b}.`,
+  'loss.zone': (zone: string, stop: number) => `If ${zone} dies, at least ${does(stop, 'Region', 'stop')}.`,
+  'loss.fragile': (ids: Ids, on: Ids) => `${have(ids)} no voter to spare. Keep ${stores(on)} running.`,
+  'loss.besides': (count: number) => `That is besides ${n(count, 'Region')} without a majority now.`,
+  'loss.zone-bounds': (zone: string, least: number, most: number, all: number) =>
+    `If ${zone} dies, ${least === most ? '' : `${num(least)} to `}${num(most)} of about ${n(all, 'Region')} stop.`,
+  'loss.store-bounds': (id: number, least: number, most: number, all: number) =>
+    `If store ${id} dies too, ${least === most ? '' : `${num(least)} to `}${num(most)} of about ${n(all, 'Region')} stop.`,
+  'loss.spread': (stop: number) => `It is ${num(stop)} if replicas are spread as evenly as they can be.`,
+  'loss.counted': (replicas: number) =>
+    `Estimated from the stores’ counts, at ${n(replicas, 'replica')} a Region.`,
+  'all.traffic': (crossing: number, written: number) =>
+    `Replication sends ${bytes(crossing)} a minute between zones, for ${bytes(written)} written.`,
+  'traffic.price': (usd: number, perGb: number) =>
+    `That costs ${dollars(usd)} in 30 days, at $${perGb} a GB.`,
+  'traffic.from': (zone: string, count: number) => `${zone} sends ${bytes(count)}.`,
+  'traffic.logical':
+    'These are logical bytes: Raft adds some, compression saves some. Reads and the traffic of clients are not counted.',
+  'traffic.no-writes': 'The texts report no writes, so they say nothing about traffic between zones.',
+  'slow.stalled': (id: number, ms: number, entries: number) =>
+    `Store ${id} stood still for ${span(ms)} over ${entries === 1 ? 'one log entry' : `${entries} log entries`}: its disk or its CPU stalled.`,
+  'slow.busy': (id: number, ms: number, entries: number) =>
+    `Store ${id} took ${span(ms)} for one batch of ${num(entries)} log entries: it may be overloaded.`,
+  'slow.look': (ms: number) => `Look at its disk latency just before ${utc(ms)}.`,
+  'slow.everybody': 'Regions that it leads wait, and so does each request that touches one of them.',
+  'slow.score': (id: number, score: number, leaders: number) =>
+    `Store ${id} has a slow score of ${score} and leads ${n(leaders, 'Region')}.`,
+  'slow.evicts':
+    '`evict-slow-store-scheduler` takes leaders away only at a score of 100, and only if a single store is slow.',
+};

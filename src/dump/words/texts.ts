@@ -1,0 +1,84 @@
+import { utc } from '../time.ts';
+import { num, size } from './figures.ts';
+import type { Ids } from './figures.ts';
+import { n, regions, stores } from './grammar.ts';
+
+/** What was read, what is missing, and what a simulation makes of it. */
+export const textWords = {
+  'topic.broken': 'Health now',
+  'topic.offline': 'Stores that are leaving',
+  'topic.loss': 'If something dies',
+  'topic.lag': 'Who holds checkpoints back',
+  'topic.gc': 'Who holds garbage collection back',
+  'topic.barrier': 'Who holds barriers back',
+  'topic.slow': 'Slow stores',
+  'topic.restart': 'Lag after a restart',
+  'topic.leaders': 'Leaders',
+  'topic.hot': 'Hot spots',
+  'topic.operators': 'What PD is doing',
+  'topic.merges': 'Empty Regions and merges',
+  'topic.traffic': 'Traffic between zones',
+  'topic.missing': 'What these texts cannot say',
+  more: (count: number) => `And ${num(count)} more of this kind.`,
+  'read.version': (version: string) => `v${version}`,
+  'read.time': (ms: number) => `as of ${utc(ms)}`,
+  'read.stores': (count: number, whole: boolean) => `${n(count, 'store')}${whole ? '' : ' (maybe not all)'}`,
+  'read.zones': (count: number, label: string) => `${n(count, 'zone')} by the label \`${label}\``,
+  'read.regions': (count: number, whole: boolean) =>
+    `${n(count, 'Region')}${whole ? '' : ' (a part of the cluster)'}`,
+  'read.nothing': (name: string) =>
+    `${name}: nothing recognised; expected output of pd-ctl or cdc cli, log lines, or an await-tree.`,
+  'read.unreached': (name: string) =>
+    `${name}: the command did not reach its server, so it printed no data; try another PD address.`,
+  'read.failed': (name: string) => `${name}: the command printed an error instead of data.`,
+  'read.cut': (name: string, line: number) =>
+    `${name}: cut or damaged in line ${line}; only complete entries are read.`,
+  'read.empty': (name: string) => `${name}: an empty list; what it means depends on the command above it.`,
+  'read.some-regions': (name: string, read: number, count: number) =>
+    `${name}: ${num(read)} of ${n(count, 'Region')} read.`,
+  'read.some-stores': (name: string, read: number, count: number) =>
+    `${name}: ${num(read)} of ${n(count, 'store')} read.`,
+  'read.expected': (name: string, path: string, expected: string, got: string) =>
+    `${name}: ${path}: expected ${expected}, got ${got}`,
+  'read.too-large': (name: string, mib: number) => `${name}: too large; at most ${size(mib)} are read.`,
+  'read.unreadable': (name: string) => `${name}: cannot be read; expected a file of text.`,
+  'missing.answer':
+    'These texts answer no question yet. Paste whole answers, or log lines such as `slow table` and `operator timeout`.',
+  'missing.store': 'Which stores live, and in which zones: paste all of `pd-ctl store`.',
+  'missing.region': 'What holds for the whole cluster, Region by Region: paste all of `pd-ctl region`.',
+  'missing.config': (replicas: number, mib: number) =>
+    `PD’s settings: paste \`config show\`. Until then Raftide assumes ${n(replicas, 'replica')} and merges up to ${size(mib)}.`,
+  'missing.scheduler': 'Which schedulers run: paste all of `scheduler show`.',
+  'missing.zones': (labels: string) =>
+    `Where the stores stand: ${labels === '' ? 'they carry no labels' : `choose the label that names a zone (${labels})`}.`,
+  'missing.time':
+    'How far a changefeed lags: its answer carries no time. Add a log line or `pd-ctl store` of the same moment.',
+  'missing.rules': 'Placement rules, `merge_option=deny`, and where PD’s members and clients run.',
+  'run.needs-stores': 'A simulation needs every store: give the output of `pd-ctl store`, without a number.',
+  'run.needs-regions':
+    'A simulation needs the whole key space: give the output of `pd-ctl region`, without a number or a subcommand such as `topwrite`.',
+  'run.needs-keys': (region: number) =>
+    `Region ${region} has no start_key: this looks like \`region check\`; give the output of \`pd-ctl region\`.`,
+  'run.other-cluster': 'No voter lies on a listed store: expected stores and Regions of one cluster.',
+  'run.too-many-stores': (count: number, max: number) => `At most ${max} stores are simulated, got ${count}.`,
+  'run.invalid': (why: string) => `This cluster cannot be simulated: ${why}`,
+  'run.renumbered': (pairs: string) =>
+    `${pairs === '' ? '' : `Stores get new numbers: ${pairs}. `}Regions count from 1 in key order. The inspector shows the real ids.`,
+  'run.renamed': (pairs: string) => `Zones get new names: ${pairs}.`,
+  'run.one-zone': (count: number, max: number) =>
+    `The map draws at most ${max} zones, not ${count}: all stores stand in one.`,
+  'run.left-out': (tiflash: number, tombstones: number) =>
+    `Left out: ${n(tiflash, 'TiFlash store')} and ${n(tombstones, 'tombstone')}.`,
+  'run.dead': (ids: Ids) => `Dead from the start, as in the dump: ${stores(ids)}.`,
+  'run.removed': (ids: Ids) =>
+    `Voters are left on ${stores(ids)}, which PD has removed. They count in their majorities and never answer.`,
+  'run.offline': (ids: Ids) => `PD goes on emptying ${stores(ids)}.`,
+  'run.recovers': (ids: Ids) =>
+    `${regions(ids)} will recover in the simulation: a dump does not say why a leader is missing, a replica lags or a change hangs.`,
+  'run.reduced': (all: number, kept: number, alone: number, each: number) =>
+    `${n(all, 'Region')} become ${num(kept)}. Up to ${each} neighbours are joined, and stores keep their shares of leaders, replicas and load. PD neither balances nor merges them.${alone === 0 ? '' : ` Kept apart as endangered or busy: ${n(alone, 'Region')}.`}`,
+  'run.keys-replaced': 'Keys are replaced by numbers. Their order and the borders of tables stay.',
+  'run.even-load': 'The dump reports no flow: load falls evenly on the Regions.',
+  'run.assumed':
+    'PD’s members are spread over the zones. Elections and heartbeats run ten times faster than in production.',
+};

@@ -1,0 +1,75 @@
+import { createStore } from 'zustand/vanilla';
+import { decodeText } from '../../base/text.ts';
+import { exampleText } from '../../dump/example.ts';
+import { emptyReading } from '../../dump/read/reading.ts';
+import type { Reading } from '../../dump/read/reading.ts';
+import { readText, TEXT_BYTES_MAX } from '../../dump/read/text.ts';
+import { MIB } from '../../model/settings/setting.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import type { Page } from './page.ts';
+
+interface Pasted {
+  readonly readings: readonly Reading[];
+  /** Texts that wait to be read. */
+  readonly waiting: number;
+  readonly zoneLabel: string | null;
+  readonly keepNames: boolean;
+}
+
+/** What a person has brought of a real cluster. It lasts as long as the page and is stored nowhere. */
+export const pasted = createStore<Pasted>(() => ({
+  readings: [],
+  waiting: 0,
+  zoneLabel: null,
+  keepNames: false,
+}));
+
+/** The example's reading: it makes way for the first real text, or the two would add up. */
+let example: Reading | null = null;
+
+export function addExample(name: string): void {
+  example = readText(name, exampleText());
+  pasted.setState({ readings: [example] });
+}
+
+/** All at once, so that the facts of a large cluster are worked out once. */
+export async function addFiles(files: readonly File[]): Promise<void> {
+  pasted.setState(({ waiting }) => ({ waiting: waiting + files.length }));
+  const added: Reading[] = [];
+  for (const file of files) added.push(await readingOf(file));
+  pasted.setState(({ readings, waiting }) => ({
+    readings: [...readings.filter((each) => each !== example), ...added],
+    waiting: waiting - files.length,
+  }));
+}
+
+async function readingOf(file: File): Promise<Reading> {
+  const { name } = file;
+  if (file.size > TEXT_BYTES_MAX)
+    return { ...emptyReading(name), problems: [['read.too-large', name, TEXT_BYTES_MAX / MIB]] };
+  const buffer = await file.arrayBuffer().catch(() => null);
+  if (buffer === null) return { ...emptyReading(name), problems: [['read.unreadable', name]] };
+  return readText(name, decodeText(new Uint8Array(buffer)));
+}
+
+/** A scenario document runs; anything else that is dropped is inspected. */
+export async function openDropped(files: readonly File[], page: Page): Promise<void> {
+  const [only] = files;
+  if (only === undefined) return;
+  if (files.length === 1 && (await isScenario(only))) {
+    const opened = await page.openFile(only);
+    if (!opened.ok) page.controller.toast('problem', opened.error);
+  } else if (page.store.getState().embed === null) {
+    page.store.setState({ dialog: 'inspect' });
+    await addFiles(files);
+  }
+}
+
+/** By its version, so that a document with a mistake is still told what the mistake is. */
+async function isScenario(file: File): Promise<boolean> {
+  const head = await file
+    .slice(0, LIMITS.fileBytes)
+    .arrayBuffer()
+    .catch(() => new ArrayBuffer(0));
+  return /"v"\s*:/.test(decodeText(new Uint8Array(head)));
+}

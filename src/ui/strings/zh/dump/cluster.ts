@@ -1,0 +1,75 @@
+import { utc } from '../../../../dump/time.ts';
+import { bytes, dollars, num, size, some, span } from '../../../../dump/words/figures.ts';
+import type { clusterWords } from '../../../../dump/words/cluster.ts';
+import { regions } from './grammar.ts';
+
+export const clusterZh: typeof clusterWords = {
+  'all.healthy': (count) => `每个 Region 都有 leader 且副本齐全（已检查 ${num(count)} 个）。`,
+  'all.holes': (ids) => `PD 不知道紧邻 ${regions(ids)} 的键属于哪个 Region。`,
+  'region.no-majority': (ids) => `${regions(ids)} 失去了多数 voter：读写停止。`,
+  'region.no-leader': (ids) => `${regions(ids)} 没有 PD 已知的 leader。`,
+  'region.few-voters': (ids, wanted) => `${regions(ids)} 的 voter 少于 ${wanted} 个。`,
+  'region.down': (ids, on) => `${regions(ids)} 有副本失联，位于 store ${some(on)}。`,
+  'region.pending': (ids, on) => `${regions(ids)} 有副本落后，位于 store ${some(on)}。`,
+  'region.answers': (id, living, voters, leader) =>
+    `Region ${id} 可用：${voters} 个 voter 中 ${living} 个存活，leader 在 store ${leader}。`,
+  'region.recover':
+    '请恢复 voter 所在的 store。只有在它们永久丢失时才用 `unsafe remove-failed-stores`，这可能丢失写入。',
+  'region.check': (what, found) => `\`region check ${what}\` 找到 ${num(found)} 个 Region。`,
+  'region.check-late': '副本失联 10 分钟后 leader 才会上报。没有 leader 的 Region 不会上报。',
+  'store.up': (count) => `所有 store 均为 Up（已检查 ${count} 个）。`,
+  'store.state': (id, state, replicas, leaders) =>
+    `store ${id} 处于 ${state}。PD 记录其上有 ${num(replicas)} 个副本、${num(leaders)} 个 leader。`,
+  'store.silent': (ms) => `已失联 ${span(ms)}。`,
+  'store.replaced': (ms) =>
+    `store 失联 ${span(ms)}（\`max-store-down-time\`）后，若有其他 store 可接收，PD 会补上其副本。`,
+  'store.being-replaced': '若有其他 store 可接收，PD 现在就会补上其副本。',
+  'store.full': (id, freeMib, mib, ratio) =>
+    `store ${id} 被视为已满，不再接收副本：${size(mib)} 中剩余 ${size(freeMib)}（\`low-space-ratio\` ${ratio}）。`,
+  'offline.no-leader': (id, ids) =>
+    `store ${id} 停在 Offline，因为 ${regions(ids)} 没有 leader。PD 只能通过 leader 迁移副本。`,
+  'offline.few-stores': (id, up, wanted) =>
+    `store ${id} 停在 Offline：没有 store 能接收其副本。需要另有 ${wanted} 个 Up 的 store，现有 ${up} 个。`,
+  'offline.no-target': (id, ids) =>
+    `store ${id} 停在 Offline：没有 store 能接收 ${regions(ids)}。其余 store 已有副本、已满或违反 \`isolation-level\`。`,
+  'offline.no-limit': (id) => `store ${id} 停在 Offline：\`replica-schedule-limit\` 为 0。`,
+  'offline.empty': (id) =>
+    `store ${id} 处于 Offline，副本数为 0。若一直如此，\`region store ${id}\` 可显示原因。`,
+  'offline.left': (id, replicas, mib, leaders) =>
+    `store ${id} 正在清空：还剩 ${num(replicas)} 个副本（${size(mib)}）和 ${num(leaders)} 个 leader。变为 Tombstone 之前请勿关闭。`,
+  'offline.target': (region, store) => `Region ${region} 可以迁往 store ${store}。`,
+  'offline.sending': (count) => `它正在发送 ${count} 个快照。`,
+  'offline.again': '十分钟后再粘贴一次该 store：由差值可得剩余时间。',
+  'offline.rate': (moved, ms, leftMs) =>
+    `${span(ms)} 内迁出了 ${num(moved)} 个副本。照此速度还需 ${span(leftMs)}。`,
+  'offline.still': (ms) => `${span(ms)} 内副本数没有下降。请在 PD 日志中查找 \`operator timeout\`。`,
+  'all.zone': (zone, stop, move) =>
+    `若 ${zone} 宕机，${num(stop)} 个 Region 停止服务，${num(move)} 个 leader 迁移。`,
+  'all.any-store': '任意一个 store 宕机都不会让 Region 停止服务。',
+  'all.any-pair': '任意两个 store 宕机都不会让 Region 停止服务。',
+  'all.pairs': (a, b, most, least) =>
+    `若两个 store 宕机，${least === most ? '' : `${num(least)} 到 `}${num(most)} 个 Region 停止服务。最坏的组合是 ${a} 和 ${b}。`,
+  'loss.zone': (zone, stop) => `若 ${zone} 宕机，至少 ${num(stop)} 个 Region 停止服务。`,
+  'loss.fragile': (ids, on) => `${regions(ids)} 没有多余的 voter：store ${some(on)} 中再宕机一个即受影响。`,
+  'loss.besides': (count) => `不含现已失去多数派的 ${num(count)} 个 Region。`,
+  'loss.zone-bounds': (zone, least, most, all) =>
+    `若 ${zone} 宕机，约 ${num(all)} 个 Region 中有 ${least === most ? '' : `${num(least)} 到 `}${num(most)} 个停止服务。`,
+  'loss.store-bounds': (id, least, most, all) =>
+    `若 store ${id} 也宕机，约 ${num(all)} 个 Region 中有 ${least === most ? '' : `${num(least)} 到 `}${num(most)} 个停止服务。`,
+  'loss.spread': (stop) => `若副本已尽量分散，则为 ${num(stop)} 个。`,
+  'loss.counted': (replicas) => `按各 store 的计数估算，每个 Region ${replicas} 个副本。`,
+  'all.traffic': (crossing, written) =>
+    `每分钟写入 ${bytes(written)}，复制产生 ${bytes(crossing)} 跨可用区流量。`,
+  'traffic.price': (usd, perGb) => `按每 GB $${perGb} 计，30 天花费 ${dollars(usd)}。`,
+  'traffic.from': (zone, count) => `${zone} 发出 ${bytes(count)}。`,
+  'traffic.logical': '这是逻辑字节数：Raft 会增加一些，压缩会减少一些。不含读取和客户端流量。',
+  'traffic.no-writes': '文本中没有写入量，因此无法说明跨可用区流量。',
+  'slow.stalled': (id, ms, entries) =>
+    `store ${id} 处理 ${entries} 条日志却停顿了 ${span(ms)}：磁盘或 CPU 卡住了。`,
+  'slow.busy': (id, ms, entries) => `store ${id} 处理一批 ${num(entries)} 条日志用了 ${span(ms)}：可能过载。`,
+  'slow.look': (ms) => `请查看 ${utc(ms)} 之前片刻的磁盘延迟。`,
+  'slow.everybody': '由它担任 leader 的 Region 都在等待，涉及其中任何一个的请求也是如此。',
+  'slow.score': (id, score, leaders) =>
+    `store ${id} 的 slow score 为 ${score}，有 ${num(leaders)} 个 leader。`,
+  'slow.evicts': '`evict-slow-store-scheduler` 只在分数达到 100 且仅有一个慢 store 时才驱逐 leader。',
+};

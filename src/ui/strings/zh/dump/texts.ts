@@ -1,0 +1,72 @@
+import { utc } from '../../../../dump/time.ts';
+import { num, size, some } from '../../../../dump/words/figures.ts';
+import type { textWords } from '../../../../dump/words/texts.ts';
+import { regions } from './grammar.ts';
+
+export const textsZh: typeof textWords = {
+  'topic.broken': '当前状况',
+  'topic.offline': '正在下线的 store',
+  'topic.loss': '如果发生宕机',
+  'topic.lag': '谁拖住了 checkpoint',
+  'topic.gc': '谁拖住了 GC',
+  'topic.barrier': '谁拖住了 barrier',
+  'topic.slow': '慢 store',
+  'topic.restart': '重启后的延迟',
+  'topic.leaders': 'leader 分布',
+  'topic.hot': '热点',
+  'topic.operators': 'PD 正在做什么',
+  'topic.merges': '空 Region 与合并',
+  'topic.traffic': '跨可用区流量',
+  'topic.missing': '这些文本无法说明的',
+  more: (count) => `同类情况还有 ${num(count)} 条。`,
+  'read.version': (version) => `v${version}`,
+  'read.time': (ms) => `截至 ${utc(ms)}`,
+  'read.stores': (count, whole) => `${num(count)} 个 store${whole ? '' : '（可能不全）'}`,
+  'read.zones': (count, label) => `按标签 \`${label}\` 分为 ${count} 个可用区`,
+  'read.regions': (count, whole) => `${num(count)} 个 Region${whole ? '' : '（集群的一部分）'}`,
+  'read.nothing': (name) => `${name}：未能识别；应为 pd-ctl 或 cdc cli 的输出、日志行或 await-tree。`,
+  'read.unreached': (name) => `${name}：命令没有连上服务器，因此没有数据；请换一个 PD 地址。`,
+  'read.failed': (name) => `${name}：命令输出的是错误而不是数据。`,
+  'read.cut': (name, line) => `${name}：第 ${line} 行被截断或损坏；只读取完整的条目。`,
+  'read.empty': (name) => `${name}：空列表；其含义取决于它上方的命令。`,
+  'read.some-regions': (name, read, count) => `${name}：读到 ${num(count)} 个 Region 中的 ${num(read)} 个。`,
+  'read.some-stores': (name, read, count) => `${name}：读到 ${num(count)} 个 store 中的 ${num(read)} 个。`,
+  'read.expected': (name, path, expected, got) => `${name}：${path}：应为 ${expected}，实为 ${got}`,
+  'read.too-large': (name, mib) => `${name}：太大；最多读取 ${size(mib)}。`,
+  'read.unreadable': (name) => `${name}：无法读取；应为文本文件。`,
+  'missing.answer':
+    '这些文本还回答不了任何问题。请粘贴完整的输出，或 `slow table`、`operator timeout` 之类的日志行。',
+  'missing.store': '哪些 store 存活、位于哪个可用区：请粘贴完整的 `pd-ctl store`。',
+  'missing.region': '整个集群逐个 Region 的情况：请粘贴完整的 `pd-ctl region`。',
+  'missing.config': (replicas, mib) =>
+    `PD 的配置：请粘贴 \`config show\`。在此之前按 ${replicas} 副本、合并上限 ${size(mib)} 计算。`,
+  'missing.scheduler': '哪些调度器在运行：请粘贴完整的 `scheduler show`。',
+  'missing.zones': (labels) =>
+    `store 的位置：${labels === '' ? '它们没有标签' : `请选择表示可用区的标签（${labels}）`}。`,
+  'missing.time': 'changefeed 落后多少：输出不带时间。请加上同一时刻的日志行或 `pd-ctl store`。',
+  'missing.rules': '放置规则、`merge_option=deny`，以及 PD 成员和客户端的位置。',
+  'run.needs-stores': '模拟需要全部 store：请给出 `pd-ctl store` 的输出，不带编号。',
+  'run.needs-regions':
+    '模拟需要完整的键空间：请给出 `pd-ctl region` 的输出，不带编号或 `topwrite` 之类的子命令。',
+  'run.needs-keys': (region) =>
+    `Region ${region} 没有 start_key：这像是 \`region check\`；请给出 \`pd-ctl region\` 的输出。`,
+  'run.other-cluster': '没有 voter 位于所列的 store 上：store 与 Region 应来自同一个集群。',
+  'run.too-many-stores': (count, max) => `最多模拟 ${max} 个 store，实有 ${count} 个。`,
+  'run.invalid': (why) => `无法模拟此集群：${why}`,
+  'run.renumbered': (pairs) =>
+    `${pairs === '' ? '' : `store 重新编号：${pairs}。`}Region 按键序从 1 编号。检查器会显示真实 id。`,
+  'run.renamed': (pairs) => `可用区改名：${pairs}。`,
+  'run.one-zone': (count, max) => `地图最多画 ${max} 个可用区，而不是 ${count} 个：所有 store 放在同一个里。`,
+  'run.left-out': (tiflash, tombstones) =>
+    `未包含：${tiflash} 个 TiFlash store 和 ${tombstones} 个 Tombstone。`,
+  'run.dead': (ids) => `与导出数据一致，一开始即宕机：store ${some(ids)}。`,
+  'run.removed': (ids) => `PD 已移除的 store ${some(ids)} 上仍留有 voter。它们计入多数派，但永不应答。`,
+  'run.offline': (ids) => `PD 继续清空 store ${some(ids)}。`,
+  'run.recovers': (ids) =>
+    `${regions(ids)} 在模拟中会自行恢复：导出数据不说明为何缺少 leader、副本落后或变更卡住。`,
+  'run.reduced': (all, kept, alone, each) =>
+    `${num(all)} 个 Region 缩减为 ${num(kept)} 个。${alone === 0 ? '' : `最危险或最繁忙的 ${alone} 个保持独立，其余`}每至多 ${each} 个相邻者合为一个，各 store 的 leader、副本与负载份额保持不变。PD 不再均衡或合并它们。`,
+  'run.keys-replaced': '键被替换为编号，顺序与表的边界保持不变。',
+  'run.even-load': '导出数据没有流量：负载均匀落在各 Region 上。',
+  'run.assumed': 'PD 成员分散在各可用区。选举与心跳比生产环境快十倍。',
+};

@@ -1,0 +1,100 @@
+import { FolderOpen, X } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { addExample, addFiles, pasted } from '../../state/pasted.ts';
+import { say } from '../../strings/later.ts';
+
+let pastes = 0;
+
+function addText(text: string): void {
+  if (text.trim() !== '') void addFiles([new File([text], say.inspect.pasted(++pastes))]);
+}
+
+/** One box for every kind of text, and what has been put into it. */
+export function PasteBox() {
+  const { readings, waiting } = useStore(pasted);
+  const [typed, setTyped] = useState('');
+  const picker = useRef<HTMLInputElement>(null);
+  const isEmpty = readings.length === 0;
+  useEffect(() => {
+    // Wherever the focus is. The text never enters the box, which would choke on megabytes.
+    const take = (event: ClipboardEvent) => {
+      if (
+        event.clipboardData === null ||
+        (event.target instanceof HTMLInputElement && event.target.type === 'number')
+      )
+        return;
+      event.preventDefault();
+      const text = event.clipboardData.getData('text/plain');
+      if (text === '') void addFiles([...event.clipboardData.files]);
+      else addText(`${typed}${typed === '' ? '' : '\n'}${text}`);
+      setTyped('');
+    };
+    document.addEventListener('paste', take);
+    return () => document.removeEventListener('paste', take);
+  }, [typed]);
+  return (
+    <div className="pt-1">
+      <textarea
+        aria-label={say.inspect.box}
+        placeholder={isEmpty ? say.inspect.hint : say.inspect.hintMore}
+        rows={isEmpty || typed !== '' ? 5 : 1}
+        value={typed}
+        onChange={(event) => setTyped(event.target.value)}
+        spellCheck={false}
+        autoComplete="off"
+        className="field block w-full resize-none border-dashed border-ink-3 px-3 py-2 text-sm placeholder:text-ink-2"
+      />
+      <div className="mt-2 flex flex-wrap items-center gap-2">
+        {typed !== '' && (
+          <button
+            type="button"
+            className="btn btn-ink"
+            onClick={() => {
+              addText(typed);
+              setTyped('');
+            }}
+          >
+            {say.inspect.read}
+          </button>
+        )}
+        <button type="button" className="btn" onClick={() => picker.current?.click()}>
+          <FolderOpen size={13} aria-hidden="true" />
+          {say.inspect.files}
+        </button>
+        <input
+          ref={picker}
+          type="file"
+          multiple
+          hidden
+          aria-label={say.inspect.files}
+          onChange={({ target }) => {
+            void addFiles([...(target.files ?? [])]);
+            target.value = '';
+          }}
+        />
+        {isEmpty && (
+          <button type="button" className="btn" onClick={() => addExample(say.inspect.exampleName)}>
+            {say.inspect.example}
+          </button>
+        )}
+        {readings.map((reading, i) => (
+          <span key={i} className="flex max-w-full items-center rounded-full bg-shade pl-3 text-xs">
+            <span className="truncate">
+              <b className="font-semibold">{reading.name}</b> {[...reading.kinds].join(', ')}
+            </span>
+            <button
+              type="button"
+              className="btn btn-ghost rounded-full px-2"
+              aria-label={say.inspect.remove(reading.name)}
+              onClick={() => pasted.setState({ readings: readings.filter((each) => each !== reading) })}
+            >
+              <X size={12} />
+            </button>
+          </span>
+        ))}
+        <output className="text-xs text-ink-2">{waiting > 0 && say.inspect.reading}</output>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,22 @@
+import { english } from '../../../dump/words/index.ts';
+import type { Sentence } from '../../../dump/words/index.ts';
+import { put } from '../../../model/words/statement.ts';
+import { useUi } from '../../state/context.ts';
+import { dumpZh } from '../../strings/zh/dump/index.ts';
+
+/** Sentences in the language of the page, with what stands in backquotes set as code. */
+export function Sentences({ of, between }: { of: readonly Sentence[]; between?: string }) {
+  const isChinese = useUi((state) => state.language === 'zh');
+  const text = of
+    .map((sentence) => put(sentence, isChinese ? dumpZh : english))
+    .join(between ?? (isChinese ? '' : ' '));
+  return text.split('`').map((piece, i) =>
+    i % 2 === 0 ? (
+      piece
+    ) : (
+      <code key={i} className="num rounded bg-shade px-1 text-[0.92em] text-ink">
+        {piece}
+      </code>
+    ),
+  );
+}

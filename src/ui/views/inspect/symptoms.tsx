@@ -1,0 +1,69 @@
+import { SYMPTOMS } from '../../../dump/questions/fact.ts';
+import type { Symptom } from '../../../dump/questions/fact.ts';
+import { unique } from '../../../dump/lists.ts';
+import { libraryDoc } from '../../../scenario/library/index.ts';
+import { usePage } from '../../state/context.ts';
+import { tell } from '../../strings/index.ts';
+import { say } from '../../strings/later.ts';
+
+/** Commands to run and words to look for in a log. They are the same in every language. */
+const EVIDENCE: Readonly<Record<Symptom, string>> = {
+  unresolved: 'grep "slow table" cdc.log',
+  sink: 'cdc cli changefeed query',
+  scans: 'store, changefeed list',
+  gc: 'service-gc-safepoint',
+  down: 'store, region',
+  offline: 'store, region store ID',
+  slow: 'grep "pending peers" tikv.log',
+  leaders: 'store, scheduler show',
+  hot: 'hot read, hot write',
+  merges: 'region, config show',
+  traffic: 'store, region',
+  barrier: 'await-tree',
+};
+
+/** For those who have no text yet: what to paste, and the stories that look like it. */
+export function SymptomShelf() {
+  return (
+    <section aria-label={say.inspect.shelf} className="mt-6">
+      <h3 className="chart-voice mb-2 text-[19px]">{say.inspect.shelf}</h3>
+      <ul className="grid grid-cols-1 gap-x-8 sm:grid-cols-2">
+        {(Object.keys(EVIDENCE) as Symptom[]).map((symptom) => (
+          <li key={symptom} className="border-t border-hairline py-2">
+            <p className="text-sm font-semibold">{say.inspect.symptoms[symptom]}</p>
+            <p className="text-xs text-ink-2">
+              {say.inspect.paste} <code className="num text-2xs">{EVIDENCE[symptom]}</code>
+            </p>
+            <StoryLinks symptoms={[symptom]} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export function StoryLinks({ symptoms }: { symptoms: readonly Symptom[] }) {
+  const page = usePage();
+  const stories = unique(symptoms.flatMap((symptom) => SYMPTOMS[symptom])).flatMap(
+    (id) => libraryDoc(id) ?? [],
+  );
+  if (stories.length === 0) return null;
+  return (
+    <p className="flex flex-wrap items-center gap-x-3 text-xs text-ink-2">
+      {say.inspect.stories}
+      {stories.map(({ id, title }) => (
+        <button
+          key={id}
+          type="button"
+          className="min-h-6 text-left text-ink underline decoration-ink-3 underline-offset-2 hover:decoration-accent"
+          onClick={() => {
+            page.store.setState({ dialog: null });
+            page.openStory(id);
+          }}
+        >
+          {tell(title)}
+        </button>
+      ))}
+    </p>
+  );
+}
