@@ -1,7 +1,8 @@
-import { ascending, bestOfEach, commonest, compareText, groupBy, highest, unique } from './lists.ts';
+import { ascending, bestOfEach, commonest, compareText, groupBy, highest, idsOf, unique } from './lists.ts';
 import type { LogKind, LogLine, Reading, Region, Store } from './read/reading.ts';
 import { settingsOf } from './settings.ts';
 import { MINUTE } from './time.ts';
+import type { Sentence } from './words/index.ts';
 
 /** What several texts say together. */
 export type Dump = ReturnType<typeof dumpOf>;
@@ -144,6 +145,13 @@ export function isDead(id: number, dump: Dump): boolean {
 
 export function zoneOf(store: number, dump: Dump): string {
   return dump.stores.get(store)?.labels.get(dump.zoneLabel ?? '') ?? '';
+}
+
+/** Says which stores have no known zone; false when all have one. */
+export function unplaced({ zoneLabel, zones, labels }: Dump): Sentence | false {
+  if (zoneLabel === null) return ['missing.zones', labels.join(', ')];
+  const stores = zones.get('');
+  return stores !== undefined && ['missing.label', idsOf(stores), zoneLabel];
 }
 
 export const replicasOf = ({ voters, learners }: Region): readonly number[] =>

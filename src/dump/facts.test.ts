@@ -203,6 +203,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
     answerText('hot write', { as_leader: { 1: heat(900, 300, 300), 2: heat(100) } }),
     'Store 1 takes 90 % of the writes',
   ],
+  ['a mistyped label', STORES.replace('"zone"', '"zone."'), 'The zone of store 1: the label zone is missing'],
   ['an error', 'Failed to get store: connection refused', 'did not reach its server'],
   ['prose', 'why is it slow?', 'nothing recognised'],
 ];

@@ -2,7 +2,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { hasMajority, isDead, isTiflash, replicasOf, silentOf, zoneOf } from '../dump.ts';
+import { hasMajority, isDead, isTiflash, replicasOf, silentOf, unplaced, zoneOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { holding } from '../questions/fact.ts';
 import type { Maybe, Outage } from '../questions/fact.ts';
@@ -169,7 +169,7 @@ function departures(dump: Dump, stores: readonly number[]): Maybe<Sentence> {
         [...region.down, ...region.pending].some((id) => !isDead(id, dump))),
   );
   return [
-    dump.zoneLabel === null && ['missing.zones', dump.labels.join(', ')],
+    unplaced(dump),
     dump.zones.size > LIMITS.azs && ['run.one-zone', dump.zones.size, LIMITS.azs],
     leftOut.length > 0 && ['run.left-out', tiflash, leftOut.length - tiflash],
     removed.length > 0 && ['run.removed', removed],

@@ -1,3 +1,4 @@
+import { unplaced } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { unique } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
@@ -89,7 +90,7 @@ function missing(dump: Dump, isAnswered: boolean): Sentence[] {
     (ofCluster || kinds.has('config')) && !whole.has('region') && ['missing.region'],
     ofCluster && !whole.has('config') && ['missing.config', settings.maxReplicas, settings.mergeMib],
     (kinds.has('store') || kinds.has('scheduler')) && !whole.has('scheduler') && ['missing.scheduler'],
-    whole.has('store') && dump.zoneLabel === null && ['missing.zones', dump.labels.join(', ')],
+    whole.has('store') && unplaced(dump),
     dump.changefeeds.length > 0 && dump.nowMs === null && ['missing.time'],
     whole.has('region') && ['missing.rules'],
   ]);

@@ -51,6 +51,8 @@ export const textWords = {
   'missing.scheduler': 'Which schedulers run: paste all of `scheduler show`.',
   'missing.zones': (labels: string) =>
     `Where the stores stand: ${labels === '' ? 'they carry no labels' : `choose the label that names a zone (${labels})`}.`,
+  'missing.label': (ids: Ids, label: string) =>
+    `The zone of ${stores(ids)}: the label \`${label}\` is missing there. No zone’s outage counts such a store.`,
   'missing.time':
     'How far a changefeed lags: its answer carries no time. Add a log line or `pd-ctl store` of the same moment.',
   'missing.rules': 'Placement rules, `merge_option=deny`, and where PD’s members and clients run.',

@@ -43,6 +43,8 @@ export const textsZh: typeof textWords = {
   'missing.scheduler': '哪些调度器在运行：请粘贴完整的 `scheduler show`。',
   'missing.zones': (labels) =>
     `store 的位置：${labels === '' ? '它们没有标签' : `请选择表示可用区的标签（${labels}）`}。`,
+  'missing.label': (ids, label) =>
+    `store ${some(ids)} 的可用区：缺少标签 \`${label}\`。任何可用区的宕机都不计入这样的 store。`,
   'missing.time': 'changefeed 落后多少：输出不带时间。请加上同一时刻的日志行或 `pd-ctl store`。',
   'missing.rules': '放置规则、`merge_option=deny`，以及 PD 成员和客户端的位置。',
   'run.needs-stores': '模拟需要全部 store：请给出 `pd-ctl store` 的输出，不带编号。',
