@@ -15,7 +15,7 @@ async function paste(page: Page, text: string): Promise<void> {
   await page.getByRole('textbox').press('ControlOrMeta+v');
 }
 
-test('each of ten questions is answered from a pasted text, and a log line leads to its story', async ({
+test('each of ten questions is answered from a pasted text, and answers lead to stories', async ({
   page,
 }) => {
   await open(page, '');
@@ -30,8 +30,10 @@ test('each of ten questions is answered from a pasted text, and a log line leads
   await press(page, 'Try an example');
   await paste(page, slowTableLine(600, 2));
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(1);
-  await press(page, 'A slow queue, all the way back');
-  await expect(page).toHaveURL(/#\/slow-sink-backpressure$/);
+  await expect(page.getByRole('button', { name: 'A slow queue, all the way back' })).toBeVisible();
+  await paste(page, QUESTIONS.at(-1)?.[1] ?? '');
+  await page.getByRole('region', { name: 'Who holds barriers back' }).getByRole('button').click();
+  await expect(page).toHaveURL(/#\/ckpt-slow-view$/);
 });
 
 test('dropped files add up, a zone dies with one click, and nothing private leaves the page', async ({

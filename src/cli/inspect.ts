@@ -13,7 +13,6 @@ import { english } from '../dump/words/index.ts';
 import type { Sentence } from '../dump/words/index.ts';
 import { put } from '../model/words/statement.ts';
 import { toSparse } from '../scenario/document/sparse.ts';
-import { libraryDoc } from '../scenario/library/index.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Io } from './io.ts';
 import { wrap } from './table.ts';
@@ -83,7 +82,7 @@ function worded({ summary, problems, sections }: Findings) {
         ...rest,
         words: inWords(rest.says),
         more: more.map(inWords),
-        stories: symptom === undefined ? [] : SYMPTOMS[symptom].filter((id) => libraryDoc(id) !== null),
+        stories: symptom === undefined ? [] : SYMPTOMS[symptom],
       })),
     })),
   };

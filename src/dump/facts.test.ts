@@ -4,13 +4,14 @@ import { dirname, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { put } from '../model/words/statement.ts';
+import { libraryDoc } from '../scenario/library/index.ts';
 import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
 import { answerText, randomSketch, regionText, rowKey, storeText } from './compose.ts';
 import { simulationOf } from './document/index.ts';
 import { reduce } from './document/reduce.ts';
 import type { Dump } from './dump.ts';
 import { EXAMPLE } from './example.ts';
-import { holding } from './questions/fact.ts';
+import { holding, SYMPTOMS } from './questions/fact.ts';
 import { lossBounds } from './questions/loss-bounds.ts';
 import { loss } from './questions/loss.ts';
 import { decoded, describeKey } from './keys.ts';
@@ -263,6 +264,24 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
     expect(secrets.length).toBeGreaterThan(20);
     expect(secrets.filter((secret) => carried.includes(secret.toLowerCase()))).toEqual([]);
   });
+});
+
+test('every symptom leads to stories of the library', () => {
+  expect(
+    Object.values(SYMPTOMS)
+      .flat()
+      .filter((id) => libraryDoc(id) === null),
+  ).toEqual([]);
+});
+
+test('the one Region that an outage stops is not joined away', () => {
+  const regions = Array.from({ length: 2_500 }, (_, i) => ({
+    id: i + 1,
+    start: i === 0 ? '' : rowKey(i),
+    voters: i === 700 ? [2, 4, 5] : [1, 3, 5],
+  }));
+  const { doc } = simulationOf(dumpFrom(STORES, regionText({ regions })), { outage: { stores: [2, 4] } });
+  expect(doc?.beats.at(-1)?.caption).toMatch(/leaves 1 of .* your Region 701/);
 });
 
 test('texts add up in any order, and twice is as once', () => {

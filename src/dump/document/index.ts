@@ -37,7 +37,7 @@ export function simulationOf(dump: Dump, { keepNames = false, outage }: Wishes =
   const why = whyNoSimulation(dump, voting, stores);
   if (why !== null) return { doc: null, why };
 
-  const { groups, alone, each } = reduce(dump, LIMITS.regions);
+  const { groups, alone, each } = reduce(dump, LIMITS.regions, outage?.stores);
   const starts = groups.slice(1).map(({ members }) => members[0].start ?? '');
   const spelled = keepNames ? spelledKeys(starts) : null;
   const splitKeys = spelled ?? numberedKeys(starts);

@@ -13,11 +13,15 @@ export interface Group {
 const flowOf = ({ written, read }: Region): number => written + read;
 
 /** At most `limit` groups, in key order. `alone` were kept apart on purpose; the others have up to `each` members. */
-export function reduce(dump: Dump, limit: number): { groups: Group[]; alone: number; each: number } {
+export function reduce(
+  dump: Dump,
+  limit: number,
+  dying: readonly number[] = [],
+): { groups: Group[]; alone: number; each: number } {
   const { regions } = dump;
   if (regions.length <= limit)
     return { groups: regions.map((like) => ({ members: [like], like })), alone: regions.length, each: 1 };
-  const alone = standingOut(dump, limit);
+  const alone = standingOut(dump, limit, dying);
   // Each Region that stays alone may also cut one group in two.
   const each = Math.ceil((regions.length - alone.size) / (limit - 2 * alone.size));
   const runs: [Region, ...Region[]][] = [];
@@ -30,13 +34,14 @@ export function reduce(dump: Dump, limit: number): { groups: Group[]; alone: num
   return { groups: arranged(runs, regions), alone: alone.size, each };
 }
 
-/** Regions that stand still, that one zone would stop, or that have more flow than a whole group: a twentieth of `limit` of each. */
-function standingOut(dump: Dump, limit: number): Set<Region> {
+/** Regions that stop with `dying`, that stand still, that one zone would stop, or that have more flow than a whole group: a twentieth of `limit` of each. */
+function standingOut(dump: Dump, limit: number, dying: readonly number[]): Set<Region> {
   const { regions } = dump;
   const groupFlow = sum(regions, flowOf) / limit;
   const needsZoneOf = (region: Region, voter: number): boolean =>
     !hasMajority(region, dump, (store) => zoneOf(store, dump) === zoneOf(voter, dump));
   const kinds = [
+    regions.filter((region) => !hasMajority(region, dump, (store) => dying.includes(store))),
     regions.filter((region) => region.leader === 0 || !hasMajority(region, dump)),
     regions.filter(
       (region) => dump.zones.size > 1 && region.voters.some((voter) => needsZoneOf(region, voter)),
