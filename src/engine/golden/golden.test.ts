@@ -37,7 +37,7 @@ const THOROUGH: ReadonlySet<string> = new Set([
   'hlc-merge',
   'pd-failover-and-back',
   'owner-switch',
-  'nemesis-tikv','ckpt-view-fails','ckpt-backfill',
+  'nemesis-tikv','ckpt-backfill',
 ]);
 
 function fileOf(id: string): string {

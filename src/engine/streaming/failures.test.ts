@@ -48,7 +48,9 @@ const MATRIX: readonly (readonly [string, readonly string[], string, readonly st
 ];
 
 describe.each([true, false])('with isolation %s', (isolation) => {
-  test.each(MATRIX)('who restarts for %s', (_, actions, cause, affected) => {
+  // Isolation makes no difference where everybody restarts anyway.
+  const rows = MATRIX.filter(([, , , affected]) => isolation || affected[1] !== ALL);
+  test.each(rows)('who restarts for %s', (_, actions, cause, affected) => {
     const run = Played.of(...SCOPES.map((scope) => stream(SIX, { id: scope, scope, isolation }))).to(2.5);
     for (const action of actions) {
       for (const scope of SCOPES) run.do(action.replace('$', scope));

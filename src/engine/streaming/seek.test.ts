@@ -3,7 +3,6 @@ import { US_PER_S } from '../../model/time.ts';
 import { Nemesis } from '../sweep/nemesis.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
-// With this seed a store also joins and takes the Region over.
 test('clusters in trouble look the same when the run goes back to them', () => {
   const doc = storyOf('nemesis-streaming', { seed: 1 });
   const engine = engineOf(doc);

@@ -75,8 +75,7 @@ export class Nemesis {
   strike(engine: Engine): void {
     this.nextAt = engine.at + this.rng.between(GAP_MIN_US, GAP_MAX_US);
     const frame = engine.frame();
-    for (const row of frame.streams)
-      for (const action of streamTrouble(row, frame.streams.length === 1, this.rng)) engine.act(action);
+    for (const action of streamTrouble(frame, this.rng)) engine.act(action);
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
       const action = this.draw(frame);
       if (action === null || engine.impossible(action) !== null) continue;

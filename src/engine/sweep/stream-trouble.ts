@@ -4,15 +4,31 @@ import type { Action } from '../../model/command.ts';
 import type { StreamRow } from '../../model/streaming/rows.ts';
 import { DEFAULT_VIEW, POLICIES, SCOPES } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import type { Frame } from '../../model/frame.ts';
 
 /** A view that takes longer for a row is sped up when trouble ends. */
 const HEALTHY_ROW_US = US_PER_MS;
 
-/**
- * One move against a streaming cluster. The general draws would seldom hit one of its processes, and know no SQL. Clusters side by side
- * keep their scopes: they are there to be told apart.
- */
-export function streamTrouble(
+/** A broker or a capture crashes in one of so many moves. */
+const FEED_CRASH_ONE_IN = 40;
+
+/** A move against each streaming cluster, and now and then their feed. Among so many processes the general draws would seldom hit one. */
+export function streamTrouble({ streams, processes }: Frame, rng: Rng): readonly Action[] {
+  if (streams.length === 0) return [];
+  const crashing = processes.filter(
+    ({ kind }) => (kind === 'broker' || kind === 'capture') && rng.below(FEED_CRASH_ONE_IN) === 0,
+  );
+  return [
+    ...streams.flatMap((row) => clusterTrouble(row, streams.length === 1, rng)),
+    ...crashing.flatMap(({ id: process }): Action[] => [
+      { do: 'kill', process },
+      { do: 'restart', process },
+    ]),
+  ];
+}
+
+/** Clusters side by side keep their scopes: they are there to be told apart. */
+function clusterTrouble(
   { id: stream, views, processes }: StreamRow,
   isAlone: boolean,
   rng: Rng,

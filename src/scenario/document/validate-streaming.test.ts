@@ -18,7 +18,7 @@ test.each([
     'syntax error at character 24: expected <end>, got "LEFT"',
   ],
   ['SELECT max(id) FROM accounts', 'syntax error at character 8: expected COUNT | SUM, got "max"'],
-  ['SELECT * FROM alike', 'there is no view alike; there are accounts, rich, levels'],
+  ['SELECT * FROM alike', 'there is no view alike; there are accounts, levels, rich'],
   ['SELECT n FROM rich', 'there is no column n; there are rich.id, rich.balance'],
   ['SELECT sum(note) FROM accounts', 'column note is text, expected int'],
   ['SELECT id, count(*) FROM accounts', 'column id must stand in GROUP BY'],

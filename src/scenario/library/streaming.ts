@@ -142,7 +142,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       },
     ],
   }),
-  streamingStory(sideBySide([accounts, levels, rich, total], SLOW_STORAGE), {
+  streamingStory(sideBySide([accounts, levels, total], SLOW_STORAGE), {
     id: 'ckpt-view-fails',
     title: 'A view fails',
     shows:
@@ -166,13 +166,13 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'actor',
         on: { at: s(3.25) },
         caption:
-          'The actor of “levels” fails. The first cluster restarts all four views, the second only “levels”.',
+          'The actor of “levels” fails. The first cluster restarts all three views, the second only “levels”.',
       },
       {
         id: 'node',
         on: { at: s(5.5) },
         caption:
-          'Now its compute node dies. In the second cluster “accounts” and “rich” go on, and “total” waits. Queries still read the last commit.',
+          'Now its compute node dies. In the second cluster “accounts” goes on, and “total” waits. Queries still read the last commit.',
       },
       {
         id: 'back',
@@ -407,7 +407,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: scope,
         scope,
         channelRows: 4,
-        retentionUs: s(4),
+        retentionUs: s(3),
         timeTravelUs: s(2),
         commitUs: 60 * US_PER_MS,
       }),

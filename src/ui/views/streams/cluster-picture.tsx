@@ -54,7 +54,7 @@ export function ClusterPicture({
             {box.places.map(({ view, row, column }) => (
               <ViewCard
                 key={view.name}
-                stream={stream.id}
+                stream={stream}
                 view={view}
                 area={wide ? `${row - box.row + 1} / ${column - box.column + 1}` : undefined}
                 selected={view === selected}
@@ -111,9 +111,9 @@ function Pipe({
   const y = to.row * step.y + height * share;
   let way = `M${x - GAP_X} ${y}`;
   if (from !== undefined) {
-    const bend = 11 + (from.row % 2) * 5;
+    const bend = 15 + (from.row % 2) * 4;
     const gutter = Math.max(1, to.row) * step.y - GAP_Y / 2;
-    const around = to.column > from.column + 1 ? `V${gutter}H${x - GAP_X + 19}` : '';
+    const around = to.column > from.column + 1 ? `V${gutter}H${x - GAP_X + 9}` : '';
     way = `M${(from.column + 1) * step.x} ${from.row * step.y + height / 2}h${bend}${around}V${y}`;
   }
   return (

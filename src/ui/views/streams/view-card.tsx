@@ -1,5 +1,5 @@
 import type { AgeId } from '../../../model/frame.ts';
-import type { ViewRow } from '../../../model/streaming/rows.ts';
+import type { StreamRow, ViewRow } from '../../../model/streaming/rows.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import { useUi } from '../../state/context.ts';
 import { tell } from '../../strings/index.ts';
@@ -13,17 +13,16 @@ export function ViewCard({
   selected,
   onClick,
 }: {
-  stream: string;
+  stream: StreamRow;
   view: ViewRow;
   area: string | undefined;
   selected: boolean;
   onClick: () => void;
 }) {
   const { name, process, state, ageUs, heldBy, committed, ready, logBytes, logFor } = view;
-  const calm =
-    logBytes > 0 && logFor.length > 0
-      ? say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', '))
-      : '';
+  // A reader that keeps up is owed some log for a moment of every epoch.
+  const owes = stream.views.some((reader) => logFor.includes(reader.name) && reader.heldBy.length > 0);
+  const calm = owes ? say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', ')) : '';
   // The view that is waited for tells the rest on its own card.
   const why =
     heldBy[0]?.[0] === 'late.waits' || heldBy[0]?.[0] === 'late.upstream' ? heldBy.slice(0, 1) : heldBy;
@@ -41,7 +40,7 @@ export function ViewCard({
         <b>{name}</b>{' '}
         <small>
           {committed > 0 && `epoch ${committed} · `}
-          {process.slice(stream.length + 1)}
+          {process.slice(stream.id.length + 1)}
         </small>
       </span>{' '}
       <span className="streams-age">
@@ -52,7 +51,7 @@ export function ViewCard({
             <strong className="num">{(ageUs / US_PER_S).toFixed(1)}</strong> {say.streams.old}
           </span>
         )}
-        <Past id={`age:${stream}/${name}`} />
+        <Past id={`age:${stream.id}/${name}`} />
       </span>{' '}
       <span className="streams-why">
         {why[0]?.[0] === 'late.waits' && ready > 0 && say.streams.ready(ready)}

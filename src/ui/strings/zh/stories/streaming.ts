@@ -43,8 +43,8 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
       '一起提交的就一起重启。先是 levels 的 actor 失败，随后它的计算节点宕机三秒。全局 checkpoint 下所有视图回到上次提交；部分 checkpoint 下只有 levels。两边的查询都照常进行。',
     beats: {
       start: '两个集群，同一个 feed。一起发布的，也一起重启。',
-      actor: 'levels 的 actor 失败了。第一个集群重启全部四个视图，第二个只重启 levels。',
-      node: '现在它的计算节点宕机。第二个集群里 accounts 和 rich 照常运行，total 等待。查询仍能读到上次提交。',
+      actor: 'levels 的 actor 失败了。第一个集群重启全部三个视图，第二个只重启 levels。',
+      node: '现在它的计算节点宕机。第二个集群里 accounts 照常运行，total 等待。查询仍能读到上次提交。',
       back: '节点回来了。退避结束后，meta 在已提交的 epoch 打开视图，它们从那里继续读。',
     },
   },
