@@ -29,6 +29,8 @@ const CUT: ScenarioCommand = {
   fault: 'cut-link',
   with: { from: 'capture-b', to: 'r-store-101' },
 };
+/** Too late for the story. The Recovery view plays it without the disaster, and there replication goes on. */
+const MENDED = { at: 6 * US_PER_S, do: 'heal', id: 'cut' } as const;
 const OWNER_DIES = { at: 3_500 * US_PER_MS, do: 'kill', process: 'cdc-owner' } as const;
 const BACKUP = 's3://backup/monday';
 
@@ -95,7 +97,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       title: 'Upstream is lost, and nobody prepared for it',
       shows:
         'The upstream cluster is lost for good. The downstream one has most of the transactions that clients were told are committed, but not the newest, and of some only a half. And nothing there says up to which moment it is complete.',
-      commands: [CUT, DISASTER],
+      commands: [CUT, DISASTER, MENDED],
       beats: [
         START,
         {
@@ -121,7 +123,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       shows:
         'Every two seconds the changefeed holds its newest transactions back until everything older has arrived, and writes a pair of timestamps downstream: at the second one this cluster is exactly what upstream was at the first. ' +
         'After a disaster these pairs are all that is known for sure.',
-      commands: [CUT, DISASTER],
+      commands: [CUT, DISASTER, MENDED],
       beats: [
         START,
         POINT,
@@ -148,7 +150,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       shows:
         'Upstream is lost, and a tool brings the downstream cluster back to its last syncpoint. It reads that cluster’s own changes since then, with what was there before each, and writes the old values back. ' +
         'This was proposed for TiCDC (tiflow#2352) and never built.',
-      commands: [CUT, DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'undo' }],
+      commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'undo' }],
       beats: [
         START,
         POINT,
@@ -186,7 +188,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       shows:
         'Upstream is lost, but not the redo log: it stands in an object store elsewhere and has changes that the second cluster had no time to write. A tool applies them in the order of their commits. ' +
         'What is lost is what happened since the log was last written, a second or so.',
-      commands: [CUT, DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'redo' }],
+      commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'redo' }],
       beats: [
         START,
         LOGGED,
@@ -283,7 +285,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       title: 'Flashback to the last syncpoint',
       shows:
         'Upstream is lost. The stores of the second cluster still have the versions of the last syncpoint, and FLASHBACK CLUSTER makes them the newest again. It reaches the same state as an undo, and no row leaves the stores.',
-      commands: [CUT, DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
+      commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
       beats: [
         START,
         POINT,
@@ -316,7 +318,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       shows:
         'The second cluster keeps old versions for two seconds, as long as the interval between syncpoints. By default both are ten minutes. While people decide what to do, the versions of the last syncpoint are collected, and neither flashback nor undo can go there.',
       config: { ...CONFIG, pd: { ...CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
-      commands: [CUT, DISASTER, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
+      commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
       beats: [
         START,
         POINT,

@@ -38,7 +38,7 @@ export const recovery = {
     torn: 'torn',
     atOnce:
       'Lost and torn count transactions. Each recovery begins at once; the time to notice and decide comes on top.',
-    neverEnds: 'does not end',
+    neverEnds: 'does not end within two minutes',
     play: 'Play this',
     equal: (moment: string) => `Checked key by key: equal to upstream as of ${moment}.`,
     differs: 'Checked key by key: NOT equal to upstream.',

@@ -33,7 +33,7 @@ export function CaptureCard({
       paused={row.health === 'paused'}
     >
       <div className="flex w-full items-baseline gap-2">
-        <span className="text-xs font-semibold">{row.process}</span>
+        <span className="text-xs font-semibold whitespace-nowrap">{row.process}</span>
         {row.owner && (
           <span className="rounded-full border border-ink px-[6px] text-2xs leading-[14px] font-medium">
             {say.lane.owner}

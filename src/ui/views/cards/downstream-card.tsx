@@ -65,7 +65,9 @@ function AfterDisaster({ bill }: { bill: RecoveryReport }) {
     <>
       <div className="num mt-[3px] text-[26px] leading-[30px] font-semibold tracking-tight">{age(rpoMs)}</div>
       <div className="text-2xs text-ink-3">{moving ? say.lane.behind : say.lane.newestLost}</div>
-      {!moving && <div className="mt-[7px] text-2xs text-ink-2">{say.lane.lostTxns(count(lostTxns))}</div>}
+      {!moving && lostTxns > 0 && (
+        <div className="mt-[7px] text-2xs text-ink-2">{say.lane.lostTxns(count(lostTxns))}</div>
+      )}
       <div className="mt-auto w-full text-2xs text-ink-2">{stateOf(bill)}</div>
     </>
   );

@@ -24,7 +24,7 @@ export function WaysTable({
         <thead className="text-2xs text-ink-3">
           <tr>
             {[words.way, words.rpo, words.rto, words.lost, words.torn].map((name) => (
-              <th key={name} scope="col" className="px-1.5 py-1 font-normal first:text-left">
+              <th key={name} scope="col" className="px-1.5 py-1 font-normal break-keep first:text-left">
                 {name}
               </th>
             ))}
@@ -68,25 +68,18 @@ export function WaysTable({
 function Figures({ expected, rehearsal }: { expected: DataLoss | null; rehearsal: Rehearsal | undefined }) {
   const refusal = rehearsal?.refusal ?? null;
   const loss = rehearsal?.report ?? expected;
-  if (refusal !== null || loss === null)
+  const rtoMs = rehearsal?.report?.rtoMs;
+  const stuck = rtoMs === null && rehearsal?.way !== 'nothing';
+  if (refusal !== null || loss === null || stuck)
     return (
-      <td colSpan={4} className="text-2xs text-ink-2">
-        {refusal === null ? '…' : tell(refusal)}
+      <td colSpan={4} className="py-0.5 text-2xs text-ink-2">
+        {refusal !== null ? tell(refusal) : stuck ? say.recovery.neverEnds : '…'}
       </td>
     );
-  const rtoMs = rehearsal?.report?.rtoMs;
   return (
     <>
       <td className="num">{age(loss.rpoMs)}</td>
-      <td className="num">
-        {rtoMs === undefined
-          ? '…'
-          : rtoMs !== null
-            ? age(rtoMs)
-            : rehearsal?.way === 'nothing'
-              ? '–'
-              : say.recovery.neverEnds}
-      </td>
+      <td className="num">{rtoMs === undefined ? '…' : rtoMs === null ? '–' : age(rtoMs)}</td>
       <td className="num">{count(loss.lostTxns)}</td>
       <td className={`num ${loss.tornTxns > 0 ? 'font-semibold text-bad' : ''}`}>{count(loss.tornTxns)}</td>
     </>

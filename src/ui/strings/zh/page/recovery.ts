@@ -34,7 +34,7 @@ export const recovery: Said<typeof english> = {
     lost: '丢失',
     torn: '撕裂',
     atOnce: '丢失与撕裂按事务计。每种恢复都立即开始；发现与决策的时间另算。',
-    neverEnds: '不会结束',
+    neverEnds: '两分钟内未能完成',
     play: '播放',
     equal: (moment) => `已逐键核对：等于上游在 ${moment} 的样子。`,
     differs: '已逐键核对：与上游不相等。',
