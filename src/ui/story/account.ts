@@ -96,6 +96,9 @@ const ENDS: Partial<Record<TraceKind, Write['how']>> = {
   'txn.unknown': 'unknown',
 };
 
+/** These may end without a commit: after a switchover the accounts are open already. */
+const ONLY_READ: ReadonlySet<string> = new Set(['bank.add-up', 'bank.open']);
+
 /** What happened, from the trace alone: `turning` are all records of those kinds, `busy` the newest of theirs. */
 export function accountOf(turning: readonly TraceRecord[], busy: readonly TraceRecord[]): Account {
   const blows: Blow[] = [];
@@ -141,7 +144,7 @@ export function accountOf(turning: readonly TraceRecord[], busy: readonly TraceR
     if (event.kind === 'changefeed.checkpoint') {
       lags.push({ at, us: (physicalMs(event.pdNow) - physicalMs(event.checkpoint)) * 1_000 });
     } else if (
-      (event.kind === 'txn.begun' && event.says[0] !== 'bank.add-up') ||
+      (event.kind === 'txn.begun' && !ONLY_READ.has(event.says[0])) ||
       (event.kind === 'client.invoked' && event.op !== 'get')
     ) {
       writes.set(event.request, { request: event.request, at, until: null, how: null });

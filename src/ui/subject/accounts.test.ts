@@ -58,3 +58,25 @@ test('a lock counts as soon as the primary of its transaction is committed, and 
   expect(accountsAt(records, 12).accounts.map(({ balance }) => balance)).toEqual([97, 103]);
   expect(accountsAt(records, 12).sum).toBe(200);
 });
+
+test('after a disaster the accounts are those of the second cluster, torn as they are', () => {
+  const copied = (at: number, key: string, value: string) =>
+    record(at, {
+      kind: 'txn.commit-proposed',
+      ...of,
+      cluster: 'recovery',
+      key,
+      value,
+      startTs: ts(at),
+      ts: ts(at),
+      sourceTs: ts(1),
+    });
+  const records = [
+    copied(1, 't1_r1', 'balance=100 note='),
+    read(2, ['t1_r0', 't1_r1'], ['balance=97 note=', 'balance=103 note=']),
+    copied(3, 't1_r0', 'balance=97 note='),
+    record(5, { kind: 'command.applied', id: '', action: 'disaster', says: ['do.disaster'] }),
+  ];
+  expect(accountsAt(records, 4)).toMatchObject({ cluster: 'upstream', sum: 200 });
+  expect(accountsAt(records, 5)).toMatchObject({ cluster: 'recovery', sum: 197 });
+});

@@ -1,3 +1,4 @@
+import type { ClusterName } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -7,6 +8,8 @@ export const ACCOUNT_KINDS: readonly TraceKind[] = [
   'txn.commit-proposed',
   'txn.rollback-proposed',
   'txn.read',
+  'command.applied',
+  'recovery.reversed',
 ];
 
 export interface AccountRow {
@@ -29,6 +32,8 @@ export interface AccountsPicture {
   /** What a reader would get now. */
   readonly sum: number;
   readonly reads: readonly SumRead[];
+  /** After a disaster or a switchover the accounts are those of the second cluster. */
+  readonly cluster: ClusterName;
 }
 
 interface Lock {
@@ -43,6 +48,9 @@ export function accountsAt(records: readonly TraceRecord[], at: SimTime): Accoun
   const locks = new Map<string, Lock>();
   const committed = new Set<string>();
   const reads: SumRead[] = [];
+  const cluster = records.some((record) => record.at <= at && leavesUpstream(record))
+    ? 'recovery'
+    : 'upstream';
   for (const record of records) {
     const { event } = record;
     if (record.at > at) break;
@@ -56,13 +64,14 @@ export function accountsAt(records: readonly TraceRecord[], at: SimTime): Accoun
       );
       // Where the records begin in the middle of a run, what is read tells what was there.
       keys.forEach((key, i) => {
-        if (!held.has(key)) held.set(key, { ts: event.startTs, value: values[i] ?? null });
+        if (cluster === 'upstream' && !held.has(key))
+          held.set(key, { ts: event.startTs, value: values[i] ?? null });
       });
       if (keys.length > 1 && balances.size === keys.length)
         reads.push({ at: record.at, client, balances, sum: sumOf([...balances.values()]) });
       continue;
     }
-    if (!('cluster' in event) || event.cluster !== 'upstream') continue;
+    if (!('cluster' in event) || event.cluster !== cluster) continue;
     if (event.kind === 'txn.prewrite-proposed') {
       if (event.op !== 'lock' && balanceOf(event.value) !== null)
         locks.set(event.key, { startTs: event.startTs, primary: event.primary, value: event.value });
@@ -94,7 +103,13 @@ export function accountsAt(records: readonly TraceRecord[], at: SimTime): Accoun
     last?.at === at
       ? accounts.map((row) => ({ ...row, balance: last.balances.get(row.key) ?? row.balance }))
       : accounts;
-  return { accounts: shown, sum: sumOf(shown.map(({ balance }) => balance)), reads: sums };
+  return { accounts: shown, sum: sumOf(shown.map(({ balance }) => balance)), reads: sums, cluster };
+}
+
+function leavesUpstream({ event }: TraceRecord): boolean {
+  return (
+    event.kind === 'recovery.reversed' || (event.kind === 'command.applied' && event.action === 'disaster')
+  );
 }
 
 const sumOf = (balances: readonly number[]): number => balances.reduce((all, each) => all + each, 0);

@@ -143,6 +143,7 @@ export const breaking = {
     back: 'Back to the story',
     account: (number: string) => `Account ${number}`,
     together: 'Together',
+    inSecond: 'Second cluster',
     waitsFor: (change: string) => `locked: ${change}`,
     line: 'line',
     down: 'down',

@@ -86,6 +86,8 @@ export const story = {
     isPaused: (id: number) => `Store ${id} is frozen`,
     cut: 'cut off',
     chart: 'Copied to the second cluster, far away',
+    chartBack: 'Copied back to the first cluster',
+    upstream: 'Upstream',
     chartTo: (targets: string) => `Written to ${targets}`,
     notDrawn: 'earlier writes are not drawn',
     spans: (count: number) => `${count} span${count === 1 ? '' : 's'}`,

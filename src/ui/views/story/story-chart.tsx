@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { US_PER_S } from '../../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { Account } from '../../story/account.ts';
 import type { Trouble } from '../../story/chart.ts';
@@ -50,6 +50,7 @@ export function StoryChart({ account: told }: { account: Account | null }) {
     ({ write, waits }) => waits && (write.until === null || write.until > at),
   ).length;
   const name = ({ blow, others }: Trouble) => {
+    if (blow.at / US_PER_MS === frame?.recovery?.disasterAtMs) return say.story.upstream;
     const az = frame?.processes.find(({ id }) => id === blow.what)?.az;
     const zone = frame?.azs.find(({ id }) => id === az);
     if (others > 0 && zone !== undefined) return zone.name;
@@ -71,10 +72,11 @@ export function StoryChart({ account: told }: { account: Account | null }) {
     !(isNear && captured && x(at) - x(time) < 80) &&
     marks.filter((other) => other <= time && x(time) - x(other) < 130 * unit).length === 1;
   const targets = [...new Set(frame?.targets.map(({ process }) => process))].join(', ');
+  const isReversed = frame?.recovery?.way === 'switchover' && frame.recovery.rtoMs !== null;
   const title = !captured
     ? say.story.chartBare
     : targets === ''
-      ? say.story.chart
+      ? say.story[isReversed ? 'chartBack' : 'chart']
       : say.story.chartTo(targets);
   const faults = frame?.faults.map(({ says }) => tell(says)).join('; ') ?? '';
   // Of a busy run only the newest writes are at hand.

@@ -10,7 +10,7 @@ const FIGURES_MAX = 14;
 
 /** Accounts and their sum; many of them as bars. `right`: the sum that it should be, null where nobody knows. */
 export function AccountsPicture({
-  picture: { accounts, sum },
+  picture: { accounts, sum, cluster },
   right,
 }: {
   picture: Picture;
@@ -19,9 +19,10 @@ export function AccountsPicture({
   const isWrong = right !== null && sum !== right && accounts.length > 0;
   // Nobody has opened them yet.
   if (accounts.length === 0) return null;
+  const together = cluster === 'upstream' ? say.breaking.together : say.breaking.inSecond;
   const most = Math.max(1, ...accounts.map(({ balance }) => balance));
   return (
-    <figure className="subject subject-accounts" aria-label={`${say.breaking.together}: ${sum}`}>
+    <figure className="subject subject-accounts" aria-label={`${together}: ${sum}`}>
       {accounts.length > CARDS_MAX ? (
         <ol className="subject-bars" data-many={accounts.length > FIGURES_MAX || undefined}>
           {accounts.map(({ key, balance, pending }) => (
@@ -55,7 +56,7 @@ export function AccountsPicture({
       )}
       <span className="subject-sign">=</span>
       <span className="subject-sum" data-wrong={isWrong || undefined}>
-        <small>{say.breaking.together}</small>
+        <small>{together}</small>
         <b>{sum}</b>
         <small className="subject-lock" />
       </span>

@@ -138,6 +138,7 @@ export const breaking: Said<typeof english> = {
     back: '返回故事',
     account: (number) => `账户 ${number}`,
     together: '总和',
+    inSecond: '第二个集群',
     waitsFor: (change) => `已锁定：${change}`,
     line: '条目',
     down: '宕机',

@@ -69,6 +69,8 @@ export const story: Said<typeof english> = {
     isPaused: (id) => `store ${id} 已冻结`,
     cut: '已断开',
     chart: '复制到远处的第二个集群',
+    chartBack: '复制回第一个集群',
+    upstream: '上游',
     chartTo: (targets) => `写入 ${targets}`,
     notDrawn: '更早的写入未画出',
     spans: (count) => `${count} 个 span`,
