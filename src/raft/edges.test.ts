@@ -240,3 +240,15 @@ describe('storage', () => {
     expect(unstable.snapshot).toBe(null);
   });
 });
+
+it('a read that waits for the other voter is answered when that one is removed', () => {
+  const cluster = new TestCluster(2);
+  const leader = cluster.elect(1);
+  cluster.lose = (m) => m.type === 'MsgHeartbeat';
+  leader.readIndex('a');
+  cluster.settle();
+  expect(cluster.reads[0]).toEqual([]);
+  leader.proposeConfChange({ v: 1, type: 'remove-node', nodeId: 2, context: null });
+  cluster.settle();
+  expect(cluster.reads[0]).toMatchObject([{ context: 'a' }]);
+});

@@ -4,6 +4,7 @@ import { hex, type Raft } from './core.ts';
 import { describeConfig, isVoter, toConfState } from './membership-config.ts';
 import { proposal } from './message.ts';
 import { confChangeEntry, leaderPropose } from './propose.ts';
+import { answerConfirmedReads } from './reads.ts';
 import { broadcastAppend, maybeCommit, maybeSendAppend } from './replication.ts';
 import { NONE, type AnyConfChange, type ConfState, type PeerId, type Snapshot } from './types.ts';
 
@@ -43,6 +44,8 @@ function switchTo(r: Raft, changed: ChangedConfig): ConfState {
   } else {
     for (const id of r.trk.ids) if (id !== r.id) maybeSendAppend(r, id, false);
   }
+  // Nobody is left whose answer to a heartbeat would confirm the reads that wait. raft-rs answers them here too.
+  if (r.trk.hasOneVoter()) answerConfirmedReads(r);
   if (r.leadTransferee !== NONE && !isVoter(config, r.leadTransferee)) r.leadTransferee = NONE;
   return state;
 }

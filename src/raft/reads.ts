@@ -46,7 +46,11 @@ export function releasePendingReads(r: Raft): void {
 export function onReadAck(r: Raft, m: Message): void {
   if (r.settings.readOnly !== 'safe' || m.context === '' || r.readOnly === null) return;
   r.readOnly.ack(m.from, Number(m.context));
-  if (r.readOnly.waiting === 0) return;
+  answerConfirmedReads(r);
+}
+
+export function answerConfirmedReads(r: Raft): void {
+  if (r.readOnly === null || r.readOnly.waiting === 0) return;
   for (const read of r.readOnly.advance(r.trk.config)) answer(r, read.request, read.index);
 }
 
