@@ -1,11 +1,29 @@
 import { defineConfig } from 'vitest/config';
+import { BUNDLE, bundledEngine } from './scripts/bundled-engine.mjs';
+
+/** Tests that replace a module of the engine, or reach into its objects. */
+const UNBUNDLED = ['src/engine/golden/words.test.ts'];
+
+// Whole-cluster runs share two cores with their neighbours.
+const timeouts = { testTimeout: 60_000, hookTimeout: 60_000 };
 
 export default defineConfig({
   test: {
-    include: ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.mjs'],
     maxWorkers: '100%',
-    // Whole-cluster runs share two cores with their neighbours.
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    projects: [
+      {
+        plugins: [bundledEngine()],
+        test: {
+          ...timeouts,
+          name: 'unit',
+          include: ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.mjs'],
+          exclude: UNBUNDLED,
+          // Modules keep no state of a run, so files share them, and the compiled code with them.
+          isolate: false,
+          server: { deps: { external: [BUNDLE] } },
+        },
+      },
+      { test: { ...timeouts, name: 'unbundled', include: UNBUNDLED } },
+    ],
   },
 });
