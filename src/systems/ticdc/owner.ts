@@ -29,6 +29,8 @@ const BEGINNING = 1 as Ts;
 
 /** A changefeed's failures: when it may start over, and how many there were. */
 interface Backoff {
+  /** In which the last failure came. */
+  readonly epoch?: number;
   readonly untilUs: number;
   readonly failures: number;
 }
@@ -332,15 +334,18 @@ export class Owner {
     context: CaptureContext,
   ): void {
     const { id } = stored;
-    const failures = (this.backoffs.get(id)?.failures ?? 0) + 1;
+    const { checkpoint, resolved, epoch, failure } = coordinator;
+    const before = this.backoffs.get(id);
+    // Until etcd has the new state, each tick finds the same failure again.
+    const failures = (before?.failures ?? 0) + (before?.epoch === epoch ? 0 : 1);
     const { changefeedBackoffUs } = context.env.config.ticdc;
     let waits = 1;
     for (let i = 1; i < failures && waits < BACKOFF_CAP; i++) waits *= 2;
     this.backoffs.set(id, {
       untilUs: context.ctx.monotonicUs() + changefeedBackoffUs * Math.min(waits, BACKOFF_CAP),
       failures,
+      epoch,
     });
-    const { checkpoint, resolved, epoch, failure } = coordinator;
     this.save(stored, { checkpoint, resolved, state: 'warning', epoch: epoch + 1 }, failure, etcd, context);
   }
 
