@@ -143,7 +143,7 @@ test.describe('by keyboard alone', () => {
     await openAt(page, 'first-light', '6.2s');
     // The large view.
     await tabTo(page, page.getByRole('tab', { name: 'Cluster' }));
-    for (const view of ['Space-time', 'Heatmap', 'Cluster']) {
+    for (const view of ['Space-time', 'Heatmap', 'Recovery', 'Cluster']) {
       await page.keyboard.press('ArrowRight');
       await expect(page.getByRole('tab', { name: view })).toHaveAttribute('aria-selected', 'true');
     }

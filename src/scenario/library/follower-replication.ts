@@ -378,6 +378,11 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
         tryNext: 'kill process=store-3',
       },
       {
+        id: 'short',
+        on: { kind: 'raft.log-compacted', nth: 1 },
+        caption: 'The logs are kept short. A replica that stays away for some seconds will need a snapshot.',
+      },
+      {
         id: 'over',
         on: { kind: 'workload.finished', nth: 1 },
         caption:

@@ -43,7 +43,11 @@ export const VIEW_NAMES = Object.fromEntries(VIEWS.map((id) => [id, TABLE[id].na
 
 /** Those of `views` that have something to show of a document. */
 export function offeredOf<V extends ViewId>(views: readonly V[], doc: ScenarioDoc | null): readonly V[] {
-  return views.filter((id) => id !== 'streams' || doc?.cluster.streaming !== undefined);
+  const has: Partial<Record<ViewId, boolean>> = {
+    streams: doc?.cluster.streaming !== undefined,
+    recovery: (doc?.cluster.recovery ?? null) !== null,
+  };
+  return views.filter((id) => has[id] !== false);
 }
 
 export function isStage(id: ViewId | 'story'): id is StageId {
