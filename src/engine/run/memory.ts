@@ -58,7 +58,8 @@ export class Memory {
       case 'raw.proposed':
       case 'txn.prewrite-proposed':
       case 'txn.commit-proposed':
-        this.kept += BYTES.write + this.doc.cluster.replicas * BYTES.replica;
+        this.kept +=
+          (event.cluster === 'upstream' ? BYTES.write : 0) + this.doc.cluster.replicas * BYTES.replica;
         if (event.kind !== 'raw.proposed' || event.cluster !== 'upstream')
           this.kept += VALUE_COPIES * heldOf(event.value);
         if (event.cluster !== 'upstream' || event.kind === 'txn.commit-proposed') return;
