@@ -5,7 +5,7 @@ test('SQLite is fetched when the card of a database is opened, and its answers f
 }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
-  const sqlite = () => fetched.filter((url) => url.includes('/sql'));
+  const sqlite = () => fetched.filter((url) => /sqlite|sql-wasm/.test(url));
   await openAt(page, 'sql-sink', '4s');
   expect(sqlite()).toEqual([]);
   await page.evaluate(() => window.raftide.select('process:mysql-1'));

@@ -17,7 +17,7 @@ export function offline() {
     generateBundle(_, bundle) {
       const files = Object.keys(bundle)
         // SQLite is kept once somebody has used it.
-        .filter((name) => !name.endsWith('.map') && !/(^|\/)sql/.test(name))
+        .filter((name) => !name.endsWith('.map') && !/sqlite|sql-wasm/.test(name))
         .concat('favicon.svg', 'manifest.webmanifest')
         .sort();
       const hash = createHash('sha256');

@@ -12,7 +12,7 @@ export async function oneFile(link: string, title: string, look: 'story' | 'inst
   const texts = new Map(
     await Promise.all(
       names
-        .filter((name) => /\.(js|css)$/.test(name) && !name.includes('sql'))
+        .filter((name) => /\.(js|css)$/.test(name))
         .map(async (name) => [name.replace('assets/', ''), await (await get(`./${name}`)).text()] as const),
     ),
   );
