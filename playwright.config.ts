@@ -25,7 +25,7 @@ export default defineConfig({
     // Only the test of going offline wants one: elsewhere it would answer in the server's place.
     serviceWorkers: 'block',
     permissions: ['clipboard-read', 'clipboard-write'],
-    launchOptions: executablePath === undefined ? {} : { executablePath },
+    launchOptions: { args: ['--disable-gpu'], ...(executablePath === undefined ? {} : { executablePath }) },
   },
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --port ${port} --strictPort`,
