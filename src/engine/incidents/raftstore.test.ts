@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { engineAt } from '../testing.ts';
 import { replay, WRITERS } from './testing.ts';
 
 const QUICK_WRITERS = { ...WRITERS, threads: 4, thinkUs: '20ms' };
@@ -148,6 +149,11 @@ describe('logs and disks', () => {
     });
     expect(run.all('client.acked', 5)).not.toEqual([]);
     expect(run.report.ok).toBe(false);
+
+    const seeking = engineAt(run.engine.doc, run.engine.at);
+    seeking.seek(2_900_000);
+    seeking.advance(run.engine.at);
+    expect(seeking.fingerprint).toBe(run.engine.fingerprint);
   });
 
   test('a disk that lies does no harm without a crash', () => {
