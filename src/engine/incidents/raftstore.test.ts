@@ -244,3 +244,18 @@ test('a peer that missed its removal goes although its Region has been merged aw
   expect(run.all('region.merge-committed', 3, 5)).toHaveLength(2);
   expect(run.all('region.destroyed', 5).map(({ region }) => region)).toEqual([2, 1]);
 });
+
+test('a peer that missed the merge of its Region goes when the target has left its store', () => {
+  const run = replay({
+    seconds: 20,
+    cluster: { splitKeys: ['m'] },
+    script: [
+      '1s kill process=store-3',
+      '1.1s mergeRegion region=1 target=2',
+      '5s removePeer region=2 store=3',
+      '7s restart process=store-3',
+    ],
+  });
+  expect(run.all('region.merge-committed', 1, 5)).toHaveLength(2);
+  expect(run.all('region.destroyed', 7).map(({ region }) => region)).toEqual([2, 1]);
+});

@@ -69,6 +69,8 @@ export interface GcPeer extends Message {
   /** Peers up to this id are gone; ids are never used twice. */
   readonly peer: PeerId;
   readonly store: StoreId;
+  /** The Region was merged into this one. The peer stays while the target's peer on its store may still absorb it. */
+  readonly mergeTarget?: Region;
 }
 
 /** The store has no such peer any more. */

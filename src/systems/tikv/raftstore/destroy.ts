@@ -26,7 +26,7 @@ export function destroyPeer(s: Store, peer: Peer, reason: PeerGone, ctx: Context
   s.tombstones.set(region, {
     peer: Math.max(peer.id, known?.peer ?? 0),
     merged: why === 'merged' || (known?.merged ?? false),
-    ...(why === 'merged' ? { last: peer.region } : {}),
+    ...(why === 'merged' ? { last: peer.region, target: peer.mergeState?.target } : {}),
   });
   if (why === 'removed' && peer.initialized) clearUnowned(s, peer.region);
   ctx.trace({ kind: 'region.destroyed', region, store: s.storeId, reason });

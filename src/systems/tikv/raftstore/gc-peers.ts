@@ -14,8 +14,22 @@ import type { Store } from './state.ts';
 /** Any peer of the Region: all of it has been merged away. */
 export const ANY_PEER: PeerId = Number.MAX_SAFE_INTEGER;
 
-export function sendGc(s: Store, region: RegionId, peer: PeerId, store: StoreId, ctx: Context): void {
-  const message: GcPeer = { kind: 'raft.gc-peer', bytes: 40, region, peer, store: s.storeId };
+export function sendGc(
+  s: Store,
+  region: RegionId,
+  peer: PeerId,
+  store: StoreId,
+  ctx: Context,
+  mergeTarget?: Region,
+): void {
+  const message: GcPeer = {
+    kind: 'raft.gc-peer',
+    bytes: 40,
+    region,
+    peer,
+    store: s.storeId,
+    ...(mergeTarget && { mergeTarget }),
+  };
   ctx.send(s.processOf(store), message);
 }
 
@@ -36,8 +50,14 @@ export function wasRemoved(region: Region, peer: PeerId, itsConfVer: number): bo
   return itsConfVer !== 0 && itsConfVer < region.epoch.confVer && !region.peers.some(({ id }) => id === peer);
 }
 
+function hasLeft(s: Store, region: Region): boolean {
+  const buried = s.tombstones.get(region.id)?.peer ?? 0;
+  return region.peers.some(({ id, storeId }) => storeId === s.storeId && id <= buried);
+}
+
 export function onGcPeer(s: Store, message: GcPeer, ctx: Context): void {
-  const { region, peer: id, store } = message;
+  const { region, peer: id, store, mergeTarget } = message;
+  if (mergeTarget !== undefined && !hasLeft(s, mergeTarget)) return;
   const peer = s.peers.get(region);
   if (peer !== undefined && peer.id <= id) destroyPeer(s, peer, ['gone.removed-meanwhile'], ctx, 'removed');
   const tombstone = s.tombstones.get(region);

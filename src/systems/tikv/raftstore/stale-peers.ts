@@ -65,6 +65,8 @@ export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: Context
     // It missed its own removal before the merge: no target will ever absorb it.
     else if (tombstone?.last !== undefined && wasRemoved(tombstone.last, id, message.confVer))
       sendGc(s, region, id, store, ctx);
+    // It missed the whole merge, so it does not know which target to wait for.
+    else if (tombstone?.target !== undefined) sendGc(s, region, id, store, ctx, tombstone.target);
     return;
   }
   // Only a leader that has applied the removal remembers it; ids rise, so a newer peer there proves it as well.

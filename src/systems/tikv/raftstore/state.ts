@@ -156,6 +156,8 @@ export interface Tombstone {
   readonly merged: boolean;
   /** The Region as it was then. */
   readonly last?: Region;
+  /** What it was merged into. */
+  readonly target?: Region | undefined;
 }
 
 export type MemberStep = Extract<Step, { type: 'change-peer' | 'enter-joint' | 'leave-joint' }>;
