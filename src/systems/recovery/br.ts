@@ -5,6 +5,7 @@ import type { KeyRange } from '../../model/region.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import { sizeOf } from '../../model/value.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import { REQUEST_BYTES } from '../ticdc/redo/store.ts';
 import type { RawScan, RawScanResponse, ScannedRow, Unrouted } from '../tikv/msg.ts';
@@ -107,7 +108,7 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
 }
 
 function bytesOfRows(rows: readonly ScannedRow[]): number {
-  return rows.reduce((bytes, { key, value }) => bytes + key.length + value.length, 0);
+  return rows.reduce((bytes, { key, value }) => bytes + key.length + sizeOf(value), 0);
 }
 
 /** The same in any order, and however the rows are divided into Regions. */
