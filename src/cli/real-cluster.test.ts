@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { answerText, randomSketch, regionText, storeText } from '../dump/compose.ts';
@@ -55,10 +55,10 @@ const CLUSTERS: [string, Dump][] = [
   ['the example', dumpFrom(exampleText())],
   ['a cluster with a store down', dumpFrom(troubled(2))],
 ];
-const listed = process.env['OPERATOR_SAMPLES'];
-if (listed !== undefined)
-  for (const file of Object.keys(JSON.parse(readFileSync(listed, 'utf8')) as object)) {
-    const dump = dumpFrom(readFileSync(resolve(dirname(listed), file), 'utf8'));
+const folder = process.env['OPERATOR_SAMPLES'];
+if (folder !== undefined)
+  for (const file of readdirSync(folder).filter((name) => /\.(txt|json)$/.test(name))) {
+    const dump = dumpFrom(readFileSync(join(folder, file), 'utf8'));
     if (dump.whole.has('region')) CLUSTERS.push([file, dump]);
   }
 

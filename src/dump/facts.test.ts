@@ -1,6 +1,7 @@
 import fc from 'fast-check';
-import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { put } from '../model/words/statement.ts';
@@ -17,6 +18,7 @@ import { loss } from './questions/loss.ts';
 import { decoded, describeKey } from './keys.ts';
 import { idsOf, sum } from './lists.ts';
 import type { Region } from './read/reading.ts';
+import realAnswers from './real-answers.json' with { type: 'json' };
 import {
   answerTo,
   changefeedText,
@@ -209,18 +211,19 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ['prose', 'why is it slow?', 'nothing recognised'],
 ];
 
-// Real texts are not part of the project: a JSON file names them, each with phrases of its answer.
-const listed = process.env['OPERATOR_SAMPLES'];
-if (listed !== undefined)
-  for (const [file, answers] of Object.entries(
-    JSON.parse(readFileSync(listed, 'utf8')) as Record<string, string[]>,
-  ))
-    CASES.push([file, readFileSync(resolve(dirname(listed), file), 'utf8'), ...answers]);
+// Real texts are not part of the project. Model-labelled phrases of their answers are, by the SHA-256 of the text.
+const known: Readonly<Record<string, string[]>> = realAnswers;
+const folder = process.env['OPERATOR_SAMPLES'];
+if (folder !== undefined)
+  for (const file of readdirSync(folder).filter((name) => /\.(txt|json)$/.test(name))) {
+    const text = readFileSync(join(folder, file), 'utf8');
+    CASES.push([file, text, ...(known[createHash('sha256').update(text).digest('hex').slice(0, 12)] ?? [])]);
+  }
 
 const ofAllRegions = (dump: Dump): Sentence[] => sentencesOf(dump).filter(([id]) => id.startsWith('all.'));
 
 describe.each(CASES)('%s', (_, text, ...answers) => {
-  test('gets its answer', () => {
+  test.skipIf(answers.length === 0)('gets its answer', () => {
     for (const answer of answers) expect(answerTo(text)).toContain(answer);
   });
 
