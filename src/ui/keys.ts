@@ -95,6 +95,7 @@ function busy(event: KeyboardEvent): boolean {
     ) !== null
   )
     return true;
+  if (target.hasAttribute('data-scrolls')) return event.code.startsWith('Arrow');
   const control = target.closest('button, a, [role=tab], [role=switch]');
   return control !== null && !control.hasAttribute('data-spot') && event.code === 'Space';
 }

@@ -22,6 +22,8 @@ export interface LinkBox {
 }
 
 export const LINK_ROW = 17;
+/** Room beside a link's box for the round ends of the widest line. */
+export const LINK_END = 6;
 
 type Traffic = Pick<LinkBox, 'bytesPerS' | 'messagesPerS' | 'usdPerMonth' | 'cut' | 'addUs' | 'lossPpm'>;
 
@@ -82,9 +84,9 @@ export function placeLinks(
     const box = narrow
       ? rect(MAP_PAD, top + row * LINK_ROW, width - 2 * MAP_PAD, LINK_ROW)
       : rect(
-          a.box.x + a.box.w / 2 + 4,
+          a.box.x + a.box.w / 2 + LINK_END,
           top + row * LINK_ROW,
-          centre(b.box).x - centre(a.box).x - 8,
+          centre(b.box).x - centre(a.box).x - 2 * LINK_END,
           LINK_ROW,
         );
     links.push({

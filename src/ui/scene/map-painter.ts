@@ -3,6 +3,7 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Brush } from './canvas.ts';
 import type { Rect, Size } from './geometry.ts';
+import { LINK_END, linkTrouble } from './layout-links.ts';
 import type { MapLayout } from './layout-map.ts';
 import type { PeerBox, StoreBox } from './layout-store.ts';
 import { regionsById } from './lookup.ts';
@@ -56,8 +57,12 @@ function concernsAll(a: Painted, b: Painted): boolean {
 function paintBetween(ctx: Brush, before: Painted, { layout, view, colours }: Painted): void {
   layout.links.forEach((link, index) => {
     const former = before.layout.links[index];
-    if (former === link || (former?.bytesPerS === link.bytesPerS && former.cut === link.cut)) return;
-    ctx.clearRect(link.box.x - 4, link.box.y, link.box.w + 8, link.box.h);
+    if (
+      former === link ||
+      (former?.bytesPerS === link.bytesPerS && linkTrouble(former) === linkTrouble(link))
+    )
+      return;
+    ctx.clearRect(link.box.x - LINK_END, link.box.y, link.box.w + 2 * LINK_END, link.box.h);
     paintLink(ctx, link, colours);
   });
   if (before.view.frame.workloads === view.frame.workloads) return;

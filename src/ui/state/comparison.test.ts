@@ -43,7 +43,8 @@ class FakeEngine implements SpareEngine {
   async report(): Promise<Report> {
     return {
       v: 1,
-      unanswered: null,streaming: null,
+      unanswered: null,
+      streaming: null,
       changefeeds: [],
       warnings: [],
       scenario: this.loaded?.id ?? '',

@@ -2,6 +2,7 @@ import { useRef } from 'react';
 import type { LogMatrix, LogMatrixRow } from '../../model/frame.ts';
 import { say } from '../strings/later.ts';
 import { useSize } from './layer.tsx';
+import { Sideways } from './sideways.tsx';
 
 /** A cell with its gap, and what the names and the progress beside the cells need. */
 const CELL_W = 21;
@@ -21,7 +22,7 @@ export function LogMatrixView({ log }: { log: LogMatrix }) {
   const last = first + columns - 1;
   return (
     <figure ref={figure} className="min-w-0" aria-label={say.inspector.raftLog}>
-      <div className={`overflow-x-auto ${all === 0 ? 'hidden' : ''}`}>
+      <Sideways className={all === 0 ? 'hidden' : ''}>
         <table className="border-separate border-spacing-x-[2px] border-spacing-y-0 text-2xs">
           <thead>
             <tr>
@@ -50,7 +51,7 @@ export function LogMatrixView({ log }: { log: LogMatrix }) {
             ))}
           </tbody>
         </table>
-      </div>
+      </Sideways>
       <figcaption className="mt-[3px] text-2xs text-ink-3">
         {say.inspector.matrixLegend} · {first}…{last}
       </figcaption>

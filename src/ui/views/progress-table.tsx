@@ -1,6 +1,7 @@
 import type { FollowerProgress, LogMatrix } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { say } from '../strings/later.ts';
+import { Sideways } from './sideways.tsx';
 
 /** What the leader knows of each follower, and what it does about it. Nothing where nobody leads. */
 export function ProgressTable({ log }: { log: LogMatrix }) {
@@ -10,7 +11,7 @@ export function ProgressTable({ log }: { log: LogMatrix }) {
   if (followers.length === 0) return null;
   const words = say.inspector;
   return (
-    <div className="overflow-x-auto">
+    <Sideways>
       <table className="w-full border-collapse text-2xs" aria-label={words.progress}>
         <thead>
           <tr className="text-ink-3">
@@ -29,7 +30,7 @@ export function ProgressTable({ log }: { log: LogMatrix }) {
           ))}
         </tbody>
       </table>
-    </div>
+    </Sideways>
   );
 }
 

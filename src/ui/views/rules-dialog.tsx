@@ -29,9 +29,10 @@ export function RulesDialog() {
   const same =
     doc !== null && mode === before && RULES.every(({ id }) => holds(switched, id) === holds(doc.rules, id));
   const apply = async () => {
-    close();
     // Everything that the person did so far happens again, under the other rules.
     const whole = await door.document();
+    // Only now: a pause between closing and loading would be lost.
+    close();
     const { versions } = store.getState();
     const loaded = await controller.load(
       { ...whole, rules: switched, config: withMode(whole.config, mode) },

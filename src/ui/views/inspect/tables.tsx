@@ -6,6 +6,7 @@ import { describeKey } from '../../../dump/keys.ts';
 import type { Region, Store } from '../../../dump/read/reading.ts';
 import { bytes, num, size } from '../../../dump/words/figures.ts';
 import { say } from '../../strings/later.ts';
+import { Sideways } from '../sideways.tsx';
 
 const ROWS_STEP = 50;
 
@@ -16,7 +17,7 @@ export function Rows<T>({ rows, columns }: { rows: readonly T[]; columns: Column
   const [shown, setShown] = useState(ROWS_STEP);
   const names = Object.keys(columns) as (keyof Columns<T>)[];
   return (
-    <div className="mt-2 overflow-x-auto rounded-lg border border-hairline">
+    <Sideways className="mt-2 rounded-lg border border-hairline">
       <table className="w-full text-left text-xs whitespace-nowrap">
         <thead>
           <tr>
@@ -44,7 +45,7 @@ export function Rows<T>({ rows, columns }: { rows: readonly T[]; columns: Column
           {say.inspect.showMore(num(rows.length - shown))}
         </button>
       )}
-    </div>
+    </Sideways>
   );
 }
 
