@@ -8,8 +8,7 @@ import type { Basis, PlannedFeed } from './basis.ts';
 import { feedHolds } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase, IdleCheck } from './check.ts';
-import type { Applied, Proposal } from './effective-writes.ts';
-import type { EffectiveWrites } from './effective-writes.ts';
+import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
 
 const INFO = {

@@ -6,8 +6,7 @@ import { feedHolds } from './basis.ts';
 import type { PlannedFeed, Basis } from './basis.ts';
 import { CheckBase, IdleCheck } from './check.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
-import type { Applied, Proposal } from './effective-writes.ts';
-import type { EffectiveWrites } from './effective-writes.ts';
+import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
 
 const INFO = {
   id: 'redo-coverage',

@@ -87,7 +87,8 @@ class FakeEngine implements HeadlessEngine {
     const violations = this.script.violated === true ? 1 : 0;
     return {
       v: 1,
-      unanswered: null,streaming: null,
+      unanswered: null,
+      streaming: null,
       changefeeds: [],
       warnings: [],
       scenario: this.doc.id,

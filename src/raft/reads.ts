@@ -49,6 +49,7 @@ export function onReadAck(r: Raft, m: Message): void {
   answerConfirmedReads(r);
 }
 
+/** Answers the waiting reads that a quorum of the present voters has confirmed. */
 export function answerConfirmedReads(r: Raft): void {
   if (r.readOnly === null || r.readOnly.waiting === 0) return;
   for (const read of r.readOnly.advance(r.trk.config)) answer(r, read.request, read.index);

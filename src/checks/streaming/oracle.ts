@@ -27,7 +27,8 @@ export class Accounts {
     const before = this.newest.get(key);
     if (kind !== 'txn.commit-proposed' || cluster !== 'upstream' || ts <= (before?.ts ?? 0)) return;
     const cells = /^balance=(-?\d+)(?: note=(.*))?$/.exec(value ?? '');
-const row = cells === null ? null : [parseRecordKey(key)?.handle ?? null, Number(cells[1]), cells[2] ?? null];
+    const row =
+      cells === null ? null : [parseRecordKey(key)?.handle ?? null, Number(cells[1]), cells[2] ?? null];
     this.newest.set(key, { ts, row, before });
   }
 

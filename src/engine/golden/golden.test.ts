@@ -37,7 +37,8 @@ const THOROUGH: ReadonlySet<string> = new Set([
   'hlc-merge',
   'pd-failover-and-back',
   'owner-switch',
-  'nemesis-tikv','ckpt-backfill',
+  'nemesis-tikv',
+  'ckpt-backfill',
 ]);
 
 function fileOf(id: string): string {
@@ -63,7 +64,9 @@ describe.each(libraryList().map((entry) => entry.id))('%s', (id) => {
     expect(golden).toEqual(JSON.parse(readFileSync(file, 'utf8')));
     expect(engine.violations).toEqual([]);
     const told = doc.beats
-      .map(({ on, caption }) => ('at' in on ? on.at : (engine.marks().find(({ says }) => says === caption)?.at ?? Infinity)))
+      .map(({ on, caption }) =>
+        'at' in on ? on.at : (engine.marks().find(({ says }) => says === caption)?.at ?? Infinity),
+      )
       .map((at) => Math.min(at, untilUs));
     expect(told, 'captions come in their order').toEqual(told.toSorted((a, b) => a - b));
   });
@@ -81,7 +84,9 @@ describe.each(libraryList().map((entry) => entry.id))('%s', (id) => {
     expect(goldenOf(doc, seeking)).toEqual(golden);
   });
 
-  test.runIf(THOROUGH.has(id))('goes on the same in a copy, whatever becomes of the original', () => {
+  if (!THOROUGH.has(id)) return;
+
+  test('goes on the same in a copy, whatever becomes of the original', () => {
     const golden = JSON.parse(readFileSync(fileOf(id), 'utf8')) as Golden;
     const built = buildWorld(doc);
     if (!built.ok) throw new Error(built.error);
