@@ -101,7 +101,8 @@ function paintStores(ctx: Brush, before: Painted, now: Painted): void {
       wipe(ctx, { x: x - 2, y: y + 2, w: w + 4, h: h - 4 }, colours.panel);
       paintStoreFoot(ctx, store, store.foot, colours);
     }
-    for (const { box } of cells) wipe(ctx, box, colours.panel);
+    // The smoothing of a round corner may reach one pixel beyond its cell.
+    for (const { box, detail } of cells) wipe(ctx, detail === 'dot' ? box : around(box), colours.panel);
     paintPeers(ctx, cells, known, colours);
   });
 }
@@ -219,6 +220,10 @@ function clocksOf(view: MapView): ReadonlyMap<ProcessRow['id'], string> {
 /** Without the edge of the card, or of the cells above: words do not reach them. */
 function inside({ x, y, w, h }: Rect): Rect {
   return { x: x + 6, y: y + 2, w: w - 12, h: h - 3 };
+}
+
+function around({ x, y, w, h }: Rect): Rect {
+  return { x: x - 1, y, w: w + 2, h };
 }
 
 /** Fills whole pixels of the screen, so that nothing of what was painted shines through at the edges. */
