@@ -8,8 +8,8 @@ export default defineConfig({
   testDir: 'e2e',
   testMatch: '*.spec.ts',
   outputDir: 'test-results',
-  // One at a time: every page runs a whole cluster in its worker.
-  workers: 1,
+  // No more: every page runs a whole cluster in its worker.
+  workers: 2,
   fullyParallel: false,
   // A machine that stalls for seconds must not fail a whole run; what needed its second try is named as flaky.
   retries: process.env['CI'] === undefined ? 0 : 1,

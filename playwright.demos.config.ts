@@ -10,6 +10,9 @@ export default {
   // The longest story has minutes of simulated time in it; a film waits for its readers.
   timeout: 300_000,
   retries: 0,
+  fullyParallel: true,
+  // A film, or a window that somebody watches, gets the machine to itself.
+  workers: (process.env['DEMO_VIDEO'] ?? process.env['DEMO_HEADED']) === undefined ? 2 : 1,
   use: {
     ...base.use,
     trace: 'off',

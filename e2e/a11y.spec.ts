@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
+import { axeOn } from './axe.ts';
 import { expect, openAt, test, thing } from './helpers.ts';
 
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
@@ -9,7 +9,7 @@ type Kind = 'all' | 'colours';
 
 /** Faults that axe finds on the page, or in what lies over it, one line each. */
 async function faults(page: Page, kind: Kind, over = ''): Promise<readonly string[]> {
-  const axe = new AxeBuilder({ page });
+  const axe = axeOn(page);
   if (over !== '') axe.include(over);
   if (kind === 'colours') axe.withRules(['color-contrast']);
   else axe.withTags(over === '' ? [...RULES, 'best-practice'] : RULES);

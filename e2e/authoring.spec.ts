@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { act, copiedBy, expect, momentOf, open, openAt, seek, test } from './helpers.ts';
 
 test('what was done is told with captions, shared, and told again by whoever opens the link', async ({
@@ -14,7 +14,7 @@ test('what was done is told with captions, shared, and told again by whoever ope
   await page.getByRole('button', { name: 'Tell this run as a story' }).click();
   const sheet = page.getByRole('dialog', { name: 'Tell this run' });
   await expect(sheet).toBeVisible();
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   await sheet.getByLabel('Title').fill('A split of mine');
   await sheet.getByLabel('New caption').fill('Two seconds and a bit.');

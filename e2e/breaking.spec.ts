@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { expect, open, openAt, pause, test } from './helpers.ts';
 
 const caption = '[data-view=breaking] [data-caption]';
@@ -75,6 +75,6 @@ for (const [name, width, height] of [
       };
     });
     expect(overflow).toEqual({ page: 0, cut: 0 });
-    const { violations } = await new AxeBuilder({ page }).analyze();
+    const { violations } = await axeOn(page).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
   });

@@ -1,4 +1,4 @@
-import { AxeBuilder } from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { expect, open, openAt, test } from './helpers.ts';
 
 test('a run is compared with itself without a rule: verdicts, one time axis, differences first, by keys alone', async ({
@@ -25,7 +25,7 @@ test('a run is compared with itself without a rule: verdicts, one time axis, dif
   await cursor.focus();
   await page.keyboard.press('Home');
   await expect(dialog.getByText('nothing yet')).toHaveCount(2);
-  expect((await new AxeBuilder({ page }).include('[role=dialog]').analyze()).violations).toEqual([]);
+  expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
 
   const link = await page.evaluate(async () => {
     const made = await window.raftide.link();

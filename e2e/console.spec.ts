@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
+import { axeOn } from './axe.ts';
 import { expect, openAt, test } from './helpers.ts';
 
 /** Opens the console: what is typed there is sent, and its answer awaited. */
@@ -38,7 +38,7 @@ test('keys are put, read, swapped and deleted by hand, and the cluster answers',
   await line.press('ArrowUp');
   await expect(line).toHaveValue('delete key=hand');
 
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
 });
 

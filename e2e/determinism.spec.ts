@@ -7,9 +7,10 @@ test('there is a golden file for each story', () => {
   expect(goldens.length).toBeGreaterThanOrEqual(7);
 });
 
-/** These are gone back and forth in; of the others it is enough that they are the same, also after going back once. */
+/** These are gone back and forth in; of the others it is enough that they are the same. Node's tests go back in each. */
 const THOROUGH = ['first-light', 'rawkv-case-3-2-merge', 'txn-bank'];
-const GROUP = 6;
+/** Stories on one page, which compiles the engine anew. The first of them is gone back in once. */
+const GROUP = 16;
 
 for (const golden of goldens.filter(({ scenario }) => THOROUGH.includes(scenario))) {
   test(`${golden.scenario} is in Chromium what it is in Node, after any seeks too`, async ({ page }) => {
@@ -35,14 +36,16 @@ for (const golden of goldens.filter(({ scenario }) => THOROUGH.includes(scenario
 const others = goldens.filter(({ scenario }) => !THOROUGH.includes(scenario));
 for (let first = 0; first < others.length; first += GROUP) {
   const group = others.slice(first, first + GROUP);
-  const names = group.map(({ scenario }) => scenario).join(', ');
-  test(`in Chromium as in Node: ${names}`, async ({ page }) => {
+  test(`in Chromium as in Node: ${group[0]?.scenario} to ${group.at(-1)?.scenario}`, async ({ page }) => {
+    test.slow();
+    await page.setViewportSize({ width: 390, height: 600 });
     await open(page);
     for (const golden of group) {
       await load(page, golden.scenario);
       await seek(page, golden.untilMs / 1_000);
       const expected = { fingerprint: golden.fingerprint, events: golden.events };
       expect(await outcome(page), golden.scenario).toEqual(expected);
+      if (golden !== group[0]) continue;
       await seek(page, ((shares(golden.fingerprint)[0] ?? 0) * golden.untilMs) / 1_000);
       await seek(page, golden.untilMs / 1_000);
       expect(await outcome(page), golden.scenario).toEqual(expected);

@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { expect, openAt, test } from './helpers.ts';
 
 test('the gallery shows a picture of each story in view, finds stories, and opens one', async ({ page }) => {
@@ -10,7 +10,7 @@ test('the gallery shows a picture of each story in view, finds stories, and open
   });
   // Cards out of view wait until they are looked for.
   await expect(gallery.locator('[data-thumbnail="nemesis-tikv"][data-ready="false"]')).toHaveCount(1);
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   await gallery.getByRole('searchbox', { name: 'Find a story' }).fill('adds all accounts up');
   await expect(gallery.getByRole('status')).toHaveText('1 story');

@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { expect, frameOf, openAt, test } from './helpers.ts';
 
 test('the heatmap tells of each cell by keyboard, and goes to its moment and Region', async ({ page }) => {
@@ -20,6 +20,6 @@ test('the heatmap tells of each cell by keyboard, and goes to its moment and Reg
 
   await page.getByRole('button', { name: 'leading store' }).click();
   await expect(page.locator('[data-view=heat] footer')).toContainText('store 2');
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
 });

@@ -1,9 +1,9 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { regionText, storeText } from '../src/dump/compose.ts';
 import { EXAMPLE } from '../src/dump/example.ts';
 import { changefeedText, QUESTIONS, slowTableLine } from '../src/dump/testing.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
+import { axeOn } from './axe.ts';
 import { copiedBy, expect, frameOf, open, pause, seek, test } from './helpers.ts';
 
 /** From the text that an operator has to the answer, and on to the simulation. */
@@ -58,7 +58,7 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   await expect(north.getByRole('row').last()).toContainText('60t1103 (north), 4 (north), 2 (east)');
   await page.getByLabel('Dollars a GB').fill('0.1');
   await expect(page.getByText('$1,313 in 30 days')).toBeVisible();
-  expect((await new AxeBuilder({ page }).include('[role=dialog]').analyze()).violations).toEqual([]);
+  expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
 
   await north.getByRole('button', { name: 'Watch it happen' }).click();
   await expect(page).toHaveTitle(/Imported from PD/);

@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { expect, frameOf, openAt, test } from './helpers.ts';
 
 test('a disaster is dragged along the run, the ways are compared, and one is played', async ({ page }) => {
@@ -16,7 +16,7 @@ test('a disaster is dragged along the run, the ways are compared, and one is pla
   await expect(page.locator('[data-details]')).toContainText(
     /equal to upstream as of 2\.000 s.*UPDATE `bank`/s,
   );
-  const { violations } = await new AxeBuilder({ page }).include('[data-view=recovery]').analyze();
+  const { violations } = await axeOn(page).include('[data-view=recovery]').analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   await page.getByRole('button', { name: 'Play this' }).click();
   await expect

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { expect, momentOf, open, openAt, test } from './helpers.ts';
 
 async function openSheet(page: import('@playwright/test').Page) {
@@ -10,7 +10,7 @@ async function openSheet(page: import('@playwright/test').Page) {
 test('pictures of every view are saved, as PNG and as SVG', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
   await openSheet(page);
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   for (const [view, format, magic] of [
     ['Cluster', 'PNG', '\x89PNG'],

@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { expect, frameOf, momentOf, openAt, test } from './helpers.ts';
 
 test('the space-time diagram shows by keyboard what caused a message, and goes to it', async ({ page }) => {
@@ -42,6 +42,6 @@ test('the diagram folds quiet time, shows more or less, hides a process and show
   await expect(page.getByRole('button', { name: 'store-2', exact: true })).toHaveCount(0);
   await page.getByRole('button', { name: 'Show store-2' }).click();
   await expect(page.getByRole('button', { name: 'store-2', exact: true })).toBeVisible();
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { expect, open, pause, seek, test } from './helpers.ts';
 
 const caption = '[data-caption]';
@@ -59,6 +59,6 @@ for (const [name, width, height] of [
       y: document.documentElement.scrollHeight - window.innerHeight,
     }));
     expect(overflow).toEqual({ x: 0, y: 0 });
-    const { violations } = await new AxeBuilder({ page }).analyze();
+    const { violations } = await axeOn(page).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
   });

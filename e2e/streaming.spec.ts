@@ -1,4 +1,4 @@
-import { AxeBuilder } from '@axe-core/playwright';
+import { axeOn } from './axe.ts';
 import { expect, open, openAt, pause, seek, test } from './helpers.ts';
 
 test('the views say who is late and why, answer SQL, and are fetched only where there are any', async ({
@@ -30,7 +30,7 @@ test('the views say who is late and why, answer SQL, and are fetched only where 
   ).toBeVisible();
 
   await card('global', 'alike').click();
-  expect((await new AxeBuilder({ page }).include('.streams').analyze()).violations).toEqual([]);
+  expect((await axeOn(page).include('.streams').analyze()).violations).toEqual([]);
   await page.getByRole('button', { name: 'speed it up' }).click();
   await seek(page, '12.5s');
   await expect(card('global', 'rich')).toHaveAccessibleName(/ [01]\.\d s old$/);
