@@ -37,6 +37,8 @@ test('what a story is about is drawn large', async ({ page }) => {
   await expect(page.locator('.subject-key [data-read]')).toContainText('v2');
   await openAt(page, 'old-term-entry', '9.4s');
   await expect(page.locator('.subject-log tbody tr')).toHaveCount(3);
+  await openAt(page, 'lease-in-merge', '2.5s');
+  await expect(page.getByRole('button', { name: 'Region 1, store 1, stale leader' })).toBeVisible();
   await openAt(page, 'hot-region', '4s');
   await expect(page.getByRole('button', { name: /^Region 1, store \d, \d+\/s$/ })).toHaveCount(1);
 });

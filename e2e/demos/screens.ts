@@ -18,12 +18,12 @@ export async function onAllScreens(page: Page, name: string): Promise<void> {
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
       await page.screenshot({ path: `${name}-${size.width}-${colorScheme}.jpg` });
     }
-    const scrolls = await page.evaluate(() => document.documentElement.scrollHeight > innerHeight);
-    expect
-      .soft(
-        [...(await unreadable(page)), ...(scrolls ? ['the page scrolls'] : [])],
-        `${name} at ${size.width} px`,
-      )
-      .toEqual([]);
+    const scrolls = await page.evaluate(() =>
+      [...document.querySelectorAll('html, main *')]
+        .filter((box) => box.tagName === 'HTML' || /auto|scroll/.test(getComputedStyle(box).overflowY))
+        .filter((box) => box.scrollHeight > box.clientHeight)
+        .map((box) => `${box.className || 'the page'} scrolls by ${box.scrollHeight - box.clientHeight} px`),
+    );
+    expect.soft([...(await unreadable(page)), ...scrolls], `${name} at ${size.width} px`).toEqual([]);
   }
 }

@@ -28,7 +28,7 @@ export const deposedReader = drill({
     },
     {
       id: 'written',
-      on: { at: at(5.9) },
+      on: { kind: 'client.acked', nth: 2 },
       caption: 'The new leader has written a. Store 1 knows nothing of that.',
     },
     {

@@ -105,7 +105,7 @@ export const huge: ScenarioDoc = story({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Thirty stores, a thousand Regions: every mark is a replica, in key order.',
+      caption: 'Thirty stores, a thousand Regions. Every Region elects a leader.',
     },
     {
       id: 'led',
@@ -115,7 +115,8 @@ export const huge: ScenarioDoc = story({
     {
       id: 'asleep',
       on: { kind: 'client.acked', nth: 40 },
-      caption: 'Marks grow pale: Regions without work hibernate, and their heartbeats stop.',
+      caption:
+        'Regions without work hibernate, and their heartbeats stop. The stores change colour as their replicas fall asleep.',
     },
   ],
   untilUs: 2.4 * US_PER_S,

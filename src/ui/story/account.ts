@@ -24,6 +24,7 @@ export const BUSY_KINDS: readonly TraceKind[] = [
   'client.failed',
   'client.unknown',
   'txn.begun',
+  'txn.read',
   'txn.committed',
   'txn.aborted',
   'txn.unknown',
@@ -140,7 +141,10 @@ export function accountOf(turning: readonly TraceRecord[], busy: readonly TraceR
   }
   const writes = new Map<number, Write>();
   const lags: Lag[] = [];
+  const amounts = new Map<number, number>();
   for (const { at, event } of busy) {
+    if (event.kind === 'txn.begun' && event.says[0] === 'bank.move')
+      amounts.set(event.request, event.says[1]);
     if (event.kind === 'changefeed.checkpoint') {
       lags.push({ at, us: (physicalMs(event.pdNow) - physicalMs(event.checkpoint)) * 1_000 });
     } else if (
@@ -148,6 +152,10 @@ export function accountOf(turning: readonly TraceRecord[], busy: readonly TraceR
       (event.kind === 'client.invoked' && event.op !== 'get')
     ) {
       writes.set(event.request, { request: event.request, at, until: null, how: null });
+    } else if (event.kind === 'txn.read') {
+      // A transfer that finds too little money ends here, and writes nothing.
+      const balance = Number(/\d+/.exec(event.values[0] ?? '') ?? 0);
+      if (balance < (amounts.get(event.request) ?? 0)) writes.delete(event.request);
     } else if ('request' in event) {
       const write = writes.get(event.request);
       const how = ENDS[event.kind];

@@ -19,9 +19,9 @@ export function windowAt(now: SimTime, opensAt: SimTime): ChartWindow {
 }
 
 /** Depth of the water, µs: whole seconds, three at least, so that a calm sea is flat. */
-export function depthOf({ lags }: Account, { from, to }: ChartWindow): number {
-  let worst = 0;
-  for (const { at, us } of lags) if (at >= from && at <= to) worst = Math.max(worst, us);
+export function depthOf(account: Account, { from, to }: ChartWindow, now: SimTime): number {
+  let worst = lagAt(account, now) ?? 0;
+  for (const { at, us } of account.lags) if (at >= from && at <= to) worst = Math.max(worst, us);
   return Math.max(3, Math.ceil((worst * 1.1) / US_PER_S)) * US_PER_S;
 }
 

@@ -48,9 +48,17 @@ export function layoutStoryMap(
     ({ kind, cluster, az }) => others.includes(kind) && cluster === 'upstream' && zones.includes(az),
   );
   const band = besides.length === 0 ? 0 : at.server + at.cellGap;
-  const order = [...upstreamRegions(frame)]
+  const present = [...upstreamRegions(frame)]
     .sort((a, b) => (a.startKey < b.startKey ? -1 : 1))
     .map(({ id }) => id);
+  const drawn = new Set(frame.stores.filter(({ cluster }) => cluster === 'upstream').map(({ id }) => id));
+  // Behind them, Regions that only a store which lags still has.
+  const order = [
+    ...new Set([
+      ...present,
+      ...frame.peers.filter(({ store }) => drawn.has(store)).map(({ region }) => region),
+    ]),
+  ];
   const zoneW = (width - at.zoneGap * (zones.length - 1)) / Math.max(1, zones.length);
   return zones.map((id, index) => {
     const box = rect(index * (zoneW + at.zoneGap), at.title, zoneW, height - at.title - band);

@@ -10,6 +10,8 @@ export const ACCOUNT_KINDS: readonly TraceKind[] = [
   'txn.read',
   'command.applied',
   'recovery.reversed',
+  'syncpoint.written',
+  'redo.durable',
 ];
 
 export interface AccountRow {
@@ -123,4 +125,20 @@ function balanceOf(value: string | null): number | null {
 /** `t1_r0` is account 0. */
 export function accountNumber(key: string): string {
   return /_r(\d+)$/.exec(key)?.[1] ?? key;
+}
+
+/** What a recovery could go back to, and forward to. */
+export interface RecoveryPoints {
+  syncpoint?: Ts;
+  redo?: Ts;
+}
+
+export function pointsAt(records: readonly TraceRecord[], now: SimTime): RecoveryPoints {
+  const points: RecoveryPoints = {};
+  for (const { at, event } of records) {
+    if (at > now) break;
+    if (event.kind === 'syncpoint.written') points.syncpoint = event.primaryTs;
+    if (event.kind === 'redo.durable') points.redo = event.resolved;
+  }
+  return points;
 }

@@ -9,7 +9,7 @@ export const diagrams = {
     resolved: 'resolved ts',
     checkpoint: 'checkpoint',
     uncaptured: 'not captured',
-    dry: 'No changefeed captures this cluster: nobody resolves its Regions, so there is no water to measure.',
+    dry: 'No capture runs a changefeed now, so there is no checkpoint to draw.',
     among: (count: number) => `lowest of ${count} Regions`,
     resolvedAge: (words: string) => `resolved ${words} ago`,
     writes: (count: number) => `${count} ${count === 1 ? 'write' : 'writes'} in flight`,

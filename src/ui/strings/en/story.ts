@@ -81,6 +81,8 @@ export const story = {
     serverPaused: 'frozen',
     rate: (perSecond: number) => `${perSecond}/s`,
     noLeader: 'no leader',
+    staleLeader: 'stale leader',
+    stale: 'stale',
     votes: (granted: number, needed: number) => `${granted} of ${needed} votes`,
     isDown: (id: number) => `Store ${id} is down`,
     isPaused: (id: number) => `Store ${id} is frozen`,

@@ -35,14 +35,14 @@ export function StoryChart({ account: told }: { account: Account | null }) {
   const { onStage } = useStage();
   // What is drawn grows with the letters of `story.css`.
   const unit = narrow ? 1 : Math.max(0.8, scaleOf(onStage));
-  const left = narrow ? 40 : 58 * unit;
+  const left = narrow ? 46 : 58 * unit;
   const captured = account !== null && account.lags.length > 0;
   const view = windowAt(at, openedAt);
   const x = (time: SimTime) => left + ((time - view.from) / (view.to - view.from)) * (w - left);
   const axisH = 22 * unit;
   const writesH = Math.max(34 * unit, (h - axisH) * (captured ? 0.27 : 0.8));
   const seaH = captured ? h - axisH - writesH - 8 : 0;
-  const depth = account === null ? 3 * US_PER_S : depthOf(account, view);
+  const depth = account === null ? 3 * US_PER_S : depthOf(account, view, at);
   const y = (us: number) => (Math.min(us, depth) / depth) * seaH;
   const lag = account === null ? null : lagAt(account, at);
   const strokes = account === null ? [] : strokesOf(account, view, at);
@@ -78,7 +78,8 @@ export function StoryChart({ account: told }: { account: Account | null }) {
     : targets === ''
       ? say.story[isReversed ? 'chartBack' : 'chart']
       : say.story.chartTo(targets);
-  const faults = frame?.faults.map(({ says }) => tell(says)).join('; ') ?? '';
+  // The newest first: a long list is shortened at its end.
+  const faults = [...new Set(frame?.faults.map(({ says }) => tell(says)))].reverse().join('; ');
   // Of a busy run only the newest writes are at hand.
   const firstWrite = account?.writes[0]?.at ?? 0;
   const hasEarlier =

@@ -125,7 +125,7 @@ function nextOffers(frame: Frame): readonly Next[] {
   const upstream = frame.stores.filter(({ cluster }) => cluster === 'upstream');
   const mends: Next[] = [
     ...upstream
-      .filter(({ health }) => health === 'down')
+      .filter(({ health, diskLost }) => health === 'down' && !diskLost)
       .map(
         ({ id, process }) => ({ words: say.story.restart(id), action: { do: 'restart', process } }) as const,
       ),

@@ -173,6 +173,10 @@ function StoreFrame({
   heat: number;
 }) {
   const ref = refTo.store(row.id);
+  const asleep =
+    cells.length > 0
+      ? 0
+      : frame.peers.filter(({ store, note }) => store === row.id && note === 'hibernated').length;
   const dimmed = lit.size > 0 && !lit.has(ref) && !lit.has(refTo.az(zone));
   return (
     <>
@@ -183,6 +187,7 @@ function StoreFrame({
         state={row.health === 'up' ? (isCut ? 'cut' : 'up') : 'down'}
         box={box}
       >
+        {asleep > 0 && <i className="story-asleep" style={{ height: `${(asleep / row.peers) * 100}%` }} />}
         {cells.length === 0 && row.peers > 0 && box.w > 20 && (
           <span className="story-count">
             <b>{row.leaders}</b>
@@ -226,7 +231,8 @@ function Cell({
 }) {
   const { region, store } = peer;
   const row = frame.regions.find(({ id }) => id === region);
-  const leader = row?.leader ?? 0;
+  // A replica that has missed a split or a merge belongs to no Region of today.
+  const leader = row?.leader;
   const rate = Math.round((row?.readQps ?? 0) + (row?.writeQps ?? 0));
   const isLit = lit.has(refTo.region(region)) || lit.has(refTo.peer(region, store));
   const asks = !down && (peer.role === 'candidate' || peer.role === 'pre-candidate') && peer.votesNeeded > 0;
@@ -239,9 +245,9 @@ function Cell({
         : say.story.leads
       : state === 'lost'
         ? say.story.noLeader
-        : peer.learner && !down
-          ? say.story.learner
-          : '';
+        : down
+          ? ''
+          : wordsOfFollower(peer, row === undefined);
   const note = down || asks || peer.note === '' ? '' : say.notes[peer.note];
   return (
     <Spot
@@ -256,7 +262,7 @@ function Cell({
         <i aria-hidden="true" className="story-heat" style={{ height: `${(rate / heat) * 100}%` }} />
       )}
       {box.w >= 20 * String(region).length && box.h >= 20 && <b>{region}</b>}
-      {asks && <Votes granted={peer.votesGranted} voters={peer.votesNeeded} />}
+      {asks && box.w > 70 && box.h > 70 && <Votes granted={peer.votesGranted} voters={peer.votesNeeded} />}
       {box.w > 56 && box.h > 44 && (
         <small className="max-w-full truncate" data-note={note !== '' || undefined}>
           {note === '' || state === 'lost' ? words : note}
@@ -264,6 +270,12 @@ function Cell({
       )}
     </Spot>
   );
+}
+
+function wordsOfFollower({ role, learner }: PeerRow, isStale: boolean): string {
+  if (role === 'leader') return say.story.staleLeader;
+  if (isStale) return say.story.stale;
+  return learner ? say.story.learner : '';
 }
 
 /** A tick for each vote that a candidate has. */

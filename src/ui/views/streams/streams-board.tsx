@@ -17,7 +17,11 @@ export function StreamsBoard() {
   const stream = streams.find(({ id }) => id === chosen?.stream);
   const view = stream?.views.find(({ name }) => name === chosen?.view);
   return (
-    <div className="streams" data-alone={streams.length === 1 || undefined}>
+    <div
+      className="streams"
+      data-alone={streams.length === 1 || undefined}
+      data-crowded={streams.length > 2 || undefined}
+    >
       <div className="streams-clusters">
         {streams.map((row) => (
           <section key={row.id} aria-label={say.streams.cluster(row.id)}>

@@ -1,7 +1,9 @@
 import { Lock } from 'lucide-react';
 import { Fragment } from 'react';
+import { physicalMs } from '../../../model/ts.ts';
+import { age } from '../../format.ts';
 import { accountNumber } from '../../subject/accounts.ts';
-import type { AccountsPicture as Picture } from '../../subject/accounts.ts';
+import type { AccountsPicture as Picture, RecoveryPoints } from '../../subject/accounts.ts';
 import { say } from '../../strings/later.ts';
 
 const CARDS_MAX = 4;
@@ -12,9 +14,11 @@ const FIGURES_MAX = 14;
 export function AccountsPicture({
   picture: { accounts, sum, cluster },
   right,
+  points: { syncpoint, redo } = {},
 }: {
   picture: Picture;
   right: number | null;
+  points?: RecoveryPoints;
 }) {
   const isWrong = right !== null && sum !== right && accounts.length > 0;
   // Nobody has opened them yet.
@@ -58,7 +62,10 @@ export function AccountsPicture({
       <span className="subject-sum" data-wrong={isWrong || undefined}>
         <small>{together}</small>
         <b>{sum}</b>
-        <small className="subject-lock" />
+        <small className="subject-points">
+          {syncpoint !== undefined && <span>{say.breaking.syncpoint(age(physicalMs(syncpoint)))}</span>}
+          {redo !== undefined && <span>{say.breaking.redo(age(physicalMs(redo)))}</span>}
+        </small>
       </span>
     </figure>
   );

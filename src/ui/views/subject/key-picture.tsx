@@ -1,3 +1,4 @@
+import { formatMoment } from '../../../model/time.ts';
 import { formatTs } from '../../../model/ts.ts';
 import type { KeyPicture as Picture } from '../../subject/key.ts';
 import { say } from '../../strings/later.ts';
@@ -14,6 +15,7 @@ export function KeyPicture({ picture: { key, versions, reads } }: { picture: Pic
   const shown = versions.filter((_, i) => i >= first || i === got).slice(-CARDS_MAX - 1);
   return (
     <figure className="subject subject-key" aria-label={`${key}: ${versions.map((v) => v.value).join(', ')}`}>
+      {shown.length === 0 && <small>{say.breaking.unwritten(key)}</small>}
       <ol>
         {shown.map((version) => {
           const isRead = versions[got] === version;
@@ -31,7 +33,9 @@ export function KeyPicture({ picture: { key, versions, reads } }: { picture: Pic
         <span>{say.breaking.newer}</span>
       </p>
       <p className="subject-answer">
-        {read === undefined ? ' ' : say.breaking.answer(shortOrNull(read.value))}
+        {read === undefined
+          ? ' '
+          : `${formatMoment(read.at)}: ${say.breaking.answer(shortOrNull(read.value))}`}
       </p>
     </figure>
   );

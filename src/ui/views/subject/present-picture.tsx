@@ -1,6 +1,7 @@
 import { Fragment } from 'react';
 import type { Frame } from '../../../model/frame.ts';
-import { bytesPerS, count } from '../../format.ts';
+import { bytesPerS, count, usd } from '../../format.ts';
+import { trafficOf } from '../../scene/layout-links.ts';
 import { pdNowMs } from '../../scene/layout-tide.ts';
 import { say } from '../../strings/later.ts';
 import type { Present } from '../../subject/for-story.ts';
@@ -48,12 +49,38 @@ function Sinks({ frame }: { frame: Frame }) {
           {linesOf(row, pdNowMs(frame, frame.at)).slice(0, frame.targets.length > 1 ? 4 : 6)}
         </div>
       ))}
+      {frame.targets.length === 0 && <SecondCluster frame={frame} />}
       {alerts.length > 0 && <p>⚠ {alerts.join(', ')}</p>}
     </figure>
   );
 }
 
-/** Bytes from zone to zone: the busier direction of each pair. */
+function SecondCluster({ frame: { downstream, changefeeds } }: { frame: Frame }) {
+  return (
+    <div>
+      <b>→ {say.lane.recoveryTitle}</b>
+      <div>
+        {downstream === null
+          ? say.lane.notCompared
+          : say.lane.equal(count(downstream.equal), count(downstream.keys))}
+      </div>
+      {downstream !== null && (
+        <div className="text-ink-2">
+          {(['missing', 'stale', 'extra'] as const)
+            .map((how) => `${count(downstream[how])} ${say.lane[how]}`)
+            .join(' · ')}
+        </div>
+      )}
+      {changefeeds.slice(0, 3).map(({ id, state }) => (
+        <div key={id} className="truncate text-ink-2">
+          {id} · {state}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** Bytes from zone to zone: the busier direction of each pair, and the bill for both. */
 function Traffic({ frame }: { frame: Frame }) {
   const rate = (from: string, to: string) =>
     frame.links.find((link) => link.from === from && link.to === to)?.bytesPerS ?? 0;
@@ -72,6 +99,9 @@ function Traffic({ frame }: { frame: Frame }) {
           </span>
           <i style={{ width: `${(rate(from.id, to.id) / most) * 100}%` }} />
           <b className="num text-right">{bytesPerS(rate(from.id, to.id))}</b>
+          <small className="num text-right">
+            {say.map.linkBill(usd(trafficOf(frame.links, from.id, to.id).usdPerMonth))}
+          </small>
         </Fragment>
       ))}
     </figure>

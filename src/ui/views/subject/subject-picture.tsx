@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { SimTime } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
-import { accountsAt } from '../../subject/accounts.ts';
+import { accountsAt, pointsAt } from '../../subject/accounts.ts';
 import { copyAt } from '../../subject/copy.ts';
 import { keyAt } from '../../subject/key.ts';
 import { logAt } from '../../subject/log.ts';
@@ -30,7 +30,13 @@ export function SubjectPicture({
         return <KeyPicture picture={keyAt(records, subject.key, upTo)} />;
       case 'accounts': {
         const picture = accountsAt(records, upTo);
-        return <AccountsPicture picture={picture} right={picture.reads[0]?.sum ?? null} />;
+        return (
+          <AccountsPicture
+            picture={picture}
+            right={picture.reads[0]?.sum ?? null}
+            points={pointsAt(records, upTo)}
+          />
+        );
       }
       case 'log':
         return (

@@ -11,7 +11,7 @@ export const diagrams: Said<typeof english> = {
     resolved: 'resolved ts',
     checkpoint: 'checkpoint',
     uncaptured: '未捕获',
-    dry: '没有 changefeed 捕获这个集群：没有人推进各 Region 的 resolved ts，所以没有水位可量。',
+    dry: '现在没有 capture 运行 changefeed，所以没有 checkpoint 可画。',
     among: (count) => `${count} 个 Region 中最低的一个`,
     resolvedAge: (words) => `${words} 前已解析`,
     writes: (count) => `${count} 个写在途`,

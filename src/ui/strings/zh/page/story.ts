@@ -64,6 +64,8 @@ export const story: Said<typeof english> = {
     serverPaused: '冻结',
     rate: (perSecond) => `${perSecond}/秒`,
     noLeader: '没有 leader',
+    staleLeader: '过时的 leader',
+    stale: '已过时',
     votes: (granted, needed) => `${needed} 票中已得 ${granted} 票`,
     isDown: (id) => `store ${id} 已宕机`,
     isPaused: (id) => `store ${id} 已冻结`,

@@ -16,9 +16,9 @@ export const SCALE: Readonly<Record<string, StoryWords>> = {
     shows:
       '三千个副本，每个一个记号。无事可做的 Region 休眠：leader 停发心跳，follower 停止计时，直到一次写或一个丢失的 store 唤醒它们。',
     beats: {
-      start: '三十个 store，一千个 Region：每个记号是一个副本，按键的次序。',
+      start: '三十个 store，一千个 Region。每个 Region 选出一个 leader。',
       led: '最初的写得到答复。每个写只碰一千个 Region 中的一个。',
-      asleep: '记号变淡：没有工作的 Region 休眠，心跳停止。',
+      asleep: '没有工作的 Region 休眠，心跳停止。副本陆续休眠，store 随之变色。',
     },
   },
 };

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { must } from './base/assert.ts';
+import { engineOf } from './engine/testing.ts';
+import type { ScenarioDoc } from './scenario/document/document.ts';
+import { libraryDoc } from './scenario/library/index.ts';
+import { accountOf, BUSY_KINDS } from './ui/story/account.ts';
+import { depthOf, lagAt, windowAt } from './ui/story/chart.ts';
+
+function busyRecords(doc: ScenarioDoc, before: number) {
+  const engine = engineOf(doc, true);
+  engine.advance(before);
+  return engine.trace({ before, limit: 8_000, kinds: BUSY_KINDS, region: null, process: null, text: '' })
+    .records;
+}
+
+test('the axis reaches down to a lag that grows without any checkpoint', () => {
+  const at = 6_500_000;
+  const account = accountOf([], busyRecords(must(libraryDoc('full-hands'), 'a story'), at));
+  const lag = must(lagAt(account, at), 'a lag');
+  expect(lag).toBeGreaterThan(4_000_000);
+  expect(depthOf(account, windowAt(at, 0), at)).toBeGreaterThan(lag);
+});
+
+test('a transfer that finds too little money is no write that waits', () => {
+  const doc = must(libraryDoc('txn-bank'), 'a story');
+  const workload = doc.workload.map((spec) => ({ ...spec, balance: 5, endAtUs: 1_500_000 }));
+  const records = busyRecords({ ...doc, workload, commands: [] }, 3_000_000);
+  const { writes } = accountOf([], records);
+  const transfers = records.filter(
+    ({ event }) => event.kind === 'txn.begun' && event.says[0] === 'bank.move',
+  );
+  const commits = records.filter(({ event }) => event.kind === 'txn.committed');
+  expect(writes.length).toBeLessThan(transfers.length);
+  expect(writes.filter(({ until }) => until === null)).toEqual([]);
+  // One more opened the accounts.
+  expect(writes.filter(({ how }) => how === 'acked')).toHaveLength(commits.length - 1);
+});
