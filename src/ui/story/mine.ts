@@ -5,7 +5,7 @@ import type { Blow } from './account.ts';
 export function mineOf(
   script: readonly ScenarioCommand[],
   commands: readonly ScenarioCommand[],
-): (blow: Blow) => boolean {
+): (blow: Pick<Blow, 'at'>) => boolean {
   const scripted = new Set(script.map((command) => JSON.stringify(command)));
   const mine = commands.filter((command) => !scripted.has(JSON.stringify(command)));
   // A command is carried out at its moment, its effect is traced at the same one.

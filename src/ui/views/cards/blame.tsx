@@ -1,30 +1,14 @@
 import type { ChangefeedRow, Frame } from '../../../model/frame.ts';
+import { formatMoment } from '../../../model/time.ts';
 import { age } from '../../format.ts';
 import type { Rect } from '../../scene/geometry.ts';
+import { usePage, useUi } from '../../state/context.ts';
+import { commandBehind, rootOf, stepsOf } from '../../story/lag-cause.ts';
+import type { LagRoot, LagStep } from '../../story/lag-cause.ts';
+import { mineOf } from '../../story/mine.ts';
 import { tell } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { place } from './card.tsx';
-
-export function Blame({ frame, box, feed }: { frame: Frame; box: Rect; feed: ChangefeedRow | undefined }) {
-  if (frame.captures.length === 0) return null;
-  const sentence = sentenceOf(feed);
-  return (
-    <div className="absolute flex flex-col justify-center gap-[2px] overflow-hidden" style={place(box)}>
-      <p className="chart-voice truncate text-[15px] leading-[20px] text-ink">{sentence}</p>
-      {feed !== undefined && feed.heldBy.length > 1 && (
-        <p className="truncate text-2xs text-ink-3" title={feed.heldBy.map(tell).join(' → ')}>
-          {say.lane.checkpoint}
-          {feed.heldBy.map((part, index) => (
-            <span key={`${index}/${part[0]}`}>
-              <span aria-hidden="true"> → </span>
-              {tell(part)}
-            </span>
-          ))}
-        </p>
-      )}
-    </div>
-  );
-}
 
 /**
  * Something always comes last, also in a healthy changefeed. It is to blame only when the lag is more
@@ -32,13 +16,85 @@ export function Blame({ frame, box, feed }: { frame: Frame; box: Rect; feed: Cha
  */
 const USUAL_LAG_US = 2_000_000;
 
-/** The innermost cause; the whole chain stands below. */
-function sentenceOf(feed: ChangefeedRow | undefined): string {
+/** Why the changefeed lags, in a sentence. Below it, each step leads to its thing, and the last to the action behind it all. */
+export function Blame({ frame, box, feed }: { frame: Frame; box: Rect; feed: ChangefeedRow | undefined }) {
+  const { controller, store } = usePage();
+  const { commands, original } = useUi((state) => ({ commands: state.commands, original: state.original }));
+  if (frame.captures.length === 0) return null;
+  const steps =
+    feed === undefined || (feed.checkpointLagUs ?? Infinity) < USUAL_LAG_US ? [] : stepsOf(frame, feed);
+  const root = steps.length === 0 ? null : rootOf(frame, steps);
+  const cause =
+    root === null
+      ? undefined
+      : commandBehind(
+          root,
+          commands.filter(({ at }) => at <= frame.at),
+        );
+  const isMine = mineOf(original?.commands ?? [], commands);
+  const sentence = root === null ? sentenceOf(feed, steps) : rootSentence(frame, root);
+  return (
+    <div data-blame="" className="absolute flex flex-col justify-center overflow-hidden" style={place(box)}>
+      <p
+        className="chart-voice truncate text-[15px] leading-[20px] text-ink max-[599px]:line-clamp-2 max-[599px]:whitespace-normal"
+        title={sentence}
+      >
+        {sentence}
+      </p>
+      <p className="flex h-6 items-center gap-1 text-2xs text-ink-2">
+        {steps.map(({ says, ref }, index) => (
+          <Step
+            key={`${index}/${says[0]}`}
+            words={tell(says)}
+            onClick={() => {
+              controller.select(ref);
+              store.setState({ panel: 'inspector' });
+            }}
+          />
+        ))}
+        {cause !== undefined && (
+          <Step
+            words={say.lane[isMine(cause) ? 'byYou' : 'byStory'](formatMoment(cause.at))}
+            onClick={() => {
+              controller.pause();
+              void controller.seek(cause.at);
+            }}
+          />
+        )}
+      </p>
+    </div>
+  );
+}
+
+function Step({ words, onClick }: { words: string; onClick: () => void }) {
+  return (
+    <>
+      <span aria-hidden="true">→</span>
+      <button
+        type="button"
+        title={words}
+        className="h-6 min-w-6 truncate underline decoration-dotted hover:text-ink"
+        onClick={onClick}
+      >
+        {words}
+      </button>
+    </>
+  );
+}
+
+function rootSentence({ azs, captures }: Frame, { process, fault }: LagRoot): string {
+  const isOwner = captures.some((capture) => capture.owner && capture.process === process.id);
+  const who = isOwner ? say.lane.ownerCapture : process.id;
+  if (fault === null) return say.lane[process.health === 'down' ? 'waitsForDown' : 'waitsForPaused'](who);
+  if (fault.says[0] !== 'fault.zone-cut-off') return say.lane.holds(tell(fault.says));
+  return say.lane.inCutZone(azs.find(({ id }) => id === process.az)?.name ?? process.az, who);
+}
+
+function sentenceOf(feed: ChangefeedRow | undefined, steps: readonly LagStep[]): string {
   if (feed === undefined) return say.lane.noCapture;
-  const { heldBy, checkpointLagUs } = feed;
-  const cause = heldBy.at(-1);
-  if (checkpointLagUs !== null && (cause === undefined || checkpointLagUs < USUAL_LAG_US))
-    return say.lane.calm(age(checkpointLagUs / 1_000));
-  if (cause === undefined) return say.lane.noCheckpoint;
-  return heldBy.length === 1 ? say.lane.alone(tell(cause)) : say.lane.holds(tell(cause));
+  const cause = steps.at(-1)?.says;
+  if (cause !== undefined) return say.lane[steps.length === 1 ? 'alone' : 'holds'](tell(cause));
+  return feed.checkpointLagUs === null
+    ? say.lane.noCheckpoint
+    : say.lane.calm(age(feed.checkpointLagUs / 1_000));
 }

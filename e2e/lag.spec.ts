@@ -1,0 +1,29 @@
+import { axeOn } from './axe.ts';
+import { act, expect, frameOf, openAt, seek, test, thing } from './helpers.ts';
+
+test('a lag is followed from a calm checkpoint down to the person’s own action', async ({ page }) => {
+  const blame = page.locator('[data-blame]');
+  await openAt(page, 'first-light', '3s');
+  await expect(blame).toContainText('which is usual');
+  await expect(blame.getByRole('button')).toHaveCount(0);
+
+  expect(await act(page, 'fault id=cut fault=partition-az az=az-1')).toBe('');
+  await seek(page, '4.5s');
+  await expect(blame).toContainText('AZ 1 is cut off, and the owner capture is in it.');
+  expect((await axeOn(page).include('[data-blame]').analyze()).violations).toEqual([]);
+  await blame.getByRole('button', { name: /^capture-/ }).click();
+  await expect(page.locator('[data-ref^="capture:"][aria-pressed=true]')).toHaveCount(1);
+  await blame.getByRole('button', { name: /^your action at 3/ }).click();
+  await expect.poll(async () => (await frameOf(page)).at).toBe(3_000_000);
+});
+
+test('the chain reaches into the store, and a slow link is shown and not blamed', async ({ page }) => {
+  const blame = page.locator('[data-blame]');
+  await openAt(page, 'resolved-ts', '6s');
+  expect(await act(page, 'fault id=slow fault=slow-link from=az:az-1 to=az:az-3')).toBe('');
+  await seek(page, '7.5s');
+  await expect(blame).toContainText('What holds the checkpoint: the apply worker of store-2 stalls');
+  await expect(blame.getByRole('button', { name: /^memory lock/ })).toBeVisible();
+  await expect(blame.getByRole('button', { name: /^the story’s action at 5/ })).toBeVisible();
+  await expect(thing(page, /^link .*slow/)).toBeAttached();
+});

@@ -1,0 +1,111 @@
+import type { ChangefeedRow, EntityRef, FaultRow, Frame, ProcessRow } from '../../model/frame.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
+import type { Held } from '../../model/words/held.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { refTo } from '../refs.ts';
+
+/** One step from a checkpoint down to what holds it: the thing that it names, and the processes that it waits for. */
+export interface LagStep {
+  readonly says: Held;
+  readonly ref: EntityRef;
+  readonly waitsFor: readonly ProcessId[];
+}
+
+/** A process that the checkpoint waits for, and the fault that hinders it; null where it is down or paused. */
+export interface LagRoot {
+  readonly process: ProcessRow;
+  readonly fault: FaultRow | null;
+}
+
+export function stepsOf(frame: Frame, feed: ChangefeedRow): readonly LagStep[] {
+  const last = feed.heldBy.at(-1);
+  // Captures know which Region is late. Only its store knows why.
+  const inStore = last?.[0] === 'held.oldest-region' ? regionRow(frame, last[1])?.heldBy : null;
+  let ref = refTo.changefeed(feed.id);
+  return [...feed.heldBy, ...(inStore ? [inStore] : [])].map((says) => {
+    const [named, waitsFor] = partiesOf(frame, feed, says);
+    ref = named ?? ref;
+    return { says, ref, waitsFor };
+  });
+}
+
+function partiesOf(frame: Frame, feed: ChangefeedRow, says: Held): [EntityRef | null, readonly ProcessId[]] {
+  const all = (wanted: (process: ProcessRow) => boolean) =>
+    frame.processes.filter(wanted).map(({ id }) => id);
+  switch (says[0]) {
+    case 'held.capture':
+    case 'held.capture-gone':
+    case 'held.capture-silent': {
+      const [process = ''] = says[1].split('#');
+      return [refTo.capture(process), [process]];
+    }
+    case 'held.oldest-region':
+    case 'held.region-not-initialized':
+      return [refTo.region(says[1]), [says[2]]];
+    case 'held.memory-lock':
+      return [refTo.peer(says[2], says[3]), []];
+    case 'held.no-owner':
+    case 'held.on-no-capture':
+    case 'held.captures-have-not-reported':
+      return [null, all(({ kind }) => kind === 'capture' || kind === 'etcd')];
+    case 'held.no-timestamp':
+    case 'held.asks-pd-for-regions':
+      return [null, all(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream')];
+    case 'held.rows-not-acknowledged':
+    case 'held.table-stopping': {
+      const target = frame.targets.find(({ changefeed }) => changefeed === feed.id)?.process;
+      return [null, target === undefined ? all(({ cluster }) => cluster === 'recovery') : [target]];
+    }
+    default:
+      return [null, []];
+  }
+}
+
+/** Null where nothing hinders any process of the chain: trouble elsewhere is not to blame. */
+export function rootOf(frame: Frame, steps: readonly LagStep[]): LagRoot | null {
+  const owners = frame.captures.filter(({ owner }) => owner).map(({ process }) => process);
+  const suspects = [...owners, ...steps.flatMap(({ waitsFor }) => waitsFor)].flatMap((id) =>
+    frame.processes.filter((process) => process.id === id),
+  );
+  const roots = suspects.flatMap((process): LagRoot[] =>
+    process.health === 'up'
+      ? frame.faults.filter((fault) => hinders(fault, process, suspects)).map((fault) => ({ process, fault }))
+      : [{ process, fault: null }],
+  );
+  // What stops a process comes before what only slows it.
+  return roots.find(({ fault }) => fault === null || !fault.says[0].endsWith('-slow')) ?? roots[0] ?? null;
+}
+
+function hinders({ says }: FaultRow, process: ProcessRow, others: readonly ProcessRow[]): boolean {
+  const isEnd = (end: string, { id, az }: ProcessRow) => end === id || end === `az:${az}`;
+  switch (says[0]) {
+    case 'fault.zone-cut-off':
+      return says[1] === process.az;
+    case 'fault.link-cut':
+    case 'fault.link-slow':
+    case 'fault.link-lossy':
+      return isEnd(says[1], process) && others.some((other) => isEnd(says[2], other));
+    case 'fault.disk-slow':
+    case 'fault.disk-stalled':
+    case 'fault.worker-stalled':
+      return says[1] === process.id;
+    default:
+      return false;
+  }
+}
+
+/** The newest of these commands that brought the trouble about. */
+export function commandBehind(
+  { process, fault }: LagRoot,
+  done: readonly ScenarioCommand[],
+): ScenarioCommand | undefined {
+  return done.findLast((command) => {
+    if (fault !== null) return command.do === 'fault' && command.id === fault.id;
+    if (command.do === 'killAz') return command.az === process.az;
+    return (command.do === 'kill' || command.do === 'pause') && command.process === process.id;
+  });
+}
+
+function regionRow(frame: Frame, region: RegionId) {
+  return frame.regions.find(({ id }) => id === region);
+}
