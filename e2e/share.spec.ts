@@ -21,6 +21,7 @@ test('pictures of every view are saved, as PNG and as SVG', async ({ page }) => 
     const file = readFileSync(await (await saving).path(), 'latin1');
     expect(file.startsWith(magic)).toBe(true);
     expect(file.length).toBeGreaterThan(10_000);
+    if (format === 'SVG') expect(file.slice(-500)).toMatch(/href="http.*First light.*3\.000/);
   }
 });
 

@@ -121,7 +121,7 @@ export function pointsOf(
       if (!(value > 0) || at < from || at > to) return null;
       return [x(at), y(Math.max(low, value))];
     }),
-    Math.max(3, Math.ceil(BRIDGED_US / series.bucketUs)),
+    Math.floor(BRIDGED_US / series.bucketUs),
   );
 }
 

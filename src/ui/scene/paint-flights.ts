@@ -20,15 +20,17 @@ export function familyColour(family: FlightFamily, colours: Palette): string {
     case 'client':
       return colours.ink;
     case 'pd':
-    case 'check-leader':
       return colours.s3;
+    case 'check-leader':
+      return colours.s5;
     case 'cdc':
       return colours.s4;
     case 'sink':
       return colours.s2;
     case 'etcd':
-    case 'capture':
       return colours.ink3;
+    case 'capture':
+      return colours.s6;
   }
 }
 

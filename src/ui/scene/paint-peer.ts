@@ -103,10 +103,14 @@ function paintCell(ctx: Brush, peer: PeerBox, known: Known, colours: Palette): v
     ctx.fillStyle = leads ? colours.onInk : colours.ink3;
     ctx.globalAlpha = full * (leads ? 0.8 : 1);
     const region = known.regions.get(row.region);
-    if (roomy && region !== undefined)
-      ctx.fillText(fitRange(ctx, region.startWords, region.endWords, room), box.x + 8, middleY - 7);
-    if (row.note === '')
-      ctx.fillText(fit(ctx, `#${row.commit}`, room), box.x + 8, roomy ? middleY + 8 : middleY);
+    // With room for one line, the range stays: cells shrink at a split, just when it matters.
+    if ((roomy || row.note === '') && region !== undefined)
+      ctx.fillText(
+        fitRange(ctx, region.startWords, region.endWords, room),
+        box.x + 8,
+        roomy ? middleY - 7 : middleY,
+      );
+    if (roomy && row.note === '') ctx.fillText(fit(ctx, `#${row.commit}`, room), box.x + 8, middleY + 8);
     ctx.globalAlpha = full;
   }
   paintBars(ctx, peer, barsY, known.window, leads, colours);

@@ -31,12 +31,12 @@ export function paintAz(ctx: Brush, az: AzBox, view: MapView, colours: Palette):
   ctx.textAlign = 'left';
   ctx.fillStyle = colours.ink2;
   setFont(ctx, `italic 500 16px ${colours.chart}`);
-  ctx.fillText(fit(ctx, az.name, box.w - 120), box.x + 13, box.y + 17);
+  // In two lines: a client may stand right beside the name.
+  ctx.fillText(fit(ctx, az.name, box.w - 120), box.x + 13, box.y + (cut ? 12 : 17));
   if (!cut) return;
-  const nameW = textWidth(ctx, az.name);
   setFont(ctx, `600 11px ${colours.sans}`);
   ctx.fillStyle = colours.bad;
-  ctx.fillText(say.map.cutOff, box.x + 13 + nameW + 10, box.y + 17.5);
+  ctx.fillText(say.map.cutOff, box.x + 13, box.y + 25);
 }
 
 export function paintLink(ctx: Brush, link: LinkBox, colours: Palette): void {

@@ -1,5 +1,7 @@
 import type { toCanvas } from 'html-to-image';
-import { svgOf } from './svg.ts';
+import { must } from '../../base/assert.ts';
+import { SOURCE_FONT, SOURCE_H, svgOf } from './svg.ts';
+import type { Source } from './svg.ts';
 
 /** How a view leaves the page as a picture. */
 export type PictureFormat = 'png' | 'svg';
@@ -11,13 +13,21 @@ const CONTROLS = ':is(button, [role=tablist], fieldset):not([data-ref], [data-vi
 const UNWRITABLE = /%0[0-8BCEF]|%1[\dA-F]|%EF%BF%B[EF]/g;
 
 /** A picture of one view as it stands, with its fonts: at twice its size as PNG, as shapes and text as SVG. */
-export async function pictureOf(view: HTMLElement, format: PictureFormat): Promise<Blob> {
+export async function pictureOf(view: HTMLElement, format: PictureFormat, source: Source): Promise<Blob> {
   const filter = (node: Node) => !(node instanceof HTMLElement && node.matches(CONTROLS));
   const fonts = await (await import('html-to-image')).getFontEmbedCSS(view);
-  if (format === 'svg') return new Blob([svgOf(view, fonts, filter)], { type: 'image/svg+xml' });
+  if (format === 'svg') return new Blob([svgOf(view, fonts, filter, source)], { type: 'image/svg+xml' });
   const image = await imageOf(view, { fontEmbedCSS: fonts, filter });
-  const canvas = new OffscreenCanvas(2 * image.width, 2 * image.height);
-  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  const canvas = new OffscreenCanvas(2 * image.width, 2 * (image.height + SOURCE_H));
+  const ctx = must(canvas.getContext('2d'), 'a canvas');
+  const { backgroundColor, color } = getComputedStyle(document.body);
+  ctx.scale(2, 2);
+  ctx.fillStyle = backgroundColor;
+  ctx.fillRect(0, image.height, image.width, SOURCE_H);
+  ctx.drawImage(image, 0, 0);
+  ctx.fillStyle = color;
+  ctx.font = SOURCE_FONT;
+  ctx.fillText(source.words, 12, image.height + 15, image.width - 24);
   return canvas.convertToBlob();
 }
 

@@ -7,16 +7,34 @@ const COLOURS = ['fill', 'stroke', 'stop-color'];
 const STROKE = ['stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin', 'stroke-opacity'];
 const PAINT = [...STROKE, 'fill-opacity', 'opacity', 'paint-order', 'text-anchor', 'visibility'];
 
+/** The line below a picture that says which run and moment it shows. */
+export interface Source {
+  readonly words: string;
+  readonly link: string;
+}
+export const SOURCE_H = 24;
+export const SOURCE_FONT = '11px sans-serif';
+
 /**
  * A view as SVG that other programs than browsers show: they draw no HTML in a `foreignObject`, so boxes become rectangles and each
  * line of text a `text`. What the page paints on a canvas stays an image. Shadows and gradients are left out.
  */
-export function svgOf(view: HTMLElement, fonts: string, filter: (node: Node) => boolean): string {
-  const { x, y, width, height } = view.getBoundingClientRect();
+export function svgOf(
+  view: HTMLElement,
+  fonts: string,
+  filter: (node: Node) => boolean,
+  source: Source,
+): string {
+  const { x, y, width, bottom } = view.getBoundingClientRect();
+  const height = bottom - y + SOURCE_H;
   const svg = add(null, 'svg', { width, height, viewBox: `${x} ${y} ${width} ${height}` });
   add(svg, 'style', {}).textContent = fonts;
   add(svg, 'rect', { x, y, width, height, fill: rgba(getComputedStyle(document.body).backgroundColor) });
   draw(view, svg, filter);
+  const link = add(svg, 'a', { href: source.link });
+  const fill = rgba(getComputedStyle(document.body).color);
+  add(link, 'text', { x: x + 12, y: bottom + 15, fill, style: `font: ${SOURCE_FONT}` }).textContent =
+    source.words;
   return printable(new XMLSerializer().serializeToString(svg));
 }
 

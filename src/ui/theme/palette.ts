@@ -21,6 +21,8 @@ export interface Palette {
   readonly s2: string;
   readonly s3: string;
   readonly s4: string;
+  readonly s5: string;
+  readonly s6: string;
   readonly warn: string;
   readonly bad: string;
   readonly ok: string;
@@ -56,6 +58,8 @@ export function readPalette(element: Element): Palette {
     s2: value('--s-2'),
     s3: value('--s-3'),
     s4: value('--s-4'),
+    s5: value('--s-5'),
+    s6: value('--s-6'),
     warn: value('--warn'),
     bad: value('--bad'),
     ok: value('--ok'),

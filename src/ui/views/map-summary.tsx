@@ -20,6 +20,8 @@ export function MapFigures({ frame }: { frame: Frame }) {
 export function MapSummary({ frame }: { frame: Frame | null }) {
   const { store } = usePage();
   const familiesOff = useUi((state) => state.familiesOff);
+  // While it plays, quick messages stay drawn after they have arrived: a count of this instant would contradict them.
+  const playing = useUi((state) => state.playing);
   const counts = new Map<FlightFamily, number>();
   for (const flight of frame?.flights ?? []) counts.set(flight.family, (counts.get(flight.family) ?? 0) + 1);
   const toggle = (family: FlightFamily) => {
@@ -46,7 +48,9 @@ export function MapSummary({ frame }: { frame: Frame | null }) {
           >
             <FamilyDot family={family} on={on} />
             {say.families[family]}
-            <span className="num min-w-[2ch] text-left text-ink-3">{counts.get(family) ?? 0}</span>
+            <span className="num min-w-[2ch] text-left text-ink-3">
+              {!playing && (counts.get(family) ?? 0)}
+            </span>
           </button>
         );
       })}

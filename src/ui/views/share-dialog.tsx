@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
-import { parseDuration } from '../../model/time.ts';
+import { formatMoment, parseDuration } from '../../model/time.ts';
 import type { TraceFormat } from '../../worker/protocol.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 import { embedSnippet } from '../share/embed-snippet.ts';
@@ -9,8 +9,9 @@ import { FILM_FRAMES_MAX, filmOf, framesOf } from '../share/film.ts';
 import { pictureOf, viewElement } from '../share/picture.ts';
 import type { PictureFormat } from '../share/picture.ts';
 import { usePage, useUi } from '../state/context.ts';
+import type { Page } from '../state/page.ts';
 import type { EmbedView } from '../state/views.ts';
-import { say } from '../strings/index.ts';
+import { say, tell } from '../strings/index.ts';
 import { Sheet } from './dialog.tsx';
 
 type ViewName = EmbedView | 'timeline' | 'details';
@@ -141,7 +142,8 @@ function EmbedPart() {
 const nameOf = (view: ViewName): string => (view === 'story' ? say.story.view : say.views[view]);
 
 function PicturePart() {
-  const { controller, store } = usePage();
+  const page = usePage();
+  const { controller, store } = page;
   const views: readonly ViewName[] = [
     'story',
     store.getState().stage,
@@ -155,7 +157,7 @@ function PicturePart() {
     const view = viewElement(name);
     if (view === null) return;
     try {
-      saveFile(`raftide-${name}.${format}`, await pictureOf(view, format));
+      saveFile(`raftide-${name}.${format}`, await pictureOf(view, format, await sourceOf(page)));
     } catch (error) {
       controller.toast('problem', say.share.failed(error instanceof Error ? error.message : String(error)));
     }
@@ -336,4 +338,19 @@ function DocumentPart() {
       </div>
     </Part>
   );
+}
+
+/** Nobody types a longer link from a picture. */
+const LINK_SHOWN_MAX = 80;
+
+async function sourceOf(page: Page) {
+  const { title, shownAt } = page.store.getState();
+  const made = await page.link();
+  const link = made.ok ? made.value : '';
+  const parts = [
+    say.app.pageTitle(tell(title)),
+    formatMoment(shownAt),
+    link.length > LINK_SHOWN_MAX ? '' : link,
+  ];
+  return { words: parts.filter((part) => part !== '').join(' · '), link };
 }

@@ -1,9 +1,8 @@
-import { Gauge, Search } from 'lucide-react';
+import { Search } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { libraryDoc, libraryList } from '../../scenario/library/index.ts';
 import { GROUPS, groupOf } from '../../scenario/library/groups.ts';
 import type { GroupId } from '../../scenario/library/groups.ts';
-import { paceOf } from '../../scenario/document/pace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
@@ -11,7 +10,6 @@ import { Thumbnails } from '../state/thumbnails.ts';
 import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { Sheet } from './dialog.tsx';
-import { paceWords } from './pace-badge.tsx';
 import { Thumbnail } from './thumbnail.tsx';
 
 /** Pictures last as long as the page: the gallery is opened again and again. */
@@ -109,7 +107,6 @@ function ShelfButton({ words, on, onClick }: { words: string; on: boolean; onCli
 
 function Card({ story, thumbnails, open }: { story: ScenarioDoc; thumbnails: Thumbnails; open: () => void }) {
   const here = useUi((state) => state.doc?.id === story.id);
-  const pace = paceWords(paceOf(story.config));
   const { off } = story.rules;
   return (
     <li>
@@ -142,12 +139,7 @@ function Card({ story, thumbnails, open }: { story: ScenarioDoc; thumbnails: Thu
                 {off.length === 1 ? say.stories.without(off[0] ?? '') : say.header.rulesOff(off.length)}
               </span>
             )}
-            {pace !== '' && (
-              <span className="flex items-center gap-1" title={say.pace.title}>
-                <Gauge size={12} aria-hidden="true" />
-                {pace}
-              </span>
-            )}
+            <span>{say.stories.length(story.beats.length)}</span>
           </span>
         </span>
       </button>

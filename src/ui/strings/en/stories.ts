@@ -1,6 +1,7 @@
 /** The gallery, and telling a run as a story. */
 export const stories = {
   stories: {
+    length: (captions: number) => `${captions} ${captions === 1 ? 'caption' : 'captions'}`,
     title: 'Stories',
     intro: 'Each is a whole run: the same seed gives the same events, to the last message.',
     current: 'on the page now',

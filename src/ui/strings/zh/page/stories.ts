@@ -3,6 +3,7 @@ import type { Said } from '../../said.ts';
 
 export const stories: Said<typeof english> = {
   stories: {
+    length: (captions) => `${captions} 条解说`,
     title: '故事',
     intro: '每个故事都是一次完整的运行：同一个种子得到同样的事件，直到最后一条消息。',
     current: '正在页面上',
