@@ -127,16 +127,13 @@ async function measureFirst(browser) {
       scripts.push({ atMs: request.timing().startTime, bytes: gzipSync(readFileSync(file)).length });
   });
   await page.addInitScript(() => {
-    // Asking `window.raftide` would fetch script of its own, so this listens to what the worker answers.
-    window.Worker = class extends Worker {
-      /** @param {ConstructorParameters<typeof Worker>} args */
-      constructor(...args) {
-        super(...args);
-        this.addEventListener('message', ({ data }) => {
-          if (data.value?.newest > 0) requestAnimationFrame(() => performance.mark('moved'));
-        });
-      }
-    };
+    // Asking `window.raftide` would fetch script of its own, so this watches the map.
+    let first = '';
+    new MutationObserver(() => {
+      const dots = document.querySelector('.story-flights')?.innerHTML ?? '';
+      first ||= dots;
+      if (dots !== '' && dots !== first) requestAnimationFrame(() => performance.mark('moved'));
+    }).observe(document, { subtree: true, childList: true, attributeFilter: ['cx'] });
   });
   await page.goto(`http://localhost:${PORT}/`);
   const ms = await page

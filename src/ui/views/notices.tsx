@@ -142,7 +142,7 @@ export function Journey() {
       <progress
         value={(at - journey.from) / (journey.to - journey.from)}
         aria-label={words}
-        className="w-[120px] accent-accent"
+        className="w-[120px]"
       />
     </div>
   );

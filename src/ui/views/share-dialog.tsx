@@ -252,7 +252,7 @@ function FilmPart() {
           </button>
         ) : (
           <>
-            <progress value={share} aria-label={say.share.film} className="w-[90px] accent-accent" />
+            <progress value={share} aria-label={say.share.film} className="w-[90px]" />
             {left !== null && <span className="num text-2xs text-ink-2">{say.share.left(left)}</span>}
             <button type="button" className="btn" onClick={() => cancel.current?.abort()}>
               {say.share.cancel}

@@ -50,7 +50,7 @@ export function StoryMap({
       {zones.flatMap(({ servers }) =>
         servers.map(({ row, box }) => <Server key={row.id} row={row} box={box} frame={frame} lit={lit} />),
       )}
-      <Flights frame={frame} zones={zones} lit={lit} />
+      <Flights zones={zones} lit={lit} />
     </>
   );
 }
@@ -334,18 +334,17 @@ const MESSAGES_MAX = 160;
 
 /** Messages on their way between replicas: bright where the sentence speaks of them, faint elsewhere. */
 const Flights = memo(function Flights({
-  frame,
   zones,
   lit,
 }: {
-  frame: Frame;
   zones: readonly ZoneBox[];
   lit: ReadonlySet<EntityRef>;
 }) {
   const { store } = usePage();
-  const at = useUi((state) => state.shownAt);
+  // Cells change five times a second; what moves needs every picture.
+  const { frame, at } = useUi((state) => ({ frame: state.frame, at: state.cursor }));
   const reduced = store.getState().reducedMotion;
-  if (reduced) return null;
+  if (reduced || frame === null) return null;
   const shown = frame.flights
     .filter(({ family, region }) => family === 'raft' && region > 0)
     .slice(0, MESSAGES_MAX);
