@@ -8,12 +8,14 @@ import type { Controller } from './controller.ts';
  * wants to see. One undo brings both back.
  */
 export async function actAlone(controller: Controller, action: Action): Promise<Result<true, Refused>> {
-  const { commands, cursor } = controller.store.getState();
+  const { commands, cursor, playing } = controller.store.getState();
   const at = Math.floor(cursor);
   const later = commands.some((command) => command.at > at);
+  // Before the engine answers, so that a pause in between counts.
+  controller.play();
   const done = later
     ? await controller.rewrite('edit', [...commands.filter((command) => command.at <= at), { at, ...action }])
     : await controller.act(action);
-  if (done.ok) controller.play();
+  if (!done.ok && !playing) controller.pause();
   return done;
 }

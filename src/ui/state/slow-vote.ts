@@ -71,6 +71,8 @@ export function watchVotes(controller: Controller, door: Pick<EngineDoor, 'trace
     );
     const isStory = look === 'story' && playing && !reducedMotion && state.breaking === null;
     if (found === undefined || !isStory || Math.abs(frame.at - lastShown) < PAUSE_US) return;
+    // An election that a seek passes on its way must not end the seek.
+    if (state.journey !== null) return;
     // The first leaders of a run are nobody's successors.
     if (frame.at < 1_000_000) return;
     lastShown = frame.at;
