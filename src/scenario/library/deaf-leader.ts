@@ -29,7 +29,7 @@ export const deafLeader = drill({
     {
       id: 'down',
       on: { kind: 'raft.role-changed', nth: 4, region: 1, process: 'store-1' },
-      caption: 'It has stepped down and sends its clients away; the others elect a leader.',
+      caption: 'Store 1 has stepped down and sends its clients away; the others elect a leader.',
     },
   ],
 });

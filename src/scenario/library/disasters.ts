@@ -208,7 +208,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'writes',
           on: { kind: 'recovery.phase', nth: 2 },
           caption:
-            'It writes each row as it was, in the order of the commits, over whatever is there. Some rows have come before; writing them again changes nothing.',
+            'The tool writes each row as it was, in the order of the commits, over whatever is there. Some rows have come before; writing them again changes nothing.',
         },
         {
           id: 'done',

@@ -124,7 +124,7 @@ export const firstLight = story({
       on: { at: 48 * US_PER_S },
       caption:
         'Region 3 is merged into its right neighbour. It stops taking writes, the neighbour waits on every store until the local copy ' +
-        'has caught up, then swallows its range.',
+        'has caught up, then takes its range over.',
     },
     {
       id: 'merged',

@@ -236,7 +236,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'To compare it: open “Rules”, turn “Writes to other zones” to “leader”, and choose “Compare instead”.',
+          'To compare it: open “Rules” in all instruments, turn “Writes to other zones” to “leader”, and choose “Compare instead”.',
       },
       {
         id: 'links',

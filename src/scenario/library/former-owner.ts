@@ -49,12 +49,12 @@ export const formerOwner = story({
       id: 'place',
       on: { at: 2 * US_PER_S },
       caption:
-        'Chance has dealt the spans out. The middle one shall be with capture C, if it is not there already.',
+        'The owner has assigned the spans at random. The middle one moves to capture C, if it is not there already.',
     },
     {
       id: 'move',
       on: { at: 4 * US_PER_S },
-      caption: 'The middle span shall move to capture B.',
+      caption: 'The middle span is to move to capture B.',
     },
     {
       id: 'slow',

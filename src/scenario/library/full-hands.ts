@@ -46,7 +46,7 @@ export const fullHands = story({
       id: 'gone',
       on: { kind: 'capture.gone', nth: 1 },
       caption:
-        'Its lease is over. Capture A gets the span and subscribes from the checkpoint: some changes are written twice, none is lost.',
+        'The dead capture’s lease has expired. Capture A gets the span and subscribes from the checkpoint: some changes are written twice, none is lost.',
     },
     {
       id: 'drained',

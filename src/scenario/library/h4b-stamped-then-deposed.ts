@@ -4,7 +4,7 @@ import { ms, timestampStory } from './timestamps-setup.ts';
 /** tikv#13520. */
 export const h4bStampedThenDeposed = timestampStory({
   id: 'h4b-stamped-then-deposed',
-  title: 'Stamped in one reign, proposed in another',
+  title: 'Stamped in one term, proposed in another',
   shows:
     'A write is stamped on store 1 and gets stuck before it is proposed. Leadership goes to store 2 and back, and store 2 has promised that no older write will follow. The old write must be refused (R-TERM-CHECK): no client would notice it, but the resolved ts was broken.',
   cluster: CAPTURED,

@@ -59,7 +59,7 @@ export const h8LockAfterTs = story({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Everything arrived. Now switch R-LOCK-BEFORE-TS or R-SECOND-TS off and look again.',
+      caption: 'Everything arrived. Now break it, and look again.',
     },
   ],
   untilUs: 12 * US_PER_S,

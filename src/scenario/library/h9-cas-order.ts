@@ -30,7 +30,7 @@ export const h9CasOrder = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'The lock is a key. Who swaps “free” for his own name holds it; who swaps it back gives it up.',
+        'The lock is a key. A thread takes it by swapping “free” for its own name, and releases it by swapping back.',
     },
     {
       id: 'first',
@@ -42,7 +42,7 @@ export const h9CasOrder = story({
       id: 'finished',
       on: { kind: 'workload.finished', nth: 1 },
       caption:
-        'Each holder took the lock from the one before. Now switch R-TS-IN-LATCH off and look for the swap whose value nobody read.',
+        'Each holder took the lock from the one before. Now break it, and look for the swap whose value nobody read.',
     },
   ],
   untilUs: 4 * US_PER_S,

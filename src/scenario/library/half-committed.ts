@@ -61,18 +61,18 @@ export const halfCommitted = story({
       id: 'blocked',
       on: { kind: 'txn.blocked', nth: 1, process: 'client-2' },
       caption:
-        'Somebody else looks at the accounts and runs into the locks. Their time of three seconds is not over, so he reads what was before them: a commit would have to be later than that.',
+        'Another client meets the locks. They have not expired, so it reads the older balances. The transfer can now only commit after that read.',
     },
     {
       id: 'rolled-back',
       on: { kind: 'txn.rollback-proposed', nth: 1 },
       caption:
-        'The time is over and the primary is not committed: it is rolled back, and with it the whole transfer.',
+        'The locks have expired, and the primary is not committed. It is rolled back, and with it the whole transfer.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'The sum is what it was. Now switch R-TXN-PRIMARY-FIRST off.',
+      caption: 'The sum is what it was. Now break it.',
     },
   ],
   rate: 0.1,

@@ -43,7 +43,7 @@ export const lateLock = story({
       id: 'blocked',
       on: { kind: 'txn.blocked', nth: 1, process: 'client-2' },
       caption:
-        'Somebody adds the accounts up and runs into the lock. Its time is over, so he asks its primary what has become of the transfer.',
+        'Another client adds the accounts up and meets the lock. The lock has expired, so the client asks the primary what has become of the transfer.',
     },
     {
       id: 'rolled-back',
@@ -65,7 +65,7 @@ export const lateLock = story({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'The sum was right at every moment. Now switch R-TXN-ROLLBACK-RECORD off.',
+      caption: 'The sum was right at every moment. Now break it.',
     },
   ],
   rate: 0.1,

@@ -21,7 +21,7 @@ export const lonelyCandidate = drill({
     {
       id: 'back',
       on: { at: at(10) },
-      caption: 'It is back and follows whoever leads, in the term in which it left.',
+      caption: 'Store 3 is back and follows whoever leads, in the term in which it left.',
     },
   ],
 });

@@ -62,7 +62,7 @@ export const mergeResolvedTs = story({
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'Store 2 has swallowed the range of Region 1, with fresh timestamps. Store 1 does not know yet.',
+        'Store 2 has taken over the range of Region 1, with fresh timestamps. Store 1 does not know yet.',
     },
     {
       id: 'write',

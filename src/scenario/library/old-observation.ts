@@ -81,7 +81,7 @@ export const oldObservation = story({
       id: 'snapshot',
       on: { kind: 'cdc.snapshot-taken', nth: 2 },
       caption:
-        'Its snapshot is taken. The locks of the old observation have been dropped; those that still stand are found by the scan.',
+        'The new subscription takes its snapshot. The locks of the old observation have been dropped; those that still stand are found by the scan.',
     },
     { id: 'drained', on: { kind: 'run.drained', nth: 1 }, caption: 'Every transaction has arrived.' },
   ],

@@ -57,13 +57,13 @@ export const oldTermEntry = drill({
       id: 'alone',
       on: { kind: 'fault.began', nth: 3 },
       caption:
-        'Store 1 has given the transfer up and leads on. Six writes come to it, but it is cut off from store 2: they stand in its log alone, with the term of its reign.',
+        'Store 1 has given the transfer up and leads on. Six writes come to it, but it is cut off from store 2. Only its own log holds them.',
     },
     {
       id: 'another',
       on: { kind: 'raft.persisted', nth: 3, region: 1, process: 'store-3' },
       caption:
-        'The old order made store 3 campaign, and store 2 elected it. It begins its reign with an entry of its own, at the same place as the first of the six. Before it reaches store 2, the line between them is cut.',
+        'The old order made store 3 campaign, and store 2 elected it. It begins its term with an entry of its own, at the same place as the first of the six. Before it reaches store 2, the line between them is cut.',
     },
     {
       id: 'back',

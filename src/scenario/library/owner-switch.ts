@@ -36,7 +36,7 @@ export const ownerSwitch = story({
       id: 'place',
       on: { at: 2 * US_PER_S },
       caption:
-        'Chance has dealt the spans out. The middle one shall be with capture C, if it is not there already.',
+        'The owner has assigned the spans at random. The middle one moves to capture C, if it is not there already.',
     },
     {
       id: 'slow',
@@ -48,7 +48,7 @@ export const ownerSwitch = story({
       id: 'move',
       on: { at: 4_300 * US_PER_MS },
       caption:
-        'The middle span shall move to capture B. B prepares, C is told to stop, and waits for its last writes.',
+        'The middle span is to move to capture B. B prepares, C is told to stop, and waits for its last writes.',
     },
     {
       id: 'resign',

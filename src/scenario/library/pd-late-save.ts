@@ -43,7 +43,7 @@ export const pdLateSave = timestampStory({
       id: 'beat-3',
       on: { kind: 'pd.elected', nth: 2 },
       caption:
-        'Its lease has run out and another member leads. The bound that pd-1 sent is still on its way.',
+        'The lease of pd-1 has expired, and another member leads. The bound that pd-1 sent is still on its way.',
     },
   ],
 });

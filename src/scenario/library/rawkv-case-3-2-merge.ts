@@ -30,7 +30,7 @@ export const rawkvCase32Merge = matrixCase({
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'The neighbour has swallowed it. Its leader flushes its timestamps: the source may have been written with newer ones.',
+        'The neighbour has taken the range over. Its leader flushes its timestamps: the source may have been written with newer ones.',
     },
     {
       id: 'drained',

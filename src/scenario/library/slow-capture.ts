@@ -28,7 +28,7 @@ export const slowCapture = story({
     {
       id: 'paused',
       on: { at: 2 * US_PER_S },
-      caption: 'It stops. Its window closes, and the store keeps for it what it cannot send.',
+      caption: 'The capture freezes. Its window closes, and the store keeps for it what it cannot send.',
     },
     {
       id: 'congested',

@@ -46,7 +46,7 @@ export const sqlSink = story({
       id: 'again',
       on: { kind: 'owner.elected', nth: 2 },
       caption:
-        'Its lease has run out, and the other capture begins at the checkpoint. It writes old balances over new ones, account by account: look at the sum.',
+        'The dead capture’s lease has expired, and the other capture begins at the checkpoint. It writes old balances over new ones, account by account: look at the sum.',
     },
     {
       id: 'drained',

@@ -38,7 +38,7 @@ export const storeLost = drill({
       id: 'operator',
       on: { kind: 'pd.operator-created', nth: 1 },
       caption:
-        'It counts as down now: PD moves its replicas to the other store of the zone, all at once, since they are small.',
+        'Store 3 counts as down now: PD moves its replicas to the other store of the zone, all at once, since they are small.',
     },
     {
       id: 'repaired',

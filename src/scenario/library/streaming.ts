@@ -256,7 +256,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'joined',
         on: { kind: 'stream.created', nth: 1 },
-        caption: 'It was made quicker, has caught up, and is now published with the others.',
+        caption: 'The new view was made quicker, has caught up, and is now published with the others.',
       },
       {
         id: 'drop',
@@ -382,7 +382,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'away',
         on: { at: s(3.5) },
-        caption: 'Its compute node dies. “bank” goes on, and the log of “levels” grows.',
+        caption: 'The compute node of “audit.total” dies. “bank” goes on, and the log of “levels” grows.',
       },
       {
         id: 'lost',
@@ -397,7 +397,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'again',
         on: { at: s(12) },
-        caption: 'It is dropped and created again: a new snapshot needs no old log.',
+        caption: 'The view is dropped and created again: a new snapshot needs no old log.',
       },
     ],
   }),

@@ -59,13 +59,13 @@ export const stuckLock = story({
       id: 'looked',
       on: { kind: 'puller.locks-scanned', nth: 1 },
       caption:
-        'The resolved ts of Region 2 has stood still for two seconds (4 s in TiCDC). The capture lists the locks there; their time of three seconds is not over, so it leaves them alone.',
+        'The resolved ts of Region 2 has stood still for two seconds (4 s in TiCDC). The capture lists the locks there. They have not expired, so it leaves them alone.',
     },
     {
       id: 'resolved',
       on: { kind: 'puller.lock-resolved', nth: 1 },
       caption:
-        'It looks again. Now the primary may be rolled back, and every lock of the dead transaction goes: the water rises.',
+        'The capture lists the locks again. Now the primary may be rolled back, and every lock of the dead transaction goes: the water rises.',
     },
     {
       id: 'drained',

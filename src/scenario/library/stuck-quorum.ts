@@ -43,7 +43,7 @@ export const stuckQuorum = story({
       id: 'joined',
       on: { kind: 'pd.operator-finished', nth: 1 },
       caption:
-        'Store 4 is a member now, and three of four are needed. Writes have them. The resolved ts does not: store 2 has the old epoch, store 3 is deaf.',
+        'Store 4 is a member now, and three of four are needed. Writes have them. The resolved ts does not: store 2 has the old epoch, and store 3 does not answer.',
     },
     {
       id: 'transferred',

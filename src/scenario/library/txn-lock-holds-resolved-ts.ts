@@ -59,13 +59,13 @@ export const txnLockHoldsResolvedTs = story({
       id: 'back',
       on: { kind: 'fault.healed', nth: 1 },
       caption:
-        'The client is back and runs into the locks of its former self. Their time is three seconds: before that, nobody may touch them.',
+        'The client is back and runs into its own old locks. They expire after three seconds: before that, nobody may touch them.',
     },
     {
       id: 'resolved',
       on: { at: 7_500 * US_PER_MS },
       caption:
-        'The time of a lock is over: its primary is rolled back, and with that the whole transaction. The water rises again.',
+        'A lock has expired: its primary is rolled back, and with that the whole transaction. The water rises again.',
     },
     {
       id: 'drained',

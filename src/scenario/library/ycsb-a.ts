@@ -31,7 +31,7 @@ export const ycsbA = story({
       on: { kind: 'client.acked', nth: 520 },
       caption:
         'Now half of all operations are reads and half are updates. One record in five hundred gets four operations of a hundred: ' +
-        'watch its Region on the tide.',
+        'watch its Region.',
     },
     {
       id: 'finished',

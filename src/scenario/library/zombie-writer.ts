@@ -31,7 +31,8 @@ export const zombieWriter = story({
     {
       id: 'gone',
       on: { kind: 'etcd.lease-expired', nth: 1 },
-      caption: 'Its lease is over. Capture B starts from the checkpoint and writes newer values.',
+      caption:
+        'The frozen capture’s lease has expired. Capture B starts from the checkpoint and writes newer values.',
     },
     {
       id: 'awake',

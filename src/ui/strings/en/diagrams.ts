@@ -8,7 +8,7 @@ export const diagrams = {
     now: 'now',
     resolved: 'resolved ts',
     checkpoint: 'checkpoint',
-    uncaptured: 'not captured',
+    uncaptured: 'not resolved',
     dry: 'No capture runs a changefeed now, so there is no checkpoint to draw.',
     among: (count: number) => `lowest of ${count} Regions`,
     resolvedAge: (words: string) => `resolved ${words} ago`,

@@ -10,7 +10,7 @@ export const diagrams: Said<typeof english> = {
     now: '现在',
     resolved: 'resolved ts',
     checkpoint: 'checkpoint',
-    uncaptured: '未捕获',
+    uncaptured: '尚未推进',
     dry: '现在没有 capture 运行 changefeed，所以没有 checkpoint 可画。',
     among: (count) => `${count} 个 Region 中最低的一个`,
     resolvedAge: (words) => `${words} 前已解析`,

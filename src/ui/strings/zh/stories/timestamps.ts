@@ -210,7 +210,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
       calm: 'put 取第一个时间戳并以它取 memory lock，再为数据取第二个时间戳。然后才提议。',
       stalled: '打时间戳与提议之间的 worker 停住。现在到来的写有时间戳，却不在日志任何地方。',
       healed: '写继续，在打时间戳一秒之后。resolved ts 在最小的锁处等了它们。',
-      drained: '一切都到了。现在关掉 R-LOCK-BEFORE-TS 或 R-SECOND-TS 再看一次。',
+      drained: '一切都到了。现在打破它，再看一次。',
     },
   },
   'h9-cas-order': {
@@ -220,7 +220,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     beats: {
       start: '锁是一个键。谁把 “free” 换成自己的名字就持有它；换回去就交出。',
       first: '其他人都看到不是 “free” 的名字并重试。latch 让一个键同一时刻只有一个交换读、比较、写。',
-      finished: '每个持有者都从前一个拿到锁。现在关掉 R-TS-IN-LATCH，找那个没人读到其值的交换。',
+      finished: '每个持有者都从前一个拿到锁。现在打破它，找那个没人读到其值的交换。',
     },
   },
   'write-without-pd': {

@@ -41,7 +41,7 @@ export const TXN: Readonly<Record<string, StoryWords>> = {
       dead: '线路断了，commit 还在上面；现在客户端也死了。两个锁留着。',
       blocked: '别人来看账户，撞上这些锁。它们的三秒时间未过，于是他读锁之前的值：若要提交，必须晚于这次读。',
       'rolled-back': '时间已过，primary 没有提交：回滚它，整次转账随之回滚。',
-      drained: '总和与先前一样。现在关掉 R-TXN-PRIMARY-FIRST。',
+      drained: '总和与先前一样。现在打破它。',
     },
   },
   'late-lock': {
@@ -56,7 +56,7 @@ export const TXN: Readonly<Record<string, StoryWords>> = {
       'rolled-back': '那里没有锁，也没有 commit。转账被回滚，账户 0 虽从未被锁，也为此留下记录。',
       healed: '线路又快了。之前送出的还在路上。',
       refused: '账户 0 的锁现在到达。记录说它的事务已结束：拒绝，客户端重新开始。',
-      drained: '总和在每一刻都对。现在关掉 R-TXN-ROLLBACK-RECORD。',
+      drained: '总和在每一刻都对。现在打破它。',
     },
   },
   'txn-lock-holds-resolved-ts': {
