@@ -35,3 +35,8 @@ test('a link of this page says nothing of the kind, and neither does one of a st
     await expect(page.getByText(/version of the model/)).toHaveCount(0);
   }
 });
+
+test('a link says that it is on its way to its moment', async ({ page }) => {
+  await page.goto('./#/first-light?t=119s');
+  await expect(page.getByRole('progressbar', { name: /^On the way to 119/ })).toBeVisible();
+});

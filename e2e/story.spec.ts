@@ -10,6 +10,8 @@ test('a first visit sees a store die, and what that cost', async ({ page }) => {
   await seek(page, '4.4s');
   await expect(page.locator(caption)).toContainText('Store 3 has died. It led Regions');
   await expect(page.getByRole('button', { name: /^Region \d, store 1, no leader$/ }).first()).toBeVisible();
+  await expect(page.getByText('✕ Store 3 is down')).toBeVisible();
+  await expect(page.locator('.story-store[data-state=down]')).toHaveCSS('border-top-style', 'dashed');
   await seek(page, '6s');
   await expect(page.locator(caption)).toContainText('and none was lost');
   await page.keyboard.press('ArrowLeft');

@@ -3,9 +3,11 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, openAt, test } from './helpers.ts';
 
 test('what was written can be taken along, and each changefeed has its card', async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'many-changefeeds', '4s');
+  await page.getByRole('button', { name: '→ kafka-1' }).click();
+  await expect(page.locator('[data-view=map]')).toBeVisible();
   for (const id of ['cf-queue', 'cf-files', 'cf-sql']) await expect(page.getByText(id).first()).toBeVisible();
-  await page.evaluate(() => window.raftide.select('process:kafka-1'));
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Take along what was written' }).click();
   const file = await download;

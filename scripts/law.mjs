@@ -137,6 +137,7 @@ const listed = [
     packages: ['vitest'],
   },
   // Likewise: that the sentences of the story view are true of what the engine did.
+  { path: 'src/story-chart.test.ts', may: [BASE, MODEL, SCENARIO, ENGINE, UI], packages: ['vitest'] },
   {
     path: 'src/story.test.ts',
     may: [BASE, MODEL, SCENARIO, ENGINE, UI],

@@ -6,16 +6,15 @@ import { libraryDoc } from './scenario/library/index.ts';
 import { accountOf, BUSY_KINDS } from './ui/story/account.ts';
 import { depthOf, lagAt, windowAt } from './ui/story/chart.ts';
 
-function busyRecords(doc: ScenarioDoc, before: number) {
+function recordsOf(doc: ScenarioDoc, before: number, kinds = BUSY_KINDS) {
   const engine = engineOf(doc, true);
   engine.advance(before);
-  return engine.trace({ before, limit: 8_000, kinds: BUSY_KINDS, region: null, process: null, text: '' })
-    .records;
+  return engine.trace({ before, limit: 8_000, kinds, region: null, process: null, text: '' }).records;
 }
 
 test('the axis reaches down to a lag that grows without any checkpoint', () => {
   const at = 6_500_000;
-  const account = accountOf([], busyRecords(must(libraryDoc('full-hands'), 'a story'), at));
+  const account = accountOf([], recordsOf(must(libraryDoc('full-hands'), 'a story'), at));
   const lag = must(lagAt(account, at), 'a lag');
   expect(lag).toBeGreaterThan(4_000_000);
   expect(depthOf(account, windowAt(at, 0), at)).toBeGreaterThan(lag);
@@ -24,7 +23,7 @@ test('the axis reaches down to a lag that grows without any checkpoint', () => {
 test('a transfer that finds too little money is no write that waits', () => {
   const doc = must(libraryDoc('txn-bank'), 'a story');
   const workload = doc.workload.map((spec) => ({ ...spec, balance: 5, endAtUs: 1_500_000 }));
-  const records = busyRecords({ ...doc, workload, commands: [] }, 3_000_000);
+  const records = recordsOf({ ...doc, workload, commands: [] }, 3_000_000);
   const { writes } = accountOf([], records);
   const transfers = records.filter(
     ({ event }) => event.kind === 'txn.begun' && event.says[0] === 'bank.move',
@@ -34,4 +33,11 @@ test('a transfer that finds too little money is no write that waits', () => {
   expect(writes.filter(({ until }) => until === null)).toEqual([]);
   // One more opened the accounts.
   expect(writes.filter(({ how }) => how === 'acked')).toHaveLength(commits.length - 1);
+});
+
+test('the write of a client that has died waits no longer', () => {
+  const doc = must(libraryDoc('half-committed'), 'a story');
+  const crashes = recordsOf(doc, 8_000_000, ['process.crashed']);
+  const { writes } = accountOf(crashes, recordsOf(doc, 8_000_000));
+  expect(writes[0]).toMatchObject({ until: crashes[0]?.at, how: 'unknown' });
 });

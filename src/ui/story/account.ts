@@ -151,7 +151,14 @@ export function accountOf(turning: readonly TraceRecord[], busy: readonly TraceR
       (event.kind === 'txn.begun' && !ONLY_READ.has(event.says[0])) ||
       (event.kind === 'client.invoked' && event.op !== 'get')
     ) {
-      writes.set(event.request, { request: event.request, at, until: null, how: null });
+      // A client that dies waits for nothing any more.
+      const death = blows.find((blow) => blow.type === 'down' && blow.what === event.client && blow.at >= at);
+      writes.set(event.request, {
+        request: event.request,
+        at,
+        until: death?.at ?? null,
+        how: death ? 'unknown' : null,
+      });
     } else if (event.kind === 'txn.read') {
       // A transfer that finds too little money ends here, and writes nothing.
       const balance = Number(/\d+/.exec(event.values[0] ?? '') ?? 0);

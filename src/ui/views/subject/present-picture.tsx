@@ -1,8 +1,11 @@
 import { Fragment } from 'react';
 import type { Frame } from '../../../model/frame.ts';
 import { bytesPerS, count, usd } from '../../format.ts';
+import { refTo } from '../../refs.ts';
 import { trafficOf } from '../../scene/layout-links.ts';
 import { pdNowMs } from '../../scene/layout-tide.ts';
+import { usePage } from '../../state/context.ts';
+import { showView } from '../../state/show-view.ts';
 import { say } from '../../strings/later.ts';
 import type { Present } from '../../subject/for-story.ts';
 import { linesOf } from '../cards/target-card.tsx';
@@ -22,6 +25,12 @@ export function PresentPicture({ subject, frame }: { subject: Present; frame: Fr
 
 /** What waits in the captures, what has arrived, and the alerts that fire. */
 function Sinks({ frame }: { frame: Frame }) {
+  const { controller, store } = usePage();
+  const inspect = (process: string) => {
+    store.setState({ look: 'instruments' });
+    controller.select(refTo.process(process));
+    showView(controller, 'inspector');
+  };
   const alerts = [...new Set(frame.alerts.map(({ alert }) => alert))];
   return (
     <figure className="subject subject-way" aria-label={say.views.captures}>
@@ -42,9 +51,16 @@ function Sinks({ frame }: { frame: Frame }) {
           ))}
       </div>
       {frame.targets.slice(0, 3).map((row) => (
-        <div key={row.changefeed} data-down={row.health === 'down' || undefined}>
+        <div key={row.changefeed} className="relative" data-down={row.health === 'down' || undefined}>
           <div className="truncate">
-            <b>→ {row.process}</b> {row.health === 'down' ? `✕ ${say.story.serverDown}` : row.changefeed}
+            <button
+              type="button"
+              className="cursor-pointer font-bold underline after:absolute after:inset-0"
+              onClick={() => inspect(row.process)}
+            >
+              → {row.process}
+            </button>{' '}
+            {row.health === 'down' ? `✕ ${say.story.serverDown}` : row.changefeed}
           </div>
           {linesOf(row, pdNowMs(frame, frame.at)).slice(0, frame.targets.length > 1 ? 4 : 6)}
         </div>
