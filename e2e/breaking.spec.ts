@@ -6,7 +6,7 @@ const caption = '[data-view=breaking] [data-caption]';
 test('a rule’s story ends with the same run without the rule, stopped at the damage', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'half-committed', '8s');
-  await page.getByRole('button', { name: 'Now break it' }).click();
+  await page.getByRole('button', { name: 'Now break it', exact: true }).click();
   await expect(page.locator(caption)).toHaveText(
     'Without the rule, money appears: 203 where there were 200.',
     {
