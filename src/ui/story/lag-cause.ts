@@ -1,8 +1,9 @@
 import type { ChangefeedRow, EntityRef, FaultRow, Frame, ProcessRow } from '../../model/frame.ts';
-import type { ProcessId, RegionId } from '../../model/ids.ts';
+import type { ProcessId } from '../../model/ids.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { refTo } from '../refs.ts';
+import { regionsById } from '../scene/lookup.ts';
 
 /** One step from a checkpoint down to what holds it: the thing that it names, and the processes that it waits for. */
 export interface LagStep {
@@ -20,7 +21,7 @@ export interface LagRoot {
 export function stepsOf(frame: Frame, feed: ChangefeedRow): readonly LagStep[] {
   const last = feed.heldBy.at(-1);
   // Captures know which Region is late. Only its store knows why.
-  const inStore = last?.[0] === 'held.oldest-region' ? regionRow(frame, last[1])?.heldBy : null;
+  const inStore = last?.[0] === 'held.oldest-region' ? regionsById(frame.regions).get(last[1])?.heldBy : null;
   let ref = refTo.changefeed(feed.id);
   return [...feed.heldBy, ...(inStore ? [inStore] : [])].map((says) => {
     const [named, waitsFor] = partiesOf(frame, feed, says);
@@ -104,8 +105,4 @@ export function commandBehind(
     if (command.do === 'killAz') return command.az === process.az;
     return (command.do === 'kill' || command.do === 'pause') && command.process === process.id;
   });
-}
-
-function regionRow(frame: Frame, region: RegionId) {
-  return frame.regions.find(({ id }) => id === region);
 }

@@ -136,7 +136,7 @@ function Comparison({ doc }: { doc: ScenarioDoc }) {
               : ''}
         </output>
       </div>
-      {running && <progress className="h-[6px] w-full" value={outcome.done} max={1} />}
+      {running && <progress className="w-full" value={outcome.done} max={1} />}
       {outcome.stage === 'failed' && (
         <p role="alert" className="text-sm text-warn">
           {outcome.error}
