@@ -7,9 +7,9 @@ test('there is a golden file for each story', () => {
   expect(goldens.length).toBeGreaterThanOrEqual(7);
 });
 
-/** These are gone back and forth in; of the others it is enough that they are the same. Node's tests go back in each. */
+/** The tests seek back and forth in these stories. The golden tests in Node seek in every story. */
 const THOROUGH = ['first-light', 'rawkv-case-3-2-merge', 'txn-bank'];
-/** Stories on one page, which compiles the engine anew. The first of them is gone back in once. */
+/** Stories share a page, because each new page compiles the engine again. The test seeks back in the first of them. */
 const GROUP = 16;
 
 for (const golden of goldens.filter(({ scenario }) => THOROUGH.includes(scenario))) {

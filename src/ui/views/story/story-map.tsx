@@ -231,7 +231,7 @@ function Cell({
 }) {
   const { region, store } = peer;
   const row = frame.regions.find(({ id }) => id === region);
-  // A replica that has missed a split or a merge belongs to no Region of today.
+  // A replica that has missed a split or a merge may belong to a Region that no longer exists.
   const leader = row?.leader;
   const rate = Math.round((row?.readQps ?? 0) + (row?.writeQps ?? 0));
   const isLit = lit.has(refTo.region(region)) || lit.has(refTo.peer(region, store));
