@@ -4,7 +4,7 @@
  */
 export class Fingerprint {
   private high = 0x243f6a88;
-  private low = 0x85a308d3;
+  private low = 0x85a308d3 | 0;
 
   /** Any finite number; integers beyond 32 bits are mixed as two words. */
   number(value: number): void {
@@ -22,9 +22,7 @@ export class Fingerprint {
   }
 
   string(text: string): void {
-    let h = 0x811c9dc5;
-    for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
-    this.word(h);
+    this.word(recentFnv(text));
     this.word(text.length);
   }
 
@@ -57,10 +55,32 @@ export class Fingerprint {
 
 /** 32-bit hash of a string, for digests. */
 export function hash32(text: string, seed = 0): number {
-  let h = 0x811c9dc5 ^ seed;
-  for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
+  let h = seed === 0 ? recentFnv(text) : fnv(text, seed);
   h ^= h >>> 16;
   h = Math.imul(h, 0x7feb352d);
   h ^= h >>> 15;
   return h >>> 0;
+}
+
+/** FNV-1a. */
+function fnv(text: string, seed: number): number {
+  let h = 0x811c9dc5 ^ seed;
+  for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
+  return h;
+}
+
+const RECENT = 512;
+const recentTexts = Array.from({ length: RECENT }, () => '');
+const recentHashes = new Int32Array(RECENT);
+
+/** Every record names its kind and its process, and a dozen parties hash the value of one write. */
+function recentFnv(text: string): number {
+  const { length } = text;
+  if (length < 6) return fnv(text, 0);
+  const slot = (length * 97 + text.charCodeAt(5) * 13 + text.charCodeAt(length - 1)) % RECENT;
+  if (recentTexts[slot] !== text) {
+    recentTexts[slot] = text;
+    recentHashes[slot] = fnv(text, 0);
+  }
+  return recentHashes[slot] as number;
 }

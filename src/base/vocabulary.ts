@@ -1,4 +1,5 @@
 import { Column } from './column.ts';
+import { EMPTY } from './lists.ts';
 import { reachable } from './reachable.ts';
 import { Shapes } from './shapes.ts';
 
@@ -20,6 +21,7 @@ export class Vocabulary {
   constructor(kinds: readonly (readonly string[])[]) {
     this.shapes = new Shapes(kinds);
     this.root = new Column(this.shapes.columns);
+    this.commonId(EMPTY);
   }
 
   /** Undefined: it is too long, or there are too many. */

@@ -47,7 +47,7 @@ function raft(): Raft {
 
 describe('clones', () => {
   it.each([
-    ['what a leader knows of a follower', () => scramble(new Progress(3, new Inflights(4, 9))), []],
+    ['what a leader knows of a follower', () => scramble(new Progress(2, 3, new Inflights(4, 9))), []],
     ['the unstable end', () => scramble(new Unstable(3, null), 'sink'), []],
     ['what a peer owes itself', () => scramble(new Owed()), ['applied']],
     ['reads', () => scramble(new ReadOnly()), []],
@@ -65,14 +65,13 @@ describe('clones', () => {
 
   it('the tracker', () => {
     const original = new Tracker(4, 9);
-    original.progress.set(2, scramble(new Progress(3, new Inflights(4, 9))));
-    original.votes.set(2, true);
-    original.ids = [2];
+    original.progress = [scramble(new Progress(2, 3, new Inflights(4, 9)), 'id')];
+    original.recordVote(2, true);
     original.config = { ...original.config, incoming: [2] };
     const copy = original.clone();
     expect(copy).toEqual(original);
-    expect(shared(copy, original)).toEqual(['ids']);
-    expect(copy.progress.get(2)).not.toBe(original.progress.get(2));
+    expect(shared(copy, original)).toEqual([]);
+    expect(copy.get(2)).not.toBe(original.get(2));
   });
 
   it('storage', () => {

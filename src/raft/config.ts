@@ -186,6 +186,8 @@ function resolveRules(off: readonly RuleId[]): Rules {
   };
 }
 
+const ALL_RULES = resolveRules([]);
+
 /** Fills in the defaults and asserts that the settings make sense together (a wrong config is a caller's bug). */
 export function resolveConfig(config: Tunables): Settings {
   const maxSizePerMsg = config.maxSizePerMsg ?? Infinity;
@@ -217,7 +219,7 @@ export function resolveConfig(config: Tunables): Settings {
     maxApplyUnpersisted: config.maxApplyUnpersisted ?? 0,
     asyncLogFetch: config.asyncLogFetch ?? false,
     relay: config.relay ?? null,
-    rules: resolveRules(config.rules?.off ?? []),
+    rules: config.rules?.off === undefined ? ALL_RULES : resolveRules(config.rules.off),
   };
   assert(settings.heartbeatTick > 0, 'heartbeatTick is positive');
   assert(settings.electionTick > settings.heartbeatTick, 'electionTick exceeds heartbeatTick');

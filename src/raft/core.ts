@@ -1,4 +1,5 @@
 import { assert, AssertionError } from '../base/assert.ts';
+import { EMPTY, sliced } from '../base/lists.ts';
 import type { Rng } from '../base/rng.ts';
 import type { Settings } from './config.ts';
 import type { RaftLog } from './log.ts';
@@ -77,7 +78,7 @@ export class Raft {
   /** Reads that wait for their confirmation; null until the first of the term. */
   readOnly: ReadOnly | null = null;
   /** Reads that wait for the first commit of the term. */
-  pendingReads: Message[] = [];
+  pendingReads: readonly Message[] = EMPTY;
   /** Confirmed reads; like the next two null while there is nothing, as on an idle peer most of the time. */
   readStates: ReadState[] | null = null;
   /** Messages that may leave at once. */
@@ -85,7 +86,7 @@ export class Raft {
   /** Messages that promise something: they leave when everything before them is durable. */
   msgsAfterAppend: Message[] | null = null;
   /** Fetches of cold entries to be done. */
-  fetches: LogFetch[] = [];
+  fetches: readonly LogFetch[] = EMPTY;
   /** Requests of the leader for snapshots to others, which wait until there is one (`relay-snapshots.ts`). */
   snapshotsOwed: readonly Message[] = NO_MESSAGES;
 
@@ -159,20 +160,20 @@ export class Raft {
     this.heartbeatElapsed = 0;
     this.drawElectionTimeout();
     this.leadTransferee = NONE;
-    this.trk.votes.clear();
+    this.trk.votes = null;
     const last = this.log.lastIndex();
-    for (const [id, old] of this.trk.progress) {
-      const pr = new Progress(last + 1, this.trk.newInflights());
+    this.trk.progress = this.trk.progress.map((old) => {
+      const pr = new Progress(old.id, last + 1, this.trk.newInflights());
       pr.isLearner = old.isLearner;
       pr.zone = old.zone;
-      if (id === this.id) pr.match = last;
-      this.trk.progress.set(id, pr);
-    }
+      if (old.id === this.id) pr.match = last;
+      return pr;
+    });
     this.pendingConfIndex = 0;
     this.uncommittedSize = 0;
     this.requestedSnapshot = 0;
     this.readOnly = null;
-    if (this.fetches.length > 0) this.fetches = [];
+    this.fetches = EMPTY;
   }
 
   /** Uniform in `[minElectionTick, maxElectionTick)`. */
@@ -206,7 +207,7 @@ export class Raft {
   /** Asks whether an election could be won. Term, vote and timers stay: nobody is disturbed (thesis §9.6). */
   becomePreCandidate(): void {
     assert(this.role !== 'leader', 'a leader does not campaign');
-    this.trk.votes.clear();
+    this.trk.votes = null;
     this.lead = NONE;
     this.role = 'pre-candidate';
     this.sink?.('info', `${hex(this.id)} became pre-candidate at term ${this.term}`);
@@ -214,12 +215,12 @@ export class Raft {
 
   /** What is known of a member, or undefined for a stranger. */
   progressOf(id: PeerId): Progress | undefined {
-    return this.trk.progress.get(id);
+    return this.trk.get(id);
   }
 
   /** Whether this peer may become leader: a voter that is not waiting for a snapshot to be written. */
   promotable(): boolean {
-    const pr = this.trk.progress.get(this.id);
+    const pr = this.trk.get(this.id);
     return pr !== undefined && !pr.isLearner && !this.log.hasPendingSnapshot();
   }
 
@@ -252,12 +253,12 @@ export class Raft {
     copy.skipBcastCommit = this.skipBcastCommit;
     copy.requestedSnapshot = this.requestedSnapshot;
     copy.readOnly = this.readOnly?.clone() ?? null;
-    copy.pendingReads = this.pendingReads.slice();
+    copy.pendingReads = sliced(this.pendingReads);
     copy.readStates = this.readStates?.slice() ?? null;
     copy.msgs = this.msgs?.slice() ?? null;
     copy.msgsAfterAppend = this.msgsAfterAppend?.slice() ?? null;
-    copy.fetches = this.fetches.slice();
-    copy.snapshotsOwed = this.snapshotsOwed.slice();
+    copy.fetches = sliced(this.fetches);
+    copy.snapshotsOwed = sliced(this.snapshotsOwed);
     return copy;
   }
 }

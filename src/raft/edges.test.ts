@@ -147,7 +147,7 @@ describe('conflict search', () => {
 
 describe('progress', () => {
   function progress(match: number, next: number): Progress {
-    const pr = new Progress(next, new Inflights(4, Infinity));
+    const pr = new Progress(2, next, new Inflights(4, Infinity));
     pr.match = match;
     return pr;
   }

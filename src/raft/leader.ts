@@ -32,7 +32,7 @@ export function stepLeader(r: Raft, m: Message): StepResult {
       return 'ok';
     default:
   }
-  const pr = r.trk.progress.get(m.from);
+  const pr = r.trk.get(m.from);
   if (pr === undefined) {
     r.sink?.('debug', `${hex(r.id)} no progress available for ${hex(m.from)}`);
     return 'ok';
@@ -69,9 +69,9 @@ export function checkQuorum(r: Raft): void {
     r.sink?.('warn', `${hex(r.id)} stepped down to follower since quorum is not active`);
     r.becomeFollower(r.term, NONE);
   }
-  for (const [id, pr] of r.trk.progress) {
+  for (const pr of r.trk.progress) {
     if (r.settings.relay !== null) noteCheck(pr);
-    if (id !== r.id) pr.recentActive = false;
+    if (pr.id !== r.id) pr.recentActive = false;
   }
 }
 
@@ -180,7 +180,7 @@ function onUnreachable(r: Raft, m: Message, pr: Progress): void {
   if (pr.state === 'replicate') pr.becomeProbe();
   if (r.settings.relay !== null) {
     for (const id of orphansOf(r, m.from)) {
-      const left = r.trk.progress.get(id) as Progress;
+      const left = r.trk.get(id) as Progress;
       if (left.state === 'snapshot') forgetSnapshot(left);
       else left.becomeProbe();
       sendAppend(r, id);

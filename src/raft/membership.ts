@@ -1,4 +1,5 @@
 import { assert } from '../base/assert.ts';
+import { EMPTY } from '../base/lists.ts';
 import { changeConfig, confChangeV2, restoreConfig, type ChangedConfig } from './confchange.ts';
 import { hex, type Raft } from './core.ts';
 import { describeConfig, isVoter, toConfState } from './membership-config.ts';
@@ -21,7 +22,7 @@ export function applyConfChange(r: Raft, change: AnyConfChange): ConfState {
 /** Membership from a snapshot or at start: nothing is known of anybody. */
 export function installConfState(r: Raft, state: ConfState): ConfState {
   const config = restoreConfig(state);
-  r.trk.progress.clear();
+  r.trk.progress = EMPTY;
   return switchTo(r, { config, fresh: new Set() });
 }
 
@@ -42,7 +43,7 @@ function switchTo(r: Raft, changed: ChangedConfig): ConfState {
     // The quorum may have become smaller.
     broadcastAppend(r);
   } else {
-    for (const id of r.trk.ids) if (id !== r.id) maybeSendAppend(r, id, false);
+    for (const { id } of r.trk.progress) if (id !== r.id) maybeSendAppend(r, id, false);
   }
   // Nobody is left whose answer to a heartbeat would confirm the reads that wait. raft-rs answers them here too.
   if (r.trk.hasOneVoter()) answerConfirmedReads(r);

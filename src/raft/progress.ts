@@ -1,4 +1,5 @@
 import type { Inflights } from './inflights.ts';
+import type { PeerId } from './types.ts';
 
 /** How a leader treats a follower; see {@link Progress}. */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
@@ -39,6 +40,7 @@ export interface RelayProgress {
  * flight. snapshot: nothing is sent until the snapshot is known to have arrived.
  */
 export class Progress {
+  readonly id: PeerId;
   /** Highest index known to be durable on the follower. */
   match = 0;
   /** Index of the next entry to send. */
@@ -65,14 +67,15 @@ export class Progress {
   fetching = false;
   inflights: Inflights;
 
-  constructor(next: number, inflights: Inflights) {
+  constructor(id: PeerId, next: number, inflights: Inflights) {
+    this.id = id;
     this.next = next;
     this.inflights = inflights;
   }
 
   /** A copy that goes its own way. */
   clone(): Progress {
-    const copy = new Progress(this.next, this.inflights.clone());
+    const copy = new Progress(this.id, this.next, this.inflights.clone());
     copy.match = this.match;
     copy.state = this.state;
     copy.recentActive = this.recentActive;

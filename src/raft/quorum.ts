@@ -11,6 +11,8 @@ export interface Acked {
   readonly zone: number;
 }
 
+type Acks = Pick<ReadonlyMap<PeerId, Acked>, 'get'>;
+
 /** Scratch for sorting acknowledged indexes; holds no state between calls. */
 const scratch: number[] = [];
 
@@ -23,7 +25,7 @@ export function majoritySize(n: number): number {
  * The highest index that a majority of `voters` acknowledged. Unknown peers count as 0; no voters at all means
  * `Infinity`, so that an empty half never holds back the other.
  */
-export function majorityCommitted(voters: readonly PeerId[], acks: ReadonlyMap<PeerId, Acked>): number {
+export function majorityCommitted(voters: readonly PeerId[], acks: Acks): number {
   const n = voters.length;
   if (n === 0) return Infinity;
   // Insertion sort, ascending: groups are small and nearly sorted.
@@ -41,11 +43,7 @@ export function majorityCommitted(voters: readonly PeerId[], acks: ReadonlyMap<P
 }
 
 /** Both halves of a joint configuration must agree (paper §6); an empty `outgoing` is no constraint. */
-export function jointCommitted(
-  incoming: readonly PeerId[],
-  outgoing: readonly PeerId[],
-  acks: ReadonlyMap<PeerId, Acked>,
-): number {
+export function jointCommitted(incoming: readonly PeerId[], outgoing: readonly PeerId[], acks: Acks): number {
   const index = majorityCommitted(incoming, acks);
   return outgoing.length === 0 ? index : Math.min(index, majorityCommitted(outgoing, acks));
 }
@@ -56,7 +54,7 @@ export function jointCommitted(
  * spread over: if every voter is in the one group the majority decides, else (some have no group yet) the
  * slowest voter does.
  */
-export function groupMajorityCommitted(voters: readonly PeerId[], acks: ReadonlyMap<PeerId, Acked>): number {
+export function groupMajorityCommitted(voters: readonly PeerId[], acks: Acks): number {
   const majority = majorityCommitted(voters, acks);
   if (voters.length === 0) return majority;
   // Best acknowledged index per group; the second best group's is the highest index present in two groups.
@@ -89,7 +87,7 @@ export function groupMajorityCommitted(voters: readonly PeerId[], acks: Readonly
 export function groupJointCommitted(
   incoming: readonly PeerId[],
   outgoing: readonly PeerId[],
-  acks: ReadonlyMap<PeerId, Acked>,
+  acks: Acks,
 ): number {
   return Math.min(groupMajorityCommitted(incoming, acks), groupMajorityCommitted(outgoing, acks));
 }

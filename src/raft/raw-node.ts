@@ -1,4 +1,5 @@
 import { assert } from '../base/assert.ts';
+import { EMPTY } from '../base/lists.ts';
 import type { Config, SettledConfig } from './config.ts';
 import type { LogFetch, Raft } from './core.ts';
 import { makeEntry } from './entry.ts';
@@ -222,8 +223,9 @@ export class RawNode {
   advance(): void {
     const { raft, owed } = this;
     assert(!raft.settings.asyncStorageWrites, 'advance() with asynchronous storage writes');
+    if (owed.isEmpty()) return;
     const { promises, index, snapshot, applied } = owed;
-    if (promises.length > 0) owed.promises = [];
+    owed.promises = EMPTY;
     owed.index = 0;
     owed.snapshot = null;
     owed.applied = NO_ENTRIES;
@@ -312,7 +314,7 @@ export class RawNode {
   /** Fetches of cold entries that the owner is to start; taken out (raft-rs async log fetch). */
   takeLogFetches(): readonly LogFetch[] {
     const { fetches } = this.raft;
-    if (fetches.length > 0) this.raft.fetches = [];
+    this.raft.fetches = EMPTY;
     return fetches;
   }
 
@@ -339,7 +341,7 @@ export class RawNode {
   /** Visits what a leader knows of each member, ascending; nothing on others. */
   forEachProgress(visit: (id: PeerId, pr: Progress) => void): void {
     if (this.raft.role !== 'leader') return;
-    for (const id of this.raft.trk.ids) visit(id, this.raft.trk.progress.get(id) as Progress);
+    for (const pr of this.raft.trk.progress) visit(pr.id, pr);
   }
 
   /** Everything worth showing, as plain data (allocates: not for hot paths). */

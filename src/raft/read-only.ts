@@ -1,3 +1,4 @@
+import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { MemberConfig } from './membership-config.ts';
 import { jointCommitted, majorityCommitted, type Acked } from './quorum.ts';
 import type { Message, PeerId } from './types.ts';
@@ -18,13 +19,13 @@ export class ReadOnly {
   /** Number of the newest read. */
   private newest = 0;
   /** Reads `newest - pending.length + 1 … newest`. */
-  private pending: PendingRead[] = [];
+  private pending: readonly PendingRead[] = EMPTY;
   /** Newest number confirmed by each peer. */
   private readonly acks = new Map<PeerId, Acked>();
 
   /** Remembers a read; its number is what heartbeats carry from now on. */
   add(index: number, request: Message): number {
-    this.pending.push({ index, request });
+    this.pending = pushed(this.pending, { index, request });
     this.newest++;
     return this.newest;
   }
@@ -60,14 +61,17 @@ export class ReadOnly {
         : jointCommitted(config.incoming, config.outgoing, this.acks);
     const oldest = this.newest - this.pending.length + 1;
     const count = Math.min(this.pending.length, confirmed - oldest + 1);
-    return count <= 0 ? [] : this.pending.splice(0, count);
+    if (count <= 0) return EMPTY;
+    const { pending } = this;
+    this.pending = sliced(pending, count);
+    return pending.slice(0, count);
   }
 
   /** A copy that goes its own way. */
   clone(): ReadOnly {
     const copy = new ReadOnly();
     copy.newest = this.newest;
-    copy.pending = this.pending.slice();
+    copy.pending = sliced(this.pending);
     for (const [id, ack] of this.acks) copy.acks.set(id, ack);
     return copy;
   }

@@ -1,3 +1,4 @@
+import { EMPTY, pushed } from '../base/lists.ts';
 import { hex, type Raft } from './core.ts';
 import { makeMessage } from './message.ts';
 import { ReadOnly } from './read-only.ts';
@@ -14,7 +15,7 @@ export function leaderReadIndex(r: Raft, m: Message): void {
   } else if (r.settings.rules.readOwnTerm && !r.committedInTerm()) {
     // What is committed is not known yet. That holds for a group of one too: its commit index may have been lost in a
     // restart, or was known to a removed leader only (found by fuzzing).
-    if (!r.settings.dropEarlyReads) r.pendingReads.push(m);
+    if (!r.settings.dropEarlyReads) r.pendingReads = pushed(r.pendingReads, m);
   } else if (r.trk.hasOneVoter() && r.trk.config.incoming[0] === r.id) {
     answer(r, m, r.log.committed);
   } else {
@@ -38,7 +39,7 @@ function confirm(r: Raft, m: Message): void {
 export function releasePendingReads(r: Raft): void {
   if (r.pendingReads.length === 0 || !r.committedInTerm()) return;
   const waiting = r.pendingReads;
-  r.pendingReads = [];
+  r.pendingReads = EMPTY;
   for (const m of waiting) leaderReadIndex(r, m);
 }
 

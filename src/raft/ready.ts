@@ -1,3 +1,4 @@
+import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { Raft } from './core.ts';
 import { draft, type Draft } from './message.ts';
 import { appliedSize } from './replication.ts';
@@ -40,8 +41,6 @@ export interface Ready {
   readonly mustSync: boolean;
 }
 
-const NO_READS: readonly ReadState[] = [];
-
 /** What was last handed out of hard and soft state, to tell what has changed since. */
 export interface Accepted extends HardState, SoftState {
   term: number;
@@ -62,7 +61,7 @@ export function acceptedNow(r: Raft): Accepted {
  */
 export class Owed {
   /** Own promises: the vote for oneself, a leader's acknowledgement of its own entries. */
-  promises: Message[] = [];
+  promises: readonly Message[] = EMPTY;
   /** Term, last index and its term of a write; index 0 for no entries. */
   term = 0;
   index = 0;
@@ -80,7 +79,7 @@ export class Owed {
   /** A copy that shares messages and entries. */
   clone(): Owed {
     const copy = new Owed();
-    copy.promises = this.promises.slice();
+    copy.promises = sliced(this.promises);
     copy.term = this.term;
     copy.index = this.index;
     copy.logTerm = this.logTerm;
@@ -100,8 +99,12 @@ function softStateChanged(r: Raft, last: SoftState): boolean {
 
 /** Whether {@link takeReady} would have anything to say. */
 export function hasReady(r: Raft, accepted: Accepted): boolean {
+  return r.msgs !== null || hasWork(r, accepted);
+}
+
+/** Anything but messages that may leave at once. */
+function hasWork(r: Raft, accepted: Accepted): boolean {
   return (
-    r.msgs !== null ||
     r.msgsAfterAppend !== null ||
     r.readStates !== null ||
     promised(r, accepted) ||
@@ -118,6 +121,26 @@ export function hasReady(r: Raft, accepted: Accepted): boolean {
  * confirm to itself later.
  */
 export function takeReady(r: Raft, accepted: Accepted, owed: Owed): Ready {
+  return hasWork(r, accepted) ? takeWork(r, accepted, owed) : takeMessages(r);
+}
+
+/** Heartbeats and their answers: all that an idle group has to say. */
+function takeMessages(r: Raft): Ready {
+  const messages = r.msgs ?? EMPTY;
+  r.msgs = null;
+  return {
+    softState: null,
+    hardState: null,
+    readStates: EMPTY,
+    entries: EMPTY,
+    snapshot: null,
+    committedEntries: EMPTY,
+    messages,
+    mustSync: false,
+  };
+}
+
+function takeWork(r: Raft, accepted: Accepted, owed: Owed): Ready {
   const { log } = r;
   const { asyncStorageWrites } = r.settings;
   const entries = log.unstable.nextEntries();
@@ -145,7 +168,7 @@ export function takeReady(r: Raft, accepted: Accepted, owed: Owed): Ready {
   const out: Ready = {
     softState,
     hardState,
-    readStates: readStates ?? NO_READS,
+    readStates: readStates ?? EMPTY,
     entries,
     snapshot,
     committedEntries,
@@ -174,7 +197,7 @@ function withPromises(
   let out = msgs;
   for (let i = 0; i < promises.length; i++) {
     const m = promises[i] as Message;
-    if (m.to === r.id) owed.promises.push(m);
+    if (m.to === r.id) owed.promises = pushed(owed.promises, m);
     else if (out === null) out = [m];
     else out.push(m);
   }

@@ -1,3 +1,4 @@
+import { pushed } from '../base/lists.ts';
 import type { LogFetch, Raft } from './core.ts';
 import { endOf } from './message.ts';
 import { owesSnapshot } from './relay-snapshots.ts';
@@ -36,7 +37,13 @@ export function relay(r: Raft, m: Message, taken: boolean): void {
     if (taken && log.matchTerm(head.index, logTerm)) {
       const low = head.index + 1;
       if (settings.asyncLogFetch && low < log.unstable.offset && log.storage.isCold(low)) {
-        r.fetches.push({ to: head.to, low, high: end + 1, maxBytes: settings.maxSizePerMsg, relay: out });
+        r.fetches = pushed(r.fetches, {
+          to: head.to,
+          low,
+          high: end + 1,
+          maxBytes: settings.maxSizePerMsg,
+          relay: out,
+        });
         continue;
       }
       out.entries = log.slice(low, end + 1, settings.maxSizePerMsg);

@@ -35,14 +35,13 @@ export function delegateSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
 }
 
 function sourceOf(r: Raft, to: PeerId, { zone }: Progress, from: SnapshotSource): PeerId {
-  const own = r.trk.progress.get(r.id)?.zone ?? 0;
+  const own = r.trk.get(r.id)?.zone ?? 0;
   if (own === 0 || zone === 0 || zone === own) return NONE;
-  const near = r.trk.ids.filter((id) => {
-    const pr = r.trk.progress.get(id) as Progress;
-    return id !== to && pr.zone === zone && pr.state === 'replicate' && isHeard(pr);
-  });
+  const near = r.trk.progress
+    .filter((pr) => pr.id !== to && pr.zone === zone && pr.state === 'replicate' && isHeard(pr))
+    .map(({ id }) => id);
   if (from === 'agent') return chooseAgent(r, near, zone, r.settings.relay?.agent ?? 'first');
-  const matchOf = (id: PeerId): number => r.trk.progress.get(id)?.match ?? 0;
+  const matchOf = (id: PeerId): number => r.trk.get(id)?.match ?? 0;
   return near.reduce((best, id) => (best === NONE || matchOf(id) > matchOf(best) ? id : best), NONE);
 }
 
@@ -87,7 +86,7 @@ function isMember({ voters, learners, votersOutgoing }: ConfState, id: PeerId): 
 /** The neighbour could not: the leader sends the snapshot itself. */
 export function onSnapshotRefused(r: Raft, m: Message): PeerId {
   const target = m.responses[0]?.to ?? NONE;
-  const pr = r.trk.progress.get(target);
+  const pr = r.trk.get(target);
   if (pr === undefined || pr.state !== 'snapshot' || pr.relay?.agent !== m.from) return NONE;
   forgetSnapshot(pr);
   return target;

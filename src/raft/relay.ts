@@ -68,12 +68,12 @@ export type DirectReason =
 
 /** Why the next entries reach `id` from the leader directly; null where they travel by an agent, or to one. */
 export function whyDirect(r: Raft, id: PeerId): DirectReason | null {
-  const pr = r.trk.progress.get(id);
+  const pr = r.trk.get(id);
   const reason = whyNotShared(r, pr);
   if (reason !== null || pr === undefined) return reason;
   let others = 0;
   let agents = mayRelay(pr) ? 1 : 0;
-  for (const other of r.trk.progress.values()) {
+  for (const other of r.trk.progress) {
     if (other === pr || other.zone !== pr.zone || whyNotShared(r, other) !== null) continue;
     others++;
     if (mayRelay(other)) agents++;
@@ -84,7 +84,7 @@ export function whyDirect(r: Raft, id: PeerId): DirectReason | null {
 
 /** What keeps a peer from sharing a message with others of its zone. */
 function whyNotShared(r: Raft, pr: Progress | undefined): DirectReason | null {
-  const own = r.trk.progress.get(r.id)?.zone ?? 0;
+  const own = r.trk.get(r.id)?.zone ?? 0;
   if (pr === undefined || own === 0 || pr.zone === 0) return 'zone-unknown';
   if (pr.zone === own) return 'own-zone';
   if (pr.state === 'snapshot') return 'snapshot';
@@ -126,12 +126,12 @@ export function noteBeat(pr: Progress): void {
 export function mergeByZone(r: Raft, from: number, settings: RelaySettings): void {
   const { msgs } = r;
   if (msgs === null || msgs.length - from < 2) return;
-  const own = r.trk.progress.get(r.id)?.zone ?? 0;
+  const own = r.trk.get(r.id)?.zone ?? 0;
   if (own === 0) return;
   const zones = new Map<number, Message[]>();
   for (let i = from; i < msgs.length; i++) {
     const m = msgs[i] as Message;
-    const pr = r.trk.progress.get(m.to) as Progress;
+    const pr = r.trk.get(m.to) as Progress;
     note(pr, { agent: 0 });
     // A probe asks for an answer, and an empty append costs nothing to speak of.
     if (m.type !== 'MsgApp' || m.entries.length === 0 || pr.state !== 'replicate') continue;
@@ -156,7 +156,7 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
     // Who would get more than the agent does is served directly.
     const targets = group.filter((m) => m !== carrier && endOf(m) <= end);
     if (targets.length === 0) continue;
-    for (const { to } of targets) note(r.trk.progress.get(to) as Progress, { agent: carrier.to });
+    for (const { to } of targets) note(r.trk.get(to) as Progress, { agent: carrier.to });
     if (settings.mode === 'pull') {
       for (let i = from; i < msgs.length; i++) {
         const m = msgs[i] as Message;
@@ -177,14 +177,15 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
 /** Appends to one peer that was behind, queued from position `from` on: a neighbour that has the entries is asked to send them. */
 export function shareCatchUp(r: Raft, from: number, id: PeerId): void {
   const { msgs, trk } = r;
-  const pr = trk.progress.get(id);
-  const own = trk.progress.get(r.id)?.zone ?? 0;
+  const pr = trk.get(id);
+  const own = trk.get(r.id)?.zone ?? 0;
   if (msgs === null || pr === undefined || own === 0 || pr.zone === 0 || pr.zone === own) return;
   if (pr.relay?.missed === true || pr.relay?.askedAt === pr.match) return;
   for (let i = from; i < msgs.length; i++) {
     const m = msgs[i] as Message;
     if (m.type !== 'MsgApp' || m.to !== id || m.entries.length === 0) continue;
-    for (const [other, known] of trk.progress) {
+    for (const known of trk.progress) {
+      const other = known.id;
       if (other === id || known.zone !== pr.zone || !mayRelay(known) || !willHave(known, endOf(m))) continue;
       msgs[i] = requestOf(r, m, other, NONE);
       note(pr, { agent: other, askedAt: pr.match });
@@ -220,7 +221,7 @@ function requestOf(r: Raft, append: Message, to: PeerId, holder: PeerId): Messag
 
 /** Of `ids` in one zone, the one that is to pass on; 0 where nobody may. */
 export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, policy: AgentPolicy): PeerId {
-  const of = (id: PeerId): Progress => r.trk.progress.get(id) as Progress;
+  const of = (id: PeerId): Progress => r.trk.get(id) as Progress;
   const candidates = ids.filter((id) => mayRelay(of(id)));
   const [first] = candidates;
   if (first === undefined) return NONE;
@@ -240,8 +241,8 @@ export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, polic
 
 /** `agent` serves its zone from now on, and nobody else there. */
 function keepAgent(r: Raft, zone: number, agent: PeerId): void {
-  for (const [id, pr] of r.trk.progress) {
-    const serves = id === agent;
+  for (const pr of r.trk.progress) {
+    const serves = pr.id === agent;
     if (pr.zone === zone && (pr.relay?.serves ?? false) !== serves) note(pr, { serves });
   }
 }
@@ -291,8 +292,8 @@ export function noticeMiss(r: Raft, pr: Progress, index: number): void {
 /** The targets of an agent that cannot be reached: what it was given for them last may have got lost with it. */
 export function orphansOf(r: Raft, agent: PeerId): PeerId[] {
   const orphans: PeerId[] = [];
-  for (const id of r.trk.ids) {
-    const pr = r.trk.progress.get(id) as Progress;
+  for (const pr of r.trk.progress) {
+    const { id } = pr;
     if (pr.relay?.agent !== agent) continue;
     if (pr.state === 'snapshot' || (pr.state === 'replicate' && pr.match + 1 < pr.next)) orphans.push(id);
   }

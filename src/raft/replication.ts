@@ -1,3 +1,4 @@
+import { pushed } from '../base/lists.ts';
 import { entriesSize, makeEntry, payloadsSize } from './entry.ts';
 import { hex, type Raft } from './core.ts';
 import { describeProgress, type Progress } from './progress.ts';
@@ -15,7 +16,7 @@ export function sendAppend(r: Raft, to: PeerId): void {
  * A follower that needs compacted entries gets a snapshot. True if anything was sent.
  */
 export function maybeSendAppend(r: Raft, to: PeerId, sendIfEmpty: boolean): boolean {
-  const pr = r.trk.progress.get(to) as Progress;
+  const pr = r.trk.get(to) as Progress;
   if (pr.isPaused()) return false;
   if (pr.requestedSnapshot !== 0) return maybeSendSnapshot(r, to, pr);
   const log = r.log;
@@ -79,13 +80,18 @@ function queueAppend(r: Raft, to: PeerId, pr: Progress, prevTerm: number, entrie
 function wantsFetch(r: Raft, to: PeerId, pr: Progress): boolean {
   if (pr.next >= r.log.unstable.offset || !r.log.storage.isCold(pr.next)) return false;
   pr.fetching = true;
-  r.fetches.push({ to, low: pr.next, high: r.log.unstable.offset, maxBytes: r.settings.maxSizePerMsg });
+  r.fetches = pushed(r.fetches, {
+    to,
+    low: pr.next,
+    high: r.log.unstable.offset,
+    maxBytes: r.settings.maxSizePerMsg,
+  });
   return true;
 }
 
 /** Cold entries arrived (null: the fetch failed). What still fits the follower's progress is sent (raft-rs). */
 export function onEntriesFetched(r: Raft, to: PeerId, entries: readonly Entry[] | null): void {
-  const pr = r.trk.progress.get(to);
+  const pr = r.trk.get(to);
   if (r.role !== 'leader' || pr === undefined || !pr.fetching) return;
   pr.fetching = false;
   if (entries === null) return;
@@ -131,12 +137,8 @@ function maybeSendSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
 
 /** An append to every other member, ascending. */
 export function broadcastAppend(r: Raft): void {
-  const ids = r.trk.ids;
   const queued = r.msgs === null ? 0 : r.msgs.length;
-  for (let i = 0; i < ids.length; i++) {
-    const id = ids[i] as PeerId;
-    if (id !== r.id) maybeSendAppend(r, id, true);
-  }
+  for (const { id } of r.trk.progress) if (id !== r.id) maybeSendAppend(r, id, true);
   const { relay } = r.settings;
   if (relay !== null) mergeByZone(r, queued, relay);
 }
@@ -147,12 +149,9 @@ export function broadcastAppend(r: Raft): void {
  */
 export function broadcastHeartbeat(r: Raft): void {
   const context = r.readOnly?.heartbeatContext() ?? '';
-  const ids = r.trk.ids;
-  for (let i = 0; i < ids.length; i++) {
-    const id = ids[i] as PeerId;
-    if (id === r.id) continue;
-    const pr = r.trk.progress.get(id) as Progress;
-    const m = r.draft('MsgHeartbeat', id);
+  for (const pr of r.trk.progress) {
+    if (pr.id === r.id) continue;
+    const m = r.draft('MsgHeartbeat', pr.id);
     m.term = r.term;
     m.commit = pr.match < r.log.committed ? pr.match : r.log.committed;
     m.context = context;

@@ -92,11 +92,9 @@ export interface Status {
 export function statusOf(r: Raft): Status {
   const progress: ProgressStatus[] = [];
   if (r.role === 'leader') {
-    for (const id of r.trk.ids) {
-      const pr = r.progressOf(id);
-      if (pr === undefined) continue;
+    for (const pr of r.trk.progress) {
       progress.push({
-        id,
+        id: pr.id,
         match: pr.match,
         next: pr.next,
         state: pr.state,
@@ -108,13 +106,13 @@ export function statusOf(r: Raft): Status {
         pendingSnapshot: pr.pendingSnapshot,
         zone: pr.zone,
         agent: pr.relay?.agent ?? 0,
-        direct: r.settings.relay === null ? null : whyDirect(r, id),
+        direct: r.settings.relay === null ? null : whyDirect(r, pr.id),
         committed: pr.committed,
       });
     }
   }
   const votes: VoteStatus[] = [];
-  for (const [id, granted] of r.trk.votes) votes.push({ id, granted });
+  for (const [id, granted] of r.trk.votes ?? []) votes.push({ id, granted });
   return {
     id: r.id,
     role: r.role,

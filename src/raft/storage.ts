@@ -45,6 +45,8 @@ export class MemoryStorage {
   private compactedTerm = 0;
   /** The first one has index `compactedIndex + 1`. */
   private entries = new RecordList<Entry>();
+  /** Of the last entry. Every append and commit asks for it, and the entry is far away in memory. */
+  private lastTerm = 0;
   /** Entries below this index take an asynchronous fetch (raft-rs async log fetch); 0 means none. */
   private coldBelow = 0;
 
@@ -103,6 +105,7 @@ export class MemoryStorage {
   termAt(index: number): number {
     const offset = index - this.compactedIndex;
     if (offset <= 0) return offset === 0 ? this.compactedTerm : COMPACTED;
+    if (offset === this.entries.length) return this.lastTerm;
     const entry = this.entries.at(offset - 1);
     return entry === undefined ? UNAVAILABLE : entry.term;
   }
@@ -140,6 +143,7 @@ export class MemoryStorage {
     }
     this.entries.cut(first.index + skip - this.compactedIndex - 1);
     for (let i = skip; i < entries.length; i++) this.entries.push(entries[i] as Entry);
+    this.lastTerm = (entries.at(-1) as Entry).term;
   }
 
   /** Forgets entries up to and including `index`; its term still answers. No effect when already compacted. */
@@ -208,6 +212,7 @@ export class MemoryStorage {
     copy.compactedIndex = this.compactedIndex;
     copy.compactedTerm = this.compactedTerm;
     copy.entries = this.entries.clone();
+    copy.lastTerm = this.lastTerm;
     copy.coldBelow = this.coldBelow;
     return copy;
   }

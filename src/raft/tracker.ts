@@ -1,3 +1,4 @@
+import { EMPTY } from '../base/lists.ts';
 import { Inflights } from './inflights.ts';
 import { EMPTY_CONFIG, isJoint, sortedIds, votersOf, type MemberConfig } from './membership-config.ts';
 import { Progress } from './progress.ts';
@@ -26,14 +27,21 @@ export class Tracker {
   private readonly maxInflightMsgs: number;
   private readonly maxInflightBytes: number;
   config: MemberConfig = EMPTY_CONFIG;
-  readonly progress = new Map<PeerId, Progress>();
   /** Members ascending: the order of every broadcast. */
-  ids: readonly PeerId[] = EMPTY_CONFIG.incoming;
-  readonly votes = new Map<PeerId, boolean>();
+  progress: readonly Progress[] = EMPTY;
+  /** Null outside of an election. */
+  votes: Map<PeerId, boolean> | null = null;
 
   constructor(maxInflightMsgs: number, maxInflightBytes: number) {
     this.maxInflightMsgs = maxInflightMsgs;
     this.maxInflightBytes = maxInflightBytes;
+  }
+
+  /** What is known of a member, or undefined for a stranger. A group is too small for a map to pay. */
+  get(id: PeerId): Progress | undefined {
+    const { progress } = this;
+    for (let i = 0; i < progress.length; i++) if ((progress[i] as Progress).id === id) return progress[i];
+    return undefined;
   }
 
   /** An empty window of the configured size. */
@@ -48,17 +56,15 @@ export class Tracker {
   install(changed: ChangedConfig, lastIndex: number): void {
     const { config, fresh } = changed;
     this.config = config;
-    this.ids = sortedIds([...config.incoming, ...config.outgoing, ...config.learners]);
-    for (const id of this.progress.keys()) if (!this.ids.includes(id)) this.progress.delete(id);
-    for (const id of this.ids) {
-      let pr = this.progress.get(id);
+    this.progress = sortedIds([...config.incoming, ...config.outgoing, ...config.learners]).map((id) => {
+      let pr = this.get(id);
       if (pr === undefined || fresh.has(id)) {
-        pr = new Progress(Math.max(lastIndex, 1), this.newInflights());
+        pr = new Progress(id, Math.max(lastIndex, 1), this.newInflights());
         pr.recentActive = true;
-        this.progress.set(id, pr);
       }
       pr.isLearner = config.learners.includes(id);
-    }
+      return pr;
+    });
   }
 
   /** Whether one voter decides alone. (It need not be this peer: a leader removed from a group of two still leads.) */
@@ -69,45 +75,43 @@ export class Tracker {
   /** The index that the configuration agrees on. `bothHalves` false is the broken variant of a joint commit. */
   committed(bothHalves: boolean, groupCommit: boolean): number {
     const { incoming, outgoing } = this.config;
-    if (groupCommit) return groupJointCommitted(incoming, outgoing, this.progress);
-    if (!bothHalves) return majorityCommitted(incoming, this.progress);
-    return jointCommitted(incoming, outgoing, this.progress);
+    if (groupCommit) return groupJointCommitted(incoming, outgoing, this);
+    if (!bothHalves) return majorityCommitted(incoming, this);
+    return jointCommitted(incoming, outgoing, this);
   }
 
   /** Whether the voters heard from since the last check could form a quorum. */
   quorumActive(): boolean {
     const active = new Map<PeerId, boolean>();
-    for (const id of this.ids) {
-      const pr = this.progress.get(id) as Progress;
-      if (!pr.isLearner) active.set(id, pr.recentActive);
-    }
+    for (const pr of this.progress) if (!pr.isLearner) active.set(pr.id, pr.recentActive);
     return jointVote(this.config.incoming, this.config.outgoing, active) === 'won';
   }
 
   /** The first vote of a peer counts. */
   recordVote(id: PeerId, granted: boolean): void {
+    this.votes ??= new Map();
     if (!this.votes.has(id)) this.votes.set(id, granted);
   }
 
   /** Counts the votes of members and says what they amount to. */
   tally(): Tally {
+    const votes = this.votes ?? new Map<PeerId, boolean>();
     let granted = 0;
     let rejected = 0;
     for (const id of votersOf(this.config)) {
-      const vote = this.votes.get(id);
+      const vote = votes.get(id);
       if (vote === true) granted++;
       else if (vote === false) rejected++;
     }
-    return { granted, rejected, result: jointVote(this.config.incoming, this.config.outgoing, this.votes) };
+    return { granted, rejected, result: jointVote(this.config.incoming, this.config.outgoing, votes) };
   }
 
   /** A copy that goes its own way. */
   clone(): Tracker {
     const copy = new Tracker(this.maxInflightMsgs, this.maxInflightBytes);
     copy.config = this.config;
-    copy.ids = this.ids;
-    for (const [id, pr] of this.progress) copy.progress.set(id, pr.clone());
-    for (const [id, vote] of this.votes) copy.votes.set(id, vote);
+    copy.progress = this.progress.map((pr) => pr.clone());
+    copy.votes = this.votes === null ? null : new Map(this.votes);
     return copy;
   }
 }

@@ -1,3 +1,5 @@
+import { EMPTY } from '../base/lists.ts';
+
 /**
  * The nouns of the consensus core, as frozen plain data. Indexes and terms are whole numbers (a safe integer
  * outlives any run); `Infinity` means "no limit".
@@ -229,9 +231,9 @@ export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 export type LogSink = (level: LogLevel, text: string) => void;
 
 /** The shared empty list: allocating one per message would be most of the garbage. */
-export const NO_ENTRIES: readonly Entry[] = [];
+export const NO_ENTRIES: readonly Entry[] = EMPTY;
 /** The shared empty list of messages. */
-export const NO_MESSAGES: readonly Message[] = [];
+export const NO_MESSAGES: readonly Message[] = EMPTY;
 /** The hard state of a peer that has never heard anything. */
 export const EMPTY_HARD_STATE: HardState = Object.freeze({ term: 0, vote: NONE, commit: 0 });
 /** The membership of a peer that knows nobody. */

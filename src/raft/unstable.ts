@@ -1,4 +1,5 @@
 import { assert } from '../base/assert.ts';
+import { pushed, sliced } from '../base/lists.ts';
 import { NO_ENTRIES, type Entry, type LogSink, type Snapshot } from './types.ts';
 
 /**
@@ -83,9 +84,7 @@ export class Unstable {
       );
       return;
     }
-    const done = index + 1 - this.offset;
-    if (done === this.entries.length) this.entries = NO_ENTRIES;
-    else this.entries = this.entries.slice(done);
+    this.entries = sliced(this.entries, index + 1 - this.offset);
     this.offset = index + 1;
     if (this.offsetInProgress < this.offset) this.offsetInProgress = this.offset;
   }
@@ -108,8 +107,7 @@ export class Unstable {
 
   /** Appends one entry at the end: the leader's own path. */
   push(entry: Entry): void {
-    if (this.entries.length === 0) this.entries = [entry];
-    else (this.entries as Entry[]).push(entry);
+    this.entries = pushed(this.entries, entry);
   }
 
   /** Appends `entries`, dropping whatever was at or after the index of the first. */
@@ -136,7 +134,7 @@ export class Unstable {
   clone(sink: LogSink | null): Unstable {
     const copy = new Unstable(this.offset, sink);
     copy.snapshot = this.snapshot;
-    if (this.entries.length > 0) copy.entries = this.entries.slice();
+    copy.entries = sliced(this.entries);
     copy.snapshotInProgress = this.snapshotInProgress;
     copy.offsetInProgress = this.offsetInProgress;
     return copy;

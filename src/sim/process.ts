@@ -1,3 +1,4 @@
+import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { Rng } from '../base/rng.ts';
 import type { AzId, ClusterName, ProcessId } from '../model/ids.ts';
 import type { ProcessHealth } from '../model/frame.ts';
@@ -23,7 +24,7 @@ export interface MailboxEntry {
  *                 └─ tag goes on ┘
  */
 export class Mailbox {
-  private queue: MailboxEntry[] = [];
+  private queue: readonly MailboxEntry[] = EMPTY;
   private head = 0;
   private aside: MailboxEntry[] = [];
   /** True while a queue item of the world stands for the work at the head. */
@@ -40,9 +41,7 @@ export class Mailbox {
   }
 
   push(work: Work, cost: number, tag = ''): void {
-    // Most often it is alone, and `push` makes room for seventeen.
-    if (this.queue.length === 0) this.queue = [{ work, cost, tag }];
-    else this.queue.push({ work, cost, tag });
+    this.queue = pushed(this.queue, { work, cost, tag });
   }
 
   first(): MailboxEntry | null {
@@ -73,7 +72,7 @@ export class Mailbox {
   private take(): MailboxEntry {
     const entry = this.queue[this.head++] as MailboxEntry;
     if (this.head === this.queue.length) {
-      this.queue = [];
+      this.queue = EMPTY;
       this.head = 0;
     } else if (this.head > 64) {
       this.queue = this.queue.slice(this.head);
@@ -83,7 +82,7 @@ export class Mailbox {
   }
 
   clear(): void {
-    this.queue = [];
+    this.queue = EMPTY;
     this.head = 0;
     this.aside = [];
     this.busy = false;
@@ -91,7 +90,7 @@ export class Mailbox {
 
   clone(): Mailbox {
     const copy = new Mailbox();
-    copy.queue = this.queue.slice(this.head);
+    copy.queue = sliced(this.queue, this.head);
     copy.aside = this.aside;
     copy.busy = this.busy;
     return copy;

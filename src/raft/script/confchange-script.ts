@@ -2,7 +2,7 @@
 import { enterJoint, leaveJoint, simpleChange, type ChangedConfig } from '../confchange.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { describeConfig } from '../membership-config.ts';
-import { describeProgress, type Progress } from '../progress.ts';
+import { describeProgress } from '../progress.ts';
 import { Tracker } from '../tracker.ts';
 import { parseChanges } from './confchange-text.ts';
 import type { Directive } from './datadriven.ts';
@@ -22,8 +22,8 @@ export class ConfChangeEnv {
     if (!changed.ok) return changed.error;
     this.tracker.install(changed.value, lastIndex);
     let text = `${describeConfig(this.tracker.config)}\n`;
-    for (const id of this.tracker.ids) {
-      text += `${id}: ${describeProgress(this.tracker.progress.get(id) as Progress)}\n`;
+    for (const pr of this.tracker.progress) {
+      text += `${pr.id}: ${describeProgress(pr)}\n`;
     }
     return text;
   }

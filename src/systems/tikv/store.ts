@@ -340,14 +340,14 @@ export class StoreActor implements Actor {
     if (s.slowScore.tick(ctx.monotonicUs(), s.options.config.store.slowWriteUs)) heartbeatStore(s, ctx);
     for (const peer of s.peers.values()) {
       tickPeer(s, peer, ctx);
-      if (peer.snapshotsSent.size > 0) checkSnapshots(s, peer, ctx);
+      if (peer.snapshotsSent !== null) checkSnapshots(s, peer, ctx);
       if (peer.isLeader) {
         tryTransfer(s, peer, ctx);
         reportCaughtUp(s, peer, ctx);
         if (peer.removed.length > 0) remindRemoved(s, peer, ctx);
         if (peer.forced.length > 0) tellForced(s, peer, ctx);
       }
-      if (peer.raft.hasReady()) s.dirty.add(peer.region.id);
+      if (peer.raft.hasReady()) s.markDirty(peer);
     }
     if (s.mergeWishes.size > 0) tryMergeWishes(s, ctx);
     if (s.memberWishes.size > 0) tryMemberWishes(s, ctx);

@@ -1,3 +1,4 @@
+import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
 import { sizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { regionTag } from '../../../model/effect.ts';
@@ -27,7 +28,7 @@ export function onApplyWork(s: Store, work: ApplyWork, ctx: Context): void {
   // What a snapshot has overtaken is applied already.
   const known = work.entries.findIndex((entry) => entry.index > peer.appliedIndex);
   const next = known === -1 ? work.entries.length : known;
-  peer.applying.push({ entries: work.entries, responses: work.responses, next });
+  peer.applying = pushed(peer.applying, { entries: work.entries, responses: work.responses, next });
   if (peer.waitsFor === 0) runApply(s, peer, ctx);
 }
 
@@ -36,11 +37,11 @@ export function runApply(s: Store, peer: Peer, ctx: Context): void {
   for (let task = peer.applying[0]; task !== undefined; task = peer.applying[0]) {
     const stoppedAt = applyEntries(s, peer, task.entries, task.next, ctx);
     if (stoppedAt < task.entries.length) {
-      peer.applying[0] = { ...task, next: stoppedAt };
+      peer.applying = peer.applying.with(0, { ...task, next: stoppedAt });
       break;
     }
     if (s.peers.get(peer.region.id) !== peer) return;
-    peer.applying.shift();
+    peer.applying = sliced(peer.applying, 1);
     deliver(s, peer, task.responses, ctx);
     mayRunAhead(s, peer);
     s.touch(peer, ctx);
@@ -62,10 +63,10 @@ function resumeTarget(s: Store, source: Peer, ctx: Context): void {
 /** Entries applied together: told to the trace and the observers at once, answered after that. */
 class Run {
   readonly from: number;
-  readonly terms: number[] = [];
-  readonly digests: number[] = [];
-  readonly observed: ObservedCommand[] = [];
-  readonly answers: { readonly proposal: Proposal; readonly error: RegionError | null }[] = [];
+  terms: readonly number[] = EMPTY;
+  digests: readonly number[] = EMPTY;
+  observed: readonly ObservedCommand[] = EMPTY;
+  answers: readonly { readonly proposal: Proposal; readonly error: RegionError | null }[] = EMPTY;
 
   constructor(from: number) {
     this.from = from;
@@ -89,23 +90,28 @@ function applyEntries(s: Store, peer: Peer, entries: readonly Entry[], start: nu
     peer.appliedIndex = entry.index;
     peer.appliedTerm = entry.term;
     peer.logBytes += entrySize(entry);
-    run.terms.push(entry.term);
-    run.digests.push(digestOf(entry));
+    run.terms = pushed(run.terms, entry.term);
+    run.digests = pushed(run.digests, digestOf(entry));
     if (command === null) {
       collectAnswers(peer, entry, null, run);
       continue;
     }
     const error = outdated(peer.region, command) ? epochNotMatch(peer) : null;
     if (error !== null) {
-      run.observed.push({ type: 'refused', index: entry.index, error });
+      run.observed = pushed(run.observed, { type: 'refused', index: entry.index, error });
       collectAnswers(peer, entry, error, run);
     } else if (command.type === 'write') {
       applyWrite(s, peer, command);
-      run.observed.push({ type: 'write', index: entry.index, ts: command.ts, pairs: command.pairs });
+      run.observed = pushed(run.observed, {
+        type: 'write',
+        index: entry.index,
+        ts: command.ts,
+        pairs: command.pairs,
+      });
       collectAnswers(peer, entry, null, run);
     } else if (command.type === 'txn') {
       applyTxn(s, peer, command);
-      run.observed.push({ type: 'txn', index: entry.index, modifies: command.modifies });
+      run.observed = pushed(run.observed, { type: 'txn', index: entry.index, modifies: command.modifies });
       collectAnswers(peer, entry, null, run);
     } else {
       collectAnswers(peer, entry, null, run);
@@ -154,11 +160,11 @@ function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run
   for (const proposal of proposals) {
     if (proposal.term > entry.term || (proposal.term === entry.term && proposal.index > entry.index)) break;
     const mine = proposal.term === entry.term && proposal.index === entry.index;
-    run.answers.push({ proposal, error: mine ? error : { type: 'StaleCommand' } });
+    run.answers = pushed(run.answers, { proposal, error: mine ? error : { type: 'StaleCommand' } });
     done++;
     if (mine) break;
   }
-  if (done > 0) peer.proposals = done === proposals.length ? [] : proposals.slice(done);
+  if (done > 0) peer.proposals = sliced(proposals, done);
 }
 
 function finishRun(s: Store, peer: Peer, run: Run, ctx: Context): void {
@@ -204,5 +210,4 @@ function answer(s: Store, peer: Peer, run: Run, ctx: Context): void {
     if (write.atomic === 0) answerWrite(write, write.command.ts, null, ctx);
     else s.atomicServer?.onWriteDone(write.atomic, write.command.ts, null, ctx);
   }
-  run.answers.length = 0;
 }

@@ -19,7 +19,7 @@ export function destroyPeer(s: Store, peer: Peer, reason: PeerGone, ctx: Context
   for (const read of [...peer.reads, ...peer.confirmed.map((c) => c.read)])
     s.readServer?.onReadFailed(read.then, error, ctx);
   s.peers.delete(region);
-  s.dirty.delete(region);
+  s.dirty = s.dirty.filter((id) => id !== region);
   s.mergeWishes.delete(region);
   s.memberWishes.delete(region);
   const known = s.tombstones.get(region);

@@ -1,3 +1,4 @@
+import { EMPTY, pushed } from '../../../base/lists.ts';
 import { isJoint } from '../../../model/region.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { Context } from '../../../sim/actor.ts';
@@ -44,13 +45,13 @@ export function tickPeer(s: Store, peer: Peer, ctx: Context): void {
 function considerSleep(s: Store, peer: Peer, ctx: Context): void {
   if (!idleLeader(s, peer)) {
     peer.quietTicks = 0;
-    peer.sleepers = [];
+    peer.sleepers = EMPTY;
     return;
   }
   peer.quietTicks++;
   // A heartbeat that leaves now would wake whoever agrees.
   if (peer.quietTicks < s.options.config.raft.electionTicks || peer.raft.hasReady()) return;
-  peer.sleepers = [];
+  peer.sleepers = EMPTY;
   for (const other of peer.region.peers) {
     if (other.id === peer.id) continue;
     const ask: HibernateAsk = {
@@ -73,7 +74,7 @@ function idleLeader(s: Store, peer: Peer): boolean {
   if (!raft.committedInTerm() || !settled(peer) || raft.confChangePending || isJoint(peer.region))
     return false;
   if (peer.transfer !== null || raft.leadTransferee !== 0 || peer.removed.length > 0) return false;
-  if (peer.snapshotsSent.size > 0 || peer.reportedPending.length > 0) return false;
+  if (peer.snapshotsSent !== null || peer.reportedPending.length > 0) return false;
   const id = peer.region.id;
   if (s.mergeWishes.has(id) || s.memberWishes.has(id)) return false;
   return peer.region.peers.every(
@@ -123,7 +124,7 @@ export function onHibernateAnswer(s: Store, message: HibernateAnswer): void {
   if (peer === undefined || !peer.isLeader || peer.raft.term !== message.term) return;
   // Something has happened since it was asked.
   if (peer.quietTicks === 0 || !idleLeader(s, peer)) return;
-  if (!peer.sleepers.includes(message.peer)) peer.sleepers.push(message.peer);
+  if (!peer.sleepers.includes(message.peer)) peer.sleepers = pushed(peer.sleepers, message.peer);
   sleepIfAllDo(peer);
 }
 
@@ -141,7 +142,7 @@ export function hearLeader(peer: Peer): void {
 export function wake(peer: Peer): void {
   peer.asleep = false;
   peer.quietTicks = 0;
-  peer.sleepers = [];
+  peer.sleepers = EMPTY;
 }
 
 /** Somebody found reason to doubt that these Regions are well led. */

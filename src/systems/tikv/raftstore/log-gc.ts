@@ -1,3 +1,4 @@
+import { EMPTY } from '../../../base/lists.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { compactLogCommand } from './command.ts';
 import type { CompactLogCommand } from './command.ts';
@@ -64,8 +65,8 @@ export function applyCompactLog(s: Store, peer: Peer, { upTo }: CompactLogComman
 
 /** The last snapshot has arrived or was given up: let its data go. */
 function releaseSnapshot(peer: Peer): void {
-  for (const other of peer.snapshotsSent.keys()) {
-    if (peer.raft.matchOf(other) >= peer.storage.firstIndex() - 1) peer.snapshotsSent.delete(other);
+  for (const other of peer.snapshotsSent?.keys() ?? EMPTY) {
+    if (peer.raft.matchOf(other) >= peer.storage.firstIndex() - 1) peer.forgetSnapshot(other);
   }
-  if (peer.snapshotsSent.size === 0) peer.storage.releaseSnapshot();
+  if (peer.snapshotsSent === null) peer.storage.releaseSnapshot();
 }

@@ -19,7 +19,7 @@ function unavailable(s: Store, peer: Peer, after: Region, ctx: Context): StepFai
   const { tickUs, electionTicks } = s.options.config.raft;
   // Twice the longest election timeout.
   const since = ctx.monotonicUs() - 2 * 2 * electionTicks * tickUs;
-  const answers = (id: PeerId): boolean => id === peer.id || (peer.heardUs.get(id) ?? since) >= since;
+  const answers = (id: PeerId): boolean => id === peer.id || (peer.heardUs?.get(id) ?? since) >= since;
   const lives = (region: Region): boolean => {
     const voters = region.peers.filter(({ role }) => role === 'voter' || role === 'incoming');
     return voters.filter(({ id }) => answers(id)).length * 2 > voters.length;

@@ -1,4 +1,5 @@
 import { assert } from '../../../base/assert.ts';
+import { pushed } from '../../../base/lists.ts';
 import type { PeerId } from '../../../model/ids.ts';
 import type { Peer as RegionPeer, PeerRole, Region } from '../../../model/region.ts';
 import { isJoint, peerOnStore, staysVoter } from '../../../model/region.ts';
@@ -181,7 +182,7 @@ export function applyChangePeers(
   }
   peer.storage.setConfState(state);
   const gone = before.peers.filter((old) => peer.peerById(old.id) === null);
-  for (const { id, storeId } of gone) peer.removed.push({ id, store: storeId });
+  for (const { id, storeId } of gone) peer.removed = pushed(peer.removed, { id, store: storeId });
   announceRegion(s, peer, reason, index, ctx);
   if (peer.peerById(peer.id) === null) {
     destroyPeer(s, peer, ['gone.no-member'], ctx, 'removed');

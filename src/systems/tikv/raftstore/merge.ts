@@ -1,4 +1,5 @@
 import { must } from '../../../base/assert.ts';
+import { EMPTY, pushed } from '../../../base/lists.ts';
 import type { Region } from '../../../model/region.ts';
 import { hasQuorum, isJoint, rangesTouch, sameEpoch } from '../../../model/region.ts';
 import type { StepFailure } from '../../../model/words/operators.ts';
@@ -101,10 +102,10 @@ export function applyPrepareMerge(
   observeAdmin(s, peer, 'prepare-merge', index, [], ctx);
   peer.region = { ...peer.region, epoch: { confVer: epoch.confVer + 1, version: epoch.version + 1 } };
   peer.mergeState = { target: command.target, minIndex: command.minIndex, commit: index };
-  peer.rollbackWishes = [];
+  peer.rollbackWishes = EMPTY;
   // From now on somebody else may serve this range at any moment.
   peer.leaseUntilUs = 0;
-  peer.leaseMarks = [];
+  peer.leaseMarks = EMPTY;
   ctx.trace({
     kind: 'region.merge-prepared',
     region: peer.region.id,
@@ -240,10 +241,11 @@ export function onWantRollback(
   }
   const merge = peer?.mergeState ?? null;
   if (peer === undefined || merge === null || !peer.isLeader || merge.commit !== wish.commit) return;
-  if (!peer.rollbackWishes.includes(wish.store)) peer.rollbackWishes.push(wish.store);
+  if (!peer.rollbackWishes.includes(wish.store))
+    peer.rollbackWishes = pushed(peer.rollbackWishes, wish.store);
   const agreed = hasQuorum(peer.region, (p) => peer.rollbackWishes.includes(p.storeId));
   if (!agreed && s.rules.rollbackMajority) return;
-  peer.rollbackWishes = [];
+  peer.rollbackWishes = EMPTY;
   proposeAdmin(s, peer, rollbackMergeCommand(peer.region.epoch, merge.target.id, merge.commit), ctx);
 }
 

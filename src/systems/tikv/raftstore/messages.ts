@@ -1,3 +1,4 @@
+import { EMPTY } from '../../../base/lists.ts';
 import { rangesOverlap } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
@@ -34,7 +35,7 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
     else wake(peer);
   }
   // Whoever this peer does not know yet gets its answers all the same (TiKV's peer cache).
-  if (peer.peerById(item.fromPeer) === null) peer.contacts.set(item.fromPeer, item.fromStore);
+  if (peer.peerById(item.fromPeer) === null) (peer.contacts ??= new Map()).set(item.fromPeer, item.fromStore);
   if (item.targets !== undefined) learnTargets(peer, item, item.targets);
   const { message } = item;
   if (votesTooEarly(s, message, ctx)) return;
@@ -45,10 +46,10 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
   ) {
     if (!admitSnapshot(s, message.snapshot, item.region, ctx)) return;
   }
-  if (message.type === 'MsgHeartbeatResp') peer.heardUs.set(item.fromPeer, ctx.monotonicUs());
+  if (message.type === 'MsgHeartbeatResp') peer.heardUs?.set(item.fromPeer, ctx.monotonicUs());
   peer.raft.step(message);
   // Whoever still leads will campaign for the new Regions, once it has applied the split.
-  if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0) peer.unled = [];
+  if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0) peer.unled = EMPTY;
   s.touch(peer, ctx);
 }
 

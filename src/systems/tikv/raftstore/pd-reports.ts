@@ -1,3 +1,4 @@
+import { sliced } from '../../../base/lists.ts';
 import type { PeerId, RegionId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { StepFailure } from '../../../model/words/operators.ts';
@@ -28,7 +29,7 @@ export function heartbeatPd(s: Store, peer: Peer, ctx: Context): void {
     intervalUs: ctx.monotonicUs() - peer.reportedUs,
     pendingPeers: pendingPeers(s, peer),
   };
-  peer.reportedPending = message.pendingPeers;
+  peer.reportedPending = sliced(message.pendingPeers);
   peer.reportedWrites = peer.writesApplied;
   peer.reportedReads = peer.readsServed;
   peer.reportedUs = ctx.monotonicUs();

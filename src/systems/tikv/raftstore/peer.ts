@@ -1,3 +1,4 @@
+import { EMPTY, sliced } from '../../../base/lists.ts';
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Peer as RegionPeer, Region } from '../../../model/region.ts';
 import type { RaftRole } from '../../../model/trace.ts';
@@ -83,6 +84,8 @@ const NOT_SYNCED: SyncStatus = { term: 0, version: 0, synced: false };
  *
  *     durable (on disk or in the engine): storage, region, applied, mergeState, removed, forced
  *     volatile (gone after a crash):      everything else
+ *
+ * A store has thousands: a map is null while it would be empty.
  */
 export class Peer {
   region: Region;
@@ -97,6 +100,8 @@ export class Peer {
   /** Largest timestamp applied here. */
   maxTs: Ts = TS_ZERO;
 
+  /** It is among those that the next poll looks at. */
+  dirty = false;
   role: RaftRole = 'follower';
   term = 0;
   lead: PeerId = 0;
@@ -110,48 +115,48 @@ export class Peer {
   skippedLogGcs = 0;
   /** Until this index is applied the log must be on disk before it is applied (`unpersisted.ts`); 0 when that is over. */
   persistFirst = 0;
-  writes: PendingWrite[] = [];
-  proposals: Proposal[] = [];
-  applying: ApplyTask[] = [];
+  writes: readonly PendingWrite[] = EMPTY;
+  proposals: readonly Proposal[] = EMPTY;
+  applying: readonly ApplyTask[] = EMPTY;
   /** Region whose local peer must catch up before the CommitMerge at the head of `applying` can go on. */
   waitsFor: RegionId = 0;
   /** Target whose CommitMerge waits for this peer. */
   awaitedBy: RegionId = 0;
-  reads: PendingRead[] = [];
+  reads: readonly PendingRead[] = EMPTY;
   /** Reads whose index the quorum gave; served once it is applied here. */
-  confirmed: { readonly index: number; readonly read: PendingRead }[] = [];
+  confirmed: readonly { readonly index: number; readonly read: PendingRead }[] = EMPTY;
   /** Until then (monotonic µs) this leader may answer reads alone. */
   leaseUntilUs = 0;
   /** Proposals that will renew the lease when they commit: (index, time they were proposed). */
-  leaseMarks: { readonly index: number; readonly atUs: number }[] = [];
+  leaseMarks: readonly { readonly index: number; readonly atUs: number }[] = EMPTY;
   /** Own proposals that, once committed, let others serve this range before they are applied here. */
-  suspects: readonly { readonly index: number; readonly why: 'split' | 'merge' }[] = [];
+  suspects: readonly { readonly index: number; readonly why: 'split' | 'merge' }[] = EMPTY;
   sync: SyncStatus = NOT_SYNCED;
   /** CDC observes this peer under this id; 0 when nobody does. */
   observeId = 0;
   /** Snapshots on their way, by peer: when they were sent (monotonic µs). */
-  snapshotsSent = new Map<PeerId, number>();
+  snapshotsSent: Map<PeerId, number> | null = null;
   /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
-  rollbackWishes: StoreId[] = [];
+  rollbackWishes: readonly StoreId[] = EMPTY;
   /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
-  contacts = new Map<PeerId, StoreId>();
+  contacts: Map<PeerId, StoreId> | null = null;
   /** Members that were removed and have not confirmed that they are gone. Durable. */
-  removed: { readonly id: PeerId; readonly store: StoreId }[] = [];
+  removed: readonly { readonly id: PeerId; readonly store: StoreId }[] = EMPTY;
   /** Changes that were forced here and that the others have to learn of (`force-leader.ts`). Durable. */
-  forced: readonly ChangePeersCommand[] = [];
+  forced: readonly ChangePeersCommand[] = EMPTY;
   /** Peers that PD was last told are behind. */
-  reportedPending: readonly PeerId[] = [];
+  reportedPending: readonly PeerId[] = EMPTY;
   /** Counter of writes and moment (monotonic µs) of the last heartbeat to PD. */
   reportedWrites = 0;
   reportedUs = 0;
   /** When it was noticed that there is no leader (monotonic µs); null while there is one. */
   leaderMissingUs: number | null = null;
   /** When this leader heard of each other peer last (monotonic µs). */
-  heardUs = new Map<PeerId, number>();
+  heardUs: Map<PeerId, number> | null = null;
   /** When the lease was last to be renewed without a read or a write, and under which context; null when that is over. */
   renewal: { readonly context: string; readonly startedUs: number } | null = null;
   /** Regions that a split made here while another store led this one: nobody may have campaigned for them yet. */
-  unled: readonly RegionId[] = [];
+  unled: readonly RegionId[] = EMPTY;
   /** The members whose zones this leader's raft node was told, as of that edition of the zone book. */
   zonesTold: { readonly region: Region; readonly edition: number } | null = null;
   /** What it knows of zones itself, where the store does not keep that for all. Replaced, never changed. */
@@ -168,7 +173,7 @@ export class Peer {
   missedTicks = 0;
   /** Ticks for which this leader has had nothing to do, and who sleeps already. */
   quietTicks = 0;
-  sleepers: PeerId[] = [];
+  sleepers: readonly PeerId[] = EMPTY;
   writesApplied = 0;
   readsServed = 0;
   reportedReads = 0;
@@ -209,12 +214,18 @@ export class Peer {
 
   /** The store of a member, or of whoever wrote first to a peer without metadata; 0 for strangers. */
   storeOf(id: PeerId): StoreId {
-    return this.peerById(id)?.storeId ?? this.contacts.get(id) ?? 0;
+    return this.peerById(id)?.storeId ?? this.contacts?.get(id) ?? 0;
   }
 
   peerById(id: PeerId): RegionPeer | null {
     for (const peer of this.region.peers) if (peer.id === id) return peer;
     return null;
+  }
+
+  /** The snapshot for `id` has arrived, or is given up. */
+  forgetSnapshot(id: PeerId): void {
+    this.snapshotsSent?.delete(id);
+    if (this.snapshotsSent?.size === 0) this.snapshotsSent = null;
   }
 
   clone(): Peer {
@@ -231,6 +242,7 @@ export class Peer {
     copy.keys = this.keys;
     copy.bytes = this.bytes;
     copy.maxTs = this.maxTs;
+    copy.dirty = this.dirty;
     copy.role = this.role;
     copy.term = this.term;
     copy.lead = this.lead;
@@ -241,28 +253,28 @@ export class Peer {
     copy.logBytes = this.logBytes;
     copy.skippedLogGcs = this.skippedLogGcs;
     copy.persistFirst = this.persistFirst;
-    copy.writes = this.writes.slice();
-    copy.proposals = this.proposals.slice();
-    copy.applying = this.applying.slice();
+    copy.writes = sliced(this.writes);
+    copy.proposals = sliced(this.proposals);
+    copy.applying = sliced(this.applying);
     copy.waitsFor = this.waitsFor;
     copy.awaitedBy = this.awaitedBy;
-    copy.reads = this.reads.slice();
-    copy.confirmed = this.confirmed.slice();
+    copy.reads = sliced(this.reads);
+    copy.confirmed = sliced(this.confirmed);
     copy.leaseUntilUs = this.leaseUntilUs;
-    copy.leaseMarks = this.leaseMarks.slice();
+    copy.leaseMarks = sliced(this.leaseMarks);
     copy.suspects = this.suspects;
     copy.sync = this.sync;
     copy.observeId = this.observeId;
-    for (const [id, at] of this.snapshotsSent) copy.snapshotsSent.set(id, at);
-    copy.rollbackWishes = this.rollbackWishes.slice();
-    for (const [id, store] of this.contacts) copy.contacts.set(id, store);
-    copy.removed = this.removed.slice();
+    copy.snapshotsSent = this.snapshotsSent && new Map(this.snapshotsSent);
+    copy.rollbackWishes = sliced(this.rollbackWishes);
+    copy.contacts = this.contacts && new Map(this.contacts);
+    copy.removed = sliced(this.removed);
     copy.forced = this.forced;
     copy.reportedPending = this.reportedPending;
     copy.reportedWrites = this.reportedWrites;
     copy.reportedUs = this.reportedUs;
     copy.leaderMissingUs = this.leaderMissingUs;
-    for (const [id, at] of this.heardUs) copy.heardUs.set(id, at);
+    copy.heardUs = this.heardUs && new Map(this.heardUs);
     copy.renewal = this.renewal;
     copy.unled = this.unled;
     copy.zonesTold = this.zonesTold;
@@ -273,7 +285,7 @@ export class Peer {
     copy.asleep = this.asleep;
     copy.missedTicks = this.missedTicks;
     copy.quietTicks = this.quietTicks;
-    copy.sleepers = this.sleepers.slice();
+    copy.sleepers = sliced(this.sleepers);
     copy.writesApplied = this.writesApplied;
     copy.readsServed = this.readsServed;
     copy.reportedReads = this.reportedReads;

@@ -1,3 +1,4 @@
+import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
 import { needsZones } from '../../../model/config.ts';
 import { regionTag } from '../../../model/effect.ts';
 import type { StoreId } from '../../../model/ids.ts';
@@ -23,12 +24,14 @@ import { commitLazily } from './urgent.ts';
  * store in one batch, and the disk gets one write for all peers.
  */
 export function poll(s: Store, ctx: Context): void {
-  while (s.dirty.size > 0) {
-    const regions = [...s.dirty];
-    s.dirty.clear();
+  while (s.dirty.length > 0) {
+    const regions = s.dirty;
+    s.dirty = EMPTY;
     for (const region of regions) {
       const peer = s.peers.get(region);
-      if (peer !== undefined) pollPeer(s, peer, ctx);
+      if (peer === undefined) continue;
+      peer.dirty = false;
+      pollPeer(s, peer, ctx);
     }
   }
   flushOutbox(s, ctx);
@@ -94,14 +97,14 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
   if (raft.role === 'candidate') onCampaign(s, peer, ctx);
   if (peer.isLeader && !wasLeader) onBecomeLeader(s, peer, ctx);
   if (!peer.isLeader && wasLeader) {
-    peer.suspects = [];
+    peer.suspects = EMPTY;
     peer.leaseUntilUs = 0;
-    peer.leaseMarks = [];
+    peer.leaseMarks = EMPTY;
     s.mergeWishes.delete(peer.region.id);
     s.memberWishes.delete(peer.region.id);
     peer.transfer = null;
     peer.renewal = null;
-    peer.reportedPending = [];
+    peer.reportedPending = EMPTY;
     failReads(s, peer, ctx);
   }
   if (roleChanged || raft.role === 'follower') {
@@ -148,7 +151,7 @@ function renewLease(s: Store, peer: Peer): void {
     if (until > peer.leaseUntilUs && !standing) peer.leaseUntilUs = until;
     done++;
   }
-  if (done > 0) peer.leaseMarks = peer.leaseMarks.slice(done);
+  if (done > 0) peer.leaseMarks = sliced(peer.leaseMarks, done);
 }
 
 /* ---- outgoing raft messages ------------------------------------------------------------------------------ */
@@ -159,12 +162,12 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
   if (message.type === 'MsgTimeoutNow') {
     // The target may win at once, ignoring leases: stop trusting ours before it can.
     peer.leaseUntilUs = 0;
-    peer.leaseMarks = [];
+    peer.leaseMarks = EMPTY;
     peer.renewal = null;
     ctx.trace({ kind: 'raft.transfer-started', region: peer.region.id, store: s.storeId, to });
   }
   if (message.type === 'MsgSnap' && message.snapshot !== null) {
-    peer.snapshotsSent.set(message.to, ctx.monotonicUs());
+    (peer.snapshotsSent ??= new Map()).set(message.to, ctx.monotonicUs());
     ctx.trace({
       kind: 'raft.snapshot-sent',
       region: peer.region.id,
@@ -204,10 +207,8 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
 }
 
 function toOutbox(s: Store, to: StoreId, item: RegionRaftMessage): void {
-  const queue = s.outbox.get(to);
   s.posted = true;
-  if (queue === undefined || queue.length === 0) s.outbox.set(to, [item]);
-  else queue.push(item);
+  s.outbox.set(to, pushed(s.outbox.get(to) ?? EMPTY, item));
 }
 
 /** A snapshot has been read: it leaves with the next batch. */
@@ -223,7 +224,7 @@ function flushOutbox(s: Store, ctx: Context): void {
     if (items.length === 0) continue;
     const batch: RaftBatch = { kind: 'raft.batch', bytes: batchBytes(s, store, items), items };
     ctx.send(s.processOf(store), batch);
-    s.outbox.set(store, []);
+    s.outbox.set(store, EMPTY);
   }
 }
 
@@ -237,7 +238,7 @@ function batchBytes(s: Store, to: StoreId, items: readonly RegionRaftMessage[]):
 /* ---- the disk ---------------------------------------------------------------------------------------------- */
 
 function queueWrite(s: Store, peer: Peer, message: RaftMessage): void {
-  s.writeQueue.push({
+  s.writeQueue = pushed(s.writeQueue, {
     region: peer.region.id,
     peer: peer.id,
     entries: message.entries,
@@ -254,7 +255,7 @@ function queueWrite(s: Store, peer: Peer, message: RaftMessage): void {
 function startWrite(s: Store, ctx: Context): void {
   if (s.writing || s.writeQueue.length === 0) return;
   const writes = s.writeQueue;
-  s.writeQueue = [];
+  s.writeQueue = EMPTY;
   s.writing = true;
   s.slowScore.onWrite(ctx.monotonicUs());
   const batch: WriteBatch = { kind: 'raft-log', writes };
@@ -293,7 +294,7 @@ export function onWritten(s: Store, batch: WriteBatch, applySnapshot: SnapshotIn
     if (write.hasHardState)
       storage.setHardState({ term: write.term, vote: write.vote, commit: write.commit });
     deliver(s, peer, write.responses, ctx);
-    s.dirty.add(write.region);
+    s.markDirty(peer);
   }
 }
 

@@ -1,4 +1,5 @@
 import { must } from '../../../base/assert.ts';
+import { EMPTY, pushed } from '../../../base/lists.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import { encodeTsSuffix } from '../../../model/key.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -21,14 +22,14 @@ export function onStorageWork(s: Store, work: StorageWork, ctx: Context): void {
     failWrite(s, work.region, work.write, { type: 'RegionNotFound', region: work.region }, ctx);
     return;
   }
-  peer.writes.push(work.write);
+  peer.writes = pushed(peer.writes, work.write);
   s.touch(peer, ctx);
 }
 
 /** Stamped writes enter the log (S5), or are refused if the world moved on since they were stamped. */
 export function proposeWrites(s: Store, peer: Peer, ctx: Context): void {
   const { writes } = peer;
-  peer.writes = [];
+  peer.writes = EMPTY;
   const accepted: PendingWrite[] = [];
   for (const write of writes) {
     const error = refusal(s, peer, write);
@@ -47,7 +48,7 @@ export function proposeWrites(s: Store, peer: Peer, ctx: Context): void {
   }
   const { term } = peer.raft;
   accepted.forEach((write, i) => {
-    peer.proposals.push({ index: first + i, term, write });
+    peer.proposals = pushed(peer.proposals, { index: first + i, term, write });
     traceProposed(s, peer, write, first + i, term, ctx);
     if (write.command.type !== 'txn') {
       s.proposedWrites++;
@@ -148,7 +149,7 @@ function traceProposed(
 
 /** When this index commits, a quorum was with us at this moment. */
 export function markLease(peer: Peer, index: number, ctx: Context): void {
-  peer.leaseMarks.push({ index, atUs: ctx.monotonicUs() });
+  peer.leaseMarks = pushed(peer.leaseMarks, { index, atUs: ctx.monotonicUs() });
 }
 
 /** Proposes an admin command on the leader; false when raft refuses it now. */

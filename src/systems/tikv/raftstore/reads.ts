@@ -1,3 +1,4 @@
+import { EMPTY, pushed } from '../../../base/lists.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { ReadState } from '../../../raft/index.ts';
 import { notLeader } from '../errors.ts';
@@ -31,7 +32,7 @@ export function traceLeaseRead(s: Store, peer: Peer, ctx: Context): void {
 /** Asks the quorum for a read index; `then` runs once this peer has applied it. */
 export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: Context): void {
   const context = `${s.nextId++}`;
-  peer.reads.push({ context, startedUs: ctx.monotonicUs(), then });
+  peer.reads = pushed(peer.reads, { context, startedUs: ctx.monotonicUs(), then });
   peer.raft.readIndex(context);
   s.touch(peer, ctx);
 }
@@ -72,9 +73,9 @@ export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[],
     const at = peer.reads.findIndex((read) => read.context === state.context);
     const read = peer.reads[at];
     if (read === undefined) continue;
-    peer.reads.splice(at, 1);
+    peer.reads = peer.reads.toSpliced(at, 1);
     extendLease(s, peer, read.startedUs);
-    peer.confirmed.push({ index: state.index, read });
+    peer.confirmed = pushed(peer.confirmed, { index: state.index, read });
   }
   serveReads(s, peer, ctx);
 }
@@ -91,7 +92,7 @@ export function serveReads(s: Store, peer: Peer, ctx: Context): void {
 /** Leadership is lost: nobody will answer what still waits. */
 export function failReads(s: Store, peer: Peer, ctx: Context): void {
   const waiting = [...peer.reads, ...peer.confirmed.map((c) => c.read)];
-  peer.reads = [];
-  peer.confirmed = [];
+  peer.reads = EMPTY;
+  peer.confirmed = EMPTY;
   for (const read of waiting) s.readServer?.onReadFailed(read.then, notLeader(peer), ctx);
 }

@@ -71,7 +71,7 @@ export function onLogRead(s: Store, { region, peer: id, fetch }: LogRead, ctx: C
 /** An agent may have yet to apply the change that brought a target in. */
 export function learnTargets(peer: Peer, { message }: RegionRaftMessage, stores: readonly StoreId[]): void {
   message.responses.forEach(({ to }, i) => {
-    if (peer.peerById(to) === null) peer.contacts.set(to, stores[i] ?? 0);
+    if (peer.peerById(to) === null) (peer.contacts ??= new Map()).set(to, stores[i] ?? 0);
   });
 }
 
@@ -87,7 +87,7 @@ export function onPosting(
   const [head] = message.responses;
   if (message.type === 'MsgBroadcast' && head?.type === 'MsgSnap') {
     // Whether or not the neighbour sends it: what does not arrive is tried again.
-    peer.snapshotsSent.set(head.to, ctx.monotonicUs());
+    (peer.snapshotsSent ??= new Map()).set(head.to, ctx.monotonicUs());
   } else if (message.type === 'MsgBroadcastResp') s.meter.countDeed('snapshot-refused');
   else if (message.type === 'MsgSnap' && from !== s.storeId) s.meter.countDeed('snapshot');
   else meterAppend(s, peer, message, from, to);

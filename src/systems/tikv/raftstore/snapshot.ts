@@ -1,3 +1,4 @@
+import { EMPTY } from '../../../base/lists.ts';
 import { rangesOverlap } from '../../../model/region.ts';
 import type { KeyRange, Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
@@ -80,7 +81,7 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: C
   peer.persisted = snapshot.index;
   peer.committed = Math.max(peer.committed, snapshot.index);
   peer.mergeState = null;
-  peer.applying = [];
+  peer.applying = EMPTY;
   peer.waitsFor = 0;
   maxTsFromSnapshot(s, peer, maxTs);
   ctx.trace({
@@ -117,9 +118,9 @@ const SNAPSHOT_TIMEOUT_TICKS = 30;
 
 export function checkSnapshots(s: Store, peer: Peer, ctx: Context): void {
   const limitUs = SNAPSHOT_TIMEOUT_TICKS * s.options.config.raft.tickUs;
-  for (const [id, sentUs] of peer.snapshotsSent) {
+  for (const [id, sentUs] of peer.snapshotsSent ?? []) {
     if (ctx.monotonicUs() - sentUs < limitUs) continue;
-    peer.snapshotsSent.delete(id);
+    peer.forgetSnapshot(id);
     peer.raft.reportSnapshot(id, false);
   }
 }

@@ -1,3 +1,4 @@
+import { EMPTY } from '../../../base/lists.ts';
 import type { Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { observeAdmin } from './observe.ts';
@@ -60,7 +61,7 @@ export function campaignForParts(s: Store, parent: Peer, ctx: Context): void {
     child.raft.campaign();
     s.touch(child, ctx);
   }
-  parent.unled = [];
+  parent.unled = EMPTY;
 }
 
 /** Null when the Region is known to be gone again, or came by snapshot before. */

@@ -1,4 +1,5 @@
 import { must } from '../../../base/assert.ts';
+import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
 import type { Rng } from '../../../base/rng.ts';
 import type { StringPool } from '../../../base/string-pool.ts';
 import type { RuleSet, SystemConfig } from '../../../model/config.ts';
@@ -203,16 +204,16 @@ export class Store {
   /** Who finishes transactions' commands; attached by the actor. */
   txnServer: TxnServer | null = null;
   /** Peers with something to do at the next poll, in the order they were touched. */
-  dirty = new Set<RegionId>();
+  dirty: readonly RegionId[] = EMPTY;
   pollScheduled = false;
-  outbox = new Map<StoreId, RegionRaftMessage[]>();
+  outbox = new Map<StoreId, readonly RegionRaftMessage[]>();
   /** Something waits in the outbox. */
   posted = false;
   /** An fsync is under way; what comes meanwhile goes into the next one. */
   writing = false;
   /** How slow its disk is, as it tells PD. */
   slowScore = new SlowScore();
-  writeQueue: RaftWrite[] = [];
+  writeQueue: readonly RaftWrite[] = EMPTY;
   /** First messages to Regions that a split has yet to create here, by Region. */
   early = new Map<RegionId, RegionRaftMessage>();
   /** Splits that wait for ids from PD, by request id. */
@@ -295,9 +296,15 @@ export class Store {
     return must(this.options.storeProcesses.get(store), `process of store ${store}`);
   }
 
-  /** Has work: the next poll looks at it. */
+  /** The next poll looks at it. */
+  markDirty(peer: Peer): void {
+    if (!peer.dirty) this.dirty = pushed(this.dirty, peer.region.id);
+    peer.dirty = true;
+  }
+
+  /** Has work: a poll is due. */
   touch(peer: Peer, ctx: Context): void {
-    this.dirty.add(peer.region.id);
+    this.markDirty(peer);
     if (this.pollScheduled) return;
     this.pollScheduled = true;
     ctx.setTimer(this.options.config.store.pollUs, { kind: 'poll' });
@@ -346,12 +353,12 @@ export class Store {
     copy.reportToPd = this.reportToPd;
     copy.timestamps = this.timestamps.clone(copy.pd);
     copy.posted = this.posted;
-    copy.dirty = new Set(this.dirty);
+    copy.dirty = sliced(this.dirty);
     copy.pollScheduled = this.pollScheduled;
-    for (const [store, messages] of this.outbox) copy.outbox.set(store, messages.slice());
+    for (const [store, messages] of this.outbox) copy.outbox.set(store, sliced(messages));
     copy.writing = this.writing;
     copy.slowScore = this.slowScore.clone();
-    copy.writeQueue = this.writeQueue.slice();
+    copy.writeQueue = sliced(this.writeQueue);
     for (const [region, message] of this.early) copy.early.set(region, message);
     for (const [id, ask] of this.splitAsks) copy.splitAsks.set(id, ask);
     for (const [id, wish] of this.mergeWishes) copy.mergeWishes.set(id, wish);

@@ -1,3 +1,4 @@
+import { EMPTY } from '../../../base/lists.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { TsReady } from '../timestamps.ts';
 import type { Peer } from './peer.ts';
@@ -26,7 +27,7 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: Context): void {
   markLease(peer, peer.raft.lastIndex, ctx);
   commitEagerly(peer);
   persistFirst(peer, peer.raft.lastIndex);
-  peer.rollbackWishes = [];
+  peer.rollbackWishes = EMPTY;
   const nowUs = ctx.monotonicUs();
   peer.heardUs = new Map(peer.region.peers.map(({ id }) => [id, nowUs]));
   campaignForParts(s, peer, ctx);

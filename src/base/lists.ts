@@ -1,0 +1,19 @@
+/*
+ * Lists that are mostly empty. Thousands of peers have a dozen each: with one empty list for all, a look at an idle peer
+ * reads no further memory. Whoever keeps such a list stores what these functions return.
+ */
+
+/** Cut from a list of objects: a literal `[]` is a list of integers to V8, and code that meets both kinds is slower. */
+export const EMPTY = [null as never].slice(1) as readonly never[];
+
+/** With one more at its end. A list that has items grows in place. */
+export function pushed<T>(list: readonly T[], item: T): readonly T[] {
+  if (list.length === 0) return [item];
+  (list as T[]).push(item);
+  return list;
+}
+
+/** A copy of the items from `start` on. */
+export function sliced<T>(list: readonly T[], start = 0): readonly T[] {
+  return start >= list.length ? EMPTY : list.slice(start);
+}
