@@ -3,8 +3,10 @@ import type { ChangefeedId } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { Precautions } from '../model/recovery.ts';
 import { US_PER_S } from '../model/time.ts';
+import { EffectiveTxns } from './effective-txns.ts';
 import { EffectiveWrites } from './effective-writes.ts';
 import { KeyTable } from './key-table.ts';
+import { PeerLogs } from './peer-log.ts';
 
 /** With the real settings: 20 s, 10 s, 2 s, and one for the way. */
 const WATCHDOG_US = 33 * US_PER_S;
@@ -40,6 +42,8 @@ export class Basis {
     keys = new KeyTable(),
     writes = new EffectiveWrites(),
     readonly feeds: readonly PlannedFeed[] = [],
+    readonly txns = new EffectiveTxns(),
+    readonly logs = new PeerLogs(),
   ) {
     this.watchdogUs = watchdogUs;
     this.keys = keys;
@@ -58,6 +62,7 @@ export class Basis {
   }
 
   clone(): Basis {
-    return new Basis(this.watchdogUs, this.hasPoints, this.keys, this.writes.clone(), this.feeds);
+    const { watchdogUs, hasPoints, keys, writes, feeds, txns, logs } = this;
+    return new Basis(watchdogUs, hasPoints, keys, writes.clone(), feeds, txns.clone(), logs.clone());
   }
 }

@@ -71,8 +71,8 @@ export interface Check extends CheckInfo {
   readonly evaluations: number;
   /** It judges something with the next record, of whatever kind: at the end of a queue item, or when some time has passed. */
   readonly waits?: boolean;
-  /** It reads every record with which a write took effect, of whatever kind. */
-  readonly readsWrites: boolean;
+  /** It reads every record, of whatever kind, with which one of these proposals took effect. */
+  readonly follows: Basis['writes' | 'txns'] | null;
   observe(record: TraceRecord, report: Report): void;
   /** Of the one check that compares clusters: how they compare right now, null before there is a changefeed. */
   comparison?(): Comparison | null;
@@ -99,12 +99,11 @@ export abstract class CheckBase implements Check {
   readonly source: string;
   readonly only?: string;
   readonly kinds: readonly TraceKind[];
-  readonly readsWrites: boolean;
+  readonly follows: Check['follows'];
   evaluations = 0;
 
-  /** `writes`: where it learns what took effect. */
-  constructor(info: CheckInfo, writes: Basis['writes'] | null = null) {
-    this.readsWrites = writes !== null;
+  constructor(info: CheckInfo, follows: Check['follows'] = null) {
+    this.follows = follows;
     this.id = info.id;
     this.title = info.title;
     this.words = info.words;

@@ -1,8 +1,9 @@
+import type { RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { onStore } from './on-store.ts';
+import { PeerTable } from './id-table.ts';
 
 const INFO = {
   id: 'commit-order',
@@ -32,7 +33,7 @@ interface Position {
 }
 
 class CommitOrder extends CheckBase {
-  private positions = new Map<number, Position>();
+  private positions = new PeerTable<Position>();
 
   constructor() {
     super(INFO);
@@ -41,8 +42,7 @@ class CommitOrder extends CheckBase {
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     const { event } = record;
     const { region, store } = event;
-    const peer = onStore(store, region);
-    const at = this.positions.get(peer) ?? this.begin(peer, 0, 0, 0);
+    const at = this.positions.get(region, store) ?? this.begin(region, store, 0, 0, 0);
     switch (event.kind) {
       case 'raft.committed':
         this.evaluations++;
@@ -69,13 +69,13 @@ class CommitOrder extends CheckBase {
       }
       case 'raft.snapshot-applied':
         // While it was on its way to the disk, later entries may have come and been committed.
-        this.begin(peer, Math.max(at.committed, event.index), event.index, event.index);
+        this.begin(region, store, Math.max(at.committed, event.index), event.index, event.index);
         return;
       case 'raft.recovered':
-        this.begin(peer, event.commit, event.applied, event.last);
+        this.begin(region, store, event.commit, event.applied, event.last);
         return;
       case 'region.destroyed':
-        this.positions.delete(peer);
+        this.positions.delete(region, store);
         return;
     }
   }
@@ -83,14 +83,18 @@ class CommitOrder extends CheckBase {
   clone(): CommitOrder {
     const copy = new CommitOrder();
     copy.evaluations = this.evaluations;
-    for (const [peer, position] of this.positions) copy.positions.set(peer, { ...position });
+    copy.positions = this.positions.clone((position) => ({ ...position }));
     return copy;
   }
 
-  private begin(peer: number, committed: number, applied: number, persisted: number): Position {
-    const position = { committed, applied, persisted, leads: false, ledTo: 0 };
-    this.positions.set(peer, position);
-    return position;
+  private begin(
+    region: RegionId,
+    store: StoreId,
+    committed: number,
+    applied: number,
+    persisted: number,
+  ): Position {
+    return this.positions.set(region, store, { committed, applied, persisted, leads: false, ledTo: 0 });
   }
 }
 

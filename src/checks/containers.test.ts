@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../base/rng.ts';
 import { ListChunks, NumberChunks, TripleChunks } from './chunks.ts';
+import { PeerTable } from './id-table.ts';
 import { PeerLog } from './peer-log.ts';
 import { RangeMap } from './range-map.ts';
 import { TermRuns } from './term-runs.ts';
@@ -48,6 +49,32 @@ describe('chunks', () => {
   });
 });
 
+describe('peer table', () => {
+  it('answers like a map, and a clone like the map as it was then', () => {
+    const rng = Rng.fromSeed(4);
+    const table = new PeerTable<{ count: number }>();
+    const twin = new Map<string, number>();
+    const peers = [1, 1_023, 1_024, 100_001].flatMap((region) =>
+      [1, 101].map((store) => [region, store] as const),
+    );
+    const read = (from: typeof table) => peers.map((peer) => from.get(...peer)?.count);
+    for (let step = 0; step < 200; step++) {
+      const before = read(table);
+      const copy = table.clone((value) => ({ ...value }));
+      const peer = peers[rng.below(peers.length)] as readonly [number, number];
+      if (rng.chance(1, 4)) {
+        table.delete(...peer);
+        twin.delete(peer.join());
+      } else {
+        (table.get(...peer) ?? table.set(...peer, { count: 0 })).count++;
+        twin.set(peer.join(), (twin.get(peer.join()) ?? 0) + 1);
+      }
+      expect(read(table)).toEqual(peers.map((each) => twin.get(each.join())));
+      expect(read(copy)).toEqual(before);
+    }
+  });
+});
+
 describe('term runs', () => {
   it('answer like a plain list of terms', () => {
     const rng = Rng.fromSeed(2);
@@ -83,9 +110,8 @@ describe('term runs', () => {
         }
         expect(runs.firstOther(from, to, term)).toBe(other);
         const visited = new Map<number, number>();
-        runs.forRuns(lowest, to, (start, end, value) => {
-          for (let index = start; index <= end; index++) visited.set(index, value);
-        });
+        for (const run of runs.between(lowest, to))
+          for (let index = run.start; index <= run.end; index++) visited.set(index, run.term);
         for (let index = lowest; index <= Math.min(to, last); index++)
           expect(visited.get(index)).toBe(twin.get(index));
       }

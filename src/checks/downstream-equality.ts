@@ -104,11 +104,13 @@ export class DownstreamEquality extends CheckBase {
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     this.writes.observe(record, (write) => this.onEffective(write, record.at));
-    this.scopes.observe(record.event);
-    if (record.event.kind === 'raw.proposed') this.mortal.onProposed(record.event);
-    if (record.event.kind === 'recovery.reversed') this.onReversed();
-    if (record.event.kind === 'backup.restored') this.onRestored(record.event, record, report);
-    if (record.event.kind === 'run.drained') this.onDrained(record, report);
+    const { event } = record;
+    const { kind } = event;
+    this.scopes.observe(event);
+    if (kind === 'raw.proposed') this.mortal.onProposed(event);
+    if (kind === 'recovery.reversed') this.onReversed();
+    if (kind === 'backup.restored') this.onRestored(event, record, report);
+    if (kind === 'run.drained') this.onDrained(record, report);
   }
 
   /** The comparison as of the last queue item; null while there is no changefeed to compare for. */

@@ -1,5 +1,5 @@
 import type { EventOf, TraceEvent } from '../model/trace.ts';
-import { EffectiveProposals, FATES } from './effective-writes.ts';
+import { EffectiveProposals } from './effective-writes.ts';
 
 /** What a transaction's command does to one key. */
 export type TxnStep =
@@ -10,14 +10,6 @@ export type TxnStep =
 
 /** Tells which proposed locks, commits, rollbacks and heartbeats took effect. */
 export class EffectiveTxns extends EffectiveProposals<TxnStep> {
-  static readonly kinds = [
-    ...FATES,
-    'txn.prewrite-proposed',
-    'txn.commit-proposed',
-    'txn.rollback-proposed',
-    'txn.heart-beat-proposed',
-  ] as const;
-
   protected wanted(event: TraceEvent): TxnStep | null {
     switch (event.kind) {
       case 'txn.prewrite-proposed':

@@ -1,6 +1,8 @@
+import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
 import { isSyncpointKey } from '../model/record-key.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
+import { IdTable } from './id-table.ts';
 
 /** A write: a raw one, or the commit of a transaction at one key. */
 export type Proposal = EventOf<'raw.proposed'> | EventOf<'txn.commit-proposed'>;
@@ -29,8 +31,8 @@ interface Step {
 interface RegionWrites<P> {
   /** Highest index that some store applied. */
   applied: number;
-  /** Proposals above `applied`, by index. Several leaders may have written one index. */
-  pending: Map<number, P[]>;
+  /** Proposals above `applied`, in the order of their indexes. Several leaders may have written one index. */
+  pending: readonly P[];
   /** Epoch versions in ascending order; null until the Region is known. */
   steps: readonly Step[];
 }
@@ -40,14 +42,8 @@ interface Effective<P> {
   readonly applied: Applied;
 }
 
-const NOTHING: readonly never[] = [];
-
 /** What decides the fate of a proposal. */
-export const FATES = [
-  'raft.applied',
-  'region.updated',
-  'run.drained',
-] as const satisfies readonly TraceKind[];
+const FATES = ['raft.applied', 'region.updated', 'run.drained'] as const satisfies readonly TraceKind[];
 
 interface Batch {
   readonly record: TraceRecord;
@@ -66,8 +62,8 @@ export abstract class EffectiveProposals<P extends Entry> {
   /** The newest record, and what it made known. */
   private newest = -1;
   private found: readonly Effective<P>[] = [];
-  private regions = new Map<RegionId, RegionWrites<P>>();
-  private held: Batch[] = [];
+  private regions = new IdTable<RegionWrites<P>>();
+  private held: readonly Batch[] = EMPTY;
 
   /** Something may have taken effect: the next record tells. */
   get waits(): boolean {
@@ -97,7 +93,7 @@ export abstract class EffectiveProposals<P extends Entry> {
   }
 
   private take(record: TraceRecord): readonly Effective<P>[] {
-    let found: readonly Effective<P>[] = NOTHING;
+    let found: readonly Effective<P>[] = EMPTY;
     if (this.waits && (this.held[0]?.record.item !== record.item || record.event.kind === 'run.drained')) {
       found = this.flush();
     }
@@ -107,8 +103,8 @@ export abstract class EffectiveProposals<P extends Entry> {
         const region = this.regions.get(event.region);
         const last = event.from + event.terms.length - 1;
         if (region === undefined || last <= region.applied) return found;
-        if (region.pending.size === 0) region.applied = last;
-        else this.held.push({ record, event });
+        if (region.pending.length === 0) region.applied = last;
+        else this.held = pushed(this.held, { record, event });
         return found;
       }
       case 'region.updated': {
@@ -125,10 +121,9 @@ export abstract class EffectiveProposals<P extends Entry> {
         if (proposal === null) return found;
         const region = this.regionOf(proposal.region);
         if (proposal.index <= region.applied) return found;
-        const others = region.pending.get(proposal.index);
-        // A batch writes thousands of pairs under one index: the list grows in place.
-        if (others === undefined) region.pending.set(proposal.index, [proposal]);
-        else others.push(proposal);
+        const inOrder = proposal.index >= (region.pending.at(-1)?.index ?? 0);
+        region.pending = pushed(region.pending, proposal);
+        if (!inOrder) region.pending = region.pending.toSorted((a, b) => a.index - b.index);
         return found;
       }
     }
@@ -137,34 +132,29 @@ export abstract class EffectiveProposals<P extends Entry> {
   protected copyInto(copy: EffectiveProposals<P>): void {
     copy.newest = this.newest;
     copy.found = this.found;
-    for (const [id, region] of this.regions) {
-      copy.regions.set(id, {
-        applied: region.applied,
-        pending: new Map([...region.pending].map(([index, proposals]) => [index, proposals.slice()])),
-        steps: region.steps,
-      });
-    }
-    copy.held = this.held.slice();
+    copy.regions = this.regions.clone((region) => ({
+      applied: region.applied,
+      pending: sliced(region.pending),
+      steps: region.steps,
+    }));
+    copy.held = sliced(this.held);
   }
 
   private flush(): readonly Effective<P>[] {
-    const found: Effective<P>[] = [];
-    const held = this.held;
-    this.held = [];
+    let found: readonly Effective<P>[] = EMPTY;
+    const { held } = this;
+    this.held = EMPTY;
     for (const { record, event } of held) {
       const region = this.regionOf(event.region);
       const end = event.from + event.terms.length - 1;
-      const begin = event.from > region.applied ? event.from : region.applied + 1;
-      for (let index = begin; index <= end; index++) {
-        const proposals = region.pending.get(index);
-        if (proposals === undefined) continue;
-        region.pending.delete(index);
-        for (const proposal of proposals) {
-          if (proposal.term !== event.terms[index - event.from]) continue;
-          if (!epochHolds(region.steps, proposal)) continue;
-          found.push({ write: proposal, applied: { at: record.at, n: record.n, store: event.store } });
-        }
+      let decided = 0;
+      for (const write of region.pending) {
+        if (write.index > end) break;
+        decided++;
+        if (write.term === event.terms[write.index - event.from] && epochHolds(region.steps, write))
+          found = pushed(found, { write, applied: { at: record.at, n: record.n, store: event.store } });
       }
+      region.pending = sliced(region.pending, decided);
       if (end > region.applied) region.applied = end;
     }
     return found;
@@ -173,7 +163,7 @@ export abstract class EffectiveProposals<P extends Entry> {
   private regionOf(id: RegionId): RegionWrites<P> {
     let region = this.regions.get(id);
     if (region === undefined) {
-      region = { applied: 0, pending: new Map(), steps: [] };
+      region = { applied: 0, pending: EMPTY, steps: [] };
       this.regions.set(id, region);
     }
     return region;
@@ -193,7 +183,8 @@ export class EffectiveWrites extends EffectiveProposals<Proposal> {
   static readonly kinds = [...FATES, 'raw.proposed', 'txn.commit-proposed'] as const;
 
   protected wanted(event: TraceEvent): Proposal | null {
-    if (event.kind !== 'raw.proposed' && event.kind !== 'txn.commit-proposed') return null;
+    const { kind } = event;
+    if (kind !== 'raw.proposed' && kind !== 'txn.commit-proposed') return null;
     // What the capture cluster keeps downstream for itself is nobody's data.
     return isSyncpointKey(event.key) ? null : event;
   }

@@ -7,17 +7,24 @@ export class KeyTable {
   private readonly ids = new Map<string, number>();
   private readonly names: string[] = [];
 
+  /** Check after check asks for the key of one record. */
+  private lastKey: string | null = null;
+  private lastId = 0;
+
   get size(): number {
     return this.names.length;
   }
 
   idOf(key: string): number {
+    if (key === this.lastKey) return this.lastId;
     let id = this.ids.get(key);
     if (id === undefined) {
       id = this.names.length;
       this.names.push(key);
       this.ids.set(key, id);
     }
+    this.lastKey = key;
+    this.lastId = id;
     return id;
   }
 

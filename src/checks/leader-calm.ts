@@ -3,6 +3,7 @@ import type { SimTime } from '../model/time.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { IdTable } from './id-table.ts';
 
 const INFO = {
   id: 'leader-calm',
@@ -36,7 +37,7 @@ interface Leader {
   readonly store: StoreId;
   readonly term: number;
   /** The last moment at which a follower confirmed its term or an entry of its own was committed. */
-  readonly heardAt: SimTime;
+  heardAt: SimTime;
 }
 
 /** An old leader that has not noticed. */
@@ -53,7 +54,7 @@ interface Replaced {
  */
 class LeaderCalm extends CheckBase {
   private lonely = new Map<RegionId, Lonely>();
-  private leaders = new Map<RegionId, Leader>();
+  private leaders = new IdTable<Leader>();
   private replaced = new Map<RegionId, Replaced>();
   private stopped = new Set<ProcessId>();
 
@@ -77,8 +78,7 @@ class LeaderCalm extends CheckBase {
         return;
       case 'raft.committed': {
         const leader = this.leaders.get(event.region);
-        if (leader?.store === event.store)
-          this.leaders.set(event.region, { store: leader.store, term: leader.term, heardAt: record.at });
+        if (leader?.store === event.store) leader.heardAt = record.at;
         break;
       }
       case 'region.destroyed':
@@ -106,7 +106,7 @@ class LeaderCalm extends CheckBase {
     const copy = new LeaderCalm();
     copy.evaluations = this.evaluations;
     copy.lonely = new Map(this.lonely);
-    copy.leaders = new Map(this.leaders);
+    copy.leaders = this.leaders.clone((leader) => ({ ...leader }));
     copy.replaced = new Map(this.replaced);
     copy.stopped = new Set(this.stopped);
     return copy;

@@ -1,9 +1,11 @@
 import type { RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
+import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { IdTable, PeerTable } from './id-table.ts';
 import { PeerLogs } from './peer-log.ts';
-import type { TermRuns } from './term-runs.ts';
+import type { TermRun, TermRuns } from './term-runs.ts';
 
 const INFO = {
   id: 'leader-completeness',
@@ -17,7 +19,7 @@ const INFO = {
 /** Entries `start … end`, all of `term`, committed while the Region was in `committedIn`. */
 interface Committed {
   readonly start: number;
-  readonly end: number;
+  end: number;
   readonly term: number;
   readonly committedIn: number;
 }
@@ -28,10 +30,6 @@ interface RegionState {
   last: number;
   /** The leader of the newest term, null when it stepped down or restarted. */
   leader: { readonly store: StoreId; readonly term: number } | null;
-  /** Commit index of each store's peer. */
-  commitOf: Map<StoreId, number>;
-  /** Newest term each store's peer was seen in. */
-  termOf: Map<StoreId, number>;
 }
 
 /**
@@ -39,16 +37,18 @@ interface RegionState {
  * elected meanwhile have it too?). The second catches an old leader that commits too late.
  */
 class LeaderCompleteness extends CheckBase {
-  private logs = new PeerLogs();
-  private regions = new Map<RegionId, RegionState>();
+  private regions = new IdTable<RegionState>();
+  private commitOf = new PeerTable<number>();
+  /** Newest term that each peer was seen in. */
+  private termOf = new PeerTable<number>();
 
-  constructor() {
+  constructor(private readonly logs: PeerLogs) {
     super(INFO);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     const event = record.event;
-    this.logs.observe(event);
+    this.logs.observe(record);
     switch (event.kind) {
       case 'raft.role-changed':
         this.onRoleChanged(event, record, report);
@@ -57,48 +57,44 @@ class LeaderCompleteness extends CheckBase {
         this.onCommitted(event, record, report);
         return;
       case 'raft.snapshot-applied': {
-        const region = this.regionOf(event.region);
-        if (event.index > (region.commitOf.get(event.store) ?? 0)) {
-          region.commitOf.set(event.store, event.index);
+        if (event.index > (this.commitOf.get(event.region, event.store) ?? 0)) {
+          this.commitOf.set(event.region, event.store, event.index);
         }
         return;
       }
       case 'raft.recovered': {
         const region = this.regionOf(event.region);
         if (region.leader?.store === event.store) region.leader = null;
-        region.commitOf.set(event.store, event.commit);
-        region.termOf.set(event.store, event.term);
+        this.commitOf.set(event.region, event.store, event.commit);
+        this.termOf.set(event.region, event.store, event.term);
         return;
       }
       case 'region.destroyed': {
         const region = this.regionOf(event.region);
         if (region.leader?.store === event.store) region.leader = null;
-        region.commitOf.delete(event.store);
-        region.termOf.delete(event.store);
+        this.commitOf.delete(event.region, event.store);
+        this.termOf.delete(event.region, event.store);
         return;
       }
     }
   }
 
-  clone(): LeaderCompleteness {
-    const copy = new LeaderCompleteness();
+  clone({ logs }: Basis): LeaderCompleteness {
+    const copy = new LeaderCompleteness(logs);
     copy.evaluations = this.evaluations;
-    copy.logs = this.logs.clone();
-    for (const [id, region] of this.regions) {
-      copy.regions.set(id, {
-        committed: region.committed.slice(),
-        last: region.last,
-        leader: region.leader,
-        commitOf: new Map(region.commitOf),
-        termOf: new Map(region.termOf),
-      });
-    }
+    copy.regions = this.regions.clone((region) => ({
+      committed: region.committed.map((run) => ({ ...run })),
+      last: region.last,
+      leader: region.leader,
+    }));
+    copy.commitOf = this.commitOf.clone();
+    copy.termOf = this.termOf.clone();
     return copy;
   }
 
   private onRoleChanged(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: Report): void {
     const region = this.regionOf(event.region);
-    region.termOf.set(event.store, event.term);
+    this.termOf.set(event.region, event.store, event.term);
     if (event.role !== 'leader') {
       if (region.leader?.store === event.store) region.leader = null;
       return;
@@ -127,9 +123,9 @@ class LeaderCompleteness extends CheckBase {
     const region = this.regionOf(event.region);
     const { store, index } = event;
     const log = this.logs.of(event.region, store).memory;
-    const committedIn = Math.max(event.term, region.termOf.get(store) ?? 0);
-    const before = region.commitOf.get(store) ?? 0;
-    region.commitOf.set(store, Math.max(before, index));
+    const committedIn = Math.max(event.term, this.termOf.get(event.region, store) ?? 0);
+    const before = this.commitOf.get(event.region, store) ?? 0;
+    this.commitOf.set(event.region, store, Math.max(before, index));
     // A bootstrapped or freshly split Region begins with a committed prefix that nobody appended.
     if (log.last === 0) return;
 
@@ -148,12 +144,11 @@ class LeaderCompleteness extends CheckBase {
     }
     if (index <= region.last) return;
 
-    const added: Committed[] = [];
-    log.forRuns(region.last + 1, index, (start, end, term) => added.push({ start, end, term, committedIn }));
+    const added = log.between(region.last + 1, index);
     region.last = index;
     const leader = region.leader;
     for (const run of added) {
-      extend(region.committed, run);
+      extend(region.committed, run, committedIn);
       if (leader === null || leader.store === store || leader.term < committedIn) continue;
       this.evaluations++;
       const missing = firstMissing(this.logs.of(event.region, leader.store).memory, run);
@@ -188,7 +183,7 @@ class LeaderCompleteness extends CheckBase {
   private regionOf(id: RegionId): RegionState {
     let region = this.regions.get(id);
     if (region === undefined) {
-      region = { committed: [], last: 0, leader: null, commitOf: new Map(), termOf: new Map() };
+      region = { committed: [], last: 0, leader: null };
       this.regions.set(id, region);
     }
     return region;
@@ -196,27 +191,14 @@ class LeaderCompleteness extends CheckBase {
 }
 
 /** A peer that has neither entries nor a snapshot misses everything. */
-function firstMissing(log: TermRuns, run: Committed): number {
+function firstMissing(log: TermRuns, run: TermRun): number {
   return log.last === 0 ? run.start : log.firstOther(run.start, run.end, run.term);
 }
 
-function extend(committed: Committed[], run: Committed): void {
+function extend(committed: Committed[], { start, end, term }: TermRun, committedIn: number): void {
   const tail = committed.at(-1);
-  if (
-    tail !== undefined &&
-    tail.term === run.term &&
-    tail.committedIn === run.committedIn &&
-    tail.end + 1 === run.start
-  ) {
-    committed[committed.length - 1] = {
-      start: tail.start,
-      end: run.end,
-      term: run.term,
-      committedIn: run.committedIn,
-    };
-  } else {
-    committed.push(run);
-  }
+  if (tail?.term === term && tail.committedIn === committedIn && tail.end + 1 === start) tail.end = end;
+  else committed.push({ start, end, term, committedIn });
 }
 
-export const leaderCompleteness: CheckSpec = { ...INFO, create: () => new LeaderCompleteness() };
+export const leaderCompleteness: CheckSpec = { ...INFO, create: ({ logs }) => new LeaderCompleteness(logs) };

@@ -2,6 +2,7 @@ import type { RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { IdTable } from './id-table.ts';
 
 const INFO = {
   id: 'lease-disjoint',
@@ -25,7 +26,7 @@ interface Merged {
 }
 
 class LeaseDisjoint extends CheckBase {
-  private newest = new Map<RegionId, Newest>();
+  private newest = new IdTable<Newest>();
   private merged = new Map<RegionId, Merged>();
 
   constructor() {
@@ -56,7 +57,7 @@ class LeaseDisjoint extends CheckBase {
   clone(): LeaseDisjoint {
     const copy = new LeaseDisjoint();
     copy.evaluations = this.evaluations;
-    copy.newest = new Map(this.newest);
+    copy.newest = this.newest.clone();
     copy.merged = new Map(this.merged);
     return copy;
   }

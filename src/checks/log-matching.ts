@@ -1,9 +1,10 @@
-import type { RegionId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
+import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report, Violation } from './check.ts';
 import { CheckBase } from './check.ts';
 import { TripleChunks } from './chunks.ts';
+import { IdTable } from './id-table.ts';
 import { PeerLogs } from './peer-log.ts';
 
 const INFO = {
@@ -42,19 +43,18 @@ interface Gap {
  * induction equal names mean equal prefixes. So one table per Region is enough; peers only need their terms.
  */
 class LogMatching extends CheckBase {
-  private logs = new PeerLogs();
-  private regions = new Map<RegionId, RegionEntries>();
+  private regions = new IdTable<RegionEntries>();
   /** By peer, where its log goes on behind entries that it lacks: the snapshot that has them may still be on its way to the disk. */
   private gaps = new Map<string, Gap>();
 
-  constructor() {
+  constructor(private readonly logs: PeerLogs) {
     super(INFO);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
+    this.logs.observe(record);
     if (record.event.kind === 'raft.appended') this.onAppended(record.event, record, report);
     else if (this.gaps.size > 0) this.settleGap(record.event, report);
-    this.logs.observe(record.event);
   }
 
   /** A snapshot before it closes the gap, a crash forgets it; on disk it stays. */
@@ -72,31 +72,28 @@ class LogMatching extends CheckBase {
     this.gaps.delete(name);
   }
 
-  clone(): LogMatching {
-    const copy = new LogMatching();
+  clone({ logs }: Basis): LogMatching {
+    const copy = new LogMatching(logs);
     copy.evaluations = this.evaluations;
-    copy.logs = this.logs.clone();
-    for (const [id, region] of this.regions) {
-      copy.regions.set(id, {
-        newest: region.newest.clone(),
-        others: new Map(region.others),
-        first: region.first,
-      });
-    }
+    copy.regions = this.regions.clone((region) => ({
+      newest: region.newest.clone(),
+      others: new Map(region.others),
+      first: region.first,
+    }));
     copy.gaps = new Map(this.gaps);
     return copy;
   }
 
   private onAppended(event: EventOf<'raft.appended'>, record: TraceRecord, report: Report): void {
     const { from, terms, digests, store } = event;
-    const log = this.logs.of(event.region, store).memory;
+    const { memory: log, formerLast } = this.logs.of(event.region, store);
     let region = this.regions.get(event.region);
     if (region === undefined) {
       region = { newest: new TripleChunks(), others: new Map(), first: from };
       this.regions.set(event.region, region);
     }
     // A log that nobody has heard of begins where the Region's logs begin, or with a snapshot.
-    const next = log.last === 0 ? region.first : log.last + 1;
+    const next = formerLast === 0 ? region.first : formerLast + 1;
     this.evaluations++;
     if (from > next) {
       const says = ['log-matching.gap', event.region, store, from, next - 1] as const;
@@ -153,4 +150,4 @@ class LogMatching extends CheckBase {
   }
 }
 
-export const logMatching: CheckSpec = { ...INFO, create: () => new LogMatching() };
+export const logMatching: CheckSpec = { ...INFO, create: ({ logs }) => new LogMatching(logs) };

@@ -3,7 +3,7 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { onStore } from './on-store.ts';
+import { PeerTable } from './id-table.ts';
 
 const INFO = {
   id: 'merge-completeness',
@@ -40,7 +40,7 @@ interface Late {
 
 class MergeCompleteness extends CheckBase {
   /** Last entry applied, by store and Region; absent where there is no peer. */
-  private applied = new Map<number, number>();
+  private applied = new PeerTable<number>();
   private prepared = new Map<RegionId, Prepared>();
   private late = new Map<RegionId, ReadonlyMap<number, Late>>();
 
@@ -55,13 +55,13 @@ class MergeCompleteness extends CheckBase {
         this.onApplied(event, record, report);
         return;
       case 'raft.snapshot-applied':
-        this.applied.set(onStore(event.store, event.region), event.index);
+        this.applied.set(event.region, event.store, event.index);
         return;
       case 'raft.recovered':
-        this.applied.set(onStore(event.store, event.region), event.applied);
+        this.applied.set(event.region, event.store, event.applied);
         return;
       case 'region.destroyed':
-        this.applied.delete(onStore(event.store, event.region));
+        this.applied.delete(event.region, event.store);
         return;
       case 'region.updated':
         if (event.reason === 'prepare-merge')
@@ -81,7 +81,7 @@ class MergeCompleteness extends CheckBase {
   clone(): MergeCompleteness {
     const copy = new MergeCompleteness();
     copy.evaluations = this.evaluations;
-    copy.applied = new Map(this.applied);
+    copy.applied = this.applied.clone();
     copy.prepared = new Map(this.prepared);
     copy.late = new Map(this.late);
     return copy;
@@ -89,7 +89,7 @@ class MergeCompleteness extends CheckBase {
 
   private onApplied(event: EventOf<'raft.applied'>, record: TraceRecord, report: Report): void {
     const last = event.from + event.terms.length - 1;
-    this.applied.set(onStore(event.store, event.region), last);
+    this.applied.set(event.region, event.store, last);
     const late = this.late.get(event.region);
     if (late === undefined) return;
     for (let i = 0; i < event.terms.length; i++) {
@@ -118,7 +118,7 @@ class MergeCompleteness extends CheckBase {
 
   private onCommitted(event: EventOf<'region.merge-committed'>, record: TraceRecord, report: Report): void {
     this.evaluations++;
-    const applied = this.applied.get(onStore(event.store, event.source));
+    const applied = this.applied.get(event.source, event.store);
     if (applied !== undefined && applied >= event.sourceIndex) return;
     const merge = [event.store, event.region, event.source, event.sourceIndex] as const;
     const says: ViolationStatement =

@@ -1,5 +1,6 @@
-import type { TraceEvent } from '../model/trace.ts';
-import { onStore } from './on-store.ts';
+import { EMPTY, pushed, sliced } from '../base/lists.ts';
+import type { TraceRecord } from '../model/trace.ts';
+import { PeerTable } from './id-table.ts';
 import { TermRuns } from './term-runs.ts';
 
 interface Append {
@@ -15,11 +16,14 @@ export class PeerLog {
   memory = new TermRuns();
   private durable = new TermRuns();
   /** Appends not yet known to be durable, oldest first. */
-  private writing: Append[] = [];
+  private writing: readonly Append[] = EMPTY;
+  /** Where the log ended before the newest append. */
+  formerLast = 0;
 
   appended(from: number, terms: readonly number[]): void {
+    this.formerLast = this.memory.last;
     this.memory.append(from, terms);
-    this.writing.push({ from, terms });
+    this.writing = pushed(this.writing, { from, terms });
   }
 
   persisted(index: number, term: number): void {
@@ -32,9 +36,10 @@ export class PeerLog {
       }
     }
     for (let i = 0; i <= upTo; i++) {
-      const write = this.writing.shift() as Append;
+      const write = this.writing[i] as Append;
       this.durable.append(write.from, write.terms);
     }
+    this.writing = sliced(this.writing, upTo + 1);
   }
 
   /** Writes reach the disk in order: what is still being written came behind the snapshot. */
@@ -53,7 +58,7 @@ export class PeerLog {
     }
     this.durable.truncate(last);
     this.memory = this.durable.clone();
-    this.writing = [];
+    this.writing = EMPTY;
   }
 
   compacted(index: number): void {
@@ -65,7 +70,8 @@ export class PeerLog {
     const copy = new PeerLog();
     copy.memory = this.memory.clone();
     copy.durable = this.durable.clone();
-    copy.writing = this.writing.slice();
+    copy.writing = sliced(this.writing);
+    copy.formerLast = this.formerLast;
     return copy;
   }
 }
@@ -81,16 +87,18 @@ export class PeerLogs {
     'region.destroyed',
   ] as const;
 
-  private readonly logs = new Map<number, PeerLog>();
+  private logs = new PeerTable<PeerLog>();
+  private newest = -1;
 
   /** The log of this peer; a fresh one when nothing is known of it. */
   of(region: number, store: number): PeerLog {
-    let log = this.logs.get(onStore(store, region));
-    if (log === undefined) this.logs.set(onStore(store, region), (log = new PeerLog()));
-    return log;
+    return this.logs.get(region, store) ?? this.logs.set(region, store, new PeerLog());
   }
 
-  observe(event: TraceEvent): void {
+  /** Call with each record before looking at it. Several may: the work is done once. */
+  observe({ n, event }: TraceRecord): void {
+    if (n === this.newest) return;
+    this.newest = n;
     switch (event.kind) {
       case 'raft.appended':
         this.of(event.region, event.store).appended(event.from, event.terms);
@@ -108,14 +116,15 @@ export class PeerLogs {
         this.of(event.region, event.store).compacted(event.index);
         return;
       case 'region.destroyed':
-        this.logs.delete(onStore(event.store, event.region));
+        this.logs.delete(event.region, event.store);
         return;
     }
   }
 
   clone(): PeerLogs {
     const copy = new PeerLogs();
-    for (const [peer, log] of this.logs) copy.logs.set(peer, log.clone());
+    copy.logs = this.logs.clone((log) => log.clone());
+    copy.newest = this.newest;
     return copy;
   }
 }

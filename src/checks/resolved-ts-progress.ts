@@ -6,6 +6,7 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { IdTable } from './id-table.ts';
 import type { StandingLock } from './standing-locks.ts';
 import { StandingLocks } from './standing-locks.ts';
 
@@ -16,7 +17,8 @@ const INFO = {
     'While a Region’s leader stays, commits writes and gets timestamps, no write is in flight for long, no lock of a transaction stands in it and no fault is active, the resolved ts of every subscription rises at least every 4.5 seconds; a lock whose time is over does not stand for longer than captures need to notice it; and a subscription of a Region that is gone is ended.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#15567',
   kinds: [
-    ...StandingLocks.kinds,
+    'raft.applied',
+    'region.updated',
     'fault.began',
     'fault.healed',
     'process.started',
@@ -58,26 +60,24 @@ class ResolvedTsProgress extends CheckBase {
   /** Since when nothing disturbs the system, or a store, or a Region on a store. */
   private calmSince: SimTime = 0;
   private storeCalmSince = new Map<StoreId, SimTime>();
-  private leaders = new Map<RegionId, { readonly store: StoreId; readonly since: SimTime }>();
+  private leaders = new IdTable<{ readonly store: StoreId; readonly since: SimTime }>();
   private grantedAt = new Map<StoreId, SimTime>();
-  /** Writes proposed on a store that it has not applied: by store, then `region/index`, oldest first. */
-  private inFlight = new Map<StoreId, Map<string, SimTime>>();
+  /** Writes proposed on a store that it has not applied: by store, then by entry, oldest first. */
+  private inFlight = new Map<StoreId, Map<number, SimTime>>();
   /** Subscriptions whose Region has left the store, and since when. */
   private orphans = new Map<string, SimTime>();
   private locks = new StandingLocks();
-  private readonly watchdogUs: number;
   /** Locks that were reported, by start ts and key. */
   private reported = new Set<string>();
   /** The newest range of each Region. */
-  private ranges = new Map<RegionId, KeyRange & { readonly version: number }>();
+  private ranges = new IdTable<KeyRange & { readonly version: number }>();
 
-  constructor({ watchdogUs }: Basis) {
-    super(INFO);
-    this.watchdogUs = watchdogUs;
+  constructor(private readonly basis: Basis) {
+    super(INFO, basis.txns);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
-    this.locks.observe(record);
+    this.locks.observe(record, this.basis.txns);
     const event = record.event;
     const { at } = record;
     switch (event.kind) {
@@ -122,8 +122,8 @@ class ResolvedTsProgress extends CheckBase {
       case 'raw.proposed':
         if (event.cluster === 'upstream') {
           let list = this.inFlight.get(event.store);
-          if (list === undefined) this.inFlight.set(event.store, (list = new Map<string, SimTime>()));
-          list.set(`${event.region}/${event.index}`, at);
+          if (list === undefined) this.inFlight.set(event.store, (list = new Map<number, SimTime>()));
+          list.set(entryOf(event.region, event.index), at);
         }
         return;
       case 'raft.applied':
@@ -161,13 +161,13 @@ class ResolvedTsProgress extends CheckBase {
     copy.faults = this.faults;
     copy.calmSince = this.calmSince;
     copy.storeCalmSince = new Map(this.storeCalmSince);
-    copy.leaders = new Map(this.leaders);
+    copy.leaders = this.leaders.clone();
     copy.grantedAt = new Map(this.grantedAt);
     for (const [store, list] of this.inFlight) copy.inFlight.set(store, new Map(list));
     copy.orphans = new Map(this.orphans);
     copy.locks = this.locks.clone();
     copy.reported = new Set(this.reported);
-    copy.ranges = new Map(this.ranges);
+    copy.ranges = this.ranges.clone();
     return copy;
   }
 
@@ -175,10 +175,10 @@ class ResolvedTsProgress extends CheckBase {
     const list = this.inFlight.get(event.store);
     if (list === undefined || list.size === 0) return;
     this.noticeSlowWrites(event.store, list, at);
-    for (let i = 0; i < event.terms.length; i++) list.delete(`${event.region}/${event.from + i}`);
+    for (let i = 0; i < event.terms.length; i++) list.delete(entryOf(event.region, event.from + i));
   }
 
-  private noticeSlowWrites(store: StoreId, list: ReadonlyMap<string, SimTime>, at: SimTime): void {
+  private noticeSlowWrites(store: StoreId, list: ReadonlyMap<number, SimTime>, at: SimTime): void {
     for (const oldest of list.values()) {
       if (at - oldest > RECENT_US) this.storeCalmSince.set(store, at);
       return;
@@ -247,7 +247,7 @@ class ResolvedTsProgress extends CheckBase {
     const { at } = record;
     const name = `${lock.startTs} ${lock.key}`;
     if (this.reported.has(name)) return;
-    if (!this.isCalm(store, Math.max(since, lock.until), at, this.watchdogUs)) return;
+    if (!this.isCalm(store, Math.max(since, lock.until), at, this.basis.watchdogUs)) return;
     this.reported.add(name);
     const held = [region, lock.startTs, lock.key, store, at - lock.until] as const;
     report(this.violation(record, region, store, ['resolved-ts-progress.dead-lock', ...held]));
@@ -267,7 +267,7 @@ class ResolvedTsProgress extends CheckBase {
   }
 }
 
-const NONE: ReadonlyMap<string, SimTime> = new Map();
+const NONE: ReadonlyMap<number, SimTime> = new Map();
 
 function nameOf(event: {
   readonly store: StoreId;
@@ -275,6 +275,11 @@ function nameOf(event: {
   readonly requestId: number;
 }): string {
   return `${event.store}/${event.region}/${event.requestId}`;
+}
+
+/** An entry of a Region's log as one number. */
+function entryOf(region: RegionId, index: number): number {
+  return index * 0x100000 + region;
 }
 
 function storeOf(process: string): StoreId | null {

@@ -10,6 +10,7 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import type { EffectiveWrites, Proposal } from './effective-writes.ts';
+import { IdTable } from './id-table.ts';
 
 const INFO = {
   id: 'snapshot-cut',
@@ -59,7 +60,7 @@ const NOTHING: Recent = { writes: [], forgotten: 0 };
 
 class SnapshotCut extends CheckBase {
   private readonly writes: EffectiveWrites;
-  private recent = new Map<RegionId, Recent>();
+  private recent = new IdTable<Recent>();
   /** By `store/region/request`; and which of them a Region has. */
   private subscriptions = new Map<string, Subscription>();
   private ofRegion = new Map<RegionId, readonly string[]>();
@@ -107,8 +108,7 @@ class SnapshotCut extends CheckBase {
   clone(basis: Basis): SnapshotCut {
     const copy = new SnapshotCut(basis);
     copy.evaluations = this.evaluations;
-    for (const [region, { writes, forgotten }] of this.recent)
-      copy.recent.set(region, { writes: writes.slice(), forgotten });
+    copy.recent = this.recent.clone(({ writes, forgotten }) => ({ writes: writes.slice(), forgotten }));
     for (const [name, each] of this.subscriptions)
       copy.subscriptions.set(name, { ...each, expected: each.expected.slice() });
     copy.ofRegion = new Map(this.ofRegion);

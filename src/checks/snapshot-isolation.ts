@@ -3,10 +3,11 @@ import { isSyncpointKey } from '../model/record-key.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import { TS_ZERO } from '../model/ts.ts';
+import type { Basis } from './basis.ts';
 import { brief } from './brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { EffectiveTxns } from './effective-txns.ts';
+import type { EffectiveTxns } from './effective-txns.ts';
 
 const INFO = {
   id: 'snapshot-isolation',
@@ -15,7 +16,7 @@ const INFO = {
     'A transaction reads, of every key, exactly the newest version committed at or below its start ts. Of two transactions that wrote the same key, the later one began after the earlier one had committed: no update is lost.',
   source: 'Percolator paper, 2.2',
   only: 'transactions',
-  kinds: [...EffectiveTxns.kinds, 'txn.read'],
+  kinds: ['txn.read'],
 } as const satisfies CheckInfo;
 
 interface Version {
@@ -40,16 +41,11 @@ interface Key {
 const NEW_KEY: Key = { versions: [], cut: false, readTs: 0 as Ts, reader: '' };
 
 class SnapshotIsolation extends CheckBase {
-  private steps = new EffectiveTxns();
   /** By cluster and key: after a recovery or a switchover clients read the second cluster. */
   private keys = new Map<string, Key>();
 
-  constructor() {
-    super(INFO);
-  }
-
-  get waits(): boolean {
-    return this.steps.waits;
+  constructor(private readonly steps: EffectiveTxns) {
+    super(INFO, steps);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -61,10 +57,9 @@ class SnapshotIsolation extends CheckBase {
     if (record.event.kind === 'txn.read') this.onRead(record.event, record, report);
   }
 
-  clone(): SnapshotIsolation {
-    const copy = new SnapshotIsolation();
+  clone({ txns }: Basis): SnapshotIsolation {
+    const copy = new SnapshotIsolation(txns);
     copy.evaluations = this.evaluations;
-    copy.steps = this.steps.clone();
     copy.keys = new Map(this.keys);
     return copy;
   }
@@ -121,4 +116,4 @@ class SnapshotIsolation extends CheckBase {
   }
 }
 
-export const snapshotIsolation: CheckSpec = { ...INFO, create: () => new SnapshotIsolation() };
+export const snapshotIsolation: CheckSpec = { ...INFO, create: ({ txns }) => new SnapshotIsolation(txns) };

@@ -4,6 +4,7 @@ import type { Ts } from '../model/ts.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { PeerTable } from './id-table.ts';
 
 const INFO = {
   id: 'stamped-under-leadership',
@@ -45,11 +46,11 @@ const ATTEMPTS_KEPT = 16;
 const NOBODY: Standing = { leads: false, term: 0, synced: false };
 
 class StampedUnderLeadership extends CheckBase {
-  private standings = new Map<string, Standing>();
+  private standings = new PeerTable<Standing>();
   /** By request: the stamps of its attempts that have not entered a log. */
   private stamps = new Map<number, readonly Stamp[]>();
   /** Where the record in work is one pair of a batch that was judged already. */
-  private judged = '';
+  private judged: EventOf<'raw.proposed'> | null = null;
 
   constructor() {
     super(INFO);
@@ -62,24 +63,24 @@ class StampedUnderLeadership extends CheckBase {
         const before = this.standing(event.region, event.store);
         const leads = event.role === 'leader';
         const stays = leads && before.leads && before.term === event.term;
-        if (!stays) this.set(event.region, event.store, { leads, term: event.term, synced: false });
+        if (!stays) this.standings.set(event.region, event.store, { leads, term: event.term, synced: false });
         return;
       }
       case 'ts.synced':
       case 'ts.led': {
         const standing = this.standing(event.region, event.store);
         if (standing.leads && standing.term === event.term)
-          this.set(event.region, event.store, { ...standing, synced: true });
+          this.standings.set(event.region, event.store, { ...standing, synced: true });
         return;
       }
       case 'region.destroyed':
-        this.standings.delete(at(event.region, event.store));
+        this.standings.delete(event.region, event.store);
         return;
       case 'raw.locked': {
         const { leads, synced, term } = this.standing(event.region, event.store);
         const stamp: Stamp = { store: event.store, ts: event.ts, leads, synced, term };
-        const others = this.stamps.get(event.request) ?? [];
-        this.stamps.set(event.request, [...others, stamp].slice(-ATTEMPTS_KEPT));
+        const others = this.stamps.get(event.request);
+        this.stamps.set(event.request, others?.concat(stamp).slice(-ATTEMPTS_KEPT) ?? [stamp]);
         return;
       }
       case 'client.acked':
@@ -95,15 +96,15 @@ class StampedUnderLeadership extends CheckBase {
   clone(): StampedUnderLeadership {
     const copy = new StampedUnderLeadership();
     copy.evaluations = this.evaluations;
-    copy.standings = new Map(this.standings);
+    copy.standings = this.standings.clone();
     copy.stamps = new Map(this.stamps);
     copy.judged = this.judged;
     return copy;
   }
 
   private onProposed(event: EventOf<'raw.proposed'>, record: TraceRecord, report: Report): void {
-    const name = `${event.request}@${event.store} ${event.ts}`;
-    if (name === this.judged) return;
+    const { judged } = this;
+    if (judged?.request === event.request && judged.store === event.store && judged.ts === event.ts) return;
     const stamps = this.stamps.get(event.request) ?? [];
     // The guard's timestamp is at or just below that of the data; another attempt's lies outside.
     let found: Stamp | null = null;
@@ -114,18 +115,14 @@ class StampedUnderLeadership extends CheckBase {
     const rest = stamps.filter((stamp) => stamp !== found);
     if (rest.length === 0) this.stamps.delete(event.request);
     else this.stamps.set(event.request, rest);
-    this.judged = name;
+    this.judged = event;
     this.evaluations++;
     const says = fault(found, event);
     if (says !== null) report(this.violation(record, event.region, event.store, says));
   }
 
   private standing(region: RegionId, store: StoreId): Standing {
-    return this.standings.get(at(region, store)) ?? NOBODY;
-  }
-
-  private set(region: RegionId, store: StoreId, standing: Standing): void {
-    this.standings.set(at(region, store), standing);
+    return this.standings.get(region, store) ?? NOBODY;
   }
 }
 
@@ -139,10 +136,6 @@ function fault(
   // When the same store leads in the next term, no other can have led in between.
   if (term > stamp.term + 1) return ['stamped-under-leadership.earlier-term', ...write, stamp.term];
   return stamp.synced ? null : ['stamped-under-leadership.not-synced', ...write];
-}
-
-function at(a: number, b: number): string {
-  return `${a}@${b}`;
 }
 
 export const stampedUnderLeadership: CheckSpec = { ...INFO, create: () => new StampedUnderLeadership() };

@@ -5,7 +5,7 @@ import type { SimTime } from '../model/time.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
-import { EffectiveTxns } from './effective-txns.ts';
+import type { EffectiveTxns } from './effective-txns.ts';
 
 export interface StandingLock {
   readonly key: string;
@@ -18,13 +18,10 @@ export interface StandingLock {
 
 /** The locks of upstream transactions that stand now, and since when: by user key, the oldest first. */
 export class StandingLocks {
-  static readonly kinds = EffectiveTxns.kinds;
-
-  private steps = new EffectiveTxns();
   private locks = new Map<string, StandingLock>();
 
-  observe(record: TraceRecord): void {
-    this.steps.observe(record, (step, applied) => {
+  observe(record: TraceRecord, txns: EffectiveTxns): void {
+    txns.observe(record, (step, applied) => {
       if (step.cluster !== 'upstream') return;
       const { key, startTs } = step;
       if (step.kind === 'txn.heart-beat-proposed') this.onHeartBeat(step);
@@ -46,7 +43,6 @@ export class StandingLocks {
 
   clone(): StandingLocks {
     const copy = new StandingLocks();
-    copy.steps = this.steps.clone();
     copy.locks = new Map(this.locks);
     return copy;
   }

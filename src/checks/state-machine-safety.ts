@@ -1,9 +1,10 @@
-import type { RegionId, StoreId } from '../model/ids.ts';
+import type { RegionId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { TripleChunks } from './chunks.ts';
+import { IdTable, PeerTable } from './id-table.ts';
 
 const INFO = {
   id: 'state-machine-safety',
@@ -19,12 +20,12 @@ interface RegionState {
   entries: TripleChunks;
   /** The index at which the Region's first peers began; 0 before any. */
   first: number;
-  /** Last applied index of each store's peer. */
-  applied: Map<StoreId, number>;
 }
 
 class StateMachineSafety extends CheckBase {
-  private regions = new Map<RegionId, RegionState>();
+  private regions = new IdTable<RegionState>();
+  /** Last applied index of each peer. */
+  private applied = new PeerTable<number>();
 
   constructor() {
     super(INFO);
@@ -40,8 +41,7 @@ class StateMachineSafety extends CheckBase {
         this.onSnapshot(event, record, report);
         return;
       case 'raft.recovered': {
-        const region = this.regionOf(event.region);
-        const before = region.applied.get(event.store);
+        const before = this.applied.get(event.region, event.store);
         if (before !== undefined) {
           this.evaluations++;
           if (event.applied > before) {
@@ -50,12 +50,12 @@ class StateMachineSafety extends CheckBase {
             const says = ['state-machine-safety.restarted-ahead', ...where, ...applied] as const;
             report(this.violation(record, ...where, says));
           }
-          region.applied.set(event.store, event.applied);
+          this.applied.set(event.region, event.store, event.applied);
         }
         return;
       }
       case 'region.destroyed':
-        this.regions.get(event.region)?.applied.delete(event.store);
+        this.applied.delete(event.region, event.store);
         return;
     }
   }
@@ -63,13 +63,11 @@ class StateMachineSafety extends CheckBase {
   clone(): StateMachineSafety {
     const copy = new StateMachineSafety();
     copy.evaluations = this.evaluations;
-    for (const [id, region] of this.regions) {
-      copy.regions.set(id, {
-        entries: region.entries.clone(),
-        first: region.first,
-        applied: new Map(region.applied),
-      });
-    }
+    copy.regions = this.regions.clone((region) => ({
+      entries: region.entries.clone(),
+      first: region.first,
+    }));
+    copy.applied = this.applied.clone();
     return copy;
   }
 
@@ -78,7 +76,7 @@ class StateMachineSafety extends CheckBase {
     if (terms.length === 0) return;
     const region = this.regionOf(event.region);
     if (region.first === 0) region.first = from;
-    const before = region.applied.get(store);
+    const before = this.applied.get(event.region, store);
     // A peer that was there from the beginning starts where the first one started, any other with a snapshot.
     const expected = before === undefined ? region.first : before + 1;
     this.evaluations++;
@@ -108,14 +106,14 @@ class StateMachineSafety extends CheckBase {
           : ['state-machine-safety.other-command', ...entry, term, other, known];
       report(this.violation(record, event.region, store, says));
     }
-    region.applied.set(store, from + terms.length - 1);
+    this.applied.set(event.region, store, from + terms.length - 1);
   }
 
   private onSnapshot(event: EventOf<'raft.snapshot-applied'>, record: TraceRecord, report: Report): void {
     const region = this.regionOf(event.region);
     const { store, index, term } = event;
-    const before = region.applied.get(store);
-    region.applied.set(store, index);
+    const before = this.applied.get(event.region, store);
+    this.applied.set(event.region, store, index);
     if (before !== undefined) {
       this.evaluations++;
       if (index < before) {
@@ -141,7 +139,7 @@ class StateMachineSafety extends CheckBase {
   private regionOf(id: RegionId): RegionState {
     let region = this.regions.get(id);
     if (region === undefined) {
-      region = { entries: new TripleChunks(), first: 0, applied: new Map() };
+      region = { entries: new TripleChunks(), first: 0 };
       this.regions.set(id, region);
     }
     return region;

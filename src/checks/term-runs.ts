@@ -1,28 +1,35 @@
+import { EMPTY } from '../base/lists.ts';
+
+/** Entries `start … end`, all of `term`. */
+export interface TermRun {
+  readonly start: number;
+  readonly end: number;
+  readonly term: number;
+}
+
 /**
  * The terms of a raft log as runs: a log has thousands of entries and a handful of terms. By log matching, an
  * entry is named by its index and term, so this is all a check needs to know whose log holds what.
  *
- *   starts 6  40  41      last 90      terms of 6 … 39 are 5, of 40 is 6, of 41 … 90 are 8; before 6: unknown
- *   terms  5   6   8
+ *     older: 6 … 39 of term 5, 40 of term 6      start 41, last 90, term 8      before 6: unknown
  */
 export class TermRuns {
-  private starts: number[] = [];
-  private terms: number[] = [];
   /** Index of the last entry, 0 when nothing is known. */
   last = 0;
+  /** The newest run, which nearly every question is about. */
+  private start = 0;
+  private term = 0;
+  private older: readonly TermRun[] = EMPTY;
 
   /** First index whose term is known, 0 when none is. */
   get first(): number {
-    return this.starts[0] ?? 0;
+    return this.older[0]?.start ?? this.start;
   }
 
   /** The term at `index`; 0 where it is not known or there is no entry. */
   termAt(index: number): number {
     if (index > this.last) return 0;
-    for (let i = this.starts.length - 1; i >= 0; i--) {
-      if ((this.starts[i] as number) <= index) return this.terms[i] as number;
-    }
-    return 0;
+    return index >= this.start ? this.term : (this.older.findLast(({ start }) => start <= index)?.term ?? 0);
   }
 
   /** Entries `from …` replace whatever was there. */
@@ -31,86 +38,53 @@ export class TermRuns {
     for (let i = 0; i < terms.length; i++) this.extend(from + i, terms[i] as number);
   }
 
-  /** One entry at the end. */
-  extend(index: number, term: number): void {
-    // After a jump, what lies between is unknown; so is everything before it.
-    if (this.starts.length > 0 && index !== this.last + 1) this.forget();
-    if (this.starts.length === 0 || this.terms.at(-1) !== term) {
-      this.starts.push(index);
-      this.terms.push(term);
-    }
-    this.last = index;
-  }
-
   /** Drops everything after `index`. */
   truncate(index: number): void {
-    if (index >= this.last) return;
-    while (this.starts.length > 0 && (this.starts[this.starts.length - 1] as number) > index) {
-      this.starts.pop();
-      this.terms.pop();
-    }
-    this.last = this.starts.length === 0 ? 0 : index;
+    if (index < this.last) this.become(this.between(0, index));
   }
 
   /** The log begins anew after a snapshot at `index`, whose entry had `term`. */
   reset(index: number, term: number): void {
-    this.forget();
-    this.extend(index, term);
+    this.become([{ start: index, end: index, term }]);
   }
 
   /** Terms before `index` are not needed any more. */
   compactTo(index: number): void {
-    let keep = 0;
-    while (keep + 1 < this.starts.length && (this.starts[keep + 1] as number) <= index) keep++;
-    if (keep > 0) {
-      this.starts = this.starts.slice(keep);
-      this.terms = this.terms.slice(keep);
-    }
-    if (this.starts.length > 0 && (this.starts[0] as number) < index && index <= this.last) {
-      this.starts[0] = index;
-    }
+    this.become(this.between(index <= this.last ? index : this.start, this.last));
   }
 
   /** The first index in `[from, to]` that is not an entry of `term`, 0 when all are. Unknown ones pass. */
   firstOther(from: number, to: number, term: number): number {
-    let index = from > this.first ? from : this.first;
-    if (this.starts.length === 0) return 0;
-    let run = this.starts.length - 1;
-    while (run > 0 && (this.starts[run] as number) > index) run--;
-    while (index <= to) {
-      if (index > this.last) return index;
-      if (this.terms[run] !== term) return index;
-      run++;
-      index = run < this.starts.length ? (this.starts[run] as number) : this.last + 1;
-    }
-    return 0;
+    for (const run of this.between(from, to)) if (run.term !== term) return run.start;
+    return this.last > 0 && to > this.last ? Math.max(from, this.last + 1) : 0;
   }
 
-  /** Visits the runs that meet `[from, to]`, cut to it, in order. */
-  forRuns(from: number, to: number, visit: (start: number, end: number, term: number) => void): void {
-    const end = to < this.last ? to : this.last;
-    let run = this.starts.length - 1;
-    while (run > 0 && (this.starts[run] as number) > from) run--;
-    for (; run >= 0 && run < this.starts.length; run++) {
-      const start = this.starts[run] as number;
-      if (start > end) return;
-      const next = run + 1 < this.starts.length ? (this.starts[run + 1] as number) - 1 : this.last;
-      if (next < from) continue;
-      visit(start > from ? start : from, next < end ? next : end, this.terms[run] as number);
-    }
+  /** The runs that meet `[from, to]`, cut to it, in order. */
+  between(from: number, to: number): readonly TermRun[] {
+    const { start, last, term } = this;
+    if (last === 0 || from > Math.min(to, last)) return EMPTY;
+    if (from >= start) return [{ start: from, end: Math.min(to, last), term }];
+    return [...this.older, { start, end: last, term }]
+      .map((run) => ({ start: Math.max(from, run.start), end: Math.min(to, run.end), term: run.term }))
+      .filter((run) => run.start <= run.end);
   }
 
   clone(): TermRuns {
-    const copy = new TermRuns();
-    copy.starts = this.starts.slice();
-    copy.terms = this.terms.slice();
-    copy.last = this.last;
-    return copy;
+    return Object.assign(new TermRuns(), this);
   }
 
-  private forget(): void {
-    this.starts = [];
-    this.terms = [];
-    this.last = 0;
+  private extend(index: number, term: number): void {
+    // After a jump, what lies between is unknown; so is everything before it.
+    if (this.last === 0 || index !== this.last + 1) this.reset(index, term);
+    else if (term === this.term) this.last = index;
+    else this.become([...this.between(0, this.last), { start: index, end: index, term }]);
+  }
+
+  private become(runs: readonly TermRun[]): void {
+    const newest = runs.at(-1);
+    this.start = newest?.start ?? 0;
+    this.last = newest?.end ?? 0;
+    this.term = newest?.term ?? 0;
+    this.older = runs.length > 1 ? runs.slice(0, -1) : EMPTY;
   }
 }

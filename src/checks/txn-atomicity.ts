@@ -4,10 +4,10 @@ import { encodeRawKey } from '../model/key.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { Ts } from '../model/ts.ts';
+import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { EffectiveTxns } from './effective-txns.ts';
-import type { TxnStep } from './effective-txns.ts';
+import type { EffectiveTxns, TxnStep } from './effective-txns.ts';
 import type { Applied } from './effective-writes.ts';
 
 const INFO = {
@@ -17,7 +17,7 @@ const INFO = {
     'All keys of a transaction are committed at one commit ts, or none is. A transaction that its client was told is committed stays so. On the second cluster each commit carries upstream transactions whole.',
   source: 'Percolator paper, 2.2; tiflow: pkg/config/sink.go (transaction-atomicity)',
   only: 'transactions',
-  kinds: [...EffectiveTxns.kinds, 'txn.committed', 'recovery.began', 'recovery.ended'],
+  kinds: ['run.drained', 'txn.committed', 'recovery.began', 'recovery.ended'],
 } as const satisfies CheckInfo;
 
 /** One transaction as it is seen so far. Replaced, never changed. */
@@ -36,7 +36,6 @@ interface Txn {
 }
 
 class TxnAtomicity extends CheckBase {
-  private steps = new EffectiveTxns();
   /** Per cluster and start ts. */
   private txns = new Map<string, Txn>();
   /** Start ts by cluster and commit ts. */
@@ -45,12 +44,11 @@ class TxnAtomicity extends CheckBase {
   private inFlashback = false;
 
   /** `cuts`: encoded keys at which a document divides a table among spans. */
-  constructor(private readonly cuts: readonly string[]) {
-    super(INFO);
-  }
-
-  get waits(): boolean {
-    return this.steps.waits;
+  constructor(
+    private readonly steps: EffectiveTxns,
+    private readonly cuts: readonly string[],
+  ) {
+    super(INFO, steps);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -62,11 +60,10 @@ class TxnAtomicity extends CheckBase {
       this.inFlashback = event.kind === 'recovery.began' && event.way === 'flashback';
   }
 
-  clone(): TxnAtomicity {
-    const copy = new TxnAtomicity(this.cuts);
+  clone({ txns }: Basis): TxnAtomicity {
+    const copy = new TxnAtomicity(txns, this.cuts);
     copy.inFlashback = this.inFlashback;
     copy.evaluations = this.evaluations;
-    copy.steps = this.steps.clone();
     copy.txns = new Map(this.txns);
     copy.byCommit = new Map(this.byCommit);
     return copy;
@@ -187,5 +184,9 @@ function nameOf(cluster: ClusterName, startTs: Ts): string {
 
 export const txnAtomicity: CheckSpec = {
   ...INFO,
-  create: ({ feeds }) => new TxnAtomicity(feeds.flatMap(({ splitKeys = [] }) => splitKeys.map(encodeRawKey))),
+  create: ({ txns, feeds }) =>
+    new TxnAtomicity(
+      txns,
+      feeds.flatMap(({ splitKeys = [] }) => splitKeys.map(encodeRawKey)),
+    ),
 };

@@ -10,8 +10,12 @@ import { put } from '../../model/words/statement.ts';
 /** Violations of one check that are traced and kept; a broken rule can cause one per write. The rest is counted. */
 const VIOLATIONS_KEPT_MAX = 50;
 
-/** Who is shown a record of some kind; more are where a write took effect with it. */
-type Readers = readonly [usual: readonly Check[], withWrites: readonly Check[]];
+/** What took effect with a record, as bits. */
+const WRITE = 1;
+const TXN_STEP = 2;
+
+/** Who is shown a record of some kind, by what took effect with it. */
+type Readers = readonly (readonly Check[])[];
 
 /** The checks of a run and what they found. Each is shown the records that it reads, and any while it waits. */
 export class Judges {
@@ -38,7 +42,9 @@ export class Judges {
   }
 
   observe(record: TraceRecord): void {
-    const readers = this.readersOf(record.event.kind)[this.basis.writes.tookEffect(record) ? 1 : 0];
+    const { writes, txns } = this.basis;
+    const effects = (writes.tookEffect(record) ? WRITE : 0) | (txns.tookEffect(record) ? TXN_STEP : 0);
+    const readers = this.readersOf(record.event.kind)[effects] as readonly Check[];
     const shown = this.waiters.some(waits) ? this.withWaiting(readers) : readers;
     for (const check of shown) check.observe(record, this.report);
   }
@@ -119,8 +125,10 @@ export class Judges {
   private readersOf(kind: TraceKind): Readers {
     let readers = this.readers.get(kind);
     if (readers === undefined) {
-      const usual = this.checks.filter(({ kinds }) => kinds.includes(kind));
-      readers = [usual, this.checks.filter((check) => check.readsWrites || usual.includes(check))];
+      const { writes, txns } = this.basis;
+      readers = [[], [writes], [txns], [writes, txns]].map((effective: Check['follows'][]) =>
+        this.checks.filter(({ kinds, follows }) => kinds.includes(kind) || effective.includes(follows)),
+      );
       this.readers.set(kind, readers);
     }
     return readers;

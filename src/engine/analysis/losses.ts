@@ -32,12 +32,13 @@ export class Losses {
   ) {}
 
   observe(at: SimTime, event: TraceEvent): void {
+    const { kind } = event;
     // What is written after a switchover is no part of its bill.
     if (this.way !== 'switchover' || !this.ended)
       this.ledger.observe(event, this.rewindable === null ? TS_MAX : (this.points[0] ?? TS_ZERO));
-    if (event.kind === 'syncpoint.written' && event.changefeed === this.rewindable)
+    if (kind === 'syncpoint.written' && event.changefeed === this.rewindable)
       this.points = [...this.points, event.primaryTs].slice(-POINTS_IN_REACH);
-    if (event.kind === 'command.applied' && (event.action === 'disaster' || event.action === 'switchover')) {
+    if (kind === 'command.applied' && (event.action === 'disaster' || event.action === 'switchover')) {
       this.way = event.action === 'switchover' ? 'switchover' : null;
       this.enter('wait', at);
     } else if (this.phases.length > 0) this.follow(at, event);

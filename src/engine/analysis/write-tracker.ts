@@ -24,9 +24,10 @@ export class WriteTracker {
 
   /** `visit` is called for each write that takes effect with this event. */
   observe(event: TraceEvent, visit: (write: EffectiveWrite) => void): void {
-    if (event.kind === 'raw.proposed') this.onProposed(event);
-    else if (event.kind === 'raft.applied') this.onApplied(event, visit);
-    else if (event.kind === 'region.merge-committed') this.regions.delete(event.source);
+    const { kind } = event;
+    if (kind === 'raw.proposed') this.onProposed(event);
+    else if (kind === 'raft.applied') this.onApplied(event, visit);
+    else if (kind === 'region.merge-committed') this.regions.delete(event.source);
   }
 
   /** Writes in logs that are not applied anywhere. */

@@ -24,11 +24,12 @@ export class Collector {
   private sampledAt = 0;
 
   observe(event: TraceEvent): void {
-    if (event.kind === 'sink.sent') {
+    const { kind } = event;
+    if (kind === 'sink.sent') {
       const name = `${processOf(event.capture)} ${event.changefeed}`;
       this.rowsSent.set(name, (this.rowsSent.get(name) ?? 0) + event.rows);
     }
-    if (event.kind !== 'process.crashed') return;
+    if (kind !== 'process.crashed') return;
     this.owned.delete(event.process);
     for (const name of this.rowsSent.keys())
       if (name.startsWith(`${event.process} `)) this.rowsSent.delete(name);

@@ -25,7 +25,7 @@ export class Beats {
   /** Returns the beats that happen with this record. */
   observe(record: TraceRecord): readonly HappenedBeat[] {
     const { event } = record;
-    if (!this.kinds.has(event.kind)) return NONE;
+    if (this.kinds.size === 0 || !this.kinds.has(event.kind)) return NONE;
     let happened: HappenedBeat[] = NONE;
     for (let i = 0; i < this.beats.length; i++) {
       const beat = this.beats[i] as Beat;

@@ -66,12 +66,13 @@ export class Watch {
   /** True with the one record that makes the run drained. */
   observe(record: TraceRecord): boolean {
     const { event } = record;
+    const { kind } = event;
     this.beats.observe(record);
     this.memory.observe(event);
-    if (event.kind === 'changefeed.checkpoint')
+    if (kind === 'changefeed.checkpoint')
       this.positions.set(event.changefeed, { checkpoint: event.checkpoint, resolved: event.resolved });
-    if (event.kind === 'recovery.reversed') this.positions.clear();
-    if (event.kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
+    if (kind === 'recovery.reversed') this.positions.clear();
+    if (kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
     return this.progress.observe(event);
   }
 
