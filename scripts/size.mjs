@@ -9,18 +9,21 @@ import { root } from './sources.mjs';
 export const budgets = { entry: 120_000, worker: 120_000, css: 30_000 };
 
 /**
- * Groups the built files by what loads them: `entry` is what `index.html` names, `worker` what is named so (it imports the
- * rest of the engine later), `css` every stylesheet.
+ * Groups the built files by what loads them: `entry` is what `index.html` names, `worker` what is named so, with all that
+ * it imports at once (the rest of the engine comes later), `css` every stylesheet.
  *
  * @param {string} html
- * @param {readonly { name: string, gzip: number }[]} assets
+ * @param {readonly { name: string, gzip: number, imports?: string[] }[]} assets
  */
 export function measure(html, assets) {
   const sums = { entry: 0, worker: 0, css: 0 };
+  const worker = new Set(assets.map(({ name }) => name).filter((name) => name.startsWith('worker')));
+  for (const name of worker)
+    for (const other of assets.find((asset) => asset.name === name)?.imports ?? []) worker.add(other);
   for (const { name, gzip } of assets) {
     if (name.endsWith('.css')) sums.css += gzip;
     else if (html.includes(name)) sums.entry += gzip;
-    else if (name.startsWith('worker')) sums.worker += gzip;
+    else if (worker.has(name)) sums.worker += gzip;
   }
   return sums;
 }
@@ -34,10 +37,11 @@ function main() {
   const html = readFileSync(path.join(dist, 'index.html'), 'utf8');
   const assets = readdirSync(path.join(dist, 'assets'))
     .filter((name) => /\.(js|css)$/.test(name))
-    .map((name) => ({
-      name,
-      gzip: gzipSync(readFileSync(path.join(dist, 'assets', name)), { level: 9 }).length,
-    }));
+    .map((name) => {
+      const text = readFileSync(path.join(dist, 'assets', name), 'utf8');
+      const imports = text.match(/(?<=(?:from|import)"\.\/)[^"]+/g) ?? [];
+      return { name, gzip: gzipSync(text, { level: 9 }).length, imports };
+    });
   const sums = measure(html, assets);
   let over = 0;
   for (const kind of /** @type {const} */ (['entry', 'worker', 'css'])) {

@@ -59,7 +59,8 @@ test('the size budget counts what a first visit loads', () => {
   const assets = [
     { name: 'index-abc.js', gzip: 100 },
     { name: 'index-def.css', gzip: 10 },
-    { name: 'worker-123.js', gzip: 50 },
+    { name: 'worker-123.js', gzip: 30, imports: ['shared-789.js'] },
+    { name: 'shared-789.js', gzip: 20 },
     { name: 'lazy-456.js', gzip: 1000 },
   ];
   expect(measure(html, assets)).toEqual({ entry: 100, worker: 50, css: 10 });
