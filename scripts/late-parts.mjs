@@ -31,7 +31,8 @@ export const LATE_PARTS = [
   'src/systems/tikv/txn/percolator.ts',
   'src/systems/tikv/txn/check.ts',
   'src/systems/tikv/txn/flashback.ts',
-  // Regions that a document places itself.
+  // Regions that a document places itself, and replication in both directions.
+  'src/engine/servers/bdr.ts',
   'src/engine/servers/given.ts',
   // PD's initiative.
   'src/systems/pd/balance.ts',
@@ -51,6 +52,7 @@ export const LATE_PARTS = [
   // etcd as a process of its own.
   'src/systems/etcd/actor.ts',
   // Snapshots, and peers that come and go.
+  'src/systems/tikv/misdirected.ts',
   'src/systems/tikv/replicas.ts',
   'src/systems/tikv/raftstore/log-gc.ts',
   'src/systems/tikv/raftstore/destroy.ts',

@@ -23,8 +23,8 @@ interface Sum {
 
 /** Compares the sums that readers of the same records got. */
 class BankSum extends CheckBase {
-  /** The first sum of this many accounts, and who got it. */
-  private first = new Map<number, Sum>();
+  /** The first sum of so many accounts from one on, and who got it. */
+  private first = new Map<string, Sum>();
   private most = 0;
 
   constructor() {
@@ -51,10 +51,11 @@ class BankSum extends CheckBase {
     if (balances.some((balance) => balance === null)) return;
     let sum = 0;
     for (const balance of balances) sum += balance ?? 0;
-    const first = this.first.get(this.most);
+    const accounts = `${this.most} ${event.keys.reduce((a, b) => (a < b ? a : b), event.keys[0] ?? '')}`;
+    const first = this.first.get(accounts);
     const { client, startTs } = event;
     if (first === undefined) {
-      this.first.set(this.most, { sum, client, startTs });
+      this.first.set(accounts, { sum, client, startTs });
       return;
     }
     this.evaluations++;

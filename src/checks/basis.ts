@@ -16,6 +16,7 @@ export interface PlannedFeed extends Precautions {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
+  readonly bdrMode?: boolean;
   readonly splitKeys?: readonly string[];
 }
 
@@ -59,6 +60,11 @@ export class Basis {
   ): Basis {
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
     return new Basis(watchdogUs, hasPoints, new KeyTable(), new EffectiveWrites(), feeds);
+  }
+
+  /** Changefeeds run in both directions. */
+  get bdrMode(): boolean {
+    return this.feeds.some(({ bdrMode }) => bdrMode === true);
   }
 
   clone(): Basis {

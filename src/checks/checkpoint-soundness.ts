@@ -1,5 +1,6 @@
 import SortedBTree from 'sorted-btree';
-import type { ChangefeedId } from '../model/ids.ts';
+import type { ChangefeedId, ClusterName } from '../model/ids.ts';
+import { clusterOf } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { Instead } from '../model/words/violations/capture.ts';
@@ -41,14 +42,19 @@ class CheckpointSoundness extends CheckBase {
   /** Per key: the newest version an incremental scan has sent; older ones may never be sent. */
   private scanned = new NumberChunks();
 
-  constructor({ keys, writes }: Basis) {
+  private readonly bdrMode: boolean;
+
+  constructor({ keys, writes, bdrMode }: Basis, source: ClusterName = 'upstream') {
     super(INFO, writes);
+    this.bdrMode = bdrMode;
+    this.scopes.source = source;
     this.keys = keys;
     this.writes = writes;
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     this.writes.observe(record, (write) => this.onEffective(write));
+    if (this.bdrMode && clusterOf(record.by) !== this.scopes.source) return;
     const event = record.event;
     if (event.kind === 'cdc.subscribed') {
       if (this.scopes.observe(event)) this.begin(event.changefeed);
@@ -82,11 +88,15 @@ class CheckpointSoundness extends CheckBase {
 
   private onEffective(write: Proposal): void {
     const key = this.keys.idOf(write.key);
-    if (write.cluster !== this.scopes.source) {
+    const isDownstream = write.cluster !== this.scopes.source;
+    // Copies in the source and own writes in the target belong to the other direction.
+    if (this.bdrMode && (write.sourceTs > 0 || 'source' in write) !== isDownstream) return;
+    if (isDownstream) {
       // Rows of one batch share a timestamp there; the last of a key wins.
       if (write.ts >= this.downstream.get(key)) {
         this.downstream.set(key, write.ts);
-        this.carried.set(key, write.sourceTs);
+        // Whoever commits the lock of a sink for it cannot say which version that is.
+        this.carried.set(key, this.bdrMode && write.sourceTs === 0 ? this.upstream.get(key) : write.sourceTs);
       }
       return;
     }
@@ -142,9 +152,45 @@ class CheckpointSoundness extends CheckBase {
   }
 }
 
+/** In BDR mode each cluster is the upstream of one changefeed. */
+class BothDirections extends CheckBase {
+  constructor(
+    basis: Basis,
+    private readonly directions: readonly CheckpointSoundness[],
+  ) {
+    super(INFO, basis.writes);
+    this.count();
+  }
+
+  observe(record: RecordFor<typeof INFO>, report: Report): void {
+    for (const direction of this.directions) direction.observe(record, report);
+    this.count();
+  }
+
+  clone(basis: Basis): BothDirections {
+    return new BothDirections(
+      basis,
+      this.directions.map((direction) => direction.clone(basis)),
+    );
+  }
+
+  private count(): void {
+    this.evaluations = this.directions.reduce((sum, { evaluations }) => sum + evaluations, 0);
+  }
+}
+
 function add(due: Due, ts: number, key: number): void {
   const others = due.get(ts);
   due.set(ts, others === undefined ? [key] : [...others, key]);
 }
 
-export const checkpointSoundness: CheckSpec = { ...INFO, create: (basis) => new CheckpointSoundness(basis) };
+export const checkpointSoundness: CheckSpec = {
+  ...INFO,
+  create: (basis) =>
+    basis.bdrMode
+      ? new BothDirections(basis, [
+          new CheckpointSoundness(basis),
+          new CheckpointSoundness(basis, 'recovery'),
+        ])
+      : new CheckpointSoundness(basis),
+};

@@ -52,6 +52,8 @@ describe('the list of checks', () => {
       'point-in-time',
       'redo-coverage',
       'watermark-order',
+      'store-id',
+      'no-loop',
       'stream-content',
       'stream-epoch-order',
       'stream-upstream-first',
@@ -207,6 +209,8 @@ describe('the list of checks', () => {
       'point-in-time',
       'redo-coverage',
       'watermark-order',
+      'store-id',
+      'no-loop',
     ];
     for (const check of checks)
       expect([check.id, check.evaluations > 0]).toEqual([

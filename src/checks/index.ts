@@ -6,6 +6,7 @@ import { causality } from './causality.ts';
 import { checkpointSoundness } from './checkpoint-soundness.ts';
 import { commitOrder } from './commit-order.ts';
 import { downstreamEquality } from './downstream-equality.ts';
+import { noLoop } from './no-loop.ts';
 import { ownerWrites } from './owner-writes.ts';
 import { redoCoverage } from './redo-coverage.ts';
 import { splitKeys } from './split-keys.ts';
@@ -36,6 +37,7 @@ import { gcSafePoint } from './gc-safe-point.ts';
 import { keyGuard } from './key-guard.ts';
 import { leaseDisjoint } from './lease-disjoint.ts';
 import { linearizability } from './linearizability.ts';
+import { storeId } from './store-id.ts';
 import { versionUniqueness } from './version-uniqueness.ts';
 import { snapshotIsolation } from './snapshot-isolation.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
@@ -108,6 +110,8 @@ export const CHECKS: readonly CheckSpec[] = [
   pointInTime,
   redoCoverage,
   watermarkOrder,
+  storeId,
+  noLoop,
   ...STREAM_CHECKS,
 ];
 

@@ -1,4 +1,5 @@
 import type { RegionId, StoreId } from '../model/ids.ts';
+import { clusterOf } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { KeyRange } from '../model/region.ts';
 import type { SimTime } from '../model/time.ts';
@@ -238,7 +239,8 @@ class ResolvedTsSafety extends CheckBase {
       }
       if (known !== undefined && ts > known.resolved) subscriptions.set(name, { ...known, resolved: ts });
       const range = known === undefined ? (views?.get(region) ?? null) : known.range;
-      if (range === null) continue;
+      // The timestamps of the second cluster say nothing of upstream writes.
+      if (range === null || clusterOf(record.by) === 'recovery') continue;
       const claim: Claim = { ts, store, region, at: record.at };
       this.claims.raise(range.startKey, range.endKey, claim, stronger);
       let own = this.claimsOf.get(store);

@@ -36,6 +36,8 @@ interface Write {
   readonly index: number;
   readonly key: string;
   readonly ts: Ts;
+  /** A changefeed has marked it as a copy. */
+  readonly marked: boolean;
 }
 
 /** `expected`: writes behind the snapshot that were not sent yet, in the order of the log. */
@@ -43,6 +45,7 @@ interface Subscription {
   readonly region: RegionId;
   readonly store: StoreId;
   readonly range: KeyRange;
+  readonly filterLoop: boolean;
   /** -1 until the snapshot is taken. */
   readonly cut: number;
   /** Some writes behind the snapshot were forgotten before it was taken: what is sent may be unknown. */
@@ -79,10 +82,18 @@ class SnapshotCut extends CheckBase {
     const event = record.event;
     switch (event.kind) {
       case 'cdc.subscribed': {
-        const { region, store, startKey, endKey } = event;
+        const { region, store, startKey, endKey, filterLoop = false } = event;
         const name = nameOf(event);
         const range = { startKey, endKey };
-        this.subscriptions.set(name, { region, store, range, cut: -1, partial: false, expected: [] });
+        this.subscriptions.set(name, {
+          region,
+          store,
+          range,
+          filterLoop,
+          cut: -1,
+          partial: false,
+          expected: [],
+        });
         this.ofRegion.set(region, [...(this.ofRegion.get(region) ?? []), name]);
         return;
       }
@@ -118,7 +129,7 @@ class SnapshotCut extends CheckBase {
   private onEffective(write: Proposal): void {
     if (write.cluster !== 'upstream' && !this.both) return;
     const { region, index, key, ts } = write;
-    const entry: Write = { index, key, ts };
+    const entry: Write = { index, key, ts, marked: 'source' in write };
     let recent = this.recent.get(region);
     if (recent === undefined) this.recent.set(region, (recent = { writes: [], forgotten: 0 }));
     if (recent.writes.length >= 2 * KEPT_MAX) {
@@ -129,7 +140,7 @@ class SnapshotCut extends CheckBase {
     for (const name of this.ofRegion.get(region) ?? []) {
       const known = this.subscriptions.get(name);
       if (known === undefined || known.cut < 0 || index <= known.cut) continue;
-      if (rangeContains(known.range, encodeRawKey(key))) known.expected.push(entry);
+      if (wants(known, entry)) known.expected.push(entry);
     }
   }
 
@@ -139,9 +150,7 @@ class SnapshotCut extends CheckBase {
     if (known === undefined) return;
     const { writes, forgotten } = this.recent.get(event.region) ?? NOTHING;
     // Another store may have applied more than the one whose snapshot it is.
-    const expected = writes.filter(
-      (write) => write.index > event.index && rangeContains(known.range, encodeRawKey(write.key)),
-    );
+    const expected = writes.filter((write) => write.index > event.index && wants(known, write));
     const partial = event.index < forgotten;
     this.subscriptions.set(name, { ...known, cut: event.index, partial, expected });
   }
@@ -192,6 +201,10 @@ class SnapshotCut extends CheckBase {
     if (left.length === 0) this.ofRegion.delete(known.region);
     else this.ofRegion.set(known.region, left);
   }
+}
+
+function wants({ range, filterLoop }: Subscription, { key, marked }: Write): boolean {
+  return !(filterLoop && marked) && rangeContains(range, encodeRawKey(key));
 }
 
 function nameOf(event: {

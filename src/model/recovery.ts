@@ -1,4 +1,4 @@
-import type { ProcessId } from './ids.ts';
+import type { ChangefeedId, ProcessId } from './ids.ts';
 import type { Ts } from './ts.ts';
 
 /** Ways to bring a downstream cluster into a state that upstream once had, when upstream is gone. */
@@ -44,6 +44,18 @@ export interface Precautions {
 
 export function hasPrecautions({ syncpointIntervalUs, redo }: Precautions): boolean {
   return syncpointIntervalUs !== undefined || redo !== undefined;
+}
+
+/** The changefeed from the second cluster into the first. */
+export function reversedId(changefeed: ChangefeedId): ChangefeedId {
+  return `${changefeed}-back`;
+}
+
+/** Those of a document, and the reversed one of BDR mode. */
+export function changefeedIds(
+  feeds: readonly { readonly id: ChangefeedId; readonly bdrMode?: boolean }[],
+): Set<ChangefeedId> {
+  return new Set(feeds.flatMap(({ id, bdrMode }) => (bdrMode === true ? [id, reversedId(id)] : id)));
 }
 
 /** A flashback may go to one of so many newest syncpoints: the checks keep history for them. */

@@ -9,6 +9,13 @@ export interface Message {
   readonly bytes: number;
 }
 
+/** A message for a process that is gone, as it reaches the one that has its address now. */
+export interface Misdirected extends Message {
+  readonly kind: 'net.misdirected';
+  readonly meantFor: ProcessId;
+  readonly message: Message;
+}
+
 /** A timer's payload, given back as it was set. A frozen plain object. */
 export interface Timer {
   readonly kind: string;

@@ -1,4 +1,6 @@
+import type { ProcessId } from '../model/ids.ts';
 import type { Loss } from '../model/words/servers.ts';
+import type { Context, Message, Misdirected } from './actor.ts';
 import { baseLatencyUs } from './network.ts';
 import type { Direction } from './network.ts';
 import type { Delivery } from './item.ts';
@@ -68,4 +70,23 @@ export function resetConnections(world: World, died: Process): void {
     back?.end();
     if (other.health !== 'down') world.pushLocal('disconnected', other, resetAt, died.id, null);
   }
+}
+
+/** A process learns that its connection to `peer` broke. Connections are per address: it may know that one by a former name. */
+export function onDisconnected(world: World, process: Process, peer: ProcessId, ctx: Context): void {
+  const direction = process.out.get(peer);
+  if (direction !== undefined) direction.breaking = false;
+  world.trace(process.id, { kind: 'net.connection-lost', from: process.id, to: peer });
+  for (const { id, successor } of world.allProcesses())
+    if (id === peer || successor === peer) process.actor.disconnected(id, ctx);
+}
+
+/** From now on `heir` gets what is sent to `gone`, or to any that had the address before. */
+export function handAddressOver(world: World, gone: ProcessId, heir: ProcessId): void {
+  for (const process of world.allProcesses())
+    if (process.id === gone || process.successor === gone) process.successor = heir;
+}
+
+export function misdirected(meantFor: ProcessId, message: Message): Misdirected {
+  return { kind: 'net.misdirected', bytes: message.bytes, meantFor, message };
 }

@@ -120,6 +120,8 @@ export class Process {
   health: ProcessHealth = 'up';
   /** Raised at every restart: what was meant for the former process is ignored. */
   incarnation = 1;
+  /** It is gone for good, and this process listens at its address. */
+  successor: ProcessId | null = null;
   disk = new Mailbox();
   lanes = new Map<string, Mailbox>();
   streams = new Map<string, Rng>();
@@ -152,6 +154,7 @@ export class Process {
     copy.durable = this.durable?.clone() ?? null;
     copy.health = this.health;
     copy.incarnation = this.incarnation;
+    copy.successor = this.successor;
     copy.disk = this.disk.clone();
     for (const [name, lane] of this.lanes) copy.lanes.set(name, lane.clone());
     for (const [name, stream] of this.streams) copy.streams.set(name, stream.clone());

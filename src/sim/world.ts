@@ -10,7 +10,7 @@ import type { SimTime } from '../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../model/trace.ts';
 import type { Message, Timer, Work } from './actor.ts';
 import { Conditions } from './condition.ts';
-import { breakConnection, lossReason, resetConnections } from './connections.ts';
+import { breakConnection, lossReason, misdirected, onDisconnected, resetConnections } from './connections.ts';
 import type { Delivery, Item, LocalItem } from './item.ts';
 import { onDiskDone, onLaneDone, recallAside, serve } from './mailboxes.ts';
 import { mixEvent } from './mix-event.ts';
@@ -276,13 +276,8 @@ export class World {
       case 'break':
         breakConnection(this, process, this.process(item.name), item.epoch);
         return;
-      case 'disconnected': {
-        const direction = process.out.get(item.name);
-        if (direction !== undefined) direction.breaking = false;
-        this.trace(process.id, { kind: 'net.connection-lost', from: process.id, to: item.name });
-        process.actor.disconnected(item.name, ctx);
-        return;
-      }
+      case 'disconnected':
+        onDisconnected(this, process, item.name, ctx);
     }
   }
 
@@ -393,6 +388,10 @@ export class World {
     const to = this.processes.get(toId);
     // An answer to the console has nobody to read it.
     if (to === undefined) return;
+    if (to.successor !== null) {
+      this.send(from, to.successor, misdirected(toId, message));
+      return;
+    }
     const direction = this.direction(from, to);
     const condition = this.conditions.link(from.id, from.az, to.id, to.az);
     const latency = baseLatencyUs(this.config.net, from, to);

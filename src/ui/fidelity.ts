@@ -163,7 +163,7 @@ export const FIDELITY: readonly FidelityEntry[] = [
     kind: 'simplified',
     what: 'Stores that come and go',
     words:
-      'A store leaves as with pd-ctl store delete and joins with a new id and a new address, as with tiup scale-out. Its process runs on when it is Tombstone; nothing prunes it. Unsafe recovery forces leaders by rounds of reports, as PD does, but makes no empty Region where every replica is lost, and waits where a change of peers was under way.',
+      'A store leaves as with pd-ctl store delete and joins with a new id, as with tiup scale-out. A Tombstone runs on until a new store gets its address. That store refuses a capture that asks for the old id; real TiCDC fails earlier, when it asks PD about that id. Unsafe recovery forces leaders by rounds of reports, as PD does, but makes no empty Region where every replica is lost, and waits where a change of peers was under way.',
   },
   {
     kind: 'simplified',
@@ -190,10 +190,10 @@ export const FIDELITY: readonly FidelityEntry[] = [
       'The owner hands the spans on at once, as in TiKV-CDC. TiCDC first waits for half the lease, and at least 5 s. The setting ticdc.captureRemoveTtlUs adds that wait.',
   },
   {
-    kind: 'left-out',
+    kind: 'simplified',
     what: 'Replication in both directions',
     words:
-      'A switchover removes the changefeed before it creates the reversed one. Two opposite changefeeds at once are refused: writes carry no source id, so each change would circle without end.',
+      'Source ids and their filter follow TiCDC’s BDR mode, for two clusters and without DDL. The second cluster has one capture. Sinks mark their writes only in this mode. A row that comes back replaces the row there; a real sink may fail on the duplicate key instead.',
   },
   {
     kind: 'left-out',

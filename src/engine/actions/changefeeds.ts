@@ -129,7 +129,7 @@ export const CHANGEFEED_HANDLERS = {
   },
   moveSpan: {
     whyNot: ({ changefeed, key, to }, at) =>
-      whyNoTarget(to, at.world) ??
+      whyNoTarget(to, at.world, changefeed) ??
       whyNoFeed(changefeed, at) ??
       (spanAt(changefeed, key, at.world) === null ? ['no.span', changefeed, key] : null),
     perform: ({ changefeed, key, to }, { world }) => {
@@ -146,7 +146,10 @@ export const CHANGEFEED_HANDLERS = {
 } satisfies Partial<Handlers>;
 
 function send(order: ConsoleMessage, world: World): void {
-  world.inject(must(liveCapture(world), 'running capture').id, order);
+  world.inject(
+    must(liveCapture(world, 'changefeed' in order ? order.changefeed : undefined), 'running capture').id,
+    order,
+  );
 }
 
 function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'removed', world: World): void {
@@ -169,14 +172,17 @@ function whyNoStart(
 }
 
 function whyNoFeed(changefeed: ChangefeedId, { world, standing }: Situation): RefusalStatement | null {
-  return whyNoCapture(world) ?? (standing.changefeeds.has(changefeed) ? null : ['no.changefeed', changefeed]);
+  return (
+    whyNoCapture(world, changefeed) ??
+    (standing.changefeeds.has(changefeed) ? null : ['no.changefeed', changefeed])
+  );
 }
 
 /** `process` is the capture that an order names. */
-function whyNoTarget(process: ProcessId, world: World): RefusalStatement | null {
-  const missing = whyNoCapture(world);
+function whyNoTarget(process: ProcessId, world: World, changefeed?: ChangefeedId): RefusalStatement | null {
+  const missing = whyNoCapture(world, changefeed);
   if (missing !== null) return missing;
-  const all = captures(world).map(({ id }) => id);
+  const all = captures(world, changefeed).map(({ id }) => id);
   return all.includes(process) ? whyDown(process, world) : ['no.capture', process, all.join(', ')];
 }
 
@@ -200,7 +206,7 @@ function hasStopped(changefeed: ChangefeedId, world: World): boolean {
 
 /** What the captures know of the changefeed; null before they do. */
 export function infoOfFeed(changefeed: ChangefeedId, world: World): TicdcSpec | null {
-  for (const process of captures(world)) {
+  for (const process of captures(world, changefeed)) {
     const known = captureActor(process).changefeed(changefeed);
     if (process.health !== 'down' && known !== null) return known;
   }
@@ -239,22 +245,22 @@ function boundsFor(
 
 /** As the owner shows it; '' while there is none. */
 export function stateOfFeed(changefeed: ChangefeedId, world: World): string {
-  return ownerRows(world).find((row) => row.id === changefeed)?.state ?? '';
+  return ownerRow(changefeed, world)?.state ?? '';
 }
 
 /** The id of the span that holds `key`, null when the owner knows none. */
 function spanAt(changefeed: ChangefeedId, key: string, world: World): string | null {
-  const spans = ownerRows(world).find((row) => row.id === changefeed)?.spans ?? [];
+  const spans = ownerRow(changefeed, world)?.spans ?? [];
   const holds = ({ startWords, endWords }: (typeof spans)[number]): boolean =>
     (startWords === '−∞' || startWords <= key) && (endWords === '+∞' || key < endWords);
   return spans.find(holds)?.span ?? null;
 }
 
-function ownerRows(world: World) {
-  for (const process of captures(world)) {
+function ownerRow(changefeed: ChangefeedId, world: World) {
+  for (const process of captures(world, changefeed)) {
     if (process.health === 'down') continue;
     const { changefeeds } = captureActor(process).view();
-    if (changefeeds !== null) return changefeeds;
+    if (changefeeds !== null) return changefeeds.find(({ id }) => id === changefeed);
   }
-  return [];
+  return undefined;
 }

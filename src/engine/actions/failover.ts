@@ -1,6 +1,7 @@
 import { must } from '../../base/assert.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { RecoveryPhase } from '../../model/recovery.ts';
+import { reversedId } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -155,7 +156,7 @@ function reverse(
   standing.changefeeds = new Set([reversed]);
   progress.forgetChangefeed(changefeed);
   world.trace('', { kind: 'recovery.reversed', changefeed: reversed });
-  startReversedFeed(reversed, doc, world);
+  startReversedFeed({ id: reversed, startKey: '', startTs: 'now' }, doc, world);
   return { step: 'create' };
 }
 
@@ -173,8 +174,4 @@ function probe(doc: ScenarioDoc, world: World): void {
 
 function enter(phase: RecoveryPhase, world: World): void {
   world.trace('', { kind: 'recovery.phase', process: OPERATOR, phase, keys: 0 });
-}
-
-function reversedId(changefeed: ChangefeedId): ChangefeedId {
-  return `${changefeed}-back`;
 }

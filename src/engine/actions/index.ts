@@ -3,6 +3,7 @@ import { statementOf } from '../../model/actions/index.ts';
 import type { ActionStatement } from '../../model/actions/index.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
+import { whyNotInBdrMode } from './bdr.ts';
 import { CHANGEFEED_HANDLERS } from './changefeeds.ts';
 import { DISASTER_HANDLERS, whyNotSinceSwitchover } from './disasters.ts';
 import { ELECTION_HANDLERS } from './elections.ts';
@@ -33,7 +34,7 @@ const HANDLERS: Handlers = {
 
 /** Why `action` cannot be carried out now; null when it can. */
 export function impossible(action: Action, at: Situation): RefusalStatement | null {
-  return whyNotSinceSwitchover(action.do, at) ?? judged(action.do, action, at);
+  return whyNotSinceSwitchover(action.do, at) ?? whyNotInBdrMode(action, at) ?? judged(action.do, action, at);
 }
 
 /** What a possible action does, with the names of what it meets in `world`. */

@@ -1,4 +1,4 @@
-import type { AzId, ProcessId } from '../../model/ids.ts';
+import type { AzId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { captures, liveCapture } from '../servers/captures.ts';
@@ -33,9 +33,9 @@ export function whyNoProcess(process: ProcessId, world: World): RefusalStatement
   return ['no.process', process, all.join(', ')];
 }
 
-export function whyNoCapture(world: World): RefusalStatement | null {
+export function whyNoCapture(world: World, changefeed?: ChangefeedId): RefusalStatement | null {
   if (captures(world).length === 0) return ['no.captures'];
-  return liveCapture(world) === null ? ['no.running-capture'] : null;
+  return liveCapture(world, changefeed) === null ? ['no.running-capture'] : null;
 }
 
 export function whyNoZone(az: AzId, zones: readonly AzId[]): RefusalStatement | null {

@@ -1,5 +1,7 @@
-import type { StoreId } from '../../model/ids.ts';
+import type { AzId, StoreId } from '../../model/ids.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
+import { handAddressOver } from '../../sim/connections.ts';
 import type { World } from '../../sim/world.ts';
 import type { RemoveFailedStores, SetLeaving } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
@@ -20,12 +22,26 @@ export const STORE_HANDLERS = {
     perform: ({ store }, { world }) => setLeaving(store, false, world),
   },
   addStore: {
-    whyNot: ({ az }, { doc, world }) => {
+    whyNot: ({ az, addressOf }, { doc, world }) => {
       const zones = doc.cluster.azs.map(({ id }) => id);
       const full = storeIds(world).length >= LIMITS.stores;
-      return whyNoZone(az, zones) ?? (full ? ['no.store-ids-left', LIMITS.stores] : whyNoPd(world));
+      return (
+        whyNoZone(az, zones) ??
+        (full ? ['no.store-ids-left', LIMITS.stores] : whyNoPd(world)) ??
+        (addressOf === undefined ? null : whyNoAddress(addressOf, az, world))
+      );
     },
-    perform: ({ az }, { doc, world }) => joinStore(az, doc, world),
+    perform: ({ az, addressOf }, { doc, world }) => {
+      if (addressOf === undefined) {
+        joinStore(az, doc, world);
+        return;
+      }
+      // As tiup cluster prune does.
+      wipe(addressOf, world);
+      const gone = storeProcess(addressOf);
+      const first = [...world.allProcesses()].find(({ successor }) => successor === gone)?.id ?? gone;
+      handAddressOver(world, gone, joinStore(az, doc, world, first));
+    },
   },
   evictLeader: {
     whyNot: ({ store, state }, { world }) => {
@@ -59,13 +75,24 @@ export const STORE_HANDLERS = {
       if (!storeIds(world).includes(store)) return ['no.store', store];
       return storeOf(world, store).diskLost ? ['no.disk', storeProcess(store)] : null;
     },
-    perform: ({ store }, { world }) => {
-      const process = world.process(storeProcess(store));
-      if (process.health !== 'down') world.kill(process.id);
-      process.actor = storeOf(world, store).withoutDisk();
-    },
+    perform: ({ store }, { world }) => wipe(store, world),
   },
 } satisfies Partial<Handlers>;
+
+function wipe(store: StoreId, world: World): void {
+  const process = world.process(storeProcess(store));
+  if (process.health !== 'down') world.kill(process.id);
+  process.actor = storeOf(world, store).withoutDisk();
+}
+
+/** PD registers no second store at the address of one that is not Tombstone (pd: server/cluster/cluster.go). */
+function whyNoAddress(store: StoreId, zone: AzId, world: World): RefusalStatement | null {
+  if (!storeIds(world).includes(store)) return ['no.store', store];
+  const { id, az, successor } = world.process(storeProcess(store));
+  if (az !== zone) return ['no.address-in-zone', store, az];
+  const isFree = successor === null && pdOf(world).service.storeStanding(store)?.state === 'Tombstone';
+  return isFree ? null : ['no.free-address', successor ?? id];
+}
 
 /** `2,3`; what is no id is no store. */
 function idsOf(stores: string): StoreId[] {

@@ -1,6 +1,7 @@
 import { Rng } from '../../base/rng.ts';
 import type { Action } from '../../model/command.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
+import { changefeedIds } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
@@ -58,7 +59,7 @@ export class Conductor implements Standing {
       return;
     }
     const { changefeeds } = doc.cluster;
-    this.changefeeds = new Set(changefeeds.map((changefeed) => changefeed.id));
+    this.changefeeds = changefeedIds(changefeeds);
     this.awaited = changefeeds
       .filter((spec) => !fromTheStart(spec))
       .map((spec) => ({ spec, dueAt: spec.after === undefined ? spec.atUs : Infinity }));

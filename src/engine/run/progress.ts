@@ -1,9 +1,10 @@
 import type { ChangefeedId, RegionId, StoreId } from '../../model/ids.ts';
+import { changefeedIds } from '../../model/recovery.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isEndless } from '../../scenario/workloads/index.ts';
+import { isEndless } from '../../scenario/workloads/traits.ts';
 import { keyOf } from '../../systems/client/index.ts';
 import { CLIENT } from '../servers/clients.ts';
 
@@ -40,7 +41,7 @@ export class Progress {
   constructor(doc: ScenarioDoc) {
     const endless = doc.workload.some(isEndless);
     this.finite = endless ? null : doc.workload.map((spec) => spec.id);
-    this.changefeeds = new Set(doc.cluster.changefeeds.map((changefeed) => changefeed.id));
+    this.changefeeds = changefeedIds(doc.cluster.changefeeds);
     // A streaming cluster is waited for like one more changefeed.
     for (const { id } of doc.cluster.streaming ?? []) this.expectChangefeed(`stream/${id}`);
     const waited = doc.cluster.changefeeds.some((changefeed) => changefeed.after === 'first-puts');

@@ -4,6 +4,7 @@ import type { AzId, ClusterName, RegionId } from '../../model/ids.ts';
 import type { RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { whyNotCluster } from '../../scenario/document/validate-cluster.ts';
 import { World } from '../../sim/world.ts';
+import { addSecondDirection } from './bdr.ts';
 import { Builder } from './builder.ts';
 import { addCaptures } from './captures.ts';
 import { addClients } from './clients.ts';
@@ -50,6 +51,8 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
     });
   }
   addTargets(builder);
+  for (const { id, bdrMode } of doc.cluster.changefeeds)
+    if (bdrMode === true) addSecondDirection(id, builder);
   const unbuilt = doc.cluster.streaming === undefined ? null : streaming.addStreams(builder);
   return unbuilt === null ? ok(world) : fail(unbuilt);
 }

@@ -1,6 +1,6 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { CaptureRow } from '../../model/frame.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Process } from '../../sim/process.ts';
@@ -38,15 +38,27 @@ export function addCaptures(builder: Builder): void {
   });
 }
 
-/** Those that read the primary cluster: after a switchover, those of the second one. */
-export function captures(world: World): Process[] {
+/** The capture clusters at work, the primary one first: that of the second cluster works beside it in BDR mode, and replaces it in a switchover. */
+export function captureClusters(world: World): Process[][] {
   const all = [...world.allProcesses()].filter((process) => process.kind === 'capture');
-  return all.filter(({ cluster }) => cluster === all.at(-1)?.cluster);
+  const second = all.find(({ cluster }) => cluster === 'recovery');
+  if (second === undefined) return [all];
+  return captureActor(second).options.changefeeds[0]?.bdrMode === true
+    ? [all.filter((each) => each !== second), [second]]
+    : [[second]];
+}
+
+/** Those that run a changefeed; without one, those that read the primary cluster. */
+export function captures(world: World, changefeed?: ChangefeedId): Process[] {
+  const [primary = [], second = []] = captureClusters(world);
+  return second.some((each) => captureActor(each).options.changefeeds[0]?.id === changefeed)
+    ? second
+    : primary;
 }
 
 /** A capture that can take an order, null when none can. */
-export function liveCapture(world: World): Process | null {
-  return captures(world).find((process) => process.health === 'up') ?? null;
+export function liveCapture(world: World, changefeed?: ChangefeedId): Process | null {
+  return captures(world, changefeed).find((process) => process.health === 'up') ?? null;
 }
 
 export function captureActor(process: Process): CaptureActor {
@@ -55,21 +67,23 @@ export function captureActor(process: Process): CaptureActor {
 }
 
 export function captureRows(world: World): CaptureRow[] {
-  return captures(world).map((process) => {
-    const { capture } = captureActor(process).view();
-    if (process.health !== 'down') return { ...capture, health: process.health };
-    return {
-      ...capture,
-      health: process.health,
-      capture: '',
-      owner: false,
-      spans: [],
-      sorterDepth: 0,
-      sinkInFlight: 0,
-      gateTs: TS_ZERO,
-      eventsPerS: 0,
-    };
-  });
+  return captureClusters(world)
+    .flat()
+    .map((process) => {
+      const { capture } = captureActor(process).view();
+      if (process.health !== 'down') return { ...capture, health: process.health };
+      return {
+        ...capture,
+        health: process.health,
+        capture: '',
+        owner: false,
+        spans: [],
+        sorterDepth: 0,
+        sinkInFlight: 0,
+        gateTs: TS_ZERO,
+        eventsPerS: 0,
+      };
+    });
 }
 
 /** The running capture that is the owner, if one is. */

@@ -1,6 +1,7 @@
 import { AssertionError } from '../../base/assert.ts';
 import { Sketch } from '../../base/sketch.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import { runsUpstream } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/index.ts';
@@ -22,7 +23,7 @@ export function addClients(builder: Builder): void {
     const options = {
       ...{ process, pd: UPSTREAM_PD, config, rules },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
-      workloads: workload.filter((_, at) => at % cluster.clients === i),
+      workloads: workload.filter((spec, at) => runsUpstream(spec) && at % cluster.clients === i),
     };
     // Requests are told apart by their number, whoever sends them.
     const actor = new ClientActor(options, 0, 1 + i * REQUESTS_PER_CLIENT);

@@ -82,14 +82,15 @@ export function storeIds(world: World): StoreId[] {
 }
 
 /** A new store joins the running upstream cluster; it has nothing yet. */
-export function joinStore(az: AzId, doc: ScenarioDoc, world: World): void {
+export function joinStore(az: AzId, doc: ScenarioDoc, world: World, address?: ProcessId): ProcessId {
   const ids = storeIds(world);
   const storeId = Math.max(...ids) + 1;
   const process = storeProcess(storeId);
   const builder = new Builder(doc, world);
   const rng = builder.chance.fork(`${process}/raft`);
-  const actor = storeOf(world, ids[0] ?? 0).newcomer({ process, storeId, az, rng });
+  const actor = storeOf(world, ids[0] ?? 0).newcomer({ process, storeId, az, rng, address });
   builder.add(process, 'store', 'upstream', az, actor);
+  return process;
 }
 
 /** What can start again: a store whose disk is lost cannot. */

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { redoFolder } from '../../formats/redo-log.ts';
 import type { ActionOf } from '../../model/command.ts';
-import type { AzId, ChangefeedId, ClusterName, ProcessId } from '../../model/ids.ts';
+import type { AzId, ClusterName, ProcessId } from '../../model/ids.ts';
 import { folderOf, REDO_STORE } from '../../model/recovery.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -20,6 +20,7 @@ import { Tool } from '../../systems/recovery/tool.ts';
 import type { ToolOptions } from '../../systems/recovery/tool.ts';
 import { Undo } from '../../systems/recovery/undo.ts';
 import { CaptureActor } from '../../systems/ticdc/capture.ts';
+import type { ConfiguredChangefeed } from '../../systems/ticdc/options.ts';
 import { makeSpan } from '../../systems/ticdc/span.ts';
 import { StatusTap } from '../../systems/ticdc/status-tap.ts';
 import { Builder } from './builder.ts';
@@ -118,15 +119,19 @@ export function startSecondClient(workloads: ScenarioDoc['workload'], doc: Scena
   new Builder(doc, world).add(SECOND_CLIENT, 'client', 'recovery', zoneOf('recovery', doc), actor);
 }
 
-/** A capture cluster of the second cluster's own, with one changefeed from now on into the first. */
-export function startReversedFeed(id: ChangefeedId, doc: ScenarioDoc, world: World): void {
+/** A capture cluster of the second cluster's own, with one changefeed into the first. */
+export function startReversedFeed(
+  feed: Omit<ConfiguredChangefeed, 'atUs' | 'endKey' | 'spans'>,
+  doc: ScenarioDoc,
+  world: World,
+): void {
   const { config, rules } = doc;
   const az = zoneOf('recovery', doc);
   const builder = new Builder(doc, world);
   const capture = new CaptureActor({
     ...{ process: SECOND_CAPTURE, az, config, rules, etcd: SECOND_ETCD },
     ...{ upstreamPd: RECOVERY_PD, recoveryPd: UPSTREAM_PD, recoveryPdMembers: membersOf('upstream', doc) },
-    changefeeds: [{ id, atUs: 0, startKey: '', endKey: '', spans: 1, startTs: 'now' }],
+    changefeeds: [{ ...feed, atUs: 0, endKey: '', spans: 1 }],
   });
   builder.add(SECOND_ETCD, 'etcd', 'recovery', az, new EtcdActor(SECOND_ETCD, new StatusTap()));
   builder.add(SECOND_CAPTURE, 'capture', 'recovery', az, capture);

@@ -122,7 +122,7 @@ export class Nemesis {
       words.push(`${param.name}=${value}`);
     }
     const parsed = parseAction(words.join(' '));
-    return parsed.ok && allowed(parsed.value, frame) ? parsed.value : null;
+    return parsed.ok && allowed(parsed.value, frame) ? onFreeMachine(parsed.value, frame) : null;
   }
 
   /** Null: nothing of this type is there, or chance has no business there. */
@@ -190,6 +190,14 @@ export function endOfTrouble(doc: ScenarioDoc): SimTime {
 /** Who can be hurt: everybody but the clients, whose crash says nothing of the system. */
 function targets(frame: Frame): readonly string[] {
   return frame.processes.filter((row) => row.kind !== 'client').map((row) => row.id);
+}
+
+/** A new store gets the machine of one that has left, where there is one. */
+function onFreeMachine(action: Action, { stores }: Frame): Action {
+  const left = stores.find(({ service, diskLost }) => service === 'Tombstone' && !diskLost);
+  return action.do === 'addStore' && left !== undefined
+    ? { ...action, az: left.az, addressOf: left.id }
+    : action;
 }
 
 function allowed(action: Action, frame: Frame): boolean {

@@ -1,3 +1,4 @@
+import type { Position } from '../run/watch.ts';
 import { targetRows } from '../servers/targets.ts';
 import type { ChangefeedRow, Frame, PeerRow, ProcessRow, RegionRow, StoreRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
@@ -12,7 +13,7 @@ import type { CaptureView } from '../../systems/ticdc/index.ts';
 import type { LedRegion, StoreView } from '../../systems/tikv/index.ts';
 import { flightRows } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
-import { captureActor, captureRows, captures } from '../servers/captures.ts';
+import { captureActor, captureClusters, captureRows, captures } from '../servers/captures.ts';
 import { clients } from '../servers/clients.ts';
 import { etcdRow } from '../servers/etcd.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
@@ -242,25 +243,31 @@ export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
     const us = lagUs(pdNowUs, ts);
     return us < 0 ? null : us;
   };
-  let owned: CaptureView['changefeeds'] = null;
-  for (const process of captures(world)) {
-    if (process.health !== 'down') owned = captureActor(process).view().changefeeds ?? owned;
-  }
-  if (owned !== null) {
+  return captureClusters(world).flatMap((cluster): ChangefeedRow[] => {
+    let owned: CaptureView['changefeeds'] = null;
+    for (const process of cluster) {
+      if (process.health !== 'down') owned = captureActor(process).view().changefeeds ?? owned;
+    }
+    owned ??= [...watch.changefeedPositions()]
+      .filter(([id]) => captures(world, id)[0] === cluster[0])
+      .map(([id, position]) => ownerless(id, position));
     return owned.map((row) => ({
       ...row,
       checkpointLagUs: lag(row.checkpointTs),
       resolvedLagUs: lag(row.resolvedTs),
     }));
-  }
-  return [...watch.changefeedPositions()].map(([id, { checkpoint, resolved }]) => ({
+  });
+}
+
+function ownerless(id: string, { checkpoint, resolved }: Position): ChangefeedRow {
+  return {
     id,
     state: 'no owner',
     checkpointTs: checkpoint,
     resolvedTs: resolved,
-    checkpointLagUs: lag(checkpoint),
-    resolvedLagUs: lag(resolved),
+    checkpointLagUs: null,
+    resolvedLagUs: null,
     spans: [],
     heldBy: [['held.no-owner']],
-  }));
+  };
 }

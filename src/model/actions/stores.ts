@@ -26,8 +26,14 @@ export const STORE_ACTIONS = {
   }),
   addStore: action({
     words: 'Add a new, empty store to a zone (tiup cluster scale-out).',
-    params: { az: param('az', 'the zone, for example az-2') },
-    says: ({ az }) => ['do.add-store', az],
+    params: {
+      az: param('az', 'the zone, for example az-2'),
+      addressOf: optional(
+        param('store', 'a Tombstone store of that zone, whose machine it gets; a new machine when omitted'),
+      ),
+    },
+    says: ({ az, addressOf }) =>
+      addressOf === undefined ? ['do.add-store', az] : ['do.add-store-at', addressOf],
     example: 'addStore az=az-2',
     source: `${TIUP}/scale_out.go`,
   }),
@@ -70,6 +76,7 @@ export type StoreActionSentences = {
   'do.delete-store': [store: StoreId];
   'do.cancel-delete-store': [store: StoreId];
   'do.add-store': [az: AzId];
+  'do.add-store-at': [store: StoreId];
   'do.let-lead': [store: StoreId];
   'do.evict-leaders': [store: StoreId];
   'do.rolling-restart': [];
@@ -81,6 +88,7 @@ export const storeActionWords: WordsFor<StoreActionSentences> = {
   'do.delete-store': (store) => `take store ${store} out of service`,
   'do.cancel-delete-store': (store) => `keep store ${store} in service`,
   'do.add-store': (az) => `add a store in zone ${az}`,
+  'do.add-store-at': (store) => `add a store at the address of store ${store}`,
   'do.let-lead': (store) => `let store ${store} lead again`,
   'do.evict-leaders': (store) => `keep store ${store} free of leaders`,
   'do.rolling-restart': 'restart every store, one after the other',

@@ -14,6 +14,8 @@ export type CdcEvent =
       checkpointTs: Ts;
       startKey: string;
       endKey: string;
+      /** It gets nothing that a changefeed has marked. */
+      filterLoop?: true;
     }
   /** The scan reads what was applied up to `index`; what is applied behind it comes as deltas. */
   | { kind: 'cdc.snapshot-taken'; store: StoreId; region: RegionId; requestId: number; index: number }

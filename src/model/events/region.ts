@@ -1,4 +1,4 @@
-import type { ClusterName, RegionId, StoreId } from '../ids.ts';
+import type { ClusterName, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { PeerGone } from '../words/servers.ts';
 
 export type RegionChange =
@@ -16,6 +16,15 @@ export type RegionChange =
 
 /** Regions: what each store knows of them, splits and merges. */
 export type RegionEvent =
+  /** A request for the store that had this one's address before. */
+  | {
+      kind: 'region.store-not-match';
+      store: StoreId;
+      region: RegionId;
+      from: ProcessId;
+      meantFor: ProcessId;
+      message: string;
+    }
   /** One store's view of a Region changed (when the admin command was applied there). */
   | {
       kind: 'region.updated';

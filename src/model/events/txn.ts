@@ -55,8 +55,14 @@ export type TxnEvent =
       minCommitTs: Ts;
       asyncCommit: boolean;
     } & TxnProposal)
-  /** `ts` is the commit ts. `sourceTs` as for `raw.proposed`. */
-  | ({ kind: 'txn.commit-proposed'; value: string | null; ts: Ts; sourceTs: Ts } & TxnProposal)
+  /** `ts` is the commit ts. `sourceTs` as for `raw.proposed`. `source`: the mark of a changefeed in BDR mode. */
+  | ({
+      kind: 'txn.commit-proposed';
+      value: string | null;
+      ts: Ts;
+      sourceTs: Ts;
+      source?: number;
+    } & TxnProposal)
   | ({ kind: 'txn.rollback-proposed' } & TxnProposal)
   /** The client says that it is alive: its locks are left alone for `ttlMs` after its start ts. `key` is its primary. */
   | ({ kind: 'txn.heart-beat-proposed'; ttlMs: number } & TxnProposal)

@@ -41,6 +41,8 @@ export type RefusalSentences = {
   'no.store-leaves': [store: StoreId];
   'no.stores-left': [store: StoreId, left: number, replicas: number];
   'no.store-leads': [store: StoreId];
+  'no.free-address': [holder: ProcessId];
+  'no.address-in-zone': [store: StoreId, az: AzId];
   'no.store-ids-left': [max: number];
   'no.eviction': [store: StoreId];
   'no.eviction-twice': [store: StoreId];
@@ -61,6 +63,7 @@ export type RefusalSentences = {
   'no.switchover-raw': [];
   'no.after-switchover': [];
   'no.both-directions': [];
+  'no.in-bdr-mode': [];
   'no.second-tool': [tool: ProcessId];
   'no.tool-again': [tool: ProcessId];
   'no.raw-range': [key: string];
@@ -173,6 +176,9 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.store-leaves': (store) => `store ${store} is not leaving`,
   'no.stores-left': (store, left, replicas) =>
     `without store ${store} there would be ${left} ${left === 1 ? 'store' : 'stores'} for ${replicas} replicas: add one first`,
+  'no.free-address': (holder) =>
+    `duplicated store address: ${holder} has it, and can hand it on only as Tombstone`,
+  'no.address-in-zone': (store, az) => `the machine of store ${store} stands in zone ${az}`,
   'no.store-ids-left': (max) => `the upstream cluster has had ${max} stores: there are no more`,
   'no.eviction': (store) => `nobody keeps store ${store} free of leaders`,
   'no.eviction-twice': (store) => `store ${store} is kept free of leaders already`,
@@ -194,7 +200,9 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.switchover-raw': 'only the bank can move to the second cluster, and another workload writes raw keys',
   'no.after-switchover': 'not possible once a switchover has begun: the first cluster is the standby',
   'no.both-directions':
-    'after a switchover only the reversed changefeed runs: writes carry no source id (BDR mode), so two directions would copy each change back and forth',
+    'after a switchover only the reversed changefeed runs: without bdrMode two directions would copy each change back and forth',
+  'no.in-bdr-mode':
+    'in BDR mode exactly two changefeeds join the clusters: they can be paused and resumed, but not changed',
   'no.second-tool': (tool) => `${tool} is still at work: one backup or restore at a time`,
   'no.tool-again': (tool) => `${tool} has been superseded: give its command again`,
   'no.raw-range': (key) => `expected a raw key, got the record ${key} of a table`,

@@ -115,6 +115,8 @@ export interface ChangefeedSpec extends Precautions {
   readonly sink?: string;
   /** A moment of PD's clock, µs: once everything up to it has arrived, the changefeed is finished. Absent: it goes on. */
   readonly targetTs?: number;
+  /** The second cluster runs a changefeed `ID-back` of its tables into the first, and neither carries what the other wrote (TiCDC: bdr-mode). */
+  readonly bdrMode?: boolean;
   /** User keys at which its spans are divided as well. Each span writes its part of a transaction by itself, as each table does in TiCDC. */
   readonly splitKeys?: readonly string[];
 }

@@ -98,6 +98,7 @@ const changefeed = section({
   splitKeys: v.exactOptional(list(key, LIMITS.spans)),
   syncpointIntervalUs: v.exactOptional(time(US_PER_S)),
   syncpointRetentionUs: v.exactOptional(time(US_PER_S)),
+  bdrMode: v.exactOptional(flag),
   syncpointAlign: v.exactOptional(oneOf(SYNCPOINT_ALIGNMENTS)),
   redo: v.exactOptional(
     section({

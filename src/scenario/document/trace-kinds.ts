@@ -26,6 +26,7 @@ const KINDS: Readonly<Record<TraceKind, true>> = {
   'raft.transfer-started': true,
   'raft.lease-read': true,
   'region.updated': true,
+  'region.store-not-match': true,
   'region.destroyed': true,
   'region.split-proposed': true,
   'region.merge-prepared': true,

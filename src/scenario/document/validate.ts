@@ -1,3 +1,5 @@
+import { reversedId } from '../../model/recovery.ts';
+import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
 import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseAction } from '../actions/parse-action.ts';
@@ -6,12 +8,53 @@ import { RULE_IDS, RULES } from '../rules/index.ts';
 import { pathText } from './path-text.ts';
 import { expected, firstDuplicate, whyNotCluster } from './validate-cluster.ts';
 import { workloadKeys, workloadProblem } from '../workloads/index.ts';
+import { runsUpstream } from '../workloads/traits.ts';
 import { resolveStreams } from './validate-streaming.ts';
 
 /** What the shape cannot say: references, orders, sums. The first problem as one line, or null. */
 export function validate(doc: ScenarioDoc): string | null {
   const streams = resolveStreams(doc);
-  return whyNotCluster(doc) ?? (streams.ok ? null : streams.error) ?? validateConfig(doc) ?? validateRun(doc);
+  return (
+    whyNotCluster(doc) ??
+    (streams.ok ? null : streams.error) ??
+    validateBdr(doc) ??
+    validateConfig(doc) ??
+    validateRun(doc)
+  );
+}
+
+/** Both directions carry all tables from the start, and nothing else writes to the second cluster. */
+function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): string | null {
+  const at = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
+  const feed = changefeeds[at];
+  if (feed === undefined) {
+    const stray = workload.findIndex((spec) => !runsUpstream(spec));
+    return stray < 0
+      ? null
+      : expected(['workload', stray, 'cluster'], 'upstream, or a changefeed with bdrMode', 'recovery');
+  }
+  for (const field of [
+    'atUs',
+    'after',
+    'startKey',
+    'endKey',
+    'targetTs',
+    'redo',
+    'syncpointIntervalUs',
+  ] as const)
+    if (feed[field] !== undefined && feed[field] !== '' && feed[field] !== 0)
+      return expected(['cluster', 'changefeeds', at, field], 'none with bdrMode', feed[field]);
+  for (const [i, { id, sink = DEFAULT_SINK }] of changefeeds.entries()) {
+    if (id === reversedId(feed.id))
+      return expected(['cluster', 'changefeeds', i, 'id'], 'an id of its own', id);
+    if (writesToTikv(sink) !== (i === at))
+      return expected(
+        ['cluster', 'changefeeds', i, 'sink'],
+        'the second cluster for the one changefeed with bdrMode, and for no other',
+        sink,
+      );
+  }
+  return null;
 }
 
 function validateConfig(doc: ScenarioDoc): string | null {

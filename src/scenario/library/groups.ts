@@ -82,6 +82,8 @@ const SHELVES: Readonly<Record<string, GroupId>> = {
 
   'owner-switch': 'capture',
   'lost-lease': 'capture',
+  'address-reused': 'capture',
+  'both-directions': 'capture',
   'full-hands': 'capture',
   'late-feed': 'capture',
   'two-feeds': 'capture',

@@ -1,4 +1,6 @@
 import type { ScenarioDoc } from '../document/document.ts';
+import { addressReused } from './address-reused.ts';
+import { bothDirections } from './both-directions.ts';
 import { h9CasOrder } from './h9-cas-order.ts';
 import { h8LockAfterTs } from './h8-lock-after-ts.ts';
 import { TIMESTAMP_STORIES } from './timestamps.ts';
@@ -79,6 +81,8 @@ const STORIES: readonly ScenarioDoc[] = [
   lateFeed,
   ownerSwitch,
   lostLease,
+  addressReused,
+  bothDirections,
   fullHands,
   twoFeeds,
   zombieWriter,

@@ -116,6 +116,20 @@ export const CAPTURE_RULES: readonly RuleSpec[] = [
     'lost-lease',
   ),
   rule(
+    'R-STORE-ID',
+    'A capture asks for the store that PD names, also at an address where it has met another one.',
+    ['store-id'],
+    'tiflow#12162',
+    'address-reused',
+  ),
+  rule(
+    'R-BDR-SOURCE',
+    'In BDR mode a sink marks every transaction with a source id, also after its capture has restarted.',
+    ['no-loop'],
+    'tiflow#10925',
+    'both-directions',
+  ),
+  rule(
     'R-OWNER-TXN-GUARD',
     'What an owner writes to etcd is refused once it is no longer the owner.',
     ['owner-writes'],

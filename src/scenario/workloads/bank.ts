@@ -1,6 +1,7 @@
 import * as v from 'valibot';
+import type { ClusterName } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { flag, name, or, percent, section, time, whole } from '../document/schema-parts.ts';
+import { flag, name, oneOf, or, percent, section, time, whole } from '../document/schema-parts.ts';
 import { endProblem, threads, valueBytes } from './parts.ts';
 import type { Problem } from './parts.ts';
 
@@ -10,6 +11,10 @@ export interface BankWorkload {
   readonly id: string;
   readonly threads: number;
   readonly accounts: number;
+  /** Number of the first of them; absent: 0. */
+  readonly firstAccount?: number;
+  /** Where it runs; absent: upstream. The second cluster takes writes only in BDR mode. */
+  readonly cluster?: ClusterName;
   /** Of each account in the beginning. */
   readonly balance: number;
   readonly startAtUs: number;
@@ -50,6 +55,8 @@ export const bankSchema = section({
   id: name,
   threads: or(threads, DEFAULT_BANK.threads),
   accounts: or(whole(2, ACCOUNTS_MAX), DEFAULT_BANK.accounts),
+  firstAccount: v.exactOptional(whole(0, ACCOUNTS_MAX)),
+  cluster: v.exactOptional(oneOf(['upstream', 'recovery'])),
   balance: or(whole(0, BALANCE_MAX), DEFAULT_BANK.balance),
   startAtUs: or(time(), DEFAULT_BANK.startAtUs),
   endAtUs: or(time(), DEFAULT_BANK.endAtUs),

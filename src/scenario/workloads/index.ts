@@ -32,43 +32,37 @@ interface KindRow {
   readonly defaults: object;
   /** Keys it writes, of all threads together. */
   readonly keys: number;
-  /** Whether it goes on until the run ends. */
-  readonly endless: boolean;
   readonly problem: Problem | null;
 }
 
 function row(spec: WorkloadSpec): KindRow {
   switch (spec.kind) {
     case 'counter':
-      return { defaults: DEFAULT_COUNTER, keys: spec.threads * spec.keys, endless: false, problem: null };
+      return { defaults: DEFAULT_COUNTER, keys: spec.threads * spec.keys, problem: null };
     case 'locks':
-      return { defaults: DEFAULT_LOCKS, keys: spec.locks, endless: spec.endAtUs === 0, problem: null };
+      return { defaults: DEFAULT_LOCKS, keys: spec.locks, problem: null };
     case 'bank':
       return {
         defaults: DEFAULT_BANK,
         keys: spec.accounts,
-        endless: spec.endAtUs === 0,
         problem: bankProblem(spec),
       };
     case 'mixed':
       return {
         defaults: DEFAULT_MIXED,
         keys: spec.keys,
-        endless: spec.endAtUs === 0,
         problem: mixedProblem(spec),
       };
     case 'ranges':
       return {
         defaults: DEFAULT_RANGES,
         keys: spec.ranges.length * spec.threads,
-        endless: spec.endAtUs === 0,
         problem: rangesProblem(spec),
       };
     case 'ycsb':
       return {
         defaults: DEFAULT_YCSB,
         keys: spec.records,
-        endless: spec.endAtUs === 0 && spec.operations === 0,
         problem: ycsbProblem(spec),
       };
   }
@@ -80,10 +74,6 @@ export function workloadDefaults(spec: WorkloadSpec): object {
 
 export function workloadKeys(spec: WorkloadSpec): number {
   return row(spec).keys;
-}
-
-export function isEndless(spec: WorkloadSpec): boolean {
-  return row(spec).endless;
 }
 
 export function workloadProblem(spec: WorkloadSpec): Problem | null {

@@ -10,6 +10,8 @@ export interface StoreRecord {
   readonly store: StoreId;
   readonly process: ProcessId;
   readonly az: string;
+  /** The first process that listened at its address; absent: the address is new. */
+  readonly address?: ProcessId | undefined;
   /** It is being emptied, or is gone for good; absent: it serves. */
   readonly leaving?: 'offline' | 'tombstone';
   /** It holds learners of all Regions and nothing else: a rule of its own places them. */

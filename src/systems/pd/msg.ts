@@ -59,6 +59,8 @@ export interface RegisterStore extends Message {
   readonly store: StoreId;
   readonly process: ProcessId;
   readonly az: string;
+  /** The first process that listened at its address; absent: the address is new. */
+  readonly address?: ProcessId | undefined;
   /** It takes learners only, as stores of columnar replicas do (TiFlash announces itself by the label engine=tiflash). */
   readonly learners?: true;
 }
@@ -157,8 +159,10 @@ export interface ScanRegionsResponse extends Message {
   readonly id: number;
   readonly routes: readonly RegionRoute[];
   /** Process of each store in the routes. */
-  readonly stores: readonly { readonly store: StoreId; readonly process: ProcessId }[];
+  readonly stores: readonly StoreAddress[];
 }
+
+export type StoreAddress = Pick<RegisterStore, 'store' | 'process' | 'address'>;
 
 /** An operator asks (pd-ctl): creates a PD operator. Comes from the pseudo process `console`. */
 export interface AdminRequest extends Message {

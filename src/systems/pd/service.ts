@@ -360,7 +360,7 @@ export class PdService {
     const stores = [];
     for (const store of storesOf(routes)) {
       const process = this.processOf(store);
-      if (process !== null) stores.push({ store, process });
+      if (process !== null) stores.push({ store, process, address: this.stores.get(store)?.address });
     }
     const response: ScanRegionsResponse = {
       kind: 'pd.scan-regions-response',

@@ -46,10 +46,10 @@ export class StoreRegistry {
     return [...this.records.values()].some(({ leaving }) => leaving === 'offline');
   }
 
-  register({ store, process, az, learners }: RegisterStore, ctx: Context): void {
+  register({ store, process, az, learners, address }: RegisterStore, ctx: Context): void {
     const known = this.records.get(store);
     if (known !== undefined && known.process === process && known.az === az) return;
-    this.keep({ store, process, az, ...(learners === true ? { learners } : {}) }, ctx);
+    this.keep({ store, process, az, address, ...(learners === true ? { learners } : {}) }, ctx);
   }
 
   /** pd-ctl `store label`: where the store counts as being, until it announces itself anew. */

@@ -60,7 +60,7 @@ export class CaptureActor implements Actor {
   /** Until when nothing is sent to a capture whose connection broke. Owner and agents repeat what was lost. */
   private peerRetryAtUs = new Map<ProcessId, number>();
 
-  constructor(private readonly options: CaptureOptions) {
+  constructor(readonly options: CaptureOptions) {
     this.session = new Session(options.config.ticdc.sessionResetUs);
     this.pd = new PdMembers(options.upstreamPdMembers ?? [options.upstreamPd]);
     this.etcdMembers = new EtcdMembers(options.etcdMembers ?? [options.etcd]);

@@ -79,6 +79,7 @@ export function encodeInfo(spec: ChangefeedSpec): string {
     syncpointAlign: spec.syncpointAlign,
     redo,
     splitKeys,
+    bdrMode: spec.bdrMode,
   });
 }
 

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { ruleOn } from '../../model/config.ts';
-import type { ChangefeedId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { ChangefeedId, ProcessId, RegionId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { rangeContains, rangesOverlap, type KeyRange } from '../../model/region.ts';
 import { LOGICAL_PER_TICK, TS_ZERO, type Ts } from '../../model/ts.ts';
@@ -15,6 +15,7 @@ import { Matcher } from './matcher.ts';
 import type { Span } from './msg.ts';
 import { RangeLock, type LockedRange } from './range-lock.ts';
 import type { Sorter } from './sorter.ts';
+import { StoreCache } from './store-cache.ts';
 
 export const R_RANGE_LOCK = 'R-RANGE-LOCK';
 /** Kept at both ends of the feed (tikv#12156). */
@@ -27,6 +28,9 @@ const SCAN_LIMIT = 20;
 const FAILURE_BURST = 3;
 const FAILURE_EVERY_US = 100_000;
 const FAILURE_QUEUE_US = 50_000;
+
+/** What every subscription of a span asks for beyond its rows. */
+export type Wishes = Pick<CdcRegister, 'oldValues' | 'ownStream' | 'filterLoop'>;
 
 type Retry =
   | { readonly type: 'range'; readonly range: KeyRange }
@@ -55,14 +59,14 @@ export class KvClient {
   private waiting: RegionTask[] = [];
   private retries = new Map<number, QueuedRetry>();
   private limiters = new Map<RegionId, Limiter>();
-  private stores = new Map<StoreId, ProcessId>();
+  private stores = new StoreCache();
 
   constructor(
     private readonly table: string,
     private readonly changefeed: ChangefeedId,
     private readonly span: Span,
     start: Ts,
-    private readonly wishes: Pick<CdcRegister, 'oldValues' | 'ownStream'> = {},
+    private readonly wishes: Wishes = {},
   ) {
     this.range = {
       startKey: span.startKey === '' ? '' : encodeRawKey(span.startKey),
@@ -98,7 +102,7 @@ export class KvClient {
     const scan = this.scans.get(message.id);
     if (scan === undefined) return false;
     this.scans.delete(message.id);
-    for (const { store, process } of message.stores) this.stores.set(store, process);
+    this.stores.learn(message.stores);
     const { endKey } = scan.range;
     let at = scan.range.startKey;
     for (const { region, leaderStore } of message.routes) {
@@ -216,7 +220,7 @@ export class KvClient {
     copy.waiting = this.waiting.slice();
     copy.retries = new Map(this.retries);
     for (const [region, limiter] of this.limiters) copy.limiters.set(region, limiter.clone());
-    copy.stores = new Map(this.stores);
+    copy.stores = this.stores.clone();
     return copy;
   }
 
@@ -248,8 +252,8 @@ export class KvClient {
 
   private subscribe(task: RegionTask, context: CaptureContext): void {
     const { region, range } = task;
-    const process = this.stores.get(task.leaderStore);
-    if (process === undefined) {
+    const process = this.stores.open(task.leaderStore, context.env.rules);
+    if (process === null) {
       this.retryLater({ type: 'range', range }, context.env.config.ticdc.retryUs, context);
       return;
     }

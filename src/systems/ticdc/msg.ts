@@ -20,6 +20,8 @@ export interface ChangefeedSpec extends Precautions {
   readonly sink?: string;
   /** It ends when it has written everything up to here; absent: it goes on. */
   readonly targetTs?: Ts;
+  /** It marks what it writes, and leaves out what another changefeed has marked. */
+  readonly bdrMode?: boolean;
   /** User keys at which its spans are divided. */
   readonly splitKeys?: readonly string[];
 }

@@ -33,6 +33,7 @@ export interface ConfiguredChangefeed extends Precautions {
   readonly sink?: string;
   /** Of PD's clock, µs. */
   readonly targetTs?: number;
+  readonly bdrMode?: boolean;
   readonly splitKeys?: readonly string[];
 }
 

@@ -6,9 +6,10 @@ import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
-import type { CdcEventBatch, CdcRegister } from '../tikv/msg.ts';
+import type { CdcEventBatch } from '../tikv/msg.ts';
 import type { CaptureContext } from './capture-context.ts';
 import { KvClient } from './kv-client.ts';
+import type { Wishes } from './kv-client.ts';
 import type { Span, TableState, TableStatus } from './msg.ts';
 import type { RedoWriter } from './redo/writer.ts';
 import { rowBytes } from './row-bytes.ts';
@@ -21,6 +22,7 @@ export interface Goal {
   /** A URI. */
   readonly sink: string;
   readonly targetTs: Ts;
+  readonly bdrMode?: boolean | undefined;
   /** The changes go into a redo log first. */
   readonly redo?: RedoSpec;
 }
@@ -152,7 +154,7 @@ export class Table {
   becomeReplicating(checkpoint: Ts, token: number, context: CaptureContext): void {
     this.flushed = maxTs(this.flushed, checkpoint);
     const { changefeed, span } = this;
-    const scope = { table: this.key, changefeed, span: span.id, token };
+    const scope = { table: this.key, changefeed, span: span.id, token, source: sourceOf(this.goal, context) };
     this.sink = makeSink(this.goal.sink, scope, this.flushed, context);
     this.become('Replicating', context);
   }
@@ -307,7 +309,18 @@ export class Table {
 }
 
 /** How the changes of a changefeed with a target of its own come. */
-function wishesOf({ sink: sinkUri, redo }: Goal): Pick<CdcRegister, 'oldValues' | 'ownStream'> {
+function wishesOf({ sink: sinkUri, redo, bdrMode }: Goal): Wishes {
+  if (bdrMode === true) return { filterLoop: true };
   if (writesToTikv(sinkUri)) return redo === undefined ? {} : { oldValues: true };
   return wantsOldValues(sinkUri) ? { ownStream: true, oldValues: true } : { ownStream: true };
+}
+
+/** The default of tidb_source_id. Stores only ask whether there is one, so both clusters may have the same. */
+const SOURCE_ID = 1;
+
+/** Without R-BDR-SOURCE a capture that has started anew has lost it (tiflow#10925). */
+function sourceOf({ bdrMode }: Goal, { env }: CaptureContext): number | undefined {
+  return bdrMode === true && (env.incarnation === 1 || ruleOn(env.rules, 'R-BDR-SOURCE'))
+    ? SOURCE_ID
+    : undefined;
 }

@@ -69,7 +69,7 @@ export class Calls {
     const call = this.open.get(callOfNumber(response.call));
     // The answer to an attempt that was given up: its call was cancelled.
     if (call === undefined || call.state !== 'sent' || call.number !== response.call) return false;
-    if (call.process !== from) return false;
+    if (call.process !== from && error?.type !== 'StoreNotMatch') return false;
     if (response.never !== undefined) {
       this.giveUp(call, response.never, host, ctx);
     } else if (error === null) {

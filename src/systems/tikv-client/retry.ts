@@ -21,6 +21,7 @@ export function onRegionError(call: Call, error: RegionError, routes: Routes): B
       routes.forget(call.region, call.epoch);
       return 'regionMiss';
     }
+    case 'StoreNotMatch':
     case 'RegionNotFound':
     case 'KeyNotInRegion':
       routes.forget(call.region, call.epoch);
@@ -95,6 +96,7 @@ export function failureOf(error: RegionError): Failure {
       return ['failure.fenced', error.scope];
     case 'StaleCommand':
       return ['failure.stale-command'];
+    case 'StoreNotMatch':
     case 'FlashbackInProgress':
       return ['failure.error', error.type];
     case 'ProposalDropped':

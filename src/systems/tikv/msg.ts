@@ -125,6 +125,8 @@ export type RegionError =
   | { readonly type: 'EpochNotMatch'; readonly regions: readonly Region[] }
   | { readonly type: 'RegionNotFound'; readonly region: RegionId }
   | { readonly type: 'KeyNotInRegion'; readonly region: RegionId }
+  /** Another store has the address of the one that was asked. */
+  | { readonly type: 'StoreNotMatch' }
   | { readonly type: 'StaleCommand' }
   | { readonly type: 'ServerIsBusy'; readonly reason: BusyReason }
   /** No timestamp is left for a raw write. The real answer is a plain text, and no Region error. */
@@ -317,6 +319,8 @@ export interface CdcRegister extends Message {
   readonly changefeed: ChangefeedId;
   /** What was there before each change is wanted, also from the incremental scan (kvrpcpb.ExtraOp.ReadOldValue). */
   readonly oldValues?: true;
+  /** Leave out what a changefeed has written here. */
+  readonly filterLoop?: true | undefined;
   /** The changefeed has a stream of its own, so that it holds up no other one when it is slow. */
   readonly ownStream?: true;
 }
@@ -351,6 +355,8 @@ export interface CdcTxnRow {
   /** What the key was before, null when it was not there. */
   readonly oldValue: string | null;
   readonly startTs: Ts;
+  /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */
+  readonly source?: number | undefined;
   /** TS_ZERO for PREWRITE and ROLLBACK. */
   readonly commitTs: Ts;
 }

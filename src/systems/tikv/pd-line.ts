@@ -11,9 +11,9 @@ import type { TsReady } from './timestamps.ts';
 /** The store's line to PD: which member it talks to, what that one must hear first, and what waits for timestamps. */
 
 export function registerStore(s: Store, ctx: Context): void {
-  const { process, storeId, az, learners } = s.options;
+  const { process, storeId, az, learners, address } = s.options;
   const hello: RegisterStore = {
-    ...{ kind: 'pd.register-store', bytes: 64, store: storeId, process, az },
+    ...{ kind: 'pd.register-store', bytes: 64, store: storeId, process, az, address },
     ...(learners === true ? { learners } : {}),
   };
   s.sendPd(hello, ctx);

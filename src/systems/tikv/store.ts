@@ -1,6 +1,6 @@
 import { needsZones } from '../../model/config.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
-import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Actor, Context, Message, Misdirected, Timer, Work } from '../../sim/actor.ts';
 import type {
   AskSplitResponse,
   OperatorStep,
@@ -10,6 +10,7 @@ import type {
 } from '../pd/msg.ts';
 import { CdcEndpoint } from './cdc/endpoint.ts';
 import { onGcSafePoint, pollSafePoint } from './gc.ts';
+import { onMisdirected } from './misdirected.ts';
 import type { TikvMessage } from './msg.ts';
 import { onPdGone, onTsoResponse, registerStore } from './pd-line.ts';
 import { onApplyWork, onLateObservation } from './raftstore/apply.ts';
@@ -59,7 +60,7 @@ import type { TsTimeout } from './timestamps.ts';
 import { peerDetail, viewStore } from './view.ts';
 import type { PeerDetail, StoreView } from './view.ts';
 
-type Incoming = TikvMessage | PdMessage;
+type Incoming = TikvMessage | PdMessage | Misdirected;
 
 /** Timers of a store without payload. */
 type StoreTimer = {
@@ -244,6 +245,9 @@ export class StoreActor implements Actor {
       case 'cdc.check-leader-response':
         this.cdc.onCheckLeaderResponse(m, ctx);
         return;
+      case 'net.misdirected':
+        onMisdirected(s, from, m, ctx);
+        return;
       case 'pd.tso-response':
         onTsoResponse(s, this.raw, m satisfies TsoResponse, ctx);
         return;
@@ -425,7 +429,7 @@ export class StoreActor implements Actor {
   }
 
   /** A store that joins the cluster of this one, with nothing yet. */
-  newcomer(place: Pick<StoreOptions, 'process' | 'storeId' | 'az' | 'rng'>): StoreActor {
+  newcomer(place: Pick<StoreOptions, 'process' | 'storeId' | 'az' | 'rng' | 'address'>): StoreActor {
     const { diskLost: _ownDisk, ...options } = this.s.options;
     return new StoreActor({ ...options, ...place, bootstrap: [], campaign: [] });
   }

@@ -15,7 +15,7 @@ export type TxnChange =
   | {
       readonly type: 'commit';
       readonly key: string;
-      readonly lock: Pick<Lock, 'type' | 'startTs'>;
+      readonly lock: Pick<Lock, 'type' | 'startTs' | 'source'>;
       readonly value: string | null;
       readonly commitTs: Ts;
       readonly sourceTs: Ts;

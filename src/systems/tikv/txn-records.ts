@@ -32,6 +32,8 @@ export interface Lock {
   /** Encoded keys of the secondaries, in the primary's lock of an asynchronous commit; null otherwise. */
   readonly secondaries: readonly string[] | null;
   readonly asyncCommit: boolean;
+  /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */
+  readonly source?: number | undefined;
 }
 
 export type WriteType = 'put' | 'delete' | 'lock' | 'rollback';
@@ -43,6 +45,7 @@ export interface WriteRecord {
   readonly shortValue: string | null;
   /** A transaction with this commit ts as its start ts was rolled back too. */
   readonly overlappedRollback: boolean;
+  readonly source?: Lock['source'];
 }
 
 const LOCK_CODES: Readonly<Record<LockType, string>> = { put: 'P', delete: 'D', lock: 'L' };
@@ -50,6 +53,7 @@ const WRITE_CODES: Readonly<Record<WriteType, string>> = { put: 'P', delete: 'D'
 
 const SHORT_VALUE = 'v';
 const MIN_COMMIT_TS = 'c';
+const TXN_SOURCE = 's';
 const ASYNC_COMMIT = 'a';
 const OVERLAPPED_ROLLBACK = 'R';
 
@@ -57,6 +61,7 @@ export function encodeLock(lock: Lock): string {
   let out = LOCK_CODES[lock.type] + text(lock.primary) + varint(lock.startTs) + varint(lock.ttlMs);
   if (lock.shortValue !== null) out += SHORT_VALUE + text(lock.shortValue);
   if (lock.minCommitTs > TS_ZERO) out += MIN_COMMIT_TS + varint(lock.minCommitTs);
+  if (lock.source !== undefined) out += TXN_SOURCE + varint(lock.source);
   if (lock.asyncCommit) {
     const keys = lock.secondaries ?? [];
     out += ASYNC_COMMIT + varint(keys.length) + keys.map(text).join('');
@@ -72,23 +77,26 @@ export function decodeLock(bytes: string): Lock {
   const ttlMs = reader.varint();
   let shortValue: string | null = null;
   let minCommitTs = TS_ZERO;
+  let source: number | undefined;
   let secondaries: string[] | null = null;
   while (!reader.done) {
     const field = reader.char();
     if (field === SHORT_VALUE) shortValue = reader.text();
     else if (field === MIN_COMMIT_TS) minCommitTs = reader.varint() as Ts;
+    else if (field === TXN_SOURCE) source = reader.varint();
     else {
       assert(field === ASYNC_COMMIT, 'not a lock');
       secondaries = Array.from({ length: reader.varint() }, () => reader.text());
     }
   }
   const asyncCommit = secondaries !== null;
-  return { type, primary, startTs, ttlMs, minCommitTs, shortValue, secondaries, asyncCommit };
+  return { type, primary, startTs, ttlMs, minCommitTs, shortValue, secondaries, asyncCommit, source };
 }
 
 export function encodeWrite(write: WriteRecord): string {
   let out = WRITE_CODES[write.type] + varint(write.startTs);
   if (write.shortValue !== null) out += SHORT_VALUE + text(write.shortValue);
+  if (write.source !== undefined) out += TXN_SOURCE + varint(write.source);
   if (write.overlappedRollback) out += OVERLAPPED_ROLLBACK;
   return out;
 }
@@ -98,13 +106,15 @@ export function decodeWrite(bytes: string): WriteRecord {
   const type = typeOf(WRITE_CODES, reader.char());
   const startTs = reader.varint() as Ts;
   let shortValue: string | null = null;
+  let source: number | undefined;
   let overlappedRollback = false;
   while (!reader.done) {
     const field = reader.char();
     if (field === SHORT_VALUE) shortValue = reader.text();
+    else if (field === TXN_SOURCE) source = reader.varint();
     else overlappedRollback = field === OVERLAPPED_ROLLBACK;
   }
-  return { type, startTs, shortValue, overlappedRollback };
+  return { type, startTs, shortValue, overlappedRollback, source };
 }
 
 /** The key of a version: newer ones sort first. */

@@ -58,6 +58,18 @@ export function witnessesOf(says: ViolationStatement): readonly Witness[] {
         ...copied(says[2]),
         seen('syncpoint.written', (event) => event.primaryTs === says[1]),
       ];
+    case 'store-id.outdated':
+      return [
+        seen('raft.role-changed', (event) => event.region === says[1] && event.role === 'leader'),
+        seen('region.store-not-match', (event) => event.region === says[1]),
+      ];
+    case 'no-loop.came-back':
+      return [says[2], says[3]].map((ts) =>
+        seen(
+          'txn.commit-proposed',
+          (event) => event.key === says[1] && event.ts === ts && event.sourceTs > 0,
+        ),
+      );
     case 'redo-coverage.outrun':
       return [...written(says[2], says[3]), seen('redo.durable', () => true), ...copied(says[2])];
     case 'tso-window.bound-fell': {

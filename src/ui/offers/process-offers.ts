@@ -1,5 +1,6 @@
 import type { EntityRef, Frame, ProcessRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import { clusterOf } from '../../model/ids.ts';
 import { refTo } from '../refs.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';
@@ -71,15 +72,17 @@ function captureOffers(frame: Frame): readonly Offer[] {
     const stopped = state === 'stopped' || state === 'failed';
     const moves = spans.flatMap(({ startWords, span, primary }) => {
       const holder = frame.captures.find((row) => row.capture === primary)?.process;
-      return captures.map((to) =>
-        offer(
-          'processes',
-          { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
-          say.offers.moveSpan(span, to),
-          to === holder ? say.offers.why.hasSpan : noOwner,
-          [...about, refTo.capture(to), ...(holder === undefined ? [] : [refTo.capture(holder)])],
-        ),
-      );
+      return captures
+        .filter((to) => clusterOf(to) === clusterOf(holder ?? to))
+        .map((to) =>
+          offer(
+            'processes',
+            { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
+            say.offers.moveSpan(span, to),
+            to === holder ? say.offers.why.hasSpan : noOwner,
+            [...about, refTo.capture(to), ...(holder === undefined ? [] : [refTo.capture(holder)])],
+          ),
+        );
     });
     return [
       offer(

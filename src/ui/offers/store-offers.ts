@@ -18,7 +18,7 @@ export function storeOffers(frame: Frame): readonly Offer[] {
   ];
 }
 
-function offersOf({ id: store, process, service, evicted, diskLost }: StoreRow): readonly Offer[] {
+function offersOf({ id: store, process, az, service, evicted, diskLost }: StoreRow): readonly Offer[] {
   const { why, ...words } = say.offers;
   const about = [refTo.process(process), refTo.store(store)];
   const gone = service === 'Tombstone' ? why.gone : '';
@@ -30,5 +30,14 @@ function offersOf({ id: store, process, service, evicted, diskLost }: StoreRow):
     ? offer('processes', { do: 'evictLeader', store, state: 'off' }, words.letLead(store), '', about)
     : offer('processes', { do: 'evictLeader', store }, words.evictLeader(store), gone, about);
   const lost = diskLost ? why.diskLost : '';
-  return [stays, leads, offer('processes', { do: 'loseDisk', store }, words.loseDisk(store), lost, about)];
+  const reuse =
+    gone === ''
+      ? []
+      : [offer('processes', { do: 'addStore', az, addressOf: store }, words.addStoreAt(store), '', about)];
+  return [
+    stays,
+    leads,
+    ...reuse,
+    offer('processes', { do: 'loseDisk', store }, words.loseDisk(store), lost, about),
+  ];
 }

@@ -24,7 +24,7 @@ const TIDES: ReadonlySet<string> = new Set([
   'stale-leader',
 ]);
 /** Stories about what has arrived in the second cluster. */
-const COPIES = /^(rawkv-case-[12]|br-|two-feeds|collected-too-early|old-observation)/;
+const COPIES = /^(rawkv-case-[12]|br-|both-directions|two-feeds|collected-too-early|old-observation)/;
 
 /** A subject that is drawn from the present frame, without records. */
 export type Present = 'tide' | 'sinks' | 'traffic';

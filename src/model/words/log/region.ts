@@ -5,6 +5,8 @@ import type { LinesFor } from './lines.ts';
 export const regionLines: LinesFor<RegionEvent['kind']> = {
   'region.updated': (event) =>
     `Region ${event.region}: store ${event.store} ${CHANGES[event.reason]} ${keysOf(event)}, epoch ${event.confVer}.${event.version}`,
+  'region.store-not-match': ({ store, region, from, meantFor }) =>
+    `Region ${region}: ${from} asks for ${meantFor}, and finds store ${store} at its address`,
   'region.destroyed': ({ region, store, reason }) =>
     `Region ${region}: store ${store} destroys its peer: ${reason}`,
   'region.split-proposed': ({ region, store, splitKey, newRegion }) =>

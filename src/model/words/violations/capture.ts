@@ -100,6 +100,8 @@ export type CaptureViolations = {
 
   /** `more` keys besides the first differ, too. */
   'downstream-equality.not-restored': [backupTs: Ts, key: string, ts: Ts];
+  'store-id.outdated': [region: RegionId, capture: ProcessId, gone: ProcessId, store: StoreId];
+  'no-loop.came-back': [key: string, copiedTs: Ts, ts: Ts];
   'redo-coverage.outrun': [changefeed: ChangefeedId, key: string, ts: Ts, durable: Ts];
   'redo-coverage.lacks': [changefeed: ChangefeedId, key: string, ts: Ts, durable: Ts];
   'redo-coverage.deleted': [path: string, ts: Ts, checkpoint: Ts];
@@ -195,6 +197,10 @@ export const captureViolations: WordsFor<
     `${capture} keeps ${used} bytes for the target of ${changefeed}, with a quota of ${quota}`,
   'downstream-equality.not-restored': (backupTs, key, ts) =>
     `The backup is said to be complete up to ${formatTs(backupTs)}, but after its restore the second cluster lacks ${key} of ${formatTs(ts)}`,
+  'store-id.outdated': (region, capture, gone, store) =>
+    `For a second ${capture} has asked ${gone} for Region ${region}, although store ${store} has that address now.`,
+  'no-loop.came-back': (key, copiedTs, ts) =>
+    `A changefeed wrote ${key} at ${formatTs(copiedTs)}, and the other one carried that back at ${formatTs(ts)}.`,
   'redo-coverage.outrun': (changefeed, key, ts, durable) =>
     `${key} of ${formatTs(ts)} is downstream, but the redo log of ${changefeed} reaches only up to ${formatTs(durable)}`,
   'redo-coverage.lacks': (changefeed, key, ts, durable) =>

@@ -17,6 +17,7 @@ import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 export interface BankSpec extends WorkloadBase {
   readonly kind: 'bank';
   readonly accounts: number;
+  readonly firstAccount?: number;
   readonly balance: number;
   /** 0: never. */
   readonly endAtUs: number;
@@ -51,17 +52,23 @@ export class BankWorkload extends Workload {
   next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
     const { spec } = this;
     // One of them opens the accounts, the others wait for that.
-    if (thread === 0 && made === 0) return this.move(['bank.open'], this.all(), this.opening());
+    if (thread === 0 && made === 0) return this.move(['bank.open'], allAccounts(spec), this.opening());
     if (!this.released) return MEET;
     if (this.stopped || (spec.endAtUs > 0 && nowUs >= spec.endAtUs)) return DONE;
     const chance = rng();
-    if (chance.below(100) < spec.sumPercent) return this.move(['bank.add-up'], this.all(), { type: 'read' });
+    if (chance.below(100) < spec.sumPercent)
+      return this.move(['bank.add-up'], allAccounts(spec), { type: 'read' });
     const from = chance.below(spec.accounts);
     const to = (from + 1 + chance.below(spec.accounts - 1)) % spec.accounts;
     const amount = 1 + chance.below(AMOUNT_MAX);
     const note = padded(`${thread}.${made}`, spec.noteBytes);
-    const keys = [accountKey(from), accountKey(to)];
-    return this.move(['bank.move', amount, from, to], keys, { type: 'transfer', amount, note });
+    const { firstAccount = 0 } = spec;
+    const pair = [firstAccount + from, firstAccount + to] as const;
+    return this.move(['bank.move', amount, ...pair], pair.map(accountKey), {
+      type: 'transfer',
+      amount,
+      note,
+    });
   }
 
   nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
@@ -70,10 +77,6 @@ export class BankWorkload extends Workload {
 
   protected fresh(place: WorkloadPlace): Workload {
     return new BankWorkload(this.spec, place);
-  }
-
-  private all(): string[] {
-    return Array.from({ length: this.spec.accounts }, (_, i) => accountKey(i));
   }
 
   private opening(): Program {
@@ -88,17 +91,20 @@ export class BankWorkload extends Workload {
 }
 
 /** The first transaction in a cluster that has taken over. It proves that all accounts can be read and one written, and changes nothing. */
-export function probeOf({ accounts, lockTtlMs }: BankSpec): TxnSpec {
-  const reads = Array.from({ length: accounts }, (_, i) => accountKey(i));
+export function probeOf(spec: BankSpec): TxnSpec {
   return {
     op: 'txn',
     purpose: ['bank.probe'],
-    reads,
+    reads: allAccounts(spec),
     program: { type: 'probe' },
-    lockTtlMs,
+    lockTtlMs: spec.lockTtlMs,
     asyncCommit: false,
     keepAlive: false,
   };
+}
+
+function allAccounts({ accounts, firstAccount = 0 }: BankSpec): string[] {
+  return Array.from({ length: accounts }, (_, i) => accountKey(firstAccount + i));
 }
 
 function accountKey(account: number): string {

@@ -12,6 +12,8 @@ export interface SpanScope {
   readonly changefeed: ChangefeedId;
   readonly span: string;
   readonly token: number;
+  /** What its transactions are marked with (tidb_cdc_write_source). */
+  readonly source?: number | undefined;
 }
 
 /**

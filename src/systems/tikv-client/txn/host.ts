@@ -18,6 +18,8 @@ export interface TxnPlan {
   readonly asyncCommit: boolean;
   /** Says at half its TTL that it is alive, as client-go does for large transactions only. */
   readonly keepAlive: boolean;
+  /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */
+  readonly source?: number | undefined;
 }
 
 /** On whose behalf a transaction runs. `work` is how far it is: replaced, never changed. */

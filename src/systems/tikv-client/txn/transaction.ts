@@ -328,7 +328,7 @@ function sendItem(caller: TxnCaller, index: number, host: TxnHost, ctx: Context)
 
 function prewriteBody(caller: TxnCaller, index: number, host: TxnHost): KvBody {
   const { startTs, mutations, minCommitTs } = workOf(caller);
-  const { lockTtlMs, asyncCommit } = host.planOf(caller);
+  const { lockTtlMs, asyncCommit, source } = host.planOf(caller);
   const keys = mutations.map((mutation) => mutation.key);
   const { op, key, value } = must(mutations[index], 'mutation');
   return {
@@ -340,5 +340,6 @@ function prewriteBody(caller: TxnCaller, index: number, host: TxnHost): KvBody {
     minCommitTs: asyncCommit ? minCommitTs : ((startTs + 1) as Ts),
     asyncCommit,
     secondaries: asyncCommit && index === 0 ? keys.slice(1) : [],
+    source,
   };
 }

@@ -29,6 +29,8 @@ export interface Downstream {
   readonly risenUs: number;
   /** The scan tells what was there before. */
   readonly oldValues?: true;
+  /** Leave out what a changefeed has written here. */
+  readonly filterLoop?: true | undefined;
 }
 
 /** An incremental scan on its way through a snapshot. */

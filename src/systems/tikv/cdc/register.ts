@@ -46,6 +46,7 @@ export function register(c: CdcState, from: ProcessId, message: CdcRegister, ctx
       resolvedTs: TS_ZERO,
       sinceUs: ctx.monotonicUs(),
       risenUs: 0,
+      filterLoop: message.filterLoop,
       ...(message.oldValues === undefined ? {} : { oldValues: message.oldValues }),
     },
   ];
@@ -59,6 +60,7 @@ export function register(c: CdcState, from: ProcessId, message: CdcRegister, ctx
     observeId: delegate.observeId,
     checkpointTs: message.checkpointTs,
     ...intersection(peer.region, message),
+    ...(message.filterLoop === undefined ? {} : { filterLoop: message.filterLoop }),
   });
   c.scanQueue.push({ region, downstream: key, version: message.epoch.version });
   startScans(c, ctx);

@@ -7,7 +7,7 @@ import { rowBytes, sendRows, sendTxnRows, txnBytes } from './feed.ts';
 import { hasCommits, readChunk } from './scan.ts';
 import type { ScanChunk } from './scan.ts';
 import type { CdcState, Turn } from './state.ts';
-import { inRange, sendLocks } from './txn-feed.ts';
+import { wantedBy, sendLocks } from './txn-feed.ts';
 import { SCAN_LANE } from './tasks.ts';
 import type { ScanWork } from './tasks.ts';
 
@@ -107,7 +107,7 @@ function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: Context): voi
   const commits = chunk.next === null && chunk.cf === 'default' && hasCommits(scan);
   const done = chunk.next === null && !commits;
   if (chunk.cf === 'default') sendRows(c, downstream, region, chunk.rows, 'scan', done, ctx);
-  else sendTxnRows(c, downstream, region, inRange(chunk.txns, downstream), 'scan', done, ctx);
+  else sendTxnRows(c, downstream, region, wantedBy(chunk.txns, downstream), 'scan', done, ctx);
   if (!done) {
     const next: Scan = commits
       ? { ...scan, cf: 'write', position: scan.range.startKey, rows }

@@ -18,7 +18,7 @@ export function sendLocks(c: CdcState, scan: Scan, ctx: Context): void {
   if (delegate?.locks.prepared === false) {
     delegate.locks.prepare(c.rules.scanLocks ? locks : [], ctx.monotonicUs());
   }
-  const mine = inRange(rows, scan.downstream);
+  const mine = wantedBy(rows, scan.downstream);
   if (c.rules.scanLocks && mine.length > 0)
     sendTxnRows(c, scan.downstream, scan.region, mine, 'scan', false, ctx);
 }
@@ -33,7 +33,7 @@ export function broadcastTxns(
   if (txns.length === 0) return;
   for (const downstream of delegate.downstreams) {
     if (downstream.state === 'uninitialized') continue;
-    const mine = inRange(txns, downstream);
+    const mine = wantedBy(txns, downstream);
     if (mine.length === 0) continue;
     if (c.channels.isCongested(txnBytes(mine))) {
       endRegion(c, delegate.region, delegate.observeId, { type: 'Congested' }, ctx);
@@ -43,7 +43,12 @@ export function broadcastTxns(
   }
 }
 
-export function inRange(rows: readonly CdcTxnRow[], { range }: Downstream): readonly CdcTxnRow[] {
-  if (range.startKey === '' && range.endKey === '') return rows;
-  return rows.filter((row) => rangeContains(range, encodeRawKey(row.key)));
+/** The rows in its range; in BDR mode, but for those that a changefeed wrote (tiflow#7630). */
+export function wantedBy(
+  rows: readonly CdcTxnRow[],
+  { range, filterLoop }: Downstream,
+): readonly CdcTxnRow[] {
+  const own = filterLoop === true ? rows.filter(({ source }) => source === undefined) : rows;
+  if (range.startKey === '' && range.endKey === '') return own;
+  return own.filter((row) => rangeContains(range, encodeRawKey(row.key)));
 }

@@ -64,6 +64,7 @@ export function prewriteRow(key: string, lock: Lock, value: string | null, old: 
     value,
     oldValue: old,
     startTs: lock.startTs,
+    source: lock.source,
     commitTs: TS_ZERO,
   };
 }
@@ -73,7 +74,13 @@ function commitRow(storageKey: string, bytes: string): CdcTxnRow | null {
   const write = decodeWrite(bytes);
   // The record was told when it was written; what is new about it is only the mark.
   if (write.type === 'lock' || write.overlappedRollback) return null;
-  const common = { key: decodeRawKey(encodedKey), value: null, oldValue: null, startTs: write.startTs };
+  const common = {
+    key: decodeRawKey(encodedKey),
+    value: null,
+    oldValue: null,
+    startTs: write.startTs,
+    source: write.source,
+  };
   if (write.type === 'rollback') return { ...common, phase: 'rollback', op: 'put', commitTs: TS_ZERO };
   return { ...common, phase: 'commit', op: write.type, commitTs: ts };
 }
@@ -109,6 +116,7 @@ export function committedRow(
     value,
     oldValue: withOld ? valueBefore(snapshot, encodedKey, (ts - 1) as Ts) : null,
     startTs: write.startTs,
+    source: write.source,
     commitTs: ts,
   };
 }

@@ -51,6 +51,8 @@ export interface StoreOptions {
   readonly sizes?: ReadonlyMap<RegionId, { readonly bytes: number; readonly keys: number }>;
   /** Process of every store of the cluster. */
   readonly storeProcesses: ReadonlyMap<StoreId, ProcessId>;
+  /** The first process that listened at its address; absent: the address is new. */
+  readonly address?: ProcessId | undefined;
   /** It holds learners only. */
   readonly learners?: true;
   /** It has no disk any more. */

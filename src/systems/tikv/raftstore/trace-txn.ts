@@ -57,6 +57,7 @@ export function traceTxn(
     // A lock that only guards a read changes nothing that anybody could see.
     if (lock.type === 'lock') continue;
     const { commitTs: ts, sourceTs } = change;
-    ctx.trace({ kind: 'txn.commit-proposed', ...where, key, value, startTs, ts, sourceTs });
+    const mark = lock.source === undefined ? {} : { source: lock.source };
+    ctx.trace({ kind: 'txn.commit-proposed', ...where, key, value, startTs, ts, sourceTs, ...mark });
   }
 }

@@ -102,6 +102,8 @@ export interface Mutation {
 
 export interface KvPrewrite extends KvRequest {
   readonly kind: 'kv.prewrite';
+  /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */
+  readonly source?: number | undefined;
   readonly startTs: Ts;
   readonly primary: string;
   readonly mutations: readonly Mutation[];

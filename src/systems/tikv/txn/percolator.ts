@@ -159,6 +159,7 @@ export class Actions {
           : []
         : null,
       asyncCommit: message.asyncCommit,
+      source: message.source,
     };
     if (mutation.value !== null && !short) this.put('default', versionKey(key, startTs), mutation.value);
     this.put('lock', key, encodeLock(lock));
@@ -207,8 +208,8 @@ export class Actions {
   }
 
   private commitKey(key: string, lock: Lock, commitTs: Ts, sourceTs: Ts): void {
-    const { type, startTs, shortValue } = lock;
-    const record = { type, startTs, shortValue, overlappedRollback: false };
+    const { type, startTs, shortValue, source } = lock;
+    const record = { type, startTs, shortValue, source, overlappedRollback: false };
     this.put('write', versionKey(key, commitTs), encodeWrite(record));
     this.delete('lock', key);
     const value = type === 'put' ? valueOf(this.engine, key, lock) : null;

@@ -63,6 +63,7 @@ export const acting = {
     evictLeader: (store: number) => `Keep store ${store} free of leaders`,
     letLead: (store: number) => `Let store ${store} lead again`,
     loseDisk: (store: number) => `Lose the disk of store ${store}`,
+    addStoreAt: (store: number) => `Add a store at the address of store ${store}`,
     addStore: (name: string) => `Add a store in ${name}`,
     rollingRestart: 'Restart every store, one after the other',
     stallDisk: (name: string) => `Stall the disk of ${name}`,

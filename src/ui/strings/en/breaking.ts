@@ -27,6 +27,10 @@ export const breaking = {
           return 'Without the rule, [[|a change is missing]] in the second cluster, which was said to have it.';
         case 'point-in-time.differs':
           return 'Without the rule, a syncpoint names [[|a state that upstream never had]].';
+        case 'store-id.outdated':
+          return 'Without the rule, the capture [[|keeps asking for a store that is gone]], and copies nothing.';
+        case 'no-loop.came-back':
+          return 'Without the rule, [[|a change comes back]] to the cluster that it was copied from.';
         case 'redo-coverage.outrun':
           return 'Without the rule, the second cluster is [[|ahead of the redo log]], which could not make it consistent now.';
         case 'downstream-equality.differs':

@@ -143,6 +143,14 @@ export const CHECKS_ZH: Readonly<Record<string, { readonly title: string; readon
     words:
       '下游没有任何变更晚于 redo log 的 resolved ts。它的 checkpoint 与 resolved ts 之间的每个变更都在文件里，这样的文件不会被删除。',
   },
+  'store-id': {
+    title: 'capture 会忘记已离开的 store',
+    words: 'capture 在一个地址上遇到另一个 store 后，一秒之内不再请求原来的那个。',
+  },
+  'no-loop': {
+    title: '变更不会回流',
+    words: '两个集群互相复制时，changefeed 写入的内容绝不会被带回它的来处。',
+  },
   'watermark-order': {
     title: '水位的顺序',
     words:

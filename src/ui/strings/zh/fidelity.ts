@@ -88,7 +88,7 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'Stores that come and go': [
     'store 的加入与离开',
-    'store 像 pd-ctl store delete 那样离开，像 tiup scale-out 那样以新的 id 和新的地址加入。成为 Tombstone 后进程仍在运行，没有什么会清理它。unsafe recovery 像 PD 那样按一轮轮报告强制选出 leader，但所有副本都丢失时不创建空 Region；正在变更 peer 的 Region 会等待。',
+    'store 像 pd-ctl store delete 那样离开，像 tiup scale-out 那样以新的 id 加入。Tombstone 的进程一直运行，直到新 store 得到它的地址。新 store 拒绝请求旧 id 的 capture；真实的 TiCDC 失败得更早，在向 PD 查询该 id 时。unsafe recovery 像 PD 那样按一轮轮报告强制选出 leader，但所有副本都丢失时不创建空 Region；正在变更 peer 的 Region 会等待。',
   ],
   'Follower reads': ['从 follower 读', '读都到 leader。'],
   'Security and quotas': ['安全与配额', '没有认证、加密与资源管控。'],
@@ -110,7 +110,7 @@ export const FIDELITY_ZH: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'Replication in both directions': [
     '双向复制',
-    '计划切换先删除 changefeed，再创建反向的 changefeed。同时存在两个方向的 changefeed 会被拒绝：写入不带来源 id，每个变更都会无休止地循环。',
+    'source id 及其过滤遵循 TiCDC 的 BDR 模式，限两个集群，没有 DDL。第二个集群有一个 capture。sink 只在此模式下标记写入。回流的行会替换那里的行；真实的 sink 则可能因主键重复而失败。',
   ],
   'Log backup': ['日志备份', '没有表的备份，也没有基于日志备份的按时间点恢复。'],
 };

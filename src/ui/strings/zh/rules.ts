@@ -68,6 +68,8 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-REDISPATCH-FROM-CKPT': '移到另一个 capture 的 span 从 checkpoint 重新开始。',
   'R-WAIT-UNDETERMINED': 'owner 在交出状态未知的 capture 的 span 之前先等它。',
   'R-EPOCH-FILTER': '先前的 owner 或 processor 的消息被丢弃。',
+  'R-STORE-ID': 'capture 请求 PD 所说的那个 store，即使它在同一地址上遇到过另一个。',
+  'R-BDR-SOURCE': 'BDR 模式下 sink 给每个事务标上 source id，capture 重启之后也是如此。',
   'R-SUICIDE': '失去租约的 capture 停下它做的一切。',
   'R-OWNER-TXN-GUARD': 'owner 不再是 owner 之后，它写入 etcd 的内容被拒绝。',
   'R-GC-SAFEPOINT': 'owner 使垃圾回收的安全点低于每个 checkpoint；从它之下开始的 changefeed 失败。',

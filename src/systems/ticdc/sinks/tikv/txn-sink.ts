@@ -43,7 +43,7 @@ export class TxnSink implements SpanSink, TxnWriter {
   }
 
   get plan(): TxnPlan {
-    return PLAN;
+    return { ...PLAN, source: this.scope.source };
   }
 
   get inFlight(): number {

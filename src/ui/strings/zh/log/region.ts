@@ -5,6 +5,8 @@ import type { LinesFor } from '../../../../model/words/log/lines.ts';
 export const regionLines: LinesFor<RegionEvent['kind']> = {
   'region.updated': (event) =>
     `Region ${event.region}：store ${event.store} ${CHANGES[event.reason]} ${keysOf(event)}，epoch ${event.confVer}.${event.version}`,
+  'region.store-not-match': ({ store, region, from, meantFor }) =>
+    `Region ${region}：${from} 要找 ${meantFor}，却在它的地址上遇到 store ${store}`,
   'region.destroyed': ({ region, store, reason }) =>
     `Region ${region}：store ${store} 销毁自己的 peer：${reason}`,
   'region.split-proposed': ({ region, store, splitKey, newRegion }) =>

@@ -62,6 +62,7 @@ export const acting: Said<typeof english> = {
     evictLeader: (store) => `不让 store ${store} 有 leader`,
     letLead: (store) => `让 store ${store} 重新领导`,
     loseDisk: (store) => `丢失 store ${store} 的磁盘`,
+    addStoreAt: (store) => `在 store ${store} 的地址上增加一个 store`,
     addStore: (name) => `在 ${name} 增加一个 store`,
     rollingRestart: '逐个重启所有 store',
     stallDisk: (name) => `卡住 ${name} 的磁盘`,

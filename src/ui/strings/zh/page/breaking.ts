@@ -25,6 +25,10 @@ export const breaking: Said<typeof english> = {
           return '没有这条规则，第二个集群[[|缺少一个变更]]，而它据说已经有了。';
         case 'point-in-time.differs':
           return '没有这条规则，一个 syncpoint 指向[[|上游从未有过的状态]]。';
+        case 'store-id.outdated':
+          return '没有这条规则，capture [[|一直请求已离开的 store]]，什么也复制不了。';
+        case 'no-loop.came-back':
+          return '没有这条规则，[[|变更回流]]到它被复制出来的集群。';
         case 'redo-coverage.outrun':
           return '没有这条规则，第二个集群[[|跑到了 redo log 前面]]，此时日志已无法让它恢复一致。';
         case 'downstream-equality.differs':

@@ -40,6 +40,29 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
       resumed: 'changefeed 继续：它的扫描寻找 checkpoint 以来发生的一切。',
     },
   },
+  'address-reused': {
+    title: '旧地址上的新 store（tiflow#12162）',
+    shows:
+      'store 1 离开，它的机器作为 store 5 回来。capture 曾与这个地址有过一条流，现在必须在那里请求新的 store。关闭 R-STORE-ID 时它一直请求 store 1，延迟无休止地增长。',
+    beats: {
+      start: 'store 1 是 leader，把变更流式发给 capture。',
+      leaves: 'store 1 下线。store 4 暂时顶替它。',
+      joins: '它的机器被清空，作为 store 5 加入：旧地址上的新 id。store 4 可以离开了。',
+      leads: 'store 5 成为 leader。capture 回到它认识的地址，请求新的 id。',
+    },
+  },
+  'both-directions': {
+    title: '两个集群互相复制（tiflow#10925）',
+    shows:
+      '每个集群服务五个账户，并把它们复制给对方。sink 给写入做标记，store 不把带标记的行发给另一个 changefeed。关闭 R-BDR-SOURCE 时，重启的 capture 忘了标记，旧余额回流并覆盖新余额。',
+    beats: {
+      start: '两个集群都接受写入，各写五个账户。各有一个 capture 把它们复制给对方。',
+      marked: '每份拷贝都带着 source id。store 不把这样的行放进流里，所以没有东西回流。',
+      dies: '第一个集群的 capture 崩溃。另一个方向继续。',
+      back: 'capture 回来并追赶。它必须像以前一样标记写入。',
+      equal: '写入结束，两个集群持有相同的十个账户。',
+    },
+  },
   'lost-lease': {
     title: '没有租约的 capture',
     shows:

@@ -23,6 +23,7 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.cancel-delete-store': (store) => `让 store ${store} 继续服务`,
   'do.add-store': (az) => `在可用区 ${az} 增加一个 store`,
   'do.evict-leaders': (store) => `不让 store ${store} 有 leader`,
+  'do.add-store-at': (store) => `在 store ${store} 的地址上增加一个 store`,
   'do.let-lead': (store) => `让 store ${store} 重新领导`,
   'do.rolling-restart': '逐个重启所有 store',
   'do.remove-failed-stores': (stores) => `放弃 store ${stores}，视为永久丢失`,

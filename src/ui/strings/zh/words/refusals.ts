@@ -43,6 +43,8 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.store-leaves': (store) => `store ${store} 没有在下线`,
   'no.stores-left': (store, left, replicas) =>
     `没有 store ${store}，就只剩 ${left} 个 store 放 ${replicas} 个副本：先增加一个`,
+  'no.free-address': (holder) => `duplicated store address：${holder} 占用着它，成为 Tombstone 后才能转交`,
+  'no.address-in-zone': (store, az) => `store ${store} 的机器在可用区 ${az}`,
   'no.store-ids-left': (max) => `上游集群已有过 ${max} 个 store：没有更多了`,
   'no.eviction': (store) => `没有人不让 store ${store} 有 leader`,
   'no.eviction-twice': (store) => `已经不让 store ${store} 有 leader`,
@@ -60,8 +62,8 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.switchover-feed': '切换需要恰好一个 changefeed：它正在运行，没有终点，并把所有键带到第二个集群',
   'no.switchover-raw': '只有银行负载能迁到第二个集群，而另有负载在写 raw 键',
   'no.after-switchover': '切换开始之后不能这样做：第一个集群是备用集群',
-  'no.both-directions':
-    '切换之后只运行反向的 changefeed：写入不带 source id（BDR 模式），双向复制会把每个变更来回复制',
+  'no.both-directions': '切换之后只运行反向的 changefeed：没有 bdrMode 时，双向复制会把每个变更来回复制',
+  'no.in-bdr-mode': 'BDR 模式下恰有两个 changefeed 连接两个集群：它们可以暂停和恢复，但不能更改',
   'no.second-tool': (tool) => `${tool} 仍在工作：一次只能有一个备份或恢复`,
   'no.tool-again': (tool) => `${tool} 已被取代：请重新发出它的命令`,
   'no.raw-range': (key) => `应为 raw 键，得到的是表的记录 ${key}`,

@@ -50,6 +50,10 @@ export const captureZh: WordsFor<
     `${capture} 为 ${changefeed} 的目标保留 ${used} 字节，配额是 ${quota}`,
   'downstream-equality.not-restored': (backupTs, key, ts) =>
     `备份据说完整到 ${formatTs(backupTs)}，但恢复之后第二个集群缺少 ${formatTs(ts)} 的 ${key}`,
+  'store-id.outdated': (region, capture, gone, store) =>
+    `${capture} 向 ${gone} 请求 Region ${region} 已有一秒，而那个地址现在属于 store ${store}。`,
+  'no-loop.came-back': (key, copiedTs, ts) =>
+    `一个 changefeed 在 ${formatTs(copiedTs)} 写入 ${key}，另一个在 ${formatTs(ts)} 又把它带了回去。`,
   'redo-coverage.outrun': (changefeed, key, ts, durable) =>
     `${formatTs(ts)} 的 ${key} 已在下游，但 ${changefeed} 的 redo log 只到 ${formatTs(durable)}`,
   'redo-coverage.lacks': (changefeed, key, ts, durable) =>

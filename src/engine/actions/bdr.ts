@@ -1,0 +1,29 @@
+import type { Action } from '../../model/command.ts';
+import { changefeedIds } from '../../model/recovery.ts';
+import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import type { Situation } from './handler.ts';
+
+/** The two changefeeds of BDR mode stay as the document has them. A third writer would not mark its writes. */
+export function whyNotInBdrMode(action: Action, { doc }: Situation): RefusalStatement | null {
+  const pair = changefeedIds(doc.cluster.changefeeds.filter(({ bdrMode }) => bdrMode === true));
+  return pair.size > 0 && disturbs(action, pair) ? ['no.in-bdr-mode'] : null;
+}
+
+function disturbs(action: Action, pair: ReadonlySet<string>): boolean {
+  switch (action.do) {
+    case 'switchover':
+      return true;
+    case 'createChangefeed':
+      return writesToTikv(action.sink ?? DEFAULT_SINK);
+    case 'updateChangefeed':
+      return pair.has(action.changefeed) || (action.sink !== undefined && writesToTikv(action.sink));
+    case 'resumeChangefeed':
+      return pair.has(action.changefeed) && action.overwriteCheckpointTs !== undefined;
+    case 'removeChangefeed':
+    case 'splitSpans':
+      return pair.has(action.changefeed);
+    default:
+      return false;
+  }
+}

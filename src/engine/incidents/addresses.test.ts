@@ -1,0 +1,65 @@
+import { describe, expect, test } from 'vitest';
+import { replay, WRITERS } from './testing.ts';
+
+const FOUR = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((az) => ({ az })) };
+const REUSE = ['1s deleteStore store=1', '3s addStore az=az-1 addressOf=1'];
+
+describe('a new store at an old address', () => {
+  test('tidb#21584: a client with an old route is told StoreNotMatch once, and finds the Region', () => {
+    const { all, first, report } = replay({
+      seconds: 5,
+      cluster: FOUR,
+      script: ['0.8s put key=k value=1', ...REUSE, '4s put key=k value=2'],
+    });
+    expect(all('region.store-not-match')).toMatchObject([
+      { store: 5, meantFor: 'store-1', from: 'client-1' },
+    ]);
+    expect(first('client.retried', 4).error).toEqual(['failure.error', 'StoreNotMatch']);
+    expect(first('client.acked', 4).s).toBeLessThan(4.1);
+    expect(report.ok).toBe(true);
+  });
+
+  test('a client notices at once when the new store is down too', () => {
+    const { first } = replay({
+      seconds: 5,
+      cluster: FOUR,
+      script: ['0.8s put key=k value=1', ...REUSE, '3.5s kill process=store-5', '4s put key=k value=2'],
+    });
+    expect(first('client.retried', 4).error).toEqual(['failure.connection-lost']);
+    expect(first('client.acked', 4).s).toBeLessThan(4.5);
+  });
+
+  test('tiflow#12162: the changefeed follows a Region to the third store at one address', () => {
+    const { all, report } = replay({
+      seconds: 9,
+      cluster: {
+        ...FOUR,
+        captures: [{ az: 'az-2' }],
+        recovery: { az: 'az-3' },
+        changefeeds: [{ id: 'cf-1' }],
+      },
+      workload: [{ ...WRITERS, endAtUs: '7.5s' }],
+      script: [
+        ...REUSE,
+        '3.2s deleteStore store=5',
+        '4.5s addStore az=az-1 addressOf=5',
+        '5s deleteStore store=4',
+        '7s transferLeader region=1 store=6',
+      ],
+    });
+    const stores = all('cdc.subscribed').map(({ store }) => store);
+    expect([stores[0], stores.at(-1)]).toEqual([1, 6]);
+    expect(all('run.drained')).toHaveLength(1);
+    expect(report.ok).toBe(true);
+  });
+
+  test.each([
+    ['addStore az=az-2 addressOf=2', '"no.free-address","store-2"'],
+    ['addStore az=az-1 addressOf=1', '"no.free-address","store-5"'],
+    ['addStore az=az-2 addressOf=1', 'no.address-in-zone'],
+    ['addStore az=az-1 addressOf=9', '"no.store",9'],
+    ['restart process=store-1', 'no.disk'],
+  ])('%s is refused afterwards', (action, reason) => {
+    expect(() => replay({ seconds: 4, cluster: FOUR, script: [...REUSE, `3.5s ${action}`] })).toThrow(reason);
+  });
+});

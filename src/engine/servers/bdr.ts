@@ -1,0 +1,21 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import { recordKey } from '../../model/record-key.ts';
+import { reversedId } from '../../model/recovery.ts';
+import { ACCOUNTS } from '../../model/table-row.ts';
+import { runsUpstream } from '../../scenario/workloads/traits.ts';
+import type { Builder } from './builder.ts';
+import { startReversedFeed, startSecondClient } from './tools.ts';
+
+/** What the second cluster has of its own in BDR mode. Only tables go back: a raw write has no place for a source id. */
+export function addSecondDirection(changefeed: ChangefeedId, { doc, world }: Builder): void {
+  startReversedFeed(
+    { id: reversedId(changefeed), startKey: recordKey(ACCOUNTS.id, 0), bdrMode: true },
+    doc,
+    world,
+  );
+  startSecondClient(
+    doc.workload.filter((spec) => !runsUpstream(spec)),
+    doc,
+    world,
+  );
+}

@@ -1,0 +1,43 @@
+import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { at } from './drill.ts';
+import { story } from './story.ts';
+
+export const addressReused = story({
+  id: 'address-reused',
+  title: 'A new store at an old address (tiflow#12162)',
+  shows:
+    'Store 1 leaves, and its machine comes back as store 5. The capture has had a stream to that address before, and must ask for the new store there. With R-STORE-ID off it keeps asking for store 1, and the lag grows without end.',
+  seed: 1,
+  cluster: CAPTURED,
+  config: BARE_CONFIG,
+  workload: [traffic({ threads: 2, endAtUs: at(7), thinkUs: at(0.1) })],
+  commands: [
+    { at: at(1), do: 'addStore', az: 'az-1' },
+    { at: at(1.5), do: 'deleteStore', store: 1 },
+    { at: at(3.5), do: 'addStore', az: 'az-1', addressOf: 1 },
+    { at: at(4), do: 'deleteStore', store: 4 },
+    { at: at(6), do: 'transferLeader', region: 1, store: 5 },
+  ],
+  beats: [
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads, and streams its changes to the capture.' },
+    {
+      id: 'leaves',
+      on: { at: at(1.5) },
+      caption: 'Store 1 is taken out of service. Store 4 stands in for it.',
+    },
+    {
+      id: 'joins',
+      on: { at: at(3.5) },
+      caption:
+        'Its machine is wiped and joins as store 5: a new id at the old address. Store 4 can go again.',
+    },
+    {
+      id: 'leads',
+      on: { at: at(6) },
+      caption:
+        'Store 5 takes the lead. The capture returns to the address that it knows, and asks for the new id.',
+    },
+  ],
+  untilUs: at(9),
+  rate: 0.4,
+});

@@ -1,0 +1,67 @@
+import { DEFAULT_BANK } from '../workloads/bank.ts';
+import { BARE_CONFIG, CAPTURED } from './captured.ts';
+import { at } from './drill.ts';
+import { story } from './story.ts';
+
+const BANK = {
+  ...DEFAULT_BANK,
+  kind: 'bank',
+  threads: 1,
+  accounts: 5,
+  thinkUs: at(0.15),
+  endAtUs: at(8),
+  lockTtlMs: 500,
+} as const;
+
+export const bothDirections = story({
+  id: 'both-directions',
+  title: 'Two clusters copy to each other (tiflow#10925)',
+  shows:
+    'Each cluster serves five accounts and copies them to the other. A sink marks what it writes, and stores send no marked row to the other changefeed. With R-BDR-SOURCE off a restarted capture forgets the mark, and old balances come back over new ones.',
+  seed: 1,
+  cluster: {
+    ...CAPTURED,
+    changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, bdrMode: true }],
+  },
+  config: BARE_CONFIG,
+  workload: [
+    { ...BANK, id: 'here' },
+    { ...BANK, id: 'there', cluster: 'recovery', firstAccount: 5 },
+  ],
+  commands: [
+    { at: at(2.5), do: 'kill', process: 'capture-a' },
+    { at: at(3), do: 'restart', process: 'capture-a' },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'Both clusters take writes, each to five accounts. Each has a capture that copies them to the other.',
+    },
+    {
+      id: 'marked',
+      on: { kind: 'sink.wrote', nth: 1 },
+      caption:
+        'Every copy carries a source id. Stores leave such rows out of their streams, so nothing comes back.',
+    },
+    {
+      id: 'dies',
+      on: { at: at(2.5) },
+      caption: 'The capture of the first cluster dies. The other direction goes on.',
+    },
+    {
+      id: 'back',
+      on: { kind: 'owner.elected', nth: 3 },
+      caption: 'The capture is back and catches up. It must mark its writes as before.',
+    },
+    {
+      id: 'equal',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'The writes have ended, and both clusters hold the same ten accounts.',
+    },
+  ],
+  untilUs: at(13),
+  stopWhenDrained: true,
+  rate: 0.4,
+});

@@ -1,0 +1,32 @@
+import type { ProcessId } from '../../model/ids.ts';
+import type { Context, Misdirected } from '../../sim/actor.ts';
+import type { CdcEventBatch, RegionError, TikvMessage } from './msg.ts';
+import type { Store } from './raftstore/state.ts';
+
+/**
+ * Somebody asks for the store that had this address before (tikv#1455). Clients and captures are told so. What other stores send
+ * is dropped: a raft message would create a peer here that belongs elsewhere.
+ */
+export function onMisdirected(
+  s: Store,
+  from: ProcessId,
+  { meantFor, message }: Misdirected,
+  ctx: Context,
+): void {
+  const m = message as TikvMessage;
+  if (m.kind !== 'cdc.register' && !('call' in m && 'region' in m)) return;
+  const { kind, region } = m;
+  ctx.trace({ kind: 'region.store-not-match', store: s.storeId, region, from, meantFor, message: kind });
+  if (m.kind === 'cdc.register') {
+    // No stream was opened, so it takes nothing from a window.
+    const refusal: CdcEventBatch = {
+      ...{ kind: 'cdc.events', bytes: 0, region, requestId: m.requestId },
+      ...{ rows: [], initialized: false, error: { type: 'RegionNotFound' } },
+    };
+    ctx.send(from, refusal);
+    return;
+  }
+  const error: RegionError = { type: 'StoreNotMatch' };
+  const answer = { kind: `${kind}-response`, bytes: 32, request: m.request, call: m.call, error };
+  ctx.send(from, answer);
+}
