@@ -106,7 +106,7 @@ export async function benchMemory(json: boolean, io: Io): Promise<Result<number>
   ]);
   await io.out(
     json
-      ? `${JSON.stringify({ budget: SEARCH_BUDGET, worst })}\n`
+      ? `${JSON.stringify({ budget: SEARCH_BUDGET, worst: worst.map((row) => ({ ...row, doc: extremeDoc(row.seed) })) })}\n`
       : `${table([['seed', 'stopped at', 'counted MB', 'heap MB'], ...rows], [0, 1, 2, 3])}\nthe worst of ${SEEDS} documents, with a budget of ${mb(SEARCH_BUDGET)} MB\n`,
   );
   return ok(0);

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
-import { DEFAULT_CHANGEFEED, WATCHABLE_CONFIG } from '../scenario/document/defaults.ts';
+import { DEFAULT_CHANGEFEED, DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { story } from '../scenario/library/story.ts';
@@ -49,6 +49,24 @@ export function largeBench(): ScenarioDoc {
   });
 }
 
+/** The stores and threads of `large` with so many Regions: writes only, production clocks, no Region sleeps, nobody captures. */
+export function regionsBench(regions: number): ScenarioDoc {
+  const large = largeBench();
+  return {
+    ...large,
+    cluster: {
+      ...large.cluster,
+      splitKeys: evenKeys(regions),
+      captures: [],
+      recovery: null,
+      changefeeds: [],
+    },
+    config: { ...DEFAULT_CONFIG, raft: { ...DEFAULT_CONFIG.raft, hibernate: false } },
+    workload: large.workload.map((spec) => ({ ...spec, readPercent: 0 })),
+    untilUs: 13 * US_PER_S,
+  };
+}
+
 /** Writes only, three replicas, nobody captures: the path from client to quorum alone. */
 export function writesBench(): ScenarioDoc {
   return story({
@@ -63,12 +81,14 @@ export function writesBench(): ScenarioDoc {
   });
 }
 
-/** `n − 1` boundaries of two letters that cut the alphabet into `n` parts of nearly the same size. */
+/** `n − 1` boundaries of two letters, or three where those are too few, that cut the alphabet into `n` parts of nearly the same size. */
 export function evenKeys(n: number): string[] {
   const keys: string[] = [];
   for (let i = 1; i < n; i++) {
-    const place = Math.floor((i * 26 * 26) / n);
-    keys.push(String.fromCharCode(97 + Math.floor(place / 26), 97 + (place % 26)));
+    const letters = (n > 26 * 26 ? [26, 26 * 26, 26 * 26 * 26] : [26, 26 * 26]).map(
+      (parts) => 97 + (Math.floor((i * parts) / n) % 26),
+    );
+    keys.push(String.fromCharCode(...letters));
   }
   return keys;
 }

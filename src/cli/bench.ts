@@ -11,6 +11,7 @@ import { benchMemory } from './bench-memory.ts';
 import { benchInspect } from './bench-inspect.ts';
 import { benchOverhead } from './bench-overhead.ts';
 import { benchRecovery } from './bench-recovery.ts';
+import { benchRegions } from './bench-regions.ts';
 import { benchReplication } from './bench-replication.ts';
 import { benchZones } from './bench-zones.ts';
 import { firstLightBench, largeBench, writesBench } from './bench-scenarios.ts';
@@ -51,6 +52,7 @@ const STUDIES: Readonly<Record<string, Study>> = {
   checkpoint: benchCheckpoint,
   recovery: benchRecovery,
   memory: benchMemory,
+  regions: benchRegions,
 };
 
 /** Reading a large cluster: it reports the memory of the whole process, so it runs only when named. */

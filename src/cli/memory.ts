@@ -18,6 +18,18 @@ export function heapBytesOf(build: () => unknown): number | null {
   return kept.length === 1 ? after - before : null;
 }
 
+/**
+ * Thousands of Regions hold their elections at once, so their first messages outlive a collection. V8 concludes that all messages
+ * will, and puts them among the old objects from then on: that triples the garbage there.
+ */
+export function keepMessagesYoung(): void {
+  v8.setFlagsFromString('--no-allocation-site-pretenuring');
+}
+
+export function collectGarbage(): void {
+  collector()?.();
+}
+
 function collector(): (() => void) | null {
   v8.setFlagsFromString('--expose-gc');
   const gc: unknown = vm.runInNewContext('gc');

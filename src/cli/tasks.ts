@@ -74,7 +74,7 @@ export function doTask(task: Task): FuzzReport | SweepAnswer | ExhibitAnswer | B
 }
 
 /** CPU time, which other programs do not add to. */
-function cpuMs(): number {
+export function cpuMs(): number {
   const { user, system } = cpuUsage();
   return (user + system) / 1_000;
 }

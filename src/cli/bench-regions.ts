@@ -1,0 +1,57 @@
+import { must } from '../base/assert.ts';
+import type { Result } from '../base/result.ts';
+import { ok } from '../base/result.ts';
+import { US_PER_S } from '../model/time.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { regionsBench } from './bench-scenarios.ts';
+import type { Io } from './io.ts';
+import { collectGarbage } from './memory.ts';
+import type { Parts } from './parts.ts';
+import { median } from './stats.ts';
+import { table } from './table.ts';
+import { cpuMs } from './tasks.ts';
+
+/** By then every Region has its leader, and the clients have their routes. */
+const SETTLED_US = 3 * US_PER_S;
+
+/** What the number of Regions costs: CPU time under one load, and without any. Each row is compared with the one above. */
+export async function benchRegions(
+  json: boolean,
+  io: Io,
+  parts: Parts,
+  runs: number,
+): Promise<Result<number>> {
+  const cases = [
+    ['10 Regions', regionsBench(10)],
+    ['3,000 Regions', regionsBench(3_000)],
+    ['3,000 Regions, idle', { ...regionsBench(3_000), workload: [] }],
+  ] as const;
+  // The first round compiles the code and is not counted.
+  const rounds = Array.from({ length: runs + 1 }, () => cases.map(([, doc]) => cpuMsPerS(doc, parts))).slice(
+    1,
+  );
+  const rows = cases.map(([name], i) => ({
+    name,
+    cpuMsPerS: median(rounds.map((round) => round[i] ?? 0)),
+    ratio: i === 0 ? null : median(rounds.map((round) => (round[i] ?? 0) / (round[i - 1] ?? 1))),
+  }));
+  const cells = rows.map((row) => [row.name, row.cpuMsPerS.toFixed(0), row.ratio?.toFixed(2) ?? '']);
+  const head = ['cluster', 'CPU ms per simulated s', 'of the row above'];
+  await io.out(
+    json
+      ? `${JSON.stringify({ runs, rows })}\n`
+      : `${table([head, ...cells], [1, 2])}\nmedians of ${runs} rounds\n`,
+  );
+  return ok(0);
+}
+
+function cpuMsPerS(doc: ScenarioDoc, parts: Parts): number {
+  // Nobody pays for the garbage of the run before.
+  collectGarbage();
+  const built = parts.createEngine(doc, { history: false });
+  const engine = must(built.ok ? built.value : null, 'an engine');
+  engine.advance(SETTLED_US);
+  const before = cpuMs();
+  engine.advance(doc.untilUs);
+  return ((cpuMs() - before) * US_PER_S) / (doc.untilUs - SETTLED_US);
+}
