@@ -28,7 +28,11 @@ export default defineConfig({
     plugins: () => [lateParts()],
     // Reading a property of ours does nothing else, so what only reads some is left out where nobody needs it: the engine
     // shares files with the schemas of documents, but reads no document.
-    rolldownOptions: { treeshake: { propertyReadSideEffects: false } },
+    rolldownOptions: {
+      treeshake: { propertyReadSideEffects: false },
+      // One file for the first load, whatever later ones share with it.
+      output: { codeSplitting: { groups: [{ name: 'worker', tags: ['$initial'] }] } },
+    },
   },
   preview: { strictPort: true },
 });

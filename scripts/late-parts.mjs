@@ -65,6 +65,7 @@ export const LATE_PARTS = [
   'src/systems/tikv/raftstore/stale-peers.ts',
   // Capturing: the lease of an owner is all that captures come to.
   'src/systems/ticdc/agent.ts',
+  'src/systems/ticdc/span.ts',
   'src/systems/ticdc/syncpoint.ts',
   'src/systems/ticdc/redo/meta-log.ts',
   'src/systems/ticdc/redo/writer.ts',
@@ -81,6 +82,7 @@ export const LATE_PARTS = [
   'src/systems/consumer/actor.ts',
   'src/systems/tikv/cdc/deltas.ts',
   'src/systems/tikv/cdc/end.ts',
+  'src/systems/tikv/cdc/min-ts.ts',
   'src/systems/tikv/cdc/publish.ts',
   'src/systems/tikv/cdc/register.ts',
   'src/systems/tikv/cdc/scanner.ts',

@@ -1,7 +1,7 @@
 import type { RegionId, StoreId } from '../../../model/ids.ts';
 import { hasQuorum, isVoter } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { minTs, TS_ZERO } from '../../../model/ts.ts';
+import { minTs } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { KeyGuard } from '../locks.ts';
 import type { CheckLeader, LeaderInfo } from '../msg.ts';
@@ -33,14 +33,6 @@ export interface RoundResult {
   /** The store had no timestamp, so there was no candidate at all. */
   readonly withoutTs: boolean;
 }
-
-export const NO_ROUND: RoundResult = {
-  atUs: 0,
-  candidate: TS_ZERO,
-  heldBy: null,
-  unconfirmed: [],
-  withoutTs: false,
-};
 
 /** A timestamp that may become the resolved ts, and the guard that kept it down, null when the provider's was the smallest. */
 export interface Candidate {

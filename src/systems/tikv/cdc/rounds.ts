@@ -1,12 +1,21 @@
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { TS_ZERO } from '../../../model/ts.ts';
 import type { Context, Timer } from '../../../sim/actor.ts';
 import type { CheckLeader, CheckLeaderResponse } from '../msg.ts';
 import { wakeRegions } from '../raftstore/hibernate.ts';
 import type { Store } from '../raftstore/state.ts';
-import { acknowledge, agrees, chooseCandidate, NO_ROUND, startRound } from './min-ts.ts';
+import { acknowledge, agrees, chooseCandidate, startRound } from './min-ts.ts';
 import type { Round, RoundResult } from './min-ts.ts';
 import type { CdcRules } from './rules.ts';
+
+const NO_ROUND: RoundResult = {
+  atUs: 0,
+  candidate: TS_ZERO,
+  heldBy: null,
+  unconfirmed: [],
+  withoutTs: false,
+};
 
 /** What a round came to: this candidate holds for these Regions. */
 export interface Resolved {
