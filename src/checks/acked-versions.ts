@@ -1,3 +1,4 @@
+import { EMPTY, pushed } from '../base/lists.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
 import { ListChunks } from './chunks.ts';
@@ -24,11 +25,22 @@ export class AckedVersions {
   /** Of each write whose outcome is not known: its value. */
   private begun = new Map<number, string | null>();
 
-  /** Call with each record. */
-  observe(record: TraceRecord, { keys, writes }: Basis, visit: Visit): void {
+  /** The newest record, and the versions that it made known. */
+  private newest = -1;
+  private news: readonly { readonly key: number; readonly version: AckedVersion }[] = EMPTY;
+
+  /** Call with each record. Several may: each is told the same, and the work is done once. */
+  observe(record: TraceRecord, basis: Basis, visit: Visit): void {
+    if (record.n !== this.newest) this.take(record, basis);
+    for (const { key, version } of this.news) visit(key, version);
+  }
+
+  private take(record: TraceRecord, { keys, writes }: Basis): void {
+    this.newest = record.n;
+    this.news = EMPTY;
     writes.observe(record, (write) => {
       if (write.cluster === 'upstream')
-        this.tookEffect(keys.idOf(write.key), { ts: write.ts, value: write.value }, visit);
+        this.tookEffect(keys.idOf(write.key), { ts: write.ts, value: write.value });
     });
     const { event } = record;
     switch (event.kind) {
@@ -37,7 +49,7 @@ export class AckedVersions {
         return;
       case 'client.acked':
         if (event.op === 'cas' && event.ts === 0) this.begun.delete(event.request);
-        else if (event.op !== 'get') this.onWriteAcked(keys.idOf(event.key), event, visit);
+        else if (event.op !== 'get') this.onWriteAcked(keys.idOf(event.key), event);
         return;
       case 'client.failed':
       case 'client.unknown':
@@ -53,7 +65,7 @@ export class AckedVersions {
 
   /** Versions above the floor that took effect. */
   newerOf(key: number): readonly AckedVersion[] {
-    return this.unacked.get(key) ?? [];
+    return this.unacked.get(key) ?? EMPTY;
   }
 
   clone(): AckedVersions {
@@ -64,17 +76,17 @@ export class AckedVersions {
     return copy;
   }
 
-  private tookEffect(key: number, version: AckedVersion, visit: Visit): void {
-    visit(key, version);
+  private tookEffect(key: number, version: AckedVersion): void {
+    this.news = pushed(this.news, { key, version });
     if (version.ts > this.floorOf(key).ts) this.unacked.set(key, [...this.newerOf(key), version]);
   }
 
-  private onWriteAcked(key: number, event: EventOf<'client.acked'>, visit: Visit): void {
+  private onWriteAcked(key: number, event: EventOf<'client.acked'>): void {
     const value = this.begun.get(event.request);
     if (value === undefined) return;
     this.begun.delete(event.request);
     const version: AckedVersion = { ts: event.ts, value };
-    if (!this.newerOf(key).some((other) => other.ts === version.ts)) this.tookEffect(key, version, visit);
+    if (!this.newerOf(key).some((other) => other.ts === version.ts)) this.tookEffect(key, version);
     if (version.ts <= this.floorOf(key).ts) return;
     this.acked.set(key, version);
     const left = this.newerOf(key).filter((other) => other.ts > version.ts);

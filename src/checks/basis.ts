@@ -3,6 +3,7 @@ import type { ChangefeedId } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { Precautions } from '../model/recovery.ts';
 import { US_PER_S } from '../model/time.ts';
+import { AckedVersions } from './acked-versions.ts';
 import { EffectiveTxns } from './effective-txns.ts';
 import { EffectiveWrites } from './effective-writes.ts';
 import { KeyTable } from './key-table.ts';
@@ -45,6 +46,7 @@ export class Basis {
     readonly feeds: readonly PlannedFeed[] = [],
     readonly txns = new EffectiveTxns(),
     readonly logs = new PeerLogs(),
+    readonly acked = new AckedVersions(),
   ) {
     this.watchdogUs = watchdogUs;
     this.keys = keys;
@@ -68,7 +70,16 @@ export class Basis {
   }
 
   clone(): Basis {
-    const { watchdogUs, hasPoints, keys, writes, feeds, txns, logs } = this;
-    return new Basis(watchdogUs, hasPoints, keys, writes.clone(), feeds, txns.clone(), logs.clone());
+    const { watchdogUs, hasPoints, keys, writes, feeds, txns, logs, acked } = this;
+    return new Basis(
+      watchdogUs,
+      hasPoints,
+      keys,
+      writes.clone(),
+      feeds,
+      txns.clone(),
+      logs.clone(),
+      acked.clone(),
+    );
   }
 }

@@ -87,6 +87,7 @@ class KeyGuard extends CheckBase {
         return;
       case 'raft.applied':
         // From now on observers have it, and the lock may go.
+        if (stamped.size === 0) return;
         for (const [ts, write] of stamped)
           if (write.region === region && write.index > 0 && write.index < event.from + event.terms.length)
             stamped.delete(ts);

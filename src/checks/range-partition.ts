@@ -23,6 +23,9 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
+/** So many changed Regions are each held against all others of their store. */
+const FEW = 8;
+
 /** What the Region is by its newest epoch applied anywhere. */
 interface Authority extends KeyRange {
   readonly id: RegionId;
@@ -184,7 +187,25 @@ class RangePartition extends CheckBase {
     }
     const touched = this.touched;
     this.touched = [];
+    if (touched.length > FEW && this.areApart(touched)) return;
     for (const { store, region } of touched) this.judgeStore(store, region, record, report);
+  }
+
+  /** A store that starts tells of all its Regions at once. In key order, neighbours answer for every pair. */
+  private areApart(touched: RangePartition['touched']): boolean {
+    const store = touched[0]?.store ?? 0;
+    const local = this.local.get(store);
+    if (
+      local === undefined ||
+      touched.some((each) => each.store !== store || local.get(each.region)?.merging !== false)
+    )
+      return false;
+    const views = [...local.values()]
+      .filter(({ merging }) => !merging)
+      .sort((a, b) => (a.startKey < b.startKey ? -1 : 1));
+    if (views.some((view, i) => i > 0 && rangesOverlap(views[i - 1] as LocalView, view))) return false;
+    this.evaluations += touched.length * (views.length - 1);
+    return true;
   }
 
   private judgeCluster(cluster: ClusterName, record: TraceRecord, report: Report): void {

@@ -29,7 +29,6 @@ interface Read {
 class ReadYourWrites extends CheckBase {
   private readonly basis: Basis;
   private mortal = new MortalVersions();
-  private versions = new AckedVersions();
   private reads = new Map<number, Read>();
   /** Per key: the reads under way. */
   private readsOf = new Map<number, readonly number[]>();
@@ -40,7 +39,7 @@ class ReadYourWrites extends CheckBase {
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
-    this.versions.observe(record, this.basis, (key, version) => this.tookEffect(key, version));
+    this.basis.acked.observe(record, this.basis, (key, version) => this.tookEffect(key, version));
     const event = record.event;
     switch (event.kind) {
       case 'raw.proposed':
@@ -66,7 +65,6 @@ class ReadYourWrites extends CheckBase {
     const copy = new ReadYourWrites(basis);
     copy.evaluations = this.evaluations;
     copy.mortal = this.mortal.clone();
-    copy.versions = this.versions.clone();
     copy.reads = new Map(this.reads);
     copy.readsOf = new Map(this.readsOf);
     return copy;
@@ -85,8 +83,8 @@ class ReadYourWrites extends CheckBase {
     const key = this.basis.keys.idOf(event.key);
     this.reads.set(event.request, {
       key,
-      floor: this.versions.floorOf(key),
-      newer: this.versions.newerOf(key),
+      floor: this.basis.acked.floorOf(key),
+      newer: this.basis.acked.newerOf(key),
     });
     this.readsOf.set(key, [...(this.readsOf.get(key) ?? []), event.request]);
   }

@@ -1,3 +1,5 @@
+import { EMPTY } from '../base/lists.ts';
+
 /**
  * A register that several clients use at once, judged as it goes (just-in-time linearization): all states it may be in
  * are kept. A state knows the open writes that have taken effect in it, and what each open reader can have seen since it
@@ -49,7 +51,6 @@ interface View {
 export const ABSENT = 0;
 const OPEN_MAX = 14;
 const STATES_MAX = 4_000;
-const NONE: readonly never[] = [];
 
 export const START: RegisterState = {
   open: [],
@@ -61,7 +62,7 @@ const GIVEN_UP: RegisterState = { open: [], states: [], givenUp: true };
 export function begin(register: RegisterState, operation: Operation): RegisterState {
   if (register.givenUp) return register;
   if (register.open.length >= OPEN_MAX) return GIVEN_UP;
-  const open = [...register.open, operation];
+  const open = register.open.length === 0 ? [operation] : [...register.open, operation];
   const reads = operation.op === 'get' || operation.op === 'cas';
   if (!reads) return { open, states: register.states, givenUp: false };
   const states = register.states.map((state) => ({
@@ -75,14 +76,15 @@ export function begin(register: RegisterState, operation: Operation): RegisterSt
 /** The operation was answered so. No states left: nothing explains it. */
 export function answer(register: RegisterState, operation: Operation, outcome: Outcome): RegisterState {
   const writes = operation.op === 'put' || operation.op === 'delete' || outcome.swapped;
-  const others = register.open.filter((other) => other.id !== operation.id);
+  // Most operations have their key to themselves: then a put or a delete needs no explanation.
+  const alone = register.open.every((other) => other.id === operation.id) && register.states.length === 1;
+  if (alone && operation.op !== 'cas' && writes && register.states[0]?.done.length === 0)
+    return holding(operation.value);
   const explain = (state: Possible) =>
     writes ? afterWrite(state, operation) : afterRead(state, operation, outcome);
-  // Most operations have their key to themselves.
-  const only =
-    others.length === 0 && register.states.length === 1 ? explain(register.states[0] as Possible) : null;
-  if (only !== null)
-    return { open: NONE, states: [{ value: only.value, done: NONE, views: NONE }], givenUp: false };
+  const only = alone ? explain(register.states[0] as Possible) : null;
+  if (only !== null) return holding(only.value);
+  const others = register.open.filter((other) => other.id !== operation.id);
   const writers = others.filter((other) => other.op !== 'get');
   const found = new Map<string, Possible>();
   const met = new Set<string>();
@@ -103,6 +105,10 @@ export function answer(register: RegisterState, operation: Operation, outcome: O
     if (met.size > STATES_MAX || found.size > STATES_MAX) return GIVEN_UP;
   }
   return { open: others, states: [...found.values()], givenUp: false };
+}
+
+function holding(value: number): RegisterState {
+  return { open: EMPTY, states: [{ value, done: EMPTY, views: EMPTY }], givenUp: false };
 }
 
 /** It certainly never happened. */

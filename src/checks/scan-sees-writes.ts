@@ -37,7 +37,6 @@ interface Scan {
 
 class ScanSeesWrites extends CheckBase {
   private readonly basis: Basis;
-  private versions = new AckedVersions();
   private mortal = new MortalVersions();
   private scans = new Map<number, Scan>();
 
@@ -47,7 +46,7 @@ class ScanSeesWrites extends CheckBase {
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
-    this.versions.observe(record, this.basis, (key, version) => this.tookEffect(key, version));
+    this.basis.acked.observe(record, this.basis, (key, version) => this.tookEffect(key, version));
     const { event } = record;
     switch (event.kind) {
       case 'raw.proposed':
@@ -56,7 +55,7 @@ class ScanSeesWrites extends CheckBase {
       case 'client.scan-began': {
         const to = event.to === '' ? RAW_END : encodeRawKey(event.to);
         const range = { startKey: encodeRawKey(event.from), endKey: to };
-        const before = this.versions.clone();
+        const before = this.basis.acked.clone();
         this.scans.set(event.request, { asked: event, range, before, since: new Map() });
         return;
       }
@@ -75,7 +74,6 @@ class ScanSeesWrites extends CheckBase {
   clone(basis: Basis): ScanSeesWrites {
     const copy = new ScanSeesWrites(basis);
     copy.evaluations = this.evaluations;
-    copy.versions = this.versions.clone();
     copy.mortal = this.mortal.clone();
     copy.scans = new Map(this.scans);
     return copy;

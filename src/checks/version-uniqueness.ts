@@ -68,10 +68,8 @@ class VersionUniqueness extends CheckBase {
         report(this.violation(applied, region, applied.store, says));
       }
     }
-    this.versions.set(
-      key,
-      known.slice((1 - VERSIONS_KEPT) * FIELDS).concat([ts, region, index, term, value]),
-    );
+    const kept = known.length < VERSIONS_KEPT * FIELDS ? known : known.slice(FIELDS);
+    this.versions.set(key, kept.toSpliced(kept.length, 0, ts, region, index, term, value));
   }
 }
 
