@@ -6,11 +6,13 @@
 /** Cut from a list of objects: a literal `[]` is a list of integers to V8, and code that meets both kinds is slower. */
 export const EMPTY = [null as never].slice(1) as readonly never[];
 
-/** With one more at its end. A list that has items grows in place. */
-export function pushed<T>(list: readonly T[], item: T): readonly T[] {
+/** With one more at its end. A longer list grows in place. */
+export function pushed<T>(list: readonly T[], item: T): T[] {
   if (list.length === 0) return [item];
+  // `push` would make room for seventeen.
+  if (list.length === 1) return [list[0] as T, item];
   (list as T[]).push(item);
-  return list;
+  return list as T[];
 }
 
 /** A copy of the items from `start` on. */

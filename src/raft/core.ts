@@ -1,5 +1,5 @@
 import { assert, AssertionError } from '../base/assert.ts';
-import { EMPTY, sliced } from '../base/lists.ts';
+import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { Rng } from '../base/rng.ts';
 import type { Settings } from './config.ts';
 import type { RaftLog } from './log.ts';
@@ -128,20 +128,17 @@ export class Raft {
 
   /** Sends a message as it is, at once. */
   leave(m: Message): void {
-    if (this.msgs === null) this.msgs = [m];
-    else this.msgs.push(m);
+    this.msgs = pushed(this.msgs ?? EMPTY, m);
   }
 
   /** Sends a message as it is, once everything before it is durable. */
   promise(m: Message): void {
-    if (this.msgsAfterAppend === null) this.msgsAfterAppend = [m];
-    else this.msgsAfterAppend.push(m);
+    this.msgsAfterAppend = pushed(this.msgsAfterAppend ?? EMPTY, m);
   }
 
   /** The owner may serve the read `context` once it has applied `index`. */
   confirmRead(index: number, context: string): void {
-    this.readStates ??= [];
-    this.readStates.push({ index, context });
+    this.readStates = pushed(this.readStates ?? EMPTY, { index, context });
   }
 
   /** An empty message to `to`. */

@@ -198,8 +198,7 @@ function withPromises(
   for (let i = 0; i < promises.length; i++) {
     const m = promises[i] as Message;
     if (m.to === r.id) owed.promises = pushed(owed.promises, m);
-    else if (out === null) out = [m];
-    else out.push(m);
+    else out = pushed(out ?? EMPTY, m);
   }
   if (r.log.unstable.entries.length > 0) {
     owed.index = r.log.lastIndex();
@@ -222,8 +221,7 @@ function withStorageWork(
   committed: readonly Entry[],
 ): readonly Message[] {
   const write = entries.length > 0 || hardState !== null || snapshot !== null || promises.length > 0;
-  if (!write && committed.length === 0) return msgs ?? NO_MESSAGES;
-  const out = msgs ?? [];
+  let out = msgs ?? NO_MESSAGES;
   if (write) {
     const m: Draft = draft('MsgStorageAppend', r.id, APPEND_THREAD);
     m.entries = entries;
@@ -240,13 +238,13 @@ function withStorageWork(
     } else {
       m.responses = promises;
     }
-    out.push(m);
+    out = pushed(out, m);
   }
   if (committed.length > 0) {
     const m: Draft = draft('MsgStorageApply', r.id, APPLY_THREAD);
     m.entries = committed;
     m.responses = [applyResponse(r, committed)];
-    out.push(m);
+    out = pushed(out, m);
   }
   return out;
 }
