@@ -257,6 +257,8 @@ export interface CaptureSpanRow {
 
 export interface ChangefeedRow {
   readonly id: ChangefeedId;
+  /** The second direction of BDR mode: it reads no upstream Region. */
+  readonly copiesBack?: true;
   readonly state: string;
   readonly checkpointTs: Ts;
   readonly resolvedTs: Ts;

@@ -87,6 +87,6 @@ export function handAddressOver(world: World, gone: ProcessId, heir: ProcessId):
     if (process.id === gone || process.successor === gone) process.successor = heir;
 }
 
-export function misdirected(meantFor: ProcessId, message: Message): Misdirected {
-  return { kind: 'net.misdirected', bytes: message.bytes, meantFor, message };
+export function asReceived({ meantFor, message }: Delivery): Message | Misdirected {
+  return meantFor === null ? message : { kind: 'net.misdirected', bytes: message.bytes, meantFor, message };
 }

@@ -17,6 +17,8 @@ export interface Delivery {
   readonly cause: number;
   readonly from: ProcessId;
   readonly to: ProcessId;
+  /** It was sent to a process that is gone, whose address `to` has now. */
+  readonly meantFor: ProcessId | null;
   readonly message: Message;
   readonly sentAt: SimTime;
   readonly dueAt: SimTime;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { AssertionError, Panic } from '../base/assert.ts';
 import type { TraceRecord } from '../model/trace.ts';
+import { handAddressOver } from './connections.ts';
 import { numbered, runTo, sendNumbers, toy, toyWorld } from './toy-actor.ts';
 import type { World } from './world.ts';
 
@@ -41,6 +42,18 @@ describe('a process that finds its own state broken', () => {
     const world = breaking(new AssertionError('ours'));
     expect(() => runTo(world, 20 * MS)).toThrow('ours');
   });
+});
+
+test('who takes an address over gets what was meant for each former holder, marked as such', () => {
+  const world = toyWorld(4);
+  runTo(world, 0);
+  handAddressOver(world, 'b', 'c');
+  handAddressOver(world, 'c', 'd');
+  const got: unknown[] = [];
+  toy(world, 'd').receive = (_, message) => void got.push('meantFor' in message ? message.meantFor : null);
+  for (const to of ['b', 'c', 'd']) sendNumbers(world, 'a', to, 1);
+  runTo(world, S);
+  expect(got).toEqual(['b', 'c', null]);
 });
 
 describe('order', () => {

@@ -10,7 +10,7 @@ import type { SimTime } from '../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../model/trace.ts';
 import type { Message, Timer, Work } from './actor.ts';
 import { Conditions } from './condition.ts';
-import { breakConnection, lossReason, misdirected, onDisconnected, resetConnections } from './connections.ts';
+import { asReceived, breakConnection, lossReason, onDisconnected, resetConnections } from './connections.ts';
 import type { Delivery, Item, LocalItem } from './item.ts';
 import { onDiskDone, onLaneDone, recallAside, serve } from './mailboxes.ts';
 import { mixEvent } from './mix-event.ts';
@@ -244,7 +244,7 @@ export class World {
       to.held.push(item);
       return;
     }
-    to.actor.receive(item.from, item.message, this.context.as(to));
+    to.actor.receive(item.from, asReceived(item), this.context.as(to));
   }
 
   private onLocal(item: LocalItem): void {
@@ -385,13 +385,10 @@ export class World {
 
   /** For the context only. */
   send(from: Process, toId: ProcessId, message: Message): void {
-    const to = this.processes.get(toId);
+    const asked = this.processes.get(toId);
     // An answer to the console has nobody to read it.
-    if (to === undefined) return;
-    if (to.successor !== null) {
-      this.send(from, to.successor, misdirected(toId, message));
-      return;
-    }
+    if (asked === undefined) return;
+    const to = asked.successor === null ? asked : this.process(asked.successor);
     const direction = this.direction(from, to);
     const condition = this.conditions.link(from.id, from.az, to.id, to.az);
     const latency = baseLatencyUs(this.config.net, from, to);
@@ -404,7 +401,8 @@ export class World {
       seq,
       cause: this.currentSeq,
       from: from.id,
-      to: toId,
+      to: to.id,
+      meantFor: to === asked ? null : toId,
       message,
       sentAt: this.now,
       dueAt,

@@ -243,7 +243,7 @@ export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
     const us = lagUs(pdNowUs, ts);
     return us < 0 ? null : us;
   };
-  return captureClusters(world).flatMap((cluster): ChangefeedRow[] => {
+  return captureClusters(world).flatMap((cluster, i): ChangefeedRow[] => {
     let owned: CaptureView['changefeeds'] = null;
     for (const process of cluster) {
       if (process.health !== 'down') owned = captureActor(process).view().changefeeds ?? owned;
@@ -253,6 +253,7 @@ export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
       .map(([id, position]) => ownerless(id, position));
     return owned.map((row) => ({
       ...row,
+      ...(i === 0 ? {} : { copiesBack: true }),
       checkpointLagUs: lag(row.checkpointTs),
       resolvedLagUs: lag(row.resolvedTs),
     }));

@@ -65,7 +65,7 @@ export const heldWords: WordsFor<HeldSentences> = {
   'held.endpoint-busy': (tasks, stillUs) =>
     `endpoint: ${tasks} tasks of the Region wait${unchanged(stillUs)}`,
 
-  'held.no-owner': 'no capture is the owner, so the checkpoint does not advance',
+  'held.no-owner': 'the changefeed has no owner, so its checkpoint does not advance',
   'held.changefeed-stands-still': (state) => `the changefeed is ${state}: its captures replicate nothing`,
   'held.captures-have-not-reported': 'the owner waits for every capture to report',
   'held.no-span': 'no span is known',

@@ -115,7 +115,11 @@ export function layoutTide(
     nowMs,
     dry: frame.changefeeds.length === 0,
     columns,
-    lines: linesOf(frame.changefeeds, age, yOf),
+    lines: linesOf(
+      frame.changefeeds.filter(({ copiesBack }) => copiesBack !== true),
+      age,
+      yOf,
+    ),
   };
 }
 

@@ -53,7 +53,7 @@ export function paintStoreHead(ctx: Brush, { head, row }: StoreBox, view: MapVie
   const room = head.w - textWidth(ctx, name) - 2 * pad - 8;
   const right = head.x + head.w - pad;
   ctx.textAlign = 'right';
-  if (row.health !== 'up') {
+  if (row.health !== 'up' && row.service !== 'Tombstone') {
     setFont(ctx, `600 11px ${colours.sans}`);
     ctx.fillStyle = row.health === 'down' ? colours.bad : colours.warn;
     ctx.fillText(fit(ctx, row.health === 'down' ? say.map.down : say.map.paused, room), right, y);

@@ -19,7 +19,9 @@ export function LaneCards({ frame, layout }: { frame: Frame; layout: MapLayout }
   const nowMs = pdNowMs(frame, at);
   const feed = slowest(frame.changefeeds);
   const elsewhere = frame.targets.map(({ changefeed }) => changefeed);
-  const copying = slowest(frame.changefeeds.filter(({ id }) => !elsewhere.includes(id)));
+  const copying = slowest(
+    frame.changefeeds.filter(({ id, copiesBack }) => copiesBack !== true && !elsewhere.includes(id)),
+  );
   return (
     <>
       <div className="absolute flex items-center justify-between gap-3" style={place(lane.title)}>

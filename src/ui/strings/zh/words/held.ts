@@ -21,7 +21,7 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.endpoint-busy': (tasks, stillUs) =>
     `endpoint：该 Region 有 ${tasks} 个任务在等待${unchanged(stillUs)}`,
 
-  'held.no-owner': '没有 capture 是 owner，checkpoint 不会推进',
+  'held.no-owner': '这个 changefeed 没有 owner，checkpoint 不会推进',
   'held.changefeed-stands-still': (state) => `changefeed 处于 ${state} 状态：它的 capture 不复制任何东西`,
   'held.captures-have-not-reported': 'owner 等待每个 capture 报告',
   'held.no-span': '还不知道任何 span',
