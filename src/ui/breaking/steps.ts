@@ -129,6 +129,8 @@ function whatOf(event: TraceEvent): Step['what'] {
   if (event.kind === 'changefeed.checkpoint') return { is: 'promise', upTo: event.checkpoint };
   if (event.kind !== 'raw.proposed' && event.kind !== 'txn.commit-proposed') return { is: 'event', event };
   const { key, value, ts, sourceTs } = event;
+  // Neither an origin nor a copy in the second cluster: it has come from there.
+  if (event.cluster === 'upstream' && sourceTs > 0) return { is: 'event', event };
   return event.cluster === 'upstream'
     ? { is: 'origin', key, value, ts }
     : { is: 'copy', key, value, ts: sourceTs };

@@ -61,6 +61,7 @@ export function witnessesOf(says: ViolationStatement): readonly Witness[] {
     case 'store-id.outdated':
       return [
         seen('raft.role-changed', (event) => event.region === says[1] && event.role === 'leader'),
+        seen('cdc.subscribed', (event) => event.region === says[1] && event.store === says[4]),
         seen('region.store-not-match', (event) => event.region === says[1]),
       ];
     case 'no-loop.came-back':

@@ -137,7 +137,7 @@ export const breaking = {
     secondGets: (key: string) => `The second cluster gets ${key}`,
     saidComplete: 'The second cluster is said to be complete',
     upTo: (ts: string) => `up to ${ts}`,
-    agree: (seconds: string) => `both runs agree until ${seconds} s`,
+    agree: (seconds: string) => `these steps agree until ${seconds} s`,
     holds: 'the promise holds',
     stopped: 'stopped here',
     ruleOff: 'Rule off:',

@@ -132,7 +132,7 @@ export const breaking: Said<typeof english> = {
     secondGets: (key) => `第二个集群收到 ${key}`,
     saidComplete: '据说第二个集群已完整',
     upTo: (ts) => `直到 ${ts}`,
-    agree: (seconds) => `两次运行在 ${seconds} 秒之前相同`,
+    agree: (seconds) => `这些步骤在 ${seconds} 秒之前相同`,
     holds: '承诺得到遵守',
     stopped: '停在这里',
     ruleOff: '规则已关闭：',
