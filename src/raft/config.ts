@@ -192,6 +192,10 @@ const ALL_RULES = resolveRules([]);
 export function resolveConfig(config: Tunables): Settings {
   const maxSizePerMsg = config.maxSizePerMsg ?? Infinity;
   const settings: Settings = {
+    // What every heartbeat reads stands together.
+    asyncStorageWrites: config.asyncStorageWrites ?? false,
+    responsesCarryCommit: config.responsesCarryCommit ?? false,
+    relay: config.relay ?? null,
     electionTick: config.electionTick,
     heartbeatTick: config.heartbeatTick,
     minElectionTick: config.minElectionTick ?? config.electionTick,
@@ -204,7 +208,6 @@ export function resolveConfig(config: Tunables): Settings {
     preVote: config.preVote ?? false,
     checkQuorum: config.checkQuorum ?? false,
     readOnly: config.readOnly ?? 'safe',
-    asyncStorageWrites: config.asyncStorageWrites ?? false,
     disableProposalForwarding: config.disableProposalForwarding ?? false,
     disableConfChangeValidation: config.disableConfChangeValidation ?? false,
     stepDownOnRemoval: config.stepDownOnRemoval ?? false,
@@ -215,10 +218,8 @@ export function resolveConfig(config: Tunables): Settings {
     dropEarlyReads: config.dropEarlyReads ?? false,
     singletonReadsAtOnce: config.singletonReadsAtOnce ?? false,
     batchAppend: config.batchAppend ?? false,
-    responsesCarryCommit: config.responsesCarryCommit ?? false,
     maxApplyUnpersisted: config.maxApplyUnpersisted ?? 0,
     asyncLogFetch: config.asyncLogFetch ?? false,
-    relay: config.relay ?? null,
     rules: config.rules?.off === undefined ? ALL_RULES : resolveRules(config.rules.off),
   };
   assert(settings.heartbeatTick > 0, 'heartbeatTick is positive');

@@ -57,6 +57,12 @@ export class Raft {
   term = 0;
   vote: PeerId = NONE;
   lead: PeerId = NONE;
+  /** Confirmed reads; like the next two null while there is nothing, as on an idle peer most of the time. */
+  readStates: ReadState[] | null = null;
+  /** Messages that may leave at once. */
+  msgs: Message[] | null = null;
+  /** Messages that promise something: they leave when everything before them is durable. */
+  msgsAfterAppend: Message[] | null = null;
   /** Ticks since the leader was heard (follower), or since the last quorum check (leader). */
   electionElapsed = 0;
   /** Ticks since the last heartbeat was sent. */
@@ -79,12 +85,6 @@ export class Raft {
   readOnly: ReadOnly | null = null;
   /** Reads that wait for the first commit of the term. */
   pendingReads: readonly Message[] = EMPTY;
-  /** Confirmed reads; like the next two null while there is nothing, as on an idle peer most of the time. */
-  readStates: ReadState[] | null = null;
-  /** Messages that may leave at once. */
-  msgs: Message[] | null = null;
-  /** Messages that promise something: they leave when everything before them is durable. */
-  msgsAfterAppend: Message[] | null = null;
   /** Fetches of cold entries to be done. */
   fetches: readonly LogFetch[] = EMPTY;
   /** Requests of the leader for snapshots to others, which wait until there is one (`relay-snapshots.ts`). */

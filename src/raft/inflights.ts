@@ -1,10 +1,8 @@
 import { assert } from '../base/assert.ts';
-import { EMPTY, pushed, sliced } from '../base/lists.ts';
 
-interface Inflight {
-  readonly index: number;
-  readonly bytes: number;
-}
+/** The first ring; a full one doubles. */
+const ONE_SLOT = [0, 0];
+const NO_SLOTS: number[] = [];
 
 /**
  * Appends on their way to one follower: a sliding window limited in number and, softly, in bytes. Each is known by
@@ -13,9 +11,11 @@ interface Inflight {
 export class Inflights {
   private readonly max: number;
   private readonly maxBytes: number;
-  /** Oldest first. */
-  private sent: readonly Inflight[] = EMPTY;
+  private start = 0;
+  private used = 0;
   private usedBytes = 0;
+  /** Two numbers for each slot: last index and bytes. */
+  private ring: number[] = NO_SLOTS;
 
   /** At most `max` appends; no further append once `maxBytes` payload bytes are in flight (`Infinity`: no limit). */
   constructor(max: number, maxBytes: number) {
@@ -25,7 +25,7 @@ export class Inflights {
 
   /** Appends in flight. */
   get count(): number {
-    return this.sent.length;
+    return this.used;
   }
 
   /** Payload bytes in flight. */
@@ -35,38 +35,54 @@ export class Inflights {
 
   /** No further append may be sent: the number is reached, or the bytes are. */
   full(): boolean {
-    return this.sent.length === this.max || this.usedBytes >= this.maxBytes;
+    return this.used === this.max || this.usedBytes >= this.maxBytes;
   }
 
   /** Records an append whose last entry is at `index`. */
   add(index: number, bytes: number): void {
     assert(!this.full(), 'inflight window is full');
-    this.sent = pushed(this.sent, { index, bytes });
+    if (2 * this.used === this.ring.length) this.grow();
+    let at = this.start + 2 * this.used;
+    if (at >= this.ring.length) at -= this.ring.length;
+    this.ring[at] = index;
+    this.ring[at + 1] = bytes;
+    this.used++;
     this.usedBytes += bytes;
   }
 
   /** Frees every append whose last index is at or below `index`. */
   freeLE(index: number): void {
-    let freed = 0;
-    for (const append of this.sent) {
-      if (append.index > index) break;
-      this.usedBytes -= append.bytes;
-      freed++;
-    }
-    if (freed > 0) this.sent = sliced(this.sent, freed);
+    while (this.used > 0 && (this.ring[this.start] as number) <= index) this.pop();
   }
 
   /** Forgets everything in flight. */
   reset(): void {
-    this.sent = EMPTY;
+    this.start = 0;
+    this.used = 0;
     this.usedBytes = 0;
   }
 
   /** A copy that goes its own way. */
   clone(): Inflights {
     const copy = new Inflights(this.max, this.maxBytes);
-    copy.sent = sliced(this.sent);
+    if (this.used === 0) return copy;
+    copy.start = this.start;
+    copy.used = this.used;
     copy.usedBytes = this.usedBytes;
+    copy.ring = this.ring.slice();
     return copy;
+  }
+
+  private pop(): void {
+    this.usedBytes -= this.ring[this.start + 1] as number;
+    this.used--;
+    this.start += 2;
+    if (this.start === this.ring.length) this.start = 0;
+  }
+
+  private grow(): void {
+    const { ring, start } = this;
+    this.ring = ring.slice(start).concat(ring.slice(0, start), ring.length === 0 ? ONE_SLOT : ring);
+    this.start = 0;
   }
 }

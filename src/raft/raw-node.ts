@@ -8,7 +8,16 @@ import { applyConfChange } from './membership.ts';
 import { isLocalThread, isLocalType, isResponseType, makeMessage, proposal } from './message.ts';
 import type { Progress } from './progress.ts';
 import { confChangeEntry } from './propose.ts';
-import { acceptedNow, hasReady, Owed, takeReady, type Accepted, type Ready } from './ready.ts';
+import {
+  acceptedNow,
+  hasReady,
+  hasWork,
+  Owed,
+  takeMessages,
+  takeReady,
+  type Accepted,
+  type Ready,
+} from './ready.ts';
 import { onRelayRead } from './relay-agent.ts';
 import { sendOwedSnapshots } from './relay-snapshots.ts';
 import { whyDirect, type DirectReason } from './relay.ts';
@@ -52,6 +61,8 @@ export class RawNode {
   private readonly raft: Raft;
   private readonly accepted: Accepted;
   private readonly owed: Owed;
+  /** A Ready with more than messages waits for `advance()`. */
+  private owes = false;
 
   /** A new or restarted peer: term, vote, log and membership come from `config.storage`. */
   constructor(config: Config | SettledConfig);
@@ -70,6 +81,7 @@ export class RawNode {
       this.raft = config.from.raft.clone(config.storage, config.logger);
       this.accepted = { ...config.from.accepted };
       this.owed = config.from.owed.clone();
+      this.owes = config.from.owes;
       return;
     }
     this.raft = startRaft(config);
@@ -215,15 +227,22 @@ export class RawNode {
 
   /** What is to be done now; taken out, so that the next call gives what comes after. */
   ready(): Ready {
-    assert(this.owed.isEmpty(), 'ready() again before advance()');
-    return takeReady(this.raft, this.accepted, this.owed);
+    assert(!this.owes, 'ready() again before advance()');
+    if (!hasWork(this.raft, this.accepted)) return takeMessages(this.raft);
+    const ready = takeReady(this.raft, this.accepted, this.owed);
+    this.owes = !this.raft.settings.asyncStorageWrites && !this.owed.isEmpty();
+    return ready;
   }
 
   /** Everything of the last {@link Ready} is done (only without asynchronous storage writes). */
   advance(): void {
+    assert(!this.raft.settings.asyncStorageWrites, 'advance() with asynchronous storage writes');
+    if (this.owes) this.confirm();
+  }
+
+  private confirm(): void {
     const { raft, owed } = this;
-    assert(!raft.settings.asyncStorageWrites, 'advance() with asynchronous storage writes');
-    if (owed.isEmpty()) return;
+    this.owes = false;
     const { promises, index, snapshot, applied } = owed;
     owed.promises = EMPTY;
     owed.index = 0;

@@ -45,7 +45,7 @@ export function releasePendingReads(r: Raft): void {
 
 /** A heartbeat answer with a context confirms that read and every earlier one. */
 export function onReadAck(r: Raft, m: Message): void {
-  if (r.settings.readOnly !== 'safe' || m.context === '' || r.readOnly === null) return;
+  if (m.context === '' || r.settings.readOnly !== 'safe' || r.readOnly === null) return;
   r.readOnly.ack(m.from, Number(m.context));
   answerConfirmedReads(r);
 }

@@ -103,7 +103,7 @@ export function hasReady(r: Raft, accepted: Accepted): boolean {
 }
 
 /** Anything but messages that may leave at once. */
-function hasWork(r: Raft, accepted: Accepted): boolean {
+export function hasWork(r: Raft, accepted: Accepted): boolean {
   return (
     r.msgsAfterAppend !== null ||
     r.readStates !== null ||
@@ -116,16 +116,8 @@ function hasWork(r: Raft, accepted: Accepted): boolean {
   );
 }
 
-/**
- * Takes what is to be done out of `r` and marks it as handed out. `owed` takes what a synchronous node has to
- * confirm to itself later.
- */
-export function takeReady(r: Raft, accepted: Accepted, owed: Owed): Ready {
-  return hasWork(r, accepted) ? takeWork(r, accepted, owed) : takeMessages(r);
-}
-
 /** Heartbeats and their answers: all that an idle group has to say. */
-function takeMessages(r: Raft): Ready {
+export function takeMessages(r: Raft): Ready {
   const messages = r.msgs ?? EMPTY;
   r.msgs = null;
   return {
@@ -140,7 +132,11 @@ function takeMessages(r: Raft): Ready {
   };
 }
 
-function takeWork(r: Raft, accepted: Accepted, owed: Owed): Ready {
+/**
+ * Takes what is to be done out of `r` and marks it as handed out. `owed` takes what a synchronous node has to
+ * confirm to itself later.
+ */
+export function takeReady(r: Raft, accepted: Accepted, owed: Owed): Ready {
   const { log } = r;
   const { asyncStorageWrites } = r.settings;
   const entries = log.unstable.nextEntries();
