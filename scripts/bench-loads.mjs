@@ -39,6 +39,6 @@ for (const peers of [3, 5])
     LOADS[`raft: ${peers} peers, ${kind}`] = () => raft('benchGroup', peers, kind, entries);
 for (const active of [1_000, 100, 0])
   LOADS[`raft: 1000 groups, ${active} active`] = () =>
-    raft('benchMulti', 1_000, active, active === 1_000 ? 20 : 40);
+    raft('benchMulti', 1_000, active, active === 1_000 ? 40 : 200);
 
 process.on('message', () => void LOADS[load]?.().then((ms) => process.send?.(ms)));

@@ -15,7 +15,8 @@ export function pushed<T>(list: readonly T[], item: T): T[] {
   return list as T[];
 }
 
-/** A copy of the items from `start` on. */
-export function sliced<T>(list: readonly T[], start = 0): readonly T[] {
-  return start >= list.length ? EMPTY : list.slice(start);
+/** A copy of the items `[start, end)`. */
+export function sliced<T>(list: readonly T[], start = 0, end = list.length): readonly T[] {
+  if (start >= end) return EMPTY;
+  return end - start === 1 ? [list[start] as T] : list.slice(start, end);
 }

@@ -50,6 +50,7 @@ export class RecordList<T extends object> {
   /** Those at `[from, to)`. */
   slice(from: number, to: number): T[] {
     const end = this.head + to;
+    if (to - from === 1) return [this.at(from) as T];
     for (let at = this.head + from; at < end && at < this.ids.length; at++)
       if (this.items[at] === null) this.fetch(at);
     return this.items.slice(this.head + from, end) as T[];

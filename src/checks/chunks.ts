@@ -78,17 +78,37 @@ export class ListChunks<T> {
  */
 export class TripleChunks {
   private static readonly SIZE = 128;
+  /** The chunk written last, while it is this array's own: nearly every access is to the end of a log. */
+  private openAt = -1;
+  private open: Int32Array | null = null;
   private chunks: (Chunk<Int32Array> | undefined)[] = [];
   private token: object = {};
 
   /** Word `field` (0, 1 or 2) of the entry at `index`. */
   get(index: number, field: 0 | 1 | 2): number {
-    const chunk = this.chunks[Math.floor(index / TripleChunks.SIZE)];
-    return chunk === undefined ? 0 : (chunk.data[(index % TripleChunks.SIZE) * 3 + field] as number);
+    const at = Math.floor(index / TripleChunks.SIZE);
+    const data = at === this.openAt ? this.open : this.chunks[at]?.data;
+    return data?.[(index % TripleChunks.SIZE) * 3 + field] ?? 0;
   }
 
   set(index: number, a: number, b: number, c: number): void {
-    const at = Math.floor(index / TripleChunks.SIZE);
+    const data = this.own(Math.floor(index / TripleChunks.SIZE));
+    const offset = (index % TripleChunks.SIZE) * 3;
+    data[offset] = a;
+    data[offset + 1] = b;
+    data[offset + 2] = c;
+  }
+
+  clone(): TripleChunks {
+    const copy = new TripleChunks();
+    copy.chunks = this.chunks.slice();
+    this.token = {};
+    this.openAt = -1;
+    return copy;
+  }
+
+  private own(at: number): Int32Array {
+    if (at === this.openAt && this.open !== null) return this.open;
     let chunk = this.chunks[at];
     if (chunk === undefined || chunk.owner !== this.token) {
       const data = chunk === undefined ? new Int32Array(TripleChunks.SIZE * 3) : chunk.data.slice();
@@ -96,16 +116,8 @@ export class TripleChunks {
       chunk = { owner: this.token, data };
       this.chunks[at] = chunk;
     }
-    const offset = (index % TripleChunks.SIZE) * 3;
-    chunk.data[offset] = a;
-    chunk.data[offset + 1] = b;
-    chunk.data[offset + 2] = c;
-  }
-
-  clone(): TripleChunks {
-    const copy = new TripleChunks();
-    copy.chunks = this.chunks.slice();
-    this.token = {};
-    return copy;
+    this.openAt = at;
+    this.open = chunk.data;
+    return chunk.data;
   }
 }

@@ -26,6 +26,7 @@ export interface Applied {
 interface Step {
   readonly index: number;
   readonly version: number;
+  readonly before: Step | null;
 }
 
 interface RegionWrites<P> {
@@ -33,8 +34,8 @@ interface RegionWrites<P> {
   applied: number;
   /** Proposals above `applied`, in the order of their indexes. Several leaders may have written one index. */
   pending: readonly P[];
-  /** Epoch versions in ascending order; null until the Region is known. */
-  steps: readonly Step[];
+  /** The newest epoch version; null until the Region is known. */
+  step: Step | null;
 }
 
 interface Effective<P> {
@@ -109,11 +110,9 @@ export abstract class EffectiveProposals<P extends Entry> {
       }
       case 'region.updated': {
         const region = this.regionOf(event.region);
-        const newest = region.steps.at(-1);
-        if (newest === undefined) region.steps = [{ index: 0, version: event.version }];
-        else if (event.version > newest.version) {
-          region.steps = [...region.steps, { index: event.index, version: event.version }];
-        }
+        const before = region.step;
+        if (before === null || event.version > before.version)
+          region.step = { index: before === null ? 0 : event.index, version: event.version, before };
         return found;
       }
       default: {
@@ -135,7 +134,7 @@ export abstract class EffectiveProposals<P extends Entry> {
     copy.regions = this.regions.clone((region) => ({
       applied: region.applied,
       pending: sliced(region.pending),
-      steps: region.steps,
+      step: region.step,
     }));
     copy.held = sliced(this.held);
   }
@@ -151,7 +150,7 @@ export abstract class EffectiveProposals<P extends Entry> {
       for (const write of region.pending) {
         if (write.index > end) break;
         decided++;
-        if (write.term === event.terms[write.index - event.from] && epochHolds(region.steps, write))
+        if (write.term === event.terms[write.index - event.from] && epochHolds(region.step, write))
           found = pushed(found, { write, applied: { at: record.at, n: record.n, store: event.store } });
       }
       region.pending = sliced(region.pending, decided);
@@ -163,16 +162,15 @@ export abstract class EffectiveProposals<P extends Entry> {
   private regionOf(id: RegionId): RegionWrites<P> {
     let region = this.regions.get(id);
     if (region === undefined) {
-      region = { applied: 0, pending: EMPTY, steps: [] };
+      region = { applied: 0, pending: EMPTY, step: null };
       this.regions.set(id, region);
     }
     return region;
   }
 }
 
-function epochHolds(steps: readonly Step[], proposal: Entry): boolean {
-  for (let i = steps.length - 1; i >= 0; i--) {
-    const step = steps[i] as Step;
+function epochHolds(newest: Step | null, proposal: Entry): boolean {
+  for (let step = newest; step !== null; step = step.before) {
     if (step.index < proposal.index) return step.version === proposal.version;
   }
   return true;

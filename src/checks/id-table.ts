@@ -1,21 +1,24 @@
 import type { RegionId, StoreId } from '../model/ids.ts';
 
-const PAGE_BITS = 10;
+const PAGE_BITS = 8;
 const IN_PAGE = (1 << PAGE_BITS) - 1;
+/** Pages of one size and kind, whatever they hold, keep a lookup to a few instructions. */
+const BLANK: readonly undefined[] = Array.from({ length: IN_PAGE + 1 });
 
 /**
  * Values by the id of a Region or a store. Ids come in dense runs, so pages of plain lists do: every record is looked
  * up by a dozen checks, and a map reads three places in memory where this reads one.
  */
 export class IdTable<V> {
-  private pages: ((V | undefined)[] | undefined)[] = [];
+  private pages: ((V | undefined)[] | undefined)[] = BLANK.slice(0, 1);
 
   get(id: number): V | undefined {
     return this.pages[id >> PAGE_BITS]?.[id & IN_PAGE];
   }
 
   set(id: number, value: V): V {
-    (this.pages[id >> PAGE_BITS] ??= [])[id & IN_PAGE] = value;
+    const page: (V | undefined)[] = (this.pages[id >> PAGE_BITS] ??= BLANK.slice());
+    page[id & IN_PAGE] = value;
     return value;
   }
 

@@ -123,7 +123,6 @@ class LeaderCompleteness extends CheckBase {
     const region = this.regionOf(event.region);
     const { store, index } = event;
     const log = this.logs.of(event.region, store).memory;
-    const committedIn = Math.max(event.term, this.termOf.get(event.region, store) ?? 0);
     const before = this.commitOf.get(event.region, store) ?? 0;
     this.commitOf.set(event.region, store, Math.max(before, index));
     // A bootstrapped or freshly split Region begins with a committed prefix that nobody appended.
@@ -144,6 +143,7 @@ class LeaderCompleteness extends CheckBase {
     }
     if (index <= region.last) return;
 
+    const committedIn = Math.max(event.term, this.termOf.get(event.region, store) ?? 0);
     const added = log.between(region.last + 1, index);
     region.last = index;
     const leader = region.leader;

@@ -218,7 +218,8 @@ class ResolvedTsProgress extends CheckBase {
     this.noticeSlowWrites(store, this.inFlight.get(store) ?? NONE, at);
     if (at - (this.grantedAt.get(store) ?? -Infinity) > RECENT_US) this.storeCalmSince.set(store, at);
     const leader = this.leaders.get(region);
-    if (leader === undefined || !this.isCalm(store, leader.since, at)) return;
+    if (this.subscriptions.size === 0 || leader === undefined || !this.isCalm(store, leader.since, at))
+      return;
     const range = this.ranges.get(region);
     const lock = range === undefined ? null : this.locks.oldestIn(range);
     const locked = lock !== null && at - lock.since > RECENT_US;

@@ -9,8 +9,8 @@ import { median } from './stats.ts';
 const ENTRIES: Readonly<Record<GroupLoad, number>> = { seq: 20_000, pipe: 20_000, batch: 200_000 };
 const LOADS: readonly GroupLoad[] = ['seq', 'pipe', 'batch'];
 const GROUPS = 1_000;
-/** Rounds by how many groups are active: about as long for each. */
-const ROUNDS: Readonly<Record<number, number>> = { 1000: 20, 100: 40, 0: 40 };
+/** Rounds by how many groups are active: about as long for each, and long enough that the garbage of the elections counts little. */
+const ROUNDS: Readonly<Record<number, number>> = { 1000: 40, 100: 200, 0: 200 };
 
 /** What other libraries did with the same load, measured on another machine: etcd-io/raft 3.6.0 and tikv/raft-rs 0.7. */
 const OTHERS: Readonly<Record<string, readonly [number, number]>> = {

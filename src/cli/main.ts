@@ -15,7 +15,7 @@ import { benchSeek } from './bench-seek.ts';
 import { describeRecord } from './describe.ts';
 import type { Io } from './io.ts';
 import { inFreshThread, runTasks, serveTasks } from './jobs.ts';
-import { keepMessagesYoung } from './memory.ts';
+import { tuneCollector } from './memory.ts';
 import type { Parts } from './parts.ts';
 import { serve } from './serve.ts';
 
@@ -55,7 +55,7 @@ function nodeIo(): Io {
 
 /** Does what `args` says and answers the exit code; prints to this process unless `io` says otherwise. */
 export function main(args: readonly string[], io: Io = nodeIo()): Promise<number> {
-  keepMessagesYoung();
+  tuneCollector();
   return runCli(args, io, PARTS);
 }
 

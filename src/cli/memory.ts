@@ -18,12 +18,13 @@ export function heapBytesOf(build: () => unknown): number | null {
   return kept.length === 1 ? after - before : null;
 }
 
-/**
- * Thousands of Regions hold their elections at once, so their first messages outlive a collection. V8 concludes that all messages
- * will, and puts them among the old objects from then on: that triples the garbage there.
- */
-export function keepMessagesYoung(): void {
+/** Sets V8's garbage collector for long runs. */
+export function tuneCollector(): void {
+  // Thousands of Regions hold their elections at once, so their first messages outlive a collection. V8 would conclude that all
+  // messages do, and put them among the old objects from then on: that triples the garbage there.
   v8.setFlagsFromString('--no-allocation-site-pretenuring');
+  // By itself it lets the heap grow to four times what is alive.
+  v8.setFlagsFromString('--heap-growing-percent=90');
 }
 
 export function collectGarbage(): void {

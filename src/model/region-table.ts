@@ -10,6 +10,8 @@ import { rangeContains, rangesOverlap } from './region.ts';
 export class RegionTable<Row extends { readonly region: Region }> {
   /** Ascending by `startKey`, disjoint; there may be holes. */
   private rows: Row[] = [];
+  /** Their start keys: a search reads nothing else. */
+  private starts: string[] = [];
   private ids = new Map<RegionId, Row>();
 
   get size(): number {
@@ -55,7 +57,9 @@ export class RegionTable<Row extends { readonly region: Region }> {
     for (const old of replaced) if (old.region.epoch.version > region.epoch.version) return null;
     if (known !== undefined && !replaced.includes(known)) replaced.push(known);
     for (const old of replaced) this.remove(old.region.id);
-    this.rows.splice(this.floor(region.startKey) + 1, 0, row);
+    const at = this.floor(region.startKey) + 1;
+    this.rows.splice(at, 0, row);
+    this.starts.splice(at, 0, region.startKey);
     this.ids.set(region.id, row);
     return replaced;
   }
@@ -72,12 +76,15 @@ export class RegionTable<Row extends { readonly region: Region }> {
     const row = this.ids.get(id);
     if (row === undefined) return;
     this.ids.delete(id);
-    this.rows.splice(this.floor(row.region.startKey), 1);
+    const at = this.floor(row.region.startKey);
+    this.rows.splice(at, 1);
+    this.starts.splice(at, 1);
   }
 
   clone(): RegionTable<Row> {
     const copy = new RegionTable<Row>();
     copy.rows = this.rows.slice();
+    copy.starts = this.starts.slice();
     copy.ids = new Map(this.ids);
     return copy;
   }
@@ -88,7 +95,7 @@ export class RegionTable<Row extends { readonly region: Region }> {
     let high = this.rows.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if ((this.rows[middle] as Row).region.startKey <= key) low = middle + 1;
+      if ((this.starts[middle] as string) <= key) low = middle + 1;
       else high = middle;
     }
     return low - 1;

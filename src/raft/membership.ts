@@ -58,7 +58,7 @@ function switchTo(r: Raft, changed: ChangedConfig): ConfState {
 export function appliedTo(r: Raft, index: number, size: number): void {
   const applied = Math.max(index, r.log.applied);
   r.log.appliedTo(applied, size);
-  if (!r.trk.config.autoLeave || r.role !== 'leader' || applied < r.pendingConfIndex) return;
+  if (r.role !== 'leader' || !r.trk.config.autoLeave || applied < r.pendingConfIndex) return;
   const result = leaderPropose(r, proposal(r.id, [confChangeEntry(confChangeV2([]))]));
   const joint = r.sink === null ? '' : describeConfig(r.trk.config);
   if (result === 'ok') {

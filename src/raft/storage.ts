@@ -45,7 +45,8 @@ export class MemoryStorage {
   private compactedTerm = 0;
   /** The first one has index `compactedIndex + 1`. */
   private entries = new RecordList<Entry>();
-  /** Of the last entry. Every append and commit asks for it, and the entry is far away in memory. */
+  /** Of the last entry. Every append and commit asks for both, and the entry is far away in memory. */
+  private last = 0;
   private lastTerm = 0;
   /** Entries below this index take an asynchronous fetch (raft-rs async log fetch); 0 means none. */
   private coldBelow = 0;
@@ -57,7 +58,7 @@ export class MemoryStorage {
 
   /** Last index; the compacted one where nothing follows it. */
   lastIndex(): number {
-    return this.compactedIndex + this.entries.length;
+    return this.last;
   }
 
   /** Membership to start from: as of the index the state machine has applied. */
@@ -105,7 +106,7 @@ export class MemoryStorage {
   termAt(index: number): number {
     const offset = index - this.compactedIndex;
     if (offset <= 0) return offset === 0 ? this.compactedTerm : COMPACTED;
-    if (offset === this.entries.length) return this.lastTerm;
+    if (index === this.last) return this.lastTerm;
     const entry = this.entries.at(offset - 1);
     return entry === undefined ? UNAVAILABLE : entry.term;
   }
@@ -143,6 +144,7 @@ export class MemoryStorage {
     }
     this.entries.cut(first.index + skip - this.compactedIndex - 1);
     for (let i = skip; i < entries.length; i++) this.entries.push(entries[i] as Entry);
+    this.last = this.compactedIndex + this.entries.length;
     this.lastTerm = (entries.at(-1) as Entry).term;
   }
 
@@ -164,6 +166,7 @@ export class MemoryStorage {
     this.compactedIndex = snapshot.index;
     this.compactedTerm = snapshot.term;
     this.entries.clear();
+    this.last = snapshot.index;
     return true;
   }
 
@@ -212,6 +215,7 @@ export class MemoryStorage {
     copy.compactedIndex = this.compactedIndex;
     copy.compactedTerm = this.compactedTerm;
     copy.entries = this.entries.clone();
+    copy.last = this.last;
     copy.lastTerm = this.lastTerm;
     copy.coldBelow = this.coldBelow;
     return copy;

@@ -51,8 +51,7 @@ export class Unstable {
 
   /** Entries to hand to storage next. */
   nextEntries(): readonly Entry[] {
-    if (!this.hasNext()) return NO_ENTRIES;
-    return this.entries.slice(this.offsetInProgress - this.offset);
+    return sliced(this.entries, this.offsetInProgress - this.offset);
   }
 
   /** The snapshot to hand to storage next, if any. */
@@ -114,7 +113,7 @@ export class Unstable {
   truncateAndAppend(entries: readonly Entry[]): void {
     const from = (entries[0] as Entry).index;
     if (from === this.offset && this.entries.length === 0) {
-      this.entries = entries.slice();
+      this.entries = sliced(entries);
     } else if (from === this.offset + this.entries.length) {
       for (let i = 0; i < entries.length; i++) this.push(entries[i] as Entry);
     } else if (from <= this.offset) {

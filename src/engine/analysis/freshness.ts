@@ -1,5 +1,6 @@
 import type { Sketch } from '../../base/sketch.ts';
-import type { AzId, RegionId, StoreId } from '../../model/ids.ts';
+import { IdTable } from '../../checks/index.ts';
+import type { AzId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf } from '../../model/trace.ts';
 
@@ -14,31 +15,30 @@ type Block = number[];
 /** What is known of one Region's log since its leader was elected. */
 interface Led {
   readonly leader: StoreId;
-  readonly blocks: Block[];
+  newest: Block;
+  /** Newest first. */
+  older: readonly Block[];
 }
 
 /** How long the entries of upstream Regions take from their leader's log to the disks of other zones. */
 export class Freshness {
-  private readonly led = new Map<RegionId, Led>();
+  private led = new IdTable<Led>();
 
   /** `azs[i]`: where store `i + 1` runs. */
   constructor(private readonly azs: readonly AzId[]) {}
 
   onRole({ region, store, role }: EventOf<'raft.role-changed'>): void {
-    if (role === 'leader') this.led.set(region, { leader: store, blocks: [[]] });
+    if (role === 'leader') this.led.set(region, { leader: store, newest: [], older: [] });
   }
 
   onAppended({ region, store, from, terms }: EventOf<'raft.appended'>, at: SimTime): void {
     const led = this.led.get(region);
     if (led?.leader !== store) return;
-    const { blocks } = led;
-    let newest = blocks[blocks.length - 1] as Block;
-    if (newest.length >= 2 * BLOCK) {
-      newest = [];
-      blocks.push(newest);
-      if (blocks.length > BLOCKS_MAX) blocks.shift();
+    if (led.newest.length >= 2 * BLOCK) {
+      led.older = [led.newest, ...led.older].slice(0, BLOCKS_MAX - 1);
+      led.newest = [];
     }
-    newest.push(from + terms.length - 1, at);
+    led.newest.push(from + terms.length - 1, at);
   }
 
   /** Adds the age of the newest entry that is now on the disk of another zone. */
@@ -46,25 +46,21 @@ export class Freshness {
     const led = this.led.get(region);
     const az = this.azs[store - 1];
     if (led === undefined || az === undefined || az === this.azs[led.leader - 1]) return;
-    const since = sinceWhen(led.blocks, index);
+    const since = sinceWhen(led, index);
     if (since >= 0) ages.add(at - since);
   }
 
   clone(): Freshness {
     const copy = new Freshness(this.azs);
-    for (const [region, { leader, blocks }] of this.led) {
-      const newest = blocks[blocks.length - 1] as Block;
-      copy.led.set(region, { leader, blocks: [...blocks.slice(0, -1), newest.slice()] });
-    }
+    copy.led = this.led.clone((led) => ({ ...led, newest: led.newest.slice() }));
     return copy;
   }
 }
 
 /** When the leader appended the entry at `index`, or the oldest one remembered after it; −1 for one it does not have. */
-function sinceWhen(blocks: readonly Block[], index: number): SimTime {
+function sinceWhen({ newest, older }: Led, index: number): SimTime {
   let since = -1;
-  for (let b = blocks.length - 1; b >= 0; b--) {
-    const block = blocks[b] as Block;
+  for (let b = 0, block: Block | undefined = newest; block !== undefined; block = older[b++]) {
     for (let i = block.length - 2; i >= 0; i -= 2) {
       if ((block[i] as number) < index) return since;
       since = block[i + 1] as number;

@@ -1,7 +1,6 @@
 import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
 import { sizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
-import { regionTag } from '../../../model/effect.ts';
 import { entrySize } from '../../../raft/index.ts';
 import type { Entry } from '../../../raft/index.ts';
 import { answerWrite, epochNotMatch } from '../errors.ts';
@@ -184,7 +183,7 @@ function finishRun(s: Store, peer: Peer, run: Run, ctx: Context): void {
       for (const observer of s.observers) observer.onApplied(region.id, observeId, run.observed, ctx);
     } else {
       const late: LateObservation = { kind: 'observe', region: region.id, observeId, commands: run.observed };
-      ctx.enqueue('apply', late, s.options.config.store.applyBatchUs, regionTag(region.id));
+      ctx.enqueue('apply', late, s.options.config.store.applyBatchUs, peer.tag);
     }
   }
   answer(s, peer, run, ctx);

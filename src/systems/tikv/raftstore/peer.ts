@@ -1,4 +1,5 @@
 import { EMPTY, sliced } from '../../../base/lists.ts';
+import { regionTag } from '../../../model/effect.ts';
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Peer as RegionPeer, Region } from '../../../model/region.ts';
 import type { RaftRole } from '../../../model/trace.ts';
@@ -88,8 +89,25 @@ const NOT_SYNCED: SyncStatus = { term: 0, version: 0, synced: false };
  * A store has thousands: a map is null while it would be empty.
  */
 export class Peer {
+  // What every tick and every message reads stands together, in memory too.
+  /** It is among those that the next poll looks at. */
+  dirty = false;
+  role: RaftRole = 'follower';
+  /** Its clock stands still (hibernate Regions). */
+  asleep = false;
+  /** Ticks that this follower slept through. */
+  missedTicks = 0;
+  writes: readonly PendingWrite[] = EMPTY;
+  reads: readonly PendingRead[] = EMPTY;
+  /** Regions that a split made here while another store led this one: nobody may have campaigned for them yet. */
+  unled: readonly RegionId[] = EMPTY;
+  /** Snapshots on their way, by peer: when they were sent (monotonic µs). */
+  snapshotsSent: Map<PeerId, number> | null = null;
+
   region: Region;
   readonly id: PeerId;
+  /** Its work in a lane has this tag, by which a fault can stall it. */
+  readonly tag: string;
   readonly storage: MemoryStorage;
   raft: RawNode;
   appliedIndex: number;
@@ -100,9 +118,6 @@ export class Peer {
   /** Largest timestamp applied here. */
   maxTs: Ts = TS_ZERO;
 
-  /** It is among those that the next poll looks at. */
-  dirty = false;
-  role: RaftRole = 'follower';
   term = 0;
   lead: PeerId = 0;
   vote: PeerId = 0;
@@ -115,14 +130,12 @@ export class Peer {
   skippedLogGcs = 0;
   /** Until this index is applied the log must be on disk before it is applied (`unpersisted.ts`); 0 when that is over. */
   persistFirst = 0;
-  writes: readonly PendingWrite[] = EMPTY;
   proposals: readonly Proposal[] = EMPTY;
   applying: readonly ApplyTask[] = EMPTY;
   /** Region whose local peer must catch up before the CommitMerge at the head of `applying` can go on. */
   waitsFor: RegionId = 0;
   /** Target whose CommitMerge waits for this peer. */
   awaitedBy: RegionId = 0;
-  reads: readonly PendingRead[] = EMPTY;
   /** Reads whose index the quorum gave; served once it is applied here. */
   confirmed: readonly { readonly index: number; readonly read: PendingRead }[] = EMPTY;
   /** Until then (monotonic µs) this leader may answer reads alone. */
@@ -134,8 +147,6 @@ export class Peer {
   sync: SyncStatus = NOT_SYNCED;
   /** CDC observes this peer under this id; 0 when nobody does. */
   observeId = 0;
-  /** Snapshots on their way, by peer: when they were sent (monotonic µs). */
-  snapshotsSent: Map<PeerId, number> | null = null;
   /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
   rollbackWishes: readonly StoreId[] = EMPTY;
   /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
@@ -155,8 +166,6 @@ export class Peer {
   heardUs: Map<PeerId, number> | null = null;
   /** When the lease was last to be renewed without a read or a write, and under which context; null when that is over. */
   renewal: { readonly context: string; readonly startedUs: number } | null = null;
-  /** Regions that a split made here while another store led this one: nobody may have campaigned for them yet. */
-  unled: readonly RegionId[] = EMPTY;
   /** The members whose zones this leader's raft node was told, as of that edition of the zone book. */
   zonesTold: { readonly region: Region; readonly edition: number } | null = null;
   /** What it knows of zones itself, where the store does not keep that for all. Replaced, never changed. */
@@ -167,10 +176,6 @@ export class Peer {
   transfer: TransferWish | null = null;
   /** A leader asked this peer whether it is ready to take over. */
   preTransfer: { readonly store: StoreId; readonly term: number; readonly index: number } | null = null;
-  /** Its clock stands still (hibernate Regions). */
-  asleep = false;
-  /** Ticks that this follower slept through. */
-  missedTicks = 0;
   /** Ticks for which this leader has had nothing to do, and who sleeps already. */
   quietTicks = 0;
   sleepers: readonly PeerId[] = EMPTY;
@@ -190,6 +195,7 @@ export class Peer {
   ) {
     this.region = region;
     this.id = id;
+    this.tag = regionTag(region.id);
     this.storage = storage;
     this.raft = raft;
     this.appliedIndex = appliedIndex;

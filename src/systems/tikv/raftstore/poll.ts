@@ -1,6 +1,5 @@
 import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
 import { needsZones } from '../../../model/config.ts';
-import { regionTag } from '../../../model/effect.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Message as RaftMessage, Ready } from '../../../raft/index.ts';
@@ -202,7 +201,7 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
     // Read from the engine and sent at a limited rate, one after the other: it must not starve the rest.
     const work: SnapshotWork = { kind: 'snapshot', to, item };
     const costUs = Math.ceil((bytes * 1_000_000) / s.options.config.store.snapshotBytesPerS);
-    ctx.enqueue('snapshot', work, costUs, regionTag(region.id));
+    ctx.enqueue('snapshot', work, costUs, peer.tag);
   } else toOutbox(s, to, item);
 }
 
@@ -328,5 +327,5 @@ function queueApply(s: Store, peer: Peer, message: RaftMessage, ctx: Context): v
   };
   const entryUs = applyEntryUs + (peer.observeId === 0 ? 0 : observeEntryUs);
   const costUs = applyBatchUs + message.entries.length * entryUs;
-  ctx.enqueue('apply', work, costUs, regionTag(peer.region.id));
+  ctx.enqueue('apply', work, costUs, peer.tag);
 }

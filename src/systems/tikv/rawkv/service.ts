@@ -1,4 +1,3 @@
-import { regionTag } from '../../../model/effect.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import { encodeRawKey, encodeRawValue, encodeTsSuffix } from '../../../model/key.ts';
 import { rangeContains } from '../../../model/region.ts';
@@ -173,7 +172,7 @@ export class RawService {
       write,
       lateGuardTs,
     };
-    ctx.enqueue(STORAGE_LANE, work, this.costUs(), regionTag(peer.region.id));
+    ctx.enqueue(STORAGE_LANE, work, this.costUs(), peer.tag);
   }
 
   /** What a write costs a worker of the storage layer: one timestamp and no memory lock in generation `hlc`. */
