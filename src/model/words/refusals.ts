@@ -200,7 +200,7 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.switchover-raw': 'only the bank can move to the second cluster, and another workload writes raw keys',
   'no.after-switchover': 'not possible once a switchover has begun: the first cluster is the standby',
   'no.both-directions':
-    'after a switchover only the reversed changefeed runs: without bdrMode two directions would copy each change back and forth',
+    'after a switchover only the reversed changefeed runs: outside BDR mode two directions would copy each change back and forth',
   'no.in-bdr-mode':
     'in BDR mode exactly two changefeeds join the clusters: they can be paused and resumed, but not changed',
   'no.second-tool': (tool) => `${tool} is still at work: one backup or restore at a time`,
