@@ -45,7 +45,7 @@ async function inPage(page, file) {
       async (text) => {
         await window.raftide.ready;
         if (!(await window.raftide.load(JSON.parse(text))).ok) return null;
-        window.raftide.pause();
+        await window.raftide.pause();
         await window.raftide.seek('10s');
         const frame = await window.raftide.frame();
         return frame === null || (frame.run === 'running' && frame.at < 1e7)
