@@ -62,6 +62,7 @@ export const LATE_PARTS = [
   'src/systems/tikv/raftstore/merge.ts',
   'src/systems/tikv/raftstore/pd-tasks.ts',
   'src/systems/tikv/raftstore/snapshot.ts',
+  'src/systems/tikv/raftstore/split.ts',
   'src/systems/tikv/raftstore/stale-peers.ts',
   // Capturing: the lease of an owner is all that captures come to.
   'src/systems/ticdc/agent.ts',

@@ -30,7 +30,7 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: Context): void {
   peer.rollbackWishes = EMPTY;
   const nowUs = ctx.monotonicUs();
   peer.heardUs = new Map(peer.region.peers.map(({ id }) => [id, nowUs]));
-  campaignForParts(s, peer, ctx);
+  if (peer.unled.length > 0) campaignForParts(s, peer, ctx);
   // What it applied as a follower is no flow of its own.
   peer.reportedWrites = peer.writesApplied;
   peer.reportedReads = peer.readsServed;
