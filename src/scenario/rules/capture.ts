@@ -117,14 +117,14 @@ export const CAPTURE_RULES: readonly RuleSpec[] = [
   ),
   rule(
     'R-STORE-ID',
-    'A capture asks for the store that PD names, also at an address where it has met another one.',
+    'A capture asks for the store that PD names, even at an address where it has met another one.',
     ['store-id'],
     'tiflow#12162',
     'address-reused',
   ),
   rule(
     'R-BDR-SOURCE',
-    'In BDR mode a sink marks every transaction with a source id, also after its capture has restarted.',
+    'In BDR mode a sink marks every transaction with a source id, even after its capture has restarted.',
     ['no-loop'],
     'tiflow#10925',
     'both-directions',

@@ -198,7 +198,7 @@ export const captureViolations: WordsFor<
   'downstream-equality.not-restored': (backupTs, key, ts) =>
     `The backup is said to be complete up to ${formatTs(backupTs)}, but after its restore the second cluster lacks ${key} of ${formatTs(ts)}`,
   'store-id.outdated': (region, capture, gone, store) =>
-    `For a second ${capture} has asked ${gone} for Region ${region}, although store ${store} has that address now.`,
+    `After a second of refusals, ${capture} still asks ${gone} for Region ${region}, although store ${store} has that address now.`,
   'no-loop.came-back': (key, copiedTs, ts) =>
     `A changefeed wrote ${key} at ${formatTs(copiedTs)}, and the other one carried that back at ${formatTs(ts)}.`,
   'redo-coverage.outrun': (changefeed, key, ts, durable) =>
