@@ -8,6 +8,7 @@ import { EffectiveTxns } from './effective-txns.ts';
 import { EffectiveWrites } from './effective-writes.ts';
 import { KeyTable } from './key-table.ts';
 import { PeerLogs } from './peer-log.ts';
+import { RegionRows } from './region-rows.ts';
 
 /** With the real settings: 20 s, 10 s, 2 s, and one for the way. */
 const WATCHDOG_US = 33 * US_PER_S;
@@ -34,24 +35,28 @@ export class Basis {
   readonly watchdogUs: number;
   /** Only grows, and a key keeps its number: copies share it. */
   readonly keys: KeyTable;
+  readonly rows: RegionRows;
   readonly writes: EffectiveWrites;
+  readonly txns: EffectiveTxns;
+  readonly logs: PeerLogs;
+  readonly acked: AckedVersions;
   /** There are tables and a second cluster: the two may be compared as of a moment of the past. */
   readonly hasPoints: boolean;
 
   constructor(
     watchdogUs = WATCHDOG_US,
     hasPoints = true,
-    keys = new KeyTable(),
-    writes = new EffectiveWrites(),
     readonly feeds: readonly PlannedFeed[] = [],
-    readonly txns = new EffectiveTxns(),
-    readonly logs = new PeerLogs(),
-    readonly acked = new AckedVersions(),
+    from?: Basis,
   ) {
     this.watchdogUs = watchdogUs;
-    this.keys = keys;
-    this.writes = writes;
     this.hasPoints = hasPoints;
+    this.keys = from?.keys ?? new KeyTable();
+    this.rows = from?.rows.clone() ?? new RegionRows();
+    this.writes = from?.writes.clone(this.rows) ?? new EffectiveWrites(this.rows);
+    this.txns = from?.txns.clone(this.rows) ?? new EffectiveTxns(this.rows);
+    this.logs = from?.logs.clone(this.rows) ?? new PeerLogs(this.rows);
+    this.acked = from?.acked.clone() ?? new AckedVersions();
   }
 
   /** For a run with these settings. */
@@ -61,7 +66,7 @@ export class Basis {
     feeds: readonly PlannedFeed[] = [],
   ): Basis {
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
-    return new Basis(watchdogUs, hasPoints, new KeyTable(), new EffectiveWrites(), feeds);
+    return new Basis(watchdogUs, hasPoints, feeds);
   }
 
   /** Changefeeds run in both directions. */
@@ -70,16 +75,6 @@ export class Basis {
   }
 
   clone(): Basis {
-    const { watchdogUs, hasPoints, keys, writes, feeds, txns, logs, acked } = this;
-    return new Basis(
-      watchdogUs,
-      hasPoints,
-      keys,
-      writes.clone(),
-      feeds,
-      txns.clone(),
-      logs.clone(),
-      acked.clone(),
-    );
+    return new Basis(this.watchdogUs, this.hasPoints, this.feeds, this);
   }
 }

@@ -1,9 +1,10 @@
 import type { RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
+import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { PeerTable } from './id-table.ts';
+import type { ByPeer } from './region-rows.ts';
 
 const INFO = {
   id: 'commit-order',
@@ -33,10 +34,11 @@ interface Position {
 }
 
 class CommitOrder extends CheckBase {
-  private positions = new PeerTable<Position>();
+  private readonly positions: ByPeer<Position>;
 
-  constructor() {
+  constructor({ rows }: Basis) {
     super(INFO);
+    this.positions = rows.byPeer(INFO.id, (position) => ({ ...position }));
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -80,10 +82,9 @@ class CommitOrder extends CheckBase {
     }
   }
 
-  clone(): CommitOrder {
-    const copy = new CommitOrder();
+  clone(basis: Basis): CommitOrder {
+    const copy = new CommitOrder(basis);
     copy.evaluations = this.evaluations;
-    copy.positions = this.positions.clone((position) => ({ ...position }));
     return copy;
   }
 
@@ -111,4 +112,4 @@ function complaintAbout(
     : null;
 }
 
-export const commitOrder: CheckSpec = { ...INFO, create: () => new CommitOrder() };
+export const commitOrder: CheckSpec = { ...INFO, create: (basis) => new CommitOrder(basis) };

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../base/rng.ts';
 import { ListChunks, NumberChunks, TripleChunks } from './chunks.ts';
-import { PeerTable } from './id-table.ts';
 import { PeerLog } from './peer-log.ts';
 import { RangeMap } from './range-map.ts';
+import { RegionRows } from './region-rows.ts';
 import { TermRuns } from './term-runs.ts';
 
 describe('chunks', () => {
@@ -49,29 +49,57 @@ describe('chunks', () => {
   });
 });
 
-describe('peer table', () => {
-  it('answers like a map, and a clone like the map as it was then', () => {
+describe('rows of Regions', () => {
+  const columnsOf = (rows: RegionRows) => ({
+    counts: rows.byPeer<{ count: number }>('counts', (value) => ({ ...value })),
+    // Stores as values: none may be taken for the beginning of a peer.
+    others: rows.byPeer<number>('others'),
+    visitors: rows.byRegion<number[]>('visitors', (value) => value.slice()),
+  });
+
+  it('answer like maps, and a clone like the maps as they were then', () => {
     const rng = Rng.fromSeed(4);
-    const table = new PeerTable<{ count: number }>();
+    const rows = new RegionRows();
+    const { counts, others, visitors } = columnsOf(rows);
     const twin = new Map<string, number>();
     const peers = [1, 1_023, 1_024, 100_001].flatMap((region) =>
       [1, 101].map((store) => [region, store] as const),
     );
-    const read = (from: typeof table) => peers.map((peer) => from.get(...peer)?.count);
+    const names = ([region, store]: readonly [number, number]) =>
+      [`count ${region} ${store}`, `other ${region} ${store}`, `visits ${region}`] as const;
+    const read = (from: RegionRows) => {
+      const columns = columnsOf(from.clone());
+      return peers.map((peer) => [
+        columns.counts.get(...peer)?.count,
+        columns.others.get(...peer),
+        columns.visitors.get(peer[0])?.length,
+      ]);
+    };
     for (let step = 0; step < 200; step++) {
-      const before = read(table);
-      const copy = table.clone((value) => ({ ...value }));
+      const before = read(rows);
+      const copy = rows.clone();
       const peer = peers[rng.below(peers.length)] as readonly [number, number];
+      const [region, store] = peer;
+      const [count, other, visits] = names(peer);
       if (rng.chance(1, 4)) {
-        table.delete(...peer);
-        twin.delete(peer.join());
+        counts.delete(...peer);
+        visitors.delete(region);
+        for (const name of [count, visits]) twin.delete(name);
       } else {
-        (table.get(...peer) ?? table.set(...peer, { count: 0 })).count++;
-        twin.set(peer.join(), (twin.get(peer.join()) ?? 0) + 1);
+        (counts.get(...peer) ?? counts.set(...peer, { count: 0 })).count++;
+        (visitors.get(region) ?? visitors.set(region, [])).push(store);
+        for (const name of [count, visits]) twin.set(name, (twin.get(name) ?? 0) + 1);
+        twin.set(other, others.set(...peer, 102 - store));
       }
-      expect(read(table)).toEqual(peers.map((each) => twin.get(each.join())));
+      expect(read(rows)).toEqual(peers.map((each) => names(each).map((name) => twin.get(name))));
       expect(read(copy)).toEqual(before);
     }
+  });
+
+  it('take no new column once they have a row', () => {
+    const rows = new RegionRows();
+    columnsOf(rows).others.set(1, 1, 1);
+    expect(() => rows.byRegion('late')).toThrow('column late comes after the first row');
   });
 });
 

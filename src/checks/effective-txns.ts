@@ -1,5 +1,6 @@
 import type { EventOf, TraceEvent } from '../model/trace.ts';
 import { EffectiveProposals } from './effective-writes.ts';
+import type { RegionRows } from './region-rows.ts';
 
 /** What a transaction's command does to one key. */
 export type TxnStep =
@@ -10,6 +11,10 @@ export type TxnStep =
 
 /** Tells which proposed locks, commits, rollbacks and heartbeats took effect. */
 export class EffectiveTxns extends EffectiveProposals<TxnStep> {
+  constructor(rows: RegionRows) {
+    super(rows, 'txns');
+  }
+
   protected wanted(event: TraceEvent): TxnStep | null {
     switch (event.kind) {
       case 'txn.prewrite-proposed':
@@ -22,8 +27,8 @@ export class EffectiveTxns extends EffectiveProposals<TxnStep> {
     }
   }
 
-  override clone(): EffectiveTxns {
-    const copy = new EffectiveTxns();
+  override clone(rows: RegionRows): EffectiveTxns {
+    const copy = new EffectiveTxns(rows);
     this.copyInto(copy);
     return copy;
   }

@@ -2,7 +2,7 @@ import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
 import { isSyncpointKey } from '../model/record-key.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
-import { IdTable } from './id-table.ts';
+import type { ByRegion, RegionRows } from './region-rows.ts';
 
 /** A write: a raw one, or the commit of a transaction at one key. */
 export type Proposal = EventOf<'raw.proposed'> | EventOf<'txn.commit-proposed'>;
@@ -63,8 +63,16 @@ export abstract class EffectiveProposals<P extends Entry> {
   /** The newest record, and what it made known. */
   private newest = -1;
   private found: readonly Effective<P>[] = [];
-  private regions = new IdTable<RegionWrites<P>>();
+  private readonly regions: ByRegion<RegionWrites<P>>;
   private held: readonly Batch[] = EMPTY;
+
+  constructor(rows: RegionRows, name: string) {
+    this.regions = rows.byRegion(name, (region) => ({
+      applied: region.applied,
+      pending: sliced(region.pending),
+      step: region.step,
+    }));
+  }
 
   /** Something may have taken effect: the next record tells. */
   get waits(): boolean {
@@ -74,7 +82,7 @@ export abstract class EffectiveProposals<P extends Entry> {
   /** The event, if it is such a proposal. */
   protected abstract wanted(event: TraceEvent): P | null;
 
-  abstract clone(): EffectiveProposals<P>;
+  abstract clone(rows: RegionRows): EffectiveProposals<P>;
 
   /**
    * Call with each record before looking at it; `visit` gets the writes of items that are over. Several may look on:
@@ -131,11 +139,6 @@ export abstract class EffectiveProposals<P extends Entry> {
   protected copyInto(copy: EffectiveProposals<P>): void {
     copy.newest = this.newest;
     copy.found = this.found;
-    copy.regions = this.regions.clone((region) => ({
-      applied: region.applied,
-      pending: sliced(region.pending),
-      step: region.step,
-    }));
     copy.held = sliced(this.held);
   }
 
@@ -180,6 +183,10 @@ function epochHolds(newest: Step | null, proposal: Entry): boolean {
 export class EffectiveWrites extends EffectiveProposals<Proposal> {
   static readonly kinds = [...FATES, 'raw.proposed', 'txn.commit-proposed'] as const;
 
+  constructor(rows: RegionRows) {
+    super(rows, 'writes');
+  }
+
   protected wanted(event: TraceEvent): Proposal | null {
     const { kind } = event;
     if (kind !== 'raw.proposed' && kind !== 'txn.commit-proposed') return null;
@@ -187,8 +194,8 @@ export class EffectiveWrites extends EffectiveProposals<Proposal> {
     return isSyncpointKey(event.key) ? null : event;
   }
 
-  override clone(): EffectiveWrites {
-    const copy = new EffectiveWrites();
+  override clone(rows: RegionRows): EffectiveWrites {
+    const copy = new EffectiveWrites(rows);
     this.copyInto(copy);
     return copy;
   }

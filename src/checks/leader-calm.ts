@@ -1,9 +1,10 @@
 import type { ProcessId, RegionId, StoreId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
+import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { IdTable } from './id-table.ts';
+import type { ByRegion } from './region-rows.ts';
 
 const INFO = {
   id: 'leader-calm',
@@ -54,12 +55,13 @@ interface Replaced {
  */
 class LeaderCalm extends CheckBase {
   private lonely = new Map<RegionId, Lonely>();
-  private leaders = new IdTable<Leader>();
+  private readonly leaders: ByRegion<Leader>;
   private replaced = new Map<RegionId, Replaced>();
   private stopped = new Set<ProcessId>();
 
-  constructor() {
+  constructor({ rows }: Basis) {
     super(INFO);
+    this.leaders = rows.byRegion(INFO.id, (leader) => ({ ...leader }));
   }
 
   get waits(): boolean {
@@ -102,11 +104,10 @@ class LeaderCalm extends CheckBase {
     if (this.replaced.size > 0) this.onTime(record, report);
   }
 
-  clone(): LeaderCalm {
-    const copy = new LeaderCalm();
+  clone(basis: Basis): LeaderCalm {
+    const copy = new LeaderCalm(basis);
     copy.evaluations = this.evaluations;
     copy.lonely = new Map(this.lonely);
-    copy.leaders = this.leaders.clone((leader) => ({ ...leader }));
     copy.replaced = new Map(this.replaced);
     copy.stopped = new Set(this.stopped);
     return copy;
@@ -155,4 +156,4 @@ class LeaderCalm extends CheckBase {
   }
 }
 
-export const leaderCalm: CheckSpec = { ...INFO, create: () => new LeaderCalm() };
+export const leaderCalm: CheckSpec = { ...INFO, create: (basis) => new LeaderCalm(basis) };

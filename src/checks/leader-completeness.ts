@@ -3,8 +3,8 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { IdTable, PeerTable } from './id-table.ts';
 import { PeerLogs } from './peer-log.ts';
+import type { ByPeer, ByRegion } from './region-rows.ts';
 import type { TermRun, TermRuns } from './term-runs.ts';
 
 const INFO = {
@@ -37,13 +37,22 @@ interface RegionState {
  * elected meanwhile have it too?). The second catches an old leader that commits too late.
  */
 class LeaderCompleteness extends CheckBase {
-  private regions = new IdTable<RegionState>();
-  private commitOf = new PeerTable<number>();
+  private readonly regions: ByRegion<RegionState>;
+  private readonly commitOf: ByPeer<number>;
   /** Newest term that each peer was seen in. */
-  private termOf = new PeerTable<number>();
+  private readonly termOf: ByPeer<number>;
+  private readonly logs: PeerLogs;
 
-  constructor(private readonly logs: PeerLogs) {
+  constructor({ rows, logs }: Basis) {
     super(INFO);
+    this.logs = logs;
+    this.regions = rows.byRegion(INFO.id, (region) => ({
+      committed: region.committed.map((run) => ({ ...run })),
+      last: region.last,
+      leader: region.leader,
+    }));
+    this.commitOf = rows.byPeer(`${INFO.id} commitOf`);
+    this.termOf = rows.byPeer(`${INFO.id} termOf`);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -79,16 +88,9 @@ class LeaderCompleteness extends CheckBase {
     }
   }
 
-  clone({ logs }: Basis): LeaderCompleteness {
-    const copy = new LeaderCompleteness(logs);
+  clone(basis: Basis): LeaderCompleteness {
+    const copy = new LeaderCompleteness(basis);
     copy.evaluations = this.evaluations;
-    copy.regions = this.regions.clone((region) => ({
-      committed: region.committed.map((run) => ({ ...run })),
-      last: region.last,
-      leader: region.leader,
-    }));
-    copy.commitOf = this.commitOf.clone();
-    copy.termOf = this.termOf.clone();
     return copy;
   }
 
@@ -201,4 +203,4 @@ function extend(committed: Committed[], { start, end, term }: TermRun, committed
   else committed.push({ start, end, term, committedIn });
 }
 
-export const leaderCompleteness: CheckSpec = { ...INFO, create: ({ logs }) => new LeaderCompleteness(logs) };
+export const leaderCompleteness: CheckSpec = { ...INFO, create: (basis) => new LeaderCompleteness(basis) };

@@ -1,8 +1,9 @@
 import type { RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
+import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { IdTable } from './id-table.ts';
+import type { ByRegion } from './region-rows.ts';
 
 const INFO = {
   id: 'lease-disjoint',
@@ -26,11 +27,12 @@ interface Merged {
 }
 
 class LeaseDisjoint extends CheckBase {
-  private newest = new IdTable<Newest>();
+  private readonly newest: ByRegion<Newest>;
   private merged = new Map<RegionId, Merged>();
 
-  constructor() {
+  constructor({ rows }: Basis) {
     super(INFO);
+    this.newest = rows.byRegion(INFO.id);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -54,10 +56,9 @@ class LeaseDisjoint extends CheckBase {
     }
   }
 
-  clone(): LeaseDisjoint {
-    const copy = new LeaseDisjoint();
+  clone(basis: Basis): LeaseDisjoint {
+    const copy = new LeaseDisjoint(basis);
     copy.evaluations = this.evaluations;
-    copy.newest = this.newest.clone();
     copy.merged = new Map(this.merged);
     return copy;
   }
@@ -83,4 +84,4 @@ class LeaseDisjoint extends CheckBase {
 }
 
 /** Reads by lease, against what other stores have applied by then. */
-export const leaseDisjoint: CheckSpec = { ...INFO, create: () => new LeaseDisjoint() };
+export const leaseDisjoint: CheckSpec = { ...INFO, create: (basis) => new LeaseDisjoint(basis) };

@@ -4,8 +4,8 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report, Violation } from './check.ts';
 import { CheckBase } from './check.ts';
 import { TripleChunks } from './chunks.ts';
-import { IdTable } from './id-table.ts';
 import { PeerLogs } from './peer-log.ts';
+import type { ByRegion } from './region-rows.ts';
 
 const INFO = {
   id: 'log-matching',
@@ -43,12 +43,19 @@ interface Gap {
  * induction equal names mean equal prefixes. So one table per Region is enough; peers only need their terms.
  */
 class LogMatching extends CheckBase {
-  private regions = new IdTable<RegionEntries>();
+  private readonly regions: ByRegion<RegionEntries>;
   /** By peer, where its log goes on behind entries that it lacks: the snapshot that has them may still be on its way to the disk. */
   private gaps = new Map<string, Gap>();
+  private readonly logs: PeerLogs;
 
-  constructor(private readonly logs: PeerLogs) {
+  constructor({ rows, logs }: Basis) {
     super(INFO);
+    this.logs = logs;
+    this.regions = rows.byRegion(INFO.id, (region) => ({
+      newest: region.newest.clone(),
+      others: new Map(region.others),
+      first: region.first,
+    }));
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -72,14 +79,9 @@ class LogMatching extends CheckBase {
     this.gaps.delete(name);
   }
 
-  clone({ logs }: Basis): LogMatching {
-    const copy = new LogMatching(logs);
+  clone(basis: Basis): LogMatching {
+    const copy = new LogMatching(basis);
     copy.evaluations = this.evaluations;
-    copy.regions = this.regions.clone((region) => ({
-      newest: region.newest.clone(),
-      others: new Map(region.others),
-      first: region.first,
-    }));
     copy.gaps = new Map(this.gaps);
     return copy;
   }
@@ -150,4 +152,4 @@ class LogMatching extends CheckBase {
   }
 }
 
-export const logMatching: CheckSpec = { ...INFO, create: ({ logs }) => new LogMatching(logs) };
+export const logMatching: CheckSpec = { ...INFO, create: (basis) => new LogMatching(basis) };

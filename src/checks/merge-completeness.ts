@@ -1,9 +1,10 @@
 import type { RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
+import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { PeerTable } from './id-table.ts';
+import type { ByPeer } from './region-rows.ts';
 
 const INFO = {
   id: 'merge-completeness',
@@ -40,12 +41,13 @@ interface Late {
 
 class MergeCompleteness extends CheckBase {
   /** Last entry applied, by store and Region; absent where there is no peer. */
-  private applied = new PeerTable<number>();
+  private readonly applied: ByPeer<number>;
   private prepared = new Map<RegionId, Prepared>();
   private late = new Map<RegionId, ReadonlyMap<number, Late>>();
 
-  constructor() {
+  constructor({ rows }: Basis) {
     super(INFO);
+    this.applied = rows.byPeer(INFO.id);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -78,10 +80,9 @@ class MergeCompleteness extends CheckBase {
     }
   }
 
-  clone(): MergeCompleteness {
-    const copy = new MergeCompleteness();
+  clone(basis: Basis): MergeCompleteness {
+    const copy = new MergeCompleteness(basis);
     copy.evaluations = this.evaluations;
-    copy.applied = this.applied.clone();
     copy.prepared = new Map(this.prepared);
     copy.late = new Map(this.late);
     return copy;
@@ -129,4 +130,4 @@ class MergeCompleteness extends CheckBase {
   }
 }
 
-export const mergeCompleteness: CheckSpec = { ...INFO, create: () => new MergeCompleteness() };
+export const mergeCompleteness: CheckSpec = { ...INFO, create: (basis) => new MergeCompleteness(basis) };

@@ -1,6 +1,6 @@
 import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { TraceRecord } from '../model/trace.ts';
-import { PeerTable } from './id-table.ts';
+import type { ByPeer, RegionRows } from './region-rows.ts';
 import { TermRuns } from './term-runs.ts';
 
 interface Append {
@@ -87,8 +87,12 @@ export class PeerLogs {
     'region.destroyed',
   ] as const;
 
-  private logs = new PeerTable<PeerLog>();
+  private readonly logs: ByPeer<PeerLog>;
   private newest = -1;
+
+  constructor(rows: RegionRows) {
+    this.logs = rows.byPeer('logs', (log) => log.clone());
+  }
 
   /** The log of this peer; a fresh one when nothing is known of it. */
   of(region: number, store: number): PeerLog {
@@ -121,9 +125,8 @@ export class PeerLogs {
     }
   }
 
-  clone(): PeerLogs {
-    const copy = new PeerLogs();
-    copy.logs = this.logs.clone((log) => log.clone());
+  clone(rows: RegionRows): PeerLogs {
+    const copy = new PeerLogs(rows);
     copy.newest = this.newest;
     return copy;
   }

@@ -17,7 +17,7 @@ const ts = (n: number) => n as Ts;
 
 /** What a check says of a history, with a copy of it taken before each record. */
 function said(spec: CheckSpec, { records }: TraceBuilder): readonly string[] {
-  let basis = new Basis(0, true, undefined, undefined, [FEED]);
+  let basis = new Basis(0, true, [FEED]);
   let check = spec.create(basis);
   const found: string[] = [];
   for (const record of records) {

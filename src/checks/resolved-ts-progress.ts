@@ -6,7 +6,7 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { IdTable } from './id-table.ts';
+import type { ByRegion } from './region-rows.ts';
 import type { StandingLock } from './standing-locks.ts';
 import { StandingLocks } from './standing-locks.ts';
 
@@ -60,7 +60,7 @@ class ResolvedTsProgress extends CheckBase {
   /** Since when nothing disturbs the system, or a store, or a Region on a store. */
   private calmSince: SimTime = 0;
   private storeCalmSince = new Map<StoreId, SimTime>();
-  private leaders = new IdTable<{ readonly store: StoreId; readonly since: SimTime }>();
+  private readonly leaders: ByRegion<{ readonly store: StoreId; readonly since: SimTime }>;
   private grantedAt = new Map<StoreId, SimTime>();
   /** Writes proposed on a store that it has not applied: by store, then by entry, oldest first. */
   private inFlight = new Map<StoreId, Map<number, SimTime>>();
@@ -70,10 +70,12 @@ class ResolvedTsProgress extends CheckBase {
   /** Locks that were reported, by start ts and key. */
   private reported = new Set<string>();
   /** The newest range of each Region. */
-  private ranges = new IdTable<KeyRange & { readonly version: number }>();
+  private readonly ranges: ByRegion<KeyRange & { readonly version: number }>;
 
   constructor(private readonly basis: Basis) {
     super(INFO, basis.txns);
+    this.leaders = basis.rows.byRegion(`${INFO.id} leaders`);
+    this.ranges = basis.rows.byRegion(`${INFO.id} ranges`);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -161,13 +163,11 @@ class ResolvedTsProgress extends CheckBase {
     copy.faults = this.faults;
     copy.calmSince = this.calmSince;
     copy.storeCalmSince = new Map(this.storeCalmSince);
-    copy.leaders = this.leaders.clone();
     copy.grantedAt = new Map(this.grantedAt);
     for (const [store, list] of this.inFlight) copy.inFlight.set(store, new Map(list));
     copy.orphans = new Map(this.orphans);
     copy.locks = this.locks.clone();
     copy.reported = new Set(this.reported);
-    copy.ranges = this.ranges.clone();
     return copy;
   }
 

@@ -10,7 +10,7 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import type { EffectiveWrites, Proposal } from './effective-writes.ts';
-import { IdTable } from './id-table.ts';
+import type { ByRegion } from './region-rows.ts';
 
 const INFO = {
   id: 'snapshot-cut',
@@ -63,7 +63,7 @@ const NOTHING: Recent = { writes: [], forgotten: 0 };
 
 class SnapshotCut extends CheckBase {
   private readonly writes: EffectiveWrites;
-  private recent = new IdTable<Recent>();
+  private readonly recent: ByRegion<Recent>;
   /** By `store/region/request`; and which of them a Region has. */
   private subscriptions = new Map<string, Subscription>();
   private ofRegion = new Map<RegionId, readonly string[]>();
@@ -71,8 +71,9 @@ class SnapshotCut extends CheckBase {
   /** A tool may read the changes of the downstream cluster, too. */
   private readonly both: boolean;
 
-  constructor({ writes, hasPoints }: Basis) {
+  constructor({ rows, writes, hasPoints }: Basis) {
     super(INFO, writes);
+    this.recent = rows.byRegion(INFO.id, ({ writes, forgotten }) => ({ writes: writes.slice(), forgotten }));
     this.writes = writes;
     this.both = hasPoints;
   }
@@ -119,7 +120,6 @@ class SnapshotCut extends CheckBase {
   clone(basis: Basis): SnapshotCut {
     const copy = new SnapshotCut(basis);
     copy.evaluations = this.evaluations;
-    copy.recent = this.recent.clone(({ writes, forgotten }) => ({ writes: writes.slice(), forgotten }));
     for (const [name, each] of this.subscriptions)
       copy.subscriptions.set(name, { ...each, expected: each.expected.slice() });
     copy.ofRegion = new Map(this.ofRegion);

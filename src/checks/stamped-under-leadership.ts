@@ -2,9 +2,10 @@ import type { RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
+import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { PeerTable } from './id-table.ts';
+import type { ByPeer } from './region-rows.ts';
 
 const INFO = {
   id: 'stamped-under-leadership',
@@ -46,14 +47,15 @@ const ATTEMPTS_KEPT = 16;
 const NOBODY: Standing = { leads: false, term: 0, synced: false };
 
 class StampedUnderLeadership extends CheckBase {
-  private standings = new PeerTable<Standing>();
+  private readonly standings: ByPeer<Standing>;
   /** By request: the stamps of its attempts that have not entered a log. */
   private stamps = new Map<number, readonly Stamp[]>();
   /** Where the record in work is one pair of a batch that was judged already. */
   private judged: EventOf<'raw.proposed'> | null = null;
 
-  constructor() {
+  constructor({ rows }: Basis) {
     super(INFO);
+    this.standings = rows.byPeer(INFO.id);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -93,10 +95,9 @@ class StampedUnderLeadership extends CheckBase {
     }
   }
 
-  clone(): StampedUnderLeadership {
-    const copy = new StampedUnderLeadership();
+  clone(basis: Basis): StampedUnderLeadership {
+    const copy = new StampedUnderLeadership(basis);
     copy.evaluations = this.evaluations;
-    copy.standings = this.standings.clone();
     copy.stamps = new Map(this.stamps);
     copy.judged = this.judged;
     return copy;
@@ -138,4 +139,7 @@ function fault(
   return stamp.synced ? null : ['stamped-under-leadership.not-synced', ...write];
 }
 
-export const stampedUnderLeadership: CheckSpec = { ...INFO, create: () => new StampedUnderLeadership() };
+export const stampedUnderLeadership: CheckSpec = {
+  ...INFO,
+  create: (basis) => new StampedUnderLeadership(basis),
+};

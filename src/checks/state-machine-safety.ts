@@ -1,10 +1,11 @@
 import type { RegionId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
+import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { TripleChunks } from './chunks.ts';
-import { IdTable, PeerTable } from './id-table.ts';
+import type { ByPeer, ByRegion } from './region-rows.ts';
 
 const INFO = {
   id: 'state-machine-safety',
@@ -23,12 +24,17 @@ interface RegionState {
 }
 
 class StateMachineSafety extends CheckBase {
-  private regions = new IdTable<RegionState>();
+  private readonly regions: ByRegion<RegionState>;
   /** Last applied index of each peer. */
-  private applied = new PeerTable<number>();
+  private readonly applied: ByPeer<number>;
 
-  constructor() {
+  constructor({ rows }: Basis) {
     super(INFO);
+    this.regions = rows.byRegion(INFO.id, (region) => ({
+      entries: region.entries.clone(),
+      first: region.first,
+    }));
+    this.applied = rows.byPeer(INFO.id);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -60,14 +66,9 @@ class StateMachineSafety extends CheckBase {
     }
   }
 
-  clone(): StateMachineSafety {
-    const copy = new StateMachineSafety();
+  clone(basis: Basis): StateMachineSafety {
+    const copy = new StateMachineSafety(basis);
     copy.evaluations = this.evaluations;
-    copy.regions = this.regions.clone((region) => ({
-      entries: region.entries.clone(),
-      first: region.first,
-    }));
-    copy.applied = this.applied.clone();
     return copy;
   }
 
@@ -146,4 +147,4 @@ class StateMachineSafety extends CheckBase {
   }
 }
 
-export const stateMachineSafety: CheckSpec = { ...INFO, create: () => new StateMachineSafety() };
+export const stateMachineSafety: CheckSpec = { ...INFO, create: (basis) => new StateMachineSafety(basis) };

@@ -87,7 +87,10 @@ export class Analysis {
     this.outages = from?.outages.clone() ?? new Outages(doc.config.raft);
     this.collector = from?.collector.clone() ?? new Collector();
     this.alerts = from?.alerts.clone() ?? new Alerts(paceOf(doc.config).factor);
-    this.freshness = from?.freshness.clone() ?? new Freshness(doc.cluster.stores.map(({ az }) => az));
+    this.freshness = new Freshness(
+      doc.cluster.stores.map(({ az }) => az),
+      this.judges.basis.rows,
+    );
     this.losses =
       from?.losses.clone() ?? new Losses(new Ledger(this.judges.basis.keys), feedWithPoints(doc)?.id ?? null);
     this.writes = from?.writes.clone() ?? new WriteTracker();

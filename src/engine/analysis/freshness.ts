@@ -1,5 +1,5 @@
 import type { Sketch } from '../../base/sketch.ts';
-import { IdTable } from '../../checks/index.ts';
+import type { ByRegion, RegionRows } from '../../checks/index.ts';
 import type { AzId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf } from '../../model/trace.ts';
@@ -22,10 +22,15 @@ interface Led {
 
 /** How long the entries of upstream Regions take from their leader's log to the disks of other zones. */
 export class Freshness {
-  private led = new IdTable<Led>();
+  private readonly led: ByRegion<Led>;
 
   /** `azs[i]`: where store `i + 1` runs. */
-  constructor(private readonly azs: readonly AzId[]) {}
+  constructor(
+    private readonly azs: readonly AzId[],
+    rows: RegionRows,
+  ) {
+    this.led = rows.byRegion('freshness', (led) => ({ ...led, newest: led.newest.slice() }));
+  }
 
   onRole({ region, store, role }: EventOf<'raft.role-changed'>): void {
     if (role === 'leader') this.led.set(region, { leader: store, newest: [], older: [] });
@@ -48,12 +53,6 @@ export class Freshness {
     if (led === undefined || az === undefined || az === this.azs[led.leader - 1]) return;
     const since = sinceWhen(led, index);
     if (since >= 0) ages.add(at - since);
-  }
-
-  clone(): Freshness {
-    const copy = new Freshness(this.azs);
-    copy.led = this.led.clone((led) => ({ ...led, newest: led.newest.slice() }));
-    return copy;
   }
 }
 
