@@ -60,7 +60,8 @@ export class Rng {
     const limit = 0x100000000 - (0x100000000 % n);
     let x = this.next();
     while (x >= limit) x = this.next();
-    return x % n;
+    // Without `trunc` V8 takes it for a fraction, and boxes every field that it goes into.
+    return Math.trunc(x % n);
   }
 
   /** True with probability `numerator / denominator`, in whole numbers. Always draws. */

@@ -56,6 +56,11 @@ export class RegionTable<Row extends { readonly region: Region }> {
     const replaced = this.scan(region.startKey, region.endKey, Infinity);
     for (const old of replaced) if (old.region.epoch.version > region.epoch.version) return null;
     if (known !== undefined && !replaced.includes(known)) replaced.push(known);
+    // Nearly every heartbeat: no other row has to move.
+    if (replaced.length === 1 && known?.region.startKey === region.startKey) {
+      this.replace(row);
+      return replaced;
+    }
     for (const old of replaced) this.remove(old.region.id);
     const at = this.floor(region.startKey) + 1;
     this.rows.splice(at, 0, row);

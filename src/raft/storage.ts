@@ -4,12 +4,13 @@ import { entrySize } from './entry.ts';
 import { broken } from './invariant.ts';
 import {
   EMPTY_CONF_STATE,
-  EMPTY_HARD_STATE,
   NO_ENTRIES,
+  NONE,
   type ConfState,
   type Entry,
   type HardState,
   type Payload,
+  type PeerId,
   type Snapshot,
 } from './types.ts';
 
@@ -34,7 +35,9 @@ const EMPTY_SNAPSHOT: Snapshot = Object.freeze({
  *                 └ compactedIndex: entry gone, its term still answers
  */
 export class MemoryStorage {
-  hardState: HardState = EMPTY_HARD_STATE;
+  private term = 0;
+  private vote: PeerId = NONE;
+  private commit = 0;
   private snap: Snapshot = EMPTY_SNAPSHOT;
   private members: ConfState = EMPTY_CONF_STATE;
   /** Every snapshot sent is made for the purpose, so that it is as new as can be (as a store does it). */
@@ -98,8 +101,15 @@ export class MemoryStorage {
   }
 
   /** Makes term, vote and commit durable. */
-  setHardState(hardState: HardState): void {
-    this.hardState = hardState;
+  setHardState({ term, vote, commit }: HardState): void {
+    this.term = term;
+    this.vote = vote;
+    this.commit = commit;
+  }
+
+  /** As it was last set. */
+  get hardState(): HardState {
+    return { term: this.term, vote: this.vote, commit: this.commit };
   }
 
   /** Term of the entry at `index`, or {@link COMPACTED} or {@link UNAVAILABLE}. */
@@ -206,7 +216,7 @@ export class MemoryStorage {
   /** A copy that shares entries. */
   clone(): MemoryStorage {
     const copy = new MemoryStorage();
-    copy.hardState = this.hardState;
+    copy.setHardState(this.hardState);
     copy.snap = this.snap;
     copy.members = this.members;
     copy.snapshotsOnDemand = this.snapshotsOnDemand;

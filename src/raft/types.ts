@@ -234,8 +234,6 @@ export type LogSink = (level: LogLevel, text: string) => void;
 export const NO_ENTRIES: readonly Entry[] = EMPTY;
 /** The shared empty list of messages. */
 export const NO_MESSAGES: readonly Message[] = EMPTY;
-/** The hard state of a peer that has never heard anything. */
-export const EMPTY_HARD_STATE: HardState = Object.freeze({ term: 0, vote: NONE, commit: 0 });
 /** The membership of a peer that knows nobody. */
 export const EMPTY_CONF_STATE: ConfState = Object.freeze({
   voters: Object.freeze([]),

@@ -199,7 +199,8 @@ export class World {
 
   /** Handles exactly one item. */
   step(): void {
-    this.now = this.queue.firstKey;
+    // The queue keeps times as floats. As an integer V8 need not box it in every field that it goes into.
+    this.now = Math.trunc(this.queue.firstKey);
     const item = this.queue.pop();
     this.handled++;
     this.currentSeq = item.seq;

@@ -89,7 +89,7 @@ const NOT_SYNCED: SyncStatus = { term: 0, version: 0, synced: false };
  * A store has thousands: a map is null while it would be empty.
  */
 export class Peer {
-  // What every tick and every message reads stands together, in memory too.
+  // Fields that are read together stand together, in memory too. First those of every tick and every message.
   /** It is among those that the next poll looks at. */
   dirty = false;
   role: RaftRole = 'follower';
@@ -97,37 +97,52 @@ export class Peer {
   asleep = false;
   /** Ticks that this follower slept through. */
   missedTicks = 0;
+  raft: RawNode;
+  /** Snapshots on their way, by peer: when they were sent (monotonic µs). */
+  snapshotsSent: Map<PeerId, number> | null = null;
+  readonly id: PeerId;
+  region: Region;
+  readonly storage: MemoryStorage;
+  committed = 0;
   writes: readonly PendingWrite[] = EMPTY;
   reads: readonly PendingRead[] = EMPTY;
   /** Regions that a split made here while another store led this one: nobody may have campaigned for them yet. */
   unled: readonly RegionId[] = EMPTY;
-  /** Snapshots on their way, by peer: when they were sent (monotonic µs). */
-  snapshotsSent: Map<PeerId, number> | null = null;
+  mergeState: MergeState | null = null;
 
-  region: Region;
-  readonly id: PeerId;
-  /** Its work in a lane has this tag, by which a fault can stall it. */
-  readonly tag: string;
-  readonly storage: MemoryStorage;
-  raft: RawNode;
+  // A leader's tick.
+  /** Until then (monotonic µs) this leader may answer reads alone. */
+  leaseUntilUs = 0;
+  /** Leadership that this leader is to hand over. */
+  transfer: TransferWish | null = null;
+  /** Peers that PD was last told are behind. */
+  reportedPending: readonly PeerId[] = EMPTY;
+  /** Members that were removed and have not confirmed that they are gone. Durable. */
+  removed: readonly { readonly id: PeerId; readonly store: StoreId }[] = EMPTY;
+  /** Changes that were forced here and that the others have to learn of (`force-leader.ts`). Durable. */
+  forced: readonly ChangePeersCommand[] = EMPTY;
+  /** When this leader heard of each other peer last (monotonic µs). */
+  heardUs: Map<PeerId, number> | null = null;
+
+  // Every write.
+  term = 0;
+  lead: PeerId = 0;
+  vote: PeerId = 0;
+  persisted: number;
   appliedIndex: number;
   appliedTerm: number;
-  mergeState: MergeState | null = null;
   keys = 0;
   bytes = 0;
   /** Largest timestamp applied here. */
   maxTs: Ts = TS_ZERO;
-
-  term = 0;
-  lead: PeerId = 0;
-  vote: PeerId = 0;
-  committed = 0;
-  persisted: number;
-  /** Up to this index followers hear at once what is committed (`urgent.ts`); 0 when nothing is urgent. */
-  urgentIndex = 0;
+  writesApplied = 0;
   /** Size of the log as applied here, and how often its collection was put off (`log-gc.ts`). */
   logBytes = 0;
   skippedLogGcs = 0;
+  /** Its work in a lane has this tag, by which a fault can stall it. */
+  readonly tag: string;
+  /** Up to this index followers hear at once what is committed (`urgent.ts`); 0 when nothing is urgent. */
+  urgentIndex = 0;
   /** Until this index is applied the log must be on disk before it is applied (`unpersisted.ts`); 0 when that is over. */
   persistFirst = 0;
   proposals: readonly Proposal[] = EMPTY;
@@ -138,32 +153,29 @@ export class Peer {
   awaitedBy: RegionId = 0;
   /** Reads whose index the quorum gave; served once it is applied here. */
   confirmed: readonly { readonly index: number; readonly read: PendingRead }[] = EMPTY;
-  /** Until then (monotonic µs) this leader may answer reads alone. */
-  leaseUntilUs = 0;
+  /** CDC observes this peer under this id; 0 when nobody does. */
+  observeId = 0;
+  /** A leader asked this peer whether it is ready to take over. */
+  preTransfer: { readonly store: StoreId; readonly term: number; readonly index: number } | null = null;
   /** Proposals that will renew the lease when they commit: (index, time they were proposed). */
   leaseMarks: readonly { readonly index: number; readonly atUs: number }[] = EMPTY;
   /** Own proposals that, once committed, let others serve this range before they are applied here. */
   suspects: readonly { readonly index: number; readonly why: 'split' | 'merge' }[] = EMPTY;
   sync: SyncStatus = NOT_SYNCED;
-  /** CDC observes this peer under this id; 0 when nobody does. */
-  observeId = 0;
+  /** Ticks for which this leader has had nothing to do, and who sleeps already. */
+  quietTicks = 0;
+  sleepers: readonly PeerId[] = EMPTY;
+
+  // Now and then.
   /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
   rollbackWishes: readonly StoreId[] = EMPTY;
   /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
   contacts: Map<PeerId, StoreId> | null = null;
-  /** Members that were removed and have not confirmed that they are gone. Durable. */
-  removed: readonly { readonly id: PeerId; readonly store: StoreId }[] = EMPTY;
-  /** Changes that were forced here and that the others have to learn of (`force-leader.ts`). Durable. */
-  forced: readonly ChangePeersCommand[] = EMPTY;
-  /** Peers that PD was last told are behind. */
-  reportedPending: readonly PeerId[] = EMPTY;
   /** Counter of writes and moment (monotonic µs) of the last heartbeat to PD. */
   reportedWrites = 0;
   reportedUs = 0;
   /** When it was noticed that there is no leader (monotonic µs); null while there is one. */
   leaderMissingUs: number | null = null;
-  /** When this leader heard of each other peer last (monotonic µs). */
-  heardUs: Map<PeerId, number> | null = null;
   /** When the lease was last to be renewed without a read or a write, and under which context; null when that is over. */
   renewal: { readonly context: string; readonly startedUs: number } | null = null;
   /** The members whose zones this leader's raft node was told, as of that edition of the zone book. */
@@ -172,14 +184,6 @@ export class Peer {
   zones: ZoneBook | null = null;
   /** When it last passed its leader's entries on (monotonic µs); 0 before. */
   relayedUs = 0;
-  /** Leadership that this leader is to hand over. */
-  transfer: TransferWish | null = null;
-  /** A leader asked this peer whether it is ready to take over. */
-  preTransfer: { readonly store: StoreId; readonly term: number; readonly index: number } | null = null;
-  /** Ticks for which this leader has had nothing to do, and who sleeps already. */
-  quietTicks = 0;
-  sleepers: readonly PeerId[] = EMPTY;
-  writesApplied = 0;
   readsServed = 0;
   reportedReads = 0;
   /** Reads that this leader served lately, sampled for a split by load. */
