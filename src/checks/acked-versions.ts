@@ -2,6 +2,7 @@ import { EMPTY, pushed } from '../base/lists.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
 import { ListChunks } from './chunks.ts';
+import { InFlight } from './in-flight.ts';
 
 /** What a key held from `ts` on. */
 export interface AckedVersion {
@@ -21,9 +22,9 @@ export class AckedVersions {
 
   private acked = new ListChunks<AckedVersion>();
   /** Few keys have any at a time. */
-  private unacked = new Map<number, readonly AckedVersion[]>();
+  private unacked = new InFlight<number, readonly AckedVersion[]>();
   /** Of each write whose outcome is not known: its value. */
-  private begun = new Map<number, string | null>();
+  private begun = new InFlight<number, string | null>();
 
   /** The newest record, and the versions that it made known. */
   private newest = -1;
@@ -71,8 +72,8 @@ export class AckedVersions {
   clone(): AckedVersions {
     const copy = new AckedVersions();
     copy.acked = this.acked.clone();
-    copy.unacked = new Map(this.unacked);
-    copy.begun = new Map(this.begun);
+    copy.unacked = new InFlight(this.unacked);
+    copy.begun = new InFlight(this.begun);
     return copy;
   }
 

@@ -5,6 +5,7 @@ import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { NumberChunks } from './chunks.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
+import { InFlight } from './in-flight.ts';
 import type { KeyTable } from './key-table.ts';
 
 const INFO = {
@@ -29,7 +30,7 @@ class Causality extends CheckBase {
   /** Per key: largest acknowledged timestamp. */
   private acked = new NumberChunks();
   /** By request; those whose outcome stays unknown remain, because they may still take effect. */
-  private begun = new Map<number, Begun>();
+  private begun = new InFlight<number, Begun>();
 
   constructor({ keys, writes }: Basis) {
     super(INFO, writes);
@@ -62,7 +63,7 @@ class Causality extends CheckBase {
     const copy = new Causality(basis);
     copy.evaluations = this.evaluations;
     copy.acked = this.acked.clone();
-    copy.begun = new Map(this.begun);
+    copy.begun = new InFlight(this.begun);
     return copy;
   }
 

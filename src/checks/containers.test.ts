@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../base/rng.ts';
 import { ListChunks, NumberChunks, TripleChunks } from './chunks.ts';
+import { InFlight } from './in-flight.ts';
 import { PeerLog } from './peer-log.ts';
 import { RangeMap } from './range-map.ts';
 import { RegionRows } from './region-rows.ts';
@@ -100,6 +101,20 @@ describe('rows of Regions', () => {
     const rows = new RegionRows();
     columnsOf(rows).others.set(1, 1, 1);
     expect(() => rows.byRegion('late')).toThrow('column late comes after the first row');
+  });
+});
+
+describe('what is in flight', () => {
+  it('answers like a map, in the same order, however long it is used', () => {
+    const rng = Rng.fromSeed(5);
+    const flying = new InFlight<number, number>();
+    const twin = new Map<number, number>();
+    for (let step = 0; step < 2_000; step++) {
+      const key = rng.below(12);
+      if (rng.chance(1, 2)) expect(flying.delete(key)).toBe(twin.delete(key));
+      else for (const map of [flying, twin]) map.set(key, step);
+      expect([flying.size, flying.get(key), ...flying]).toEqual([twin.size, twin.get(key), ...twin]);
+    }
   });
 });
 

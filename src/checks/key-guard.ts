@@ -2,6 +2,7 @@ import type { RegionId, StoreId } from '../model/ids.ts';
 import type { Ts } from '../model/ts.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { InFlight } from './in-flight.ts';
 
 const INFO = {
   id: 'key-guard',
@@ -21,7 +22,7 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /** A write that has its timestamp, and was neither applied nor refused. */
-interface InFlight {
+interface Stamped {
   readonly region: RegionId;
   readonly request: number;
   /** Place in the log, 0 before it is proposed. */
@@ -30,9 +31,9 @@ interface InFlight {
 
 interface StoreWrites {
   /** Timestamps of locks whose writes have none yet, by request. */
-  readonly locked: Map<number, Ts>;
+  readonly locked: InFlight<number, Ts>;
   /** By the timestamp of the data. */
-  readonly stamped: Map<Ts, InFlight>;
+  readonly stamped: InFlight<Ts, Stamped>;
 }
 
 class KeyGuard extends CheckBase {
@@ -104,15 +105,16 @@ class KeyGuard extends CheckBase {
     copy.evaluations = this.evaluations;
     for (const [store, { locked, stamped }] of this.stores)
       copy.stores.set(store, {
-        locked: new Map(locked),
-        stamped: new Map([...stamped].map(([ts, write]) => [ts, { ...write }])),
+        locked: new InFlight(locked),
+        stamped: new InFlight([...stamped].map(([ts, write]) => [ts, { ...write }])),
       });
     return copy;
   }
 
   private writesOf(store: StoreId): StoreWrites {
     let writes = this.stores.get(store);
-    if (writes === undefined) this.stores.set(store, (writes = { locked: new Map(), stamped: new Map() }));
+    if (writes === undefined)
+      this.stores.set(store, (writes = { locked: new InFlight(), stamped: new InFlight() }));
     return writes;
   }
 }

@@ -5,6 +5,7 @@ import { brief } from './brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { ListChunks } from './chunks.ts';
+import { InFlight } from './in-flight.ts';
 import type { KeyTable } from './key-table.ts';
 import { MortalVersions } from './mortal-versions.ts';
 import type { Operation, Outcome, RegisterState } from './register.ts';
@@ -40,7 +41,7 @@ interface Begun {
 class Linearizability extends CheckBase {
   private readonly keys: KeyTable;
   private registers = new ListChunks<RegisterState>();
-  private begun = new Map<number, Begun>();
+  private begun = new InFlight<number, Begun>();
   /** Attempts that may have been carried out besides the one that was answered: numbers below every request. */
   private ghosts = 0;
   private mortal = new MortalVersions();
@@ -83,7 +84,7 @@ class Linearizability extends CheckBase {
     const copy = new Linearizability(this.keys);
     copy.evaluations = this.evaluations;
     copy.registers = this.registers.clone();
-    copy.begun = new Map(this.begun);
+    copy.begun = new InFlight(this.begun);
     copy.ghosts = this.ghosts;
     copy.mortal = this.mortal.clone();
     return copy;

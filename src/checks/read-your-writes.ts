@@ -7,6 +7,7 @@ import type { Basis } from './basis.ts';
 import { brief } from './brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { InFlight } from './in-flight.ts';
 import { MortalVersions } from './mortal-versions.ts';
 
 const INFO = {
@@ -29,9 +30,9 @@ interface Read {
 class ReadYourWrites extends CheckBase {
   private readonly basis: Basis;
   private mortal = new MortalVersions();
-  private reads = new Map<number, Read>();
+  private reads = new InFlight<number, Read>();
   /** Per key: the reads under way. */
-  private readsOf = new Map<number, readonly number[]>();
+  private readsOf = new InFlight<number, readonly number[]>();
 
   constructor(basis: Basis) {
     super(INFO, basis.writes);
@@ -65,8 +66,8 @@ class ReadYourWrites extends CheckBase {
     const copy = new ReadYourWrites(basis);
     copy.evaluations = this.evaluations;
     copy.mortal = this.mortal.clone();
-    copy.reads = new Map(this.reads);
-    copy.readsOf = new Map(this.readsOf);
+    copy.reads = new InFlight(this.reads);
+    copy.readsOf = new InFlight(this.readsOf);
     return copy;
   }
 

@@ -6,6 +6,7 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { InFlight } from './in-flight.ts';
 import type { ByRegion } from './region-rows.ts';
 import type { StandingLock } from './standing-locks.ts';
 import { StandingLocks } from './standing-locks.ts';
@@ -63,7 +64,7 @@ class ResolvedTsProgress extends CheckBase {
   private readonly leaders: ByRegion<{ readonly store: StoreId; readonly since: SimTime }>;
   private grantedAt = new Map<StoreId, SimTime>();
   /** Writes proposed on a store that it has not applied: by store, then by entry, oldest first. */
-  private inFlight = new Map<StoreId, Map<number, SimTime>>();
+  private inFlight = new Map<StoreId, InFlight<number, SimTime>>();
   /** Subscriptions whose Region has left the store, and since when. */
   private orphans = new Map<string, SimTime>();
   private locks = new StandingLocks();
@@ -124,7 +125,7 @@ class ResolvedTsProgress extends CheckBase {
       case 'raw.proposed':
         if (event.cluster === 'upstream') {
           let list = this.inFlight.get(event.store);
-          if (list === undefined) this.inFlight.set(event.store, (list = new Map<number, SimTime>()));
+          if (list === undefined) this.inFlight.set(event.store, (list = new InFlight<number, SimTime>()));
           list.set(entryOf(event.region, event.index), at);
         }
         return;
@@ -164,7 +165,7 @@ class ResolvedTsProgress extends CheckBase {
     copy.calmSince = this.calmSince;
     copy.storeCalmSince = new Map(this.storeCalmSince);
     copy.grantedAt = new Map(this.grantedAt);
-    for (const [store, list] of this.inFlight) copy.inFlight.set(store, new Map(list));
+    for (const [store, list] of this.inFlight) copy.inFlight.set(store, new InFlight(list));
     copy.orphans = new Map(this.orphans);
     copy.locks = this.locks.clone();
     copy.reported = new Set(this.reported);
@@ -178,7 +179,7 @@ class ResolvedTsProgress extends CheckBase {
     for (let i = 0; i < event.terms.length; i++) list.delete(entryOf(event.region, event.from + i));
   }
 
-  private noticeSlowWrites(store: StoreId, list: ReadonlyMap<number, SimTime>, at: SimTime): void {
+  private noticeSlowWrites(store: StoreId, list: InFlight<number, SimTime>, at: SimTime): void {
     for (const oldest of list.values()) {
       if (at - oldest > RECENT_US) this.storeCalmSince.set(store, at);
       return;
@@ -268,7 +269,7 @@ class ResolvedTsProgress extends CheckBase {
   }
 }
 
-const NONE: ReadonlyMap<number, SimTime> = new Map();
+const NONE = new InFlight<number, SimTime>();
 
 function nameOf(event: {
   readonly store: StoreId;

@@ -5,6 +5,7 @@ import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { InFlight } from './in-flight.ts';
 import type { ByPeer } from './region-rows.ts';
 
 const INFO = {
@@ -49,7 +50,7 @@ const NOBODY: Standing = { leads: false, term: 0, synced: false };
 class StampedUnderLeadership extends CheckBase {
   private readonly standings: ByPeer<Standing>;
   /** By request: the stamps of its attempts that have not entered a log. */
-  private stamps = new Map<number, readonly Stamp[]>();
+  private stamps = new InFlight<number, readonly Stamp[]>();
   /** Where the record in work is one pair of a batch that was judged already. */
   private judged: EventOf<'raw.proposed'> | null = null;
 
@@ -98,7 +99,7 @@ class StampedUnderLeadership extends CheckBase {
   clone(basis: Basis): StampedUnderLeadership {
     const copy = new StampedUnderLeadership(basis);
     copy.evaluations = this.evaluations;
-    copy.stamps = new Map(this.stamps);
+    copy.stamps = new InFlight(this.stamps);
     copy.judged = this.judged;
     return copy;
   }

@@ -1,3 +1,4 @@
+import { InFlight } from '../../checks/index.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -20,7 +21,7 @@ interface Proposed {
  * never took effect and is forgotten when its place in the log has been applied.
  */
 export class WriteTracker {
-  private readonly regions = new Map<RegionId, Map<number, Proposed>>();
+  private readonly regions = new Map<RegionId, InFlight<number, Proposed>>();
 
   /** `visit` is called for each write that takes effect with this event. */
   observe(event: TraceEvent, visit: (write: EffectiveWrite) => void): void {
@@ -42,7 +43,7 @@ export class WriteTracker {
     const copy = new WriteTracker();
     for (const [id, entries] of this.regions) {
       // The list of an entry still grows while its request is being proposed.
-      const copied = new Map<number, Proposed>();
+      const copied = new InFlight<number, Proposed>();
       for (const [index, { term, writes }] of entries) copied.set(index, { term, writes: writes.slice() });
       copy.regions.set(id, copied);
     }
@@ -52,7 +53,7 @@ export class WriteTracker {
   private onProposed(event: EventOf<'raw.proposed'>): void {
     let region = this.regions.get(event.region);
     if (region === undefined) {
-      region = new Map();
+      region = new InFlight();
       this.regions.set(event.region, region);
     }
     const write: EffectiveWrite = {
