@@ -24,7 +24,9 @@ export function tuneCollector(): void {
   // messages do, and put them among the old objects from then on: that triples the garbage there.
   v8.setFlagsFromString('--no-allocation-site-pretenuring');
   // By itself it lets the heap grow to four times what is alive.
-  v8.setFlagsFromString('--heap-growing-percent=90');
+  v8.setFlagsFromString('--heap-growing-percent=150');
+  // Little survives among the young: threads would spend more on waiting for each other than on copying.
+  v8.setFlagsFromString('--no-parallel-scavenge');
 }
 
 export function collectGarbage(): void {
