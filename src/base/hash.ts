@@ -77,7 +77,8 @@ const recentHashes = new Int32Array(RECENT);
 function recentFnv(text: string): number {
   const { length } = text;
   if (length < 6) return fnv(text, 0);
-  const slot = (length * 97 + text.charCodeAt(5) * 13 + text.charCodeAt(length - 1)) % RECENT;
+  const slot =
+    (length * 97 + text.charCodeAt(0) * 31 + text.charCodeAt(5) * 13 + text.charCodeAt(length - 1)) % RECENT;
   if (recentTexts[slot] !== text) {
     recentTexts[slot] = text;
     recentHashes[slot] = fnv(text, 0);

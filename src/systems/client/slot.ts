@@ -18,6 +18,8 @@ export class Slot {
   readonly owner: number;
   /** Thread within the workload. */
   readonly thread: number;
+  /** Name of its random stream; '' until it first draws. */
+  stream = '';
   /** Operations made so far, and when the last one was due. */
   made = 0;
   dueUs = 0;
@@ -46,6 +48,7 @@ export class Slot {
 
   clone(): Slot {
     const copy = new Slot(this.index, this.owner, this.thread);
+    copy.stream = this.stream;
     copy.made = this.made;
     copy.dueUs = this.dueUs;
     copy.busy = this.busy;

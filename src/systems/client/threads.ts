@@ -54,5 +54,5 @@ export function rest(slot: Slot, workload: Workload, host: ThreadHost, ctx: Cont
 }
 
 function rngOf(slot: Slot, workload: Workload, ctx: Context): Rng {
-  return ctx.rng(`workload/${workload.id}/${slot.thread}`);
+  return ctx.rng((slot.stream ||= `workload/${workload.id}/${slot.thread}`));
 }

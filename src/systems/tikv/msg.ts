@@ -167,7 +167,7 @@ export interface Fence {
 }
 
 /** As the storage layer keeps it from its arrival on (monotonic µs): the cost before the propose is measured from there. */
-export interface ReceivedWrite extends RawWrite {
+export interface ReceivedWrite extends Pick<RawWrite, 'request' | 'call' | 'region' | 'epoch' | 'pairs'> {
   readonly receivedUs: number;
 }
 

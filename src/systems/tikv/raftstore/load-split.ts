@@ -29,7 +29,8 @@ export function sampleRead(s: Store, peer: Peer, key: string, ctx: Context): voi
     return;
   }
   if (nowUs < before.windowStartUs + loadSplitWindowUs) {
-    peer.load = { ...before, reads: before.reads + 1, window: draw(before, key, ctx) };
+    const { windowStartUs, reads, hotWindows, keys } = before;
+    peer.load = { windowStartUs, reads: reads + 1, window: draw(before, key, ctx), hotWindows, keys };
     return;
   }
   const closed = closeWindow(s, before);

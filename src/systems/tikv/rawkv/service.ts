@@ -48,25 +48,20 @@ export class RawService {
   /* ---- writes ---------------------------------------------------------------------------------------------- */
 
   onWrite(from: ProcessId, incoming: RawWrite, ctx: Context): void {
-    const message: ReceivedWrite = { receivedUs: ctx.monotonicUs(), ...incoming };
-    for (const { key, value } of message.pairs) {
-      const never = neverTaken(commandOf(value, message.pairs.length), key, value);
+    const { request, call, region, epoch, pairs, fence } = incoming;
+    const message: ReceivedWrite = { request, call, region, epoch, pairs, receivedUs: ctx.monotonicUs() };
+    for (const { key, value } of pairs) {
+      const never = neverTaken(commandOf(value, pairs.length), key, value);
       if (never === null) continue;
       answerNever('raw.write-response', callerOf(from, message), never, ctx);
       return;
     }
-    const { fence } = incoming;
     if (fence !== undefined && fence.token < (this.s.fences.get(fence.scope) ?? 0)) {
       this.refuseWrite(from, message, { type: 'Fenced', scope: fence.scope }, ctx);
       return;
     }
     if (fence !== undefined) this.s.fences.set(fence.scope, fence.token);
-    const checked = this.checkRequest(
-      message.region,
-      message.epoch,
-      message.pairs[0]?.key ?? '',
-      message.pairs,
-    );
+    const checked = this.checkRequest(region, epoch, pairs[0]?.key ?? '', pairs);
     if (!(checked instanceof CheckedPeer)) {
       this.refuseWrite(from, message, checked, ctx);
       return;
@@ -254,8 +249,9 @@ export class RawService {
 
   /** The newest version decides: a tombstone, or one that has expired, is not found. */
   read(peer: Peer, key: string, ctx: Context): RawFound {
-    sampleRead(this.s, peer, encodeRawKey(key), ctx);
-    const found = this.s.engine.newest(encodeRawKey(key));
+    const encoded = encodeRawKey(key);
+    sampleRead(this.s, peer, encoded, ctx);
+    const found = this.s.engine.newest(encoded);
     if (found === null) return NOT_FOUND;
     const { ts } = found;
     return { ts, value: this.unexpired(key, found, ctx) };
