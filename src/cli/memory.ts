@@ -27,6 +27,8 @@ export function tuneCollector(): void {
   v8.setFlagsFromString('--heap-growing-percent=150');
   // Little survives among the young: threads would spend more on waiting for each other than on copying.
   v8.setFlagsFromString('--no-parallel-scavenge');
+  // While a cluster starts, no write exists. V8 would forget their shapes, and compile the whole path again for each run.
+  v8.setFlagsFromString('--retain-maps-for-n-gc=1000');
 }
 
 export function collectGarbage(): void {

@@ -60,21 +60,21 @@ function resumeTarget(s: Store, source: Peer, ctx: Context): void {
 }
 
 /** Entries applied together: told to the trace and the observers at once, answered after that. */
-class Run {
+interface Run {
   readonly from: number;
-  terms: readonly number[] = EMPTY;
-  digests: readonly number[] = EMPTY;
-  observed: readonly ObservedCommand[] = EMPTY;
-  answers: readonly { readonly proposal: Proposal; readonly error: RegionError | null }[] = EMPTY;
+  terms: readonly number[];
+  digests: readonly number[];
+  observed: readonly ObservedCommand[];
+  answers: readonly { readonly proposal: Proposal; readonly error: RegionError | null }[];
+}
 
-  constructor(from: number) {
-    this.from = from;
-  }
+function runFrom(from: number): Run {
+  return { from, terms: EMPTY, digests: EMPTY, observed: EMPTY, answers: EMPTY };
 }
 
 /** Returns the position it stopped at: the end, or a CommitMerge that has to wait. */
 function applyEntries(s: Store, peer: Peer, entries: readonly Entry[], start: number, ctx: Context): number {
-  let run = new Run(entries[start]?.index ?? 0);
+  let run = runFrom(entries[start]?.index ?? 0);
   for (let i = start; i < entries.length; i++) {
     const entry = entries[i] as Entry;
     const command = commandOf(entry);
@@ -118,7 +118,7 @@ function applyEntries(s: Store, peer: Peer, entries: readonly Entry[], start: nu
       finishRun(s, peer, run, ctx);
       applyAdmin(s, peer, command, entry.index, ctx);
       if (s.peers.get(peer.region.id) !== peer) return entries.length;
-      run = new Run(entry.index + 1);
+      run = runFrom(entry.index + 1);
     }
   }
   finishRun(s, peer, run, ctx);

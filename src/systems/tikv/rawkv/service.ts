@@ -8,6 +8,7 @@ import type { Context } from '../../../sim/actor.ts';
 import { answerGet, answerNever, answerWrite, epochNotMatch, notLeader } from '../errors.ts';
 import type { Caller, RawFound, RawGet, RawWrite, ReceivedWrite, RegionError } from '../msg.ts';
 import type { RegionEpoch } from '../../../model/region.ts';
+import { Peer } from '../raftstore/peer.ts';
 import { neverTaken } from './limits.ts';
 import { AtomicCommands } from './atomic.ts';
 import type { AtomicState } from './atomic.ts';
@@ -17,7 +18,7 @@ import type { Version } from '../engine.ts';
 import { writeCommand } from '../raftstore/command.ts';
 import { onStorageWork } from '../raftstore/propose.ts';
 import type { PendingWrite, StorageWork, StoredPair } from '../raftstore/command.ts';
-import type { Peer, ReadContinuation } from '../raftstore/peer.ts';
+import type { ReadContinuation } from '../raftstore/peer.ts';
 import { leaseHolds, readIndex, traceLeaseRead } from '../raftstore/reads.ts';
 import { sampleRead } from '../raftstore/load-split.ts';
 import type { Store } from '../raftstore/state.ts';
@@ -62,11 +63,11 @@ export class RawService {
     }
     if (fence !== undefined) this.s.fences.set(fence.scope, fence.token);
     const checked = this.checkRequest(region, epoch, pairs[0]?.key ?? '', pairs);
-    if (!(checked instanceof CheckedPeer)) {
+    if (!(checked instanceof Peer)) {
       this.refuseWrite(from, message, checked, ctx);
       return;
     }
-    const { peer } = checked;
+    const peer = checked;
     if (!this.s.rules.syncGate || leaseHolds(peer, ctx)) this.stamp(peer, from, message, 0, ctx);
     else readIndex(this.s, peer, { type: 'write', from, message }, ctx);
   }
@@ -89,7 +90,7 @@ export class RawService {
       message.pairs[0]?.key ?? '',
       message.pairs,
     );
-    if (checked instanceof CheckedPeer) this.stamp(checked.peer, from, message, attempts, ctx);
+    if (checked instanceof Peer) this.stamp(checked, from, message, attempts, ctx);
     else this.refuseWrite(from, message, checked, ctx);
   }
 
@@ -208,11 +209,11 @@ export class RawService {
       return;
     }
     const checked = this.checkRequest(message.region, message.epoch, message.key, null);
-    if (!(checked instanceof CheckedPeer)) {
+    if (!(checked instanceof Peer)) {
       answerGet(callerOf(from, message), null, checked, ctx);
       return;
     }
-    const { peer } = checked;
+    const peer = checked;
     const { version } = peer.region.epoch;
     const then: RawContinuation = { type: 'get', caller: callerOf(from, message), key: message.key, version };
     if (leaseHolds(peer, ctx)) {
@@ -234,7 +235,7 @@ export class RawService {
       // The Region may have been split meanwhile: stamped under its new version, the write would land outside of it.
       const { region, epoch, pairs } = then.message;
       const checked = this.checkRequest(region, epoch, pairs[0]?.key ?? '', pairs);
-      if (checked instanceof CheckedPeer) this.stamp(checked.peer, then.from, then.message, 0, ctx);
+      if (checked instanceof Peer) this.stamp(checked, then.from, then.message, 0, ctx);
       else this.refuseWrite(then.from, then.message, checked, ctx);
       return;
     }
@@ -285,8 +286,7 @@ export class RawService {
     keys: readonly string[],
   ): Peer | RegionError {
     const pairs = keys.map((key) => ({ key }));
-    const checked = this.checkRequest(message.region, message.epoch, keys[0] ?? '', pairs);
-    return checked instanceof CheckedPeer ? checked.peer : checked;
+    return this.checkRequest(message.region, message.epoch, keys[0] ?? '', pairs);
   }
 
   /** Order as in the real service: Region here, leader, epoch, key inside. */
@@ -295,7 +295,7 @@ export class RawService {
     epoch: RegionEpoch,
     key: string,
     pairs: readonly { readonly key: string }[] | null,
-  ): CheckedPeer | RegionError {
+  ): Peer | RegionError {
     const peer = this.s.peers.get(region);
     if (peer === undefined || !peer.initialized) return { type: 'RegionNotFound', region };
     // Without the gate a write is stamped before the store has confirmed that it leads (tikv#13326).
@@ -306,7 +306,7 @@ export class RawService {
     const keys = pairs ?? [{ key }];
     const inside = keys.every((pair) => rangeContains(peer.region, encodeRawKey(pair.key)));
     if (!inside) return { type: 'KeyNotInRegion', region };
-    return new CheckedPeer(peer);
+    return peer;
   }
 }
 
@@ -335,12 +335,4 @@ type RawContinuation = Extract<ReadContinuation, { type: 'get' | 'many' | 'write
 
 function callerOf(from: ProcessId, { request, call }: Pick<Caller, 'request' | 'call'>): Caller {
   return { from, request, call };
-}
-
-class CheckedPeer {
-  readonly peer: Peer;
-
-  constructor(peer: Peer) {
-    this.peer = peer;
-  }
 }
