@@ -22,11 +22,13 @@ interface Committed {
   end: number;
   readonly term: number;
   readonly committedIn: number;
+  /** What was committed before `start`. It never changes again. */
+  readonly before: Committed | null;
 }
 
 interface RegionState {
-  /** Ascending and without overlap. */
-  committed: Committed[];
+  /** The newest entries. */
+  committed: Committed | null;
   last: number;
   /** The leader of the newest term, null when it stepped down or restarted. */
   leader: { readonly store: StoreId; readonly term: number } | null;
@@ -47,7 +49,7 @@ class LeaderCompleteness extends CheckBase {
     super(INFO);
     this.logs = logs;
     this.regions = rows.byRegion(INFO.id, (region) => ({
-      committed: region.committed.map((run) => ({ ...run })),
+      committed: region.committed && { ...region.committed },
       last: region.last,
       leader: region.leader,
     }));
@@ -106,7 +108,7 @@ class LeaderCompleteness extends CheckBase {
     }
     const log = this.logs.of(event.region, event.store).memory;
     let compared = false;
-    for (const run of region.committed) {
+    for (const run of ascending(region.committed)) {
       if (run.committedIn >= event.term) continue;
       compared = true;
       const missing = firstMissing(log, run);
@@ -150,7 +152,7 @@ class LeaderCompleteness extends CheckBase {
     region.last = index;
     const leader = region.leader;
     for (const run of added) {
-      extend(region.committed, run, committedIn);
+      extend(region, run, committedIn);
       if (leader === null || leader.store === store || leader.term < committedIn) continue;
       this.evaluations++;
       const missing = firstMissing(this.logs.of(event.region, leader.store).memory, run);
@@ -169,9 +171,7 @@ class LeaderCompleteness extends CheckBase {
     from: number,
     to: number,
   ): { readonly index: number; readonly term: number } | null {
-    for (let i = region.committed.length - 1; i >= 0; i--) {
-      const run = region.committed[i] as Committed;
-      if (run.end < from) break;
+    for (let run = region.committed; run !== null && run.end >= from; run = run.before) {
       const start = Math.max(run.start, from);
       const end = Math.min(run.end, to);
       if (start > end) continue;
@@ -185,7 +185,7 @@ class LeaderCompleteness extends CheckBase {
   private regionOf(id: RegionId): RegionState {
     let region = this.regions.get(id);
     if (region === undefined) {
-      region = { committed: [], last: 0, leader: null };
+      region = { committed: null, last: 0, leader: null };
       this.regions.set(id, region);
     }
     return region;
@@ -197,10 +197,16 @@ function firstMissing(log: TermRuns, run: TermRun): number {
   return log.last === 0 ? run.start : log.firstOther(run.start, run.end, run.term);
 }
 
-function extend(committed: Committed[], { start, end, term }: TermRun, committedIn: number): void {
-  const tail = committed.at(-1);
+function ascending(newest: Committed | null): Committed[] {
+  const runs: Committed[] = [];
+  for (let run = newest; run !== null; run = run.before) runs.push(run);
+  return runs.toReversed();
+}
+
+function extend(region: RegionState, { start, end, term }: TermRun, committedIn: number): void {
+  const tail = region.committed;
   if (tail?.term === term && tail.committedIn === committedIn && tail.end + 1 === start) tail.end = end;
-  else committed.push({ start, end, term, committedIn });
+  else region.committed = { start, end, term, committedIn, before: tail };
 }
 
 export const leaderCompleteness: CheckSpec = { ...INFO, create: (basis) => new LeaderCompleteness(basis) };
