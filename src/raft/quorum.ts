@@ -12,6 +12,7 @@ export interface Acked {
 }
 
 type Acks = Pick<ReadonlyMap<PeerId, Acked>, 'get'>;
+type Votes = Pick<ReadonlyMap<PeerId, boolean>, 'get'>;
 
 /** Scratch for sorting acknowledged indexes; holds no state between calls. */
 const scratch: number[] = [];
@@ -93,7 +94,7 @@ export function groupJointCommitted(
 }
 
 /** The election so far among `voters`; who is missing from `votes` has not voted yet. No voters: won. */
-export function majorityVote(voters: readonly PeerId[], votes: ReadonlyMap<PeerId, boolean>): VoteResult {
+export function majorityVote(voters: readonly PeerId[], votes: Votes): VoteResult {
   if (voters.length === 0) return 'won';
   let yes = 0;
   let missing = 0;
@@ -111,7 +112,7 @@ export function majorityVote(voters: readonly PeerId[], votes: ReadonlyMap<PeerI
 export function jointVote(
   incoming: readonly PeerId[],
   outgoing: readonly PeerId[],
-  votes: ReadonlyMap<PeerId, boolean>,
+  votes: Votes,
 ): VoteResult {
   const one = majorityVote(incoming, votes);
   const other = majorityVote(outgoing, votes);

@@ -82,8 +82,7 @@ export class Tracker {
 
   /** Whether the voters heard from since the last check could form a quorum. */
   quorumActive(): boolean {
-    const active = new Map<PeerId, boolean>();
-    for (const pr of this.progress) if (!pr.isLearner) active.set(pr.id, pr.recentActive);
+    const active = { get: (id: PeerId) => this.get(id)?.recentActive };
     return jointVote(this.config.incoming, this.config.outgoing, active) === 'won';
   }
 

@@ -32,12 +32,13 @@ function collectable(s: Store, peer: Peer): number {
   const { logGcThreshold, logGcCountLimit, logGcSizeLimitBytes } = s.options.config.raft;
   const first = peer.storage.firstIndex();
   const last = peer.raft.lastIndex;
-  const replicated = slowestMatch(peer);
   if (peer.appliedIndex - first >= logGcCountLimit || peer.logBytes >= logGcSizeLimitBytes) {
     const half = first + Math.floor((last - first) / 2);
-    return Math.min(Math.max(half, replicated), peer.storage.lastIndex());
+    return Math.min(Math.max(half, slowestMatch(peer)), peer.storage.lastIndex());
   }
-  if (replicated < first || last - first < LEFT_OVER) return 0;
+  if (last - first < LEFT_OVER) return 0;
+  const replicated = slowestMatch(peer);
+  if (replicated < first) return 0;
   if (replicated - first < logGcThreshold && peer.skippedLogGcs < RESERVE_MAX_TICKS) {
     peer.skippedLogGcs++;
     return 0;

@@ -19,10 +19,7 @@ export function onRaftBatch(s: Store, batch: RaftBatch, ctx: Context): void {
 
 export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): void {
   if (buried(s, item)) return;
-  const older = s.peers.get(item.region);
-  // Ids rise: a Region that has a newer peer here has removed the older one.
-  if (older !== undefined && older.id < item.toPeer) destroyPeer(s, older, ['gone.replaced'], ctx, 'removed');
-  const peer = s.peers.get(item.region) ?? createUninitialized(s, item);
+  const peer = receiverOf(s, item, ctx);
   if (peer === null || peer.id !== item.toPeer) return;
   if (fromRemoved(peer, item)) {
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
@@ -51,6 +48,14 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
   // Whoever still leads will campaign for the new Regions, once it has applied the split.
   if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0) peer.unled = EMPTY;
   s.touch(peer, ctx);
+}
+
+function receiverOf(s: Store, item: RegionRaftMessage, ctx: Context): Peer | null {
+  const peer = s.peers.get(item.region);
+  if (peer !== undefined && peer.id >= item.toPeer) return peer;
+  // Ids rise: a Region that has a newer peer here has removed the older one.
+  if (peer !== undefined) destroyPeer(s, peer, ['gone.replaced'], ctx, 'removed');
+  return s.peers.get(item.region) ?? createUninitialized(s, item);
 }
 
 /** Meant for a peer that was destroyed here, or for a Region that was merged away. */
