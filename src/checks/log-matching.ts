@@ -1,3 +1,4 @@
+import type { RegionId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { Basis } from './basis.ts';
@@ -23,15 +24,6 @@ interface Entry {
   readonly before: number;
 }
 
-interface RegionEntries {
-  /** Per index: term, digest, term before. The newest term seen at that index. */
-  newest: TripleChunks;
-  /** Entries of other terms at an index; conflicts are rare. */
-  others: Map<number, readonly Entry[]>;
-  /** The lowest index any peer ever appended, before which there are only snapshots. */
-  first: number;
-}
-
 interface Gap {
   /** The first entry behind it. */
   readonly from: number;
@@ -43,7 +35,12 @@ interface Gap {
  * induction equal names mean equal prefixes. So one table per Region is enough; peers only need their terms.
  */
 class LogMatching extends CheckBase {
-  private readonly regions: ByRegion<RegionEntries>;
+  /** Per index: term, digest, term before. The newest term seen at that index. */
+  private readonly newest: ByRegion<TripleChunks>;
+  /** Entries of other terms at an index; conflicts are rare. */
+  private readonly others: ByRegion<Map<number, readonly Entry[]>>;
+  /** The lowest index any peer ever appended, before which there are only snapshots. */
+  private readonly first: ByRegion<number>;
   /** By peer, where its log goes on behind entries that it lacks: the snapshot that has them may still be on its way to the disk. */
   private gaps = new Map<string, Gap>();
   private readonly logs: PeerLogs;
@@ -51,11 +48,9 @@ class LogMatching extends CheckBase {
   constructor({ rows, logs }: Basis) {
     super(INFO);
     this.logs = logs;
-    this.regions = rows.byRegion(INFO.id, (region) => ({
-      newest: region.newest.clone(),
-      others: new Map(region.others),
-      first: region.first,
-    }));
+    this.newest = rows.byRegion(`${INFO.id} newest`, (newest) => newest.clone());
+    this.others = rows.byRegion(`${INFO.id} others`, (others) => new Map(others));
+    this.first = rows.byRegion(`${INFO.id} first`);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -89,13 +84,9 @@ class LogMatching extends CheckBase {
   private onAppended(event: EventOf<'raft.appended'>, record: TraceRecord, report: Report): void {
     const { from, terms, digests, store } = event;
     const { memory: log, formerLast } = this.logs.of(event.region, store);
-    let region = this.regions.get(event.region);
-    if (region === undefined) {
-      region = { newest: new TripleChunks(), others: new Map(), first: from };
-      this.regions.set(event.region, region);
-    }
+    const first = this.first.get(event.region) ?? from;
     // A log that nobody has heard of begins where the Region's logs begin, or with a snapshot.
-    const next = formerLast === 0 ? region.first : formerLast + 1;
+    const next = formerLast === 0 ? first : formerLast + 1;
     this.evaluations++;
     if (from > next) {
       const says = ['log-matching.gap', event.region, store, from, next - 1] as const;
@@ -104,13 +95,13 @@ class LogMatching extends CheckBase {
         violation: this.violation(record, event.region, store, says),
       });
     }
-    if (from < region.first) region.first = from;
+    if (from <= first) this.first.set(event.region, from);
 
     let before = log.termAt(from - 1);
     for (let i = 0; i < terms.length; i++) {
       const term = terms[i] as number;
       const entry: Entry = { term, digest: (digests[i] as number) | 0, before };
-      const known = this.compare(region, from + i, entry);
+      const known = this.compare(event.region, from + i, entry);
       if (known !== null) {
         const where = [event.region, store, from + i, term] as const;
         const says: ViolationStatement =
@@ -124,8 +115,8 @@ class LogMatching extends CheckBase {
   }
 
   /** The entry with this index and term that another log has, where it is not the same; else null. */
-  private compare(region: RegionEntries, index: number, entry: Entry): Entry | null {
-    const { newest, others } = region;
+  private compare(region: RegionId, index: number, entry: Entry): Entry | null {
+    const newest = this.newest.get(region) ?? this.newest.set(region, new TripleChunks());
     const term = newest.get(index, 0);
     if (term === 0) {
       newest.set(index, entry.term, entry.digest, entry.before);
@@ -136,6 +127,7 @@ class LogMatching extends CheckBase {
       known = { term, digest: newest.get(index, 1), before: newest.get(index, 2) };
       if (known.before === 0 && entry.before !== 0) newest.set(index, term, known.digest, entry.before);
     } else {
+      const others = this.others.get(region) ?? this.others.set(region, new Map());
       const list = others.get(index) ?? [];
       known = list.find((other) => other.term === entry.term);
       if (known === undefined && entry.term > term) {

@@ -16,24 +16,18 @@ const INFO = {
   kinds: ['raft.applied', 'raft.snapshot-applied', 'raft.recovered', 'region.destroyed'],
 } as const satisfies CheckInfo;
 
-interface RegionState {
-  /** Per index: term, digest, the store that applied it first. */
-  entries: TripleChunks;
-  /** The index at which the Region's first peers began; 0 before any. */
-  first: number;
-}
-
 class StateMachineSafety extends CheckBase {
-  private readonly regions: ByRegion<RegionState>;
+  /** Per index: term, digest, the store that applied it first. */
+  private readonly entries: ByRegion<TripleChunks>;
+  /** The index at which the Region's first peers began. */
+  private readonly first: ByRegion<number>;
   /** Last applied index of each peer. */
   private readonly applied: ByPeer<number>;
 
   constructor({ rows }: Basis) {
     super(INFO);
-    this.regions = rows.byRegion(INFO.id, (region) => ({
-      entries: region.entries.clone(),
-      first: region.first,
-    }));
+    this.entries = rows.byRegion(`${INFO.id} entries`, (entries) => entries.clone());
+    this.first = rows.byRegion(`${INFO.id} first`);
     this.applied = rows.byPeer(INFO.id);
   }
 
@@ -75,11 +69,11 @@ class StateMachineSafety extends CheckBase {
   private onApplied(event: EventOf<'raft.applied'>, record: TraceRecord, report: Report): void {
     const { from, terms, digests, store } = event;
     if (terms.length === 0) return;
-    const region = this.regionOf(event.region);
-    if (region.first === 0) region.first = from;
+    const entries = this.entriesOf(event.region);
+    const first = this.first.get(event.region) ?? this.first.set(event.region, from);
     const before = this.applied.get(event.region, store);
     // A peer that was there from the beginning starts where the first one started, any other with a snapshot.
-    const expected = before === undefined ? region.first : before + 1;
+    const expected = before === undefined ? first : before + 1;
     this.evaluations++;
     if (from !== expected) {
       const says: ViolationStatement =
@@ -92,14 +86,14 @@ class StateMachineSafety extends CheckBase {
       const term = terms[i] as number;
       const digest = (digests[i] as number) | 0;
       const index = from + i;
-      const known = region.entries.get(index, 0);
+      const known = entries.get(index, 0);
       if (known === 0) {
-        region.entries.set(index, term, digest, store);
+        entries.set(index, term, digest, store);
         continue;
       }
       this.evaluations++;
-      if (known === term && region.entries.get(index, 1) === digest) continue;
-      const other = region.entries.get(index, 2);
+      if (known === term && entries.get(index, 1) === digest) continue;
+      const other = entries.get(index, 2);
       const entry = [event.region, store, index] as const;
       const says: ViolationStatement =
         other === store
@@ -111,19 +105,18 @@ class StateMachineSafety extends CheckBase {
   }
 
   private onSnapshot(event: EventOf<'raft.snapshot-applied'>, record: TraceRecord, report: Report): void {
-    const region = this.regionOf(event.region);
+    const entries = this.entriesOf(event.region);
     const { store, index, term } = event;
     const before = this.applied.get(event.region, store);
     this.applied.set(event.region, store, index);
     if (before !== undefined) {
       this.evaluations++;
       if (index < before) {
-        const entries = [before, index] as const;
-        const says = ['state-machine-safety.snapshot-goes-back', event.region, store, ...entries] as const;
+        const says = ['state-machine-safety.snapshot-goes-back', event.region, store, before, index] as const;
         report(this.violation(record, event.region, store, says));
       }
     }
-    const known = region.entries.get(index, 0);
+    const known = entries.get(index, 0);
     if (known === 0) return;
     this.evaluations++;
     if (known !== term) {
@@ -137,13 +130,8 @@ class StateMachineSafety extends CheckBase {
     }
   }
 
-  private regionOf(id: RegionId): RegionState {
-    let region = this.regions.get(id);
-    if (region === undefined) {
-      region = { entries: new TripleChunks(), first: 0 };
-      this.regions.set(id, region);
-    }
-    return region;
+  private entriesOf(region: RegionId): TripleChunks {
+    return this.entries.get(region) ?? this.entries.set(region, new TripleChunks());
   }
 }
 
