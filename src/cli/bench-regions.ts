@@ -1,4 +1,4 @@
-import { must } from '../base/assert.ts';
+import { assert, must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
 import { US_PER_S } from '../model/time.ts';
@@ -26,10 +26,12 @@ export async function benchRegions(
     ['3,000 Regions', regionsBench(3_000)],
     ['3,000 Regions, idle', { ...regionsBench(3_000), workload: [] }],
   ] as const;
+  // With the last engine V8 would collect the shapes of its classes, and with them all compiled code: no round would be warm.
+  const kept = settled(cases[0][1], parts);
+  kept.advance(cases[0][1].untilUs);
   // The first round compiles the code and is not counted.
-  const rounds = Array.from({ length: runs + 1 }, () => cases.map(([, doc]) => cpuMsPerS(doc, parts))).slice(
-    1,
-  );
+  const [, ...rounds] = Array.from({ length: runs + 1 }, () => cases.map(([, doc]) => cpuMsPerS(doc, parts)));
+  assert(kept.ended, 'an engine outlives the rounds');
   const rows = cases.map(([name], i) => ({
     name,
     cpuMsPerS: median(rounds.map((round) => round[i] ?? 0)),
@@ -48,10 +50,15 @@ export async function benchRegions(
 function cpuMsPerS(doc: ScenarioDoc, parts: Parts): number {
   // Nobody pays for the garbage of the run before.
   collectGarbage();
-  const built = parts.createEngine(doc, { history: false });
-  const engine = must(built.ok ? built.value : null, 'an engine');
-  engine.advance(SETTLED_US);
+  const engine = settled(doc, parts);
   const before = cpuMs();
   engine.advance(doc.untilUs);
   return ((cpuMs() - before) * US_PER_S) / (doc.untilUs - SETTLED_US);
+}
+
+function settled(doc: ScenarioDoc, parts: Parts) {
+  const built = parts.createEngine(doc, { history: false });
+  const engine = must(built.ok ? built.value : null, 'an engine');
+  engine.advance(SETTLED_US);
+  return engine;
 }
