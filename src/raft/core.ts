@@ -9,7 +9,6 @@ import type { ReadOnly } from './read-only.ts';
 import type { MemoryStorage } from './storage.ts';
 import type { Tracker } from './tracker.ts';
 import {
-  NO_MESSAGES,
   NONE,
   type LogSink,
   type Message,
@@ -88,7 +87,7 @@ export class Raft {
   /** Fetches of cold entries to be done. */
   fetches: readonly LogFetch[] = EMPTY;
   /** Requests of the leader for snapshots to others, which wait until there is one (`relay-snapshots.ts`). */
-  snapshotsOwed: readonly Message[] = NO_MESSAGES;
+  snapshotsOwed: readonly Message[] = EMPTY;
 
   constructor(id: PeerId, settings: Settings, rng: Rng, log: RaftLog, trk: Tracker, sink: LogSink | null) {
     this.id = id;

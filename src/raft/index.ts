@@ -42,4 +42,4 @@ export type {
   SoftState,
   StepResult,
 } from './types.ts';
-export { APPEND_THREAD, APPLY_THREAD, EMPTY_CONF_STATE, NO_ENTRIES, NO_MESSAGES, NONE } from './types.ts';
+export { APPEND_THREAD, APPLY_THREAD, EMPTY_CONF_STATE, NONE } from './types.ts';

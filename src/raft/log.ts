@@ -1,8 +1,8 @@
-import { sliced } from '../base/lists.ts';
+import { EMPTY, sliced } from '../base/lists.ts';
 import { entriesSize } from './entry.ts';
 import { broken } from './invariant.ts';
 import { COMPACTED, limitSize, UNAVAILABLE, type MemoryStorage } from './storage.ts';
-import { NO_ENTRIES, type Entry, type LogSink, type Snapshot } from './types.ts';
+import type { Entry, LogSink, Snapshot } from './types.ts';
 import { Unstable } from './unstable.ts';
 
 /**
@@ -170,14 +170,14 @@ export class RaftLog {
   /** Entries from `low` on, at most `maxSize` encoded bytes (at least one); null where `low` is compacted. */
   entriesFrom(low: number, maxSize: number): readonly Entry[] | null {
     const last = this.lastIndex();
-    if (low > last) return NO_ENTRIES;
+    if (low > last) return EMPTY;
     if (low < this.firstIndex()) return null;
     return this.slice(low, last + 1, maxSize);
   }
 
   /** Entries `[low, high)`, which must be inside the log, at most `maxSize` encoded bytes (at least one). */
   slice(low: number, high: number, maxSize: number): readonly Entry[] {
-    if (low >= high) return NO_ENTRIES;
+    if (low >= high) return EMPTY;
     if (low < this.firstIndex()) broken(`entries from ${low} are compacted`);
     if (high > this.lastIndex() + 1) broken(`entries before ${high} do not exist`);
     const { offset, entries } = this.unstable;
@@ -211,7 +211,7 @@ export class RaftLog {
    * many more as `maxApplyUnpersisted` allows.
    */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
-    if (!this.hasNextCommitted(allowUnstable)) return NO_ENTRIES;
+    if (!this.hasNextCommitted(allowUnstable)) return EMPTY;
     const budget = this.maxApplyingSize - this.applyingSize;
     if (budget <= 0) broken('applying is not paused although the budget is used up');
     return this.slice(this.applying + 1, this.maxAppliable(allowUnstable) + 1, budget);

@@ -29,7 +29,6 @@ import { confirmAppend, confirmApplied, step } from './step.ts';
 import type { MemoryStorage } from './storage.ts';
 import { tick } from './tick.ts';
 import {
-  NO_ENTRIES,
   NONE,
   type AnyConfChange,
   type ConfState,
@@ -247,7 +246,7 @@ export class RawNode {
     owed.promises = EMPTY;
     owed.index = 0;
     owed.snapshot = null;
-    owed.applied = NO_ENTRIES;
+    owed.applied = EMPTY;
     for (let i = 0; i < promises.length; i++) step(raft, promises[i] as Message);
     if (index !== 0 || snapshot !== null) confirmAppend(raft, owed.term, index, owed.logTerm, snapshot);
     if (applied.length > 0) confirmApplied(raft, applied);

@@ -5,8 +5,6 @@ import { appliedSize } from './replication.ts';
 import {
   APPEND_THREAD,
   APPLY_THREAD,
-  NO_ENTRIES,
-  NO_MESSAGES,
   type Entry,
   type HardState,
   type Message,
@@ -67,7 +65,7 @@ export class Owed {
   index = 0;
   logTerm = 0;
   snapshot: Snapshot | null = null;
-  applied: readonly Entry[] = NO_ENTRIES;
+  applied: readonly Entry[] = EMPTY;
 
   /** Whether nothing is owed: no Ready waits for `advance()`. */
   isEmpty(): boolean {
@@ -157,10 +155,10 @@ export function takeReady(r: Raft, accepted: Accepted, owed: Owed): Ready {
     accepted.commit = log.committed;
   }
   const { readStates, msgs } = r;
-  const promises = r.msgsAfterAppend ?? NO_MESSAGES;
+  const promises = r.msgsAfterAppend ?? EMPTY;
   if (readStates !== null) r.readStates = null;
   if (msgs !== null) r.msgs = null;
-  if (promises !== NO_MESSAGES) r.msgsAfterAppend = null;
+  if (promises !== EMPTY) r.msgsAfterAppend = null;
   const out: Ready = {
     softState,
     hardState,
@@ -203,7 +201,7 @@ function withPromises(
   owed.term = r.term;
   owed.snapshot = snapshot;
   owed.applied = committed;
-  return out ?? NO_MESSAGES;
+  return out ?? EMPTY;
 }
 
 /** Asynchronous: the storage work becomes messages that carry the promises. */
@@ -217,7 +215,7 @@ function withStorageWork(
   committed: readonly Entry[],
 ): readonly Message[] {
   const write = entries.length > 0 || hardState !== null || snapshot !== null || promises.length > 0;
-  let out = msgs ?? NO_MESSAGES;
+  let out: readonly Message[] = msgs ?? EMPTY;
   if (write) {
     const m: Draft = draft('MsgStorageAppend', r.id, APPEND_THREAD);
     m.entries = entries;

@@ -1,7 +1,8 @@
+import { EMPTY } from '../base/lists.ts';
 import type { Raft } from './core.ts';
 import type { Progress } from './progress.ts';
 import { chooseAgent, isHeard, note, type SnapshotSource } from './relay.ts';
-import { NO_MESSAGES, NONE, type ConfState, type Message, type PeerId, type Snapshot } from './types.ts';
+import { NONE, type ConfState, type Message, type PeerId, type Snapshot } from './types.ts';
 
 /**
  * Snapshots from a neighbour: a peer that needs one gets it from somebody in its own zone, in the leader's name.
@@ -55,7 +56,7 @@ export function owesSnapshot(r: Raft, request: Message): void {
 export function sendOwedSnapshots(r: Raft): void {
   const { snapshotsOwed } = r;
   if (snapshotsOwed.length === 0) return;
-  r.snapshotsOwed = NO_MESSAGES;
+  r.snapshotsOwed = EMPTY;
   for (const request of snapshotsOwed) {
     const [head] = request.responses;
     if (head === undefined || request.term !== r.term) continue;

@@ -1,7 +1,8 @@
+import { EMPTY } from '../base/lists.ts';
 import type { Raft } from './core.ts';
 import { endOf } from './message.ts';
 import type { Progress, RelayProgress } from './progress.ts';
-import { NO_ENTRIES, NONE, type Message, type PeerId } from './types.ts';
+import { NONE, type Message, type PeerId } from './types.ts';
 
 /**
  * Follower replication: a leader sends its entries once to each other zone, and the peer that gets them there passes
@@ -215,7 +216,7 @@ function requestOf(r: Raft, append: Message, to: PeerId, holder: PeerId): Messag
   m.logTerm = r.log.termOrZero(m.index);
   m.commit = append.commit;
   m.vote = holder;
-  m.responses = [{ ...append, entries: NO_ENTRIES }];
+  m.responses = [{ ...append, entries: EMPTY }];
   return m;
 }
 
@@ -257,7 +258,7 @@ function broadcastOf(r: Raft, carrier: Message, targets: readonly Message[], mod
   const ranges = mode === 'ranges';
   m.responses = targets.map((target) => ({
     ...target,
-    entries: NO_ENTRIES,
+    entries: EMPTY,
     logTerm: ranges ? 0 : target.logTerm,
   }));
   return m;

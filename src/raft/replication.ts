@@ -1,10 +1,10 @@
-import { pushed } from '../base/lists.ts';
+import { EMPTY, pushed } from '../base/lists.ts';
 import { entriesSize, makeEntry, payloadsSize } from './entry.ts';
 import { hex, type Raft } from './core.ts';
 import { describeProgress, type Progress } from './progress.ts';
 import { delegateSnapshot } from './relay-snapshots.ts';
 import { mergeByZone, note, noteBeat } from './relay.ts';
-import { NO_ENTRIES, type Entry, type Message, type PeerId } from './types.ts';
+import type { Entry, Message, PeerId } from './types.ts';
 
 /** Sends the next append, even an empty one: it carries the commit index and probes the follower's log. */
 export function sendAppend(r: Raft, to: PeerId): void {
@@ -23,7 +23,7 @@ export function maybeSendAppend(r: Raft, to: PeerId, sendIfEmpty: boolean): bool
   const prevIndex = pr.next - 1;
   const prevTerm = log.termAt(prevIndex);
   if (prevTerm < 0) return maybeSendSnapshot(r, to, pr);
-  let entries: readonly Entry[] = NO_ENTRIES;
+  let entries: readonly Entry[] = EMPTY;
   if (pr.state !== 'replicate' || !pr.inflights.full()) {
     if (r.settings.asyncLogFetch && wantsFetch(r, to, pr)) return false;
     const found = log.entriesFrom(pr.next, r.settings.maxSizePerMsg);

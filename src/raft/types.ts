@@ -1,5 +1,3 @@
-import { EMPTY } from '../base/lists.ts';
-
 /**
  * The nouns of the consensus core, as frozen plain data. Indexes and terms are whole numbers (a safe integer
  * outlives any run); `Infinity` means "no limit".
@@ -230,10 +228,6 @@ export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 /** Receives log lines. Where absent, no line is even formatted. */
 export type LogSink = (level: LogLevel, text: string) => void;
 
-/** The shared empty list: allocating one per message would be most of the garbage. */
-export const NO_ENTRIES: readonly Entry[] = EMPTY;
-/** The shared empty list of messages. */
-export const NO_MESSAGES: readonly Message[] = EMPTY;
 /** The membership of a peer that knows nobody. */
 export const EMPTY_CONF_STATE: ConfState = Object.freeze({
   voters: Object.freeze([]),

@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts';
-import { pushed, sliced } from '../base/lists.ts';
-import { NO_ENTRIES, type Entry, type LogSink, type Snapshot } from './types.ts';
+import { EMPTY, pushed, sliced } from '../base/lists.ts';
+import type { Entry, LogSink, Snapshot } from './types.ts';
 
 /**
  * The end of the log that storage has not confirmed yet: perhaps a snapshot, then entries from `offset` on. Part of
@@ -13,7 +13,7 @@ import { NO_ENTRIES, type Entry, type LogSink, type Snapshot } from './types.ts'
  */
 export class Unstable {
   snapshot: Snapshot | null = null;
-  entries: readonly Entry[] = NO_ENTRIES;
+  entries: readonly Entry[] = EMPTY;
   offset: number;
   snapshotInProgress = false;
   offsetInProgress: number;
@@ -99,7 +99,7 @@ export class Unstable {
   restore(snapshot: Snapshot): void {
     this.offset = snapshot.index + 1;
     this.offsetInProgress = this.offset;
-    this.entries = NO_ENTRIES;
+    this.entries = EMPTY;
     this.snapshot = snapshot;
     this.snapshotInProgress = false;
   }
