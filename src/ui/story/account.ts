@@ -13,6 +13,7 @@ export const TURNING_KINDS: readonly TraceKind[] = [
   'fault.healed',
   'raft.role-changed',
   'pd.elected',
+  'pd.store-state',
   'check.violated',
   'region.merge-committed',
 ];
@@ -107,13 +108,18 @@ export function accountOf(turning: readonly TraceRecord[], busy: readonly TraceR
   const reigns: Reign[] = [];
   const broken: Broken[] = [];
   const merged = new Map<RegionId, SimTime>();
+  const retired = new Set<ProcessId>();
   for (const { at, event } of turning) {
     switch (event.kind) {
+      case 'pd.store-state':
+        if (event.state === 'Tombstone') retired.add(`store-${event.store}`);
+        break;
       case 'process.crashed':
-        blows.push({ at, type: 'down', what: event.process });
+        // A Tombstone holds nothing: nobody feels that it stops.
+        if (!retired.has(event.process)) blows.push({ at, type: 'down', what: event.process });
         break;
       case 'process.started':
-        if (at > 0) blows.push({ at, type: 'back', what: event.process });
+        if (at > 0 && !retired.has(event.process)) blows.push({ at, type: 'back', what: event.process });
         break;
       case 'fault.began':
         blows.push({ at, type: 'fault', what: event.id, says: event.says });
