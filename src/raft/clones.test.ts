@@ -38,16 +38,17 @@ function shared(one: object, other: object): string[] {
 }
 
 const storage = new MemoryStorage();
+const LIMITS = { maxInflightMsgs: 4, maxInflightBytes: 9 };
 
 function raft(): Raft {
   const rng = Rng.fromSeed(1);
   const settings = resolveConfig({ electionTick: 10, heartbeatTick: 1 });
-  return new Raft(1, settings, rng, new RaftLog(storage, 5, 6, null), new Tracker(4, 9), null);
+  return new Raft(1, settings, rng, new RaftLog(storage, 5, 6, null), new Tracker(LIMITS), null);
 }
 
 describe('clones', () => {
   it.each([
-    ['what a leader knows of a follower', () => scramble(new Progress(2, 3, new Inflights(4, 9))), []],
+    ['what a leader knows of a follower', () => scramble(new Progress(2, 3, new Inflights(LIMITS))), []],
     ['the unstable end', () => scramble(new Unstable(3, null), 'sink'), []],
     ['what a peer owes itself', () => scramble(new Owed()), ['applied']],
     ['reads', () => scramble(new ReadOnly()), []],
@@ -64,8 +65,8 @@ describe('clones', () => {
   });
 
   it('the tracker', () => {
-    const original = new Tracker(4, 9);
-    original.progress = [scramble(new Progress(2, 3, new Inflights(4, 9)), 'id')];
+    const original = new Tracker(LIMITS);
+    original.progress = [scramble(new Progress(2, 3, new Inflights(LIMITS)), 'id')];
     original.recordVote(2, true);
     original.config = { ...original.config, incoming: [2] };
     const copy = original.clone();

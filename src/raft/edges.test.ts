@@ -147,7 +147,7 @@ describe('conflict search', () => {
 
 describe('progress', () => {
   function progress(match: number, next: number): Progress {
-    const pr = new Progress(2, next, new Inflights(4, Infinity));
+    const pr = new Progress(2, next, new Inflights({ maxInflightMsgs: 4, maxInflightBytes: Infinity }));
     pr.match = match;
     return pr;
   }

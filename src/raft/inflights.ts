@@ -1,4 +1,8 @@
 import { assert } from '../base/assert.ts';
+import type { Settings } from './config.ts';
+
+/** At most so many appends; no further one once so many payload bytes are in flight (`Infinity`: no limit). */
+export type InflightLimits = Pick<Settings, 'maxInflightMsgs' | 'maxInflightBytes'>;
 
 /** The first ring; a full one doubles. */
 const ONE_SLOT = [0, 0];
@@ -9,19 +13,13 @@ const NO_SLOTS: number[] = [];
  * the last index it carries.
  */
 export class Inflights {
-  private readonly max: number;
-  private readonly maxBytes: number;
   private start = 0;
   private used = 0;
   private usedBytes = 0;
   /** Two numbers for each slot: last index and bytes. */
   private ring: number[] = NO_SLOTS;
 
-  /** At most `max` appends; no further append once `maxBytes` payload bytes are in flight (`Infinity`: no limit). */
-  constructor(max: number, maxBytes: number) {
-    this.max = max;
-    this.maxBytes = maxBytes;
-  }
+  constructor(private readonly limits: InflightLimits) {}
 
   /** Appends in flight. */
   get count(): number {
@@ -35,7 +33,7 @@ export class Inflights {
 
   /** No further append may be sent: the number is reached, or the bytes are. */
   full(): boolean {
-    return this.used === this.max || this.usedBytes >= this.maxBytes;
+    return this.used === this.limits.maxInflightMsgs || this.usedBytes >= this.limits.maxInflightBytes;
   }
 
   /** Records an append whose last entry is at `index`. */
@@ -64,7 +62,7 @@ export class Inflights {
 
   /** A copy that goes its own way. */
   clone(): Inflights {
-    const copy = new Inflights(this.max, this.maxBytes);
+    const copy = new Inflights(this.limits);
     if (this.used === 0) return copy;
     copy.start = this.start;
     copy.used = this.used;

@@ -179,7 +179,7 @@ describe('inflights', () => {
     const op = fc.oneof(fc.record({ add: fc.integer({ min: 1, max: 9 }) }), fc.record({ free: fc.nat(60) }));
     fc.assert(
       fc.property(fc.array(op, { maxLength: 80 }), fc.integer({ min: 1, max: 20 }), (ops, max) => {
-        let window = new Inflights(max, 50);
+        let window = new Inflights({ maxInflightMsgs: max, maxInflightBytes: 50 });
         let twin: [number, number][] = [];
         let index = 0;
         for (const each of ops) {

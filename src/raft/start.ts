@@ -22,7 +22,7 @@ export function startRaft(config: Config | SettledConfig): Raft {
     settings.maxApplyUnpersisted,
     sink,
   );
-  const trk = new Tracker(settings.maxInflightMsgs, settings.maxInflightBytes);
+  const trk = new Tracker(settings);
   const raft = new Raft(config.id, settings, config.rng, log, trk, sink);
   installConfState(raft, config.storage.confState());
   const { term, vote, commit } = config.storage.hardState;

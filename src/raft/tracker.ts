@@ -1,5 +1,5 @@
 import { EMPTY } from '../base/lists.ts';
-import { Inflights } from './inflights.ts';
+import { Inflights, type InflightLimits } from './inflights.ts';
 import { EMPTY_CONFIG, isJoint, sortedIds, votersOf, type MemberConfig } from './membership-config.ts';
 import { Progress } from './progress.ts';
 import {
@@ -24,18 +24,13 @@ export interface Tally {
  * running election.
  */
 export class Tracker {
-  private readonly maxInflightMsgs: number;
-  private readonly maxInflightBytes: number;
   config: MemberConfig = EMPTY_CONFIG;
   /** Members ascending: the order of every broadcast. */
   progress: readonly Progress[] = EMPTY;
   /** Null outside of an election. */
   votes: Map<PeerId, boolean> | null = null;
 
-  constructor(maxInflightMsgs: number, maxInflightBytes: number) {
-    this.maxInflightMsgs = maxInflightMsgs;
-    this.maxInflightBytes = maxInflightBytes;
-  }
+  constructor(private readonly limits: InflightLimits) {}
 
   /** What is known of a member, or undefined for a stranger. A group is too small for a map to pay. */
   get(id: PeerId): Progress | undefined {
@@ -46,7 +41,7 @@ export class Tracker {
 
   /** An empty window of the configured size. */
   newInflights(): Inflights {
-    return new Inflights(this.maxInflightMsgs, this.maxInflightBytes);
+    return new Inflights(this.limits);
   }
 
   /**
@@ -107,7 +102,7 @@ export class Tracker {
 
   /** A copy that goes its own way. */
   clone(): Tracker {
-    const copy = new Tracker(this.maxInflightMsgs, this.maxInflightBytes);
+    const copy = new Tracker(this.limits);
     copy.config = this.config;
     copy.progress = this.progress.map((pr) => pr.clone());
     copy.votes = this.votes === null ? null : new Map(this.votes);

@@ -12,7 +12,7 @@ export const CONFCHANGE_COMMANDS: readonly string[] = ['simple', 'enter-joint', 
 
 /** The state of one file. The log grows by one entry per command, failed ones too. */
 export class ConfChangeEnv {
-  private readonly tracker = new Tracker(10, Infinity);
+  private readonly tracker = new Tracker({ maxInflightMsgs: 10, maxInflightBytes: Infinity });
   private lastIndex = 0;
 
   /** Runs one command; gives its output. */
