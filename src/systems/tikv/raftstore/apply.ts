@@ -9,7 +9,7 @@ import { applyAdmin, blockedOnSource } from './admin.ts';
 import { commandOf, digestOf } from './command.ts';
 import type { TxnCommand, WriteCommand } from './command.ts';
 import { outdated } from './epoch.ts';
-import type { Peer, Proposal } from './peer.ts';
+import type { ApplyTask, Peer, Proposal } from './peer.ts';
 import { deliver } from './poll.ts';
 import { dropGuard, failWrite } from './propose.ts';
 import { raiseMaxTs } from './region-max-ts.ts';
@@ -27,20 +27,21 @@ export function onApplyWork(s: Store, work: ApplyWork, ctx: Context): void {
   // What a snapshot has overtaken is applied already.
   const known = work.entries.findIndex((entry) => entry.index > peer.appliedIndex);
   const next = known === -1 ? work.entries.length : known;
-  peer.applying = pushed(peer.applying, { entries: work.entries, responses: work.responses, next });
-  if (peer.waitsFor === 0) runApply(s, peer, ctx);
+  const task = { entries: work.entries, responses: work.responses, next };
+  if (peer.waitsFor === 0) runApply(s, peer, [task], ctx);
+  else peer.applying = pushed(peer.applying, task);
 }
 
-/** Applies what is queued, up to a CommitMerge whose source is not ready. */
-export function runApply(s: Store, peer: Peer, ctx: Context): void {
-  for (let task = peer.applying[0]; task !== undefined; task = peer.applying[0]) {
-    const stoppedAt = applyEntries(s, peer, task.entries, task.next, ctx);
-    if (stoppedAt < task.entries.length) {
-      peer.applying = peer.applying.with(0, { ...task, next: stoppedAt });
+/** Applies up to a CommitMerge whose source is not ready; the rest waits with the peer. */
+export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx: Context): void {
+  peer.applying = EMPTY;
+  for (const task of tasks) {
+    const next = applyEntries(s, peer, task.entries, task.next, ctx);
+    if (next < task.entries.length) {
+      peer.applying = [{ ...task, next }, ...tasks.slice(tasks.indexOf(task) + 1)];
       break;
     }
     if (s.peers.get(peer.region.id) !== peer) return;
-    peer.applying = sliced(peer.applying, 1);
     deliver(s, peer, task.responses, ctx);
     mayRunAhead(s, peer);
     s.touch(peer, ctx);
@@ -56,7 +57,7 @@ function resumeTarget(s: Store, source: Peer, ctx: Context): void {
   source.awaitedBy = 0;
   if (target === undefined || target.waitsFor !== source.region.id) return;
   target.waitsFor = 0;
-  runApply(s, target, ctx);
+  runApply(s, target, target.applying, ctx);
 }
 
 /** Entries applied together: told to the trace and the observers at once, answered after that. */
