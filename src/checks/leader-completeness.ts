@@ -106,7 +106,7 @@ class LeaderCompleteness extends CheckBase {
     if (region.leader === null || region.leader.term < event.term) {
       region.leader = { store: event.store, term: event.term };
     }
-    const log = this.logs.of(event.region, event.store).memory;
+    const log = this.logs.of(event.region, event.store);
     let compared = false;
     for (const run of ascending(region.committed)) {
       if (run.committedIn >= event.term) continue;
@@ -126,7 +126,7 @@ class LeaderCompleteness extends CheckBase {
   private onCommitted(event: EventOf<'raft.committed'>, record: TraceRecord, report: Report): void {
     const region = this.regionOf(event.region);
     const { store, index } = event;
-    const log = this.logs.of(event.region, store).memory;
+    const log = this.logs.of(event.region, store);
     const before = this.commitOf.get(event.region, store) ?? 0;
     this.commitOf.set(event.region, store, Math.max(before, index));
     // A bootstrapped or freshly split Region begins with a committed prefix that nobody appended.
@@ -155,7 +155,7 @@ class LeaderCompleteness extends CheckBase {
       extend(region, run, committedIn);
       if (leader === null || leader.store === store || leader.term < committedIn) continue;
       this.evaluations++;
-      const missing = firstMissing(this.logs.of(event.region, leader.store).memory, run);
+      const missing = firstMissing(this.logs.of(event.region, leader.store), run);
       if (missing === 0) continue;
       const entry = [missing, run.term, committedIn] as const;
       const who = [leader.store, leader.term] as const;

@@ -83,10 +83,10 @@ class LogMatching extends CheckBase {
 
   private onAppended(event: EventOf<'raft.appended'>, record: TraceRecord, report: Report): void {
     const { from, terms, digests, store } = event;
-    const { memory: log, formerLast } = this.logs.of(event.region, store);
+    const log = this.logs.of(event.region, store);
     const first = this.first.get(event.region) ?? from;
     // A log that nobody has heard of begins where the Region's logs begin, or with a snapshot.
-    const next = formerLast === 0 ? first : formerLast + 1;
+    const next = log.formerLast === 0 ? first : log.formerLast + 1;
     this.evaluations++;
     if (from > next) {
       const says = ['log-matching.gap', event.region, store, from, next - 1] as const;

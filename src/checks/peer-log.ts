@@ -1,78 +1,72 @@
-import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { ByPeer, RegionRows } from './region-rows.ts';
 import { TermRuns } from './term-runs.ts';
 
-interface Append {
-  readonly from: number;
-  readonly terms: readonly number[];
-}
-
 /**
- * What one peer's log holds, in memory and on disk, as far as the trace tells. Appends reach the disk in order;
- * a crash leaves the durable part, in which entries that had been replaced in memory come back.
+ * What one peer's log holds in memory, as far as the trace tells. Appends reach the disk in order, so a crash leaves
+ * the beginning of this log, or of one whose end an append has replaced in memory only.
  */
-export class PeerLog {
-  memory = new TermRuns();
-  private durable = new TermRuns();
-  /** Appends not yet known to be durable, oldest first. */
-  private writing: readonly Append[] = EMPTY;
+export class PeerLog extends TermRuns {
   /** Where the log ended before the newest append. */
   formerLast = 0;
+  /** Entries behind this index are on their way to the disk. */
+  private saved = 0;
+  /** The log as it was before an append at `from` replaced its end, until that append is on disk. */
+  private replaced: { readonly log: PeerLog; readonly from: number } | null = null;
 
   appended(from: number, terms: readonly number[]): void {
-    this.formerLast = this.memory.last;
-    this.memory.append(from, terms);
-    this.writing = pushed(this.writing, { from, terms });
+    this.formerLast = this.last;
+    if (from !== this.last + 1) {
+      this.replaced = { log: this.clone(), from };
+      this.saved = Math.min(this.saved, from - 1);
+    }
+    this.append(from, terms);
   }
 
   persisted(index: number, term: number): void {
-    let upTo = -1;
-    for (let i = this.writing.length - 1; i >= 0; i--) {
-      const write = this.writing[i] as Append;
-      if (write.terms[index - write.from] === term) {
-        upTo = i;
-        break;
-      }
+    const { replaced } = this;
+    if (replaced === null || (index >= replaced.from && this.termAt(index) === term)) {
+      this.saved = index;
+      this.replaced = null;
+    } else {
+      replaced.log.persisted(index, term);
+      this.saved = Math.min(replaced.log.saved, replaced.from - 1);
     }
-    for (let i = 0; i <= upTo; i++) {
-      const write = this.writing[i] as Append;
-      this.durable.append(write.from, write.terms);
-    }
-    this.writing = sliced(this.writing, upTo + 1);
   }
 
   /** Writes reach the disk in order: what is still being written came behind the snapshot. */
   snapshotApplied(index: number, term: number): void {
-    this.memory.reset(index, term);
-    this.durable.reset(index, term);
-    this.writing = this.writing.filter(({ from }) => from > index);
-    for (const { from, terms } of this.writing) this.memory.append(from, terms);
+    const { replaced } = this;
+    const writing = this.between(Math.max(index, this.saved) + 1, this.last);
+    this.reset(index, term);
+    this.saved = index;
+    for (const run of writing) for (let at = run.start; at <= run.end; at++) this.appended(at, [run.term]);
+    replaced?.log.snapshotApplied(index, term);
+    this.replaced = replaced ?? this.replaced;
   }
 
   /** A write may have become durable without anybody hearing of it; `last` tells which ones did. */
   recovered(last: number): void {
-    for (const write of this.writing) {
-      if (this.durable.last >= last) break;
-      this.durable.append(write.from, write.terms);
-    }
-    this.durable.truncate(last);
-    this.memory = this.durable.clone();
-    this.writing = EMPTY;
+    this.become(this.oldestReaching(last).between(0, last));
+    this.saved = this.last;
+    this.replaced = null;
   }
 
   compacted(index: number): void {
-    this.memory.compactTo(index);
-    this.durable.compactTo(index);
+    this.compactTo(index);
+    this.replaced?.log.compacted(index);
   }
 
-  clone(): PeerLog {
-    const copy = new PeerLog();
-    copy.memory = this.memory.clone();
-    copy.durable = this.durable.clone();
-    copy.writing = sliced(this.writing);
-    copy.formerLast = this.formerLast;
+  override clone(): PeerLog {
+    const copy = Object.assign(new PeerLog(), this);
+    copy.replaced = this.replaced && { log: this.replaced.log.clone(), from: this.replaced.from };
     return copy;
+  }
+
+  /** Of this log and those that it replaced, the oldest that reaches `index`; this one where none does. */
+  private oldestReaching(index: number): PeerLog {
+    const older = this.replaced?.log.oldestReaching(index);
+    return older !== undefined && older.last >= index ? older : this;
   }
 }
 

@@ -80,7 +80,7 @@ export class TermRuns {
     else this.become([...this.between(0, this.last), { start: index, end: index, term }]);
   }
 
-  private become(runs: readonly TermRun[]): void {
+  protected become(runs: readonly TermRun[]): void {
     const newest = runs.at(-1);
     this.start = newest?.start ?? 0;
     this.last = newest?.end ?? 0;
