@@ -1,9 +1,6 @@
 import { assert } from '../base/assert.ts';
+import { IdArray } from '../base/id-map.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
-
-/** Ids come in dense runs, so pages of plain lists do: a map reads three places in memory where they read one. */
-const PAGE_BITS = 8;
-const IN_PAGE = (1 << PAGE_BITS) - 1;
 
 type Row = unknown[];
 
@@ -22,7 +19,7 @@ interface Heading {
  * A copy has the same columns under the same names, so a check need not copy its own.
  */
 export class RegionRows {
-  private pages: ((Row | undefined)[] | undefined)[] = blank(1);
+  private rows = new IdArray<Row>();
   private ofRegion: readonly Heading[] = [];
   private ofPeer: readonly Heading[] = [{ name: 'store', copyOf: same }];
   private isEmpty = true;
@@ -38,7 +35,7 @@ export class RegionRows {
   }
 
   rowOf(region: RegionId): Row {
-    return this.pages[region >> PAGE_BITS]?.[region & IN_PAGE] ?? this.addRow(region);
+    return this.rows.get(region) ?? this.addRow(region);
   }
 
   /** Where the cells of the peer on `store` begin. */
@@ -56,14 +53,15 @@ export class RegionRows {
       return value === undefined ? value : heading?.copyOf(value);
     };
     const copy = Object.assign(new RegionRows(), this);
-    copy.pages = this.pages.map((page) => page?.map((row) => row?.map(copyCell)));
+    copy.rows = this.rows.clone((row) => row.map(copyCell));
     return copy;
   }
 
   private addRow(region: RegionId): Row {
     this.isEmpty = false;
-    const page: (Row | undefined)[] = (this.pages[region >> PAGE_BITS] ??= blank(IN_PAGE + 1));
-    return (page[region & IN_PAGE] = blank(this.ofRegion.length));
+    const row = blank(this.ofRegion.length);
+    this.rows.set(region, row);
+    return row;
   }
 
   private including(headings: readonly Heading[], heading: Heading): readonly Heading[] {

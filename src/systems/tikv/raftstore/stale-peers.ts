@@ -49,7 +49,7 @@ function askOthers(s: Store, peer: Peer, ctx: Context): void {
       store: s.storeId,
       confVer: peer.region.epoch.confVer,
       // As long as the target is here it will absorb this peer itself.
-      mergedElsewhere: target !== 0 && !s.peers.has(target),
+      mergedElsewhere: target !== 0 && s.peers.get(target) === undefined,
     };
     ctx.send(s.processOf(other.storeId), question);
   }

@@ -1,4 +1,5 @@
 import { must } from '../../../base/assert.ts';
+import { IdMap } from '../../../base/id-map.ts';
 import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
 import type { Rng } from '../../../base/rng.ts';
 import type { StringPool } from '../../../base/string-pool.ts';
@@ -188,7 +189,8 @@ export class Store {
   readonly options: StoreOptions;
   readonly rules: StoreRules;
   engine: KvEngine;
-  peers = new Map<RegionId, Peer>();
+  /** By Region. */
+  peers = new IdMap<Peer>();
   /** Region → what was destroyed here: messages to such peers are ghosts. */
   tombstones = new Map<RegionId, Tombstone>();
 
@@ -348,7 +350,7 @@ export class Store {
   clone(): Store {
     const copy = new Store(this.options, this.raftSettings);
     copy.engine = this.engine.clone();
-    for (const [id, peer] of this.peers) copy.peers.set(id, peer.clone());
+    for (const peer of this.peers.values()) copy.peers.set(peer.region.id, peer.clone());
     for (const [id, tombstone] of this.tombstones) copy.tombstones.set(id, tombstone);
     copy.locks = this.locks.clone();
     copy.pd = this.pd.clone();
@@ -388,8 +390,9 @@ export class Store {
     next.fences = this.fences;
     next.meter = this.meter;
     for (const [id, tombstone] of this.tombstones) next.tombstones.set(id, tombstone);
-    for (const [id, old] of this.peers) {
+    for (const old of this.peers.values()) {
       if (!old.initialized) continue;
+      const { id } = old.region;
       const { storage } = old;
       const { term, vote, commit } = storage.hardState;
       recoverApplied(old);

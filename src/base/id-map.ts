@@ -1,0 +1,58 @@
+const PAGE_BITS = 8;
+const IN_PAGE = (1 << PAGE_BITS) - 1;
+
+/** Values by id. Ids come in dense runs, so pages of plain lists do: a `Map` reads three places in memory where they read one. */
+export class IdArray<V> {
+  private pages: ((V | undefined)[] | undefined)[] = [];
+
+  get(id: number): V | undefined {
+    return this.pages[id >> PAGE_BITS]?.[id & IN_PAGE];
+  }
+
+  set(id: number, value: V | undefined): void {
+    const page = put(this.pages, id >> PAGE_BITS, this.pages[id >> PAGE_BITS] ?? []);
+    put(page, id & IN_PAGE, value);
+  }
+
+  clone(copyOf: (value: V) => V): IdArray<V> {
+    const copy = new IdArray<V>();
+    copy.pages = this.pages.map((page) =>
+      page?.map((value) => (value === undefined ? value : copyOf(value))),
+    );
+    return copy;
+  }
+}
+
+/** Leaves no holes: V8 turns a list with many into a hash table. */
+function put<T>(list: (T | undefined)[], at: number, value: T): T {
+  while (list.length < at) list.push(undefined);
+  return (list[at] = value);
+}
+
+/** A `Map` by id that looks up as an {@link IdArray} does. */
+export class IdMap<V> {
+  private readonly inOrder = new Map<number, V>();
+  private readonly byId = new IdArray<V>();
+
+  get size(): number {
+    return this.inOrder.size;
+  }
+
+  get(id: number): V | undefined {
+    return this.byId.get(id);
+  }
+
+  set(id: number, value: V): void {
+    this.inOrder.set(id, value);
+    this.byId.set(id, value);
+  }
+
+  delete(id: number): void {
+    if (this.inOrder.delete(id)) this.byId.set(id, undefined);
+  }
+
+  /** In the order they were set. */
+  values(): IterableIterator<V> {
+    return this.inOrder.values();
+  }
+}
