@@ -1,8 +1,8 @@
+import { InFlight } from '../base/in-flight.ts';
 import { EMPTY, pushed } from '../base/lists.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
 import { ListChunks } from './chunks.ts';
-import { InFlight } from './in-flight.ts';
 
 /** What a key held from `ts` on. */
 export interface AckedVersion {

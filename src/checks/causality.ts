@@ -1,3 +1,4 @@
+import { InFlight } from '../base/in-flight.ts';
 import type { Ts } from '../model/ts.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
@@ -5,7 +6,6 @@ import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { NumberChunks } from './chunks.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
-import { InFlight } from './in-flight.ts';
 import type { KeyTable } from './key-table.ts';
 
 const INFO = {

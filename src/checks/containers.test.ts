@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../base/rng.ts';
 import { ListChunks, NumberChunks, TripleChunks } from './chunks.ts';
-import { InFlight } from './in-flight.ts';
-import { PeerLog } from './peer-log.ts';
 import { RangeMap } from './range-map.ts';
 import { RegionRows } from './region-rows.ts';
 import { TermRuns } from './term-runs.ts';
@@ -104,20 +102,6 @@ describe('rows of Regions', () => {
   });
 });
 
-describe('what is in flight', () => {
-  it('answers like a map, in the same order, however long it is used', () => {
-    const rng = Rng.fromSeed(5);
-    const flying = new InFlight<number, number>();
-    const twin = new Map<number, number>();
-    for (let step = 0; step < 2_000; step++) {
-      const key = rng.below(12);
-      if (rng.chance(1, 2)) expect(flying.delete(key)).toBe(twin.delete(key));
-      else for (const map of [flying, twin]) map.set(key, step);
-      expect([flying.size, flying.get(key), ...flying]).toEqual([twin.size, twin.get(key), ...twin]);
-    }
-  });
-});
-
 describe('term runs', () => {
   it('answer like a plain list of terms', () => {
     const rng = Rng.fromSeed(2);
@@ -167,30 +151,6 @@ describe('term runs', () => {
     runs.compactTo(8);
     expect([7, 8, 9, 10].map((index) => runs.termAt(index))).toEqual([0, 6, 6, 7]);
     expect(runs.first).toBe(8);
-  });
-});
-
-describe('peer log', () => {
-  it('falls back after a crash to what was on disk, and to what had got there unheard', () => {
-    const log = new PeerLog();
-    log.appended(6, [5, 5]);
-    log.persisted(7, 5);
-    log.appended(8, [5]);
-    log.appended(9, [5]);
-    const unheard = log.clone();
-    log.recovered(7);
-    expect([log.memory.last, log.memory.termAt(7)]).toEqual([7, 5]);
-    unheard.recovered(8);
-    expect([unheard.memory.last, unheard.memory.termAt(8)]).toEqual([8, 5]);
-  });
-
-  it('does not take a replaced entry for a persisted one', () => {
-    const log = new PeerLog();
-    log.appended(6, [5, 5]);
-    log.appended(7, [6]);
-    log.persisted(7, 5);
-    log.recovered(7);
-    expect(log.memory.termAt(7)).toBe(5);
   });
 });
 

@@ -51,7 +51,6 @@ import { writeAvailability } from './write-availability.ts';
 
 export { Basis } from './basis.ts';
 export { NumberChunks } from './chunks.ts';
-export { InFlight } from './in-flight.ts';
 export type { ByRegion, RegionRows } from './region-rows.ts';
 export type { KeyTable } from './key-table.ts';
 export type {

@@ -1,8 +1,8 @@
+import { InFlight } from '../base/in-flight.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
 import type { Ts } from '../model/ts.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { InFlight } from './in-flight.ts';
 
 const INFO = {
   id: 'key-guard',

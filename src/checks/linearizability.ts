@@ -1,11 +1,11 @@
 import { hash32 } from '../base/hash.ts';
+import { InFlight } from '../base/in-flight.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import { brief } from './brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import { ListChunks } from './chunks.ts';
-import { InFlight } from './in-flight.ts';
 import type { KeyTable } from './key-table.ts';
 import { MortalVersions } from './mortal-versions.ts';
 import type { Operation, Outcome, RegisterState } from './register.ts';

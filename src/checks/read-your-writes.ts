@@ -1,3 +1,4 @@
+import { InFlight } from '../base/in-flight.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
@@ -7,7 +8,6 @@ import type { Basis } from './basis.ts';
 import { brief } from './brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { InFlight } from './in-flight.ts';
 import { MortalVersions } from './mortal-versions.ts';
 
 const INFO = {

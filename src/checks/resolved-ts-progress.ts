@@ -1,3 +1,4 @@
+import { InFlight } from '../base/in-flight.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
 import type { KeyRange } from '../model/region.ts';
 import type { SimTime } from '../model/time.ts';
@@ -6,7 +7,6 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { InFlight } from './in-flight.ts';
 import type { ByRegion } from './region-rows.ts';
 import type { StandingLock } from './standing-locks.ts';
 import { StandingLocks } from './standing-locks.ts';

@@ -1,3 +1,4 @@
+import { InFlight } from '../base/in-flight.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
@@ -5,7 +6,6 @@ import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { InFlight } from './in-flight.ts';
 import type { ByPeer } from './region-rows.ts';
 
 const INFO = {

@@ -1,4 +1,4 @@
-import { InFlight } from '../../checks/index.ts';
+import { InFlight } from '../../base/in-flight.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';

@@ -1,4 +1,5 @@
 import { must } from '../../base/assert.ts';
+import { InFlight } from '../../base/in-flight.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { Failure } from '../../model/words/clients.ts';
@@ -27,7 +28,7 @@ export interface WakeTimer {
  */
 export class Calls {
   private routes = new Routes();
-  private open = new Map<number, Call>();
+  private open = new InFlight<number, Call>();
   /** Calls in state `routing`, waiting for PD's answer. */
   private routing: number[] = [];
 
@@ -145,7 +146,7 @@ export class Calls {
 
   /** The open calls; a call that closes as another is looked at (one operation, several calls) is passed over. */
   private each(look: (call: Call) => void): void {
-    for (const call of [...this.open.values()]) if (this.open.has(call.id)) look(call);
+    for (const call of [...this.open.values()]) if (this.open.get(call.id) !== undefined) look(call);
   }
 
   private attempt(call: Call, host: ClientHost, ctx: Context): void {

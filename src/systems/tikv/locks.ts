@@ -1,3 +1,4 @@
+import { InFlight } from '../../base/in-flight.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -20,7 +21,7 @@ export class ConcurrencyManager {
    * By the write's own timestamp, which no other write of this store has: a client that tries again may have the
    * same request in flight twice. Ascending by ts (timestamps are popped in order): the minimum is at the front.
    */
-  private readonly guards = new Map<Ts, KeyGuard>();
+  private guards = new InFlight<Ts, KeyGuard>();
   /** Locks of asynchronous commits on their way into the log, by encoded key. Few, and in no order of their ts. */
   private readonly txn = new Map<string, { readonly guard: KeyGuard; readonly lock: Lock }>();
   /** Largest timestamp any reader or resolver has been promised. */
@@ -80,7 +81,7 @@ export class ConcurrencyManager {
 
   clone(): ConcurrencyManager {
     const copy = new ConcurrencyManager();
-    for (const [dataTs, guard] of this.guards) copy.guards.set(dataTs, guard);
+    copy.guards = new InFlight(this.guards);
     for (const [key, held] of this.txn) copy.txn.set(key, held);
     copy.maxTs = this.maxTs;
     return copy;
