@@ -3,7 +3,7 @@ import { IdArray, IdMap } from './id-map.ts';
 import { Rng } from './rng.ts';
 
 /** At the ends of pages, and far apart. */
-const IDS = [0, 1, 255, 256, 257, 3_000, 100_001, 100_002];
+const IDS = [0, 1, 999, 1_000, 1_001, 3_000, 100_001, 100_002];
 
 describe('values by id', () => {
   it('answer like a map, in the same order', () => {
@@ -19,6 +19,12 @@ describe('values by id', () => {
       expect([map.size, ...map.values()]).toEqual([twin.size, ...twin.values()]);
       expect(IDS.map((each) => map.get(each))).toEqual(IDS.map((each) => twin.get(each)));
     }
+  });
+
+  it('are not found under a number that is no id', () => {
+    const map = new IdMap<string>();
+    map.set(1, 'one');
+    expect([1.5, -1, 2 ** 32 + 1, NaN].filter((id) => map.get(id) !== undefined)).toEqual([]);
   });
 
   it('are copied one by one into a clone, which goes its own way', () => {

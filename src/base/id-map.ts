@@ -1,17 +1,17 @@
-const PAGE_BITS = 8;
-const IN_PAGE = (1 << PAGE_BITS) - 1;
+/** Runs of ids begin behind round numbers. */
+const PAGE = 1_000;
 
 /** Values by id. Ids come in dense runs, so pages of plain lists do: a `Map` reads three places in memory where they read one. */
 export class IdArray<V> {
   private pages: ((V | undefined)[] | undefined)[] = [];
 
   get(id: number): V | undefined {
-    return this.pages[id >> PAGE_BITS]?.[id & IN_PAGE];
+    return this.pages[Math.floor(id / PAGE)]?.[id % PAGE];
   }
 
   set(id: number, value: V | undefined): void {
-    const page = put(this.pages, id >> PAGE_BITS, this.pages[id >> PAGE_BITS] ?? []);
-    put(page, id & IN_PAGE, value);
+    const at = Math.floor(id / PAGE);
+    put(put(this.pages, at, this.pages[at] ?? []), id % PAGE, value);
   }
 
   clone(copyOf: (value: V) => V): IdArray<V> {
