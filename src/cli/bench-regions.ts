@@ -32,13 +32,23 @@ export async function benchRegions(
   // The first round compiles the code and is not counted.
   const [, ...rounds] = Array.from({ length: runs + 1 }, () => cases.map(([, doc]) => cpuMsPerS(doc, parts)));
   assert(kept.ended, 'an engine outlives the rounds');
-  const rows = cases.map(([name], i) => ({
-    name,
-    cpuMsPerS: median(rounds.map((round) => round[i] ?? 0)),
-    ratio: i === 0 ? null : median(rounds.map((round) => (round[i] ?? 0) / (round[i - 1] ?? 1))),
-  }));
-  const cells = rows.map((row) => [row.name, row.cpuMsPerS.toFixed(0), row.ratio?.toFixed(2) ?? '']);
-  const head = ['cluster', 'CPU ms per simulated s', 'of the row above'];
+  const rows = cases.map(([name], i) => {
+    const ratios = rounds.map((round) => (round[i] ?? 0) / (round[i - 1] ?? 1));
+    return {
+      name,
+      cpuMsPerS: median(rounds.map((round) => round[i] ?? 0)),
+      ratio: i === 0 ? null : median(ratios),
+      // On a shared machine single rounds differ so much that a median alone would promise more than it can keep.
+      range: i === 0 ? null : [Math.min(...ratios), Math.max(...ratios)],
+    };
+  });
+  const cells = rows.map((row) => [
+    row.name,
+    row.cpuMsPerS.toFixed(0),
+    row.ratio?.toFixed(2) ?? '',
+    row.range?.map((each) => each.toFixed(2)).join(' to ') ?? '',
+  ]);
+  const head = ['cluster', 'CPU ms per simulated s', 'of the row above', 'in single rounds'];
   await io.out(
     json
       ? `${JSON.stringify({ runs, rows })}\n`
