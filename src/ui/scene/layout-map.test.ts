@@ -40,6 +40,22 @@ describe('layoutMap', () => {
     expect(layout.narrow).toBe(false);
   });
 
+  it('gives a longer name of a zone more room, and ends it before the client', () => {
+    const [short, long] = ['AZ 1', 'Data centre 1'].map((name) => {
+      const frame = testFrame();
+      const { azs, clients } = layoutMap(
+        { ...frame, azs: frame.azs.map((az) => ({ ...az, name })) },
+        800,
+        700,
+      );
+      return { end: (azs[0]?.box.x ?? 0) + 13 + (azs[0]?.nameW ?? 0), client: clients[0]?.box.x ?? 0 };
+    });
+    expect([short, long]).toEqual([
+      { end: 93, client: 95 },
+      { end: 124.5, client: 126.5 },
+    ]);
+  });
+
   it.each([
     [1440 - 540, 740],
     [790, 636],

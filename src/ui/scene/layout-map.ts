@@ -49,6 +49,8 @@ export interface MapLayout {
 export interface AzBox {
   readonly id: string;
   readonly name: string;
+  /** Room for the name: up to the first client. */
+  readonly nameW: number;
   readonly box: Rect;
 }
 
@@ -87,8 +89,9 @@ export const NARROW_WIDTH = 620;
 const GAP = 14;
 const AZ_HEAD = 32;
 const CLIENT_H = 24;
-/** Space that a zone's name keeps beside its clients. */
+/** Space that a zone's name keeps beside its clients: at least, and for each letter. */
 const AZ_NAME = 66;
+const AZ_LETTER = 7.5;
 
 export function layoutMap(frame: Frame, width: number, height: number): MapLayout {
   const narrow = width < NARROW_WIDTH;
@@ -120,9 +123,10 @@ export function layoutMap(frame: Frame, width: number, height: number): MapLayou
   }
 
   function placeZone(zone: Zone, box: Rect): void {
-    azs.push({ id: zone.id, name: zone.name, box });
     const inner = rect(box.x + 9, box.y + AZ_HEAD, box.w - 18, box.h - AZ_HEAD - 9);
-    const clientW = Math.min(236, (inner.w - AZ_NAME) / Math.max(1, zone.clients.length) - 6);
+    const kept = Math.max(AZ_NAME, Math.min(zone.name.length * AZ_LETTER, inner.w / 2));
+    const clientW = Math.min(236, (inner.w - kept) / Math.max(1, zone.clients.length) - 6);
+    azs.push({ id: zone.id, name: zone.name, nameW: inner.w - zone.clients.length * (clientW + 6), box });
     zone.clients.forEach((process, index) => {
       const right = inner.x + inner.w - index * (clientW + 6);
       clients.push({ process, box: rect(right - clientW, box.y + 5, clientW, CLIENT_H) });

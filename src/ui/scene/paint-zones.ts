@@ -32,7 +32,7 @@ export function paintAz(ctx: Brush, az: AzBox, view: MapView, colours: Palette):
   ctx.fillStyle = colours.ink2;
   setFont(ctx, `italic 500 16px ${colours.chart}`);
   // In two lines: a client may stand right beside the name.
-  ctx.fillText(fit(ctx, az.name, box.w - 120), box.x + 13, box.y + (cut ? 12 : 17));
+  ctx.fillText(fit(ctx, az.name, az.nameW), box.x + 13, box.y + (cut ? 12 : 17));
   if (!cut) return;
   setFont(ctx, `600 11px ${colours.sans}`);
   ctx.fillStyle = colours.bad;
@@ -103,7 +103,7 @@ export function paintClient(ctx: Brush, client: ClientBox, view: MapView, colour
   ctx.textAlign = 'left';
   setFont(ctx, `600 12px ${colours.sans}`);
   ctx.fillStyle = colours.ink;
-  const name = fit(ctx, process.id, box.w * 0.4);
+  const name = fit(ctx, process.id, Math.max(box.w * 0.4, Math.min(52, box.w - 24)));
   ctx.fillText(name, box.x + 12, y);
   const nameW = textWidth(ctx, name);
   ctx.textAlign = 'right';
