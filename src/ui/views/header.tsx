@@ -208,7 +208,7 @@ function Stamp() {
   if (hex === '') return null;
   return (
     <span
-      className="num hidden h-[28px] items-center rounded-full border border-line px-[10px] text-xs text-ink-2 xl:inline-flex"
+      className="num hidden h-[28px] items-center rounded-full border border-line px-[10px] text-xs whitespace-nowrap text-ink-2 xl:inline-flex"
       title={say.header.fingerprint}
       data-fingerprint={hex}
     >
