@@ -4,7 +4,7 @@
  */
 import { assert } from '../base/assert.ts';
 import { Rng } from '../base/rng.ts';
-import { RawNode } from './raw-node.ts';
+import { startNode, type RawNode } from './raw-node.ts';
 import { MemoryStorage } from './storage.ts';
 import type { Entry, Message, Payload, PeerId } from './types.ts';
 
@@ -86,7 +86,7 @@ class Group {
         data: null,
       });
       this.nodes.push(
-        new RawNode({
+        startNode({
           id,
           electionTick: 10,
           heartbeatTick: 1,

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { Rng } from '../base/rng.ts';
 import { resolveConfig } from './config.ts';
 import { Raft } from './core.ts';
-import { Inflights } from './inflights.ts';
 import { RaftLog } from './log.ts';
 import { makeMessage } from './message.ts';
 import { Progress } from './progress.ts';
@@ -43,30 +42,36 @@ const LIMITS = { maxInflightMsgs: 4, maxInflightBytes: 9 };
 function raft(): Raft {
   const rng = Rng.fromSeed(1);
   const settings = resolveConfig({ electionTick: 10, heartbeatTick: 1 });
-  return new Raft(1, settings, rng, new RaftLog(storage, 5, 6, null), new Tracker(LIMITS), null);
+  return new Raft(1, settings, rng, storage, null);
 }
 
 describe('clones', () => {
   it.each([
-    ['what a leader knows of a follower', () => scramble(new Progress(2, 3, new Inflights(LIMITS))), []],
-    ['the unstable end', () => scramble(new Unstable(3, null), 'sink'), []],
+    ['what a leader knows of a follower', () => scramble(new Progress(2, 3, LIMITS)), []],
     ['what a peer owes itself', () => scramble(new Owed()), ['applied']],
     ['reads', () => scramble(new ReadOnly()), []],
   ] as const)('%s', (_, make, frozen) => {
-    const original: { clone(sink: null): object } = make();
-    const copy = original.clone(null);
+    const original: { clone(): object } = make();
+    const copy = original.clone();
     expect(copy).toEqual(original);
     expect(shared(copy, original)).toEqual(frozen);
   });
 
+  it('the unstable end', () => {
+    const original = scramble(new Unstable(3, null), 'sink');
+    const copy = new Unstable(1, null).copyFrom(original);
+    expect(copy).toEqual(original);
+    expect(shared(copy, original)).toEqual([]);
+  });
+
   it('the log', () => {
-    const original = scramble(new RaftLog(storage, 5, 6, null), 'sink');
-    expect(original.clone(storage, null)).toEqual(original);
+    const original = scramble(new RaftLog(storage, 5, 6, null), 'sink', 'maxApplyingSize');
+    expect(new RaftLog(storage, 5, 0, null).copyFrom(original)).toEqual(original);
   });
 
   it('the tracker', () => {
     const original = new Tracker(LIMITS);
-    original.progress = [scramble(new Progress(2, 3, new Inflights(LIMITS)), 'id')];
+    original.progress = [scramble(new Progress(2, 3, LIMITS), 'id')];
     original.recordVote(2, true);
     original.config = { ...original.config, incoming: [2] };
     const copy = original.clone();
@@ -92,9 +97,9 @@ describe('clones', () => {
     busy.msgsAfterAppend = [];
     busy.readStates = [];
     busy.readOnly = new ReadOnly();
-    const original = scramble(busy, 'sink', 'settings');
+    const original = scramble(busy, 'sink', 'settings', 'id', 'maxApplyingSize');
     busy.readOnly.add(4, makeMessage('MsgReadIndex', 1, 1));
-    const copy = original.clone(storage, null);
+    const copy = raft().copyFrom(original);
     expect(copy).toEqual(original);
     expect(shared(copy, original)).toEqual([]);
   });

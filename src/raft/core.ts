@@ -2,12 +2,12 @@ import { assert, AssertionError } from '../base/assert.ts';
 import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { Rng } from '../base/rng.ts';
 import type { Settings } from './config.ts';
-import type { RaftLog } from './log.ts';
+import { RaftLog } from './log.ts';
 import { draft, type Draft } from './message.ts';
 import { Progress } from './progress.ts';
 import type { ReadOnly } from './read-only.ts';
 import type { MemoryStorage } from './storage.ts';
-import type { Tracker } from './tracker.ts';
+import { Tracker } from './tracker.ts';
 import {
   NONE,
   type LogSink,
@@ -44,18 +44,21 @@ export interface LogFetch {
  *        └───────────────────────────────────────────────────┴─────────────────────┘
  *            a leader of this term, a higher term, lost the vote, quorum not active
  */
-export class Raft {
+export class Raft extends RaftLog {
   readonly id: PeerId;
   readonly settings: Settings;
-  readonly rng: Rng;
-  readonly sink: LogSink | null;
-  readonly log: RaftLog;
-  readonly trk: Tracker;
+  trk: Tracker;
 
   role: Role = 'follower';
   term = 0;
   vote: PeerId = NONE;
   lead: PeerId = NONE;
+  /** Hard and soft state as they were last handed out, to tell what has changed since. */
+  prevTerm = 0;
+  prevVote: PeerId = NONE;
+  prevCommit = 0;
+  prevLead: PeerId = NONE;
+  prevRole: Role = 'follower';
   /** Confirmed reads; like the next two null while there is nothing, as on an idle peer most of the time. */
   readStates: ReadState[] | null = null;
   /** Messages that may leave at once. */
@@ -88,16 +91,21 @@ export class Raft {
   fetches: readonly LogFetch[] = EMPTY;
   /** Requests of the leader for snapshots to others, which wait until there is one (`relay-snapshots.ts`). */
   snapshotsOwed: readonly Message[] = EMPTY;
+  rng: Rng;
 
-  constructor(id: PeerId, settings: Settings, rng: Rng, log: RaftLog, trk: Tracker, sink: LogSink | null) {
+  constructor(id: PeerId, settings: Settings, rng: Rng, storage: MemoryStorage, sink: LogSink | null) {
+    super(storage, settings.maxCommittedSizePerReady, settings.maxApplyUnpersisted, sink);
     this.id = id;
     this.settings = settings;
     this.rng = rng;
-    this.log = log;
-    this.trk = trk;
-    this.sink = sink;
+    this.trk = new Tracker(settings);
     this.priority = settings.priority;
     this.skipBcastCommit = settings.skipBcastCommit;
+  }
+
+  /** Its log; embedded (README.md). */
+  get log(): RaftLog {
+    return this;
   }
 
   /** Sends at the current term. Promises (append and vote responses) wait for the disk, also refusals. */
@@ -157,9 +165,9 @@ export class Raft {
     this.drawElectionTimeout();
     this.leadTransferee = NONE;
     this.trk.votes = null;
-    const last = this.log.lastIndex();
+    const last = this.log.lastIndex;
     this.trk.progress = this.trk.progress.map((old) => {
-      const pr = new Progress(old.id, last + 1, this.trk.newInflights());
+      const pr = new Progress(old.id, last + 1, this.settings);
       pr.isLearner = old.isLearner;
       pr.zone = old.zone;
       if (old.id === this.id) pr.match = last;
@@ -225,37 +233,36 @@ export class Raft {
     return this.log.termOrZero(this.log.committed) === this.term;
   }
 
-  /** A copy over `storage` that shares only frozen records. */
-  clone(storage: MemoryStorage, sink: LogSink | null): Raft {
-    const copy = new Raft(
-      this.id,
-      this.settings,
-      this.rng.clone(),
-      this.log.clone(storage, sink),
-      this.trk.clone(),
-      sink,
-    );
-    copy.role = this.role;
-    copy.term = this.term;
-    copy.vote = this.vote;
-    copy.lead = this.lead;
-    copy.electionElapsed = this.electionElapsed;
-    copy.heartbeatElapsed = this.heartbeatElapsed;
-    copy.randomizedElectionTimeout = this.randomizedElectionTimeout;
-    copy.leadTransferee = this.leadTransferee;
-    copy.pendingConfIndex = this.pendingConfIndex;
-    copy.uncommittedSize = this.uncommittedSize;
-    copy.priority = this.priority;
-    copy.skipBcastCommit = this.skipBcastCommit;
-    copy.requestedSnapshot = this.requestedSnapshot;
-    copy.readOnly = this.readOnly?.clone() ?? null;
-    copy.pendingReads = sliced(this.pendingReads);
-    copy.readStates = this.readStates?.slice() ?? null;
-    copy.msgs = this.msgs?.slice() ?? null;
-    copy.msgsAfterAppend = this.msgsAfterAppend?.slice() ?? null;
-    copy.fetches = sliced(this.fetches);
-    copy.snapshotsOwed = sliced(this.snapshotsOwed);
-    return copy;
+  /** Becomes a copy that shares only frozen records. */
+  override copyFrom(from: this): this {
+    this.rng = from.rng.clone();
+    this.trk = from.trk.clone();
+    this.role = from.role;
+    this.term = from.term;
+    this.vote = from.vote;
+    this.lead = from.lead;
+    this.prevTerm = from.prevTerm;
+    this.prevVote = from.prevVote;
+    this.prevCommit = from.prevCommit;
+    this.prevLead = from.prevLead;
+    this.prevRole = from.prevRole;
+    this.electionElapsed = from.electionElapsed;
+    this.heartbeatElapsed = from.heartbeatElapsed;
+    this.randomizedElectionTimeout = from.randomizedElectionTimeout;
+    this.leadTransferee = from.leadTransferee;
+    this.pendingConfIndex = from.pendingConfIndex;
+    this.uncommittedSize = from.uncommittedSize;
+    this.priority = from.priority;
+    this.skipBcastCommit = from.skipBcastCommit;
+    this.requestedSnapshot = from.requestedSnapshot;
+    this.readOnly = from.readOnly?.clone() ?? null;
+    this.pendingReads = sliced(from.pendingReads);
+    this.readStates = from.readStates?.slice() ?? null;
+    this.msgs = from.msgs?.slice() ?? null;
+    this.msgsAfterAppend = from.msgsAfterAppend?.slice() ?? null;
+    this.fetches = sliced(from.fetches);
+    this.snapshotsOwed = sliced(from.snapshotsOwed);
+    return super.copyFrom(from);
   }
 }
 

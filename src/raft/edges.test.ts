@@ -1,7 +1,6 @@
 /** Rules that only odd histories reach, each in the shortest one. */
 import { describe, expect, it } from 'vitest';
 import { makeEntry } from './entry.ts';
-import { Inflights } from './inflights.ts';
 import { makeMessage, proposal } from './message.ts';
 import { Progress } from './progress.ts';
 import { confChangeEntry } from './propose.ts';
@@ -147,7 +146,7 @@ describe('conflict search', () => {
 
 describe('progress', () => {
   function progress(match: number, next: number): Progress {
-    const pr = new Progress(2, next, new Inflights({ maxInflightMsgs: 4, maxInflightBytes: Infinity }));
+    const pr = new Progress(2, next, { maxInflightMsgs: 4, maxInflightBytes: Infinity });
     pr.match = match;
     return pr;
   }

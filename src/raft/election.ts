@@ -42,7 +42,7 @@ export function hup(r: Raft, kind: CampaignKind): void {
 export function hasUnappliedConfChange(r: Raft, applied: number): boolean {
   const { log } = r;
   if (applied >= log.committed) return false;
-  const low = Math.max(applied + 1, log.firstIndex());
+  const low = Math.max(applied + 1, log.firstIndex);
   for (const entry of log.slice(low, log.committed + 1, Infinity)) if (entry.type !== 'normal') return true;
   return false;
 }
@@ -57,7 +57,7 @@ function campaign(r: Raft, kind: CampaignKind): void {
     term = r.term;
   }
   const request = kind === 'pre-election' ? 'MsgPreVote' : 'MsgVote';
-  const index = r.log.lastIndex();
+  const index = r.log.lastIndex;
   const logTerm = r.log.lastTerm();
   for (const id of votersOf(r.trk.config)) {
     if (id === r.id) {
@@ -97,7 +97,7 @@ export function becomeLeader(r: Raft): void {
     pr.recentActive = true;
   }
   // Any membership change in the log may be unapplied: allow the next only after everything up to here is applied.
-  r.pendingConfIndex = r.log.lastIndex();
+  r.pendingConfIndex = r.log.lastIndex;
   const accepted = appendProposals(r, [makeEntry(0, 0, 'normal', null, null)]);
   assert(accepted, 'the empty entry of a new leader was refused');
   r.sink?.('info', `${hex(r.id)} became leader at term ${r.term}`);
@@ -112,7 +112,7 @@ export function onVoteRequest(r: Raft, m: Message): void {
   const granted = free && acceptsLog(r, m);
   r.sink?.(
     'info',
-    `${hex(r.id)} [logterm: ${log.lastTerm()}, index: ${log.lastIndex()}, vote: ${hex(r.vote)}] ` +
+    `${hex(r.id)} [logterm: ${log.lastTerm()}, index: ${log.lastIndex}, vote: ${hex(r.vote)}] ` +
       `${granted ? 'cast' : 'rejected'} ${m.type} ${granted ? 'for' : 'from'} ${hex(m.from)} ` +
       `[logterm: ${m.logTerm}, index: ${m.index}] at term ${r.term}`,
   );
@@ -142,7 +142,7 @@ function acceptsLog(r: Raft, m: Message): boolean {
   if (!log.isUpToDate(m.index, m.logTerm)) return false;
   // raft-rs priority: a lower one needs a strictly longer log.
   if (m.priority >= r.priority) return true;
-  return m.index > log.lastIndex();
+  return m.index > log.lastIndex;
 }
 
 /** An answer to our campaign: count it and see whether it decides (paper §5.2). */

@@ -113,7 +113,7 @@ export function onAppend(r: Raft, m: Message): boolean {
       `[logterm: ${m.logTerm}, index: ${m.index}] from ${hex(m.from)}`,
   );
   // Entries above the leader's term at this point cannot agree with its log: hint below all of them.
-  let hint = Math.min(m.index, log.lastIndex());
+  let hint = Math.min(m.index, log.lastIndex);
   let hintTerm: number;
   if (r.settings.rules.followerBacktracking) {
     const found = log.findConflictByTerm(hint, m.logTerm);
@@ -165,6 +165,6 @@ export function onSnapshot(r: Raft, m: Message): void {
       `[index: ${snapshot.index}, term: ${snapshot.term}]`,
   );
   const response = r.draft('MsgAppResp', m.from);
-  response.index = restored ? r.log.lastIndex() : r.log.committed;
+  response.index = restored ? r.log.lastIndex : r.log.committed;
   r.send(response);
 }

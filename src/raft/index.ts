@@ -1,5 +1,5 @@
 /**
- * Raft as a pure state machine: `new RawNode(config)`, then `tick` / `step` / `ready` / `advance`. Imports nothing but
+ * Raft as a pure state machine: `startNode(config)`, then `tick` / `step` / `ready` / `advance`. Imports nothing but
  * `base/`; the folder can be lifted out as it is.
  */
 export type { Config, ReadOnlyOption, RuleId, SettledConfig, Settings } from './config.ts';
@@ -11,8 +11,8 @@ export type { MemberConfig } from './membership-config.ts';
 export { describeConfig, isJoint, isVoter, toConfState, votersOf } from './membership-config.ts';
 export { isLocalThread, isLocalType, isResponseType, makeMessage, snapshotMessage } from './message.ts';
 export type { ProgressState } from './progress.ts';
-export type { CloneParts } from './raw-node.ts';
-export { RawNode } from './raw-node.ts';
+export type { CloneParts, RawNode } from './raw-node.ts';
+export { startNode } from './raw-node.ts';
 export type { Ready } from './ready.ts';
 export type { AgentPolicy, DirectReason, RelayMode, RelaySettings, SnapshotSource } from './relay.ts';
 export type { ProgressStatus, Status, VoteStatus } from './status.ts';

@@ -13,13 +13,16 @@ const NO_SLOTS: number[] = [];
  * the last index it carries.
  */
 export class Inflights {
-  private start = 0;
   private used = 0;
   private usedBytes = 0;
-  /** Two numbers for each slot: last index and bytes. */
+  /** Last index of the newest append. Mostly it is the only one, and the ring is not needed. */
+  private newest = 0;
+  private newestBytes = 0;
+  /** Two numbers for each earlier append: last index and bytes. */
   private ring: number[] = NO_SLOTS;
+  private start = 0;
 
-  constructor(private readonly limits: InflightLimits) {}
+  constructor(protected readonly limits: InflightLimits) {}
 
   /** Appends in flight. */
   get count(): number {
@@ -39,18 +42,17 @@ export class Inflights {
   /** Records an append whose last entry is at `index`. */
   add(index: number, bytes: number): void {
     assert(!this.full(), 'inflight window is full');
-    if (2 * this.used === this.ring.length) this.grow();
-    let at = this.start + 2 * this.used;
-    if (at >= this.ring.length) at -= this.ring.length;
-    this.ring[at] = index;
-    this.ring[at + 1] = bytes;
+    if (this.used > 0) this.retireNewest();
+    this.newest = index;
+    this.newestBytes = bytes;
     this.used++;
     this.usedBytes += bytes;
   }
 
   /** Frees every append whose last index is at or below `index`. */
   freeLE(index: number): void {
-    while (this.used > 0 && (this.ring[this.start] as number) <= index) this.pop();
+    if (index >= this.newest) this.reset();
+    while (this.used > 1 && (this.ring[this.start] as number) <= index) this.pop();
   }
 
   /** Forgets everything in flight. */
@@ -60,15 +62,23 @@ export class Inflights {
     this.usedBytes = 0;
   }
 
-  /** A copy that goes its own way. */
-  clone(): Inflights {
-    const copy = new Inflights(this.limits);
-    if (this.used === 0) return copy;
-    copy.start = this.start;
-    copy.used = this.used;
-    copy.usedBytes = this.usedBytes;
-    copy.ring = this.ring.slice();
-    return copy;
+  /** Becomes a copy that goes its own way. */
+  copyFrom(from: Inflights): this {
+    this.used = from.used;
+    this.usedBytes = from.usedBytes;
+    this.newest = from.newest;
+    this.newestBytes = from.newestBytes;
+    this.start = from.used > 1 ? from.start : 0;
+    this.ring = from.used > 1 ? from.ring.slice() : NO_SLOTS;
+    return this;
+  }
+
+  private retireNewest(): void {
+    const taken = 2 * (this.used - 1);
+    if (taken === this.ring.length) this.grow();
+    const at = (this.start + taken) % this.ring.length;
+    this.ring[at] = this.newest;
+    this.ring[at + 1] = this.newestBytes;
   }
 
   private pop(): void {

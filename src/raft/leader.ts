@@ -123,7 +123,7 @@ function onAcceptedAppend(r: Raft, m: Message, pr: Progress): void {
     pr.inflights.freeLE(m.index);
   } else if (pr.state === 'probe') {
     pr.becomeReplicate();
-  } else if (pr.match + 1 >= r.log.firstIndex()) {
+  } else if (pr.match + 1 >= r.log.firstIndex) {
     // Whether or not the snapshot itself arrived: appends can take over from here.
     r.sink?.(
       'debug',
@@ -156,7 +156,7 @@ function onHeartbeatResponse(r: Raft, m: Message, pr: Progress): void {
   pr.paused = false;
   if (m.commit > pr.committed) pr.committed = m.commit;
   // Also when the window is full: the empty append that results finds out whether something was lost.
-  if (pr.match < r.log.lastIndex() || pr.state === 'probe') {
+  if (pr.match < r.log.lastIndex || pr.state === 'probe') {
     if (pr.relay === null || !askTarget(r, m.from, pr)) catchUp(r, m.from);
   }
   onReadAck(r, m);

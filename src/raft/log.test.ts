@@ -77,7 +77,7 @@ describe('conflict search equals a dumb twin', () => {
             if (conflict >= 0) expected = [...ours.slice(0, prev + conflict), ...tail.slice(conflict)];
             expect(log.committed).toBe(Math.min(commit, prev + tail.length));
           }
-          expect(log.lastIndex()).toBe(expected.length);
+          expect(log.lastIndex).toBe(expected.length);
           expect(log.slice(1, expected.length + 1, Infinity).map((entry) => entry.term)).toEqual(expected);
         },
       ),
@@ -179,7 +179,8 @@ describe('inflights', () => {
     const op = fc.oneof(fc.record({ add: fc.integer({ min: 1, max: 9 }) }), fc.record({ free: fc.nat(60) }));
     fc.assert(
       fc.property(fc.array(op, { maxLength: 80 }), fc.integer({ min: 1, max: 20 }), (ops, max) => {
-        let window = new Inflights({ maxInflightMsgs: max, maxInflightBytes: 50 });
+        const limits = { maxInflightMsgs: max, maxInflightBytes: 50 };
+        let window = new Inflights(limits);
         let twin: [number, number][] = [];
         let index = 0;
         for (const each of ops) {
@@ -193,7 +194,8 @@ describe('inflights', () => {
             window.freeLE(each.free);
             twin = twin.filter(([at]) => at > each.free);
           }
-          window = window.clone();
+          // Not always: a copy leaves behind a ring that is not in use.
+          if (index % 3 === 0) window = new Inflights(limits).copyFrom(window);
           const bytes = twin.reduce((sum, [, size]) => sum + size, 0);
           expect([window.count, window.bytes]).toEqual([twin.length, bytes]);
           expect(window.full()).toBe(twin.length === max || bytes >= 50);

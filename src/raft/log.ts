@@ -9,16 +9,14 @@ import { Unstable } from './unstable.ts';
  * One peer's log: what storage has confirmed plus the unstable end, and the three cursors of applying.
  * Invariant: `applied <= applying <= committed`.
  */
-export class RaftLog {
+export class RaftLog extends Unstable {
   readonly storage: MemoryStorage;
-  readonly unstable: Unstable;
   /** Highest index known to be on a quorum. */
   committed: number;
   /** Highest index handed out to be applied. */
   applying: number;
   /** Highest index confirmed as applied. */
   applied: number;
-  private readonly sink: LogSink | null;
   /** Encoded bytes that may be applied at once, and how many are. */
   private readonly maxApplyingSize: number;
   /** Committed entries that may be handed out although storage has not confirmed them (raft-rs). */
@@ -27,46 +25,39 @@ export class RaftLog {
   /** The budget is used up, or was, when the last slice was cut: wait for an acknowledgement. */
   private applyingPaused = false;
 
-  constructor(
-    storage: MemoryStorage,
-    maxApplyingSize: number,
-    maxUnpersisted: number,
-    sink: LogSink | null,
-    unstable?: Unstable,
-  ) {
+  constructor(storage: MemoryStorage, maxApplyingSize: number, maxUnpersisted: number, sink: LogSink | null) {
+    super(storage.lastIndex() + 1, sink);
     this.storage = storage;
     this.maxUnpersisted = maxUnpersisted;
-    this.sink = sink;
     this.maxApplyingSize = maxApplyingSize;
-    this.unstable = unstable ?? new Unstable(storage.lastIndex() + 1, sink);
     const compacted = storage.firstIndex() - 1;
     this.committed = compacted;
     this.applying = compacted;
     this.applied = compacted;
   }
 
-  /** First index that is not compacted away. */
-  firstIndex(): number {
-    const first = this.unstable.firstIndex();
-    return first > 0 ? first : this.storage.firstIndex();
+  /** What storage has not confirmed yet; embedded (README.md). */
+  get unstable(): Unstable {
+    return this;
   }
 
-  /** Last index, durable or not; the compacted one where nothing follows it. */
-  lastIndex(): number {
-    return this.unstable.lastIndex();
+  /** First index that is not compacted away. */
+  get firstIndex(): number {
+    const first = this.unstable.maybeFirstIndex();
+    return first > 0 ? first : this.storage.firstIndex();
   }
 
   /** Term of the last entry. */
   lastTerm(): number {
-    return this.termAt(this.lastIndex());
+    return this.termAt(this.lastIndex);
   }
 
   /** Term at `index`; {@link COMPACTED} or {@link UNAVAILABLE} (both negative) outside of what the log can answer. */
   termAt(index: number): number {
-    const term = this.unstable.termAt(index);
+    const term = this.unstable.maybeTerm(index);
     if (term >= 0) return term;
-    if (index + 1 < this.firstIndex()) return COMPACTED;
-    if (index > this.lastIndex()) return UNAVAILABLE;
+    if (index + 1 < this.firstIndex) return COMPACTED;
+    if (index > this.lastIndex) return UNAVAILABLE;
     return this.storage.termAt(index);
   }
 
@@ -91,7 +82,7 @@ export class RaftLog {
   /** Whether a log that ends with (`index`, `term`) has everything this one could have committed (paper §5.4.1). */
   isUpToDate(index: number, term: number): boolean {
     const last = this.lastTerm();
-    return term > last || (term === last && index >= this.lastIndex());
+    return term > last || (term === last && index >= this.lastIndex);
   }
 
   /** Index of the first of `entries` that this log does not have with that term, or 0 if it has them all. */
@@ -122,11 +113,6 @@ export class RaftLog {
       if (ours <= term) return { index: at, term: ours };
     }
     return { index: 0, term: 0 };
-  }
-
-  /** The leader appends one entry. */
-  push(entry: Entry): void {
-    this.unstable.push(entry);
   }
 
   /** Appends after checking that nothing committed is overwritten. */
@@ -161,25 +147,25 @@ export class RaftLog {
   /** The commit index never goes back. */
   commitTo(index: number): void {
     if (index <= this.committed) return;
-    if (index > this.lastIndex()) {
-      broken(`commit ${index} is beyond the last index ${this.lastIndex()}: log corrupt or lost?`);
+    if (index > this.lastIndex) {
+      broken(`commit ${index} is beyond the last index ${this.lastIndex}: log corrupt or lost?`);
     }
     this.committed = index;
   }
 
   /** Entries from `low` on, at most `maxSize` encoded bytes (at least one); null where `low` is compacted. */
   entriesFrom(low: number, maxSize: number): readonly Entry[] | null {
-    const last = this.lastIndex();
+    const last = this.lastIndex;
     if (low > last) return EMPTY;
-    if (low < this.firstIndex()) return null;
+    if (low < this.firstIndex) return null;
     return this.slice(low, last + 1, maxSize);
   }
 
   /** Entries `[low, high)`, which must be inside the log, at most `maxSize` encoded bytes (at least one). */
   slice(low: number, high: number, maxSize: number): readonly Entry[] {
     if (low >= high) return EMPTY;
-    if (low < this.firstIndex()) broken(`entries from ${low} are compacted`);
-    if (high > this.lastIndex() + 1) broken(`entries before ${high} do not exist`);
+    if (low < this.firstIndex) broken(`entries from ${low} are compacted`);
+    if (high > this.lastIndex + 1) broken(`entries before ${high} do not exist`);
     const { offset, entries } = this.unstable;
     if (low >= offset) return limitSize(sliced(entries, low - offset, high - offset), maxSize);
     const cut = Math.min(high, offset);
@@ -238,30 +224,24 @@ export class RaftLog {
   }
 
   /** A leader's snapshot becomes the log's new beginning. */
-  restore(snapshot: Snapshot): void {
+  override restore(snapshot: Snapshot): void {
     this.sink?.(
       'info',
       `log [${this.describe()}] starts to restore snapshot [index: ${snapshot.index}, term: ${snapshot.term}]`,
     );
     this.committed = snapshot.index;
-    this.unstable.restore(snapshot);
+    super.restore(snapshot);
   }
 
-  /** A copy over `storage` that shares entries. */
-  clone(storage: MemoryStorage, sink: LogSink | null): RaftLog {
-    const copy = new RaftLog(
-      storage,
-      this.maxApplyingSize,
-      this.maxUnpersisted,
-      sink,
-      this.unstable.clone(sink),
-    );
-    copy.committed = this.committed;
-    copy.applying = this.applying;
-    copy.applied = this.applied;
-    copy.applyingSize = this.applyingSize;
-    copy.applyingPaused = this.applyingPaused;
-    return copy;
+  /** Becomes a copy, over its own storage. */
+  override copyFrom(from: this): this {
+    this.committed = from.committed;
+    this.applying = from.applying;
+    this.applied = from.applied;
+    this.maxUnpersisted = from.maxUnpersisted;
+    this.applyingSize = from.applyingSize;
+    this.applyingPaused = from.applyingPaused;
+    return super.copyFrom(from);
   }
 
   private describe(): string {

@@ -27,7 +27,7 @@ export function installConfState(r: Raft, state: ConfState): ConfState {
 }
 
 function switchTo(r: Raft, changed: ChangedConfig): ConfState {
-  r.trk.install(changed, r.log.lastIndex());
+  r.trk.install(changed, r.log.lastIndex);
   const { config } = changed;
   r.sink?.('info', `${hex(r.id)} switched to configuration ${describeConfig(config)}`);
   const state = toConfState(config);
@@ -115,7 +115,7 @@ function isNamed(id: PeerId, state: ConfState): boolean {
 
 function position(r: Raft): string {
   const { log } = r;
-  return `${hex(r.id)} [commit: ${log.committed}, lastindex: ${log.lastIndex()}, lastterm: ${log.lastTerm()}]`;
+  return `${hex(r.id)} [commit: ${log.committed}, lastindex: ${log.lastIndex}, lastterm: ${log.lastTerm()}]`;
 }
 
 function name(snapshot: Snapshot): string {

@@ -1,4 +1,4 @@
-import type { Inflights } from './inflights.ts';
+import { Inflights, type InflightLimits } from './inflights.ts';
 import type { PeerId } from './types.ts';
 
 /** How a leader treats a follower; see {@link Progress}. */
@@ -39,7 +39,7 @@ export interface RelayProgress {
  * probe: one append at a time, to find where the logs agree. replicate: optimistic, a window of appends in
  * flight. snapshot: nothing is sent until the snapshot is known to have arrived.
  */
-export class Progress {
+export class Progress extends Inflights {
   readonly id: PeerId;
   /** Highest index known to be durable on the follower. */
   match = 0;
@@ -65,17 +65,21 @@ export class Progress {
   committed = 0;
   /** An asynchronous fetch of cold entries is under way. */
   fetching = false;
-  inflights: Inflights;
 
-  constructor(id: PeerId, next: number, inflights: Inflights) {
+  constructor(id: PeerId, next: number, limits: InflightLimits) {
+    super(limits);
     this.id = id;
     this.next = next;
-    this.inflights = inflights;
+  }
+
+  /** Its window of appends; embedded (README.md). */
+  get inflights(): Inflights {
+    return this;
   }
 
   /** A copy that goes its own way. */
   clone(): Progress {
-    const copy = new Progress(this.id, this.next, this.inflights.clone());
+    const copy = new Progress(this.id, this.next, this.limits).copyFrom(this);
     copy.match = this.match;
     copy.state = this.state;
     copy.recentActive = this.recentActive;

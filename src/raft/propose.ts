@@ -41,7 +41,7 @@ function checkConfChanges(r: Raft, entries: readonly Entry[]): readonly Entry[] 
       checked ??= entries.slice();
       checked[i] = makeEntry(0, 0, 'normal', null, null);
     } else {
-      r.pendingConfIndex = r.log.lastIndex() + i + 1;
+      r.pendingConfIndex = r.log.lastIndex + i + 1;
     }
   }
   return checked ?? entries;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../base/rng.ts';
 import { makeMessage } from './message.ts';
-import { RawNode } from './raw-node.ts';
+import { startNode, type RawNode } from './raw-node.ts';
 import { MemoryStorage } from './storage.ts';
 import { TestCluster } from './testkit.ts';
 
@@ -59,7 +59,7 @@ describe('RawNode', () => {
     cluster.elect(1);
     cluster.propose(1, 'x');
     const before = cluster.node(1);
-    const again = new RawNode({
+    const again = startNode({
       id: 1,
       electionTick: 10,
       heartbeatTick: 1,
@@ -124,7 +124,7 @@ describe('RawNode', () => {
 
   it('asserts on a configuration that makes no sense', () => {
     const make = (more: object): RawNode =>
-      new RawNode({
+      startNode({
         id: 1,
         electionTick: 10,
         heartbeatTick: 1,

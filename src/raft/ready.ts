@@ -8,9 +8,7 @@ import {
   type Entry,
   type HardState,
   type Message,
-  type PeerId,
   type ReadState,
-  type Role,
   type Snapshot,
   type SoftState,
 } from './types.ts';
@@ -37,20 +35,6 @@ export interface Ready {
   readonly messages: readonly Message[];
   /** Whether hardState and entries must be durable before the messages leave (else: soon is enough). */
   readonly mustSync: boolean;
-}
-
-/** What was last handed out of hard and soft state, to tell what has changed since. */
-export interface Accepted extends HardState, SoftState {
-  term: number;
-  vote: PeerId;
-  commit: number;
-  lead: PeerId;
-  role: Role;
-}
-
-/** What a peer that has just started counts as handed out: what its caller gave it. */
-export function acceptedNow(r: Raft): Accepted {
-  return { term: r.term, vote: r.vote, commit: r.log.committed, lead: r.lead, role: r.role };
 }
 
 /**
@@ -87,27 +71,44 @@ export class Owed {
   }
 }
 
-function promised(r: Raft, last: HardState): boolean {
-  return r.term !== last.term || r.vote !== last.vote;
+function promised(r: Raft): boolean {
+  return r.term !== r.prevTerm || r.vote !== r.prevVote;
 }
 
-function softStateChanged(r: Raft, last: SoftState): boolean {
-  return r.lead !== last.lead || r.role !== last.role;
+function hardStateChanged(r: Raft): boolean {
+  return promised(r) || r.log.committed !== r.prevCommit;
+}
+
+function softStateChanged(r: Raft): boolean {
+  return r.lead !== r.prevLead || r.role !== r.prevRole;
+}
+
+/** The hard state, which counts as handed out from now on. */
+export function acceptHardState(r: Raft): HardState {
+  r.prevTerm = r.term;
+  r.prevVote = r.vote;
+  r.prevCommit = r.log.committed;
+  return { term: r.term, vote: r.vote, commit: r.log.committed };
+}
+
+function acceptSoftState(r: Raft): SoftState {
+  r.prevLead = r.lead;
+  r.prevRole = r.role;
+  return { lead: r.lead, role: r.role };
 }
 
 /** Whether {@link takeReady} would have anything to say. */
-export function hasReady(r: Raft, accepted: Accepted): boolean {
-  return r.msgs !== null || hasWork(r, accepted);
+export function hasReady(r: Raft): boolean {
+  return r.msgs !== null || hasWork(r);
 }
 
 /** Anything but messages that may leave at once. */
-export function hasWork(r: Raft, accepted: Accepted): boolean {
+export function hasWork(r: Raft): boolean {
   return (
     r.msgsAfterAppend !== null ||
     r.readStates !== null ||
-    promised(r, accepted) ||
-    softStateChanged(r, accepted) ||
-    r.log.committed !== accepted.commit ||
+    hardStateChanged(r) ||
+    softStateChanged(r) ||
     r.log.unstable.hasNext() ||
     r.log.unstable.nextSnapshot() !== null ||
     (r.log.applying < r.log.committed && r.log.hasNextCommitted(!r.settings.asyncStorageWrites))
@@ -134,26 +135,15 @@ export function takeMessages(r: Raft): Ready {
  * Takes what is to be done out of `r` and marks it as handed out. `owed` takes what a synchronous node has to
  * confirm to itself later.
  */
-export function takeReady(r: Raft, accepted: Accepted, owed: Owed): Ready {
+export function takeReady(r: Raft, owed: Owed): Ready {
   const { log } = r;
   const { asyncStorageWrites } = r.settings;
   const entries = log.unstable.nextEntries();
   const committedEntries = log.nextCommitted(!asyncStorageWrites);
   const snapshot = log.unstable.nextSnapshot();
-  let softState: SoftState | null = null;
-  if (softStateChanged(r, accepted)) {
-    softState = { lead: r.lead, role: r.role };
-    accepted.lead = r.lead;
-    accepted.role = r.role;
-  }
-  let hardState: HardState | null = null;
-  const sync = entries.length > 0 || promised(r, accepted);
-  if (promised(r, accepted) || log.committed !== accepted.commit) {
-    hardState = { term: r.term, vote: r.vote, commit: log.committed };
-    accepted.term = r.term;
-    accepted.vote = r.vote;
-    accepted.commit = log.committed;
-  }
+  const sync = entries.length > 0 || promised(r);
+  const softState = softStateChanged(r) ? acceptSoftState(r) : null;
+  const hardState = hardStateChanged(r) ? acceptHardState(r) : null;
   const { readStates, msgs } = r;
   const promises = r.msgsAfterAppend ?? EMPTY;
   if (readStates !== null) r.readStates = null;
@@ -195,7 +185,7 @@ function withPromises(
     else out = pushed(out ?? EMPTY, m);
   }
   if (r.log.unstable.entries.length > 0) {
-    owed.index = r.log.lastIndex();
+    owed.index = r.log.lastIndex;
     owed.logTerm = r.log.lastTerm();
   }
   owed.term = r.term;
@@ -251,7 +241,7 @@ function appendResponse(r: Raft, snapshot: Snapshot | null): Message {
   const m = draft('MsgStorageAppendResp', APPEND_THREAD, r.id);
   m.term = r.term;
   if (r.log.unstable.entries.length > 0) {
-    m.index = r.log.lastIndex();
+    m.index = r.log.lastIndex;
     m.logTerm = r.log.lastTerm();
   }
   m.snapshot = snapshot;

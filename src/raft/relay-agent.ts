@@ -62,8 +62,8 @@ export function onRelayRead(r: Raft, { low, high, maxBytes, relay: waiting }: Lo
   if (waiting === undefined || r.role === 'leader') return;
   if (waiting.term !== r.term && r.settings.rules.relayTerm) return;
   const { log } = r;
-  if (!log.matchTerm(waiting.index, waiting.logTerm) || low < log.firstIndex()) return;
-  const end = Math.min(high, log.lastIndex() + 1);
+  if (!log.matchTerm(waiting.index, waiting.logTerm) || low < log.firstIndex) return;
+  const end = Math.min(high, log.lastIndex + 1);
   r.leave({ ...waiting, term: r.term, entries: log.slice(low, end, maxBytes) });
 }
 

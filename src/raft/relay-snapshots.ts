@@ -23,7 +23,7 @@ export function delegateSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
   if (pr.requestedSnapshot !== 0 || pr.relay?.askedAt === pr.match) return false;
   const source = sourceOf(r, to, pr, relay.snapshotFrom);
   if (source === NONE) return false;
-  const least = r.log.firstIndex() - 1;
+  const least = r.log.firstIndex - 1;
   const m = r.draft('MsgBroadcast', source);
   m.term = r.term;
   m.index = least;

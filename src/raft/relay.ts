@@ -229,7 +229,7 @@ export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, polic
   if (policy === 'first') return first;
   if (policy === 'random') {
     // From the state and not from the peer's stream of chance, which decides election timeouts.
-    const mixed = Math.imul(r.log.lastIndex() ^ (zone << 16), 0x9e3779b1) ^ r.term;
+    const mixed = Math.imul(r.log.lastIndex ^ (zone << 16), 0x9e3779b1) ^ r.term;
     return candidates[((mixed ^ (mixed >>> 15)) >>> 0) % candidates.length] as PeerId;
   }
   if (policy === 'sticky') {

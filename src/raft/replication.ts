@@ -120,7 +120,7 @@ function maybeSendSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
   }
   r.sink?.(
     'debug',
-    `${hex(r.id)} [firstindex: ${r.log.firstIndex()}, commit: ${r.log.committed}] sent snapshot[index: ${snapshot.index}, ` +
+    `${hex(r.id)} [firstindex: ${r.log.firstIndex}, commit: ${r.log.committed}] sent snapshot[index: ${snapshot.index}, ` +
       `term: ${snapshot.term}] to ${hex(to)} [${describeProgress(pr)}]`,
   );
   pr.becomeSnapshot(snapshot.index);
@@ -188,7 +188,7 @@ export function broadcastCommit(r: Raft): void {
 export function appendProposals(r: Raft, proposals: readonly Entry[]): boolean {
   if (!reserveUncommitted(r, proposals)) return false;
   const log = r.log;
-  let index = log.lastIndex();
+  let index = log.lastIndex;
   for (let i = 0; i < proposals.length; i++) {
     const { type, data, conf } = proposals[i] as Entry;
     index++;

@@ -12,7 +12,7 @@ export function requestSnapshot(r: Raft): SnapshotRequestResult {
   if (r.requestedSnapshot !== 0 || r.log.hasPendingSnapshot()) return 'dropped-pending';
   // With a last entry of an old term the leader may not hold the log up to there: a snapshot could lack some of it.
   if (r.log.lastTerm() !== r.term) return 'dropped-old-term';
-  r.requestedSnapshot = r.log.lastIndex();
+  r.requestedSnapshot = r.log.lastIndex;
   sendSnapshotRequest(r);
   return 'ok';
 }
@@ -23,7 +23,7 @@ export function sendSnapshotRequest(r: Raft): void {
   m.term = r.term;
   m.index = r.log.committed;
   m.reject = true;
-  m.rejectHint = r.log.lastIndex();
+  m.rejectHint = r.log.lastIndex;
   m.logTerm = r.log.lastTerm();
   m.requestSnapshot = r.requestedSnapshot;
   if (r.settings.responsesCarryCommit) m.commit = r.log.committed;

@@ -52,7 +52,7 @@ function onHigherTerm(r: Raft, m: Message): boolean {
       // Our leader is alive as far as we know: do not help to disturb it (thesis §4.2.3).
       r.sink?.(
         'info',
-        `${hex(r.id)} [logterm: ${r.log.lastTerm()}, index: ${r.log.lastIndex()}, vote: ${hex(r.vote)}] ignored ${type} from ` +
+        `${hex(r.id)} [logterm: ${r.log.lastTerm()}, index: ${r.log.lastIndex}, vote: ${hex(r.vote)}] ignored ${type} from ` +
           `${hex(m.from)} [logterm: ${m.logTerm}, index: ${m.index}] at term ${r.term}: lease is not expired ` +
           `(remaining ticks: ${r.settings.electionTick - r.electionElapsed})`,
       );
@@ -89,7 +89,7 @@ function onLowerTerm(r: Raft, m: Message): void {
       const log = r.log;
       r.sink?.(
         'info',
-        `${hex(r.id)} [logterm: ${log.lastTerm()}, index: ${log.lastIndex()}, vote: ${hex(r.vote)}] rejected ${m.type} from ` +
+        `${hex(r.id)} [logterm: ${log.lastTerm()}, index: ${log.lastIndex}, vote: ${hex(r.vote)}] rejected ${m.type} from ` +
           `${hex(m.from)} [logterm: ${m.logTerm}, index: ${m.index}] at term ${r.term}`,
       );
       const response = r.draft('MsgPreVoteResp', m.from);

@@ -2,7 +2,7 @@
 import { must } from '../base/assert.ts';
 import { Rng } from '../base/rng.ts';
 import type { Config } from './config.ts';
-import { RawNode } from './raw-node.ts';
+import { startNode, type RawNode } from './raw-node.ts';
 import { MemoryStorage } from './storage.ts';
 import type { Message, PeerId, ReadState } from './types.ts';
 
@@ -33,7 +33,7 @@ export class TestCluster {
         });
       }
       this.nodes.push(
-        new RawNode({
+        startNode({
           electionTick: 10,
           heartbeatTick: 1,
           ...options,

@@ -1,5 +1,5 @@
 import { EMPTY } from '../base/lists.ts';
-import { Inflights, type InflightLimits } from './inflights.ts';
+import type { InflightLimits } from './inflights.ts';
 import { EMPTY_CONFIG, isJoint, sortedIds, votersOf, type MemberConfig } from './membership-config.ts';
 import { Progress } from './progress.ts';
 import {
@@ -39,11 +39,6 @@ export class Tracker {
     return undefined;
   }
 
-  /** An empty window of the configured size. */
-  newInflights(): Inflights {
-    return new Inflights(this.limits);
-  }
-
   /**
    * Puts a configuration in force. Members that stay keep their progress; new ones start at `lastIndex`, optimistic
    * that they will soon be caught up, and count as active so that a quorum check right after does not fail.
@@ -54,7 +49,7 @@ export class Tracker {
     this.progress = sortedIds([...config.incoming, ...config.outgoing, ...config.learners]).map((id) => {
       let pr = this.get(id);
       if (pr === undefined || fresh.has(id)) {
-        pr = new Progress(id, Math.max(lastIndex, 1), this.newInflights());
+        pr = new Progress(id, Math.max(lastIndex, 1), this.limits);
         pr.recentActive = true;
       }
       pr.isLearner = config.learners.includes(id);

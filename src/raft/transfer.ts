@@ -33,7 +33,7 @@ export function leaderTransfer(r: Raft, m: Message, pr: Progress): void {
   r.sink?.('info', `${id} [term ${r.term}] starts to transfer leadership to ${hex(target)}`);
   r.electionElapsed = 0;
   r.leadTransferee = target;
-  if (pr.match === r.log.lastIndex()) {
+  if (pr.match === r.log.lastIndex) {
     sendTimeoutNow(r, target);
     r.sink?.(
       'info',
@@ -46,7 +46,7 @@ export function leaderTransfer(r: Raft, m: Message, pr: Progress): void {
 
 /** The target acknowledged an append: if it is up to date now, it is its turn. */
 export function maybeFinishTransfer(r: Raft, from: PeerId, pr: Progress): void {
-  if (from !== r.leadTransferee || pr.match !== r.log.lastIndex()) return;
+  if (from !== r.leadTransferee || pr.match !== r.log.lastIndex) return;
   r.sink?.('info', `${hex(r.id)} sent MsgTimeoutNow to ${hex(from)} after received MsgAppResp`);
   sendTimeoutNow(r, from);
 }

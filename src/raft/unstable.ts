@@ -17,7 +17,7 @@ export class Unstable {
   offset: number;
   snapshotInProgress = false;
   offsetInProgress: number;
-  private readonly sink: LogSink | null;
+  readonly sink: LogSink | null;
 
   constructor(offset: number, sink: LogSink | null) {
     this.offset = offset;
@@ -26,17 +26,17 @@ export class Unstable {
   }
 
   /** First index of the log where only this part knows it (a snapshot), else 0. */
-  firstIndex(): number {
+  maybeFirstIndex(): number {
     return this.snapshot === null ? 0 : this.snapshot.index + 1;
   }
 
   /** Last index of the whole log. */
-  lastIndex(): number {
+  get lastIndex(): number {
     return this.offset + this.entries.length - 1;
   }
 
   /** Term at `index`, or -1 where this part does not know it. */
-  termAt(index: number): number {
+  maybeTerm(index: number): number {
     if (index < this.offset) {
       return this.snapshot !== null && this.snapshot.index === index ? this.snapshot.term : -1;
     }
@@ -67,7 +67,7 @@ export class Unstable {
 
   /** Storage confirmed everything up to (`index`, `term`). An old confirmation of overwritten entries is ignored. */
   stableTo(index: number, term: number): void {
-    const ours = this.termAt(index);
+    const ours = this.maybeTerm(index);
     if (ours < 0) {
       this.sink?.('info', `entry at index ${index} missing from unstable log; ignoring`);
       return;
@@ -129,13 +129,13 @@ export class Unstable {
     }
   }
 
-  /** A copy that shares entries. */
-  clone(sink: LogSink | null): Unstable {
-    const copy = new Unstable(this.offset, sink);
-    copy.snapshot = this.snapshot;
-    copy.entries = sliced(this.entries);
-    copy.snapshotInProgress = this.snapshotInProgress;
-    copy.offsetInProgress = this.offsetInProgress;
-    return copy;
+  /** Becomes a copy that shares entries. */
+  copyFrom(from: this): this {
+    this.snapshot = from.snapshot;
+    this.entries = sliced(from.entries);
+    this.offset = from.offset;
+    this.snapshotInProgress = from.snapshotInProgress;
+    this.offsetInProgress = from.offsetInProgress;
+    return this;
   }
 }

@@ -3,7 +3,7 @@ import type { Config } from '../config.ts';
 import type { LogFetch } from '../core.ts';
 import { toConfState } from '../membership-config.ts';
 import { isLocalThread } from '../message.ts';
-import { RawNode } from '../raw-node.ts';
+import { startNode, type RawNode } from '../raw-node.ts';
 import { MemoryStorage } from '../storage.ts';
 import {
   APPEND_THREAD,
@@ -64,7 +64,7 @@ export class FuzzPeer {
 
   private start(): RawNode {
     const { hardState } = this.storage;
-    const raw = new RawNode({
+    const raw = startNode({
       ...this.settings,
       id: this.id,
       rng: this.rng.fork(`life ${this.lives++}`),

@@ -2,7 +2,7 @@
 import { Rng } from '../../base/rng.ts';
 import type { Config } from '../config.ts';
 import { isLocalThread } from '../message.ts';
-import { RawNode } from '../raw-node.ts';
+import { startNode, type RawNode } from '../raw-node.ts';
 import { MemoryStorage } from '../storage.ts';
 import {
   APPEND_THREAD,
@@ -78,7 +78,7 @@ export class Cluster {
       if (first.index <= 1) throw new ScriptError('index must be specified as > 1 due to bootstrap');
       storage.applySnapshot(first);
     }
-    const raw = new RawNode({
+    const raw = startNode({
       ...options,
       id,
       // Chance never shows in a script: timeouts matter only when ticked to, and scripts set those.

@@ -9,13 +9,14 @@ import type {
   PeerId,
   Ready,
   Settings,
+  RawNode,
 } from '../../raft/index.ts';
 import {
   EMPTY_CONF_STATE,
   entriesSize,
   MemoryStorage,
   NONE,
-  RawNode,
+  startNode,
   resolveConfig,
 } from '../../raft/index.ts';
 import type { Context, Message, Timer, Work } from '../../sim/actor.ts';
@@ -440,6 +441,6 @@ export class EtcdMember {
 
   private nodeOn(storage: MemoryStorage): RawNode {
     const rng = this.options.rng.fork(`raft/${this.starts}`);
-    return new RawNode({ id: this.id, rng, storage, settings: this.settings });
+    return startNode({ id: this.id, rng, storage, settings: this.settings });
   }
 }

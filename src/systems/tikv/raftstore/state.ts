@@ -14,11 +14,12 @@ import type {
   LogFetch,
   MemoryStorage,
   Message as RaftMessage,
+  RawNode,
   RuleId,
   Settings,
   Snapshot,
 } from '../../../raft/index.ts';
-import { RawNode, resolveConfig } from '../../../raft/index.ts';
+import { resolveConfig, startNode } from '../../../raft/index.ts';
 import { PdMembers } from '../../pd/msg.ts';
 import type { Step } from '../../pd/msg.ts';
 import { KvEngine } from '../engine.ts';
@@ -320,7 +321,7 @@ export class Store {
 
   /** A raft node over `storage`, as this store configures it. */
   makeRaft(region: RegionId, id: PeerId, storage: MemoryStorage, applied: number): RawNode {
-    return new RawNode({
+    return startNode({
       id,
       rng: this.options.rng.fork(`raft/${region}/${id}/${this.incarnation}`),
       storage,
