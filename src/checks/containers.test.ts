@@ -39,6 +39,7 @@ describe('chunks', () => {
       const indexes = Array.from({ length: 2600 }, (_, index) => index);
       const values = indexes.map((index) => twin.get(index));
       expect(indexes.map((index) => chunks.get(index))).toEqual(values.map((value) => value ?? 0));
+      expect(indexes.map((index) => triples.get(index, 0))).toEqual(values.map((value) => value ?? 0));
       expect(indexes.map((index) => triples.get(index, 1))).toEqual(values.map((value) => (value ?? -1) + 1));
       expect(indexes.map((index) => triples.get(index, 2))).toEqual(values.map((value) => 0 - (value ?? 0)));
       expect(indexes.map((index) => list.get(index))).toEqual(
