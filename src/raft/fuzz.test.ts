@@ -15,6 +15,10 @@ describe('random clusters', () => {
     expect(report.relayed).toBeGreaterThan(1000);
   });
 
+  it('get no forged request for entries that an agent has compacted', () => {
+    expect(runHistory(411).broken).toBe(null);
+  });
+
   it('are the same twice', () => {
     for (let seed = 1000; seed < 1010; seed++) expect(runHistory(seed)).toEqual(runHistory(seed));
   });

@@ -247,6 +247,8 @@ export function playLateRelay(stage: Stage): void {
   const logTerm = agent.raw.termAt(index);
   if (old.raw.role !== 'leader' || old.raw.term !== term || old.raw.termAt(index) !== logTerm) return;
   const head = { term, index: after, logTerm: agent.raw.termAt(after) };
+  // The agent has compacted that entry, so its term is not known here. A leader always names one.
+  if (head.logTerm < 0) return;
   const responses = [makeMessage('MsgApp', old.id, target.id, head)];
   agent.readsStand = true;
   stage.handAll([makeMessage('MsgBroadcast', old.id, agent.id, { term, index, logTerm, responses })]);
