@@ -19,6 +19,10 @@ describe('random clusters', () => {
     expect(runHistory(411).broken).toBe(null);
   });
 
+  it('may send a snapshot to a silent peer while a transfer puts off the quorum check', () => {
+    expect(runHistory(9498).broken).toBe(null);
+  });
+
   it('are the same twice', () => {
     for (let seed = 1000; seed < 1010; seed++) expect(runHistory(seed)).toEqual(runHistory(seed));
   });

@@ -44,6 +44,9 @@ interface Term {
   /** Tick of the leader at which each was heard last. */
   readonly heard: Map<PeerId, number>;
   ticks: number;
+  /** To whom it hands over, and the tick at which the last transfer began. */
+  transferee: PeerId;
+  transferAt: number;
 }
 
 /** A leader looks for the place where a follower's log agrees with its own. */
@@ -130,7 +133,14 @@ export class Oracle {
     const leader = this.leaders.get(raw.term);
     if (leader === undefined) {
       this.leaders.set(raw.term, raw.id);
-      this.led.set(raw.id, { term: raw.term, config: raw.config, heard: new Map(), ticks: 0 });
+      this.led.set(raw.id, {
+        term: raw.term,
+        config: raw.config,
+        heard: new Map(),
+        ticks: 0,
+        transferee: NONE,
+        transferAt: 0,
+      });
       this.checkComplete(raw);
     } else if (leader !== raw.id) {
       throw new Broken('election-safety', `${leader} and ${raw.id} both lead term ${raw.term}`);
@@ -140,6 +150,9 @@ export class Oracle {
     }
     seen.ledTerm = raw.term;
     seen.ledLast = raw.lastIndex;
+    const led = this.led.get(raw.id) as Term;
+    if (raw.leadTransferee !== NONE && raw.leadTransferee !== led.transferee) led.transferAt = led.ticks;
+    led.transferee = raw.leadTransferee;
   }
 
   private checkComplete(raw: RawNode): void {
@@ -240,7 +253,9 @@ export class Oracle {
     if (led === undefined || led.term !== m.term || from.term !== m.term || from.config !== led.config)
       return;
     const heard = led.heard.get(m.to);
-    if (heard === undefined || (this.silentTicks !== null && led.ticks - heard > this.silentTicks)) {
+    // A transfer starts the leader's timer anew, and so puts off the quorum check that would notice the silence.
+    const silent = led.ticks - Math.max(heard ?? 0, led.transferAt);
+    if (heard === undefined || (this.silentTicks !== null && silent > this.silentTicks)) {
       throw new Broken(
         'snapshot-to-the-silent',
         `leader ${m.from} sent ${m.to} a snapshot ${heard === undefined ? 'and never heard' : `${led.ticks - heard} ticks after it last heard`} from it in term ${m.term}`,
