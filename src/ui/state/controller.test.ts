@@ -116,6 +116,14 @@ describe('Controller', () => {
     expect(store.getState().toasts.map((toast) => toast.text)).toEqual([door.refuse]);
   });
 
+  it('is not idle while a typed action waits for its parser', async () => {
+    const { controller, store } = await loaded();
+    const acting = controller.actText('mergeRegion region=6');
+    await controller.idle();
+    expect(store.getState().versions.undo).toHaveLength(1);
+    await acting;
+  });
+
   it('refuses text that is no action without asking the engine', async () => {
     const { controller, store } = await loaded();
     expect((await controller.actText('splitRegoin region=1')).ok).toBe(false);
