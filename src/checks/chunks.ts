@@ -78,12 +78,7 @@ export class ListChunks<T> {
  */
 export class TripleChunks {
   private static readonly SIZE = 128;
-  /** The highest index that was set, and its words again: nearly every question is about it, and its chunk is far away in memory. */
-  private last = -1;
-  private lastA = 0;
-  private lastB = 0;
-  private lastC = 0;
-  /** The chunk written last, while it is this array's own. */
+  /** The chunk written last, while it is this array's own: nearly every access is to the end of a log. */
   private openAt = -1;
   private open: Int32Array | null = null;
   private chunks: (Chunk<Int32Array> | undefined)[] = [];
@@ -91,8 +86,6 @@ export class TripleChunks {
 
   /** Word `field` (0, 1 or 2) of the entry at `index`. */
   get(index: number, field: 0 | 1 | 2): number {
-    if (index > this.last) return 0;
-    if (index === this.last) return field === 0 ? this.lastA : field === 1 ? this.lastB : this.lastC;
     const at = Math.floor(index / TripleChunks.SIZE);
     const data = at === this.openAt ? this.open : this.chunks[at]?.data;
     return data?.[(index % TripleChunks.SIZE) * 3 + field] ?? 0;
@@ -104,18 +97,13 @@ export class TripleChunks {
     data[offset] = a;
     data[offset + 1] = b;
     data[offset + 2] = c;
-    if (index < this.last) return;
-    this.last = index;
-    this.lastA = a | 0;
-    this.lastB = b | 0;
-    this.lastC = c | 0;
   }
 
   clone(): TripleChunks {
-    this.openAt = -1;
-    this.open = null;
-    const copy = Object.assign(new TripleChunks(), this, { chunks: this.chunks.slice(), token: {} });
+    const copy = new TripleChunks();
+    copy.chunks = this.chunks.slice();
     this.token = {};
+    this.openAt = -1;
     return copy;
   }
 

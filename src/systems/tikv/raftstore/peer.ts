@@ -105,9 +105,6 @@ export class Peer {
   readonly storage: MemoryStorage;
   committed = 0;
   writes: readonly PendingWrite[] = EMPTY;
-  proposals: readonly Proposal[] = EMPTY;
-  /** Proposals that will renew the lease when they commit: (index, time they were proposed). */
-  leaseMarks: readonly { readonly index: number; readonly atUs: number }[] = EMPTY;
   reads: readonly PendingRead[] = EMPTY;
   /** Regions that a split made here while another store led this one: nobody may have campaigned for them yet. */
   unled: readonly RegionId[] = EMPTY;
@@ -148,6 +145,7 @@ export class Peer {
   urgentIndex = 0;
   /** Until this index is applied the log must be on disk before it is applied (`unpersisted.ts`); 0 when that is over. */
   persistFirst = 0;
+  proposals: readonly Proposal[] = EMPTY;
   applying: readonly ApplyTask[] = EMPTY;
   /** Region whose local peer must catch up before the CommitMerge at the head of `applying` can go on. */
   waitsFor: RegionId = 0;
@@ -159,6 +157,8 @@ export class Peer {
   observeId = 0;
   /** A leader asked this peer whether it is ready to take over. */
   preTransfer: { readonly store: StoreId; readonly term: number; readonly index: number } | null = null;
+  /** Proposals that will renew the lease when they commit: (index, time they were proposed). */
+  leaseMarks: readonly { readonly index: number; readonly atUs: number }[] = EMPTY;
   /** Own proposals that, once committed, let others serve this range before they are applied here. */
   suspects: readonly { readonly index: number; readonly why: 'split' | 'merge' }[] = EMPTY;
   sync: SyncStatus = NOT_SYNCED;
