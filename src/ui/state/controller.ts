@@ -44,8 +44,6 @@ export class Controller {
   private frameRequest: number | null = null;
   private lastTick = 0;
   private advancing = false;
-  /** Typed actions that wait for their parser: they have not taken their turn yet. */
-  private unparsed = 0;
   private wantedSeek: SimTime | null = null;
   private nextToast = 1;
   private session = 0;
@@ -340,13 +338,11 @@ export class Controller {
 
   /** The same from text such as `splitRegion region=3`. */
   async actText(text: string): Promise<Result<true, Refused>> {
-    this.unparsed++;
-    let action;
-    try {
-      action = (await import('../../scenario/actions/parse-action.ts')).parseAction(text);
-    } finally {
-      this.unparsed--;
-    }
+    const parser = import('../../scenario/actions/parse-action.ts');
+    // In a turn, so that `idle` waits for it. A failure to load must not count as a crash of the engine.
+    await this.turns.take(() => parser.catch(() => null));
+    const { parseAction } = await parser;
+    const action = parseAction(text);
     if (!action.ok) {
       this.toast('problem', action.error);
       return action;
@@ -390,9 +386,8 @@ export class Controller {
   /** Resolves when nothing is being asked of the engine. */
   async idle(): Promise<void> {
     for (;;) {
-      const parsed = this.unparsed === 0;
       const settled = await this.turns.settled();
-      if (parsed && settled && !this.advancing && !this.questions.open) return;
+      if (settled && !this.advancing && !this.questions.open) return;
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
   }
