@@ -10,6 +10,7 @@ import type { MemoryStorage } from './storage.ts';
 import { Tracker } from './tracker.ts';
 import {
   NONE,
+  type HardState,
   type LogSink,
   type Message,
   type MessageType,
@@ -215,6 +216,11 @@ export class Raft extends RaftLog {
     this.lead = NONE;
     this.role = 'pre-candidate';
     this.sink?.('info', `${hex(this.id)} became pre-candidate at term ${this.term}`);
+  }
+
+  /** What must be durable, as of now. */
+  hardState(): HardState {
+    return { term: this.term, vote: this.vote, commit: this.log.committed };
   }
 
   /** What is known of a member, or undefined for a stranger. */

@@ -15,7 +15,7 @@ const NO_SLOTS: number[] = [];
 export class Inflights {
   private used = 0;
   private usedBytes = 0;
-  /** Last index of the newest append. Mostly it is the only one, and the ring is not needed. */
+  /** Last index of the newest append. Usually it is the only one in flight, and the ring stays untouched. */
   private newest = 0;
   private newestBytes = 0;
   /** Two numbers for each earlier append: last index and bytes. */
@@ -62,7 +62,7 @@ export class Inflights {
     this.usedBytes = 0;
   }
 
-  /** Becomes a copy that goes its own way. */
+  /** Takes over a copy of another window. */
   copyFrom(from: Inflights): this {
     this.used = from.used;
     this.usedBytes = from.usedBytes;

@@ -194,7 +194,7 @@ describe('inflights', () => {
             window.freeLE(each.free);
             twin = twin.filter(([at]) => at > each.free);
           }
-          // Not always: a copy leaves behind a ring that is not in use.
+          // Only now and then: a copy drops an empty ring, and reusing one must be tested too.
           if (index % 3 === 0) window = new Inflights(limits).copyFrom(window);
           const bytes = twin.reduce((sum, [, size]) => sum + size, 0);
           expect([window.count, window.bytes]).toEqual([twin.length, bytes]);

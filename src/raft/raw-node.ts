@@ -24,7 +24,6 @@ import {
   type AnyConfChange,
   type ConfState,
   type Entry,
-  type HardState,
   type LogSink,
   type Message,
   type Payload,
@@ -59,6 +58,7 @@ type Shown =
   | 'lastIndex'
   | 'termAt'
   | 'entryAt'
+  | 'hardState'
   | 'committedInTerm';
 
 /**
@@ -266,11 +266,6 @@ class Node extends Raft {
   /** The owner made the snapshot that was wanted: who waits for it at the leader's request gets it. */
   snapshotMade(): void {
     sendOwedSnapshots(this);
-  }
-
-  /** Durable state as of now. */
-  hardState(): HardState {
-    return { term: this.term, vote: this.vote, commit: this.log.committed };
   }
 
   /** Visits what a leader knows of each member, ascending; nothing on others. */

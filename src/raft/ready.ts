@@ -88,7 +88,7 @@ export function acceptHardState(r: Raft): HardState {
   r.prevTerm = r.term;
   r.prevVote = r.vote;
   r.prevCommit = r.log.committed;
-  return { term: r.term, vote: r.vote, commit: r.log.committed };
+  return r.hardState();
 }
 
 function acceptSoftState(r: Raft): SoftState {

@@ -44,8 +44,9 @@ interface Term {
   /** Tick of the leader at which each was heard last. */
   readonly heard: Map<PeerId, number>;
   ticks: number;
-  /** To whom it hands over, and the tick at which the last transfer began. */
+  /** Target of the transfer under way, 0 for none. */
   transferee: PeerId;
+  /** Tick at which the last transfer began. */
   transferAt: number;
 }
 

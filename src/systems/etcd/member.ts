@@ -7,17 +7,17 @@ import type {
   Message as RaftMessage,
   Payload,
   PeerId,
+  RawNode,
   Ready,
   Settings,
-  RawNode,
 } from '../../raft/index.ts';
 import {
   EMPTY_CONF_STATE,
   entriesSize,
   MemoryStorage,
   NONE,
-  startNode,
   resolveConfig,
+  startNode,
 } from '../../raft/index.ts';
 import type { Context, Message, Timer, Work } from '../../sim/actor.ts';
 import type { EtcdFailed, EtcdKeepAlive, EtcdPeerMessage, EtcdRange, EtcdRequest, EtcdTap } from './msg.ts';
