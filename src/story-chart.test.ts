@@ -4,7 +4,7 @@ import { engineOf } from './engine/testing.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc } from './scenario/library/index.ts';
 import { accountOf, BUSY_KINDS } from './ui/story/account.ts';
-import { depthOf, lagAt, windowAt } from './ui/story/chart.ts';
+import { curveOf, depthOf, lagAt, strokesOf, windowAt } from './ui/story/chart.ts';
 
 function recordsOf(doc: ScenarioDoc, before: number, kinds = BUSY_KINDS) {
   const engine = engineOf(doc, true);
@@ -40,4 +40,27 @@ test('the write of a client that has died waits no longer', () => {
   const crashes = recordsOf(doc, 8_000_000, ['process.crashed']);
   const { writes } = accountOf(crashes, recordsOf(doc, 8_000_000));
   expect(writes[0]).toMatchObject({ until: crashes[0]?.at, how: 'unknown' });
+});
+
+const firstVisit = (at: number) => accountOf([], recordsOf(must(libraryDoc('a-store-dies'), 'a story'), at));
+
+test('writes that wait together can be counted, and none changes its row', () => {
+  const rowsAt = (at: number) => {
+    const strokes = strokesOf(firstVisit(at), windowAt(at, 0), at);
+    return {
+      all: strokes.map(({ row }) => row),
+      waiting: strokes.filter(({ to, waits }) => waits && to === at).map(({ row }) => row),
+    };
+  };
+  const { all, waiting } = rowsAt(4_900_000);
+  expect(waiting.length).toBeGreaterThan(3);
+  expect(waiting).toEqual([...new Set(waiting)]);
+  const before = rowsAt(4_300_000).all;
+  expect(all.slice(0, before.length)).toEqual(before);
+});
+
+test('the curve ends at the lag that its figure tells', () => {
+  const at = 4_900_000;
+  const account = firstVisit(at);
+  expect(curveOf(account, windowAt(at, 0), at).at(-1)).toEqual({ at, us: lagAt(account, at) });
 });

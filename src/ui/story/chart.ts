@@ -2,7 +2,7 @@ import type { SeriesWindow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { WAITS_US } from './account.ts';
-import type { Account, Blow, Write } from './account.ts';
+import type { Account, Blow, Lag, Write } from './account.ts';
 
 /** What the chart shows at a moment: a window of time with the playhead at four fifths at most. */
 export interface ChartWindow {
@@ -48,6 +48,14 @@ export function lagAt({ lags }: Account, at: SimTime): number | null {
   return last === undefined ? null : last.us + (at - last.at);
 }
 
+/** The lag from the window's beginning until `now`; nothing before the first checkpoint. */
+export function curveOf(account: Account, { from }: ChartWindow, now: SimTime): readonly Lag[] {
+  const within = account.lags.filter(({ at }) => at > from && at <= now);
+  const first = account.lags.findLast(({ at }) => at <= from) ?? within[0];
+  const us = lagAt(account, now);
+  return first === undefined || us === null ? [] : [{ at: from, us: first.us }, ...within, { at: now, us }];
+}
+
 export interface Stroke {
   readonly write: Write;
   readonly row: number;
@@ -59,11 +67,24 @@ export const STROKE_ROWS = 8;
 
 /** Writes of the window as they stand at `now`; each keeps its row. */
 export function strokesOf({ writes }: Account, { from }: ChartWindow, now: SimTime): readonly Stroke[] {
+  const takenUntil = new Array<SimTime>(STROKE_ROWS).fill(0);
   return writes.flatMap((write) => {
+    const row = rowFor(write, takenUntil);
+    takenUntil[row] = Math.max(takenUntil[row] ?? 0, write.until ?? Infinity);
     const to = Math.min(write.until ?? now, now);
     if (write.at > now || to < from) return [];
-    return [{ write, row: (write.request * 5) % STROKE_ROWS, to, waits: to - write.at > WAITS_US }];
+    return [{ write, row, to, waits: to - write.at > WAITS_US }];
   });
+}
+
+/** Writes are scattered over the rows. One shares a row with another under way only when none is free: people count the bars. */
+function rowFor({ request, at }: Write, takenUntil: readonly SimTime[]): number {
+  const wanted = (request * 5) % STROKE_ROWS;
+  for (let step = 0; step < STROKE_ROWS; step++) {
+    const row = (wanted + step) % STROKE_ROWS;
+    if ((takenUntil[row] ?? 0) <= at) return row;
+  }
+  return wanted;
 }
 
 export interface Trouble {

@@ -2,8 +2,9 @@ import { useRef } from 'react';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { Account } from '../../story/account.ts';
-import type { Trouble } from '../../story/chart.ts';
+import type { ChartWindow, Trouble } from '../../story/chart.ts';
 import {
+  curveOf,
   depthOf,
   lagAt,
   STROKE_ROWS,
@@ -289,32 +290,15 @@ const tenths = (us: number): string => `${(us / 1e6).toFixed(1)} s`;
 
 type Scale = (value: number) => number;
 
-function points(
-  { lags }: Account,
-  view: { from: SimTime },
-  at: SimTime,
-): readonly { at: SimTime; us: number }[] {
-  const before = lags.findLast((lag) => lag.at <= view.from);
-  const within = lags.filter((lag) => lag.at > view.from && lag.at <= at);
-  const first = before === undefined ? within[0] : before;
-  if (first === undefined) return [];
-  const last = within.at(-1) ?? first;
-  return [
-    { at: view.from, us: first.us },
-    ...within,
-    { at, us: last.us + Math.max(0, at - last.at - 250_000) },
-  ];
-}
-
-function surfacePath(account: Account, view: { from: SimTime }, at: SimTime, x: Scale, y: Scale): string {
-  return points(account, view, at)
+function surfacePath(account: Account, view: ChartWindow, at: SimTime, x: Scale, y: Scale): string {
+  return curveOf(account, view, at)
     .map((point, index) => `${index === 0 ? 'M' : 'L'}${x(point.at).toFixed(1)} ${y(point.us).toFixed(1)}`)
     .join('');
 }
 
 function waterPath(
   account: Account,
-  view: { from: SimTime },
+  view: ChartWindow,
   at: SimTime,
   x: Scale,
   y: Scale,
