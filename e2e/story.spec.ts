@@ -1,5 +1,6 @@
 import { axeOn } from './axe.ts';
 import { expect, open, pause, seek, test } from './helpers.ts';
+import { unreadable } from './unreadable.ts';
 
 const caption = '[data-caption]';
 
@@ -44,6 +45,17 @@ test('a click on the map opens what can be done, and all instruments are one key
   await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible();
   await page.reload();
   await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible();
+});
+
+test('a phone names the stores, and says what cells and bars mean', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, '');
+  await pause(page);
+  await seek(page, '4.4s');
+  for (const words of ['store 1', 'Data centre 3', '✕ Store 3 is down', 'leads', 'no leader'])
+    await expect(page.locator('.story-map').getByText(words, { exact: true }).first()).toBeVisible();
+  await expect(page.getByText('one that waits')).toBeVisible();
+  expect(await unreadable(page)).toEqual([]);
 });
 
 for (const [name, width, height] of [

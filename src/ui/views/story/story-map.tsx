@@ -26,26 +26,30 @@ export function StoryMap({
 }) {
   const unit = Math.min(size.w / 1376, size.h / 372) * (size.w < 500 ? 2.1 : 1);
   const narrow = size.w < 500;
+  const isStrip = size.h < 140;
+  // Captions name stores, so a zone that is too narrow for both names gives each a line.
+  const stacked = narrow && !isStrip;
   const { onStage } = useStage();
+  const title = narrow ? 26 : Math.max(26, Math.min(40 * unit, 60), onStage ? 30 * scaleOf(onStage) : 0);
   const zones = layoutStoryMap(
     frame,
     size.w,
     size.h,
     {
       zoneGap: narrow ? 8 : Math.max(12, 32 * unit),
-      title: narrow ? 26 : Math.max(26, Math.min(40 * unit, 60), onStage ? 30 * scaleOf(onStage) : 0),
+      title: stacked ? 42 : title,
       pad: narrow ? 6 : Math.max(6, 16 * unit),
       cellGap: narrow ? 5 : Math.max(5, 11 * unit),
       server: narrow ? 34 : Math.max(28, 46 * unit),
     },
     // A strip has no room for more than the stores.
-    size.h < 140 ? [] : serversOf(doc),
+    isStrip ? [] : serversOf(doc),
   );
   const heat = isHeated(doc) ? hottest(frame) : 0;
   return (
     <>
       {zones.map((zone) => (
-        <Zone key={zone.id} zone={zone} frame={frame} lit={lit} heat={heat} />
+        <Zone key={zone.id} zone={zone} frame={frame} lit={lit} heat={heat} stacked={stacked} />
       ))}
       {zones.flatMap(({ servers }) =>
         servers.map(({ row, box }) => <Server key={row.id} row={row} box={box} frame={frame} lit={lit} />),
@@ -108,11 +112,13 @@ function Zone({
   frame,
   lit,
   heat,
+  stacked,
 }: {
   zone: ZoneBox;
   frame: Frame;
   lit: ReadonlySet<EntityRef>;
   heat: number;
+  stacked: boolean;
 }) {
   const isCut = frame.faults.some(({ id }) => id === `cut-${zone.id}`);
   const [store] = zone.stores;
@@ -120,18 +126,13 @@ function Zone({
     <>
       <div
         className="story-zone-title"
+        data-stacked={stacked || undefined}
         style={{ left: zone.box.x, top: 0, width: zone.box.w, height: zone.box.y }}
       >
         <strong className="truncate">{zone.name}</strong>
         {isCut && <em className="story-pill">{say.story.cut}</em>}
         {!isCut && zone.stores.length === 1 && store !== undefined && <StoreName store={store} />}
-        {!isCut && zone.stores.length > 1 && (
-          <span className="story-quiet truncate">
-            {zone.stores
-              .map(({ row }) => `${row.health === 'up' ? '' : '✕ '}${say.map.storeName(row.id)}`)
-              .join(' · ')}
-          </span>
-        )}
+        {!isCut && zone.stores.length > 1 && <span className="story-quiet truncate">{namesOf(zone)}</span>}
       </div>
       {zone.stores.map((each) => (
         <StoreFrame
@@ -148,8 +149,19 @@ function Zone({
   );
 }
 
+/** Where room is short only the first says "store": `store 2 · ✕ 5 · 8`. */
+function namesOf({ stores, box }: ZoneBox): string {
+  const isShort = box.w < 80 * stores.length;
+  return stores
+    .map(({ row }, index) => {
+      const name = isShort && index > 0 ? row.id : say.map.storeName(row.id);
+      return `${row.health === 'up' ? '' : '✕ '}${name}`;
+    })
+    .join(' · ');
+}
+
 function StoreName({ store: { row } }: { store: StoreBox }) {
-  if (row.health === 'up') return <span className="story-quiet">{say.map.storeName(row.id)}</span>;
+  if (row.health === 'up') return <span className="story-quiet truncate">{say.map.storeName(row.id)}</span>;
   return (
     <em className="story-pill">
       ✕ {row.health === 'down' ? say.story.isDown(row.id) : say.story.isPaused(row.id)}
@@ -248,6 +260,8 @@ function Cell({
         : down
           ? ''
           : wordsOfFollower(peer, row === undefined);
+  // In a narrow cell the words take two lines.
+  const hasRoom = box.w > 56 ? box.h > 44 : box.w > 46 && box.h > 60;
   const note = down || asks || peer.note === '' ? '' : say.notes[peer.note];
   return (
     <Spot
@@ -263,7 +277,7 @@ function Cell({
       )}
       {box.w >= 20 * String(region).length && box.h >= 20 && <b>{region}</b>}
       {asks && box.w > 70 && box.h > 70 && <Votes granted={peer.votesGranted} voters={peer.votesNeeded} />}
-      {box.w > 56 && box.h > 44 && (
+      {hasRoom && (
         <small className="max-w-full truncate" data-note={note !== '' || undefined}>
           {note === '' || state === 'lost' ? words : note}
         </small>
