@@ -15,10 +15,9 @@ for (const [name, width, height, letters] of [
     await seek(page, '4.4s');
     await page.keyboard.press('f');
     await expect(page.locator('.story-header')).toBeHidden();
-    const size = await page
-      .locator(caption)
-      .evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
-    expect(size).toBeGreaterThan(letters);
+    const size = () =>
+      page.locator(caption).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
+    await expect.poll(size).toBeGreaterThan(letters);
     await expect(page.locator('.story-offers')).toBeHidden();
     await page.keyboard.press('ArrowRight');
     await expect(page.locator(caption)).toContainText('wants to lead');
