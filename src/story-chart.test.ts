@@ -64,3 +64,13 @@ test('the curve ends at the lag that its figure tells', () => {
   const account = firstVisit(at);
   expect(curveOf(account, windowAt(at, 0), at).at(-1)).toEqual({ at, us: lagAt(account, at) });
 });
+
+test('the curve begins at the first checkpoint, and a stalled one is as old at the edge as it was then', () => {
+  const account = { ...accountOf([], []), lags: [{ at: 2_000_000, us: 1_000_000 }] };
+  const beginAt = (now: number) => curveOf(account, windowAt(now, 0), now)[0];
+  expect(beginAt(1_000_000)).toBeUndefined();
+  expect(beginAt(3_000_000)).toEqual(account.lags[0]);
+  const { from } = windowAt(20_000_000, 0);
+  expect(beginAt(20_000_000)?.at).toBe(from);
+  expect(beginAt(20_000_000)?.us).toBeCloseTo(from - 1_000_000);
+});

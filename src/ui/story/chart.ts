@@ -50,10 +50,15 @@ export function lagAt({ lags }: Account, at: SimTime): number | null {
 
 /** The lag from the window's beginning until `now`; nothing before the first checkpoint. */
 export function curveOf(account: Account, { from }: ChartWindow, now: SimTime): readonly Lag[] {
-  const within = account.lags.filter(({ at }) => at > from && at <= now);
-  const first = account.lags.findLast(({ at }) => at <= from) ?? within[0];
   const us = lagAt(account, now);
-  return first === undefined || us === null ? [] : [{ at: from, us: first.us }, ...within, { at: now, us }];
+  if (us === null) return [];
+  const end = { at: now, us };
+  const within = account.lags.filter(({ at }) => at > from && at <= now);
+  const before = account.lags.findLast(({ at }) => at <= from);
+  if (before === undefined) return [...within, end];
+  const next = within[0] ?? end;
+  const share = (from - before.at) / Math.max(1, next.at - before.at);
+  return [{ at: from, us: before.us + share * (next.us - before.us) }, ...within, end];
 }
 
 export interface Stroke {

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { Account } from '../../story/account.ts';
-import type { ChartWindow, Trouble } from '../../story/chart.ts';
+import type { Trouble } from '../../story/chart.ts';
 import {
   curveOf,
   depthOf,
@@ -46,6 +46,8 @@ export function StoryChart({ account: told }: { account: Account | null }) {
   const depth = account === null ? 3 * US_PER_S : depthOf(account, view, at);
   const y = (us: number) => (Math.min(us, depth) / depth) * seaH;
   const lag = account === null ? null : lagAt(account, at);
+  const curve = account === null ? [] : curveOf(account, view, at);
+  const surface = curve.map((each) => `${x(each.at).toFixed(1)},${y(each.us).toFixed(1)}`).join(' ');
   const strokes = account === null ? [] : strokesOf(account, view, at);
   const waiting = strokes.filter(
     ({ write, waits }) => waits && (write.until === null || write.until > at),
@@ -149,14 +151,14 @@ export function StoryChart({ account: told }: { account: Account | null }) {
                   )}
                 </g>
               ))}
-            {captured && <path d={waterPath(account, view, at, x, y, seaH)} fill="url(#story-water)" />}
-            {captured && (
-              <path
-                d={surfacePath(account, view, at, x, y)}
-                fill="none"
-                stroke="var(--deep)"
-                strokeWidth={2.5}
-              />
+            {curve[0] !== undefined && (
+              <>
+                <polygon
+                  points={`${surface} ${x(at)},${seaH} ${x(curve[0].at)},${seaH}`}
+                  fill="url(#story-water)"
+                />
+                <polyline points={surface} fill="none" stroke="var(--deep)" strokeWidth={2.5} />
+              </>
             )}
             {troubles.map((trouble) => {
               const { blow, until } = trouble;
@@ -243,7 +245,7 @@ export function StoryChart({ account: told }: { account: Account | null }) {
             />
             <circle cx={x(at)} cy={seaH + writesH + 8} r={6} fill="var(--accent)" />
             {lag !== null && (
-              <g>
+              <g className="story-lag">
                 {!isNear && (
                   <path
                     d={`M${x(at) + 9} 1h8V${y(lag)}h-8`}
@@ -287,23 +289,3 @@ export function StoryChart({ account: told }: { account: Account | null }) {
 }
 
 const tenths = (us: number): string => `${(us / 1e6).toFixed(1)} s`;
-
-type Scale = (value: number) => number;
-
-function surfacePath(account: Account, view: ChartWindow, at: SimTime, x: Scale, y: Scale): string {
-  return curveOf(account, view, at)
-    .map((point, index) => `${index === 0 ? 'M' : 'L'}${x(point.at).toFixed(1)} ${y(point.us).toFixed(1)}`)
-    .join('');
-}
-
-function waterPath(
-  account: Account,
-  view: ChartWindow,
-  at: SimTime,
-  x: Scale,
-  y: Scale,
-  bottom: number,
-): string {
-  const surface = surfacePath(account, view, at, x, y);
-  return surface === '' ? '' : `${surface}L${x(at)} ${bottom}L${x(view.from)} ${bottom}Z`;
-}
