@@ -1,44 +1,50 @@
 import { Fragment, lazy, Suspense, useEffect } from 'react';
-import { Announcer } from './views/announcer.tsx';
-import { Guard } from './views/guard.tsx';
+import { Announcer } from './views/shell/announcer.tsx';
+import { Guard } from './views/shell/guard.tsx';
 import { installKeys } from './keys.ts';
 import { PageContext, usePage, useUi } from './state/context.ts';
 import type { Page } from './state/page.ts';
 import { watchVotes } from './state/slow-vote.ts';
 import { say } from './strings/index.ts';
 import { fetchWhenIdle, late } from './views/late.ts';
-import { Banner, Crash, Journey, LinkNote, MemoryNote, Toasts } from './views/notices.tsx';
+import { Banner, Crash, Journey, LinkNote, MemoryNote, Toasts } from './views/shell/notices.tsx';
 import { StoryHeader } from './views/story/story-header.tsx';
 import { StoryView } from './views/story/story-view.tsx';
 import { useBegun } from './views/use-begun.ts';
 
 // Fetched ahead: keys typed right after Ctrl K belong to it.
-const Palette = late(async () => (await import('./views/palette.tsx')).Palette);
+const Palette = late(async () => (await import('./views/actions/palette.tsx')).Palette);
 // A first visit opens a story, which needs none of these.
-const Instruments = late(async () => (await import('./views/instruments.tsx')).Instruments);
+const Instruments = late(async () => (await import('./views/shell/instruments.tsx')).Instruments);
 const BreakView = late(async () => (await import('./views/breaking/break-view.tsx')).BreakView);
-const Embedded = lazy(async () => ({ default: (await import('./views/embedded.tsx')).Embedded }));
-const ShareDialog = lazy(async () => ({ default: (await import('./views/share-dialog.tsx')).ShareDialog }));
+const Embedded = lazy(async () => ({ default: (await import('./views/shell/embedded.tsx')).Embedded }));
+const ShareDialog = lazy(async () => ({
+  default: (await import('./views/dialogs/share-dialog.tsx')).ShareDialog,
+}));
 const AuthorDialog = lazy(async () => ({
-  default: (await import('./views/author-dialog.tsx')).AuthorDialog,
+  default: (await import('./views/dialogs/author-dialog.tsx')).AuthorDialog,
 }));
 const StoriesDialog = lazy(async () => ({
-  default: (await import('./views/stories-dialog.tsx')).StoriesDialog,
+  default: (await import('./views/gallery/stories-dialog.tsx')).StoriesDialog,
 }));
-const HelpDialog = lazy(async () => ({ default: (await import('./views/help-dialog.tsx')).HelpDialog }));
+const HelpDialog = lazy(async () => ({
+  default: (await import('./views/dialogs/help-dialog.tsx')).HelpDialog,
+}));
 const GlossaryDialog = lazy(async () => ({
-  default: (await import('./views/glossary-dialog.tsx')).GlossaryDialog,
+  default: (await import('./views/glossary/glossary-dialog.tsx')).GlossaryDialog,
 }));
 const FidelityDialog = lazy(async () => ({
-  default: (await import('./views/fidelity-dialog.tsx')).FidelityDialog,
+  default: (await import('./views/dialogs/fidelity-dialog.tsx')).FidelityDialog,
 }));
 const CompareDialog = lazy(async () => ({
-  default: (await import('./views/compare-dialog.tsx')).CompareDialog,
+  default: (await import('./views/compare/compare-dialog.tsx')).CompareDialog,
 }));
 const InspectDialog = lazy(async () => ({
   default: (await import('./views/inspect/inspect-dialog.tsx')).InspectDialog,
 }));
-const RulesDialog = lazy(async () => ({ default: (await import('./views/rules-dialog.tsx')).RulesDialog }));
+const RulesDialog = lazy(async () => ({
+  default: (await import('./views/dialogs/rules-dialog.tsx')).RulesDialog,
+}));
 
 export function AppShell({ page }: { page: Page }) {
   useEffect(() => installKeys(page), [page]);

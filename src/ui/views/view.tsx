@@ -2,24 +2,24 @@ import { lazy, Suspense } from 'react';
 import type { ComponentType } from 'react';
 import type { ViewId } from '../state/views.ts';
 import { late } from './late.ts';
-import { LatencySlot } from './latency-slot.tsx';
-import { MapView } from './map-view.tsx';
-import { TideView } from './tide-view.tsx';
+import { LatencySlot } from './charts/latency-slot.tsx';
+import { MapView } from './map/map-view.tsx';
+import { TideView } from './charts/tide-view.tsx';
 
 /** What draws each view. All but those of the first picture are fetched when they are first looked at. */
 const COMPONENTS: Readonly<Record<ViewId, ComponentType>> = {
   map: MapView,
-  spacetime: late(async () => (await import('./spacetime-view.tsx')).SpaceTimeView),
-  heat: late(async () => (await import('./heat-view.tsx')).HeatView),
+  spacetime: late(async () => (await import('./charts/spacetime-view.tsx')).SpaceTimeView),
+  heat: late(async () => (await import('./charts/heat-view.tsx')).HeatView),
   // Not fetched ahead: most documents have no streaming cluster.
   streams: lazy(async () => ({ default: (await import('./streams/streams-view.tsx')).StreamsView })),
   recovery: late(async () => (await import('./recovery/recovery-view.tsx')).RecoveryView),
   tide: TideView,
   latency: LatencySlot,
-  inspector: late(async () => (await import('./inspector-panel.tsx')).InspectorPanel),
-  log: late(async () => (await import('./log-panel.tsx')).LogPanel),
-  checks: late(async () => (await import('./checks-panel.tsx')).ChecksPanel),
-  console: late(async () => (await import('./console-panel.tsx')).ConsolePanel),
+  inspector: late(async () => (await import('./panels/inspector-panel.tsx')).InspectorPanel),
+  log: late(async () => (await import('./panels/log-panel.tsx')).LogPanel),
+  checks: late(async () => (await import('./panels/checks-panel.tsx')).ChecksPanel),
+  console: late(async () => (await import('./panels/console-panel.tsx')).ConsolePanel),
 };
 
 export function View({ id }: { id: ViewId }) {

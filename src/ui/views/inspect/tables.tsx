@@ -6,7 +6,7 @@ import { describeKey } from '../../../dump/keys.ts';
 import type { Region, Store } from '../../../dump/read/reading.ts';
 import { bytes, num, size } from '../../../dump/words/figures.ts';
 import { say } from '../../strings/later.ts';
-import { Sideways } from '../sideways.tsx';
+import { Sideways } from '../widgets/sideways.tsx';
 
 const ROWS_STEP = 50;
 

@@ -5,7 +5,7 @@ import { must } from '../../../base/assert.ts';
 import type { DrillWay, Prospect } from '../../../model/drill.ts';
 import { formatMoment, US_PER_S } from '../../../model/time.ts';
 import { say } from '../../strings/later.ts';
-import { useSize } from '../layer.tsx';
+import { useSize } from '../widgets/layer.tsx';
 import { WAY_LINES } from './way-line.ts';
 
 const HEIGHT = 140;

@@ -4,7 +4,7 @@ import type { DrillWay, Prospect } from '../../../model/drill.ts';
 import { formatMoment } from '../../../model/time.ts';
 import { useUi } from '../../state/context.ts';
 import { say } from '../../strings/later.ts';
-import { StageTabs } from '../stage-tabs.tsx';
+import { StageTabs } from '../shell/stage-tabs.tsx';
 import { LossChart } from './loss-chart.tsx';
 import { useProspects, useRehearsals } from './use-drill.ts';
 import { Watermarks } from './watermarks.tsx';

@@ -16,7 +16,7 @@ import {
 import { usePage, useUi } from '../../state/context.ts';
 import { opensAt } from '../../story/opening.ts';
 import { say, tell } from '../../strings/index.ts';
-import { useSize } from '../layer.tsx';
+import { useSize } from '../widgets/layer.tsx';
 import { scaleOf, useStage } from './use-stage.ts';
 
 /** The tide over time: the upper edge is now, the water is what the second cluster has; below it, each write. */

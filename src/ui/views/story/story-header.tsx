@@ -2,8 +2,8 @@ import { ChevronDown, LayoutDashboard, Link2, Maximize, Share2 } from 'lucide-re
 import { usePage, useUi } from '../../state/context.ts';
 import { say, tell } from '../../strings/index.ts';
 import { toggleFullScreen } from '../../full-screen.ts';
-import { InspectButton } from '../inspect-button.tsx';
-import { Logo } from '../logo.tsx';
+import { InspectButton } from '../inspect/inspect-button.tsx';
+import { Logo } from '../shell/logo.tsx';
 
 /** As little as a talk or a first visit needs: which story, the whole screen, everything else, and the link. */
 export function StoryHeader({ title: given }: { title?: string }) {

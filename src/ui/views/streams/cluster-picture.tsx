@@ -3,7 +3,7 @@ import type { PipeRow, StreamRow, ViewRow } from '../../../model/streaming/rows.
 import { layoutStreams } from '../../scene/layout-streams.ts';
 import type { Place } from '../../scene/layout-streams.ts';
 import { say } from '../../strings/later.ts';
-import { useSize } from '../layer.tsx';
+import { useSize } from '../widgets/layer.tsx';
 import { ViewCard } from './view-card.tsx';
 
 /** Between cells, px. The feed comes in through a gap of its own on the left. */

@@ -1,5 +1,5 @@
 import { say } from '../../strings/later.ts';
-import { StageTabs } from '../stage-tabs.tsx';
+import { StageTabs } from '../shell/stage-tabs.tsx';
 import { StreamsBoard } from './streams-board.tsx';
 
 export function StreamsView() {

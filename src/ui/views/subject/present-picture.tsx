@@ -9,7 +9,7 @@ import { showView } from '../../state/show-view.ts';
 import { say } from '../../strings/later.ts';
 import type { Present } from '../../subject/for-story.ts';
 import { linesOf } from '../cards/target-card.tsx';
-import { TideView } from '../tide-view.tsx';
+import { TideView } from '../charts/tide-view.tsx';
 import './subject.css';
 
 /** What a story is about, where the frame alone tells it. */
