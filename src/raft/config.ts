@@ -163,7 +163,9 @@ export interface Tunables {
 }
 
 /** {@link Tunables} with every default filled in; shared by clones. */
-export type Settings = Required<Omit<Tunables, 'rules'>> & {
+export type Settings = Required<Omit<Tunables, 'rules' | 'priority' | 'skipBcastCommit'>> & {
+  /** Starting values of the settings that an owner can change later. The current values are fields of the peer. */
+  readonly initial: { readonly priority: number; readonly skipBcastCommit: boolean };
   /** Which rules hold. */
   readonly rules: Rules;
 };
@@ -211,9 +213,8 @@ export function resolveConfig(config: Tunables): Settings {
     disableProposalForwarding: config.disableProposalForwarding ?? false,
     disableConfChangeValidation: config.disableConfChangeValidation ?? false,
     stepDownOnRemoval: config.stepDownOnRemoval ?? false,
-    skipBcastCommit: config.skipBcastCommit ?? false,
     groupCommit: config.groupCommit ?? false,
-    priority: config.priority ?? 0,
+    initial: { priority: config.priority ?? 0, skipBcastCommit: config.skipBcastCommit ?? false },
     voteCarriesCommit: config.voteCarriesCommit ?? false,
     dropEarlyReads: config.dropEarlyReads ?? false,
     singletonReadsAtOnce: config.singletonReadsAtOnce ?? false,

@@ -100,8 +100,8 @@ export class Raft extends RaftLog {
     this.settings = settings;
     this.rng = rng;
     this.trk = new Tracker(settings);
-    this.priority = settings.priority;
-    this.skipBcastCommit = settings.skipBcastCommit;
+    this.priority = settings.initial.priority;
+    this.skipBcastCommit = settings.initial.skipBcastCommit;
   }
 
   /** Its log; embedded (README.md). */

@@ -137,7 +137,7 @@ function onAcceptedAppend(r: Raft, m: Message, pr: Progress): void {
   if (maybeCommit(r)) {
     releasePendingReads(r);
     broadcastCommit(r);
-  } else if (other && !r.settings.skipBcastCommit && pr.canBumpCommit(r.log.committed)) {
+  } else if (other && !r.skipBcastCommit && pr.canBumpCommit(r.log.committed)) {
     // This follower may have been paused when the commit index moved.
     sendAppend(r, m.from);
   }

@@ -82,6 +82,13 @@ describe('options of raft-rs', () => {
     expect(cluster.applied[1]).toHaveLength(2);
   });
 
+  it('a paused follower hears of a commit once skipping is switched off', () => {
+    const cluster = new TestCluster(3, { skipBcastCommit: true, maxInflightMsgs: 1 });
+    cluster.elect(1).setSkipBcastCommit(false);
+    cluster.propose(1, 'a');
+    expect(cluster.applied).toEqual([['a'], ['a'], ['a']]);
+  });
+
   it('early reads are dropped instead of postponed', () => {
     for (const dropEarlyReads of [false, true]) {
       const cluster = new TestCluster(3, { dropEarlyReads });
