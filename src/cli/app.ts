@@ -4,7 +4,7 @@ import { fail, ok } from '../base/result.ts';
 import { formatMoment } from '../model/time.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
 import { fragmentOf } from '../scenario/link/pasted.ts';
-import { SELECTION } from '../scenario/link/view.ts';
+import { isLook, SELECTION } from '../scenario/link/view.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import { plain, toSparse } from '../scenario/document/sparse.ts';
 import type { Args, FlagSpec } from './args.ts';
@@ -72,7 +72,7 @@ const TABLE: Readonly<Record<string, Command>> = {
     run: traceCommand,
   },
   url: {
-    flags: { ...SCENARIO_FLAGS, '--at': 'value', '--sel': 'value', '--base': 'value' },
+    flags: { ...SCENARIO_FLAGS, '--at': 'value', '--sel': 'value', '--look': 'value', '--base': 'value' },
     words: [1, 1],
     run: url,
   },
@@ -183,6 +183,9 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   if (selection !== null && !SELECTION.test(selection)) {
     return fail(`--sel: expected something like region:3, got ${JSON.stringify(selection)}`);
   }
+  const look = args.value('--look');
+  if (look !== null && !isLook(look))
+    return fail(`--look: expected story or instruments, got ${JSON.stringify(look)}`);
   const { doc, view } = source.value;
   const moment = at.value ?? view.at;
   if (moment !== null && moment > doc.untilUs)
@@ -191,7 +194,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     );
   const link = await encodeLink(
     doc,
-    { ...view, at: moment, selection: selection ?? view.selection },
+    { ...view, at: moment, selection: selection ?? view.selection, ...(look === null ? {} : { look }) },
     printOf(doc, moment, parts),
   );
   if (!link.ok) return link;

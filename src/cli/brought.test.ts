@@ -51,3 +51,12 @@ test('a moment behind the end of the run is mentioned', async () => {
   expect(code).toBe(0);
   expect(err).toContain('the run ends at 12.000 s');
 });
+
+test('url adds a look only when asked, and keeps the look of a link', async () => {
+  const link = async (...args: string[]) => (await cli(['url', ...args])).out.trim().replace(/^.*#/, '#');
+  expect(await link('first-light')).toBe('#/first-light');
+  expect(await link('first-light', '--look', 'story')).toBe('#/first-light?look=story');
+  expect(await link('#/first-light?look=instruments')).toBe('#/first-light?look=instruments');
+  const { code, err } = await cli(['url', 'first-light', '--look', 'dark']);
+  expect([code, err]).toEqual([2, expect.stringContaining('--look: expected story or instruments')]);
+});

@@ -39,7 +39,7 @@ export const COMMANDS: readonly CommandHelp[] = [
   },
   {
     name: 'url',
-    usage: `url <scenario> ${OVERRIDES} [--at 12.5s] [--sel region:3] [--base ADDRESS]`,
+    usage: `url <scenario> ${OVERRIDES} [--at 12.5s] [--sel region:3] [--look story|instruments] [--base ADDRESS]`,
     words: 'the link that shows this run',
   },
   {

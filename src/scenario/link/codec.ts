@@ -12,8 +12,8 @@ import { LIMITS } from '../document/limits.ts';
 import { fragmentOf } from './pasted.ts';
 import type { RunPrint } from './run-print.ts';
 import { formatPrint, parsePrint } from './run-print.ts';
-import type { LinkOrigin, LinkView } from './view.ts';
-import { NO_ORIGIN, NO_VIEW, SELECTION } from './view.ts';
+import type { LinkOrigin, LinkView, Look } from './view.ts';
+import { isLook, NO_ORIGIN, NO_VIEW, SELECTION } from './view.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
 import { show } from '../document/schema-parts.ts';
@@ -182,6 +182,7 @@ function readParams(search: string): Result<Params> {
   let at: SimTime | null = null;
   let selection: string | null = null;
   let versus: string | null = null;
+  let look: Look | null = null;
   let fp = '';
   const ignored: string[] = [];
   for (const part of search.split('&')) {
@@ -205,14 +206,16 @@ function readParams(search: string): Result<Params> {
       if (value.length > LIMITS.textChars || !/^[\x20-\x7e]*$/.test(value))
         return fail(`link: vs: expected changes such as --off R-SORT, got ${show(value)}`);
       versus = value;
+    } else if (name === 'look' && isLook(value)) {
+      look = value;
     } else if (name === 'fp') {
       fp = value;
     } else {
       ignored.push(name);
     }
   }
-  const view = { at, selection };
-  return ok({ seed, view: versus === null ? view : { ...view, versus }, fp, ignored });
+  const view = { at, selection, ...(versus === null ? {} : { versus }), ...(look === null ? {} : { look }) };
+  return ok({ seed, view, fp, ignored });
 }
 
 function viewParams(view: LinkView): string[] {
@@ -220,6 +223,7 @@ function viewParams(view: LinkView): string[] {
     ...(view.at === null ? [] : [`t=${formatSeconds(view.at)}`]),
     ...(view.selection === null ? [] : [`sel=${view.selection}`]),
     ...(view.versus === undefined ? [] : [`vs=${escapeParam(view.versus)}`]),
+    ...(view.look === undefined ? [] : [`look=${view.look}`]),
   ];
 }
 

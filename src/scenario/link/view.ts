@@ -2,6 +2,14 @@ import type { EntityRef } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { RunPrint } from './run-print.ts';
 
+/** The page's two looks: the story view, or all instruments. */
+export const LOOKS = ['story', 'instruments'] as const;
+export type Look = (typeof LOOKS)[number];
+
+export function isLook(text: string | null): text is Look {
+  return LOOKS.some((look) => look === text);
+}
+
 /** What of the view a link carries, beside the run. */
 export interface LinkView {
   /** The moment; null: the beginning. */
@@ -10,6 +18,8 @@ export interface LinkView {
   readonly selection: EntityRef | null;
   /** What another run of this does differently that it is compared with (`--off R-SORT`); absent: nothing is compared. */
   readonly versus?: string;
+  /** The look to open in; absent: the one that the visitor last chose, else the instruments. */
+  readonly look?: Look;
 }
 
 export const NO_VIEW: LinkView = { at: null, selection: null };
