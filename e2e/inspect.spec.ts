@@ -33,7 +33,7 @@ test('each of ten questions is answered from a pasted text, and answers lead to 
   await expect(page.getByRole('button', { name: 'A slow queue, all the way back' })).toBeVisible();
   await paste(page, QUESTIONS.at(-1)?.[1] ?? '');
   await page.getByRole('region', { name: 'Who holds barriers back' }).getByRole('button').click();
-  await expect(page).toHaveURL(/#\/ckpt-slow-view$/);
+  await expect(page).toHaveURL(/#\/ckpt-slow-view\?look=\w+$/);
 });
 
 test('dropped files add up, a zone dies with one click, and nothing private leaves the page', async ({

@@ -3,7 +3,7 @@ import { must } from '../base/assert.ts';
 import { AppShell } from '../ui/app-shell.tsx';
 import { Controller } from '../ui/state/controller.ts';
 import { storedLayout } from '../ui/state/layout.ts';
-import { firstLook, storeLook } from '../ui/state/look.ts';
+import { firstLook, storeLook, withLook } from '../ui/state/look.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import { createUiStore } from '../ui/state/store.ts';
@@ -130,7 +130,7 @@ async function openStory(id: string): Promise<void> {
   const { libraryDoc } = await import('../scenario/library/index.ts');
   const doc = libraryDoc(id);
   if (doc === null) return;
-  history.pushState(null, '', `${base}#/${id}`);
+  history.pushState(null, '', `${base}${withLook(`#/${id}`, store.getState().look)}`);
   store.setState({ banner: '' });
   await open(fresh(doc));
 }
@@ -138,7 +138,9 @@ async function openStory(id: string): Promise<void> {
 async function openAddress(): Promise<void> {
   const run = await readAddress(location.href);
   if (run.ok) {
-    store.setState({ banner: '' });
+    // An embed shows the view that its host asked for.
+    const look = embedded === null ? run.value.view.look : undefined;
+    store.setState({ banner: '', ...(look === undefined ? {} : { look }) });
     await open(run.value);
     return;
   }
@@ -187,6 +189,10 @@ async function crashed(error: unknown): Promise<void> {
 applyTheme(store, choice, false);
 watchSystemTheme(() => applyTheme(store, store.getState().themeChoice, false));
 watchReducedMotion((reducedMotion) => store.setState({ reducedMotion }));
+// The address keeps up with the look, so that a reload or a copy of the address bar opens the same one.
+store.subscribe(({ look }, before) => {
+  if (look !== before.look && location.hash.length > 2) rememberAddress(withLook(location.hash, look));
+});
 window.addEventListener('hashchange', () => void openAddress());
 window.addEventListener('unhandledrejection', (event) => {
   if (troubleOf(String(event.reason)) !== 'unfetched') return;

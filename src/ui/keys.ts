@@ -68,8 +68,10 @@ export function installKeys(page: Page): () => void {
     },
     Escape: (event) => {
       if (busy(event)) return;
-      if (store.getState().breaking === null) controller.select(null);
-      else store.setState({ breaking: null });
+      const { breaking, drawerOpen, look } = store.getState();
+      if (breaking !== null) store.setState({ breaking: null });
+      else if (drawerOpen && look === 'story') store.setState({ drawerOpen: false });
+      else controller.select(null);
     },
   });
 }

@@ -1,6 +1,7 @@
 import type { ActionOf } from '../../model/command.ts';
 import type { EntityRef, Frame } from '../../model/frame.ts';
 import { refTo } from '../refs.ts';
+import { cutOf } from '../scene/cut-zones.ts';
 import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';
@@ -27,7 +28,11 @@ export function faultOffers(frame: Frame): readonly Offer[] {
   const offers: Offer[] = [];
   if (frame.azs.length > 1) {
     for (const { id: az, name } of frame.azs)
-      offers.push(start(`cut-${az}`, 'partition-az', { az }, say.offers.cutAz(name), [refTo.az(az)]));
+      offers.push(
+        start(cutOf(frame.faults, az)?.id ?? `cut-${az}`, 'partition-az', { az }, say.offers.cutAz(name), [
+          refTo.az(az),
+        ]),
+      );
   }
   for (const [a, b] of pairsOf(frame.azs)) {
     const ends = { from: `az:${a.id}`, to: `az:${b.id}` };

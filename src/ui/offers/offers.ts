@@ -13,20 +13,25 @@ import { zoneOffers } from './zone-offers.ts';
 
 /** Everything that can be done, but to messages. */
 export function allOffers(frame: Frame): readonly Offer[] {
-  return [
+  return unlessEnded(frame, [
     ...frame.regions.flatMap((region) => regionOffers(frame, region)),
     ...zoneOffers(frame),
     ...processOffers(frame),
     ...storeOffers(frame),
     ...faultOffers(frame),
     ...dataOffers(frame),
-  ];
+  ]);
+}
+
+/** A run that has ended takes no action: the offers stay in place, and say so. */
+function unlessEnded({ run }: Frame, offers: readonly Offer[]): readonly Offer[] {
+  return run === 'running' ? offers : offers.map((each) => ({ ...each, impossible: say.offers.why.ended }));
 }
 
 /** Offers about one thing; a peer has those of its Region, then those of its store. */
 export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
   // Messages are too many to be offered all: only who asks for one is told.
-  if (messageOf(ref) !== null) return messageOffers(frame, ref);
+  if (messageOf(ref) !== null) return unlessEnded(frame, messageOffers(frame, ref));
   const wanted = new Set<EntityRef>([ref]);
   const region = regionOf(ref);
   if (region !== null) wanted.add(refTo.region(region));

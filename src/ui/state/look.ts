@@ -1,14 +1,18 @@
-import type { UiState } from './store.ts';
-
-type Look = UiState['look'];
+import { isLook } from '../../scenario/link/view.ts';
+import type { Look } from '../../scenario/link/view.ts';
 
 const KEY = 'raftide.look';
 
-/** A first visit sees the story; a link opens as it was made, unless the person has chosen otherwise. */
+/**
+ * The look that an address opens in: the one it names, else the one the visitor last chose. Without either, a first visit gets the story
+ * view, and a link the instruments, as links did before they named a look.
+ */
 export function firstLook(hash: string): Look {
+  const named = new URLSearchParams(hash.split('?')[1]).get('look');
+  if (isLook(named)) return named;
   try {
     const chosen = localStorage.getItem(KEY);
-    if (chosen === 'story' || chosen === 'instruments') return chosen;
+    if (isLook(chosen)) return chosen;
   } catch {
     // Storage may be forbidden: then the choice lasts as long as the page.
   }
@@ -21,4 +25,14 @@ export function storeLook(look: Look): void {
   } catch {
     // As above.
   }
+}
+
+/** The fragment of a link with another look. Its other parameters stay exactly as they are. */
+export function withLook(hash: string, look: Look): string {
+  const [path = '', ...search] = hash.split('?');
+  const others = search
+    .join('?')
+    .split('&')
+    .filter((part) => part !== '' && !part.startsWith('look='));
+  return `${path}?${[...others, `look=${look}`].join('&')}`;
 }

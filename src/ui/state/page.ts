@@ -46,11 +46,12 @@ export interface Page {
 
 /** What of the view a link carries. Messages do not last, so they are not carried. */
 export function viewOf(store: UiStore): LinkView {
-  const { cursor, selection, dialog, compared } = store.getState();
+  const { cursor, selection, dialog, compared, look } = store.getState();
   return {
     at: cursor === 0 ? null : Math.round(cursor),
     selection: selection === null || selection.startsWith('message:') ? null : selection,
     ...(dialog === 'compare' && compared !== '' ? { versus: compared } : {}),
+    look,
   };
 }
 

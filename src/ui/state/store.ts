@@ -16,6 +16,7 @@ import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Look } from '../../scenario/link/view.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
 import type { Language } from '../strings/index.ts';
 import type { Theme, ThemeChoice } from '../theme/theme.ts';
@@ -114,7 +115,9 @@ export interface UiState {
   readonly console: TraceWindow | null;
   readonly logFilter: LogFilter;
   /** What the page looks like: one sentence, the map and one chart, or everything there is. */
-  readonly look: 'story' | 'instruments';
+  readonly look: Look;
+  /** The story view shows the details panel in a drawer. */
+  readonly drawerOpen: boolean;
   /** The run that the captions were written for; null until it is known. */
   readonly original: ScenarioDoc | null;
   /** The rule whose story is shown broken beside the whole one; null: none. */
@@ -195,6 +198,7 @@ export const INITIAL: UiState = {
   seriesOff: ['write-qps', 'read-qps', 'cdc-p99'],
   familiesOff: [],
   look: 'instruments',
+  drawerOpen: false,
   original: null,
   subject: [],
   breaking: null,

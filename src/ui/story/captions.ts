@@ -185,7 +185,7 @@ function aboutLag({ lags }: Account, from: SimTime, until: SimTime): Draft[] {
 }
 
 function strike(
-  { type, what, says }: Blow,
+  { type, says }: Blow,
   store: StoreId | null,
   lost: readonly RegionId[],
   healed: boolean,
@@ -193,8 +193,7 @@ function strike(
   frame: Frame,
 ): string {
   if (type === 'down' && store !== null) return say.story.died(store, lost, healed, mine);
-  const name = frame.faults.find(({ id }) => id === what)?.id ?? what;
-  const zone = frame.azs.find(({ id }) => name === `cut-${id}`);
+  const zone = frame.azs.find(({ id }) => says?.[0] === 'fault.zone-cut-off' && says[1] === id);
   if (zone !== undefined)
     return type === 'healed'
       ? say.story.reconnected(zone.id, zone.name)

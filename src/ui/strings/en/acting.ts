@@ -81,6 +81,7 @@ export const acting = {
     duplicateMessage: 'Let it come twice',
     duplicateLater: (words: string) => `Let it come again ${words} later`,
     why: {
+      ended: 'the run has ended: go back first',
       gone: 'it is gone for good',
       diskLost: 'its disk is lost',
       hasSpan: 'it has it already',

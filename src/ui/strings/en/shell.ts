@@ -13,7 +13,6 @@ export const shell = {
   header: {
     inspect: 'Your cluster',
     checksHold: (count: number) => `${count} ${count === 1 ? 'check holds' : 'checks hold'}`,
-    checks: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'}`,
     checksBroken: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'} violated`,
     alerts: (count: number) => `${count} ${count === 1 ? 'alert' : 'alerts'}`,
     evaluations: (words: string) => `${words} evaluations`,

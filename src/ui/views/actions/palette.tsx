@@ -2,6 +2,7 @@ import { Command } from 'cmdk';
 import { useState } from 'react';
 import { ACTIONS, formatAction } from '../../../scenario/actions/index.ts';
 import { parseAction } from '../../../scenario/actions/parse-action.ts';
+import { LOOKS } from '../../../scenario/link/view.ts';
 import { libraryList } from '../../../scenario/library/index.ts';
 import { allOffers, offersFor } from '../../offers/offers.ts';
 import type { Offer } from '../../offers/offer.ts';
@@ -191,6 +192,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     ...libraryList().map((story) =>
       plain('stories', tell(story.title), story.id, () => page.openStory(story.id)),
     ),
+    ...LOOKS.map((look) => plain('page', say.story.showLook[look], 'P', () => page.setLook(look))),
     plain('page', say.header.copyLink, 'Y', () => void page.copyLink()),
     plain('page', say.share.open, '', () => store.setState({ dialog: 'share' })),
     plain('page', say.stories.title, 'G', () => store.setState({ dialog: 'stories' })),

@@ -24,6 +24,7 @@ import { THEME_CHOICES } from '../../theme/theme.ts';
 import type { ThemeChoice } from '../../theme/theme.ts';
 import { InspectButton } from '../inspect/inspect-button.tsx';
 import { Logo } from './logo.tsx';
+import { LookSwitch } from './look-switch.tsx';
 
 const THEME_ICONS: Readonly<Record<ThemeChoice, LucideIcon>> = {
   system: Monitor,
@@ -49,7 +50,7 @@ export function Header() {
   const nextTheme = THEME_CHOICES[(THEME_CHOICES.indexOf(choice) + 1) % THEME_CHOICES.length] ?? 'system';
   const ThemeIcon = THEME_ICONS[choice];
   return (
-    <header className="flex h-[48px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px]">
+    <header className="flex h-[48px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px] max-sm:gap-0 max-sm:px-2">
       <a
         href="#/"
         className="flex shrink-0 items-center gap-2 rounded-md font-semibold"
@@ -76,10 +77,11 @@ export function Header() {
           <ChevronDown size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
         </button>
       </h1>
-      <div className="ml-auto flex items-center gap-2">
+      <div className="ml-auto flex items-center gap-2 max-sm:gap-1">
         <ChecksPill />
         <AlertsPill />
         <Stamp />
+        <LookSwitch />
         <InspectButton compact />
         <button
           type="button"
@@ -174,13 +176,13 @@ function ChecksPill() {
       ) : (
         <Check size={13} className="text-ok" aria-hidden="true" />
       )}
-      <span className="max-sm:sr-only">
+      <span className="max-md:sr-only">
         {broken > 0 ? say.header.checksBroken(broken) : say.header.checksHold(checks.length)}
       </span>
-      <span aria-hidden="true" className="text-2xs sm:hidden">
-        {say.header.checks(broken > 0 ? broken : checks.length)}
+      <span aria-hidden="true" className="text-2xs empty:hidden md:hidden">
+        {broken > 0 && broken}
       </span>
-      <span className="text-2xs text-ink-3 max-xl:hidden">
+      <span className="text-2xs text-ink-3 max-[1400px]:hidden">
         · <span className="num">{evaluations}</span>
       </span>
     </button>

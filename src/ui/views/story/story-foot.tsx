@@ -3,6 +3,7 @@ import { Suspense, useEffect } from 'react';
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import { formatMoment } from '../../../model/time.ts';
+import { cutOf } from '../../scene/cut-zones.ts';
 import { actAlone } from '../../state/act-alone.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
@@ -42,7 +43,7 @@ export function StoryFoot({ captions }: { captions: readonly StoryCaption[] }) {
   }));
   // What a disaster took cannot be started again.
   const struck = frame !== null && frame.recovery !== null;
-  const offers = frame === null || struck ? [] : nextOffers(frame);
+  const offers = frame?.run !== 'running' || struck ? [] : nextOffers(frame);
   return (
     <footer className="story-foot">
       <button
@@ -85,14 +86,7 @@ export function StoryFoot({ captions }: { captions: readonly StoryCaption[] }) {
       <span className="story-offers">
         <Suspense fallback={null}>{begun && <BreakOffer />}</Suspense>
         {struck && (
-          <button
-            type="button"
-            className="btn btn-ink"
-            onClick={() => {
-              controller.store.setState({ look: 'instruments' });
-              showView(controller, 'recovery');
-            }}
-          >
+          <button type="button" className="btn btn-ink" onClick={() => showView(controller, 'recovery')}>
             {say.story.compareWays}
           </button>
         )}
@@ -129,12 +123,12 @@ function nextOffers(frame: Frame): readonly Next[] {
       .map(
         ({ id, process }) => ({ words: say.story.restart(id), action: { do: 'restart', process } }) as const,
       ),
-    ...frame.azs
-      .filter(({ id }) => frame.faults.some((fault) => fault.id === `cut-${id}`))
-      .map(
-        ({ id, name }) =>
-          ({ words: say.story.reconnect(name), action: { do: 'heal', id: `cut-${id}` } }) as const,
-      ),
+    ...frame.azs.flatMap(({ id, name }): Next[] => {
+      const cut = cutOf(frame.faults, id);
+      return cut === undefined
+        ? []
+        : [{ words: say.story.reconnect(name), action: { do: 'heal', id: cut.id } }];
+    }),
   ];
   // Materialized views have offers of their own.
   if (!isWhole(frame) || frame.streams.length > 0) return mends.slice(0, 2);

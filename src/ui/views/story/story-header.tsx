@@ -1,9 +1,10 @@
-import { ChevronDown, LayoutDashboard, Link2, Maximize, Share2 } from 'lucide-react';
+import { ChevronDown, Link2, Maximize, Share2 } from 'lucide-react';
 import { usePage, useUi } from '../../state/context.ts';
 import { say, tell } from '../../strings/index.ts';
 import { toggleFullScreen } from '../../full-screen.ts';
 import { InspectButton } from '../inspect/inspect-button.tsx';
 import { Logo } from '../shell/logo.tsx';
+import { LookSwitch } from '../shell/look-switch.tsx';
 
 /** As little as a talk or a first visit needs: which story, the whole screen, everything else, and the link. */
 export function StoryHeader({ title: given }: { title?: string }) {
@@ -28,14 +29,11 @@ export function StoryHeader({ title: given }: { title?: string }) {
         </button>
       </h1>
       <div className="ml-auto flex items-center gap-2">
+        <LookSwitch />
         <InspectButton />
         <button type="button" className="btn max-md:hidden" title="F" onClick={() => void toggleFullScreen()}>
           <Maximize size={13} aria-hidden="true" />
           {say.story.fullScreen}
-        </button>
-        <button type="button" className="btn" title="P" onClick={() => page.setLook('instruments')}>
-          <LayoutDashboard size={13} aria-hidden="true" />
-          <span className="max-sm:hidden">{say.story.instruments}</span>
         </button>
         <button
           type="button"

@@ -2,6 +2,7 @@ import { memo } from 'react';
 import type { EntityRef, FlightRow, Frame, PeerRow, ProcessRow } from '../../../model/frame.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { refTo } from '../../refs.ts';
+import { cutOf } from '../../scene/cut-zones.ts';
 import type { Rect, Size } from '../../scene/geometry.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { layoutStoryMap } from '../../story/layout.ts';
@@ -120,7 +121,7 @@ function Zone({
   heat: number;
   stacked: boolean;
 }) {
-  const isCut = frame.faults.some(({ id }) => id === `cut-${zone.id}`);
+  const isCut = cutOf(frame.faults, zone.id) !== undefined;
   const [store] = zone.stores;
   return (
     <>

@@ -16,6 +16,7 @@ import './story.css';
 
 const SubjectPicture = late(async () => (await import('../subject/subject-picture.tsx')).SubjectPicture);
 const PresentPicture = late(async () => (await import('../subject/present-picture.tsx')).PresentPicture);
+const DetailsDrawer = late(async () => (await import('./details-drawer.tsx')).DetailsDrawer);
 
 const StreamsBoard = lazy(async () => ({
   default: (await import('../streams/streams-board.tsx')).StreamsBoard,
@@ -23,15 +24,14 @@ const StreamsBoard = lazy(async () => ({
 
 /** One sentence, the map and one chart: what happens, for a first visit, a talk and a phone. */
 export function StoryView() {
-  const area = useRef<HTMLElement>(null);
-  const size = useSize(area);
-  const { frame, account, doc, loading, records, at } = useUi((state) => ({
+  const { frame, account, doc, loading, records, at, drawerOpen } = useUi((state) => ({
     frame: state.shown,
     account: state.account,
     doc: state.doc,
     loading: state.phase === 'loading',
     records: state.subject,
     at: state.shownAt,
+    drawerOpen: state.drawerOpen,
   }));
   const subject = useMemo(() => (doc === null ? null : subjectFor(doc)), [doc]);
   const present = useMemo(() => (doc === null ? null : presentFor(doc)), [doc]);
@@ -69,16 +69,7 @@ export function StoryView() {
       ) : (
         <>
           <ActionsMenu>
-            <section
-              ref={area}
-              className="story-map"
-              data-strip={subject === null && present === null ? undefined : ''}
-              aria-label={say.story.map(tell(doc?.title ?? ''))}
-            >
-              {frame !== null && doc !== null && size.w > 0 && (
-                <StoryMap frame={frame} size={size} lit={lit} doc={doc} />
-              )}
-            </section>
+            <MapArea isStrip={subject !== null || present !== null} lit={lit} />
           </ActionsMenu>
           {subject !== null && (
             <div className="subject-frame story-subject">
@@ -98,7 +89,26 @@ export function StoryView() {
         </>
       )}
       <StoryFoot captions={captions} />
+      <Suspense fallback={null}>{drawerOpen && <DetailsDrawer />}</Suspense>
     </main>
+  );
+}
+
+function MapArea({ isStrip, lit }: { isStrip: boolean; lit: ReadonlySet<string> }) {
+  const area = useRef<HTMLElement>(null);
+  const size = useSize(area);
+  const { frame, doc } = useUi((state) => ({ frame: state.shown, doc: state.doc }));
+  return (
+    <section
+      ref={area}
+      className="story-map"
+      data-strip={isStrip ? '' : undefined}
+      aria-label={say.story.map(tell(doc?.title ?? ''))}
+    >
+      {frame !== null && doc !== null && size.w > 0 && (
+        <StoryMap frame={frame} size={size} lit={lit} doc={doc} />
+      )}
+    </section>
   );
 }
 

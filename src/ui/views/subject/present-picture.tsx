@@ -25,9 +25,8 @@ export function PresentPicture({ subject, frame }: { subject: Present; frame: Fr
 
 /** What waits in the captures, what has arrived, and the alerts that fire. */
 function Sinks({ frame }: { frame: Frame }) {
-  const { controller, store } = usePage();
+  const { controller } = usePage();
   const inspect = (process: string) => {
-    store.setState({ look: 'instruments' });
     controller.select(refTo.process(process));
     showView(controller, 'inspector');
   };

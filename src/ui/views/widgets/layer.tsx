@@ -51,8 +51,13 @@ function askForFonts(): void {
 /** Size of an element in CSS pixels, zero before it is laid out. */
 export function useSize(ref: RefObject<HTMLElement | null>): Size {
   const [size, setSize] = useState<Size>({ w: 0, h: 0 });
+  const watched = useRef<{ element: HTMLElement; observer: ResizeObserver } | null>(null);
+  // After every render: the ref may point at another element than it did when the component mounted.
   useEffect(() => {
     const element = ref.current;
+    if (element === (watched.current?.element ?? null)) return;
+    watched.current?.observer.disconnect();
+    watched.current = null;
     if (element === null) return;
     const measure = () => {
       const { clientWidth: w, clientHeight: h } = element;
@@ -61,8 +66,15 @@ export function useSize(ref: RefObject<HTMLElement | null>): Size {
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(element);
-    return () => observer.disconnect();
-  }, [ref]);
+    watched.current = { element, observer };
+  });
+  useEffect(
+    () => () => {
+      watched.current?.observer.disconnect();
+      watched.current = null;
+    },
+    [],
+  );
   return size;
 }
 

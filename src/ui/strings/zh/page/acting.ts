@@ -80,6 +80,7 @@ export const acting: Said<typeof english> = {
     duplicateMessage: '让它来两次',
     duplicateLater: (words) => `${words} 之后让它再来一次`,
     why: {
+      ended: '运行已结束：请先回到之前',
       gone: '它已不再回来',
       diskLost: '它的磁盘已丢失',
       hasSpan: '它已经在那里',

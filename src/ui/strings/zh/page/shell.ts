@@ -13,7 +13,6 @@ export const shell: Said<typeof english> = {
   header: {
     inspect: '你的集群',
     checksHold: (count) => `${count} 项检查成立`,
-    checks: (count) => `${count} 项检查`,
     checksBroken: (count) => `${count} 项检查被违反`,
     alerts: (count) => `${count} 个告警`,
     evaluations: (words) => `已求值 ${words} 次`,
