@@ -1,7 +1,6 @@
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import { lateParts } from './scripts/late-parts.mjs';
 import { offline } from './scripts/offline.mjs';
 
 export default defineConfig({
@@ -11,7 +10,7 @@ export default defineConfig({
   build: {
     target: 'es2023',
     sourcemap: true,
-    // `npm run size` has the budgets.
+    // `npm run size` has the budget.
     chunkSizeWarningLimit: Infinity,
     rolldownOptions: {
       // One file for all that the first picture needs: many small ones share no words when they are compressed.
@@ -25,12 +24,9 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
-    plugins: () => [lateParts()],
-    // Reading a property of ours does nothing else, so what only reads some is left out where nobody needs it: the engine
-    // shares files with the schemas of documents, but reads no document.
     rolldownOptions: {
+      // Our getters have no side effects. Saying so drops the schemas that share a file with code the engine uses.
       treeshake: { propertyReadSideEffects: false },
-      // One file for the first load, whatever later ones share with it.
       output: { codeSplitting: { groups: [{ name: 'worker', tags: ['$initial'] }] } },
     },
   },

@@ -5,6 +5,7 @@ import process from 'node:process';
 import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { browserPath } from './browser.mjs';
+import { SCRIPT_BUDGET } from './size.mjs';
 import { root } from './sources.mjs';
 
 /**
@@ -232,7 +233,7 @@ try {
   }
   const first = await measureFirst(browser);
   line('first moving message', first.ms, 1_500, 'ms');
-  line('script until then, gzip', first.bytes / 1_000, 250, 'kB');
+  line('script until then, gzip', first.bytes / 1_000, SCRIPT_BUDGET / 1_000, 'kB');
   for (const story of STORIES) {
     const found = await measureStory(browser, story);
     line(`${story.id}: script per frame, p50`, found.p50, null, 'ms');

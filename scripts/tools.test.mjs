@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { missingFromLock } from './check-lock.mjs';
-import { measure } from './size.mjs';
+import { firstScripts } from './size.mjs';
 import { closingLine, flakyCount, fromPlaywright, fromVitest } from './tally.mjs';
 
 describe('the closing line', () => {
@@ -54,14 +54,13 @@ describe('the lock file', () => {
   });
 });
 
-test('the size budget counts what a first visit loads', () => {
-  const html = '<script src="./assets/index-abc.js"></script><link href="./assets/index-def.css">';
-  const assets = [
-    { name: 'index-abc.js', gzip: 100 },
-    { name: 'index-def.css', gzip: 10 },
-    { name: 'worker-123.js', gzip: 30, imports: ['shared-789.js'] },
-    { name: 'shared-789.js', gzip: 20 },
-    { name: 'lazy-456.js', gzip: 1000 },
-  ];
-  expect(measure(html, assets)).toEqual({ entry: 100, worker: 50, css: 10 });
+test('the size budget counts the entry, the worker and their static imports, but no dynamic import', () => {
+  const files = new Map([
+    ['index.html', '<script src="./assets/index-a.js"></script><link href="./assets/index-b.css">'],
+    ['assets/index-a.js', 'import"./shared-c.js";new URL(`worker-d.js`);import(`./dialog-e.js`)'],
+    ['assets/worker-d.js', 'import{a}from"./shared-c.js";import{b}from"./engine-f.js"'],
+  ]);
+  expect(firstScripts((file) => files.get(file) ?? '')).toEqual(
+    ['index-a.js', 'shared-c.js', 'worker-d.js', 'engine-f.js'].map((name) => `assets/${name}`),
+  );
 });

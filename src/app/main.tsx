@@ -24,7 +24,6 @@ import { createApi } from './api.ts';
 import { watchDrops } from './drops.ts';
 import { embedOptions, listenToParent } from './embed.ts';
 import { startEngine } from './door.ts';
-import { leadIn } from './lead-in.ts';
 import { keptRun, reloadWith, troubleOf } from './troubles.ts';
 
 /** Composition root of the page: worker, store, controller, views and `window.raftide`, each made once. */
@@ -109,11 +108,7 @@ function rememberAddress(link: string): void {
 async function open(run: Opened): Promise<void> {
   // A link with a moment shows that moment; a story begins to play.
   const play = run.view.at === null || run.play === true;
-  const loaded = await controller.load(
-    run.doc,
-    { ...run.view, play, at: play ? null : run.view.at },
-    run.origin,
-  );
+  const loaded = await controller.load(run.doc, { ...run.view, play }, run.origin);
   if (!loaded.ok) {
     // A crash is said by itself.
     if (store.getState().crash === null) store.setState({ banner: tell(loaded.error) });
@@ -123,7 +118,6 @@ async function open(run: Opened): Promise<void> {
   if (versus !== undefined) store.setState({ compared: versus, dialog: 'compare' });
   document.title = say.app.pageTitle(tell(store.getState().title));
   if (run.ignored.length > 0) store.setState({ banner: say.errors.ignored(run.ignored.join(', ')) });
-  if (play && run.view.at !== null) await leadIn(page, run.view.at);
 }
 
 async function openStory(id: string): Promise<void> {
@@ -205,6 +199,10 @@ const ready = applyLanguage(store, storedLanguage(), false)
   .then((kept) => (kept === null ? openAddress() : open(kept)))
   .catch(crashed)
   .then((): true => true);
+// The skeleton in index.html outlines the first story, so it stays until that plays. Anything else draws itself at once.
+const removeSkeleton = () => document.getElementById('skeleton')?.remove();
+if ('firstStory' in document.documentElement.dataset) void ready.then(removeSkeleton);
+else removeSkeleton();
 window.raftide = createApi(page, ready);
 if (embedded !== null) listenToParent(window.raftide, store);
 watchDrops(page);

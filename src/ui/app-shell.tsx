@@ -10,7 +10,6 @@ import { fetchWhenIdle, late } from './views/late.ts';
 import { Banner, Crash, Journey, LinkNote, MemoryNote, Toasts } from './views/shell/notices.tsx';
 import { StoryHeader } from './views/story/story-header.tsx';
 import { StoryView } from './views/story/story-view.tsx';
-import { useBegun } from './views/use-begun.ts';
 
 // Fetched ahead: keys typed right after Ctrl K belong to it.
 const Palette = late(async () => (await import('./views/actions/palette.tsx')).Palette);
@@ -128,10 +127,9 @@ function DropHint() {
 }
 
 function Dialogs() {
-  const begun = useBegun();
-  useEffect(() => {
-    return begun ? fetchWhenIdle() : undefined;
-  }, [begun]);
+  // Prefetching must not compete with the download of the engine.
+  const loading = useUi((state) => state.phase === 'loading');
+  useEffect(() => (loading ? undefined : fetchWhenIdle()), [loading]);
   const { dialog, paletteOpen } = useUi((state) => ({
     dialog: state.dialog,
     paletteOpen: state.paletteOpen,

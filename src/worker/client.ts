@@ -124,7 +124,7 @@ class Client implements EngineClient {
     return this.call(() => this.remote.trace(filter));
   }
 
-  series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow | null> {
+  series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow> {
     return this.call(() => this.remote.series(from, to, points));
   }
 

@@ -54,8 +54,8 @@ export interface EngineDoor<F = Frame, M = readonly MarkRow[]> {
   rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed<F, M>, Refused>>;
   inspect(ref: EntityRef): Promise<Inspection | null>;
   trace(filter: TraceFilter): Promise<TraceWindow>;
-  /** Series between two moments with at most `points` buckets; null before anything can have been measured. */
-  series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow | null>;
+  /** Series between two moments with at most `points` buckets. */
+  series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
   /** Key space × time between two moments, in at most so many cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
   /** A piece of the run as a space-time diagram; not beyond what has been computed. */

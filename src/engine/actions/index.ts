@@ -15,7 +15,7 @@ import { PROCESS_HANDLERS } from './processes.ts';
 import { RAW_HANDLERS } from './raw.ts';
 import { REGION_HANDLERS } from './regions.ts';
 import { STORE_HANDLERS } from './stores.ts';
-import { STREAM_HANDLERS } from './streaming.ts';
+import { STREAM_HANDLERS } from '../streaming/index.ts';
 
 /** What the engine knows of every kind of action. */
 const HANDLERS: Handlers = {

@@ -28,8 +28,7 @@ import type { Lags } from '../run/watch.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
-import { streaming } from '../streaming/index.ts';
-import type { StreamStats } from '../streaming/stats.ts';
+import { StreamStats } from '../streaming/index.ts';
 
 /** Marks and incidents kept: more do not fit on any timeline; what comes after is in the trace. */
 const MARKS_MAX = 2_000;
@@ -75,7 +74,7 @@ export class Analysis {
     this.doc = doc;
     this.forPage = forPage;
     const hasStreams = doc.cluster.streaming !== undefined;
-    this.streams = from?.streams?.clone() ?? (hasStreams ? new streaming.StreamStats(doc) : null);
+    this.streams = from?.streams?.clone() ?? (hasStreams ? new StreamStats(doc) : null);
     const wanted = checks ?? (hasStreams ? undefined : WITHOUT_STREAMING);
     this.judges =
       from?.judges.clone() ??

@@ -21,10 +21,14 @@ function handler<K extends ActionKind>(
   ordersOf: (action: ActionOf[K], at: Situation) => readonly Order[],
 ): Handler<K> {
   return {
-    whyNot: (action, at) =>
-      ordersOf(action, at)
-        .map((order) => (order.ok ? whyDown(order.value[0], at.world) : order.error))
-        .find((reason) => reason !== null) ?? null,
+    whyNot: (action, at) => {
+      if (at.doc.cluster.streaming === undefined) return ['no.streaming'];
+      return (
+        ordersOf(action, at)
+          .map((order) => (order.ok ? whyDown(order.value[0], at.world) : order.error))
+          .find((reason) => reason !== null) ?? null
+      );
+    },
     perform: (action, at) => {
       for (const order of ordersOf(action, at))
         if (order.ok) at.world.inject(order.value[0], sized(order.value[1]));
@@ -57,7 +61,7 @@ function toView(
   });
 }
 
-export const HANDLERS = {
+export const STREAM_HANDLERS = {
   sql: handler<'sql'>(({ text, stream }, at) => {
     const parsed = parseSql(text);
     return parsed.ok

@@ -1,7 +1,4 @@
-import { HANDLERS } from './actions.ts';
-import { addStreams } from './cluster.ts';
-import { streamRows } from './rows.ts';
-import { StreamStats } from './stats.ts';
-
-/** One table, so that the build has one stand-in for all of it (`scripts/late-parts.mjs`). */
-export const streaming = { addStreams, streamRows, StreamStats, HANDLERS };
+export { STREAM_HANDLERS } from './actions.ts';
+export { addStreams } from './cluster.ts';
+export { streamRows } from './rows.ts';
+export { StreamStats } from './stats.ts';

@@ -20,7 +20,7 @@ import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
 import { lagUs } from '../run/watch.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
-import { streaming } from '../streaming/index.ts';
+import { streamRows } from '../streaming/index.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -45,7 +45,7 @@ export function frameOf(run: Run): Frame {
     captures: captureRows(world),
     targets: targetRows(run, standing?.targets ?? []),
     changefeeds,
-    streams: doc.cluster.streaming === undefined ? [] : streaming.streamRows(doc, world),
+    streams: doc.cluster.streaming === undefined ? [] : streamRows(doc, world),
     workloads: clients(world).flatMap((client) => client.view()),
     downstream:
       standing === null || standing.comparison === null

@@ -1,6 +1,6 @@
 import type { WorkloadSpec } from './index.ts';
 
-/* What the engine asks of a workload. Apart from the schemas, which its first load does without. */
+/* What the engine asks of a workload. Separate from the schemas, which the engine does not load. */
 
 /** It goes on until the run ends. */
 export function isEndless(spec: WorkloadSpec): boolean {

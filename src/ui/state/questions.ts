@@ -112,8 +112,7 @@ export class Questions {
       const inspection = (await this.door.inspect(selection)) ?? (await this.inspectHere(selection));
       if (this.store.getState().selection === selection) this.store.setState({ inspection });
     }
-    // Without series nobody has led yet: there is nothing to tell, and no reason to fetch the whole engine.
-    if (series !== null) await this.queryStory(session);
+    await this.queryStory(session);
     await this.queryDiagram(session);
     await this.queryHeat(session);
     if (this.isOpen('console')) {

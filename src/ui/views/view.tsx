@@ -2,7 +2,7 @@ import { lazy, Suspense } from 'react';
 import type { ComponentType } from 'react';
 import type { ViewId } from '../state/views.ts';
 import { late } from './late.ts';
-import { LatencySlot } from './charts/latency-slot.tsx';
+import { LatencyView } from './charts/latency-view.tsx';
 import { MapView } from './map/map-view.tsx';
 import { TideView } from './charts/tide-view.tsx';
 
@@ -15,7 +15,7 @@ const COMPONENTS: Readonly<Record<ViewId, ComponentType>> = {
   streams: lazy(async () => ({ default: (await import('./streams/streams-view.tsx')).StreamsView })),
   recovery: late(async () => (await import('./recovery/recovery-view.tsx')).RecoveryView),
   tide: TideView,
-  latency: LatencySlot,
+  latency: LatencyView,
   inspector: late(async () => (await import('./panels/inspector-panel.tsx')).InspectorPanel),
   log: late(async () => (await import('./panels/log-panel.tsx')).LogPanel),
   checks: late(async () => (await import('./panels/checks-panel.tsx')).ChecksPanel),

@@ -28,7 +28,6 @@ import { MapFigures, MapSummary } from './map-summary.tsx';
 import { moveFocus } from './roving.ts';
 import { SceneButtons } from './scene-buttons.tsx';
 import { StageTabs } from '../shell/stage-tabs.tsx';
-import { useBegun } from '../use-begun.ts';
 
 const DragOverlay = late(async () => (await import('./drag-overlay.tsx')).DragOverlay);
 const HoverCard = late(async () => (await import('./hover-card.tsx')).HoverCard);
@@ -67,7 +66,6 @@ export function MapView() {
   /** Where a replica was let go that could be meant in several ways. */
   const [drop, setDrop] = useState<Drop | null>(null);
   const size = useSize(view);
-  const begun = useBegun();
   const { frame, hovered, selection, grab, playing, at } = useUi((state) => ({
     frame: state.shown,
     grab: state.grab,
@@ -229,9 +227,7 @@ export function MapView() {
               className="pointer-events-none absolute inset-0"
             />
             <Suspense fallback={null}>
-              {begun && (
-                <MapDrag view={view} scene={scene} layout={layout} refAt={targetAt} choose={setDrop} />
-              )}
+              <MapDrag view={view} scene={scene} layout={layout} refAt={targetAt} choose={setDrop} />
             </Suspense>
             <Suspense fallback={null}>
               {frame !== null && layout !== null && grab !== null && (

@@ -2,14 +2,12 @@ import { usePage, useUi } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
 import { PANELS } from '../../state/views.ts';
 import { say } from '../../strings/index.ts';
-import { useBegun } from '../use-begun.ts';
 import { View } from '../view.tsx';
 
 /** Inspector, log, checks and console: what the rest of the page points at, in full. */
 export function DetailsPanel() {
   const { controller } = usePage();
   const panel = useUi((state) => state.panel);
-  const begun = useBegun();
   return (
     <section
       aria-label={say.views.details}
@@ -52,7 +50,7 @@ export function DetailsPanel() {
         aria-labelledby={`tab-${panel}`}
         className="min-h-0 flex-1 border-t border-hairline"
       >
-        {begun && <View id={panel} />}
+        <View id={panel} />
       </div>
     </section>
   );

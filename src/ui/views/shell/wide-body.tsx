@@ -1,6 +1,6 @@
 import { useUi } from '../../state/context.ts';
 import { DetailsPanel } from '../panels/details-panel.tsx';
-import { LatencySlot } from '../charts/latency-slot.tsx';
+import { LatencyView } from '../charts/latency-view.tsx';
 import { Splitter } from '../widgets/splitter.tsx';
 import { View } from '../view.tsx';
 import { TideView } from '../charts/tide-view.tsx';
@@ -29,7 +29,7 @@ export function WideBody() {
           </div>
           <Splitter id="tide" along="y" />
           <div className="flex min-h-[100px] flex-col" style={share(100 - layout.tide)}>
-            <LatencySlot />
+            <LatencyView />
           </div>
         </div>
         <Splitter id="charts" along={ultra ? 'x' : 'y'} />

@@ -13,13 +13,12 @@ import { piecesOf } from '../../story/marked.ts';
 import { BEHIND_US, goToCaption } from '../../story/next-caption.ts';
 import { say } from '../../strings/index.ts';
 import { late } from '../late.ts';
-import { useBegun } from '../use-begun.ts';
 
 const BreakOffer = late(async () => (await import('../breaking/break-offer.tsx')).BreakOffer);
 
 /** Play, where the story stands, and what to do next. */
 export function StoryFoot({ captions }: { captions: readonly StoryCaption[] }) {
-  const begun = useBegun();
+  const loaded = useUi((state) => state.phase !== 'loading');
   const { controller } = usePage();
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
@@ -84,7 +83,7 @@ export function StoryFoot({ captions }: { captions: readonly StoryCaption[] }) {
         ))}
       </nav>
       <span className="story-offers">
-        <Suspense fallback={null}>{begun && <BreakOffer />}</Suspense>
+        <Suspense fallback={null}>{loaded && <BreakOffer />}</Suspense>
         {struck && (
           <button type="button" className="btn btn-ink" onClick={() => showView(controller, 'recovery')}>
             {say.story.compareWays}
