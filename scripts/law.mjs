@@ -3,9 +3,8 @@ import path from 'node:path';
 import { root } from './sources.mjs';
 
 /**
- * The import law, in one list. `npm run law` writes it into `.oxlintrc.json`, and `law.test.mjs` holds every
- * file of the tree against it. There is no list of exceptions: an import that is not allowed here is moved,
- * or the law is changed here, with the reason beside it.
+ * The import rules, in one list. `law.test.mjs` checks every source file against it. There are no exceptions: move the code that
+ * needs a forbidden import, or change the rule here and say why.
  *
  * A room may import itself and what `may` names. A name that ends in `/` is a folder, any other a file; `*`
  * stands for one path segment. The room of a file is the longest one that contains it.
@@ -130,53 +129,6 @@ const listed = [
     ],
     packages: ['node:*'],
   },
-  // A test of what no room can see alone: that the page has words for everything that the engine says.
-  {
-    path: 'src/chinese.test.ts',
-    may: [BASE, MODEL, FAULTS, CHECKS, SCENARIO, ENGINE, UI],
-    packages: ['vitest'],
-  },
-  // Likewise: that the sentences of the story view are true of what the engine did.
-  { path: 'src/story-chart.test.ts', may: [BASE, MODEL, SCENARIO, ENGINE, UI], packages: ['vitest'] },
-  {
-    path: 'src/story.test.ts',
-    may: [BASE, MODEL, SCENARIO, ENGINE, UI],
-    packages: ['vitest'],
-  },
-  {
-    path: 'src/sketches.test.ts',
-    may: [BASE, SCENARIO, ENGINE, UI],
-    packages: ['vitest', 'node:*'],
-  },
-  {
-    path: 'src/captions.test.ts',
-    may: [BASE, MODEL, SCENARIO, ENGINE, UI],
-    packages: ['vitest'],
-  },
-  // Likewise: that the real database has the rows of the simulated one.
-  {
-    path: 'src/mirror.test.ts',
-    may: [BASE, SCENARIO, ENGINE, 'src/database/'],
-    packages: ['vitest', 'sql.js'],
-  },
-  // Likewise: that the SQL of an undo does its work in a real database.
-  {
-    path: 'src/undo-sql.test.ts',
-    may: [BASE, MODEL, ENGINE, 'src/database/', 'src/formats/', 'src/systems/recovery/'],
-    packages: ['vitest', 'sql.js'],
-  },
-  // Likewise: that what the page shows of a broken rule is what the checks found.
-  {
-    path: 'src/breaking.test.ts',
-    may: [BASE, MODEL, SCENARIO, ENGINE, UI, WORKER],
-    packages: ['vitest'],
-  },
-  // Likewise: that the glossary has every term that the engine names.
-  {
-    path: 'src/glossary.test.ts',
-    may: [BASE, SCENARIO, ENGINE, UI],
-    packages: ['vitest'],
-  },
 ];
 
 /** Any other folder of a server: it needs what every server needs. */
@@ -188,10 +140,13 @@ const plainServers = readdirSync(path.join(root, 'src/systems'), { withFileTypes
   .map((folder) => ({ path: folder, may: SERVER, pure: true }));
 
 /** @type {readonly Room[]} */
-export const rooms = [...listed, ...plainServers];
+const rooms = [...listed, ...plainServers];
+
+/** A test directly in `src/` checks several layers against each other, so it may import all of them. @type {Room} */
+const crossLayerTests = { path: 'src/', may: [], packages: ['sql.js'] };
 
 /** What a test may import on top of what its room may: shared benches, and the oracles to judge by. */
-export const tests = {
+const tests = {
   may: ['src/systems/testing/', CHECKS],
   packages: ['vitest', 'fast-check', 'node:*'],
 };
@@ -209,6 +164,7 @@ export const isTest = (file) => /\.test\.(ts|tsx|mjs)$/.test(file);
  * @returns {Room | null}
  */
 export function roomOf(file) {
+  if (isTest(file) && path.posix.dirname(file) === 'src') return crossLayerTests;
   /** @type {Room | null} */
   let best = null;
   for (const room of rooms) {

@@ -1,9 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { everywhere } from './bans.mjs';
 import { checkLaw } from './law-check.mjs';
-import { oxlintConfig } from './lint-config.mjs';
 import { readModule } from './module-facts.mjs';
 import { listFiles, readSource, root } from './sources.mjs';
 
@@ -23,11 +22,6 @@ describe('the tree', () => {
       everywhere(readModule(file, readSource(file))).map(({ line, what }) => `${file}:${line}: ${what}`),
     );
     expect(found).toEqual([]);
-  });
-
-  test('is linted by the same list: .oxlintrc.json is what `npm run law` writes', () => {
-    const onDisk = JSON.parse(readFileSync(path.join(root, '.oxlintrc.json'), 'utf8'));
-    expect(onDisk).toEqual(JSON.parse(JSON.stringify(oxlintConfig())));
   });
 });
 
@@ -85,6 +79,14 @@ describe('imports', () => {
       'src/systems/testing/bench.ts': 'export const x = 1;',
     };
     expect(lawOn(sources)).toEqual([]);
+  });
+
+  test('of every layer are open to a test directly in src/, and to no other file', () => {
+    const layers = { 'src/engine/a.ts': '', 'src/ui/b.ts': '' };
+    const both = "import './engine/a.ts'; import './ui/b.ts';";
+    expect(lawOn({ ...layers, 'src/both.test.ts': both })).toEqual([]);
+    expect(lawOn({ ...layers, 'src/both.ts': both })).toHaveLength(2);
+    expect(lawOn({ ...layers, 'src/ui/b.test.ts': "import '../engine/a.ts';" })).toHaveLength(1);
   });
 
   test('of a package that the room has no business with are a breach', () => {
