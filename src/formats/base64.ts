@@ -1,20 +1,34 @@
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+const PADDING = '='.charCodeAt(0);
+/** A multiple of three. Text that grows a few letters at a time takes many times its size in memory, so it grows by blocks. */
+const BLOCK_BYTES = 3 * 2_048;
 
-/** Of a text whose characters are bytes. */
+/** Encodes a text whose characters are bytes. */
 export function base64(bytes: string): string {
-  let out = '';
+  const blocks: string[] = [];
+  for (let at = 0; at < bytes.length; at += BLOCK_BYTES)
+    blocks.push(encodeBlock(bytes.slice(at, at + BLOCK_BYTES)));
+  return blocks.join('');
+}
+
+function encodeBlock(bytes: string): string {
+  const codes: number[] = [];
   for (let at = 0; at < bytes.length; at += 3) {
     const left = bytes.length - at;
     const group =
-      (bytes.charCodeAt(at) % 256) * 65_536 +
-      (left > 1 ? bytes.charCodeAt(at + 1) % 256 : 0) * 256 +
-      (left > 2 ? bytes.charCodeAt(at + 2) % 256 : 0);
-    out += letter(group, 262_144) + letter(group, 4_096);
-    out += (left > 1 ? letter(group, 64) : '=') + (left > 2 ? letter(group, 1) : '=');
+      ((bytes.charCodeAt(at) & 255) << 16) |
+      (left > 1 ? (bytes.charCodeAt(at + 1) & 255) << 8 : 0) |
+      (left > 2 ? bytes.charCodeAt(at + 2) & 255 : 0);
+    codes.push(
+      letter(group >> 18),
+      letter(group >> 12),
+      left > 1 ? letter(group >> 6) : PADDING,
+      left > 2 ? letter(group) : PADDING,
+    );
   }
-  return out;
+  return String.fromCharCode(...codes);
 }
 
-function letter(group: number, weight: number): string {
-  return LETTERS.charAt(Math.floor(group / weight) % 64);
+function letter(bits: number): number {
+  return LETTERS.charCodeAt(bits & 63);
 }

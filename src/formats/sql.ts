@@ -204,7 +204,6 @@ const ESCAPES: Readonly<Record<string, string>> = {
 function literal({ type }: ColumnInfo, value: string | null | undefined): string {
   if (value === null || value === undefined) return 'NULL';
   if (type === 'int') return value;
-  let text = '';
-  for (const letter of value) text += ESCAPES[letter] ?? letter;
-  return `'${text}'`;
+  // Only control characters, quotes and the backslash can need an escape.
+  return `'${value.replaceAll(/[\p{Cc}'"\\]/gu, (letter) => ESCAPES[letter] ?? letter)}'`;
 }
