@@ -7,6 +7,12 @@ import { Bag, cellsOf, StateTable } from './state-table.ts';
 
 export type TableName = 'rows' | 'left' | 'right' | 'groups';
 
+/** What the rows of one chunk add to a group: the count, then for each column the number of its values and their sum. */
+interface GroupDelta {
+  readonly key: Row;
+  readonly terms: number[];
+}
+
 /**
  * Keeps the result of a plan up to date. A query is the same with every row as a change.
  *
@@ -31,27 +37,47 @@ export class Operators {
     if (this.plan.groupBy?.length === 0) for (const change of this.results([], [], 1)) this.rows.add(change);
   }
 
+  /** How many of the first changes meet at most `pairs` rows of the other side of a join. At least one is taken. */
+  fitting(input: number, changes: readonly Change[], pairs: number): number {
+    const column = this.plan.on?.[input];
+    if (column === undefined) return changes.length;
+    const other = this.table(input === 0 ? 'right' : 'left');
+    let left = pairs;
+    const over = changes.findIndex(({ row }) => (left -= other.matches([row[column] ?? null])) < 0);
+    return over < 0 ? changes.length : Math.max(1, over);
+  }
+
   /** How the result changes. Null: it has too many rows, and is of no more use. */
   take(input: number, changes: readonly Change[]): Change[] | null {
     const { where, groupBy, columns } = this.plan;
     const places = columns.map(({ of }) => of);
     const out = new Bag();
+    const emit = (result: Change): void => {
+      out.add(result);
+      this.rows.add(result);
+    };
+    // A join can put millions of rows into one group, so the state of a group is written once for all of them.
+    const deltas = new Map<string, GroupDelta>();
+    const flush = (): void => {
+      for (const delta of deltas.values()) this.updateGroup(delta).forEach(emit);
+      deltas.clear();
+    };
     for (const change of changes) {
       for (const { row, weight } of this.join(input, change)) {
         if (!where.every((test) => passes(row, test))) continue;
-        const results =
-          groupBy === null
-            ? [{ row: cellsOf(row, places), weight }]
-            : this.aggregate(cellsOf(row, groupBy), row, weight);
-        for (const result of results) {
-          out.add(result);
-          this.rows.add(result);
-        }
+        if (groupBy === null) emit({ row: cellsOf(row, places), weight });
+        else this.accumulate(deltas, cellsOf(row, groupBy), row, weight);
       }
-      const pairs = this.plan.on === null ? 0 : this.table('left').count * this.table('right').count;
-      if (this.rows.count > STREAM_LIMITS.rows || pairs > STREAM_LIMITS.pairs) return null;
+      if (deltas.size > STREAM_LIMITS.rows) flush();
+      if (this.isTooLarge) return null;
     }
-    return out.all;
+    flush();
+    return this.isTooLarge ? null : out.all;
+  }
+
+  private get isTooLarge(): boolean {
+    const pairs = this.plan.on === null ? 0 : this.table('left').count * this.table('right').count;
+    return this.rows.count > STREAM_LIMITS.rows || pairs > STREAM_LIMITS.pairs;
   }
 
   private join(input: number, change: Change): readonly Change[] {
@@ -68,14 +94,28 @@ export class Operators {
       }));
   }
 
-  /** A row of `groups`: the key, the count, and for each column how many values it has and their sum. */
-  private aggregate(key: Row, row: Row, weight: number): Change[] {
+  private accumulate(deltas: Map<string, GroupDelta>, key: Row, row: Row, weight: number): void {
+    const { columns } = this.plan;
+    const name = key.length === 0 ? '' : JSON.stringify(key);
+    let delta = deltas.get(name);
+    if (delta === undefined) {
+      delta = { key, terms: Array.from({ length: 1 + 2 * columns.length }, () => 0) };
+      deltas.set(name, delta);
+    }
+    const { terms } = delta;
+    terms[0] = (terms[0] ?? 0) + weight;
+    columns.forEach(({ fn, of }, i) => {
+      if (fn !== 'sum' || row[of] === null) return;
+      terms[2 * i + 1] = (terms[2 * i + 1] ?? 0) + weight;
+      terms[2 * i + 2] = (terms[2 * i + 2] ?? 0) + weight * Number(row[of]);
+    });
+  }
+
+  /** A row of `groups` is the key followed by the sum of all its deltas. */
+  private updateGroup({ key, terms }: GroupDelta): Change[] {
     const groups = this.table('groups');
     const before = groups.find(key)[0]?.row.slice(key.length) ?? [];
-    const terms = this.plan.columns.flatMap(({ fn, of }) =>
-      fn === 'sum' && row[of] !== null ? [1, Number(row[of])] : [0, 0],
-    );
-    const after = [1, ...terms].map((term, i) => Number(before[i] ?? 0) + term * weight);
+    const after = terms.map((term, i) => Number(before[i] ?? 0) + term);
     if (before.length > 0) groups.add({ row: [...key, ...before], weight: -1 });
     if (after[0] !== 0) groups.add({ row: [...key, ...after], weight: 1 });
     return [...this.results(key, before, -1), ...this.results(key, after, 1)];

@@ -17,8 +17,9 @@ export class Bag {
     else this.entries.set(key, { row, weight: sum });
   }
 
-  get isEmpty(): boolean {
-    return this.entries.size === 0;
+  /** The number of distinct rows. */
+  get size(): number {
+    return this.entries.size;
   }
 
   get all(): Change[] {
@@ -38,7 +39,7 @@ export class StateTable {
     const key = JSON.stringify(cellsOf(change.row, this.keyColumns));
     const bag = this.byKey.get(key) ?? new Bag();
     bag.add(change);
-    if (bag.isEmpty) this.byKey.delete(key);
+    if (bag.size === 0) this.byKey.delete(key);
     else this.byKey.set(key, bag);
     this.dirty.add(change);
     this.count += change.weight;
@@ -46,6 +47,11 @@ export class StateTable {
 
   find(key: Row): readonly Change[] {
     return this.byKey.get(JSON.stringify(key))?.all ?? [];
+  }
+
+  /** How many rows `find` would return. */
+  matches(key: Row): number {
+    return this.byKey.get(JSON.stringify(key))?.size ?? 0;
   }
 
   get all(): Change[] {

@@ -18,6 +18,8 @@ import { ViewState } from './view-state.ts';
 
 /** An actor looks for barriers after so much work at the latest, unless one row takes longer. */
 const CHUNK_US = 100 * US_PER_MS;
+/** A chunk is one queue item, which nothing can interrupt. This many joined pairs take the host a few milliseconds. */
+const CHUNK_PAIRS = 10_000;
 
 export interface ChunkTimer {
   readonly kind: 'stream.chunk';
@@ -267,7 +269,9 @@ export class StreamActor {
         ? 0
         : items.findIndex(({ is }) => is !== 'barrier');
       const item = items[place];
-      if (item?.is === 'rows') return { input, place, rows: Math.min(wanted, item.changes.length) };
+      if (item?.is !== 'rows') continue;
+      const rows = this.state.operators.fitting(input, item.changes.slice(0, wanted), CHUNK_PAIRS);
+      return { input, place, rows };
     }
     return null;
   }
