@@ -1,5 +1,5 @@
 import type { Result } from '../base/result.ts';
-import { fail } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
 import type { LinkOrigin, LinkView } from '../scenario/link/view.ts';
 import { NO_ORIGIN, NO_VIEW } from '../scenario/link/view.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -16,6 +16,8 @@ export interface Opened {
   /** Parts of the link that were left out. */
   readonly ignored: readonly string[];
   readonly origin: LinkOrigin;
+  /** The fields from which a password, key or token was removed. */
+  readonly droppedSecrets?: readonly string[] | undefined;
 }
 
 /** What an address says to open. An address without a link is the default story. */
@@ -39,14 +41,26 @@ export function fresh(doc: ScenarioDoc): Opened {
 }
 
 /** A scenario document in a file. Fails with one line that names the file and what is wrong in it. */
-export async function readFile(file: File): Promise<Result<ScenarioDoc>> {
-  const [{ decodeText }, { parseJson }, { parseScenario }] = await Promise.all([
+export async function readFile(file: File): Promise<Result<Opened>> {
+  const [{ decodeText }, { parseJson }] = await Promise.all([
     import('../base/text.ts'),
     import('../scenario/document/json.ts'),
-    import('../scenario/document/parse.ts'),
   ]);
   if (file.size > LIMITS.fileBytes) return fail(say.share.tooLarge(file.name));
   const json = parseJson(decodeText(new Uint8Array(await file.arrayBuffer())));
-  const parsed = json.ok ? parseScenario(json.value) : json;
-  return parsed.ok ? parsed : fail(say.share.notJson(file.name, parsed.error));
+  const read = json.ok ? await readDocument(json.value) : json;
+  return read.ok ? read : fail(say.share.notJson(file.name, read.error));
+}
+
+export async function readDocument(json: unknown): Promise<Result<Opened>> {
+  const parsed = (await import('../scenario/document/parse.ts')).parseScenario(json);
+  return parsed.ok ? ok({ ...fresh(parsed.value), droppedSecrets: parsed.droppedSecrets }) : parsed;
+}
+
+/** What a visitor is told about the parts of a run that were left out; '' when it opened whole. */
+export function warningOf({ ignored, droppedSecrets }: Opened): string {
+  return [
+    ...(droppedSecrets === undefined ? [] : [say.errors.secretsDropped(droppedSecrets.join(', '))]),
+    ...(ignored.length === 0 ? [] : [say.errors.ignored(ignored.join(', '))]),
+  ].join(' ');
 }

@@ -13,7 +13,7 @@ import type { Page } from '../ui/state/page.ts';
 import { forkOf } from '../ui/state/versions.ts';
 import type { Commands } from '../ui/state/versions.ts';
 import type { Refused } from '../worker/protocol.ts';
-import { fresh, readAddress } from './address.ts';
+import { fresh, readAddress, readDocument, warningOf } from './address.ts';
 import type { Opened } from './address.ts';
 import type { WordedFrame, WrittenInspection } from './worded.ts';
 
@@ -133,6 +133,7 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
       if (!read.ok) return read;
       const loaded = await controller.load(read.value.doc, read.value.view, read.value.origin);
       if (!loaded.ok) return loaded;
+      store.setState({ banner: warningOf(read.value) });
       const { title, untilUs } = store.getState();
       document.title = say.app.pageTitle(tell(title));
       const { encodeLink } = await import('../scenario/link/codec.ts');
@@ -246,11 +247,7 @@ async function timedTexts(commands: Commands): Promise<TimedText[]> {
 }
 
 async function readSpec(spec: string | object): Promise<Result<Opened>> {
-  if (typeof spec === 'object') {
-    const { parseScenario } = await import('../scenario/document/parse.ts');
-    const parsed = parseScenario(spec);
-    return parsed.ok ? { ok: true, value: fresh(parsed.value) } : parsed;
-  }
+  if (typeof spec === 'object') return readDocument(spec);
   const { libraryDoc } = await import('../scenario/library/index.ts');
   const story = libraryDoc(spec);
   if (story !== null) return { ok: true, value: fresh(story) };

@@ -18,7 +18,7 @@ import {
   watchSystemTheme,
 } from '../ui/theme/theme.ts';
 import '../ui/theme/tokens.css';
-import { defaultRun, fresh, readAddress, readFile } from './address.ts';
+import { defaultRun, fresh, readAddress, readFile, warningOf } from './address.ts';
 import type { Opened } from './address.ts';
 import { createApi } from './api.ts';
 import { watchDrops } from './drops.ts';
@@ -69,9 +69,10 @@ const page: Page = {
     await open(fresh(doc));
   },
   async openFile(file) {
-    const doc = await readFile(file);
-    if (!doc.ok) return doc;
-    await page.openDocument(doc.value);
+    const run = await readFile(file);
+    if (!run.ok) return run;
+    store.setState({ banner: '', dialog: null });
+    await open(run.value);
     return { ok: true, value: true };
   },
   async oneFile() {
@@ -117,7 +118,13 @@ async function open(run: Opened): Promise<void> {
   const { versus } = run.view;
   if (versus !== undefined) store.setState({ compared: versus, dialog: 'compare' });
   document.title = say.app.pageTitle(tell(store.getState().title));
-  if (run.ignored.length > 0) store.setState({ banner: say.errors.ignored(run.ignored.join(', ')) });
+  const warning = warningOf(run);
+  if (warning !== '') store.setState({ banner: warning });
+  if (run.droppedSecrets !== undefined) {
+    // The address bar may still show the link with the secret, ready to be passed on.
+    const link = await page.link();
+    rememberAddress(link.ok ? link.value : '#');
+  }
 }
 
 async function openStory(id: string): Promise<void> {

@@ -39,6 +39,7 @@ export interface Source {
   readonly origin: LinkOrigin;
   /** Parts of a link that were left out. */
   readonly ignored: readonly string[];
+  readonly droppedSecrets?: readonly string[] | undefined;
 }
 
 const NO_LINK = { view: NO_VIEW, origin: NO_ORIGIN, ignored: [] };
@@ -49,6 +50,11 @@ const CHANGING_FLAGS = ['--seed', '--set', '--on', '--off', '--do'];
 export async function loadSource(word: string, args: Args, io: Io): Promise<Result<Source>> {
   const found = await find(word, io);
   if (!found.ok) return found;
+  const { droppedSecrets } = found.value;
+  if (droppedSecrets !== undefined)
+    io.err(
+      `warning: a password, key or token was dropped from ${droppedSecrets.join(', ')}, since links are shared\n`,
+    );
   const doc = override(found.value.doc, args);
   if (!doc.ok) return doc;
   const faulty = checkFaults(doc.value);
@@ -71,7 +77,7 @@ async function find(word: string, io: Io): Promise<Result<Source>> {
     );
   }
   const doc = parseScenarioText(word, file.text);
-  return doc.ok ? ok({ ...NO_LINK, doc: doc.value }) : doc;
+  return doc.ok ? ok({ ...NO_LINK, doc: doc.value, droppedSecrets: doc.droppedSecrets }) : doc;
 }
 
 function override(start: ScenarioDoc, args: Args): Result<ScenarioDoc> {

@@ -6,12 +6,6 @@ export type Parameters = ReadonlyMap<string, string>;
 
 export const HOST = /^([A-Za-z0-9][A-Za-z0-9.-]*)(?::\d{1,5})?$/;
 
-/** Whoever gets a link would have them, too. */
-const SECRETS = [
-  ...['password', 'sasl-password', 'secret-access-key', 'access-key', 'account-key'],
-  ...['session-token', 'sas-token', 'encryption-key', 'sasl-gssapi-password'],
-];
-
 export function readParameters(query: string): Parameters {
   const all = new Map<string, string>();
   for (const pair of query.split('&')) {
@@ -19,12 +13,6 @@ export function readParameters(query: string): Parameters {
     if (name !== '') all.set(name.toLowerCase(), value);
   }
   return all;
-}
-
-/** The name of a secret in a URI, null without one. */
-export function secretIn(authority: string, parameters: Parameters): string | null {
-  const named = SECRETS.find((name) => parameters.has(name));
-  return named ?? (/:[^@]*@/.test(authority) ? 'a password' : null);
 }
 
 export function wholeOf(

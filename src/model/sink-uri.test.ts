@@ -44,8 +44,8 @@ test.each([
   ['mysql://db/?write-timeout=soon', 'write-timeout: expected a duration such as 30s'],
   ['oracle://db', 'unsupported scheme: oracle'],
   ['nonsense', 'expected scheme://host/path?parameters'],
-  ['mysql://root:hunter2@db/', 'a sink URI with a secret'],
-  ['s3://b/p?protocol=csv&secret-access-key=hunter2', 'a sink URI with a secret (secret-access-key)'],
+  ['mysql://root:hunter2@db/', 'a URI with a secret'],
+  ['s3://b/p?protocol=csv&secret-access-key=hunter2', 'a URI with a secret'],
 ])('refuses %s', (uri, words) => {
   const result = parseSinkUri(uri);
   expect(result.ok).toBe(false);

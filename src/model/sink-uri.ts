@@ -1,7 +1,8 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
-import { HOST, readParameters, secretIn, wholeOf } from './sink-parameters.ts';
+import { SECRET_REFUSED, withoutSecrets } from './secrets.ts';
+import { HOST, readParameters, wholeOf } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
 import { sqlOf } from './sql-target.ts';
 import type { SqlTarget } from './sql-target.ts';
@@ -57,12 +58,11 @@ const TAKEN = /^(?:r-)?(?:store|pd|etcd|capture|client|consumer)-|^s3$/;
 
 /** A failure begins with the code that the real product answers, where it has one. */
 export function parseSinkUri(uri: string): Result<SinkSpec> {
+  if (withoutSecrets(uri) !== uri) return fail(SECRET_REFUSED);
   const parts = URI.exec(uri);
   if (parts === null) return fail('CDC:ErrSinkURIInvalid: expected scheme://host/path?parameters');
   const [, scheme = '', authority = '', path = '', query = ''] = parts;
   const parameters = readParameters(query);
-  const secret = secretIn(authority, parameters);
-  if (secret !== null) return fail(`a sink URI with a secret (${secret}) is refused, since links are shared`);
   const host = authority.replace(/^[^@]*@/, '');
   switch (scheme.toLowerCase()) {
     case 'tikv':

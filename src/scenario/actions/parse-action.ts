@@ -2,6 +2,7 @@ import { safeParse } from 'valibot';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Action, TimedCommand } from '../../model/command.ts';
+import { SECRET_REFUSED } from '../../model/secrets.ts';
 import { parseDuration, US_PER_S } from '../../model/time.ts';
 import { isCommandLine, readCommandLine } from './command-lines.ts';
 import { ACTION_SHAPES } from './shapes.ts';
@@ -10,6 +11,7 @@ import { ACTIONS, actionSpec } from './index.ts';
 import { LIMITS } from '../document/limits.ts';
 import { didYouMean } from '../nearest.ts';
 import { issueLine } from '../document/schema-parts.ts';
+import { dropSecrets } from '../document/secrets.ts';
 import type { Token } from './tokens.ts';
 import { tidied, tokenize } from './tokens.ts';
 
@@ -24,7 +26,9 @@ export function parseActionObject(json: unknown): Result<Action> {
   const shape = ACTION_SHAPES.get(kind);
   if (shape === undefined) return fail(unknownAction(kind));
   const parsed = safeParse(shape, json, { abortEarly: true });
-  return parsed.success ? ok(parsed.output) : fail(`${kind}: ${issueLine(parsed.issues[0], 'action')}`);
+  if (!parsed.success) return fail(`${kind}: ${issueLine(parsed.issues[0], 'action')}`);
+  const [secret] = dropSecrets(parsed.output).dropped;
+  return secret === undefined ? ok(parsed.output) : fail(`${kind}: ${secret}: ${SECRET_REFUSED}`);
 }
 
 /** Reads `splitRegion region=3 key=g`; values with blanks are quoted: `put key=a value="two words"`. */

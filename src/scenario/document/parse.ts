@@ -1,35 +1,50 @@
 import * as v from 'valibot';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { SECRET_REFUSED } from '../../model/secrets.ts';
 import { parseJson } from './json.ts';
 import { inOrder } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { inOwnZones } from './own-zones.ts';
 import { issueLine, show } from './schema-parts.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
+import { dropSecrets } from './secrets.ts';
 import { upgrade } from './upgrades.ts';
 import { validate } from './validate.ts';
+
+/** A document as it was read. `droppedSecrets` names the fields from which a password, key or token was removed, if any. */
+export type ParsedScenario = Result<ScenarioDoc> & { readonly droppedSecrets?: readonly string[] };
 
 /**
  * Reads a sparse document of any version: upgrades it, fills in the defaults, checks the shape and then what shape
  * cannot say. A failure is one line naming the path in the document and what was expected there.
  */
-export function parseScenario(json: unknown): Result<ScenarioDoc> {
+export function parseScenario(json: unknown): ParsedScenario {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
     return fail(`scenario: expected an object such as {"v": 1, "id": "my-run"}, got ${show(json)}`);
   }
-  const upgraded = upgrade(Object.fromEntries(Object.entries(json)));
+  const { value, dropped } = dropSecrets(Object.fromEntries(Object.entries(json)));
+  const upgraded = upgrade(value);
   if (!upgraded.ok) return upgraded;
   const parsed = v.safeParse(SCENARIO_SCHEMA, upgraded.value, { abortEarly: true });
   if (!parsed.success) return fail(issueLine(parsed.issues[0], 'scenario', fieldNames()));
   const cluster = inOwnZones(parsed.output.cluster, upgraded.value['cluster']);
   const doc: ScenarioDoc = { ...parsed.output, cluster, commands: inOrder(parsed.output.commands) };
   const problem = validate(doc);
-  return problem === null ? ok(doc) : fail(problem);
+  if (problem !== null) return fail(problem);
+  return dropped.length === 0 ? ok(doc) : { ...ok(doc), droppedSecrets: dropped };
+}
+
+/** {@link parseScenario} of a document that has just been edited. A secret is refused here, since its author can leave it out. */
+export function parseEdited(json: unknown): Result<ScenarioDoc> {
+  const parsed = parseScenario(json);
+  return parsed.droppedSecrets === undefined
+    ? parsed
+    : fail(`${parsed.droppedSecrets.join(', ')}: ${SECRET_REFUSED}`);
 }
 
 /** {@link parseScenario} of a text; `source` names it in the message about broken JSON. */
-export function parseScenarioText(source: string, json: string): Result<ScenarioDoc> {
+export function parseScenarioText(source: string, json: string): ParsedScenario {
   const value = parseJson(json);
   const parsed = value.ok ? parseScenario(value.value) : value;
   return parsed.ok ? parsed : fail(`${source}: ${parsed.error}`);

@@ -2,7 +2,7 @@ import type { Result } from '../../base/result.ts';
 import { fail } from '../../base/result.ts';
 import type { ScenarioDoc } from './document.ts';
 import { didYouMean } from '../nearest.ts';
-import { parseScenario } from './parse.ts';
+import { parseEdited } from './parse.ts';
 import { pathText } from './path-text.ts';
 import type { Json } from './sparse.ts';
 import { plain } from './sparse.ts';
@@ -25,7 +25,7 @@ export function setPaths(doc: ScenarioDoc, assignments: readonly string[]): Resu
     const problem = assign(root, assignment);
     if (problem !== null) return assignments.length === 1 ? fail(problem) : fail(`${assignment}: ${problem}`);
   }
-  return parseScenario(root);
+  return parseEdited(root);
 }
 
 /** Writes one field of `root`; null, or one line saying why it cannot. */

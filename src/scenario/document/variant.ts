@@ -1,5 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseTimed } from '../actions/parse-action.ts';
 import { inOrder } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
@@ -29,7 +30,10 @@ export function withChanges(start: ScenarioDoc, changes: Changes): Result<Scenar
   let doc = start;
   if (changes.set.length > 0) {
     const set = setPaths(doc, changes.set);
-    if (!set.ok) return fail(`--set ${changes.set.length === 1 ? `${changes.set[0]}: ` : ''}${set.error}`);
+    if (!set.ok)
+      return fail(
+        withoutSecretsInText(`--set ${changes.set.length === 1 ? `${changes.set[0]}: ` : ''}${set.error}`),
+      );
     doc = set.value;
   }
   for (const way of ['on', 'off'] as const) {
@@ -42,7 +46,7 @@ export function withChanges(start: ScenarioDoc, changes: Changes): Result<Scenar
   }
   for (const text of changes.do) {
     const command = parseTimed(text);
-    if (!command.ok) return fail(`--do ${JSON.stringify(text)}: ${command.error}`);
+    if (!command.ok) return fail(withoutSecretsInText(`--do ${JSON.stringify(text)}: ${command.error}`));
     if (doc.commands.length >= LIMITS.commands) return fail(`--do: at most ${LIMITS.commands} commands`);
     doc = { ...doc, commands: inOrder([...doc.commands, { at: command.value.at, ...command.value.action }]) };
   }

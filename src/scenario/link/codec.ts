@@ -1,5 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseDuration } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../actions/index.ts';
@@ -17,6 +18,7 @@ import { isLook, NO_ORIGIN, NO_VIEW, SELECTION } from './view.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
 import { show } from '../document/schema-parts.ts';
+import { dropSecrets } from '../document/secrets.ts';
 import { sameDoc, toSparse } from '../document/sparse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
 
@@ -38,6 +40,8 @@ export interface DecodedLink {
   /** Parts that this Raftide does not know, or that are spoilt, and that it left out. */
   readonly ignored: readonly string[];
   readonly origin: LinkOrigin;
+  /** The fields from which a password, key or token was removed; absent when there were none. */
+  readonly droppedSecrets?: readonly string[];
 }
 
 const SUM_HEAD = '{"sum":"';
@@ -45,7 +49,7 @@ const SUM_DIGITS = 8;
 /** No print: too short for one. */
 const SPOILT = '?';
 
-/** The part of an address from `#` on. Fails when the run does not fit into a link. */
+/** The part of an address from `#` on, without any secret. Fails when the run does not fit into a link. */
 export async function encodeLink(
   doc: ScenarioDoc,
   view: LinkView = NO_VIEW,
@@ -58,7 +62,7 @@ export async function encodeLink(
     return ok(`#/${doc.id}${query([...seed, ...viewParams(view), ...(fp === '' ? [] : [`fp=${fp}`])])}`);
   }
   const ownWords = story !== null && sameDoc({ ...doc, ...words(story) }, doc);
-  const body = toSparse(ownWords ? { ...doc, title: '', shows: '', beats: [] } : doc);
+  const body = dropSecrets(toSparse(ownWords ? { ...doc, title: '', shows: '', beats: [] } : doc)).value;
   const json = ascii(JSON.stringify({ fp, ...(ownWords ? { words: 'library' } : {}), doc: body }));
   if (json.length + SUM_HEAD.length + SUM_DIGITS + 2 > LIMITS.linkJsonBytes) return fail(tooLarge());
   const packed = await deflateAscii(`${SUM_HEAD}${checksum(json)}",${json.slice(1)}`);
@@ -77,7 +81,8 @@ export async function decodeLink(address: string): Promise<Result<DecodedLink>> 
   const [path = '', ...search] = fragment.split('?');
   const params = readParams(search.join('?'));
   if (!params.ok) return params;
-  const { seed, view, fp, ignored } = params.value;
+  const { seed, fp, ignored } = params.value;
+  const { value: view, dropped } = dropSecrets(params.value.view);
   if (!path.startsWith('run/')) {
     const story = libraryDoc(path);
     if (story === null)
@@ -88,14 +93,19 @@ export async function decodeLink(address: string): Promise<Result<DecodedLink>> 
         )}`,
       );
     const doc = { ...story, seed: seed ?? story.seed };
-    return ok({ doc, view, unmodified: true, ...originOf(fp, doc, ignored) });
+    return ok({ doc, view, unmodified: true, ...originOf(fp, doc, ignored), ...secretsField(dropped) });
   }
   const run = await decodeRun(path.slice('run/'.length).replaceAll(/ |%20|%E2%80%8B/g, ''));
   if (!run.ok) return run;
   const { doc } = run.value;
   const isOther = seed !== null && seed !== doc.seed;
   const origin = isOther ? { origin: NO_ORIGIN, ignored } : originOf(run.value.fp, doc, ignored);
-  return ok({ doc: isOther ? { ...doc, seed } : doc, view, unmodified: false, ...origin });
+  const secrets = secretsField([...run.value.dropped, ...dropped]);
+  return ok({ doc: isOther ? { ...doc, seed } : doc, view, unmodified: false, ...origin, ...secrets });
+}
+
+function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSecrets'> {
+  return dropped.length === 0 ? {} : { droppedSecrets: dropped };
 }
 
 /** `fp`: as the link has it; null: it is older than prints, and of an edited run. */
@@ -116,7 +126,9 @@ function seededId({ id, seed }: ScenarioDoc): string {
   return `${id} ${seed}`;
 }
 
-async function decodeRun(text: string): Promise<Result<{ doc: ScenarioDoc; fp: string | null }>> {
+async function decodeRun(
+  text: string,
+): Promise<Result<{ doc: ScenarioDoc; fp: string | null; dropped: readonly string[] }>> {
   const match = /^v(\d{1,6})(?:\.(.*))?$/s.exec(text);
   if (match === null)
     return fail(`link: expected #/run/v${DOCUMENT_VERSION}.…, got ${show(`#/run/${text}`)}`);
@@ -143,7 +155,11 @@ async function decodeRun(text: string): Promise<Result<{ doc: ScenarioDoc; fp: s
   const parsed = parseScenario(doc);
   if (!parsed.ok) return fail(`link: ${parsed.error}`);
   const story = wordsFrom === 'library' ? libraryDoc(parsed.value.id) : null;
-  return ok({ doc: story === null ? parsed.value : { ...parsed.value, ...words(story) }, fp });
+  return ok({
+    doc: story === null ? parsed.value : { ...parsed.value, ...words(story) },
+    fp,
+    dropped: parsed.droppedSecrets ?? [],
+  });
 }
 
 /** Checks the sum and takes the JSON apart. */
@@ -222,7 +238,7 @@ function viewParams(view: LinkView): string[] {
   return [
     ...(view.at === null ? [] : [`t=${formatSeconds(view.at)}`]),
     ...(view.selection === null ? [] : [`sel=${view.selection}`]),
-    ...(view.versus === undefined ? [] : [`vs=${escapeParam(view.versus)}`]),
+    ...(view.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(view.versus))}`]),
     ...(view.look === undefined ? [] : [`look=${view.look}`]),
   ];
 }

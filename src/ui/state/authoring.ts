@@ -4,7 +4,7 @@ import type { MarkRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';
-import { parseScenario } from '../../scenario/document/parse.ts';
+import { parseEdited } from '../../scenario/document/parse.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 import type { EngineDoor } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../refs.ts';
@@ -89,6 +89,6 @@ export function withCaption(
 /** The document told otherwise; one line when a document cannot carry these words. */
 export function retold(doc: ScenarioDoc, telling: Telling): Result<ScenarioDoc> {
   const next = { ...doc, ...telling };
-  const read = parseScenario(toSparse(next));
+  const read = parseEdited(toSparse(next));
   return read.ok ? ok(next) : fail(read.error);
 }

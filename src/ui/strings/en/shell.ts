@@ -85,6 +85,8 @@ export const shell = {
     crashRestartAt: (moment: string) => `Restart at ${moment}`,
     close: 'Close',
     ignored: (names: string) => `The link has parts that this version cannot read: ${names}.`,
+    secretsDropped: (fields: string) =>
+      `A password, key or token was removed from ${fields}, since links are shared. Change it if others have this link or file.`,
     unknownTime: (text: string) => `${text} is not a moment such as 12.5s`,
     notReady: 'nothing is loaded yet',
     unknownSpec: 'expected the id of a story, a link, or a scenario document',

@@ -82,6 +82,8 @@ export const shell: Said<typeof english> = {
     crashRestartAt: (moment) => `从 ${moment} 重新开始`,
     close: '关闭',
     ignored: (names) => `链接中有这个版本读不懂的部分：${names}。`,
+    secretsDropped: (fields) =>
+      `链接会被分享，因此已从 ${fields} 中删除密码、密钥或令牌。如果别人也有这个链接或文件，请更换它。`,
     unknownTime: (text) => `${text} 不是像 12.5s 这样的时刻`,
     notReady: '还没有载入任何东西',
     unknownSpec: '应为故事的 id、一个链接，或一份场景文档',

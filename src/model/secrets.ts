@@ -1,0 +1,55 @@
+/** Finds and removes credentials in URIs. A link carries the whole document, so it would hand them to everybody who opens it. */
+
+/** Parameter names, in lower case and without separators. TiCDC masks by the same words (tiflow: pkg/util/uri.go). */
+const SECRET_NAME = /passw|passphrase|pwd|secret|token|access|credential|signature|^sig$|.key$/;
+/** These name a file, an address or a key range. */
+const HARMLESS_NAME = /(?:file|path|url)$|^(?:ssl|tls|start|end)key$/;
+const SCHEME = /^\s*[a-z][a-z\d+.-]*:\/\//i;
+/** A URI within other text ends at a blank or a double quote. A single quote ends it only at the end of a word. */
+const URI_IN_TEXT = /:\/\/[^\s"]*[^\s"']/g;
+
+/** The URI without its password and its secret parameters. An empty value is no secret. The scheme may be missing. */
+export function withoutSecrets(uri: string): string {
+  const scheme = SCHEME.exec(uri)?.[0] ?? '';
+  const rest = withoutPassword(uri.slice(scheme.length));
+  const mark = rest.search(/[?#&;]/);
+  if (mark < 0) return scheme + rest;
+  const kept = rest
+    .slice(mark + 1)
+    .split('&')
+    .filter((pair) => !isSecret(pair));
+  return scheme + (kept.length === 0 ? rest.slice(0, mark) : rest.slice(0, mark + 1) + kept.join('&'));
+}
+
+/** {@link withoutSecrets} for every URI in a text, such as a caption or a command line. */
+export function withoutSecretsInText(text: string): string {
+  return text.replaceAll(URI_IN_TEXT, (found) => `://${withoutSecrets(found.slice('://'.length))}`);
+}
+
+/** Says what to do, and never repeats the secret. */
+export const SECRET_REFUSED =
+  'a URI with a secret is refused, since links are shared; leave out the password, key or token';
+
+/** People paste passwords without escaping them, so one may contain `/`, `?`, `#` and `@`. */
+function withoutPassword(rest: string): string {
+  const colon = rest.search(/[:/?#]/);
+  if (rest[colon] !== ':') return rest;
+  const after = rest.slice(colon + 1);
+  const query = after.search(/\?[\w%.-]+=/);
+  let end = after.lastIndexOf('@', query < 0 ? Infinity : query);
+  // Behind `host:port`, an `@` in the query belongs to a parameter.
+  if (end < 0 && !/^\d+[/?,]/.test(after) && !rest.startsWith('[')) end = after.lastIndexOf('@');
+  return end > 0 ? rest.slice(0, colon) + after.slice(end) : rest;
+}
+
+function isSecret(pair: string): boolean {
+  const text = pair.replaceAll(/%([\da-f]{2})/gi, (_, hex: string) =>
+    String.fromCharCode(Number.parseInt(hex, 16)),
+  );
+  // A value may itself be a URI with a password, as that of `schema-registry` often is.
+  if (/:\/\/[^:/?#]*:[^@]{1,512}@/.test(text)) return true;
+  return text.split(/[?#&;]/).some((part) => {
+    const name = (/^([^=]*)=./s.exec(part)?.[1] ?? '').toLowerCase().replaceAll(/[^a-z\d]/g, '');
+    return SECRET_NAME.test(name) && !HARMLESS_NAME.test(name);
+  });
+}

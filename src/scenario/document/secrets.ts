@@ -1,0 +1,25 @@
+import { withoutSecrets, withoutSecretsInText } from '../../model/secrets.ts';
+import { pathText } from './path-text.ts';
+
+/** Fields that hold one URI and nothing else. */
+const URI_FIELDS: ReadonlySet<unknown> = new Set(['sink', 'storage']);
+/** No field of a document lies deeper. What does is left to the schema, which refuses it. */
+const DEPTH_MAX = 8;
+
+/** A copy of a document or an action without the secrets in its URIs, and the paths of the fields that had one. */
+export function dropSecrets<T>(json: T): { readonly value: T; readonly dropped: readonly string[] } {
+  const dropped: string[] = [];
+  const visit = (value: unknown, path: readonly (string | number)[]): unknown => {
+    if (typeof value === 'string') {
+      const clean = URI_FIELDS.has(path.at(-1)) ? withoutSecrets(value) : withoutSecretsInText(value);
+      if (clean !== value) dropped.push(pathText(path));
+      return clean;
+    }
+    if (typeof value !== 'object' || value === null || path.length > DEPTH_MAX) return value;
+    if (Array.isArray(value)) return value.map((item, i) => visit(item, [...path, i]));
+    return Object.fromEntries(
+      Object.entries(value).map(([name, field]) => [name, visit(field, [...path, name])]),
+    );
+  };
+  return { value: visit(json, []) as T, dropped };
+}
