@@ -17,10 +17,10 @@ import { COMMANDS, helpText } from './help.ts';
 import { IMPORT_FLAGS, importCommand } from './import.ts';
 import { INSPECT_FLAGS, inspectCommand } from './inspect.ts';
 import type { Io } from './io.ts';
-import { printableIo } from './io.ts';
+import { OutputError, printableIo } from './io.ts';
 import { readChecks } from './judged-by.ts';
 import { servePage } from './serve-page.ts';
-import { writeOut } from './sink-out.ts';
+import { prepareOut, writeOut } from './sink-out.ts';
 import { MetricsOut } from './metrics-out.ts';
 import { printActions, printChecks, printFaults, printLibrary, printRules } from './lists.ts';
 import type { Parts } from './parts.ts';
@@ -96,6 +96,15 @@ const TABLE: Readonly<Record<string, Command>> = {
  */
 export async function runCli(argv: readonly string[], machine: Io, parts: Parts): Promise<number> {
   const io = printableIo(machine);
+  try {
+    return await dispatch(argv, io, parts);
+  } catch (error) {
+    if (error instanceof OutputError) return bad(io, error.message);
+    throw error;
+  }
+}
+
+async function dispatch(argv: readonly string[], io: Io, parts: Parts): Promise<number> {
   const [name, ...rest] = argv;
   if (name === undefined) return bad(io, 'a command is missing; try help');
   if (name === 'help' || name === '--help' || name === '-h') {
@@ -130,6 +139,7 @@ export async function runCli(argv: readonly string[], machine: Io, parts: Parts)
     if (typeof result === 'number') return result;
     return result.ok ? result.value : bad(io, result.error);
   } catch (error) {
+    if (error instanceof OutputError) throw error;
     return await bug(error, name, args.value, io);
   }
 }
@@ -149,19 +159,27 @@ async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   if (!checks.ok) return checks;
   const { doc, origin, ignored } = source.value;
   if (ignored.length > 0) io.err(`note: the link has parts that cannot be read: ${ignored.join(', ')}\n`);
+  const folder = args.value('--sink-out');
+  const unusable = await prepareOut(folder, io);
+  if (unusable !== null) return fail(unusable);
   const asked = await MetricsOut.asked(args, io);
   if (!asked.ok) return asked;
   const metrics = asked.value;
+  const unwritten: (string | null)[] = [];
   const report = await drive(doc, parts, io, {
     progress: io.errIsTerminal || args.has('--progress'),
     checks: checks.value,
     origin,
     ...(metrics === null ? {} : { eachSecond: metrics.read }),
-    atEnd: async (engine) =>
-      (await writeOut(args.value('--sink-out'), engine, io)) ?? (await metrics?.write()) ?? null,
+    atEnd: async (engine) => {
+      unwritten.push(await writeOut(folder, engine, io), (await metrics?.write()) ?? null);
+    },
   }).finally(() => metrics?.close());
   if (!report.ok) return report;
   await io.out(args.has('--json') ? `${JSON.stringify(report.value)}\n` : reportText(report.value));
+  // The report is printed even when a file could not be written: the run may have taken long.
+  const problems = unwritten.filter((problem) => problem !== null);
+  if (problems.length > 0) return fail(problems.join('; '));
   return ok(report.value.ok ? EXIT_OK : EXIT_FAILED);
 }
 

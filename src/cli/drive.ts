@@ -22,14 +22,14 @@ export interface DriveOptions {
   readonly checks?: readonly string[] | undefined;
   /** Of the link that the run is from: whether its sender saw another run is said. */
   readonly origin?: LinkOrigin;
-  /** Called for each record; false stops the run. */
+  /** Called for each record. */
   readonly onRecord?: (record: TraceRecord) => void;
   /** After each simulated second. */
   readonly eachSecond?: (engine: HeadlessEngine, second: number) => Promise<void>;
   /** With the engine at its end. */
-  readonly atEnd?: (engine: HeadlessEngine) => Promise<string | null>;
-  /** After each slice; lets a writer wait for its reader. */
-  readonly afterSlice?: () => Promise<void> | void;
+  readonly atEnd?: (engine: HeadlessEngine) => Promise<void>;
+  /** After each slice; lets a writer wait for its reader. False ends the run there. */
+  readonly afterSlice?: () => Promise<boolean>;
 }
 
 /**
@@ -64,14 +64,13 @@ export async function drive(
       io.err(`note: the story's step ${formatAction(refusal.action)} was not possible: ${reason}\n`);
     }
     refused = engine.refusals.length;
-    await options.afterSlice?.();
+    if ((await options.afterSlice?.()) === false) break;
     if (moved.at >= nextUs) await options.eachSecond?.(engine, ++second);
     if (moved.ended || moved.at >= doc.untilUs) break;
     progress.update((seconds) => progressText(moved.at, doc.untilUs, seconds));
   }
   progress.clear();
-  const problem = (await options.atEnd?.(engine)) ?? null;
-  if (problem !== null) return fail(problem);
+  await options.atEnd?.(engine);
   const { print = null, mayDiffer = false } = options.origin ?? {};
   const from = print === null ? null : engine.differsFrom(print);
   if (from !== null)

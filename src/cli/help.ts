@@ -99,7 +99,7 @@ export function helpText(): string {
     ...lines,
     '',
     '<scenario> is a story of the library, a JSON file, or a link.',
-    'Exit: 0 all good, 1 a check was violated or a comparison failed, 2 bad input.',
+    'Exit: 0 all good, 1 a check was violated or a comparison failed, 2 bad input or output that cannot be written.',
     '',
   ].join('\n');
 }

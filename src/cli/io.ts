@@ -2,8 +2,10 @@ import { printable } from '../base/text.ts';
 
 /** What a command needs of the machine it runs on; tests hand in their own. */
 export interface Io {
-  /** Resolves when there is room for more. */
+  /** Resolves when the text is written, or rejects with an {@link OutputError}. */
   out(text: string): Promise<void> | void;
+  /** Whether the reader has closed the pipe, as `| head` does. Later output is discarded. */
+  outIsClosed(): boolean;
   err(text: string): void;
   /** Writes over the last line of a terminal. */
   redraw(line: string): void;
@@ -13,12 +15,19 @@ export interface Io {
   readFile(path: string, maxBytes: number): Promise<{ readonly text: string } | { readonly problem: string }>;
   /** Makes the folders that are missing; what went wrong in a few words, or null. */
   writeFile(path: string, text: string): Promise<string | null>;
+  /** Tries whether a file can be written, and leaves its contents alone; what went wrong, or null. */
+  probeFile(path: string): Promise<string | null>;
+  /** Makes a folder unless it exists, and tries whether it can be written to. */
+  makeFolder(path: string): Promise<{ readonly isEmpty: boolean } | { readonly problem: string }>;
   /** Answers every question at `/metrics` with `text`, on this machine only; port 0 takes a free one. */
   serve(port: number, text: () => string): Promise<Served | { readonly problem: string }>;
   /** Wall clock in ms, for measuring. */
   readonly now: () => number;
   sleep(ms: number): Promise<void>;
 }
+
+/** Standard output cannot be written, as on a full disk. It ends the command with one line. */
+export class OutputError extends Error {}
 
 /** Something that listens until it is closed. */
 export interface Served {

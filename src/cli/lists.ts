@@ -17,19 +17,19 @@ function entry(id: string, ...lines: readonly string[]): string {
   );
 }
 
-function print(io: Io, args: Args, json: unknown, entries: readonly string[]): void {
-  void io.out(args.has('--json') ? `${JSON.stringify(json, null, 2)}\n` : `${entries.join('\n')}\n`);
+async function print(io: Io, args: Args, json: unknown, entries: readonly string[]): Promise<number> {
+  await io.out(args.has('--json') ? `${JSON.stringify(json, null, 2)}\n` : `${entries.join('\n')}\n`);
+  return 0;
 }
 
-export function printLibrary(args: Args, io: Io): number {
+export function printLibrary(args: Args, io: Io): Promise<number> {
   const stories = libraryList();
-  print(
+  return print(
     io,
     args,
     stories,
     stories.map((story) => entry(story.id, story.title, story.shows)),
   );
-  return 0;
 }
 
 function shownBy({ story, given = [] }: RuleSpec): string {
@@ -37,8 +37,8 @@ function shownBy({ story, given = [] }: RuleSpec): string {
   return `shown by ${[story, ...given.map((setting) => `--set ${setting}`)].join(' ')}`;
 }
 
-export function printRules(args: Args, io: Io): number {
-  print(
+export function printRules(args: Args, io: Io): Promise<number> {
+  return print(
     io,
     args,
     RULES,
@@ -50,10 +50,9 @@ export function printRules(args: Args, io: Io): number {
       ),
     ),
   );
-  return 0;
 }
 
-export function printChecks(args: Args, io: Io, parts: Parts): number {
+export function printChecks(args: Args, io: Io, parts: Parts): Promise<number> {
   const checks = parts.checks.map(({ id, title, words, source, only }) => ({
     id,
     title,
@@ -61,7 +60,7 @@ export function printChecks(args: Args, io: Io, parts: Parts): number {
     source,
     ...(only === undefined ? {} : { only }),
   }));
-  print(
+  return print(
     io,
     args,
     checks,
@@ -73,10 +72,9 @@ export function printChecks(args: Args, io: Io, parts: Parts): number {
       ),
     ),
   );
-  return 0;
 }
 
-export function printFaults(args: Args, io: Io): number {
+export function printFaults(args: Args, io: Io): Promise<number> {
   const faults = FAULTS.map(({ id, about, source, params, example }) => ({
     id,
     words: about,
@@ -92,7 +90,7 @@ export function printFaults(args: Args, io: Io): number {
       .map(([name, value]) => `${name}=${value}`)
       .join(' ')}`,
   }));
-  print(
+  return print(
     io,
     args,
     faults,
@@ -108,11 +106,10 @@ export function printFaults(args: Args, io: Io): number {
       ),
     ),
   );
-  return 0;
 }
 
-export function printActions(args: Args, io: Io): number {
-  print(
+export function printActions(args: Args, io: Io): Promise<number> {
+  return print(
     io,
     args,
     ACTIONS,
@@ -127,5 +124,4 @@ export function printActions(args: Args, io: Io): number {
       ),
     ),
   );
-  return 0;
 }

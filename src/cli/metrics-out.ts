@@ -29,6 +29,9 @@ export class MetricsOut {
     const file = args.value('--metrics');
     const word = args.value('--serve-metrics');
     if (file === null && word === null) return ok(null);
+    if (file?.trim() === '') return fail('--metrics: expected the name of a file, got nothing');
+    const problem = file === null ? null : await io.probeFile(file);
+    if (problem !== null) return fail(`--metrics: ${file}: ${problem}`);
     const out = new MetricsOut(file, io);
     if (word === null) return ok(out);
     const port = /^\d{1,5}$/.test(word) ? Number(word) : -1;

@@ -95,6 +95,8 @@ function streamText({ id, scope, views, restarts, logKeptBytes, rowsRepeated }: 
 }
 
 function verdict(report: Report): string {
+  if (report.ok && report.stoppedBy === 'memory')
+    return `ok: every check held until the memory budget stopped the run at ${seconds(report.simMs)}`;
   if (report.ok) return 'ok: every check held';
   const broken = report.checks.filter((check) => check.violations > 0).map((check) => check.id);
   if (broken.length > 0) return `NOT ok: ${broken.join(', ')} violated`;

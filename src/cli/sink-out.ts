@@ -1,14 +1,29 @@
 import type { Io } from './io.ts';
 import type { HeadlessEngine } from './parts.ts';
 
+/** Makes the folder of `--sink-out` before the run begins. Returns what went wrong, or null. */
+export async function prepareOut(folder: string | null, io: Io): Promise<string | null> {
+  if (folder === null) return null;
+  // An unset shell variable gives an empty name, which would aim at the root of the disk.
+  if (folder.trim() === '') return '--sink-out: expected the name of a folder, got nothing';
+  const made = await io.makeFolder(folder);
+  if ('problem' in made) return `--sink-out: ${folder}: ${made.problem}`;
+  if (!made.isEmpty)
+    io.err(`warning: ${folder} is not empty: files of the same name are overwritten, and the others stay\n`);
+  return null;
+}
+
 /** `--sink-out DIR`: what changefeeds wrote to queues, object stores and databases, as files there. Returns what went wrong, or null. */
 export async function writeOut(
   folder: string | null,
-  engine: HeadlessEngine,
-  io: Io,
+  engine: Pick<HeadlessEngine, 'written'>,
+  io: Pick<Io, 'writeFile' | 'err'>,
 ): Promise<string | null> {
   if (folder === null) return null;
   const files = engine.written();
+  // The engine's paths are safe already. A mistake there must still not cost somebody a file.
+  const outside = files.find(({ path }) => path.split(/[/\\]/).includes('..'));
+  if (outside !== undefined) return `--sink-out: ${outside.path} lies outside ${folder}; nothing was written`;
   for (const { path, text } of files) {
     const problem = await io.writeFile(`${folder}/${path}`, text);
     if (problem !== null) return `--sink-out: ${folder}/${path}: ${problem}`;

@@ -91,6 +91,7 @@ class FakeEngine implements HeadlessEngine {
       streaming: null,
       changefeeds: [],
       warnings: [],
+      stoppedBy: null,
       scenario: this.doc.id,
       seed: this.doc.seed,
       simMs: this.at / 1_000,
@@ -155,6 +156,7 @@ export async function cli(
     out: (text) => void (out += text),
     err: (text) => void (err += text),
     redraw: () => undefined,
+    outIsClosed: () => false,
     errIsTerminal: false,
     readFile: (path) =>
       Promise.resolve(
@@ -166,6 +168,8 @@ export async function cli(
       written[path] = text;
       return Promise.resolve(null);
     },
+    probeFile: () => Promise.resolve(null),
+    makeFolder: () => Promise.resolve({ isEmpty: true }),
     serve: (port) => Promise.resolve(port === 1 ? { problem: 'is taken' } : { port, close: () => undefined }),
     now: () => (clock += 3_000),
     sleep: () => Promise.resolve(),

@@ -46,7 +46,10 @@ export async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Re
       pending.push(line);
       chars += line.length;
     },
-    afterSlice: () => (chars >= CHUNK_CHARS ? flush() : undefined),
+    afterSlice: async () => {
+      if (chars >= CHUNK_CHARS) await flush();
+      return !io.outIsClosed();
+    },
   });
   await flush();
   return report.ok ? ok(report.value.ok ? 0 : 1) : report;

@@ -14,6 +14,8 @@ export interface Report {
   readonly wallMs: number | null;
   readonly fingerprint: string;
   readonly ok: boolean;
+  /** Why the run stopped before its end: it reached its memory budget, or `stopOnViolation` is set. Null otherwise. */
+  readonly stoppedBy: 'memory' | 'violation' | null;
   readonly checks: readonly CheckReport[];
   readonly workload: {
     readonly issued: number;

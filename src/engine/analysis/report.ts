@@ -9,6 +9,8 @@ import { replicationOf } from './replication.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { warningsOf } from './warnings.ts';
 
+const STOPPED_BY = { running: null, ended: null, violated: 'violation', full: 'memory' } as const;
+
 /** What `run --json` prints, from a run and the analysis up to its place; `wallMs` is the caller's to fill in. */
 export function reportOf(
   run: Run,
@@ -27,6 +29,7 @@ export function reportOf(
     wallMs: null,
     fingerprint: world.fingerprint.hex(),
     ok: judges.total === 0,
+    stoppedBy: STOPPED_BY[run.state],
     checks: judges.reports(),
     workload: workloadOf(world),
     latency: {

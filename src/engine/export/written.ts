@@ -4,6 +4,7 @@ import type { World } from '../../sim/world.ts';
 import type { WrittenFile } from '../api.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
 import { undoSqlOf } from '../servers/tools.ts';
+import { safePath } from './safe-path.ts';
 
 /**
  * Everything that changefeeds wrote, to be taken along: `{server}/{topic}/{partition}.jsonl` with a message a line, files under the
@@ -40,5 +41,5 @@ export function writtenIn(world: World): readonly WrittenFile[] {
         files.push({ path: `${process.id}/${path}`, text: store.bodyOf(path) ?? '' });
     }
   }
-  return files;
+  return files.map(({ path, text }) => ({ path: safePath(path), text }));
 }

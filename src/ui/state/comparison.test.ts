@@ -47,6 +47,7 @@ class FakeEngine implements SpareEngine {
       streaming: null,
       changefeeds: [],
       warnings: [],
+      stoppedBy: null,
       scenario: this.loaded?.id ?? '',
       seed: 1,
       simMs: this.at / 1_000,

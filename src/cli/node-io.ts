@@ -1,0 +1,105 @@
+import { access, appendFile, constants, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { performance } from 'node:perf_hooks';
+import process from 'node:process';
+import type { Writable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { decodeText } from '../base/text.ts';
+import type { Io } from './io.ts';
+import { OutputError } from './io.ts';
+import { serve } from './serve.ts';
+
+const READ_PROBLEMS: Readonly<Record<string, string>> = {
+  ENOENT: 'there is no such file',
+  EISDIR: 'is a folder, expected a file',
+  EACCES: 'may not be read',
+};
+
+const WRITE_PROBLEMS: Readonly<Record<string, string>> = {
+  EISDIR: 'is a folder, expected a file',
+  EEXIST: 'is a file, expected a folder',
+  ENOTDIR: 'lies below a file, expected a folder',
+  EACCES: 'may not be written',
+  ENOSPC: 'no space is left on the device',
+};
+
+/** The streams, files and clock of this process. */
+export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = process.stderr): Io {
+  let closed = false;
+  // The callback of each write is told of its failure. Without a listener, Node would also end the process with code 1.
+  for (const stream of [stdout, stderr]) stream.on('error', () => undefined);
+  return {
+    async out(text) {
+      if (closed) return;
+      const error = await new Promise((resolve) => void stdout.write(text, resolve));
+      if (error === null || error === undefined) return;
+      closed = true;
+      // A reader that has seen enough is no failure: the command still ends with its verdict.
+      if (codeOf(error) !== 'EPIPE') throw new OutputError(`standard output: ${writeProblem(error)}`);
+    },
+    outIsClosed: () => closed,
+    err: (text) => void stderr.write(text),
+    redraw: (line) => void stderr.write(`\r\u001b[2K${line}`),
+    errIsTerminal: 'isTTY' in stderr && stderr.isTTY === true,
+    readFile: readTextFile,
+    writeFile: (path, text) => inItsFolder(path, () => writeFile(path, text)),
+    probeFile: (path) => inItsFolder(path, () => appendFile(path, '')),
+    makeFolder,
+    serve,
+    now: () => performance.now(),
+    sleep: (ms) => sleep(ms),
+  };
+}
+
+async function inItsFolder(path: string, write: () => Promise<void>): Promise<string | null> {
+  try {
+    await mkdir(dirname(path), { recursive: true });
+    await write();
+    return null;
+  } catch (error) {
+    return writeProblem(error);
+  }
+}
+
+async function makeFolder(path: string): ReturnType<Io['makeFolder']> {
+  try {
+    await mkdir(path, { recursive: true });
+    await access(path, constants.W_OK);
+    return { isEmpty: (await readdir(path)).length === 0 };
+  } catch (error) {
+    return { problem: writeProblem(error) };
+  }
+}
+
+async function readInput(maxBytes: number): ReturnType<Io['readFile']> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
+    size += chunk.length;
+    if (size > maxBytes) return { problem: `at most ${maxBytes} bytes are read` };
+    chunks.push(chunk);
+  }
+  return { text: decodeText(Buffer.concat(chunks)) };
+}
+
+async function readTextFile(
+  path: string,
+  maxBytes: number,
+): Promise<{ readonly text: string } | { readonly problem: string }> {
+  try {
+    if (path === '-') return await readInput(maxBytes);
+    const { size } = await stat(path);
+    if (size > maxBytes) return { problem: `${size} bytes, at most ${maxBytes} are read` };
+    return { text: decodeText(await readFile(path)) };
+  } catch (error) {
+    return { problem: READ_PROBLEMS[codeOf(error)] ?? `cannot be read (${codeOf(error)})` };
+  }
+}
+
+function writeProblem(error: unknown): string {
+  return WRITE_PROBLEMS[codeOf(error)] ?? `cannot be written (${codeOf(error)})`;
+}
+
+function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : '';
+}

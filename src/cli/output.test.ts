@@ -1,0 +1,123 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Writable } from 'node:stream';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { createEngine } from '../engine/index.ts';
+import { storyOf } from '../engine/testing.ts';
+import { main } from './main.ts';
+import { nodeIo } from './node-io.ts';
+import { reportText } from './report-text.ts';
+import { writeOut } from './sink-out.ts';
+
+const SHORT = ['run', 'first-light', '--until', '100ms'];
+const VIOLATING = ['run', 'h1-transfer-without-flush', '--off', 'R-FLUSH-LEADER'];
+
+let folder = '';
+beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'raftide-'))));
+afterEach(() => rmSync(folder, { recursive: true }));
+
+/** Runs a command on real files. Its standard output fails with the code `failure`, if one is given. */
+async function run(argv: readonly string[], failure?: string, writeProblem?: string) {
+  const text = { out: '', err: '' };
+  const stream = (name: 'out' | 'err', code?: string) =>
+    new Writable({
+      write(chunk: Buffer, _, done) {
+        text[name] += chunk.toString();
+        done(code === undefined ? null : Object.assign(new Error(code), { code }));
+      },
+    });
+  const io = nodeIo(stream('out', failure), stream('err'));
+  const full = writeProblem === undefined ? {} : { writeFile: () => Promise.resolve(writeProblem) };
+  return { code: await main(argv, { ...io, ...full }), ...text };
+}
+
+test('buckets, prefixes and topics do not lead out of --sink-out', async () => {
+  const deep = join(folder, 'a/b/c');
+  const file = join(folder, 'outside.json');
+  mkdirSync(join(deep, 'elsewhere'), { recursive: true });
+  writeFileSync(join(deep, 'elsewhere/metadata'), 'precious');
+  const changefeeds = [
+    { id: 'files', sink: 's3://b/../../../elsewhere?protocol=csv&flush-interval=2s' },
+    { id: 'queue', sink: 'kafka://kafka-1/..?protocol=canal-json' },
+  ];
+  const doc = {
+    ...{ v: 1, id: 'outside', untilUs: '8s', cluster: { captures: [{ az: 'az-1' }], changefeeds } },
+    workload: [{ kind: 'bank', id: 'b', threads: 1, thinkUs: '300ms' }],
+    commands: [{ at: '5s', do: 'backup', storage: 's3://../../elsewhere-too', safeInterval: '500ms' }],
+  };
+  writeFileSync(file, JSON.stringify(doc));
+  const { code, err } = await run(['run', file, '--sink-out', join(deep, 'out')]);
+  expect([code, err.includes('not empty')]).toEqual([0, false]);
+  expect(readdirSync(deep)).toEqual(['elsewhere', 'out']);
+  expect(readFileSync(join(deep, 'elsewhere/metadata'), 'utf8')).toBe('precious');
+  expect(readdirSync(join(deep, 'out'), { recursive: true })).toEqual(
+    expect.arrayContaining([
+      join('s3/b/%2E%2E/%2E%2E/%2E%2E/elsewhere/metadata'),
+      join('s3/%2E%2E/%2E%2E/elsewhere-too'),
+      join('kafka-1/%2E%2E/0.jsonl'),
+    ]),
+  );
+});
+
+test('nothing is written when the engine names a path outside', async () => {
+  const written = () => ['a', 'b/../../c'].map((path) => ({ path, text: '' }));
+  expect(await writeOut(join(folder, 'out'), { written }, nodeIo())).toContain('lies outside');
+  expect(readdirSync(folder)).toEqual([]);
+});
+
+test('a folder that is not empty is used with a warning', async () => {
+  writeFileSync(join(folder, 'earlier'), '');
+  const { code, err } = await run([...SHORT, '--sink-out', folder]);
+  expect(code).toBe(0);
+  expect(err).toContain(`warning: ${folder} is not empty`);
+});
+
+test('a place that cannot be written is refused before the run', async () => {
+  const file = join(folder, 'file');
+  writeFileSync(file, 'kept');
+  for (const [flag, value, problem] of [
+    ['--sink-out', '', 'expected the name of a folder, got nothing'],
+    ['--sink-out', file, `${file}: is a file, expected a folder`],
+    ['--metrics', '', 'expected the name of a file, got nothing'],
+    ['--metrics', folder, `${folder}: is a folder, expected a file`],
+  ] as const)
+    expect(await run([...SHORT, flag, value])).toEqual({
+      code: 2,
+      out: '',
+      err: `raftide: ${flag}: ${problem}\n`,
+    });
+  expect(readFileSync(file, 'utf8')).toBe('kept');
+});
+
+test('the report is printed although the disk filled up during the run', async () => {
+  const { code, out, err } = await run([...SHORT, '--metrics', join(folder, 'm')], undefined, 'is full');
+  expect([code, err]).toEqual([2, `raftide: --metrics: ${join(folder, 'm')}: is full\n`]);
+  expect(out).toContain('ok: every check held');
+});
+
+test.each([SHORT, ['list'], ['help'], ['url', 'first-light'], ['trace', 'first-light', '--until', '1s']])(
+  '%s says in one line that its output cannot be written',
+  async (...argv) => {
+    const { code, err } = await run(argv, 'ENOSPC');
+    expect([code, err]).toEqual([2, 'raftide: standard output: no space is left on the device\n']);
+  },
+);
+
+test('a closed pipe leaves the verdict as it is, and ends a trace early', async () => {
+  expect(await run(VIOLATING, 'EPIPE')).toMatchObject({ code: 1, err: '' });
+  expect(await run(SHORT, 'EPIPE')).toMatchObject({ code: 0, err: '' });
+  // The whole hour would take minutes.
+  expect(await run(['trace', 'first-light', '--until', '1h'], 'EPIPE')).toMatchObject({ code: 0, err: '' });
+});
+
+test('the report has a field for a stop at the memory budget', () => {
+  const reportWith = (memoryBytes: number) => {
+    const built = createEngine(storyOf('first-light', { untilUs: 100_000 }), { history: false, memoryBytes });
+    if (!built.ok) throw new Error(built.error);
+    built.value.advance(Infinity);
+    return built.value.report();
+  };
+  expect([reportWith(1).stoppedBy, reportWith(1e9).stoppedBy]).toEqual(['memory', null]);
+  expect(reportText(reportWith(1))).toContain('held until the memory budget stopped the run');
+});

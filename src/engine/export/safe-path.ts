@@ -1,0 +1,23 @@
+/** Characters that are special in a file name somewhere, leading dots, and the trailing dots and blanks that Windows drops. */
+const SPECIAL = /[\p{Cc}\\:*?"<>|]|^\.+|[. ]$/gu;
+/** The first letter of a name that Windows takes for a device, whatever its extension. */
+const DEVICE = /^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))./i;
+
+/**
+ * Makes a path relative and harmless on every system by percent-encoding what is not. Buckets, prefixes and topics come from other
+ * people's links, and must not lead out of the folder or archive that the files are put into.
+ */
+export function safePath(path: string): string {
+  return path
+    .split('/')
+    .filter((name) => name !== '')
+    .map((name) => name.replaceAll(SPECIAL, escaped).replace(DEVICE, escaped))
+    .join('/');
+}
+
+function escaped(text: string): string {
+  return text.replaceAll(
+    /./gs,
+    (char) => `%${char.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
+  );
+}
