@@ -112,7 +112,7 @@ const listed = [
     may: [BASE, MODEL, SCENARIO, WORKER, UI, 'src/database/'],
     packages: ['react', 'react-dom'],
   },
-  { path: 'src/package/', may: [BASE, MODEL, ENGINE, SCENARIO], pure: true },
+  { path: 'src/package/', may: [BASE, MODEL, CHECKS, ENGINE, SCENARIO], packages: ['valibot'], pure: true },
   {
     path: 'src/cli/',
     may: [

@@ -1,12 +1,11 @@
 export type { Result } from '../base/result.ts';
-export type { Engine, EngineOptions } from '../engine/api.ts';
-export { createEngine } from '../engine/engine.ts';
+export type { EngineOptions } from '../engine/api.ts';
 export type { Action } from '../model/command.ts';
 export { describe } from '../model/describe.ts';
 export type { Report } from '../model/report.ts';
 export type { TraceEvent, TraceRecord } from '../model/trace.ts';
-export { parseAction } from '../scenario/actions/parse-action.ts';
 export type { ScenarioDoc } from '../scenario/document/document.ts';
 export { parseScenario } from '../scenario/document/parse.ts';
 export { libraryDoc, libraryList } from '../scenario/library/index.ts';
-export { decodeLink, encodeLink } from '../scenario/link/codec.ts';
+export type { Time } from './arguments.ts';
+export { createEngine, decodeLink, encodeLink, parseAction, type Engine } from './checked.ts';

@@ -112,6 +112,7 @@ export type RefusalSentences = {
   'no.run-left': [];
   'no.commands-left': [max: number];
   'no.history': [];
+  'no.argument': [problem: string];
   'no.moment': [action: string, at: SimTime, untilUs: SimTime];
 
   'no.fault': [id: string];
@@ -258,6 +259,7 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
 
   'no.run-left': 'the run has ended; go back to change what happens',
   'no.commands-left': (max) => `a run carries at most ${max} commands`,
+  'no.argument': (problem) => problem,
   'no.history': 'a run without history cannot be changed',
   'no.moment': (action, at, untilUs) =>
     `${action} at ${formatMoment(at)}: the run lasts from 0 to ${formatMoment(untilUs)}`,

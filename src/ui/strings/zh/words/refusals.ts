@@ -113,6 +113,7 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
 
   'no.run-left': '运行已结束；请回到之前再改变',
   'no.commands-left': (max) => `一次运行最多 ${max} 条命令`,
+  'no.argument': (problem) => problem,
   'no.history': '没有历史的运行不能更改',
   'no.moment': (action, at, untilUs) =>
     `${action} 在 ${formatMoment(at)}：运行从 0 到 ${formatMoment(untilUs)}`,

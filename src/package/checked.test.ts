@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { engineOf } from '../engine/testing.ts';
+import {
+  createEngine,
+  decodeLink,
+  encodeLink,
+  libraryDoc,
+  libraryList,
+  parseAction,
+  parseScenario,
+} from './index.ts';
+import type { Result } from './index.ts';
+
+const STORY = must(libraryDoc('first-light'), 'a story');
+
+function valueOf<T>(result: Result<T, unknown>): T {
+  if (!result.ok) throw new Error(JSON.stringify(result.error));
+  return result.value;
+}
+
+const errorOf = (result: Result<unknown, unknown>) => (result.ok ? 'accepted' : String(result.error));
+const start = () => valueOf(createEngine(STORY, { history: true }));
+
+test('times may be texts, and give the same run as microseconds', async () => {
+  const engine = start();
+  let records = 0;
+  engine.onRecord = () => void records++;
+  expect(engine.advance('1s').at).toBe(1_000_000);
+  expect(records).toBe(engine.traceLength);
+  engine.seek('500ms');
+  expect(engine.runUntil({ on: 'violation' }, '0.7s').at).toBe(700_000);
+  const plain = engineOf(STORY);
+  plain.advance(700_000);
+  expect(engine.fingerprint).toBe(plain.fingerprint);
+  expect(engine.series('0s', '1s', 10)).toEqual(engine.series(0, 1_000_000, 10));
+  valueOf(engine.rewrite([{ at: '800ms', do: 'kill', process: 'store-1' }]));
+  expect(engine.doc.commands).toEqual([{ at: 800_000, do: 'kill', process: 'store-1' }]);
+  expect(valueOf(await encodeLink(STORY, { at: '2s', selection: null }))).toBe('#/first-light?t=2s');
+});
+
+test('every story passes the check unchanged', () => {
+  for (const { id } of libraryList()) expect(valueOf(parseScenario(libraryDoc(id)))).toEqual(libraryDoc(id));
+});
+
+test('a method without a Result says in one line what it expected, and nothing moves', () => {
+  const engine = start();
+  for (const bad of ['soon', '5', NaN, undefined, null, {}] as never[]) {
+    expect(() => engine.advance(bad, 10)).toThrow(/^until: expected microseconds or a time such as "1s"/);
+    expect(() => engine.seek(bad)).toThrow(TypeError);
+  }
+  expect(() => engine.advance('1s', NaN)).toThrow('itemsMax: expected a number');
+  expect(() => engine.step('events' as never)).toThrow('what: expected');
+  expect(() => engine.runUntil({ on: 'leder' } as never, '1s')).toThrow('condition.on: expected');
+  expect(() => engine.series(0, 1, Infinity)).toThrow('points: expected');
+  expect(engine.events).toBe(0);
+});
+
+test('an action that no document could hold is refused', () => {
+  const engine = start();
+  const put = { do: 'put', key: 'ü', value: 'x' } as const;
+  expect(errorOf(engine.act(put))).toContain('put: key: expected');
+  expect(engine.impossible(put)?.[0]).toBe('no.argument');
+  expect(errorOf(engine.rewrite([{ at: 0, ...put }]))).toContain('commands[0]: put: key');
+  expect(errorOf(engine.act(null as never))).toContain('expected an object');
+  const sink = 'mysql://root:hunter2@db/';
+  expect(errorOf(engine.rewrite([{ at: 0, do: 'createChangefeed', changefeed: 'c', sink }]))).toContain(
+    'secret',
+  );
+  valueOf(engine.act({ do: 'put', key: 'a', value: 'x', ttl: undefined } as never));
+  expect(parseScenario(engine.doc).ok).toBe(true);
+});
+
+test('what returns a Result never throws', async () => {
+  const made = (doc: unknown, options: unknown) => errorOf(createEngine(doc as never, options as never));
+  expect(made({ ...STORY, rules: { off: ['R-FLUSH-LEADR'] } }, {})).toContain('did you mean R-FLUSH-LEADER');
+  expect(made(STORY, { checks: ['causalty'] })).toMatch(/^options.checks\[0\]: .*did you mean causality/);
+  expect(made(STORY, { memoryBytes: NaN })).toContain('options.memoryBytes');
+  expect(made(STORY, undefined)).toContain('options: required');
+  expect(made('first-light', {})).toContain('scenario: expected an object');
+  expect(errorOf(parseAction(5 as never))).toContain('action: expected text');
+  expect(errorOf(await decodeLink(null as never))).toContain('link: expected text');
+  expect(errorOf(await encodeLink(null as never))).toContain('scenario: expected an object');
+  expect(errorOf(await encodeLink(STORY, { at: NaN, selection: null }))).toContain('view.at');
+  expect(errorOf(await encodeLink(STORY, { at: null, selection: 'a b' }))).toContain('view.selection');
+});

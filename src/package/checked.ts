@@ -1,0 +1,121 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import type { Engine as Inner, EngineOptions } from '../engine/api.ts';
+import { createEngine as createInner } from '../engine/engine.ts';
+import type { Action } from '../model/command.ts';
+import type { RunCondition } from '../model/condition.ts';
+import { parseAction as parseText, parseActionObject } from '../scenario/actions/parse-action.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import { parseScenario } from '../scenario/document/parse.ts';
+import * as codec from '../scenario/link/codec.ts';
+import type { RunPrint } from '../scenario/link/run-print.ts';
+import type { LinkView } from '../scenario/link/view.ts';
+import { NO_VIEW } from '../scenario/link/view.ts';
+import * as shape from './arguments.ts';
+import { need, read } from './arguments.ts';
+import type { Time } from './arguments.ts';
+
+/** The engine and the link codec with their arguments checked. Within Raftide, callers are trusted. */
+
+/** An engine whose times may be texts. A method without a `Result` throws a `TypeError` for a bad argument. */
+export interface Engine extends Inner {
+  advance(until: Time, itemsMax?: number): ReturnType<Inner['advance']>;
+  seek(at: Time): void;
+  runUntil(condition: RunCondition, until: Time, itemsMax?: number): ReturnType<Inner['runUntil']>;
+  rewrite(commands: readonly (Action & { readonly at: Time })[]): ReturnType<Inner['rewrite']>;
+  series(from: Time, to: Time, points: number): ReturnType<Inner['series']>;
+  heat(from: Time, to: Time, columnsMax: number, bandsMax: number): ReturnType<Inner['heat']>;
+  trace(
+    filter: Omit<Parameters<Inner['trace']>[0], 'before'> & { readonly before: Time },
+  ): ReturnType<Inner['trace']>;
+  spaceTime(from: Time, to: Time): ReturnType<Inner['spaceTime']>;
+  print(until: Time): RunPrint;
+}
+
+/** Builds the cluster of a document and stands at time 0. Fails with one line when the document or an option is wrong. */
+export function createEngine(doc: ScenarioDoc, options: EngineOptions): Result<Engine> {
+  const parsed = parseScenario(defined(doc));
+  if (!parsed.ok) return parsed;
+  const given = read('options', shape.engineOptions, options);
+  if (!given.ok) return given;
+  const built = createInner(parsed.value, defined(given.value) as EngineOptions);
+  return built.ok ? ok(checked(built.value)) : built;
+}
+
+function checked(inner: Inner): Engine {
+  const at = (name: string, value: unknown) => need(name, shape.moment, value);
+  const items = (value: unknown = Infinity) => need('itemsMax', shape.amount, value);
+  const count = (name: string, value: unknown) => need(name, shape.resolution, value);
+  const methods: Partial<Engine> = {
+    advance: (until, itemsMax) => inner.advance(at('until', until), items(itemsMax)),
+    seek: (moment) => inner.seek(at('at', moment)),
+    step: (what) => inner.step(need('what', shape.stepKind, what)),
+    runUntil: (condition, until, itemsMax) =>
+      inner.runUntil(need('condition', shape.runCondition, condition), at('until', until), items(itemsMax)),
+    series: (from, to, points) => inner.series(at('from', from), at('to', to), count('points', points)),
+    heat: (from, to, columns, bands) =>
+      inner.heat(at('from', from), at('to', to), count('columnsMax', columns), count('bandsMax', bands)),
+    trace: (filter) => inner.trace({ ...filter, before: at('filter.before', filter.before) }),
+    spaceTime: (from, to) => inner.spaceTime(at('from', from), at('to', to)),
+    print: (until) => inner.print(at('until', until)),
+    act(given) {
+      const action = parseActionObject(defined(given));
+      return action.ok ? inner.act(action.value) : fail(['no.argument', action.error]);
+    },
+    impossible(given) {
+      const action = parseActionObject(defined(given));
+      return action.ok ? inner.impossible(action.value) : ['no.argument', action.error];
+    },
+    rewrite(given) {
+      const commands = readCommands(given);
+      return commands.ok ? inner.rewrite(commands.value) : fail(['no.argument', commands.error]);
+    },
+  };
+  return new Proxy(inner, {
+    get: (target, name): unknown => Reflect.get(Object.hasOwn(methods, name) ? methods : target, name),
+  }) as Engine;
+}
+
+function readCommands(given: unknown): Result<ScenarioCommand[]> {
+  const list = read('commands', shape.commandList, given);
+  if (!list.ok) return list;
+  const commands: ScenarioCommand[] = [];
+  for (const [i, { at, ...fields }] of list.value.entries()) {
+    const action = parseActionObject(defined(fields));
+    if (!action.ok) return fail(`commands[${i}]: ${action.error}`);
+    commands.push({ at, ...action.value });
+  }
+  return ok(commands);
+}
+
+/** Reads `splitRegion region=3 key=g`, or the command line of a real tool. */
+export function parseAction(source: string): Result<Action> {
+  const text = read('action', shape.anyText, source);
+  return text.ok ? parseText(text.value) : text;
+}
+
+/** The part of an address from `#` on, without any secret. Fails rather than make a link that would not open. */
+export async function encodeLink(
+  doc: ScenarioDoc,
+  view: Omit<LinkView, 'at'> & { readonly at: Time | null } = NO_VIEW,
+  print: RunPrint | null = null,
+): Promise<Result<string>> {
+  const parsed = parseScenario(defined(doc));
+  if (!parsed.ok) return parsed;
+  const shown = read('view', shape.linkView, defined(view));
+  return shown.ok ? await codec.encodeLink(parsed.value, shown.value, print) : shown;
+}
+
+/** Reads a whole address or the part from `#` on. */
+export async function decodeLink(address: string): Promise<Result<codec.DecodedLink>> {
+  const text = read('link', shape.anyText, address);
+  return text.ok ? await codec.decodeLink(text.value) : text;
+}
+
+/** In JavaScript a field that is `undefined` usually stands for an absent one. The schemas, made for JSON, would refuse it. */
+function defined(value: unknown, depth = 8): unknown {
+  if (typeof value !== 'object' || value === null || depth === 0) return value;
+  if (Array.isArray(value)) return value.map((item) => defined(item, depth - 1));
+  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
+  return Object.fromEntries(fields.map(([name, field]) => [name, defined(field, depth - 1)]));
+}
