@@ -210,9 +210,11 @@ test('a crashed engine is restarted at its newest keyframe: the same run, the sa
   await act(page, 'kill process=store-1');
   await seek(page, '14s');
   const whole = await momentOf(page);
+  await page.evaluate(() => window.raftide.select('message:1'));
   await page.evaluate(() => window.dispatchEvent(new Event('break-engine')));
   const dialog = page.getByRole('alertdialog');
   await expect(dialog).toContainText('planted by a test');
+  await expect(dialog).toContainText('sel=message:1');
   const restart = dialog.getByRole('button', { name: /^Restart at \d+\.\d+ s/ });
   const words = await restart.innerText();
   await restart.click();

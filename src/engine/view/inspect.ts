@@ -274,7 +274,7 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   const rows = rowsOf(message);
   if (rows !== null) facts.push(...rowFacts(rows));
   for (const [name, value] of Object.entries(message)) {
-    if (name === 'kind' || name === 'bytes' || batch !== null) continue;
+    if (name === 'kind' || name === 'bytes' || value === undefined || batch !== null) continue;
     if (rows !== null && (name === 'rows' || name === 'txns')) continue;
     facts.push(fact('content', name, short(value)));
   }

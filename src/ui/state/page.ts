@@ -44,12 +44,12 @@ export interface Page {
   crashed(error: unknown): void;
 }
 
-/** What of the view a link carries. Messages do not last, so they are not carried. */
+/** What of the view a link carries. A selected message does not last, so only the link of a crash has it: it may be the cause. */
 export function viewOf(store: UiStore): LinkView {
-  const { cursor, selection, dialog, compared, look } = store.getState();
+  const { cursor, selection, dialog, compared, look, crash } = store.getState();
   return {
     at: cursor === 0 ? null : Math.round(cursor),
-    selection: selection === null || selection.startsWith('message:') ? null : selection,
+    selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
     ...(dialog === 'compare' && compared !== '' ? { versus: compared } : {}),
     look,
   };

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { SERVERS } from '../../model/servers.ts';
+import { engineOf, storyOf } from '../testing.ts';
+
+/** Between them, these stories have every kind of process, and send most kinds of message within so many events. */
+const STORIES = {
+  'nemesis-streaming': 9_000,
+  'hlc-split': 1_400,
+  'dr-flashback': 14_000,
+  'merge-rollback-minority': 2_800,
+  'ckpt-two-databases': 7_200,
+  'h11-pd-falls-back': 4_500,
+  'majority-lost': 6_400,
+  'fr-own-ack': 3_400,
+  'br-restore-then-follow': 9_500,
+  'late-lock': 5_700,
+  'sql-sink': 14_000,
+  'mq-consumer': 1,
+};
+
+test('every kind of message and of process can be inspected', () => {
+  const labels = new Set<string>();
+  const kinds = new Set<string>();
+  for (const [story, events] of Object.entries(STORIES)) {
+    const engine = engineOf(storyOf(story), false);
+    const seen = new Set<string>();
+    while (engine.events < events && !engine.ended) {
+      engine.advance(engine.doc.untilUs, 12);
+      for (const { id, label, shape } of engine.frame().flights) {
+        if (seen.has(label + shape)) continue;
+        seen.add(label + shape);
+        labels.add(label);
+        expect(engine.inspect(`message:${id}`)?.facts.length, label).toBeGreaterThan(0);
+      }
+    }
+    for (const { id, kind } of engine.frame().processes) {
+      kinds.add(kind);
+      expect(engine.inspect(`process:${id}`)?.facts.length, id).toBeGreaterThan(0);
+    }
+  }
+  expect([...kinds].sort()).toEqual(Object.keys(SERVERS).sort());
+  expect([...labels]).toEqual(expect.arrayContaining(['kv.prewrite', 'pd.register-store', 'sql.execute']));
+  expect(labels.size).toBeGreaterThan(80);
+});
