@@ -28,6 +28,10 @@ test('SQLite is fetched when the card of a database is opened, and its answers f
   await query.fill('WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n');
   await query.press('Enter');
   await expect(box).toContainText('no answer within 2 s: stopped');
+  await query.fill('BEGIN');
+  await query.press('Enter');
+  await expect(box).not.toContainText('stopped');
+  await seek(page, '10s');
   await query.fill('SELECT count(*) AS accounts FROM bank.accounts');
   await query.press('Enter');
   await expect(box.getByRole('row')).toHaveText(['accounts', '40']);

@@ -5,6 +5,7 @@ import { Rng } from './base/rng.ts';
 import { Mirror } from './database/mirror.ts';
 import { createEngine } from './engine/index.ts';
 import type { Engine } from './engine/index.ts';
+import { engineAt, storyOf } from './engine/testing.ts';
 import { parseAction } from './scenario/actions/parse-action.ts';
 import { libraryDoc } from './scenario/library/index.ts';
 
@@ -60,3 +61,19 @@ test('people read and do not write, and hear what SQLite has against a query', a
   const answer = mirror.query(endless);
   expect(answer.ok && [answer.value.rows.length, answer.value.more]).toEqual([200, true]);
 });
+
+test.each(['BEGIN', '/* go */ SAVEPOINT a', 'DETACH bank', 'PRAGMA bank.max_page_count = 1'])(
+  'SQLite goes on following the run after %s',
+  async (statement) => {
+    const engine = engineAt(storyOf('sql-sink'), 2 * S);
+    const mirror = new Mirror(await initSqlJs());
+    const ask = (text: string) => {
+      mirror.follow(must(engine.committed(SERVER, mirror.followed), 'what was committed'));
+      return mirror.query(text);
+    };
+    ask(statement);
+    engine.advance(3 * S);
+    const answer = ask('SELECT id, balance, note FROM bank.accounts ORDER BY id');
+    expect(answer.ok && answer.value.rows.map((row) => row.map(String))).toEqual(rowsOf(engine));
+  },
+);

@@ -66,14 +66,14 @@ class Client implements Database {
     const late = new Promise<null>((resolve) => {
       timer = setTimeout(() => resolve(null), QUERY_MS);
     });
-    const answer = await Promise.race([this.remote.query(committed, text), late]);
+    const reply = await Promise.race([this.remote.query(committed, text), late]);
     clearTimeout(timer);
-    if (answer === null) {
+    if (reply === null) {
       this.startOver();
       return fail(`no answer within ${QUERY_MS / 1_000} s: stopped`);
     }
-    this.at = { length: committed.length, digest: committed.digest };
-    return answer;
+    this.at = reply.followed;
+    return reply.answer;
   }
 
   /** An endless query ends with its worker. */

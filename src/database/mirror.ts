@@ -8,6 +8,12 @@ import type { Committed, Followed } from '../model/committed.ts';
 /** A person reads no more; a query without LIMIT would fill the page. */
 export const ROWS_MAX = 200;
 
+/**
+ * `query_only` protects the rows but not the connection: BEGIN, DETACH or a PRAGMA would break all that follows. So after any
+ * statement that is not a plain read, the mirror starts from nothing.
+ */
+const READS = /^\s*(SELECT|WITH|VALUES)\b/i;
+
 export interface Answer {
   readonly columns: readonly string[];
   /** At most {@link ROWS_MAX}. */
@@ -31,10 +37,7 @@ export class Mirror {
 
   /** Executes what it has yet to execute, or all of it from the beginning. */
   follow({ from, txns, length, digest }: Committed): void {
-    if (from === 0 && this.at.length > 0) {
-      this.sqlite.close();
-      this.sqlite = this.fresh();
-    }
+    if (from === 0 && this.at.length > 0) this.startOver();
     this.sqlite.run('PRAGMA query_only = OFF');
     for (const statements of txns)
       this.sqlite.run(['BEGIN', ...statements.map(translated), 'COMMIT'].join(';\n'));
@@ -56,7 +59,15 @@ export class Mirror {
       }
     } catch (error) {
       return fail(error instanceof Error ? error.message : String(error));
+    } finally {
+      if (!READS.test(text)) this.startOver();
     }
+  }
+
+  private startOver(): void {
+    this.sqlite.close();
+    this.sqlite = this.fresh();
+    this.at = NOTHING_FOLLOWED;
   }
 
   private fresh(): Sqlite {

@@ -15,11 +15,12 @@ const end = {
     await mirror;
     return NOTHING_FOLLOWED;
   },
-  /** Answers as of `committed`. */
-  async query(committed: Committed, text: string): Promise<Result<Answer>> {
+  /** Answers as of `committed`, and says from where SQLite goes on next time. */
+  async query(committed: Committed, text: string): Promise<{ answer: Result<Answer>; followed: Followed }> {
     const sqlite = await mirror;
     sqlite.follow(committed);
-    return sqlite.query(text);
+    const answer = sqlite.query(text);
+    return { answer, followed: sqlite.followed };
   },
 };
 
