@@ -1,12 +1,26 @@
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
+import type { Plugin } from 'vite';
 import { offline } from './scripts/offline.mjs';
+
+/** A link whose `#` a mail program has escaped asks for a path. It gets the page, which mends the link. */
+const escapedLinks: Plugin = {
+  name: 'raftide-escaped-links',
+  configurePreviewServer({ middlewares }) {
+    middlewares.use((request, _, next) => {
+      if (request.url?.startsWith('/%23/') === true) request.url = '/index.html';
+      next();
+    });
+  },
+};
 
 export default defineConfig({
   // Relative, so that dist/ can be served from any path.
   base: './',
-  plugins: [react(), tailwindcss(), offline()],
+  // A missing file is a 404, as on any static host, and not the page.
+  appType: 'mpa',
+  plugins: [react(), tailwindcss(), offline(), escapedLinks],
   build: {
     target: 'es2023',
     sourcemap: true,

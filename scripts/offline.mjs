@@ -1,11 +1,14 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './sources.mjs';
 
+/** Source maps and licences are not needed to run. SQLite is large, and is cached when it is first used. */
+const LEFT_OUT = /\.(map|md)$|sqlite|sql-wasm/;
+
 /**
- * A build plugin that writes `sw.js`: the service worker of `src/app/offline/worker.js` with the names of everything
- * that was built, so that an installed page opens without a network.
+ * A build plugin that lists the built files twice: in `sw.js`, the service worker that lets the page open without a network, and in
+ * `files.json`, from which the page saves itself as one file. It reads the folder, because Vite drops some chunks of the bundle late.
  *
  * @returns {import('vite').Plugin}
  */
@@ -14,21 +17,18 @@ export function offline() {
     name: 'raftide-offline',
     // Not in the build of the headless runner.
     apply: (config, { command }) => command === 'build' && config.build?.ssr === undefined,
-    generateBundle(_, bundle) {
-      const files = Object.keys(bundle)
-        // SQLite is kept once somebody has used it.
-        .filter((name) => !name.endsWith('.map') && !/sqlite|sql-wasm/.test(name))
-        .concat('favicon.svg', 'manifest.webmanifest')
+    writeBundle({ dir = 'dist' }) {
+      const files = readdirSync(dir, { recursive: true, encoding: 'utf8' })
+        .filter((name) => !LEFT_OUT.test(name) && statSync(path.join(dir, name)).isFile())
+        .map((name) => name.replaceAll(path.sep, '/'))
         .sort();
       const hash = createHash('sha256');
-      for (const [name, built] of Object.entries(bundle).sort(([a], [b]) => (a < b ? -1 : 1)))
-        hash.update(name).update(built.type === 'chunk' ? built.code : built.source);
+      for (const name of files) hash.update(name).update(readFileSync(path.join(dir, name)));
       const source = readFileSync(path.join(root, 'src/app/offline/worker.js'), 'utf8')
-        .replace('/* files */ []', JSON.stringify(files))
+        .replace('/* files */ []', JSON.stringify([...files, 'files.json']))
         .replace('/* version */ 0', JSON.stringify(hash.digest('hex').slice(0, 12)));
-      this.emitFile({ type: 'asset', fileName: 'sw.js', source });
-      // The page reads it when it is saved as one file.
-      this.emitFile({ type: 'asset', fileName: 'files.json', source: JSON.stringify(files) });
+      writeFileSync(path.join(dir, 'sw.js'), source);
+      writeFileSync(path.join(dir, 'files.json'), JSON.stringify(files));
     },
   };
 }

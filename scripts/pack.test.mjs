@@ -84,6 +84,8 @@ async function expectToWork(name, from) {
     const [, script = ''] = /src="(.*?\.js)"/.exec(await (await fetch(address)).text()) ?? [];
     const answer = await fetch(new URL(script, address));
     expect([answer.status, answer.headers.get('content-type')]).toEqual([200, 'text/javascript']);
+    for (const name of await (await fetch(`${address}files.json`)).json())
+      expect((await fetch(`${address}${name}`)).status, name).toBe(200);
     expect((await fetch(`${address}main.js`)).status).toBe(404);
   } finally {
     server.kill();

@@ -4,7 +4,9 @@
  * network. The build fills in the two constants.
  */
 const FILES = /* files */ [];
-const CACHE = `raftide-${/* version */ 0}`;
+/** Caches belong to the origin, which may have other copies of Raftide under other paths. */
+const PREFIX = `raftide ${self.registration.scope} `;
+const CACHE = PREFIX + /* version */ 0;
 /** A network that does not answer within this is no network. */
 const NETWORK_MS = 2_000;
 
@@ -14,13 +16,14 @@ self.addEventListener('install', (event) => {
 });
 
 self.addEventListener('activate', (event) => {
+  // Version 0.1.0 named its caches `raftide-…`.
   event.waitUntil(
     caches
       .keys()
       .then((names) =>
         Promise.all(
           names
-            .filter((name) => name.startsWith('raftide-') && name !== CACHE)
+            .filter((name) => (name.startsWith(PREFIX) || name.startsWith('raftide-')) && name !== CACHE)
             .map((name) => caches.delete(name)),
         ),
       )

@@ -1,0 +1,113 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, readFile } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import path from 'node:path';
+import process from 'node:process';
+import { expect, frameOf, momentOf, open, pause, seek, test } from './helpers.ts';
+
+test.use({ serviceWorkers: 'allow' });
+
+interface Host {
+  readonly address: string;
+  readonly stop: () => void;
+}
+
+/** `raftide serve` as the package has it: the runner, with the built page beside it. */
+async function raftideServe(folder: string): Promise<Host> {
+  execFileSync(process.execPath, ['scripts/build-cli.mjs', folder]);
+  cpSync('dist', path.join(folder, 'page'), { recursive: true });
+  const script = `import('./main.js').then(({ main }) => main(['serve', '--port', '0']))`;
+  const server = spawn(process.execPath, ['--eval', script], { cwd: folder });
+  const [address = ''] = /http\S+/.exec(String(await once(server.stdout, 'data'))) ?? [];
+  return { address, stop: () => server.kill() };
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.css': 'text/css',
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.svg': 'image/svg+xml',
+};
+
+/** Serves the files of `dist/` below a path, and knows nothing of Raftide. */
+async function fileServer(): Promise<Host> {
+  const below = '/tools/raftide/';
+  const server = createServer((request, response) => {
+    const { pathname } = new URL(request.url ?? '/', 'http://localhost');
+    const name = pathname.slice(below.length) || 'index.html';
+    readFile(path.join('dist', name), (error, body) => {
+      if (error !== null || !pathname.startsWith(below)) response.writeHead(404).end();
+      else response.writeHead(200, { 'content-type': TYPES[path.extname(name)] ?? 'text/plain' }).end(body);
+    });
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  return {
+    address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${below}`,
+    stop: () => server.close().closeAllConnections(),
+  };
+}
+
+for (const [name, start] of Object.entries({ 'raftide serve': raftideServe, 'a file server': fileServer }))
+  test(`from ${name}, the page works offline and saves itself as one file`, async ({
+    page,
+    context,
+  }, info) => {
+    test.slow();
+    const { address, stop } = await start(info.outputPath('package'));
+    const visit = async () => {
+      await page.goto('about:blank');
+      await open(page, `${address}#/first-light`);
+      await pause(page);
+      await seek(page, '2s');
+      return momentOf(page);
+    };
+    const save = async () => {
+      await page.getByRole('button', { name: 'Share and save' }).click();
+      const saving = page.waitForEvent('download', { timeout: 60_000 });
+      await page.getByRole('button', { name: 'Save as one HTML file' }).click();
+      await (await saving).saveAs(info.outputPath('run.html'));
+    };
+    let online;
+    try {
+      online = await visit();
+      await save();
+      await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    } finally {
+      stop();
+    }
+
+    await test.step('the saved file opens from the disk, at its moment', async () => {
+      const asked: string[] = [];
+      const alone = await context.newPage();
+      alone.on('request', (request) => {
+        if (request.url().startsWith('http')) asked.push(request.url());
+      });
+      await alone.goto(`file://${info.outputPath('run.html')}`);
+      await alone.waitForFunction(() => 'raftide' in window);
+      expect(await frameOf(alone)).toEqual(await frameOf(page));
+      expect(asked).toEqual([]);
+      await alone.close();
+    });
+
+    await test.step('the page opens with the server gone, and has what is fetched on demand', async () => {
+      expect(await visit()).toEqual(online);
+      await save();
+    });
+  });
+
+test('the server of `npm start` has every listed file, and answers 404 for another', async ({ request }) => {
+  const names: readonly string[] = await (await request.get('files.json')).json();
+  for (const name of names) expect((await request.get(name)).status(), name).toBe(200);
+  expect((await request.get('assets/missing.js')).status()).toBe(404);
+});
+
+test('the page can be installed', async ({ page, request }) => {
+  await open(page);
+  const href = await page.locator('link[rel=manifest]').getAttribute('href');
+  const manifest = await (await request.get(new URL(href ?? '', page.url()).href)).json();
+  expect(manifest).toMatchObject({ name: 'Raftide', display: 'standalone', start_url: './' });
+  const icon = await request.get(new URL(manifest.icons[0].src, page.url()).href);
+  expect(icon.ok()).toBe(true);
+});
