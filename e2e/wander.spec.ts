@@ -1,0 +1,146 @@
+import process from 'node:process';
+import type { Page } from '@playwright/test';
+import { Rng } from '../src/base/rng.ts';
+import { goldens } from './goldens.ts';
+import { expect, frameOf, open, test } from './helpers.ts';
+
+const SEED = Number(process.env['WANDER_SEED'] ?? 1);
+const DURATION_MS = Number(process.env['WANDER_S'] ?? 40) * 1_000;
+
+/** In the largest stories the visitor would only wait. */
+const STORIES = goldens.filter(({ events }) => events < 50_000).map(({ scenario }) => scenario);
+
+const CONTROLS = ['button', 'menuitem', 'tab', 'option', 'radio', 'switch', 'checkbox'];
+const KEYS = ['Space', 'Control+z', 'Control+Shift+z', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'b'];
+
+/** One thing that a visitor does. It returns what it did, for the report of a failure. */
+type Move = (page: Page, rng: Rng) => Promise<string>;
+
+function pick<T>(rng: Rng, items: readonly T[]): T | undefined {
+  return items[rng.below(Math.max(1, items.length))];
+}
+
+/** The enabled controls that a pointer can reach now. An open menu or dialog covers the others. */
+function controlsOf(page: Page) {
+  return page.evaluate((roles) => {
+    const all = document.querySelectorAll(['button', ...roles.map((role) => `[role=${role}]`)].join());
+    return [...all].flatMap((control) => {
+      if (control.matches(':disabled')) return [];
+      const box = control.getBoundingClientRect();
+      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+      const top = document.elementFromPoint(x, y);
+      // The controls of a painted picture lie over its canvas, and let the pointer through.
+      if (box.width === 0 || !(control.contains(top) || top instanceof HTMLCanvasElement)) return [];
+      return [{ x, y, name: (control.ariaLabel ?? control.textContent).slice(0, 60) }];
+    });
+  }, CONTROLS);
+}
+
+const click =
+  (button: 'left' | 'right'): Move =>
+  async (page, rng) => {
+    const control = pick(rng, await controlsOf(page));
+    if (control !== undefined) await page.mouse.click(control.x, control.y, { button });
+    return `${button} click on "${control?.name}"`;
+  };
+
+const press =
+  (...keys: readonly string[]): Move =>
+  async (page, rng) => {
+    const key = pick(rng, keys) ?? '';
+    await page.keyboard.press(key);
+    return `press ${key}`;
+  };
+
+const changeStory: Move = async (page, rng) => {
+  const hash = `#/${pick(rng, STORIES)}?look=${pick(rng, ['story', 'instruments'])}`;
+  await page.evaluate((next) => location.assign(next), hash);
+  return `open ${hash}`;
+};
+
+const seek: Move = async (page, rng) => {
+  const seconds = rng.below(8_000) / 1_000;
+  await page.evaluate((at) => window.raftide.seek(at), seconds);
+  return `seek ${seconds} s`;
+};
+
+/** Selects a thing of any kind, and every other time takes one of the actions that it offers. */
+const select: Move = async (page, rng) => {
+  const frame = await frameOf(page);
+  const kinds = [
+    frame.regions.map(({ id }) => `region:${id}`),
+    frame.peers.map(({ region, store }) => `peer:${region}@${store}`),
+    frame.processes.map(({ id }) => `process:${id}`),
+    frame.changefeeds.map(({ id }) => `changefeed:${id}`),
+    frame.flights.map(({ id }) => `message:${id}`),
+    frame.azs.map(({ id }) => `az:${id}`),
+  ];
+  const ref = pick(rng, pick(rng, kinds) ?? []) ?? 'region:1';
+  await page.evaluate((each) => window.raftide.select(each), ref);
+  const inspection = await page.evaluate((each) => window.raftide.inspect(each), ref);
+  const action = rng.below(2) === 0 ? pick(rng, inspection?.actions ?? []) : undefined;
+  if (action === undefined) return `select ${ref}`;
+  await page.evaluate((text) => window.raftide.do(text), action.command);
+  return `select ${ref}, ${action.command}`;
+};
+
+const resize: Move = async (page, rng) => {
+  const width = pick(rng, [390, 1440, 1440]) ?? 0;
+  await page.setViewportSize({ width, height: 900 });
+  return `resize to ${width}`;
+};
+
+/** Each move with its weight. */
+const MOVES = (
+  [
+    [click('left'), 12],
+    [click('right'), 2],
+    [press('Escape'), 4],
+    [press('p'), 1],
+    [press(...KEYS), 3],
+    [changeStory, 2],
+    [seek, 2],
+    [select, 4],
+    [resize, 1],
+  ] as const
+).flatMap(([move, weight]) => Array.from({ length: weight }, () => move));
+
+/** What is wrong with the page, or ''. Runs in the page. The stage is the first named section of `main`, or else all of it. */
+function fault(): string {
+  const box = document.querySelector('[role=alertdialog]');
+  if (box !== null) return `an error box: ${box.textContent}`;
+  const sections = document.querySelectorAll<HTMLElement>('main section[aria-label]');
+  const stage = [...sections].find(({ offsetHeight }) => offsetHeight > 0) ?? document.querySelector('main');
+  if (stage === null) return 'no stage';
+  const canvases = [...stage.querySelectorAll('canvas')].filter(({ width, height }) => width * height > 0);
+  const isPainted = (canvas: HTMLCanvasElement): boolean => {
+    const small = new OffscreenCanvas(64, 64).getContext('2d');
+    small?.drawImage(canvas, 0, 0, 64, 64);
+    return new Set(new Uint32Array(small?.getImageData(0, 0, 64, 64).data.buffer ?? [])).size > 1;
+  };
+  const shown =
+    canvases.length > 0
+      ? canvases.some(isPainted)
+      : stage.innerText.trim() !== '' || stage.querySelector('svg *') !== null;
+  return shown ? '' : `an empty stage: ${stage.ariaLabel}`;
+}
+
+test(`a restless visitor meets no error and no empty stage (seed ${SEED})`, async ({ page }) => {
+  test.setTimeout(DURATION_MS + 180_000);
+  const rng = Rng.fromSeed(SEED);
+  const done: string[] = [];
+  const thrown: string[] = [];
+  page.on('pageerror', (error) => thrown.push(error.stack ?? error.message));
+  // With a listener, no file dialog opens.
+  page.on('filechooser', () => undefined);
+  await open(page, '');
+  // The seed fixes the choices, but a run plays in real time: what there is to choose from can differ.
+  for (const end = Date.now() + DURATION_MS; Date.now() < end;) {
+    done.push(await (pick(rng, MOVES) ?? seek)(page, rng));
+    const since = Math.max(0, done.findLastIndex((move) => move.startsWith('open')) - 3);
+    const message = `after ${done.length} moves:\n${done.slice(since).join('\n')}\n`;
+    await expect.poll(() => page.evaluate(fault), { message, timeout: 60_000 }).toBe('');
+    expect(thrown, message).toEqual([]);
+  }
+  process.stdout.write(`${done.length} moves\n`);
+});
