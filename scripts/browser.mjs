@@ -10,9 +10,6 @@ const SYSTEM = [
   '/usr/bin/google-chrome',
 ];
 
-/** Where distributions put a Firefox. */
-const FIREFOX = ['/usr/bin/firefox-esr', '/usr/bin/firefox'];
-
 const PLAYWRIGHT = 'node_modules/playwright/cli.js';
 
 /**
@@ -26,18 +23,6 @@ export function browserPath(own) {
   const set = process.env.CHROMIUM_PATH;
   if (set !== undefined && set !== '') return set;
   return existsSync(own) ? undefined : SYSTEM.find((file) => existsSync(file));
-}
-
-/**
- * A Firefox to compare with: `FIREFOX_PATH`, else the system's, else Playwright's own; undefined where there is none.
- *
- * @param {string} own where Playwright would have its own
- * @returns {string | undefined}
- */
-export function firefoxPath(own) {
-  const set = process.env.FIREFOX_PATH;
-  if (set !== undefined && set !== '') return set;
-  return [...FIREFOX, own].find((file) => existsSync(file));
 }
 
 /**

@@ -1,6 +1,7 @@
 import { createRoot } from 'react-dom/client';
 import { must } from '../base/assert.ts';
 import { AppShell } from '../ui/app-shell.tsx';
+import { copyText } from '../ui/clipboard.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedLayout } from '../ui/state/layout.ts';
 import { firstLook, storeLook, withLook } from '../ui/state/look.ts';
@@ -57,12 +58,8 @@ const page: Page = {
       return;
     }
     rememberAddress(link.value);
-    try {
-      await navigator.clipboard.writeText(link.value);
-      controller.toast('info', say.header.copied);
-    } catch {
-      controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
-    }
+    if (await copyText(link.value)) controller.toast('info', say.header.copied);
+    else controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
   },
   async openDocument(doc) {
     store.setState({ banner: '', dialog: null });
@@ -80,7 +77,7 @@ const page: Page = {
     if (!link.ok) return link;
     try {
       const { oneFile } = await import('./one-file/one-file.ts');
-      return { ok: true, value: await oneFile(link.value, document.title, store.getState().look) };
+      return { ok: true, value: await oneFile(link.value, document.title) };
     } catch (error) {
       return { ok: false, error: error instanceof Error ? error.message : String(error) };
     }
@@ -166,7 +163,8 @@ async function restart(): Promise<void> {
   store.setState({ crash: null });
   await open({
     ...fresh(await door.document().catch(() => doc ?? defaultRun().doc)),
-    view: { at: crash?.keyframeAt ?? 0, selection },
+    // What was selected may be what crashed, and would do so again.
+    view: { at: crash?.keyframeAt ?? 0, selection: crash?.trouble === 'bug' ? null : selection },
   });
 }
 

@@ -1,5 +1,11 @@
-/** The whole screen for the page, or back. A browser that refuses leaves things as they are. */
+/** On an iPhone the property is undefined, not null: Safari has no Fullscreen API there. */
+export function isFullScreen(): boolean {
+  return document.fullscreenElement instanceof Element;
+}
+
+/** The whole screen for the page, or back. A browser that cannot or will not leaves things as they are. */
 export async function toggleFullScreen(): Promise<void> {
-  if (document.fullscreenElement !== null) await document.exitFullscreen();
-  else await document.documentElement.requestFullscreen().catch(() => undefined);
+  if (isFullScreen()) await document.exitFullscreen();
+  else if (document.fullscreenEnabled)
+    await document.documentElement.requestFullscreen().catch(() => undefined);
 }

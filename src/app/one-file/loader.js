@@ -6,7 +6,7 @@ void (async () => {
   const packed = document.getElementById('files').textContent;
   const bytes = Uint8Array.from(atob(packed), (char) => char.charCodeAt(0));
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-  const { entry, worker, page, engine, run, look } = await new Response(stream).json();
+  const { entry, worker, page, engine, run } = await new Response(stream).json();
   const blob = (code) => URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
 
   const { [worker]: main, ...others } = engine;
@@ -37,11 +37,6 @@ void (async () => {
     const there = new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
     location.hash = run;
     await there;
-  }
-  try {
-    localStorage['raftide.look'] ??= look;
-  } catch {
-    // Storage may be forbidden: then the file opens as a link does.
   }
   await import(`raftide/${entry}`);
 })();

@@ -7,7 +7,7 @@ const LIST = './files.json';
  * The page with everything that it needs and the run of a link, as one document that opens without a server. SQLite stays out:
  * it is as large as all the rest.
  */
-export async function oneFile(link: string, title: string, look: 'story' | 'instruments'): Promise<Blob> {
+export async function oneFile(link: string, title: string): Promise<Blob> {
   const names = (await (await get(LIST)).json()) as readonly string[];
   const texts = new Map(
     await Promise.all(
@@ -27,7 +27,6 @@ export async function oneFile(link: string, title: string, look: 'story' | 'inst
     engine,
     page: Object.fromEntries(page.map(([name, code]) => [name, standalone(code, worker)])),
     run: link.slice(link.indexOf('#')),
-    look,
   };
   const styles = [...texts].flatMap(([name, text]) => (name.endsWith('.css') ? [text] : [])).join('\n');
   const theme = /<script>([\s\S]*?)<\/script>/.exec(html)?.[1] ?? '';

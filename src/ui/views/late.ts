@@ -19,10 +19,13 @@ interface Idle {
   cancel(id: number): void;
 }
 
-const PAGE_IDLE: Idle = {
-  request: (work) => requestIdleCallback(work),
-  cancel: (id) => cancelIdleCallback(id),
-};
+/** Safari has no idle callbacks, so there a short timer separates one fetch from the next. */
+const PAUSE_MS = 200;
+
+const PAGE_IDLE: Idle =
+  typeof requestIdleCallback === 'function'
+    ? { request: (work) => requestIdleCallback(work), cancel: (id) => cancelIdleCallback(id) }
+    : { request: (work) => window.setTimeout(work, PAUSE_MS), cancel: (id) => clearTimeout(id) };
 
 /** Fetches everything that was put off, one part each time the page is idle; gives how to leave off. */
 export function fetchWhenIdle(idle: Idle = PAGE_IDLE): () => void {

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { formatMoment, parseDuration } from '../../../model/time.ts';
 import type { TraceFormat } from '../../../worker/protocol.ts';
 import { toSparse } from '../../../scenario/document/sparse.ts';
+import { copyText } from '../../clipboard.ts';
 import { embedSnippet } from '../../share/embed-snippet.ts';
 import { saveFile } from '../../share/file.ts';
 import { FILM_FRAMES_MAX, filmOf, framesOf } from '../../share/film.ts';
@@ -127,9 +128,10 @@ function EmbedPart() {
         type="button"
         className="btn mt-1"
         onClick={() =>
-          void navigator.clipboard.writeText(snippet).then(
-            () => controller.toast('info', say.share.snippetCopied),
-            () => controller.toast('problem', say.share.clipboard),
+          void copyText(snippet).then((copied) =>
+            copied
+              ? controller.toast('info', say.share.snippetCopied)
+              : controller.toast('problem', say.share.clipboard),
           )
         }
       >

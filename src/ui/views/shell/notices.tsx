@@ -1,5 +1,6 @@
 import { Info, TriangleAlert, X } from 'lucide-react';
 import { formatMoment, US_PER_S } from '../../../model/time.ts';
+import { copyText } from '../../clipboard.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 
@@ -99,6 +100,10 @@ export function Crash() {
     crash.keyframeAt > 0
       ? say.errors.crashRestartAt(formatMoment(crash.keyframeAt))
       : say.errors.crashRestart;
+  const copy = async () => {
+    if (await copyText(crash.link)) page.controller.toast('info', say.header.copied);
+    else page.controller.toast('problem', `${say.errors.clipboard} ${crash.link}`);
+  };
   return (
     <div
       role="alertdialog"
@@ -118,11 +123,7 @@ export function Crash() {
           {crash.trouble === 'unfetched' ? say.errors.crashReload : restart}
         </button>
         {crash.trouble === 'bug' && (
-          <button
-            type="button"
-            className="btn"
-            onClick={() => void navigator.clipboard.writeText(crash.link)}
-          >
+          <button type="button" className="btn" onClick={() => void copy()}>
             {say.errors.crashCopy}
           </button>
         )}

@@ -1,4 +1,5 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
+import { isFullScreen } from '../../full-screen.ts';
 
 const STILL_MS = 2_000;
 /** Letters on a stage are so much larger than on a desk. */
@@ -11,7 +12,7 @@ function listen(told: () => void): () => void {
 
 /** Whether the page fills the screen, as in a talk; and whether the pointer has not moved for a while. */
 export function useStage(): { readonly onStage: boolean; readonly isStill: boolean } {
-  const onStage = useSyncExternalStore(listen, () => document.fullscreenElement !== null);
+  const onStage = useSyncExternalStore(listen, isFullScreen);
   const [isStill, setStill] = useState(true);
   useEffect(() => {
     if (!onStage) return undefined;

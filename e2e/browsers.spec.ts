@@ -1,0 +1,121 @@
+import { execFileSync } from 'node:child_process';
+import process from 'node:process';
+import { test as base } from '@playwright/test';
+import { GROUPS, groupOf } from '../src/scenario/library/groups.ts';
+import { goldens } from './goldens.ts';
+import { expect, open, test } from './helpers.ts';
+import { BROWSERS } from './other-browsers.ts';
+import type { Tab } from './other-browsers.ts';
+
+/** All stories take minutes, and are played with `BROWSER_STORIES=all`. Otherwise the first of each group stands for it. */
+const stories =
+  process.env['BROWSER_STORIES'] === 'all'
+    ? goldens
+    : GROUPS.flatMap((group) => goldens.find(({ scenario }) => groupOf(scenario) === group) ?? []);
+
+/** Loads the page anew, and collects from then on what it throws. */
+async function visit(tab: Tab, url: string): Promise<void> {
+  await tab.goto('about:blank');
+  await tab.goto(url);
+  await expect.poll(() => tab.evaluate(() => 'raftide' in window), { timeout: 60_000 }).toBe(true);
+  await tab.evaluate(() => {
+    const note = (error: unknown) => document.body.setAttribute('data-thrown', String(error));
+    addEventListener('error', (event) => note(event.message));
+    addEventListener('unhandledrejection', (event) => note(event.reason));
+    return window.raftide.ready;
+  });
+}
+
+/** The text of the error box, or else of an uncaught error. */
+const trouble = (tab: Tab) =>
+  tab.evaluate(
+    () => document.querySelector('[role=alertdialog]')?.textContent ?? document.body.dataset['thrown'] ?? '',
+  );
+
+const caption = (tab: Tab) => tab.evaluate(() => document.querySelector('[data-caption]')?.textContent ?? '');
+
+const seek = (tab: Tab, at: string) =>
+  tab.evaluate(async (moment) => {
+    await window.raftide.pause();
+    await window.raftide.seek(moment);
+    const { fingerprint, events } = await window.raftide.report();
+    return { fingerprint, events };
+  }, at);
+
+function fingerprintInNode(link: string, until: string): string {
+  const args = ['scripts/raftide.mjs', 'open', link, '--until', until, '--json'];
+  return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })).fingerprint;
+}
+
+for (const browser of BROWSERS)
+  base.describe(browser.name, () => {
+    base.skip(
+      !browser.installed && process.env['NEEDS_PROGRAMS'] === undefined,
+      `${browser.name} is not installed (Debian: ${browser.packages})`,
+    );
+    const inTab = base.extend<{ tab: Tab }>({
+      tab: async ({ baseURL }, use, testInfo) => {
+        const tab = await browser.open(testInfo.outputPath('home'));
+        try {
+          await visit(tab, baseURL ?? '');
+          await use(tab);
+        } finally {
+          await tab.close();
+        }
+      },
+    });
+
+    inTab(
+      'a first visit plays, takes an action, and shares a link that opens as in Node',
+      async ({ tab }) => {
+        inTab.slow();
+        await expect.poll(() => caption(tab)).not.toBe('');
+        const at = () => tab.evaluate(async () => (await window.raftide.frame())?.at ?? 0);
+        await expect.poll(at).toBeGreaterThan(await at());
+
+        await seek(tab, '3s');
+        expect(await tab.evaluate(async () => (await window.raftide.do('kill process=store-1')).ok)).toBe(
+          true,
+        );
+        const { fingerprint } = await seek(tab, '3.6s');
+        await expect.poll(() => caption(tab)).toMatch(/store 1/i);
+        // The link goes into the address bar as well as to the clipboard.
+        await tab.click('Copy link');
+        await expect.poll(() => tab.evaluate(() => location.hash)).toContain('t=3.6s');
+        expect(await trouble(tab)).toBe('');
+
+        const link = await tab.evaluate(() => location.href);
+        await visit(tab, link);
+        expect(await tab.evaluate(async () => (await window.raftide.frame())?.fingerprint)).toBe(fingerprint);
+        expect(fingerprintInNode(link, '3.6s')).toBe(fingerprint);
+        expect(await trouble(tab)).toBe('');
+      },
+    );
+
+    inTab('stories have the fingerprints that they have in Node', async ({ tab }) => {
+      inTab.setTimeout(stories.length * 60_000);
+      for (const { scenario, untilMs, fingerprint, events } of stories) {
+        expect(await tab.evaluate(async (id) => (await window.raftide.load(id)).ok, scenario)).toBe(true);
+        expect(await seek(tab, `${untilMs}ms`), scenario).toEqual({ fingerprint, events });
+        expect(await trouble(tab), scenario).toBe('');
+      }
+    });
+  });
+
+test('the page does without what an iPhone or a page over plain http lacks', async ({ page }) => {
+  await page.addInitScript(() => {
+    for (const name of ['requestIdleCallback', 'cancelIdleCallback']) Reflect.deleteProperty(window, name);
+    for (const name of ['clipboard', 'serviceWorker']) Reflect.deleteProperty(Navigator.prototype, name);
+    for (const name of ['fullscreenElement', 'fullscreenEnabled', 'exitFullscreen'])
+      Reflect.deleteProperty(Document.prototype, name);
+    Reflect.deleteProperty(Element.prototype, 'requestFullscreen');
+  });
+  await open(page, '');
+  await page.keyboard.press('f');
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  await expect(page.getByText('The browser does not allow copying; here is the link:')).toBeVisible();
+  await page.getByRole('button', { name: 'Share and save' }).click();
+  await page.getByRole('button', { name: 'Copy the snippet' }).click();
+  await expect(page.getByText('select the text and copy it')).toBeVisible();
+  await expect(page.getByRole('alertdialog')).toHaveCount(0);
+});
