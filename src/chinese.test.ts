@@ -1,55 +1,37 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { must } from './base/assert.ts';
 import { CHECKS } from './checks/index.ts';
 import { createEngine } from './engine/index.ts';
+import { engineOf, storyOf } from './engine/testing.ts';
+import { wordedInspection } from './model/words/worded-inspection.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { RULES } from './scenario/rules/index.ts';
-import { FIDELITY } from './ui/fidelity.ts';
-import { speak } from './ui/strings/index.ts';
+import { speak, tellCheck, tellRule, tellStory } from './ui/strings/index.ts';
 import { tellEvent } from './ui/strings/later.ts';
-import type { Translator } from './ui/strings/translator.ts';
-import { chinese, engineZh } from './ui/strings/zh/index.ts';
-import { RULES_ZH } from './ui/strings/zh/rules.ts';
-import { CHECKS_ZH } from './ui/strings/zh/checks.ts';
+import { FIDELITY_ZH } from './ui/strings/zh/fidelity.ts';
+import { engineZh } from './ui/strings/zh/index.ts';
 import { STORIES_ZH } from './ui/strings/zh/stories/index.ts';
 
 const CHINESE = /[\u4e00-\u9fff]/u;
 /** Three English words in a row: terms of the field have two at most. */
 const SENTENCE = /[a-z]{2,} [a-z]{2,} [a-z]{2,}/;
-/** Words of the field that are English in Chinese too, and the keys of messages. */
-const STAYS = new Set(
-  'epoch,confVer,version,leader,leaders,learners,voters,peers,peer id,resolved ts,checkpoint,raft,CDC,cdc,TSO,apply,check-leader,store,stores,etcd,owner,capture,changefeed,spans,operators,PD,rule-checker,merge-checker'.split(
-    ',',
-  ),
-);
-let book: Translator;
 
-beforeAll(() => {
-  book = chinese();
-});
-
-/** Those of `sentences` that come back without a Chinese character. */
-function missing(sentences: readonly string[]): readonly string[] {
-  return sentences.filter((text) => !CHINESE.test(book.find(text) ?? ''));
-}
+afterEach(() => speak('en'));
 
 describe('Chinese', () => {
-  it('has every rule', () => {
-    expect(RULES.filter(({ id }) => !CHINESE.test(RULES_ZH[id] ?? '')).map(({ id }) => id)).toEqual([]);
+  it('has every rule', async () => {
+    await speak('zh');
+    expect(RULES.filter((rule) => !CHINESE.test(tellRule(rule))).map(({ id }) => id)).toEqual([]);
   });
 
-  it('has every check, its title and its promise', () => {
-    expect(
-      CHECKS.filter(({ id }) => !CHINESE.test(`${CHECKS_ZH[id]?.title}${CHECKS_ZH[id]?.words}`)).map(
-        ({ id }) => id,
-      ),
-    ).toEqual([]);
+  it('has every check', async () => {
+    await speak('zh');
+    expect(CHECKS.filter(({ id, title }) => tellCheck(id, title) === title).map(({ id }) => id)).toEqual([]);
   });
 
   it('has every fidelity note', () => {
-    // Names such as RocksDB stay.
-    expect(FIDELITY.filter(({ what }) => book.find(what) === null).map(({ what }) => what)).toEqual([]);
-    expect(missing(FIDELITY.map(({ words }) => words))).toEqual([]);
+    const notes = Object.values(FIDELITY_ZH).flatMap((group) => Object.values(group));
+    expect(notes.filter(([, words]) => !CHINESE.test(words))).toEqual([]);
   });
 
   it('has every story: title, what it shows, each caption', () => {
@@ -62,77 +44,43 @@ describe('Chinese', () => {
     expect(unsaid).toEqual([]);
   });
 
-  it('leaves alone what it does not know, rather than scramble it', () => {
-    expect(book.find('A new rule of Region leaders that nobody has put into Chinese.')).toBeNull();
-  });
-
-  it('has what the inspector says of each kind of thing', () => {
-    const doc = must(libraryDoc('first-light'), 'first-light');
-    const built = createEngine(doc, { history: false });
-    if (!built.ok) throw new Error(built.error);
-    const engine = built.value;
-    engine.advance(4_000_000);
-    const refs = [
-      'region:4',
-      'peer:4@1',
-      'peer:4@2',
-      ...engine.frame().processes.map(({ id }) => `process:${id}`),
-      'store:1',
-      'changefeed:cf-1',
-    ];
-    // What the story itself has named.
-    const named = new Set(doc.workload.map(({ id }) => id));
-    const sentences = new Set<string>();
-    const names = new Set<string>();
-    for (const ref of refs) {
-      const said = engine.inspect(ref);
-      if (said === null) continue;
-      for (const action of said.actions) sentences.add(action.words);
-      // A peer's is its role, which stays.
-      if (!ref.startsWith('peer:')) sentences.add(said.subtitle);
-      for (const fact of said.facts) names.add(fact.name).add(fact.group);
-    }
-    expect(sentences.size).toBeGreaterThan(20);
-    expect(missing([...sentences])).toEqual([]);
-    const own = [...names].filter((name) => !STAYS.has(name) && !/[\d[]/.test(name) && !named.has(name));
-    expect(missing(own)).toEqual([]);
+  it('translates the texts of a story by its id, and leaves an edited one alone', async () => {
+    await speak('zh');
+    const { id, title, shows, beats } = storyOf('first-light');
+    for (const text of [title, shows, ...beats.map(({ caption }) => caption)])
+      expect(tellStory(id, text)).toMatch(CHINESE);
+    expect(tellStory(id, 'My own caption.')).toBe('My own caption.');
+    expect(tellStory('mine', title)).toBe(title);
   });
 
   it.each([
+    ['first-light', 'MsgApp'],
     ['az-move', 'MsgVote'],
     ['fr-2-2-1', 'MsgBroadcast'],
-  ])('has every name and every value of the raft messages of %s, and of what its leader knows', (id, own) => {
-    const built = createEngine(must(libraryDoc(id), id), { history: false });
-    if (!built.ok) throw new Error(built.error);
-    const engine = built.value;
-    const said = new Set<string>();
-    const types = new Set<string>();
-    for (let at = 2_000; at < 3_000_000; at += 1_700) {
+  ])('leaves no English phrase in the inspector of %s', (id, own) => {
+    const engine = engineOf(storyOf(id), false);
+    const texts = new Set<string>();
+    const read = (ref: string): void => {
+      const details = engine.details(ref);
+      if (details === null) return;
+      // A title is a name, as the map shows it.
+      const { subtitle, facts } = wordedInspection(details, engineZh);
+      for (const text of [subtitle, ...facts.flatMap(({ group, name, value }) => [group, name, value])])
+        texts.add(text);
+    };
+    for (let at = 2_000; at < 3_000_000; at += 3_400) {
       engine.advance(at);
-      const raft = engine.frame().flights.filter(({ family }) => family === 'raft');
-      for (const ref of [
-        ...raft.map(({ id }) => `message:${id}`),
-        'region:1',
-        'peer:1@1',
-        'process:client-1',
-      ]) {
-        for (const { group, name, value, says } of engine.inspect(ref)?.facts ?? []) {
-          const [, type] = group.split(': ');
-          if (type !== undefined) {
-            types.add(type);
-            said.add(name);
-          }
-          // Two words are a phrase; names of stores stay, and sentences have their own Chinese.
-          if (says === undefined && /[a-z]{2}.* .*[a-z]{2}/.test(value.replaceAll(/store \d+/g, '')))
-            said.add(value);
-        }
-      }
+      for (const flight of engine.frame().flights) if (flight.family === 'raft') read(`message:${flight.id}`);
     }
-    expect([...types]).toEqual(
-      expect.arrayContaining([own, 'MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgHeartbeatResp']),
+    for (const ref of ['region:1', 'peer:1@1', 'peer:1@2', 'changefeed:cf-1']) read(ref);
+    for (const process of engine.frame().processes) read(`process:${process.id}`);
+    expect([...texts].filter((text) => text.endsWith(own))).not.toEqual([]);
+    expect([...texts].filter((text) => CHINESE.test(text)).length).toBeGreaterThan(80);
+    // Two English words in a row, unless they are a term of the field.
+    const phrases = [...texts].filter((text) =>
+      /[a-z]{2,} [a-z]{2,}/.test(text.replaceAll(/\w+ (ts|id|lock)\b/g, '')),
     );
-    expect(said.size).toBeGreaterThan(25);
-    expect(missing([...said])).toEqual([]);
+    expect(phrases.filter((text) => !CHINESE.test(text))).toEqual([]);
   });
 
   it('says every sentence of the engine, but for those of names and values alone', () => {
@@ -144,6 +92,7 @@ describe('Chinese', () => {
       ...['failure.error', 'failure.epoch-not-match', 'failure.server-is-busy'],
       ...['busy.timestamps-used-up', 'busy.no-timestamps'],
       ...['answer.failed', 'answer.all-read', 'row.pair', 'row.key'],
+      ...['inspect.label', 'inspect.verbatim', 'inspect.role', 'inspect.from-leader'],
     ]);
   });
 
@@ -166,7 +115,6 @@ describe('Chinese', () => {
       engine.advance(Math.min(doc.untilUs, 5_000_000));
       expect(all).toBeGreaterThan(200);
       expect([...english.values()]).toEqual([]);
-      await speak('en');
     },
   );
 });

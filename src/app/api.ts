@@ -5,7 +5,7 @@ import type { RunCondition } from '../model/condition.ts';
 import type { EntityRef } from '../model/frame.ts';
 import type { Report } from '../model/report.ts';
 import { parseDuration } from '../model/time.ts';
-import { say, tell } from '../ui/strings/index.ts';
+import { say, tellStory } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
 import type { StepKind } from '../ui/state/controller.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
@@ -135,7 +135,7 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
       if (!loaded.ok) return loaded;
       store.setState({ banner: warningOf(read.value) });
       const { title, untilUs } = store.getState();
-      document.title = say.app.pageTitle(tell(title));
+      document.title = say.app.pageTitle(tellStory(read.value.doc.id, title));
       const { encodeLink } = await import('../scenario/link/codec.ts');
       const link = await encodeLink(read.value.doc, read.value.view);
       history.replaceState(null, '', link.ok ? link.value : '#');

@@ -10,7 +10,7 @@ import type { Page } from '../ui/state/page.ts';
 import { createUiStore } from '../ui/state/store.ts';
 import { isStage } from '../ui/state/views.ts';
 import type { EmbedView, StageId } from '../ui/state/views.ts';
-import { say, storedLanguage, tell } from '../ui/strings/index.ts';
+import { say, storedLanguage, tell, tellStory } from '../ui/strings/index.ts';
 import {
   prefersReducedMotion,
   resolveTheme,
@@ -114,7 +114,7 @@ async function open(run: Opened): Promise<void> {
   }
   const { versus } = run.view;
   if (versus !== undefined) store.setState({ compared: versus, dialog: 'compare' });
-  document.title = say.app.pageTitle(tell(store.getState().title));
+  document.title = say.app.pageTitle(tellStory(run.doc.id, store.getState().title));
   const warning = warningOf(run);
   if (warning !== '') store.setState({ banner: warning });
   if (run.droppedSecrets !== undefined) {

@@ -11,6 +11,7 @@ import type {
 import { english } from '../model/words/index.ts';
 import { put, putChain } from '../model/words/statement.ts';
 import type { AnyStatement } from '../model/words/statement.ts';
+import { wordedInspection } from '../model/words/worded-inspection.ts';
 import { formatAction } from '../scenario/actions/index.ts';
 import type { Refused } from '../worker/protocol.ts';
 import type { SqlAnswer, StreamRow, ViewRow } from '../model/streaming/rows.ts';
@@ -71,7 +72,7 @@ export function wordedRefusal(error: Refused): string {
 }
 
 /** An inspection as scripts know it: what is offered is there as the text that `do` reads, too. */
-export type WrittenInspection = Omit<Inspection, 'actions'> & {
+export type WrittenInspection = Omit<Inspection<string>, 'actions'> & {
   readonly actions: readonly (Omit<OfferedAction, 'impossible'> & {
     /** '' when it can be done now, else why not. */
     readonly impossible: string;
@@ -85,5 +86,5 @@ export function writtenInspection(inspection: Inspection): WrittenInspection {
     impossible: each.impossible === null ? '' : put(each.impossible, english),
     command: formatAction(each.action),
   }));
-  return { ...inspection, actions };
+  return { ...wordedInspection(inspection, english), actions };
 }

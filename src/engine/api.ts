@@ -153,7 +153,10 @@ export interface Engine {
   trace(filter: TraceFilter): TraceWindow;
   /** Everything handled in `[from, to]` with its causes; needs `history`. It replays that piece on a copy. */
   spaceTime(from: SimTime, to: SimTime): SpaceTime;
-  inspect(ref: EntityRef): Inspection | null;
+  /** Full detail of one thing, in English; null when there is no such thing. */
+  inspect(ref: EntityRef): Inspection<string> | null;
+  /** The same as statements, which the page puts into its own language. */
+  details(ref: EntityRef): Inspection | null;
   report(): Report;
   /** What changefeeds have written to queues, object stores and databases, as files. */
   written(): readonly WrittenFile[];

@@ -12,6 +12,8 @@ import type { Report } from '../model/report.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
+import { english } from '../model/words/index.ts';
+import { wordedInspection } from '../model/words/worded-inspection.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { firstDifference, inOrder } from '../scenario/document/commands.ts';
@@ -312,7 +314,12 @@ class RunEngine implements Engine {
     return spaceTimeOf(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at));
   }
 
-  inspect(ref: EntityRef): Inspection | null {
+  inspect(ref: EntityRef): Inspection<string> | null {
+    const details = this.details(ref);
+    return details === null ? null : wordedInspection(details, english);
+  }
+
+  details(ref: EntityRef): Inspection | null {
     return inspect(ref, this.run);
   }
 

@@ -20,7 +20,7 @@ import type { Held } from './words/held.ts';
 import type { MarkStatement } from './words/marks.ts';
 import type { OperatorStatement } from './words/operators.ts';
 import type { RefusalStatement } from './words/refusals.ts';
-import type { Statement } from './words/index.ts';
+import type { Phrase, Statement } from './words/index.ts';
 import type { WorkloadStatement } from './words/workloads.ts';
 import type { StreamRow } from './streaming/rows.ts';
 
@@ -418,23 +418,23 @@ export interface MarkRow {
 /** What can be selected: `region:3`, `store:2`, `peer:3@2`, `capture:capture-a`, `message:123`, `process:pd-1`, `changefeed:cf-1`. */
 export type EntityRef = string;
 
-/** Full detail of one thing, on selection. */
-export interface Inspection {
+/** Full detail of one thing, on selection. `Text` is `string` once it has been put into a language. */
+export interface Inspection<Text = Phrase> {
   readonly ref: EntityRef;
-  readonly title: string;
-  readonly subtitle: string;
-  readonly facts: readonly InspectionFact[];
+  readonly title: Text;
+  readonly subtitle: Text;
+  readonly facts: readonly InspectionFact<Text>[];
   /** Raft logs of a Region's peers in aligned columns; null for other things. */
   readonly log: LogMatrix | null;
   /** Actions that make sense here; an impossible one carries the reason. */
   readonly actions: readonly OfferedAction[];
 }
 
-export interface InspectionFact {
-  readonly group: string;
-  readonly name: string;
-  readonly value: string;
-  /** The value as the engine says it, for a page in another language; absent where it is no sentence. */
+export interface InspectionFact<Text = Phrase> {
+  readonly group: Text;
+  readonly name: Text;
+  readonly value: Text;
+  /** Beside a value in words: its statement, where it is a reason or an operator. */
   readonly says?: Statement;
   /** Glossary term explaining `name`, '' when plain. */
   readonly term: string;
@@ -474,6 +474,7 @@ export interface FollowerProgress {
 }
 
 export interface OfferedAction {
+  /** English, for scripts. */
   readonly words: string;
   readonly action: Action;
   /** Why it cannot be done now; null when it can. */

@@ -101,7 +101,7 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   }
 
   async inspect(ref: EntityRef): Promise<Inspection | null> {
-    return this.engine.inspect(ref);
+    return this.engine.details(ref);
   }
 
   async trace(filter: TraceFilter): Promise<TraceWindow> {

@@ -1,18 +1,16 @@
 import { hasMajority } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import type { Outage } from '../questions/fact.ts';
+import type { Words } from '../words/index.ts';
 import { UNTOUCHED_US } from './config.ts';
 import type { Group } from './reduce.ts';
 
 /** The captions of the run. They tie its Regions to the real ones, which have other numbers. */
-export function beatsOf(dump: Dump, groups: readonly Group[], each: number, outage?: Outage) {
+export function beatsOf(dump: Dump, groups: readonly Group[], each: number, words: Words, outage?: Outage) {
   const start = {
     id: 'start',
     on: { at: 0 },
-    caption:
-      each > 1
-        ? `Your cluster, reduced: one Region here stands for up to ${each} real ones.`
-        : 'Your cluster: replicas and leaders start where PD reported them.',
+    caption: each > 1 ? words['story.reduced'](each) : words['story.start'],
   };
   if (outage === undefined) return [start];
   // In a run, replicas on living stores answer, and joint changes are over.
@@ -23,7 +21,7 @@ export function beatsOf(dump: Dump, groups: readonly Group[], each: number, outa
   const [first] = stopped;
   const caption =
     first === undefined
-      ? 'Every Region keeps its majority. Those that have lost their leader elect another.'
-      : `The outage leaves ${stopped.length} of ${groups.length} Regions without a majority. Region ${groups.indexOf(first) + 1} here is your Region ${first.like.id}.`;
+      ? words['story.survives']
+      : words['story.stops'](stopped.length, groups.length, groups.indexOf(first) + 1, first.like.id);
   return [start, { id: 'outage', on: { at: UNTOUCHED_US }, caption }];
 }

@@ -7,7 +7,8 @@ import type { Dump } from '../dump.ts';
 import { holding } from '../questions/fact.ts';
 import type { Maybe, Outage } from '../questions/fact.ts';
 import { ascending, idsOf, sum } from '../lists.ts';
-import type { Sentence } from '../words/index.ts';
+import { english } from '../words/index.ts';
+import type { Sentence, Words } from '../words/index.ts';
 import { beatsOf } from './beats.ts';
 import { numberedKeys, spelledKeys } from './boundaries.ts';
 import { configOf, UNTOUCHED_US } from './config.ts';
@@ -18,6 +19,8 @@ export interface Wishes {
   /** Names of zones and keys stay. Addresses and changefeeds never enter a document. */
   readonly keepNames?: boolean;
   readonly outage?: Outage | undefined;
+  /** The language of the title and the captions. */
+  readonly words?: Words;
 }
 
 /** A scenario and where it differs from the real cluster, or why there is none. */
@@ -31,7 +34,10 @@ const UNTIL_US = 30 * US_PER_S;
 const WEIGHTS = 100_000;
 
 /** The cluster of a dump as a scenario: replicas and leaders stand where they are. */
-export function simulationOf(dump: Dump, { keepNames = false, outage }: Wishes = {}): Simulation {
+export function simulationOf(
+  dump: Dump,
+  { keepNames = false, outage, words = english }: Wishes = {},
+): Simulation {
   const voting = ascending(dump.regions.flatMap(({ voters }) => voters));
   const stores = ascending([...idsOf(dump.tikv), ...voting]);
   const why = whyNoSimulation(dump, voting, stores);
@@ -57,8 +63,8 @@ export function simulationOf(dump: Dump, { keepNames = false, outage }: Wishes =
   const parsed = parseScenario({
     v: 1,
     id: 'imported',
-    title: 'Imported from PD',
-    shows: `${dump.tikv.length} stores and ${dump.regions.length} Regions as PD reported them.`,
+    title: words['story.title'],
+    shows: words['story.shows'](dump.tikv.length, dump.regions.length),
     cluster: {
       azs: zones.map((zone) => ({ id: azOf(zone), name: nameOf(zone) })),
       stores: stores.map((id) => ({
@@ -92,7 +98,7 @@ export function simulationOf(dump: Dump, { keepNames = false, outage }: Wishes =
         ? [{ at: UNTOUCHED_US, do: 'killAz', az: azOf(outage.zone) }]
         : kills(UNTOUCHED_US, outage?.stores.filter((id) => !dead.includes(id)) ?? [])),
     ],
-    beats: beatsOf(dump, groups, each, outage),
+    beats: beatsOf(dump, groups, each, words, outage),
     untilUs: UNTIL_US,
     rate: 0.25,
   });

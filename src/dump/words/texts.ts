@@ -19,6 +19,15 @@ export const textWords = {
   'topic.merges': 'Empty Regions and merges',
   'topic.traffic': 'Traffic between zones',
   'topic.missing': 'What these texts cannot say',
+  'story.title': 'Imported from PD',
+  'story.shows': (storeCount: number, regionCount: number) =>
+    `${storeCount} stores and ${regionCount} Regions as PD reported them.`,
+  'story.start': 'Your cluster: replicas and leaders start where PD reported them.',
+  'story.reduced': (each: number) =>
+    `Your cluster, reduced: one Region here stands for up to ${each} real ones.`,
+  'story.survives': 'Every Region keeps its majority. Those that have lost their leader elect another.',
+  'story.stops': (stopped: number, all: number, here: number, real: number) =>
+    `The outage leaves ${stopped} of ${all} Regions without a majority. Region ${here} here is your Region ${real}.`,
   more: (count: number) => `And ${num(count)} more of this kind.`,
   'read.version': (version: string) => `v${version}`,
   'read.time': (ms: number) => `as of ${utc(ms)}`,

@@ -1,8 +1,10 @@
 import type { InspectionFact } from '../../model/frame.ts';
+import type { Phrase } from '../../model/words/index.ts';
+import type { Label } from '../../model/words/inspection.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch } from '../../systems/tikv/msg.ts';
-import { fact } from './inspection.ts';
+import { fact, label, verbatim } from './inspection.ts';
 
 /** Raft messages shown of one batch; the rest is counted. */
 const SHOWN_MAX = 8;
@@ -16,98 +18,97 @@ export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const item of batch.items.slice(0, SHOWN_MAX)) {
     const { message, region, epoch, fromPeer, fromStore, toPeer } = item;
-    const group = `Region ${region}: ${message.type}`;
+    const group = verbatim(`Region ${region}: ${message.type}`);
     facts.push(
-      fact(group, 'from', `peer ${fromPeer} on store ${fromStore}`, 'peer'),
+      fact(group, 'from', ['inspect.peer-on', fromPeer, fromStore], 'peer'),
       fact(group, 'to', `peer ${toPeer}`, 'peer'),
-      fact(group, 'epoch of the sender', `${epoch.confVer}.${epoch.version}`, 'RegionEpoch'),
+      fact(group, 'senderEpoch', `${epoch.confVer}.${epoch.version}`, 'RegionEpoch'),
       ...fields(message).map(([name, value, term]) => fact(group, name, value, term)),
     );
   }
   const more = batch.items.length - SHOWN_MAX;
-  if (more > 0) facts.push(fact('batch', 'more messages', String(more)));
+  if (more > 0) facts.push(fact('batch', 'moreMessages', more));
   return facts;
 }
 
-type Field = readonly [name: string, value: string, term: string];
+type Field = readonly [name: Label, value: Phrase | number, term?: string];
 
 /** What a field means depends on the type of the message. */
 function fields(m: RaftMessage): Field[] {
-  const out: Field[] = [['term', m.term === 0 ? 'none: it is local' : String(m.term), 'term']];
+  const out: Field[] = [['term', m.term === 0 ? label('localMessage') : m.term, 'term']];
   switch (m.type) {
     case 'MsgApp':
     case 'MsgBroadcast':
-      out.push(['comes after', `entry ${m.index} of term ${m.logTerm}`, '']);
-      out.push(['entries', entriesWords(m.entries), '']);
-      out.push(['committed up to', String(m.commit), 'committed']);
-      for (const { to } of m.responses) out.push(['to be passed on to', `peer ${to}`, 'peer']);
+      out.push(['comesAfter', ['inspect.entry', m.index, m.logTerm]]);
+      out.push(['entries', entriesWords(m.entries)]);
+      out.push(['committedUpTo', m.commit, 'committed']);
+      for (const { to } of m.responses) out.push(['relayTo', `peer ${to}`, 'peer']);
       break;
     case 'MsgBroadcastResp':
-      for (const { to } of m.responses) out.push(['has no snapshot for', `peer ${to}`, 'peer']);
+      for (const { to } of m.responses) out.push(['noSnapshotFor', `peer ${to}`, 'peer']);
       break;
     case 'MsgAppResp':
       if (m.reject) {
-        out.push(['answer', `refused: no entry ${m.index} of the right term`, '']);
-        out.push(['hint', `try from entry ${m.rejectHint} of term ${m.logTerm}`, '']);
+        out.push(['answer', ['inspect.append-refused', m.index]]);
+        out.push(['hint', ['inspect.try-from', m.rejectHint, m.logTerm]]);
         if (m.requestSnapshot > 0)
-          out.push(['asks for', `a snapshot up to entry ${m.requestSnapshot} at least`, 'snapshot']);
-      } else out.push(['answer', `holds everything up to entry ${m.index}`, 'match']);
-      if (m.commit > 0) out.push(['committed up to', String(m.commit), 'committed']);
+          out.push(['asksFor', ['inspect.snapshot-wanted', m.requestSnapshot], 'snapshot']);
+      } else out.push(['answer', ['inspect.holds-up-to', m.index], 'match']);
+      if (m.commit > 0) out.push(['committedUpTo', m.commit, 'committed']);
       break;
     case 'MsgVote':
     case 'MsgPreVote':
-      out.push(['last entry of its log', `${m.index} of term ${m.logTerm}`, '']);
-      out.push(['kind', m.context === '' ? 'after a timeout' : 'leadership was handed to it', 'vote']);
+      out.push(['lastEntry', ['inspect.index-of-term', m.index, m.logTerm]]);
+      out.push(['kind', m.context === '' ? label('afterATimeout') : label('afterTransfer'), 'vote']);
       if (m.commitTerm > 0)
-        out.push(['knows as committed', `entry ${m.commit} of term ${m.commitTerm}`, 'committed']);
-      if (m.priority !== 0) out.push(['priority', String(m.priority), 'vote']);
+        out.push(['knowsAsCommitted', ['inspect.entry', m.commit, m.commitTerm], 'committed']);
+      if (m.priority !== 0) out.push(['priority', m.priority, 'vote']);
       break;
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
-      out.push(['answer', m.reject ? 'against' : 'for', 'vote']);
+      out.push(['answer', label(m.reject ? 'against' : 'for'), 'vote']);
       break;
     case 'MsgHeartbeat':
-      out.push(['committed up to', String(m.commit), 'committed']);
-      out.push(['confirms reads', readsWords(m.context), 'read index']);
+      out.push(['committedUpTo', m.commit, 'committed']);
+      out.push(['confirmsReads', readsWords(m.context), 'read index']);
       break;
     case 'MsgHeartbeatResp':
-      out.push(['confirms reads', readsWords(m.context), 'read index']);
-      if (m.commit > 0) out.push(['committed up to', String(m.commit), 'committed']);
+      out.push(['confirmsReads', readsWords(m.context), 'read index']);
+      if (m.commit > 0) out.push(['committedUpTo', m.commit, 'committed']);
       break;
     case 'MsgSnap': {
       const snapshot = m.snapshot;
       if (snapshot !== null) {
-        out.push(['snapshot up to', `entry ${snapshot.index} of term ${snapshot.term}`, 'snapshot']);
-        out.push(['data', `${snapshot.data?.bytes ?? 0} bytes`, '']);
-        out.push(['voters', snapshot.confState.voters.join(', '), '']);
+        out.push(['snapshotUpTo', ['inspect.entry', snapshot.index, snapshot.term], 'snapshot']);
+        out.push(['data', ['inspect.bytes', snapshot.data?.bytes ?? 0]]);
+        out.push(['voters', snapshot.confState.voters.join(', ')]);
         if (snapshot.confState.votersOutgoing.length > 0)
-          out.push(['voters until then', snapshot.confState.votersOutgoing.join(', '), 'joint consensus']);
-        out.push(['learners', snapshot.confState.learners.join(', ') || 'none', 'learner']);
+          out.push(['votersUntilThen', snapshot.confState.votersOutgoing.join(', '), 'joint consensus']);
+        out.push(['learners', snapshot.confState.learners.join(', ') || label('none'), 'learner']);
       }
       break;
     }
     case 'MsgTimeoutNow':
-      out.push(['asks', 'campaign at once, without waiting and without a pre-vote', 'leader transfer']);
+      out.push(['asks', label('campaignNow'), 'leader transfer']);
       break;
     default:
-      out.push(['index', String(m.index), '']);
-      out.push(['entries', entriesWords(m.entries), '']);
-      out.push(['committed up to', String(m.commit), 'committed']);
-      if (m.reject) out.push(['answer', 'refused', '']);
+      out.push(['index', m.index]);
+      out.push(['entries', entriesWords(m.entries)]);
+      out.push(['committedUpTo', m.commit, 'committed']);
+      if (m.reject) out.push(['answer', label('refused')]);
   }
   return out;
 }
 
 /** A heartbeat carries the number of the newest read that waits, and its answer gives it back. */
-function readsWords(context: string): string {
-  return context === '' ? 'none' : `up to read ${context} of this leader`;
+function readsWords(context: string): Phrase {
+  return context === '' ? label('none') : ['inspect.reads-up-to', context];
 }
 
-function entriesWords(entries: readonly Entry[]): string {
+function entriesWords(entries: readonly Entry[]): Phrase {
   const first = entries[0];
   const last = entries[entries.length - 1];
-  if (first === undefined || last === undefined) return 'none';
-  const range = entries.length === 1 ? `entry ${first.index}` : `entries ${first.index} to ${last.index}`;
-  const changes = entries.some((entry) => entry.conf !== null) ? ', with a change of members' : '';
-  return `${range}, of term ${first.term === last.term ? first.term : `${first.term} to ${last.term}`}${changes}`;
+  if (first === undefined || last === undefined) return label('none');
+  const changesMembers = entries.some((entry) => entry.conf !== null);
+  return ['inspect.entries', first.index, last.index, first.term, last.term, changesMembers];
 }

@@ -7,16 +7,14 @@ import type {
   OfferedAction,
   RegionRow,
 } from '../../model/frame.ts';
+import type { Phrase, Statement } from '../../model/words/index.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { formatDuration } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
-import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
 import type { Process } from '../../sim/process.ts';
-import type { DirectReason } from '../../raft/index.ts';
 import type { PeerDetail } from '../../systems/tikv/index.ts';
 import { frameOf } from './frame.ts';
-import { fact, offer, realFacts, told } from './inspection.ts';
+import { fact, label, offer, realFacts, verbatim, yesOrNo } from './inspection.ts';
 import { storeIds, storeProcess, storeActor } from '../servers/stores.ts';
 import { mergeTarget } from '../actions/regions.ts';
 import type { Run } from '../run/run.ts';
@@ -38,7 +36,7 @@ export function inspectRegion(id: RegionId, run: Run): Inspection | null {
   return {
     ref: `region:${id}`,
     title: `Region ${id}`,
-    subtitle: `${row.startWords} … ${row.endWords}, ${row.leader === 0 ? 'no leader' : `leader on store ${row.leader}`}`,
+    subtitle: ['inspect.region', row.startWords, row.endWords, row.leader],
     facts: [
       ...realFacts(run.doc.cluster.regions?.[id - 1]),
       ...regionFacts(row),
@@ -61,27 +59,27 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
     fact(
       'raft',
       'role',
-      shown.member === 'voter' ? shown.role : `${shown.role}, ${MEMBER[shown.member]}`,
+      shown.member === 'voter' ? shown.role : ['inspect.role', shown.role, label(shown.member)],
       'role',
     ),
-    fact('raft', 'peer id', String(shown.peer), 'peer'),
-    fact('raft', 'term', String(shown.term), 'term'),
-    fact('raft', 'follows', shown.lead === 0 ? 'nobody' : `peer ${shown.lead}`, 'leader'),
-    fact('log', 'last index', String(shown.last)),
-    fact('log', 'on disk', String(shown.persisted), 'persisted'),
-    fact('log', 'committed', String(shown.commit), 'committed'),
-    fact('log', 'applied', String(shown.applied), 'applied'),
+    fact('raft', 'peerId', shown.peer, 'peer'),
+    fact('raft', 'term', shown.term, 'term'),
+    fact('raft', 'follows', shown.lead === 0 ? label('nobody') : `peer ${shown.lead}`, 'leader'),
+    fact('log', 'lastIndex', shown.last),
+    fact('log', 'onDisk', shown.persisted, 'persisted'),
+    fact('log', 'committed', shown.commit, 'committed'),
+    fact('log', 'applied', shown.applied, 'applied'),
   ];
   if (shown.role === 'follower')
     facts.push(
-      fact('raft', 'election timeout left', `${Math.round(shown.electionLeft * 100)} %`, 'election timeout'),
+      fact('raft', 'electionTimeoutLeft', `${Math.round(shown.electionLeft * 100)} %`, 'election timeout'),
     );
   if (shown.votesNeeded > 0) {
     facts.push(
       fact(
         'raft',
         'votes',
-        `${shown.votesGranted} for, ${shown.votesRejected} against, of ${shown.votesNeeded}`,
+        ['inspect.votes', shown.votesGranted, shown.votesRejected, shown.votesNeeded],
         'vote',
       ),
     );
@@ -93,7 +91,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   ];
   return {
     ref: `peer:${region}@${store}`,
-    title: `Region ${region} on store ${store}`,
+    title: ['inspect.peer', region, store],
     subtitle: row === undefined ? shown.role : `${shown.role}, ${row.startWords} … ${row.endWords}`,
     facts,
     log: row === undefined ? null : logMatrix(row, detailsOf(row, run), run),
@@ -104,19 +102,12 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   };
 }
 
-const MEMBER = {
-  voter: 'voter',
-  learner: 'learner',
-  incoming: 'incoming voter',
-  demoting: 'voter being demoted',
-} as const;
-
 /** Who votes, in words: both halves where two configurations are in force. */
 function memberFacts({ region, status }: PeerDetail): InspectionFact[] {
   const { config } = status;
-  const names = (ids: readonly number[]): string =>
+  const names = (ids: readonly number[]): Phrase =>
     ids.length === 0
-      ? 'nobody'
+      ? label('nobody')
       : ids
           .map((id) => {
             const store = region.peers.find((peer) => peer.id === id)?.storeId;
@@ -125,17 +116,17 @@ function memberFacts({ region, status }: PeerDetail): InspectionFact[] {
           .join(', ');
   const joint = config.outgoing.length > 0;
   const facts = [
-    fact('members', joint ? 'voters to come' : 'voters', names(config.incoming), 'joint consensus'),
+    fact('members', joint ? 'votersToCome' : 'voters', names(config.incoming), 'joint consensus'),
   ];
   if (joint) {
     facts.push(
-      fact('members', 'voters until then', names(config.outgoing), 'joint consensus'),
-      fact('members', 'to agree', 'a majority of both', 'joint consensus'),
+      fact('members', 'votersUntilThen', names(config.outgoing), 'joint consensus'),
+      fact('members', 'toAgree', label('bothMajorities'), 'joint consensus'),
     );
   }
   if (config.learners.length > 0) facts.push(fact('members', 'learners', names(config.learners), 'learner'));
   if (config.learnersNext.length > 0)
-    facts.push(fact('members', 'learners to come', names(config.learnersNext), 'learner'));
+    facts.push(fact('members', 'learnersToCome', names(config.learnersNext), 'learner'));
   return facts;
 }
 
@@ -145,29 +136,20 @@ function progressFacts({ region, peer, status }: PeerDetail): InspectionFact[] {
     .filter((pr) => pr.id !== peer)
     .map((pr) => {
       const store = region.peers.find((each) => each.id === pr.id)?.storeId ?? 0;
-      const words = [
-        `match ${pr.match}`,
-        `next ${pr.next}`,
-        pr.state,
-        `${pr.inflight} in flight`,
-        ...(pr.paused ? ['paused'] : []),
-        ...(pr.pendingSnapshot > 0 ? [`snapshot up to ${pr.pendingSnapshot} on its way`] : []),
-        pr.recentActive ? 'heard from lately' : 'not heard from lately',
+      const { match, next, state, inflight, paused, pendingSnapshot, recentActive } = pr;
+      const says: Statement = [
+        'inspect.progress',
+        match,
+        next,
+        state,
+        inflight,
+        paused,
+        pendingSnapshot,
+        recentActive,
       ];
-      return fact('progress', `store ${store}`, words.join(', '), 'Progress');
+      return fact('progress', verbatim(`store ${store}`), says, 'Progress');
     });
 }
-
-const DIRECT: Readonly<Record<DirectReason, string>> = {
-  'own-zone': 'from the leader: same zone',
-  'zone-unknown': 'from the leader: zone unknown',
-  probing: 'from the leader: probing',
-  snapshot: 'from the leader: needs a snapshot',
-  'window-full': 'from the leader: window full',
-  missed: 'from the leader: missed what was passed on',
-  alone: 'from the leader: alone in its zone',
-  'no-agent': 'from the leader: no voter of its zone answers',
-};
 
 /** From whom each replica gets entries, where some pass them on. */
 function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionFact[] {
@@ -176,40 +158,40 @@ function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionF
   return status.progress
     .filter((pr) => pr.id !== peer)
     .map((pr) => {
-      if (pr.state === 'snapshot' && pr.agent !== 0)
-        return fact('gets entries', `store ${storeOf(pr.id)}`, `a snapshot from store ${storeOf(pr.agent)}`);
-      const agent = pr.agent === 0 ? 'from the leader, for its zone' : `from store ${storeOf(pr.agent)}`;
-      return fact('gets entries', `store ${storeOf(pr.id)}`, pr.direct === null ? agent : DIRECT[pr.direct]);
+      const from: Statement =
+        pr.state === 'snapshot' && pr.agent !== 0
+          ? ['inspect.snapshot-from', storeOf(pr.agent)]
+          : pr.direct !== null
+            ? ['inspect.from-leader', pr.direct]
+            : pr.agent === 0
+              ? label('fromLeaderAsRelay')
+              : ['inspect.from-relay', storeOf(pr.agent)];
+      return fact('getsEntries', verbatim(`store ${storeOf(pr.id)}`), from);
     });
 }
 
 function voteFacts({ region, status }: PeerDetail): InspectionFact[] {
   return status.votes.map(({ id, granted }) => {
     const store = region.peers.find((each) => each.id === id)?.storeId ?? 0;
-    return fact('votes', `store ${store}`, granted ? 'for' : 'against', 'vote');
+    return fact('votes', verbatim(`store ${store}`), label(granted ? 'for' : 'against'), 'vote');
   });
 }
 
 function detailFacts(detail: PeerDetail): InspectionFact[] {
   const facts = [
-    fact('epoch', 'confVer', String(detail.region.epoch.confVer), 'RegionEpoch'),
-    fact('epoch', 'version', String(detail.region.epoch.version), 'RegionEpoch'),
-    fact('CDC', 'observed', detail.observed ? 'yes' : 'no', 'observe id'),
+    fact('epoch', 'confVer', detail.region.epoch.confVer, 'RegionEpoch'),
+    fact('epoch', 'version', detail.region.epoch.version, 'RegionEpoch'),
+    fact('cdc', 'observed', yesOrNo(detail.observed), 'observe id'),
   ];
   if (detail.status.role === 'leader') {
     facts.push(
       fact(
         'leader',
-        'lease left',
-        detail.leaseLeftUs === 0 ? 'none: reads ask the quorum' : formatDuration(detail.leaseLeftUs),
+        'leaseLeft',
+        detail.leaseLeftUs === 0 ? label('noLease') : formatDuration(detail.leaseLeftUs),
         'lease',
       ),
-      fact(
-        'leader',
-        'may stamp writes',
-        detail.synced ? 'yes' : 'no: waits for fresh timestamps',
-        'causal timestamp',
-      ),
+      fact('leader', 'mayStampWrites', label(detail.synced ? 'yes' : 'awaitsTimestamps'), 'causal timestamp'),
     );
   }
   facts.push(...memberFacts(detail), ...progressFacts(detail), ...voteFacts(detail));
@@ -221,33 +203,33 @@ function detailFacts(detail: PeerDetail): InspectionFact[] {
 function idleFacts(id: RegionId, { world }: Run): InspectionFact[] {
   return pdOf(world)
     .service.idleAbout(id, world.now)
-    .map(([name, why]) => told('nothing to do', name, why));
+    .map(([name, why]) => fact('nothingToDo', verbatim(name), why));
 }
 
 function regionFacts(row: RegionRow): InspectionFact[] {
   const facts = [
     fact('range', 'from', row.startWords),
     fact('range', 'to', row.endWords),
-    fact('epoch', 'confVer', String(row.confVer), 'RegionEpoch'),
-    fact('epoch', 'version', String(row.version), 'RegionEpoch'),
+    fact('epoch', 'confVer', row.confVer, 'RegionEpoch'),
+    fact('epoch', 'version', row.version, 'RegionEpoch'),
     fact('replicas', 'stores', row.stores.join(', '), 'peer'),
-    fact('replicas', 'leader', row.leader === 0 ? 'none' : `store ${row.leader}`, 'leader'),
-    fact('data', 'keys', String(row.keys)),
-    fact('data', 'bytes', String(row.bytes)),
-    fact('data', 'writes per second', String(row.writeQps)),
-    fact('data', 'reads per second', String(row.readQps)),
-    fact('tide', 'largest applied ts', formatTs(row.maxTs), 'Ts'),
-    fact('tide', 'resolved ts', formatTs(row.resolvedTs), 'resolved ts'),
+    fact('replicas', 'leader', row.leader === 0 ? label('none') : `store ${row.leader}`, 'leader'),
+    fact('data', 'keys', row.keys),
+    fact('data', 'bytes', row.bytes),
+    fact('data', 'writesPerSecond', row.writeQps),
+    fact('data', 'readsPerSecond', row.readQps),
+    fact('tide', 'largestAppliedTs', formatTs(row.maxTs), 'Ts'),
+    fact('tide', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
     fact('tide', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
-    fact('tide', 'locks', String(row.inFlightTotal), 'memory lock'),
+    fact('tide', 'locks', row.inFlightTotal, 'memory lock'),
   ];
-  if (row.heldBy !== null) facts.push(fact('tide', 'held by', put(row.heldBy, english), 'resolved ts'));
+  if (row.heldBy !== null) facts.push(fact('tide', 'heldBy', row.heldBy, 'resolved ts'));
   for (const write of row.inFlight.slice(0, 5))
     facts.push(
       fact(
-        `${write.lock} locks`,
-        write.key,
-        `${formatTs(write.ts)}, since ${formatDuration(write.sinceUs)}`,
+        write.lock === 'memory' ? 'memoryLocks' : 'transactionLocks',
+        verbatim(write.key),
+        ['inspect.lock', formatTs(write.ts), formatDuration(write.sinceUs)],
         write.lock === 'memory' ? 'memory lock' : 'start ts',
       ),
     );
@@ -261,8 +243,8 @@ function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): Inspec
   if (leader !== undefined) {
     const left = leader.peer.leaseLeftUs;
     facts.push(
-      fact('raft', 'term', String(leader.peer.status.term), 'term'),
-      fact('raft', 'lease left', left === 0 ? 'none: reads ask the quorum' : formatDuration(left), 'lease'),
+      fact('raft', 'term', leader.peer.status.term, 'term'),
+      fact('raft', 'leaseLeft', left === 0 ? label('noLease') : formatDuration(left), 'lease'),
       ...memberFacts(leader.peer),
       ...progressFacts(leader.peer),
       ...relayFacts(leader.peer, run),
@@ -270,8 +252,7 @@ function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): Inspec
   }
   for (const { store, peer } of details) {
     const { term, vote } = peer.status;
-    const who = vote === 0 ? 'for nobody' : `for peer ${vote}`;
-    facts.push(fact('votes', `store ${store}`, `${who} in term ${term}`, 'vote'));
+    facts.push(fact('votes', verbatim(`store ${store}`), ['inspect.vote', vote, term], 'vote'));
   }
   return facts;
 }

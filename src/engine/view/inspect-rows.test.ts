@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { ACCOUNTS, encodeRow } from '../../model/table-row.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
+import { english } from '../../model/words/index.ts';
+import { put } from '../../model/words/statement.ts';
 import type { CdcEventBatch, CdcTxnRow } from '../../systems/tikv/msg.ts';
 import { rowFacts, rowsOf } from './inspect-rows.ts';
 
@@ -28,7 +30,9 @@ function batch(over: Partial<CdcEventBatch>): CdcEventBatch {
 }
 
 function words(message: CdcEventBatch): string[] {
-  return rowFacts(message).map(({ group, name, value }) => `${group} | ${name} | ${value}`);
+  return rowFacts(message).map(({ group, name, value }) =>
+    [group, name, value].map((each) => (typeof each === 'string' ? each : put(each, english))).join(' | '),
+  );
 }
 
 test('a raw row says its value and its moment, a tombstone that it deletes', () => {

@@ -4,7 +4,7 @@ import type { Process } from '../../sim/process.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { hasDisk, storeActor } from '../servers/stores.ts';
-import { fact, offer, realFacts, told } from './inspection.ts';
+import { fact, label, offer, realFacts, verbatim } from './inspection.ts';
 
 /** Regions named at most: the first ones tell why. */
 const REGIONS_MAX = 5;
@@ -16,17 +16,17 @@ export function standingFacts(process: Process, { world, doc }: Run): Inspection
   const { service } = pdOf(world);
   const standing = service.storeStanding(store.id);
   if (standing === null) return [];
-  const facts = [...realFacts(doc.cluster.stores[store.id - 1]), fact('PD', 'state', standing.state)];
-  if (standing.evicted) facts.push(fact('PD', 'may lead', 'no'));
-  if (!hasDisk(process)) facts.push(fact('disk', 'lost', 'yes'));
+  const facts = [...realFacts(doc.cluster.stores[store.id - 1]), fact('pd', 'state', standing.state)];
+  if (standing.evicted) facts.push(fact('pd', 'mayLead', label('no')));
+  if (!hasDisk(process)) facts.push(fact('disk', 'lost', label('yes')));
   if (standing.state !== 'Offline') return facts;
   const left = service
     .regions()
     .filter(({ region }) => region.peers.some(({ storeId }) => storeId === store.id));
-  facts.push(fact('PD', 'replicas left', String(left.length)));
+  facts.push(fact('pd', 'replicasLeft', left.length));
   for (const { region } of left.slice(0, REGIONS_MAX))
     for (const [name, why] of service.idleAbout(region.id, world.now))
-      if (name === 'rule-checker') facts.push(told('still there', `Region ${region.id}`, why));
+      if (name === 'rule-checker') facts.push(fact('stillThere', verbatim(`Region ${region.id}`), why));
   return facts;
 }
 

@@ -3,7 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import { TABLES } from '../../model/table-row.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
 import { undoSqlOf } from '../servers/tools.ts';
-import { fact } from './inspection.ts';
+import { fact, verbatim } from './inspection.ts';
 
 /** Messages of a partition that are shown: the newest ones. */
 const SHOWN_MAX = 12;
@@ -17,9 +17,9 @@ export function brokerFacts(process: Process): InspectionFact[] {
   for (const [topic, logs] of brokerActor(process).view())
     for (const [partition, log] of logs.entries()) {
       const from = Math.max(0, log.length - SHOWN_MAX);
-      const group = `${topic}, partition ${partition}`;
+      const group = verbatim(`${topic}, partition ${partition}`);
       log.slice(from).forEach(({ key, value }, i) => {
-        facts.push(fact(group, `offset ${from + i}`, printable(key + value)));
+        facts.push(fact(group, verbatim(`offset ${from + i}`), printable(key + value)));
       });
     }
   return facts;
@@ -28,7 +28,7 @@ export function brokerFacts(process: Process): InspectionFact[] {
 /** Every file, with how it begins. */
 export function objectStoreFacts(process: Process): InspectionFact[] {
   const store = objectStoreActor(process);
-  return store.paths().map((path) => fact('files', path, printable(store.bodyOf(path) ?? '')));
+  return store.paths().map((path) => fact('files', verbatim(path), printable(store.bodyOf(path) ?? '')));
 }
 
 /** The newest transactions as they were written, and the rows that they led to. */
@@ -37,12 +37,14 @@ export function sqlServerFacts(process: Process): InspectionFact[] {
   const from = Math.max(0, server.log.length - SHOWN_MAX);
   const txns = server.log
     .slice(from)
-    .map(({ statements }, i) => fact('transactions', `${from + i + 1}`, printable(statements.join(';\n'))));
+    .map(({ statements }, i) =>
+      fact('transactions', verbatim(from + i + 1), printable(statements.join(';\n'))),
+    );
   const rows = TABLES.flatMap(({ name }) =>
     server
       .rows(name)
       .slice(0, ROWS_MAX)
-      .map(({ id, cells }) => fact(name, id, cells.slice(1).join(', '))),
+      .map(({ id, cells }) => fact(verbatim(name), verbatim(id), cells.slice(1).join(', '))),
   );
   return [...txns, ...rows];
 }
@@ -52,7 +54,7 @@ export function undoFacts(process: Process): InspectionFact[] {
   const txns = undoSqlOf(process)
     .split('BEGIN;\n')
     .slice(1, 1 + SHOWN_MAX);
-  return txns.map((statements, i) => fact('transactions', `${i + 1}`, printable(statements)));
+  return txns.map((statements, i) => fact('transactions', verbatim(i + 1), printable(statements)));
 }
 
 /** Lengths of frames and the like are no letters; lines stay lines. */

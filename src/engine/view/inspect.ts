@@ -1,13 +1,11 @@
 import type { EntityRef, Inspection, InspectionFact } from '../../model/frame.ts';
-import { serverKind } from '../../model/servers.ts';
+import type { Phrase } from '../../model/words/index.ts';
 import { formatDuration, formatInstant } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { formatTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
-import { changefeedRows } from './frame.ts';
+import { changefeedRows, frameOf } from './frame.ts';
 import { familyOf, flightSeq, labelOf } from '../servers/flights.ts';
-import { fact, offer, told } from './inspection.ts';
+import { fact, label, offer, verbatim, yesOrNo } from './inspection.ts';
 import { standingFacts, storeActions } from './inspect-store.ts';
 import { inspectPeer, inspectRegion } from './inspect-region.ts';
 import { raftBatchOf, raftMessageFacts } from './inspect-message.ts';
@@ -57,22 +55,18 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   const process = world.process(id);
   const { health, az, incarnation, kind, cluster } = process;
   const facts: InspectionFact[] = [
-    fact('process', 'health', health),
+    fact('process', 'health', label(health)),
     fact('process', 'zone', az),
-    fact('process', 'starts', String(incarnation)),
-    fact('process', 'wall clock', offset(world.wallOffsetUs(process)), 'clock skew'),
+    fact('process', 'starts', incarnation),
+    fact('process', 'wallClock', offset(world.wallOffsetUs(process)), 'clock skew'),
   ];
   if (process.fsyncUs !== null)
-    facts.push(fact('disk', 'last fsync', formatDuration(process.fsyncUs), 'fsync'));
-  if (process.disk.depth > 0) facts.push(fact('disk', 'writes waiting', String(process.disk.depth)));
-  for (const [lane, mailbox] of process.lanes) {
-    const aside = mailbox.asideDepth === 0 ? '' : `, ${mailbox.asideDepth} of them held by a fault`;
-    facts.push(fact('lanes', lane, `${mailbox.depth} waiting${aside}`));
-  }
-  if (process.held.length > 0)
-    facts.push(fact('process', 'held until it goes on', String(process.held.length)));
+    facts.push(fact('disk', 'lastFsync', formatDuration(process.fsyncUs), 'fsync'));
+  if (process.disk.depth > 0) facts.push(fact('disk', 'writesWaiting', process.disk.depth));
+  for (const [lane, { depth, asideDepth }] of process.lanes)
+    facts.push(fact('lanes', verbatim(lane), ['inspect.lane', depth, asideDepth]));
+  if (process.held.length > 0) facts.push(fact('process', 'heldWhilePaused', process.held.length));
   facts.push(...serverFacts(process, run));
-  const { name: what, apart = false } = serverKind(kind);
   const store = isStore(process) ? storeActor(process).view(world.now).store.id : null;
   const name = store === null ? id : `store ${store}`;
   const actions = [
@@ -89,9 +83,7 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   return {
     ref,
     title: store === null ? id : `Store ${store}`,
-    subtitle: apart
-      ? `${what}, outside of the TiKV clusters, ${health}`
-      : `${what}, ${cluster} cluster, ${health}`,
+    subtitle: ['inspect.process', kind, cluster, label(health)],
     facts,
     log: null,
     actions,
@@ -111,20 +103,16 @@ function serverFacts(process: Process, run: Run): InspectionFact[] {
     const { store } = storeActor(process).view(world.now);
     return [
       ...standingFacts(process, run),
-      fact('disk', 'slow score', String(store.slowScore)),
-      fact('store', 'peers', String(store.peers), 'peer'),
-      fact('store', 'leaders', String(process.health === 'down' ? 0 : store.leaders), 'leader'),
-      fact('store', 'entries waiting for the disk', String(store.raftLogQueue)),
-      fact('store', 'entries waiting for apply', String(store.applyQueue), 'applied'),
-      fact('store', 'rows waiting in the CDC endpoint', String(store.cdcQueue), 'endpoint'),
+      fact('disk', 'slowScore', store.slowScore),
+      fact('store', 'peers', store.peers, 'peer'),
+      fact('store', 'leaders', process.health === 'down' ? 0 : store.leaders, 'leader'),
+      fact('store', 'diskQueue', store.raftLogQueue),
+      fact('store', 'applyQueue', store.applyQueue, 'applied'),
+      fact('store', 'cdcQueue', store.cdcQueue, 'endpoint'),
       fact('timestamps', 'next', formatTs(store.clockTs), 'causal timestamp'),
-      fact('timestamps', 'behind PD', behind(store.clockTs, run), 'causal timestamp'),
-      fact('timestamps', 'left in the cache', String(store.tsCached), 'CausalTsProvider'),
-      fact(
-        'writes',
-        'mean time before the propose',
-        store.preProposeUs === null ? '—' : formatDuration(store.preProposeUs),
-      ),
+      fact('timestamps', 'behindPd', behind(store.clockTs, run), 'causal timestamp'),
+      fact('timestamps', 'leftInTheCache', store.tsCached, 'CausalTsProvider'),
+      fact('writes', 'prePropose', store.preProposeUs === null ? '—' : formatDuration(store.preProposeUs)),
     ];
   }
   switch (process.kind) {
@@ -133,15 +121,15 @@ function serverFacts(process: Process, run: Run): InspectionFact[] {
     case 'pd': {
       const row = pdOf(world, process.id).view();
       return [
-        fact('TSO', 'leader', row.leader ? 'yes' : 'no', 'leader'),
-        fact('TSO', 'last granted', formatTs(row.tso), 'TSO'),
-        fact('TSO', 'durable up to', `${row.savedMs} ms`, 'TSO window'),
+        fact('tso', 'leader', yesOrNo(row.leader), 'leader'),
+        fact('tso', 'lastGranted', formatTs(row.tso), 'TSO'),
+        fact('tso', 'durableUpTo', `${row.savedMs} ms`, 'TSO window'),
         ...etcdFacts(process, world),
-        ...row.operators.map((says, i) => told('operators', `${i + 1}`, says, 'operator')),
+        ...row.operators.map((says, i) => fact('operators', verbatim(i + 1), says, 'operator')),
         ...(row.leader
           ? pdOf(world, process.id)
               .service.idle(world.now)
-              .map(([name, why]) => told('nothing to do', name, why))
+              .map(([name, why]) => fact('nothingToDo', verbatim(name), why))
           : []),
       ];
     }
@@ -150,10 +138,10 @@ function serverFacts(process: Process, run: Run): InspectionFact[] {
       return row === null
         ? []
         : [
-            fact('etcd', 'revision', String(row.revision)),
-            fact('etcd', 'leases', String(row.leases), 'lease'),
-            fact('election', 'owner', row.owner ?? 'nobody', 'owner'),
-            fact('election', 'lease left', formatDuration(row.ownerLeaseLeftUs), 'lease'),
+            fact('etcd', 'revision', row.revision),
+            fact('etcd', 'leases', row.leases, 'lease'),
+            fact('election', 'owner', row.owner ?? label('nobody'), 'owner'),
+            fact('election', 'leaseLeft', formatDuration(row.ownerLeaseLeftUs), 'lease'),
           ];
     }
     case 'capture':
@@ -167,15 +155,42 @@ function serverFacts(process: Process, run: Run): InspectionFact[] {
     case 'client': {
       const client = clientActor(process);
       const totals = client.totals();
-      const facts = Object.entries(totals).map(([name, count]) =>
-        fact('operations', NAMES[name] ?? name, String(count)),
-      );
-      for (const row of client.view()) facts.push(fact('workloads', row.id, put(row.says, english)));
-      return facts;
+      return [
+        ...TOTALS.map((name) => fact('operations', name, totals[name])),
+        ...client.view().map(({ id, says }) => fact('workloads', verbatim(id), says)),
+      ];
     }
+    case 'consumer':
+      return consumerFacts(process, run);
+    case 'stream-meta':
+    case 'stream-compute':
+    case 'stream-frontend':
+      return streamFacts(process, run);
     default:
       return [];
   }
+}
+
+function consumerFacts({ id }: Process, run: Run): InspectionFact[] {
+  const reader = frameOf(run).targets.find((target) => target.reader?.process === id)?.reader;
+  if (reader === undefined || reader === null) return [];
+  return [
+    fact('data', 'rows', reader.rows),
+    fact('data', 'duplicates', reader.repeated),
+    fact('data', 'outOfOrder', reader.backwards),
+  ];
+}
+
+/** A compute node shows the views that it runs, the coordinator where each view runs, the front end its statement. */
+function streamFacts({ id, kind }: Process, run: Run): InspectionFact[] {
+  const row = frameOf(run).streams.find(({ processes }) => processes.some((each) => each.id === id));
+  if (row === undefined) return [];
+  if (kind === 'stream-frontend') return [fact('process', 'statement', row.running || label('none'))];
+  if (kind === 'stream-meta')
+    return row.views.map(({ name, process }) => fact('views', verbatim(name), process));
+  return row.views
+    .filter(({ process }) => process === id)
+    .map(({ name, sql }) => fact('views', verbatim(name), sql));
 }
 
 /** Of the member of etcd inside a member of PD. */
@@ -183,36 +198,35 @@ function etcdFacts({ id, health }: Process, world: World): InspectionFact[] {
   const etcd = etcdInside(world, id);
   if (etcd === null || health === 'down') return [];
   return [
-    fact('etcd', 'leader', etcd.leader === '' ? 'nobody' : etcd.leader, 'leader'),
-    fact('etcd', 'revision', String(etcd.revision), 'etcd'),
+    fact('etcd', 'leader', etcd.leader === '' ? label('nobody') : etcd.leader, 'leader'),
+    fact('etcd', 'revision', etcd.revision, 'etcd'),
   ];
 }
 
-const NAMES: Readonly<Record<string, string>> = {
-  issued: 'issued',
-  acked: 'acknowledged',
-  failed: 'failed',
-  unknown: 'outcome unknown',
-  inFlight: 'in flight',
-};
+const TOTALS = ['issued', 'acked', 'failed', 'unknown', 'inFlight'] as const;
 
 function captureFacts(process: Process): InspectionFact[] {
   const { capture } = captureActor(process).view();
   if (process.health === 'down') return [];
   const facts = [
-    fact('capture', 'identity', capture.capture === '' ? 'not registered' : capture.capture, 'capture'),
-    fact('capture', 'owner', capture.owner ? 'yes' : 'no', 'owner'),
-    fact('capture', 'rows in the sorter', String(capture.sorterDepth), 'sorter'),
-    fact('capture', 'sorter gate', formatTs(capture.gateTs), 'resolved ts'),
-    fact('capture', 'rows not acknowledged downstream', String(capture.sinkInFlight), 'sink'),
-    fact('capture', 'rows per second', String(capture.eventsPerS)),
+    fact('capture', 'identity', capture.capture === '' ? label('notRegistered') : capture.capture, 'capture'),
+    fact('capture', 'owner', yesOrNo(capture.owner), 'owner'),
+    fact('capture', 'sorterRows', capture.sorterDepth, 'sorter'),
+    fact('capture', 'sorterGate', formatTs(capture.gateTs), 'resolved ts'),
+    fact('capture', 'sinkInFlight', capture.sinkInFlight, 'sink'),
+    fact('capture', 'rowsPerSecond', capture.eventsPerS),
   ];
   for (const span of capture.spans) {
-    const group = `${span.changefeed} ${span.span}`;
+    const group = verbatim(`${span.changefeed} ${span.span}`);
     facts.push(
       fact(group, 'state', span.tableState, 'replication set'),
-      fact(group, 'Regions initialized', `${span.regionsInitialized} of ${span.regions}`, 'INITIALIZED'),
-      fact(group, 'resolved ts', formatTs(span.resolvedTs), 'resolved ts'),
+      fact(
+        group,
+        'regionsInitialized',
+        ['inspect.part-of', span.regionsInitialized, span.regions],
+        'INITIALIZED',
+      ),
+      fact(group, 'resolvedTs', formatTs(span.resolvedTs), 'resolved ts'),
       fact(group, 'checkpoint', formatTs(span.checkpointTs), 'checkpointTs'),
     );
   }
@@ -228,24 +242,19 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
   const facts = [
     fact('changefeed', 'state', row.state),
     fact('changefeed', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
-    fact('changefeed', 'checkpoint lag', lag(row.checkpointLagUs), 'checkpoint lag'),
-    fact('changefeed', 'resolved ts', formatTs(row.resolvedTs), 'resolved ts'),
-    fact('changefeed', 'resolved ts lag', lag(row.resolvedLagUs), 'resolved ts'),
-    ...row.heldBy.map((held, i) => fact('held by', `${i + 1}`, put(held, english))),
-    ...row.spans.map((span) =>
-      fact(
-        'spans',
-        span.span,
-        `${span.state}${span.primary === null ? '' : ` on ${span.primary}`}, checkpoint ${formatTs(span.checkpointTs)}`,
-        'span',
-      ),
+    fact('changefeed', 'checkpointLag', lag(row.checkpointLagUs), 'checkpoint lag'),
+    fact('changefeed', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
+    fact('changefeed', 'resolvedTsLag', lag(row.resolvedLagUs), 'resolved ts'),
+    ...row.heldBy.map((held, i) => fact('heldBy', verbatim(i + 1), held)),
+    ...row.spans.map(({ span, state, primary, checkpointTs }) =>
+      fact('spans', verbatim(span), ['inspect.span', state, primary, formatTs(checkpointTs)], 'span'),
     ),
   ];
   return {
     ref: `changefeed:${id}`,
     title: `Changefeed ${id}`,
     // What holds it stands below, cause by cause.
-    subtitle: `${row.state}, ${row.spans.length} ${row.spans.length === 1 ? 'span' : 'spans'}`,
+    subtitle: ['inspect.changefeed', row.state, row.spans.length],
     facts,
     log: null,
     actions: [offer('make the owner resign', { do: 'resignOwner' }, run)],
@@ -259,15 +268,15 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   if (flight === null) return null;
   const { from, to, message, sentAt, dueAt, cause } = flight;
   const facts = [
-    fact('message', 'number', String(seq)),
+    fact('message', 'number', seq),
     fact('message', 'kind', message.kind),
     fact('message', 'family', familyOf(flight, world)),
-    fact('message', 'size', `${message.bytes} bytes`),
+    fact('message', 'size', ['inspect.bytes', message.bytes]),
     fact('way', 'sent', formatInstant(sentAt)),
     fact('way', 'due', formatInstant(dueAt)),
     fact('way', 'left', formatDuration(Math.max(0, dueAt - world.now))),
     fact('way', 'arrives', arrives(flight, world)),
-    fact('cause', 'sent while handling', `item ${cause}`),
+    fact('cause', 'sentDuring', ['inspect.item', cause]),
   ];
   const batch = raftBatchOf(message);
   if (batch !== null) facts.push(...raftMessageFacts(batch));
@@ -276,7 +285,7 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   for (const [name, value] of Object.entries(message)) {
     if (name === 'kind' || name === 'bytes' || value === undefined || batch !== null) continue;
     if (rows !== null && (name === 'rows' || name === 'txns')) continue;
-    facts.push(fact('content', name, short(value)));
+    facts.push(fact('content', verbatim(name), short(value)));
   }
   return {
     ref: `message:${id}`,
@@ -288,9 +297,9 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   };
 }
 
-function arrives(flight: Delivery, world: World): string {
-  if (flight.fate !== 'arrives') return 'no: it gets lost on its way';
-  return world.doomed(flight) ? 'no: the link is cut or the receiver is down' : 'yes';
+function arrives(flight: Delivery, world: World): Phrase {
+  if (flight.fate !== 'arrives') return label('getsLost');
+  return world.doomed(flight) ? label('cannotArrive') : label('yes');
 }
 
 const CONTENT_CHARS_MAX = 200;
@@ -300,6 +309,6 @@ function short(value: unknown): string {
   return text.length > CONTENT_CHARS_MAX ? `${text.slice(0, CONTENT_CHARS_MAX)}…` : text;
 }
 
-function offset(us: number): string {
-  return us === 0 ? 'right' : `${formatDuration(Math.abs(us))} ${us > 0 ? 'ahead' : 'behind'}`;
+function offset(us: number): Phrase {
+  return us === 0 ? label('clockRight') : ['inspect.clock-offset', formatDuration(Math.abs(us)), us > 0];
 }

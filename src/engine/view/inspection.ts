@@ -1,22 +1,33 @@
 import type { Action } from '../../model/command.ts';
 import type { InspectionFact, OfferedAction } from '../../model/frame.ts';
-import type { Statement } from '../../model/words/index.ts';
-import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import type { Phrase, Statement } from '../../model/words/index.ts';
+import type { Label } from '../../model/words/inspection.ts';
 import { impossible } from '../actions/index.ts';
 import type { Run } from '../run/run.ts';
 
-/** `term` is the glossary entry that explains the name; '' when it is plain. */
-export function fact(group: string, name: string, value: string, term = ''): InspectionFact {
-  return { group, name, value, term };
+/** A group or a name is the id of a label, or a statement. `term` is the glossary entry that explains the name. */
+export function fact(
+  group: Label | Statement,
+  name: Label | Statement,
+  value: Phrase | number,
+  term = '',
+): InspectionFact {
+  return {
+    group: typeof group === 'string' ? label(group) : group,
+    name: typeof name === 'string' ? label(name) : name,
+    value: typeof value === 'number' ? String(value) : value,
+    term,
+  };
 }
 
-/** A fact that the engine says as a sentence. */
-export function told(group: string, name: string, says: Statement, term = ''): InspectionFact {
-  return { group, name, value: put(says, english), says, term };
-}
+export const label = (id: Label): Statement => ['inspect.label', id];
 
-/** An action that makes sense here, with the reason when it cannot be done now. */
+export const yesOrNo = (isSo: boolean): Statement => label(isSo ? 'yes' : 'no');
+
+/** A name that is data, such as a key or a path, and the same in every language. */
+export const verbatim = (text: string | number): Statement => ['inspect.verbatim', String(text)];
+
+/** An action that makes sense here, and why it is refused now. `words` are for scripts: the page has its own, in `ui/offers/`. */
 export function offer(words: string, action: Action, run: Run): OfferedAction {
   return { words, action, impossible: impossible(action, run.conductor.situation(run.doc, run.world)) };
 }
@@ -27,7 +38,7 @@ export function realFacts(
 ): InspectionFact[] {
   const { realId, standsFor } = spec;
   return [
-    ...(realId === undefined ? [] : [fact('real cluster', 'real id', String(realId))]),
-    ...(standsFor === undefined ? [] : [fact('real cluster', 'Regions it stands for', String(standsFor))]),
+    ...(realId === undefined ? [] : [fact('realCluster', 'realId', realId)]),
+    ...(standsFor === undefined ? [] : [fact('realCluster', 'standsFor', standsFor)]),
   ];
 }

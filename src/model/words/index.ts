@@ -6,6 +6,8 @@ import { faultWords } from './faults.ts';
 import type { FaultSentences } from './faults.ts';
 import { heldWords } from './held.ts';
 import type { HeldSentences } from './held.ts';
+import { inspectionWords } from './inspection.ts';
+import type { InspectionSentences } from './inspection.ts';
 import { markWords } from './marks.ts';
 import type { MarkSentences } from './marks.ts';
 import { cancelWords, operatorWords, recoveryWords } from './operators.ts';
@@ -29,6 +31,7 @@ import type { StreamSentences } from './streaming.ts';
 /** Everything that the engine can say. */
 export type Sentences = HeldSentences &
   ActionSentences &
+  InspectionSentences &
   MarkSentences &
   FaultSentences &
   OperatorSentences &
@@ -44,6 +47,8 @@ export type Sentences = HeldSentences &
   WorkloadSentences &
   ViolationSentences;
 export type Statement = StatementOf<Sentences>;
+/** A statement, or a text that is the same in every language. */
+export type Phrase = string | Statement;
 
 /** English for all of it. */
 export const english: WordsFor<Sentences> = {
@@ -61,5 +66,6 @@ export const english: WordsFor<Sentences> = {
   ...streamWords,
   ...workloadWords,
   ...markWords,
+  ...inspectionWords,
   ...violationWords,
 };

@@ -19,6 +19,13 @@ export type WordsFor<M> = {
     : (...about: InWords<Extract<M[K], readonly unknown[]>>) => string;
 };
 
+/** The sentences of an area, inferred from its English. Where that takes any string, a statement may stand. */
+export type SentencesOf<W> = {
+  [K in keyof W]: W[K] extends (...about: infer P) => string ? OrStatements<P> : [];
+};
+
+type OrStatements<P> = { [I in keyof P]: string extends P[I] ? P[I] | AnyStatement : P[I] };
+
 /** Statements among the parameters are put into words first. */
 type InWords<P extends readonly unknown[]> = { [I in keyof P]: Worded<P[I]> };
 

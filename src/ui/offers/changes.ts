@@ -1,4 +1,4 @@
-import type { Inspection } from '../../model/frame.ts';
+import type { Inspection, InspectionFact } from '../../model/frame.ts';
 
 export interface Change {
   readonly name: string;
@@ -7,8 +7,8 @@ export interface Change {
 }
 
 /** What differs between two inspections of the same thing, in the order of the newer one. */
-export function changesBetween(before: Inspection, now: Inspection): readonly Change[] {
-  const key = (fact: Inspection['facts'][number]) => `${fact.group}/${fact.name}`;
+export function changesBetween(before: Inspection<string>, now: Inspection<string>): readonly Change[] {
+  const key = (fact: InspectionFact<string>) => `${fact.group}/${fact.name}`;
   const old = new Map(before.facts.map((fact) => [key(fact), fact.value]));
   const changes: Change[] = [];
   for (const fact of now.facts) {

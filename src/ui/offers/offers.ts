@@ -1,6 +1,8 @@
+import { samePlain } from '../../base/same.ts';
 import type { ActionKind } from '../../model/command.ts';
-import type { EntityRef, Frame } from '../../model/frame.ts';
+import type { EntityRef, Frame, Inspection } from '../../model/frame.ts';
 import { messageOf, processOf, refTo, regionOf, storeOf } from '../refs.ts';
+import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { faultOffers } from './fault-offers.ts';
 import { messageOffers } from './message-offers.ts';
@@ -40,6 +42,19 @@ export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
     store !== null ? frame.stores.find((row) => row.id === store)?.process : processOf(ref, frame);
   if (process !== undefined && process !== null) wanted.add(refTo.process(process));
   return allOffers(frame).filter((offer) => offer.about.some((about) => wanted.has(about)));
+}
+
+/**
+ * The offers about an inspected thing, those about the thing itself first. Where the engine has judged an action its verdict counts,
+ * since it knows more than a frame shows.
+ */
+export function inspectorOffers(frame: Frame, { ref, actions }: Inspection): readonly Offer[] {
+  const judged = offersFor(frame, ref).map((each) => {
+    const refusal = actions.find(({ action }) => isReady(each) && samePlain(action, each.action))?.impossible;
+    return refusal === undefined ? each : { ...each, impossible: refusal === null ? '' : tell(refusal) };
+  });
+  const isOwn = ({ about }: Offer): number => Number(about.includes(ref));
+  return unlessEnded(frame, judged).toSorted((a, b) => isOwn(b) - isOwn(a));
 }
 
 /** What is offered about `ref` that does `kind` at a click. */

@@ -2,64 +2,42 @@ import type { EntityRef, Frame, ProcessRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import { refTo } from '../refs.ts';
+import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
 export function processOffers(frame: Frame): readonly Offer[] {
-  const offers = frame.processes
-    .filter((process) => process.kind !== 'client')
-    .flatMap((process) => {
-      const { id, health } = process;
-      const about = aboutProcess(frame, process);
-      const name = processWords(frame, id);
-      return [
-        offer(
-          'processes',
-          { do: 'kill', process: id },
-          say.offers.kill(name),
-          health === 'down' ? say.offers.why.alreadyDown : '',
-          about,
-        ),
-        offer(
-          'processes',
-          { do: 'restart', process: id },
-          say.offers.restart(name),
-          health !== 'down' ? say.offers.why.running : isLost(frame, id) ? say.offers.why.diskLost : '',
-          about,
-        ),
-        offer(
-          'processes',
-          { do: 'pause', process: id },
-          say.offers.pause(name),
-          health === 'down' ? say.offers.why.down : health === 'paused' ? say.offers.why.pausedAlready : '',
-          about,
-        ),
-        offer(
-          'processes',
-          { do: 'resume', process: id },
-          say.offers.resume(name),
-          health === 'paused' ? '' : say.offers.why.notPaused,
-          about,
-        ),
-      ];
-    });
+  const { why } = say.offers;
+  const offers = frame.processes.flatMap((row) => {
+    const { id, health } = row;
+    const about = aboutProcess(frame, row);
+    const name = processWords(frame, id);
+    const to = (kind: 'kill' | 'restart' | 'pause' | 'resume', refusal: string) =>
+      offer('processes', { do: kind, process: id }, say.offers[kind](name), refusal, about);
+    return [
+      to('kill', health === 'down' ? why.alreadyDown : ''),
+      to('restart', health !== 'down' ? why.running : isLost(frame, id) ? why.diskLost : ''),
+      to('pause', health === 'down' ? why.down : health === 'paused' ? why.pausedAlready : ''),
+      to('resume', health === 'paused' ? '' : why.notPaused),
+    ];
+  });
   if (frame.etcd !== null) {
     const owner = frame.etcd.ownerProcess;
     const about = [
       ...(frame.etcd.insidePd ? [] : [refTo.process(frame.etcd.process)]),
       ...(owner === null ? [] : [refTo.process(owner), refTo.capture(owner)]),
+      ...frame.changefeeds.map(({ id }) => refTo.changefeed(id)),
     ];
-    offers.push(
-      offer(
-        'processes',
-        { do: 'resignOwner' },
-        say.offers.resignOwner,
-        owner === null ? say.offers.why.noOwner : '',
-        about,
-      ),
-    );
+    const refusal = owner === null ? why.noOwner : '';
+    offers.push(offer('processes', { do: 'resignOwner' }, say.offers.resignOwner, refusal, about));
   }
+  const members = frame.pd
+    .filter(({ cluster }) => cluster === 'upstream')
+    .map(({ process }) => refTo.process(process));
+  const alone = members.length === 1 ? tell(['no.other-pd-member']) : '';
+  if (members.length > 0)
+    offers.push(offer('processes', { do: 'resignPd' }, say.offers.resignPd, alone, members));
   return [...offers, ...captureOffers(frame)];
 }
 
@@ -84,28 +62,12 @@ function captureOffers(frame: Frame): readonly Offer[] {
           ),
         );
     });
+    const to = (kind: `${'pause' | 'resume' | 'remove'}Changefeed`, words: string, refusal: string) =>
+      offer('processes', { do: kind, changefeed: id }, words, refusal, about);
     return [
-      offer(
-        'processes',
-        { do: 'pauseChangefeed', changefeed: id },
-        say.offers.pauseFeed(id),
-        stopped ? say.offers.why.pausedAlready : noOwner,
-        about,
-      ),
-      offer(
-        'processes',
-        { do: 'resumeChangefeed', changefeed: id },
-        say.offers.resumeFeed(id),
-        stopped ? noOwner : say.offers.why.notPaused,
-        about,
-      ),
-      offer(
-        'processes',
-        { do: 'removeChangefeed', changefeed: id },
-        say.offers.removeFeed(id),
-        noOwner,
-        about,
-      ),
+      to('pauseChangefeed', say.offers.pauseFeed(id), stopped ? say.offers.why.pausedAlready : noOwner),
+      to('resumeChangefeed', say.offers.resumeFeed(id), stopped ? noOwner : say.offers.why.notPaused),
+      to('removeChangefeed', say.offers.removeFeed(id), noOwner),
       ...moves,
     ];
   });

@@ -1,6 +1,7 @@
 import { rangesTouch } from '../../model/region.ts';
+import type { Action } from '../../model/command.ts';
 import type { Frame, RegionRow } from '../../model/frame.ts';
-import type { RegionId } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { refTo } from '../refs.ts';
 import { say } from '../strings/later.ts';
 import { askingOffer, offer } from './offer.ts';
@@ -8,92 +9,41 @@ import type { Offer } from './offer.ts';
 
 export function regionOffers(frame: Frame, region: RegionRow): readonly Offer[] {
   if (region.cluster !== 'upstream') return [];
-  const id = region.id;
+  const { id, stores, leader } = region;
+  const { why, ...words } = say.offers;
   const about = [refTo.region(id)];
-  const noLeader = region.leader === 0 ? say.offers.why.noLeader : '';
-  const right = neighbour(frame, region, 'right');
-  const left = neighbour(frame, region, 'left');
+  const noLeader = leader === 0 ? why.noLeader : '';
+  const toRegion = (action: Action, text: string, refusal = noLeader) =>
+    offer('regions', action, text, refusal, about);
+  const toPeer = (store: StoreId, action: Action, text: string, refusal: string) =>
+    offer('regions', action, text, refusal, [...about, refTo.peer(id, store)]);
+  const whyNotOn = (store: StoreId): string =>
+    noLeader || (frame.stores.some((row) => row.id === store && row.health === 'up') ? '' : why.storeDown);
+  const merge = (side: 'left' | 'right', text: typeof words.mergeLeft) => {
+    const target = neighbour(frame, region, side);
+    return target === null ? [] : [toRegion({ do: 'mergeRegion', region: id, target }, text(id, target))];
+  };
+  const free = frame.stores
+    .filter((row) => row.cluster === 'upstream' && !stores.includes(row.id))
+    .map((row) => row.id);
+  const last = stores.length === 1 ? why.lastPeer : noLeader;
   return [
-    offer('regions', { do: 'splitRegion', region: id }, say.offers.splitMiddle(id), noLeader, about),
-    askingOffer('regions', { do: 'splitRegion', region: id }, 'key', say.offers.splitAt(id), noLeader, about),
-    ...(right === null
-      ? []
-      : [
-          offer(
-            'regions',
-            { do: 'mergeRegion', region: id, target: right },
-            say.offers.mergeRight(id, right),
-            noLeader,
-            about,
-          ),
-        ]),
-    ...(left === null
-      ? []
-      : [
-          offer(
-            'regions',
-            { do: 'mergeRegion', region: id, target: left },
-            say.offers.mergeLeft(id, left),
-            noLeader,
-            about,
-          ),
-        ]),
-    ...region.stores.map((store) => {
-      const health = frame.stores.find((row) => row.id === store)?.health ?? 'down';
-      const why =
-        store === region.leader
-          ? say.offers.why.leads
-          : noLeader !== ''
-            ? noLeader
-            : health === 'up'
-              ? ''
-              : say.offers.why.storeDown;
-      return offer(
-        'regions',
-        { do: 'transferLeader', region: id, store },
-        say.offers.transfer(id, store),
-        why,
-        [...about, refTo.peer(id, store)],
-      );
+    toRegion({ do: 'splitRegion', region: id }, words.splitMiddle(id)),
+    askingOffer('regions', { do: 'splitRegion', region: id }, 'key', words.splitAt(id), noLeader, about),
+    ...merge('right', words.mergeRight),
+    ...merge('left', words.mergeLeft),
+    ...stores.map((store) => {
+      const refusal = store === leader ? why.leads : whyNotOn(store);
+      return toPeer(store, { do: 'transferLeader', region: id, store }, words.transfer(id, store), refusal);
     }),
-    ...replicaOffers(frame, region, noLeader),
-  ];
-}
-
-/** Replicas come to stores without one, and leave as long as one stays. */
-function replicaOffers(frame: Frame, region: RegionRow, noLeader: string): readonly Offer[] {
-  const { id } = region;
-  const about = [refTo.region(id)];
-  const free = frame.stores.filter(
-    (row) => row.cluster === region.cluster && !region.stores.includes(row.id),
-  );
-  const why = (health: string): string =>
-    noLeader !== '' ? noLeader : health === 'up' ? '' : say.offers.why.storeDown;
-  const last = region.stores.length === 1 ? say.offers.why.lastPeer : noLeader;
-  return [
-    ...free.map(({ id: to, health }) =>
-      offer(
-        'regions',
-        { do: 'addPeer', region: id, store: to },
-        say.offers.addPeer(id, to),
-        why(health),
-        about,
-      ),
+    ...free.map((store) =>
+      toRegion({ do: 'addPeer', region: id, store }, words.addPeer(id, store), whyNotOn(store)),
     ),
-    ...region.stores.flatMap((from) => [
-      ...free.map(({ id: to, health }) =>
-        offer(
-          'regions',
-          { do: 'movePeer', region: id, from, to },
-          say.offers.movePeer(id, from, to),
-          why(health),
-          [...about, refTo.peer(id, from)],
-        ),
+    ...stores.flatMap((from) => [
+      ...free.map((to) =>
+        toPeer(from, { do: 'movePeer', region: id, from, to }, words.movePeer(id, from, to), whyNotOn(to)),
       ),
-      offer('regions', { do: 'removePeer', region: id, store: from }, say.offers.removePeer(id, from), last, [
-        ...about,
-        refTo.peer(id, from),
-      ]),
+      toPeer(from, { do: 'removePeer', region: id, store: from }, words.removePeer(id, from), last),
     ]),
   ];
 }

@@ -2,7 +2,7 @@ import type { MarkRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, tellStory } from '../strings/index.ts';
 import type { Account } from './account.ts';
 import { captionsOf } from './captions.ts';
 import type { Scene, StoryCaption } from './captions.ts';
@@ -48,7 +48,7 @@ function ownCaptions(
       // What was written about the beginning holds there, whatever is done in its first moment.
       .filter(({ at }) => at <= now && (at < until || (at === 0 && until === 0)))
       .sort((a, b) => a.at - b.at)
-      .map(({ at, caption }) => ({ at, words: pointed(tell(caption)), lit: [] }))
+      .map(({ at, caption }) => ({ at, words: pointed(tellStory(doc.id, caption)), lit: [] }))
   );
 }
 

@@ -7,7 +7,6 @@ import { isStatement, put, putChain } from '../../model/words/statement.ts';
 import type { Vocabulary } from '../../model/words/statement.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
-import type { Translator } from './translator.ts';
 
 export type { Strings } from './en/index.ts';
 
@@ -34,22 +33,26 @@ let vocabulary: Vocabulary = engineEnglish;
 /** For the lines of the log; null while English is spoken, which has its own fetched with what opens later. */
 let lines: LinesFor<TraceKind> | null = null;
 
-/** For fixed texts of the library and the catalogues; null while English is spoken. */
-let translator: Translator | null = null;
+/** A translation of the fixed texts whose English stands beside the code: of rules, checks and stories, by their ids. */
+export interface Catalogues {
+  readonly rules: Readonly<Record<string, string>>;
+  readonly checks: Readonly<Record<string, string>>;
+  story(id: string, text: string): string | undefined;
+}
+
+/** Null while English is spoken. */
+let catalogues: Catalogues | null = null;
 
 /** More English has been fetched: for the page, and for what the engine says. Other languages come whole. */
 export function learn(more: object, engine: Vocabulary): void {
   Object.assign(english, more);
   Object.assign(engineEnglish, engine);
-  if (translator === null) Object.assign(say, more);
+  if (catalogues === null) Object.assign(say, more);
 }
 
-/**
- * What the engine says, or a text of the library or a catalogue, in the language of the page. An English text comes back as it
- * went in, and so does one that the language has no words for.
- */
+/** What the engine says, in the language of the page. A plain text comes back as it is. */
 export function tell(told: string | Statement | readonly Statement[]): string {
-  if (typeof told === 'string') return translator?.find(told) ?? told;
+  if (typeof told === 'string') return told;
   return isStatement(told) ? put(told, vocabulary) : putChain(told, vocabulary);
 }
 
@@ -60,23 +63,33 @@ export function spoken(): { readonly words: Vocabulary; readonly lines: LinesFor
 
 /** The title of a check, which the page knows by its id. */
 export function tellCheck(id: string, title: string): string {
-  return translator?.find(`check ${id}`) ?? title;
+  return catalogues?.checks[id] ?? title;
+}
+
+/** What a rule demands. */
+export function tellRule({ id, words }: { readonly id: string; readonly words: string }): string {
+  return catalogues?.rules[id] ?? words;
+}
+
+/** The title, the summary or a caption of the story `id`. A text that is not the library's, such as an edited one, stays as it is. */
+export function tellStory(id: string | undefined, text: string): string {
+  return catalogues?.story(id ?? '', text) ?? text;
 }
 
 /** Exchanges the words; the caller draws everything anew. A language other than English is loaded when first spoken. */
 export async function speak(language: Language): Promise<void> {
   if (language === 'en') {
     Object.assign(say, english);
-    translator = null;
+    catalogues = null;
     vocabulary = engineEnglish;
     lines = null;
   } else {
-    const [{ zh }, { chinese, chineseLines, engineZh }] = await Promise.all([
+    const [{ zh }, { cataloguesZh, chineseLines, engineZh }] = await Promise.all([
       import('./zh/page/index.ts'),
       import('./zh/index.ts'),
     ]);
     Object.assign(say, zh);
-    translator ??= chinese();
+    catalogues = cataloguesZh;
     vocabulary = engineZh;
     lines = chineseLines;
   }

@@ -16,7 +16,7 @@ import { selectMessage } from '../../state/messages.ts';
 import type { Page } from '../../state/page.ts';
 import type { ViewId } from '../../state/views.ts';
 import { THEME_CHOICES } from '../../theme/theme.ts';
-import { LANGUAGES, tell } from '../../strings/index.ts';
+import { LANGUAGES, tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { rank } from './palette-rank.ts';
 
@@ -137,7 +137,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
   const fromOffer =
     (group: Choice['group']) =>
     (offer: Offer): Choice => ({
-      words: tell(offer.words),
+      words: offer.words,
       hint: formatAction(offer.action),
       impossible: offer.impossible,
       group,
@@ -190,7 +190,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
           ),
         )),
     ...libraryList().map((story) =>
-      plain('stories', tell(story.title), story.id, () => page.openStory(story.id)),
+      plain('stories', tellStory(story.id, story.title), story.id, () => page.openStory(story.id)),
     ),
     ...LOOKS.map((look) => plain('page', say.story.showLook[look], 'P', () => page.setLook(look))),
     plain('page', say.header.copyLink, 'Y', () => void page.copyLink()),

@@ -9,7 +9,7 @@ import type { RuleSpec } from '../../../scenario/rules/index.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { piecesOf } from '../../story/marked.ts';
-import { tell } from '../../strings/index.ts';
+import { tell, tellRule, tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { StoryHeader } from '../story/story-header.tsx';
 import { SubjectPicture } from '../subject/subject-picture.tsx';
@@ -49,7 +49,7 @@ export function BreakView({ rule: id }: { rule: string }) {
           : say.breaking.damage(both.damage.says);
   return (
     <>
-      <StoryHeader title={libraryDoc(rule.story)?.title ?? title} />
+      <StoryHeader title={tellStory(rule.story, libraryDoc(rule.story)?.title ?? title)} />
       <main className="story breaking" data-view="breaking" aria-label={say.breaking.view}>
         <p className="story-caption chart-voice" data-caption="" aria-live="polite">
           <span>
@@ -80,7 +80,7 @@ export function BreakView({ rule: id }: { rule: string }) {
         )}
         <footer className="breaking-foot">
           <p>
-            <strong>{say.breaking.ruleOff}</strong> {tell(rule.words)} <code>{rule.id}</code>
+            <strong>{say.breaking.ruleOff}</strong> {tellRule(rule)} <code>{rule.id}</code>
           </p>
           <span className="story-offers">
             <button type="button" className="btn" onClick={leave} title="Esc">

@@ -184,7 +184,7 @@ function Verdict({ report }: { report: Report }) {
       </span>
       {first !== undefined && (
         <span className="block text-xs text-ink-2">
-          {say.compare.firstAt(formatMoment(first.atMs * US_PER_MS), tell(first.words))}
+          {say.compare.firstAt(formatMoment(first.atMs * US_PER_MS), first.words)}
         </span>
       )}
     </>

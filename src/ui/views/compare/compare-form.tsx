@@ -5,7 +5,7 @@ import { holds, RULES } from '../../../scenario/rules/index.ts';
 import type { Changes } from '../../../scenario/document/variant.ts';
 import { withChanges } from '../../../scenario/document/variant.ts';
 import { zoneSaving } from '../../../scenario/document/zone-saving.ts';
-import { tell } from '../../strings/index.ts';
+import { tell, tellRule } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 
 type Kind = keyof typeof say.compare.kinds;
@@ -72,7 +72,7 @@ export function CompareForm({
           >
             {rules.map(({ id, words }) => (
               <option key={id} value={id}>
-                {`${id} · ${tell(words)}`}
+                {`${id} · ${tellRule({ id, words })}`}
               </option>
             ))}
           </select>

@@ -1,15 +1,16 @@
 import { FIDELITY } from '../../fidelity.ts';
-import { usePage } from '../../state/context.ts';
-import { tell } from '../../strings/index.ts';
+import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/later.ts';
+import { FIDELITY_ZH } from '../../strings/zh/fidelity.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
 export function FidelityDialog() {
   const { store } = usePage();
+  const notes = useUi((state) => state.language) === 'zh' ? FIDELITY_ZH : FIDELITY;
   const columns = [
     { title: say.fidelity.modelled, kind: 'modelled' },
     { title: say.fidelity.simplified, kind: 'simplified' },
-    { title: say.fidelity.ignored, kind: 'left-out' },
+    { title: say.fidelity.ignored, kind: 'ignored' },
   ] as const;
   return (
     <Sheet title={say.fidelity.title} wide onClose={() => store.setState({ dialog: null })}>
@@ -18,10 +19,10 @@ export function FidelityDialog() {
           <section key={kind}>
             <h3 className="mb-1 text-xs font-semibold text-ink-2">{title}</h3>
             <ul>
-              {FIDELITY.filter((entry) => entry.kind === kind).map((entry) => (
-                <li key={entry.what} className="border-t border-hairline py-[7px]">
-                  <div className="text-xs font-medium">{tell(entry.what)}</div>
-                  <div className="text-2xs text-ink-2">{tell(entry.words)}</div>
+              {Object.values(notes[kind]).map(([what, words]) => (
+                <li key={what} className="border-t border-hairline py-[7px]">
+                  <div className="text-xs font-medium">{what}</div>
+                  <div className="text-2xs text-ink-2">{words}</div>
                 </li>
               ))}
             </ul>

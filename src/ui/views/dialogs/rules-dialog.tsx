@@ -6,7 +6,7 @@ import { formatChanges, NO_CHANGES } from '../../../scenario/document/variant.ts
 import { splitTerms } from '../../glossary/split.ts';
 import type { TermId } from '../../glossary/terms.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { tell } from '../../strings/index.ts';
+import { tellRule } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import type { ReplicationMode } from './replication-dial.tsx';
@@ -24,7 +24,7 @@ export function RulesDialog() {
   const close = () => store.setState({ dialog: null });
   const wanted = text.trim().toLowerCase();
   const rules = RULES.filter((rule) =>
-    `${rule.id} ${rule.words} ${tell(rule.words)}`.toLowerCase().includes(wanted),
+    `${rule.id} ${rule.words} ${tellRule(rule)}`.toLowerCase().includes(wanted),
   );
   const same =
     doc !== null && mode === before && RULES.every(({ id }) => holds(switched, id) === holds(doc.rules, id));
@@ -96,7 +96,7 @@ export function RulesDialog() {
               </Switch.Root>
               <div className="min-w-0 flex-1 text-xs">
                 <div className={on ? '' : 'text-warn'}>
-                  <Said pieces={splitTerms(tell(rule.words), seen)} />
+                  <Said pieces={splitTerms(tellRule(rule), seen)} />
                 </div>
                 <div className="num text-2xs text-ink-3">
                   {rule.id} · <span className="font-sans">{say.rules.guards}</span> {rule.guards.join(', ')}

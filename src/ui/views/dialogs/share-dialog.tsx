@@ -12,7 +12,7 @@ import type { PictureFormat } from '../../share/picture.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import type { Page } from '../../state/page.ts';
 import type { EmbedView } from '../../state/views.ts';
-import { say, tell } from '../../strings/index.ts';
+import { say, tellStory } from '../../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
 type ViewName = EmbedView | 'timeline' | 'details';
@@ -346,11 +346,11 @@ function DocumentPart() {
 const LINK_SHOWN_MAX = 80;
 
 async function sourceOf(page: Page) {
-  const { title, shownAt } = page.store.getState();
+  const { doc, title, shownAt } = page.store.getState();
   const made = await page.link();
   const link = made.ok ? made.value : '';
   const parts = [
-    say.app.pageTitle(tell(title)),
+    say.app.pageTitle(tellStory(doc?.id, title)),
     formatMoment(shownAt),
     link.length > LINK_SHOWN_MAX ? '' : link,
   ];

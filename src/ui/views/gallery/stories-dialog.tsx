@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import type { Page } from '../../state/page.ts';
 import { Thumbnails } from '../../state/thumbnails.ts';
-import { tell } from '../../strings/index.ts';
+import { tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { Thumbnail } from './thumbnail.tsx';
@@ -120,7 +120,7 @@ function Card({ story, thumbnails, open }: { story: ScenarioDoc; thumbnails: Thu
         <Thumbnail id={story.id} thumbnails={thumbnails} />
         <span className="flex w-full flex-1 flex-col gap-1 border-t border-hairline px-4 pt-3 pb-3">
           <span className="flex w-full items-baseline gap-2">
-            <span className="text-sm leading-[18px] font-semibold">{tell(story.title)}</span>
+            <span className="text-sm leading-[18px] font-semibold">{tellStory(story.id, story.title)}</span>
             {here && (
               <span className="ml-auto shrink-0 text-2xs font-semibold text-ink">{say.stories.current}</span>
             )}
@@ -128,9 +128,9 @@ function Card({ story, thumbnails, open }: { story: ScenarioDoc; thumbnails: Thu
           <span
             id={`story-${story.id}`}
             className="line-clamp-4 text-xs text-ink-2"
-            title={tell(story.shows)}
+            title={tellStory(story.id, story.shows)}
           >
-            {tell(story.shows)}
+            {tellStory(story.id, story.shows)}
           </span>
           <span className="mt-auto flex w-full flex-wrap items-center gap-x-3 gap-y-1 pt-2 text-2xs text-ink-2">
             <span className="num mr-auto">{story.id}</span>
@@ -164,7 +164,7 @@ function shelvesOf(sought: string, only: GroupId | null): readonly Shelf[] {
       stories: STORIES.filter((story) => {
         if (groupOf(story.id) !== id) return false;
         const said =
-          `${story.title} ${story.shows} ${tell(story.title)} ${tell(story.shows)} ${story.id} ${say.stories.groups[id]} ${story.rules.off.join(' ')} ${story.beats.map(({ caption }) => `${caption} ${tell(caption)}`).join(' ')}`.toLowerCase();
+          `${story.title} ${story.shows} ${tellStory(story.id, story.title)} ${tellStory(story.id, story.shows)} ${story.id} ${say.stories.groups[id]} ${story.rules.off.join(' ')} ${story.beats.map(({ caption }) => `${caption} ${tellStory(story.id, caption)}`).join(' ')}`.toLowerCase();
         return words.every((word) => said.includes(word));
       }),
     }))

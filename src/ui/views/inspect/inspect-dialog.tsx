@@ -15,7 +15,7 @@ import { say } from '../../strings/later.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { FactRow } from './fact-row.tsx';
 import { PasteBox } from './paste-box.tsx';
-import { Sentences } from './sentences.tsx';
+import { Sentences, useWords } from './sentences.tsx';
 import { StoryLinks, SymptomShelf } from './symptoms.tsx';
 
 /** Of more, the story view draws only counts, and one would not see which Regions stop. */
@@ -49,9 +49,10 @@ function Facts({ dump }: { dump: Dump }) {
   const { summary, problems, sections } = useMemo(() => findingsOf(dump), [dump]);
   const priced = useMemo(() => holding(traffic(dump, price)), [dump, price]);
   const regionsById = useMemo(() => new Map(dump.regions.map((region) => [region.id, region])), [dump]);
-  const simulation = useMemo(() => simulationOf(dump, { keepNames }), [dump, keepNames]);
+  const words = useWords();
+  const simulation = useMemo(() => simulationOf(dump, { keepNames, words }), [dump, keepNames, words]);
   const run = (outage?: Outage) => {
-    const { doc } = outage === undefined ? simulation : simulationOf(dump, { keepNames, outage });
+    const { doc } = outage === undefined ? simulation : simulationOf(dump, { keepNames, words, outage });
     if (dump.regions.length > STORY_REGIONS_MAX) page.store.setState({ look: 'instruments' });
     void page.openDocument(must(doc, 'the scenario of a cluster that can run'));
   };

@@ -3,7 +3,7 @@ import type { Symptom } from '../../../dump/questions/fact.ts';
 import { unique } from '../../../dump/lists.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import { usePage } from '../../state/context.ts';
-import { tell } from '../../strings/index.ts';
+import { tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 
 /** Commands to run and words to look for in a log. They are the same in every language. */
@@ -61,7 +61,7 @@ export function StoryLinks({ symptoms }: { symptoms: readonly Symptom[] }) {
             page.openStory(id);
           }}
         >
-          {tell(title)}
+          {tellStory(id, title)}
         </button>
       ))}
     </p>

@@ -1,15 +1,13 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { samePlain } from '../../../base/same.ts';
-import type { Inspection, OfferedAction } from '../../../model/frame.ts';
+import type { Inspection, InspectionFact } from '../../../model/frame.ts';
+import { wordedInspection } from '../../../model/words/worded-inspection.ts';
 import type { Offer } from '../../offers/offer.ts';
-import { isReady } from '../../offers/offer.ts';
-import { offersFor } from '../../offers/offers.ts';
+import { inspectorOffers } from '../../offers/offers.ts';
 import { changesBetween } from '../../offers/changes.ts';
-import { sentenceCase } from '../../format.ts';
 import { refTo } from '../../refs.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { tell } from '../../strings/index.ts';
+import { spoken, tell } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { findTerm } from '../../glossary/split.ts';
 import { LogMatrixView } from './log-matrix.tsx';
@@ -54,13 +52,14 @@ export function InspectorPanel() {
   if (inspection === null || inspection.ref !== selection) {
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
   }
-  const extra = frame === null ? [] : offersFor(frame, selection);
+  const now = wordedInspection(inspection, spoken().words);
+  const was = playing || before?.ref !== selection ? null : wordedInspection(before, spoken().words);
   const target = frame?.targets.find(({ process }) => refTo.process(process) === selection);
   return (
     <div className="flex h-full flex-col overflow-y-auto">
       <div className="sticky top-0 z-10 flex items-baseline gap-3 bg-paper px-[14px] pt-[9px] pb-[6px] max-lg:bg-paper">
-        <h3 className="shrink-0 text-[15px] font-semibold">{tell(inspection.title)}</h3>
-        <p className="min-w-0 text-2xs text-ink-3">{tell(inspection.subtitle)}</p>
+        <h3 className="shrink-0 text-[15px] font-semibold">{now.title}</h3>
+        <p className="min-w-0 text-2xs text-ink-3">{now.subtitle}</p>
         <button
           type="button"
           className="btn btn-ghost ml-auto min-h-[22px] self-center px-1"
@@ -72,20 +71,19 @@ export function InspectorPanel() {
         </button>
       </div>
       <div className="flex flex-col gap-[10px] px-[14px] pb-[14px]">
-        <Choices offered={inspection.actions} extra={extra} />
+        {frame !== null && <Choices offers={inspectorOffers(frame, inspection)} />}
         {target !== undefined && <TakeFiles />}
         {target?.kind === 'sql-server' && <QueryBox key={target.process} process={target.process} />}
-        {!playing && <Changes before={before} now={inspection} />}
+        {was !== null && <Changes before={was} now={now} />}
         {inspection.log !== null && <LogMatrixView log={inspection.log} />}
         {inspection.log !== null && <ProgressTable log={inspection.log} />}
-        <Facts inspection={inspection} before={playing ? null : before} />
+        <Facts inspection={now} before={was} />
       </div>
     </div>
   );
 }
 
-function Changes({ before, now }: { before: Inspection | null; now: Inspection }) {
-  if (before === null || before.ref !== now.ref) return null;
+function Changes({ before, now }: { before: Inspection<string>; now: Inspection<string> }) {
   const changes = changesBetween(before, now);
   return (
     <p className="rounded-md bg-shade px-[9px] py-[5px] text-2xs text-ink-2" aria-live="polite">
@@ -97,8 +95,8 @@ function Changes({ before, now }: { before: Inspection | null; now: Inspection }
           {changes.slice(0, 8).map((change, index) => (
             <span key={change.name} className="num">
               {index > 0 && ' · '}
-              <span className="font-sans">{tell(change.name)}</span> {tell(change.was)} →{' '}
-              <span className="font-semibold text-ink">{tell(change.now)}</span>
+              <span className="font-sans">{change.name}</span> {change.was} →{' '}
+              <span className="font-semibold text-ink">{change.now}</span>
             </span>
           ))}
         </>
@@ -107,23 +105,25 @@ function Changes({ before, now }: { before: Inspection | null; now: Inspection }
   );
 }
 
-function Facts({ inspection, before }: { inspection: Inspection; before: Inspection | null }) {
+function Facts({
+  inspection,
+  before,
+}: {
+  inspection: Inspection<string>;
+  before: Inspection<string> | null;
+}) {
   const groups = new Map<string, typeof inspection.facts>();
   for (const fact of inspection.facts) {
     // The table above says the same, column by column.
-    if (fact.group === 'progress') continue;
+    if (fact.group === tell(['inspect.label', 'progress'])) continue;
     groups.set(fact.group, [...(groups.get(fact.group) ?? []), fact]);
   }
-  const old = new Map(
-    before?.ref === inspection.ref
-      ? before.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value])
-      : [],
-  );
+  const old = new Map(before?.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value]));
   return (
     <div className="grid grid-cols-[repeat(auto-fill,minmax(205px,1fr))] gap-x-6 gap-y-3">
       {[...groups].map(([group, facts]) => (
         <dl key={group} className={`min-w-0 text-2xs ${facts.some(isText) ? 'col-span-full' : ''}`}>
-          <dt className="mb-[2px] font-semibold text-ink-2">{tell(group)}</dt>
+          <dt className="mb-[2px] font-semibold text-ink-2">{group}</dt>
           {facts.map((fact) => {
             const was = old.get(`${fact.group}/${fact.name}`);
             const term = findTerm(fact.term) ?? findTerm(fact.name);
@@ -134,12 +134,12 @@ function Facts({ inspection, before }: { inspection: Inspection; before: Inspect
                 className={`flex min-h-[24px] border-t border-hairline py-[3px] ${isText(fact) ? 'flex-col' : 'items-baseline justify-between gap-3'}`}
               >
                 <span className="shrink-0 text-ink-3">
-                  {term === null ? tell(fact.name) : <Term id={term}>{tell(fact.name)}</Term>}
+                  {term === null ? fact.name : <Term id={term}>{fact.name}</Term>}
                 </span>
                 <span
                   className={`num min-w-0 ${isText(fact) ? 'break-all whitespace-pre-wrap' : 'text-right break-words'} ${changed ? 'font-semibold text-accent' : 'text-ink'}`}
                 >
-                  {tell(fact.says ?? fact.value)}
+                  {fact.value}
                 </span>
               </dd>
             );
@@ -154,45 +154,24 @@ function Facts({ inspection, before }: { inspection: Inspection; before: Inspect
 const TEXT_MIN = 90;
 
 /** A message or a file: it needs the whole width, under its name. */
-function isText({ value }: Inspection['facts'][number]): boolean {
+function isText({ value }: InspectionFact<string>): boolean {
   return value.length > TEXT_MIN;
 }
 
 /** Shown at once; the rest waits behind a button, so that what the thing is stays in sight. */
 const DEEDS_FIRST = 4;
 
-interface ChoiceProps {
-  readonly words: string;
-  /** Why it cannot be done now; '' when it can. */
-  readonly impossible: string;
-  readonly run: () => void;
-}
-
-/** The engine's own offers first, then what the page knows besides; impossible ones last, with their reason. */
-function Choices({ offered, extra }: { offered: readonly OfferedAction[]; extra: readonly Offer[] }) {
-  const page = usePage();
+/** Impossible actions come last, with their reason. */
+function Choices({ offers }: { offers: readonly Offer[] }) {
   const [all, setAll] = useState(false);
-  const choices: readonly ChoiceProps[] = [
-    ...offered.map(({ words, impossible, action }) => ({
-      words: sentenceCase(tell(words)),
-      impossible: impossible === null ? '' : tell(impossible),
-      run: () => void page.controller.act(action),
-    })),
-    ...extra
-      .filter((offer) => !isReady(offer) || !offered.some(({ action }) => samePlain(action, offer.action)))
-      .map((offer) => ({
-        words: offer.words,
-        impossible: tell(offer.impossible),
-        run: () => takeOffer(page, offer),
-      })),
-  ].toSorted((a, b) => Number(a.impossible !== '') - Number(b.impossible !== ''));
+  const choices = offers.toSorted((a, b) => Number(a.impossible !== '') - Number(b.impossible !== ''));
   if (choices.length === 0) return null;
   const hidden = choices.length - DEEDS_FIRST;
   return (
     <section aria-label={say.inspector.actions}>
       <div className="flex flex-wrap gap-[5px]">
         {choices.slice(0, all || hidden === 1 ? choices.length : DEEDS_FIRST).map((choice) => (
-          <Choice key={choice.words} {...choice} />
+          <Choice key={choice.words} offer={choice} />
         ))}
         {hidden > 1 && (
           <button
@@ -209,11 +188,12 @@ function Choices({ offered, extra }: { offered: readonly OfferedAction[]; extra:
   );
 }
 
-function Choice({ words, impossible, run }: ChoiceProps) {
-  const { controller } = usePage();
+function Choice({ offer }: { offer: Offer }) {
+  const page = usePage();
+  const { words, impossible } = offer;
   if (impossible === '') {
     return (
-      <button type="button" className="btn min-h-[25px] px-2 text-2xs" onClick={run}>
+      <button type="button" className="btn min-h-[25px] px-2 text-2xs" onClick={() => takeOffer(page, offer)}>
         {words}
       </button>
     );
@@ -224,7 +204,7 @@ function Choice({ words, impossible, run }: ChoiceProps) {
       className="btn h-auto min-h-[25px] flex-wrap justify-start gap-x-[6px] px-2 py-[2px] text-left text-2xs whitespace-normal"
       aria-disabled="true"
       title={say.inspector.impossible(impossible)}
-      onClick={() => controller.toast('info', `${words}: ${impossible}`)}
+      onClick={() => page.controller.toast('info', `${words}: ${impossible}`)}
     >
       {words}
       <span className="font-normal">{impossible}</span>

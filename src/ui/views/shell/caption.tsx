@@ -8,7 +8,7 @@ import type { UiState } from '../../state/store.ts';
 import type { StoryCaption } from '../../story/captions.ts';
 import { piecesOf } from '../../story/marked.ts';
 import { holdsUntil } from '../../story/told.ts';
-import { say, tell } from '../../strings/index.ts';
+import { say, tellStory } from '../../strings/index.ts';
 import { late } from '../late.ts';
 import { PaceBadge } from './pace-badge.tsx';
 import { useTelling } from '../story/use-telling.ts';
@@ -32,7 +32,7 @@ export function Caption() {
     loading: state.phase === 'loading',
     working: state.working,
   }));
-  const words = loading ? say.app.loading : caption !== '' ? caption : tell(doc?.shows ?? '');
+  const words = loading ? say.app.loading : caption !== '' ? caption : tellStory(doc?.id, doc?.shows ?? '');
   return (
     <div className="flex min-h-[44px] items-center gap-x-4 gap-y-1 px-[14px] pt-[7px] pb-[3px] max-sm:flex-wrap max-sm:gap-x-1 sm:min-h-[50px]">
       <p
@@ -82,7 +82,8 @@ function toldIn(
 ): { caption: string; tryNext: string; at: SimTime | null } {
   const until = doc === null || original === null ? Infinity : holdsUntil(original, doc, commands);
   const at = marks.findLast((mark) => mark.kind === 'caption' && mark.says === caption)?.at ?? null;
-  if (shownAt < until || (at === 0 && until === 0)) return { caption: tell(caption), tryNext, at };
+  if (shownAt < until || (at === 0 && until === 0))
+    return { caption: tellStory(doc?.id, caption), tryNext, at };
   const newest = captions.at(-1);
   const words = piecesOf(newest?.words ?? '').map((piece) => piece.words);
   return { caption: words.join(''), tryNext: '', at: newest?.at ?? null };

@@ -19,7 +19,7 @@ import { must } from '../../../base/assert.ts';
 import { count, fingerprint } from '../../format.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
-import { LANGUAGES, say, tell } from '../../strings/index.ts';
+import { LANGUAGES, say, tellStory } from '../../strings/index.ts';
 import { THEME_CHOICES } from '../../theme/theme.ts';
 import type { ThemeChoice } from '../../theme/theme.ts';
 import { InspectButton } from '../inspect/inspect-button.tsx';
@@ -37,7 +37,7 @@ export function Header() {
   const page = usePage();
   const { store } = page;
   const { title, choice, language, rulesOff, ready } = useUi((state) => ({
-    title: state.title,
+    title: tellStory(state.doc?.id, state.title),
     choice: state.themeChoice,
     language: state.language,
     rulesOff: state.doc?.rules.off.length ?? 0,
@@ -73,7 +73,7 @@ export function Header() {
           onClick={() => store.setState({ dialog: 'stories' })}
           aria-haspopup="dialog"
         >
-          <span className="truncate text-sm font-semibold">{tell(title)}</span>
+          <span className="truncate text-sm font-semibold">{title}</span>
           <ChevronDown size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
         </button>
       </h1>

@@ -1,6 +1,6 @@
 import { ChevronDown, Link2, Maximize, Share2 } from 'lucide-react';
 import { usePage, useUi } from '../../state/context.ts';
-import { say, tell } from '../../strings/index.ts';
+import { say, tellStory } from '../../strings/index.ts';
 import { toggleFullScreen } from '../../full-screen.ts';
 import { InspectButton } from '../inspect/inspect-button.tsx';
 import { Logo } from '../shell/logo.tsx';
@@ -10,7 +10,7 @@ import { LookSwitch } from '../shell/look-switch.tsx';
 export function StoryHeader({ title: given }: { title?: string }) {
   const page = usePage();
   const { title, ready } = useUi((state) => ({
-    title: given ?? state.title,
+    title: given ?? tellStory(state.doc?.id, state.title),
     ready: state.phase === 'ready',
   }));
   return (
@@ -24,7 +24,7 @@ export function StoryHeader({ title: given }: { title?: string }) {
           onClick={() => page.store.setState({ dialog: 'stories' })}
           aria-haspopup="dialog"
         >
-          <span className="truncate text-sm font-semibold">{tell(title)}</span>
+          <span className="truncate text-sm font-semibold">{title}</span>
           <ChevronDown size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
         </button>
       </h1>

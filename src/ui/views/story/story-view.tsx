@@ -3,7 +3,7 @@ import { piecesOf } from '../../story/marked.ts';
 import type { Piece } from '../../story/marked.ts';
 import { useUi } from '../../state/context.ts';
 import { presentFor, subjectFor } from '../../subject/for-story.ts';
-import { say, tell } from '../../strings/index.ts';
+import { say, tellStory } from '../../strings/index.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
 import { late } from '../late.ts';
 import { useSize } from '../widgets/layer.tsx';
@@ -103,7 +103,7 @@ function MapArea({ isStrip, lit }: { isStrip: boolean; lit: ReadonlySet<string> 
       ref={area}
       className="story-map"
       data-strip={isStrip ? '' : undefined}
-      aria-label={say.story.map(tell(doc?.title ?? ''))}
+      aria-label={say.story.map(tellStory(doc?.id, doc?.title ?? ''))}
     >
       {frame !== null && doc !== null && size.w > 0 && (
         <StoryMap frame={frame} size={size} lit={lit} doc={doc} />

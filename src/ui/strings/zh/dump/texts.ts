@@ -18,6 +18,14 @@ export const textsZh: typeof textWords = {
   'topic.merges': '空 Region 与合并',
   'topic.traffic': '跨可用区流量',
   'topic.missing': '这些文本无法说明的',
+  'story.title': '从 PD 导入',
+  'story.shows': (storeCount, regionCount) =>
+    `PD 所报告的 ${storeCount} 个 store 和 ${regionCount} 个 Region。`,
+  'story.start': '你的集群：副本和 leader 从 PD 所报告的位置开始。',
+  'story.reduced': (each) => `缩减后的集群：这里的一个 Region 代表至多 ${each} 个真实的 Region。`,
+  'story.survives': '每个 Region 都保有多数派。失去 leader 的会另选一个。',
+  'story.stops': (stopped, all, here, real) =>
+    `这次宕机使 ${all} 个 Region 中的 ${stopped} 个失去多数派。这里的 Region ${here} 就是你的 Region ${real}。`,
   more: (count) => `同类情况还有 ${num(count)} 条。`,
   'read.version': (version) => `v${version}`,
   'read.time': (ms) => `截至 ${utc(ms)}`,

@@ -4,6 +4,7 @@ import { actionsZh } from './actions.ts';
 import { clientsZh } from './clients.ts';
 import { faultsZh } from './faults.ts';
 import { heldZh } from './held.ts';
+import { inspectionZh } from './inspection.ts';
 import { marksZh } from './marks.ts';
 import { operatorsZh } from './operators.ts';
 import { refusalsZh } from './refusals.ts';
@@ -31,6 +32,7 @@ export const engineZh: WordsFor<Sentences> = {
   ...clientsZh,
   ...workloadsZh,
   ...marksZh,
+  ...inspectionZh,
   ...raftZh,
   ...regionsZh,
   ...writesZh,
