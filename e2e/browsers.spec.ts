@@ -54,11 +54,11 @@ for (const browser of BROWSERS)
       `${browser.name} is not installed (Debian: ${browser.packages})`,
     );
     const inTab = base.extend<{ tab: Tab }>({
-      tab: async ({ baseURL }, use, testInfo) => {
+      tab: async ({ baseURL }, provide, testInfo) => {
         const tab = await browser.open(testInfo.outputPath('home'));
         try {
           await visit(tab, baseURL ?? '');
-          await use(tab);
+          await provide(tab);
         } finally {
           await tab.close();
         }
