@@ -1,17 +1,17 @@
-import { spawn } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import assert from 'node:assert/strict';
+import { execFileSync, spawn } from 'node:child_process';
+import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { browserPath } from './browser.mjs';
-import { SCRIPT_BUDGET } from './size.mjs';
 import { root } from './sources.mjs';
 
 /**
  * `npm run bench:page`: what the page costs its main thread, in headless Chromium with software rendering at
  * 1280 × 800, from a local server. Build first. Script is measured in processor time of the thread, so that others on the
- * machine count little; the calibration says how quick a processor that is. `BENCH_STORIES=large,huge` measures only these.
+ * machine count little; the calibration says how quick a processor that is. `BENCH_STORIES=large,huge` measures only these,
+ * and `BENCH_STORIES=` none.
  */
 
 const PORT = Number(process.env.BENCH_PORT ?? 4188);
@@ -22,6 +22,7 @@ const STORIES = [
 ].filter(({ id }) => (process.env.BENCH_STORIES ?? id).split(',').includes(id));
 const PLAY_MS = Number(process.env.BENCH_PLAY_MS ?? 6_000);
 const PAUSE_MS = 10_000;
+const LINK = { story: 'a-store-dies', at: '60s', pairs: 5, ratioMax: 1.2 };
 
 /** @param {number[]} values @param {number} share */
 function quantile(values, share) {
@@ -113,20 +114,12 @@ async function taskMs(cdp) {
 }
 
 /**
- * A first visit, until the first picture in which a message has moved: milliseconds since the visit began, and all
- * script that the page and its worker had asked for until then.
+ * A first visit, until the first picture in which a message has moved: milliseconds since the visit began.
  *
  * @param {import('@playwright/test').Browser} browser
  */
 async function measureFirst(browser) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-  /** @type {{ atMs: number, bytes: number }[]} */
-  const scripts = [];
-  page.on('requestfinished', (request) => {
-    const file = path.join(root, 'dist', new URL(request.url()).pathname.slice(1));
-    if (file.endsWith('.js') && existsSync(file))
-      scripts.push({ atMs: request.timing().startTime, bytes: gzipSync(readFileSync(file)).length });
-  });
   await page.addInitScript(() => {
     // Asking `window.raftide` would fetch script of its own, so this watches the map.
     let first = '';
@@ -141,10 +134,40 @@ async function measureFirst(browser) {
     .waitForFunction(() => performance.getEntriesByName('moved')[0]?.startTime)
     .then((found) => found.jsonValue())
     .then(Number);
-  const movedMs = ms + (await page.evaluate(() => performance.timeOrigin));
-  const bytes = scripts.filter(({ atMs }) => atMs <= movedMs).reduce((sum, script) => sum + script.bytes, 0);
   await page.close();
-  return { ms, bytes };
+  return ms;
+}
+
+/** Runs the link's story on the command line, start-up included. @param {string} until */
+function runHeadless(until) {
+  const from = performance.now();
+  const args = ['scripts/raftide.mjs', 'run', LINK.story, '--until', until, '--json'];
+  const output = execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
+  return { ms: performance.now() - from, report: JSON.parse(output) };
+}
+
+/**
+ * Opens a link with an empty cache, and runs the same story headless. The two take turns, because a machine's speed drifts.
+ *
+ * @param {import('@playwright/test').Browser} browser
+ */
+async function measureLink(browser) {
+  // The first start builds the command line's bundle.
+  runHeadless('1ms');
+  /** @type {{ page: number, headless: number }[]} */
+  const pairs = [];
+  for (let i = 0; i < LINK.pairs; i++) {
+    const headless = runHeadless(LINK.at);
+    const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+    await page.goto(`http://localhost:${PORT}/#/${LINK.story}?t=${LINK.at}`);
+    const ms = await page.evaluate(() => window.raftide.ready.then(() => performance.now()));
+    const { fingerprint, checks } = await page.evaluate(() => window.raftide.report());
+    await page.close();
+    assert.equal(fingerprint, headless.report.fingerprint);
+    assert.deepEqual(checks, headless.report.checks);
+    pairs.push({ page: ms, headless: headless.ms });
+  }
+  return pairs;
 }
 
 /** @param {import('@playwright/test').Browser} browser @param {typeof STORIES[number]} story */
@@ -213,7 +236,7 @@ let missed = 0;
 function line(what, value, goal, unit) {
   const bad = goal !== null && value > goal;
   if (bad) missed++;
-  const shown = `${value.toFixed(value < 100 ? 1 : 0)} ${unit}`;
+  const shown = `${value.toFixed(value < 10 ? 2 : value < 100 ? 1 : 0)} ${unit}`;
   const wanted = goal === null ? '' : `goal ≤ ${goal} ${unit}`;
   process.stdout.write(
     `${what.padEnd(44)} ${shown.padStart(12)}  ${wanted.padEnd(20)} ${bad ? 'missed' : ''}\n`,
@@ -231,9 +254,27 @@ try {
       break;
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
-  const first = await measureFirst(browser);
-  line('first moving message', first.ms, 1_500, 'ms');
-  line('script until then, gzip', first.bytes / 1_000, SCRIPT_BUDGET / 1_000, 'kB');
+  line('first moving message', await measureFirst(browser), 1_500, 'ms');
+  const pairs = await measureLink(browser);
+  const median = (/** @type {(pair: typeof pairs[number]) => number} */ of) => quantile(pairs.map(of), 0.5);
+  line(
+    `link to ${LINK.story} at ${LINK.at}: page`,
+    median((pair) => pair.page),
+    null,
+    'ms',
+  );
+  line(
+    'the same run, headless',
+    median((pair) => pair.headless),
+    null,
+    'ms',
+  );
+  line(
+    `page / headless, median of ${LINK.pairs} pairs`,
+    median((pair) => pair.page / pair.headless),
+    LINK.ratioMax,
+    '',
+  );
   for (const story of STORIES) {
     const found = await measureStory(browser, story);
     line(`${story.id}: script per frame, p50`, found.p50, null, 'ms');

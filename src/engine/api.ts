@@ -117,8 +117,9 @@ export interface Engine {
   /**
    * Runs to `until` (or the end of the run), at most `itemsMax` items (default: no bound). It got there when
    * `at` is `until` or `ended`; otherwise call again. How it is cut into portions changes nothing.
+   * With `sparse` it keeps fewer keyframes: it gets there sooner, and seeks into this stretch replay more.
    */
-  advance(until: SimTime, itemsMax?: number): Advanced;
+  advance(until: SimTime, itemsMax?: number, sparse?: boolean): Advanced;
   /** Exactly one queue item or command; or up to and with the next message delivery; or the next raft tick. */
   step(what: 'event' | 'message' | 'tick'): void;
   /** The cursor goes anywhere in [0, newest]; beyond, it computes. Going back needs `history`. */

@@ -34,7 +34,7 @@ import { AnalysisHistory } from './analysis/analysis-history.ts';
 import { committedIn } from './view/committed.ts';
 import { frameOf } from './view/frame.ts';
 import { inspect } from './view/inspect.ts';
-import { Keyframes } from './history/keyframes.ts';
+import { ITEMS_BETWEEN, ITEMS_BETWEEN_SPARSE, Keyframes } from './history/keyframes.ts';
 import { ReplayCheck } from './history/replay-check.ts';
 import { PrintLog } from './history/print-log.ts';
 import { futile } from './actions/futile.ts';
@@ -164,7 +164,7 @@ class RunEngine implements Engine {
 
   /* ---- moving --------------------------------------------------------------------------------------- */
 
-  advance(goal: SimTime, itemsMax = Infinity): Advanced {
+  advance(goal: SimTime, itemsMax = Infinity, sparse = false): Advanced {
     // Simulated time is whole; a viewer's cursor may be between two microseconds.
     const until = Math.floor(goal);
     let handled = 0;
@@ -175,11 +175,12 @@ class RunEngine implements Engine {
       this.note();
       return { at: this.at, ended: this.ended, handled };
     }
+    const spacing = sparse ? ITEMS_BETWEEN_SPARSE : ITEMS_BETWEEN;
     for (;;) {
-      const portion = Math.min(itemsMax - handled, history.keyframes.itemsLeft(run));
+      const portion = Math.min(itemsMax - handled, history.keyframes.itemsLeft(run, spacing));
       const count = run.advance(until, portion);
       handled += count;
-      this.note();
+      this.note(spacing);
       if (count < portion || handled >= itemsMax || this.hasMet) break;
     }
     return { at: this.at, ended: this.ended, handled };
@@ -377,14 +378,14 @@ class RunEngine implements Engine {
   }
 
   /** After moving: is this new ground? */
-  private note(): void {
+  private note(spacing = ITEMS_BETWEEN): void {
     const { world } = this.run;
     if (world.handled < this.newestHandled || world.now < this.newestAt) return;
     this.newestAt = world.now;
     this.newestHandled = world.handled;
     if (this.history === null) return;
     const { keyframes, replayCheck, selfTest } = this.history;
-    if (keyframes.maybeKeep(this.run))
+    if (keyframes.maybeKeep(this.run, spacing))
       selfTest.onKept(this.run, keyframes, replayCheck, this.analysisHistory.memory);
     this.analysisHistory.maybeKeep();
   }

@@ -127,9 +127,9 @@ function DropHint() {
 }
 
 function Dialogs() {
-  // Prefetching must not compete with the download of the engine.
-  const loading = useUi((state) => state.phase === 'loading');
-  useEffect(() => (loading ? undefined : fetchWhenIdle()), [loading]);
+  // Prefetching must not compete with the download of the engine, or with a long seek.
+  const busy = useUi((state) => state.phase === 'loading' || state.journey !== null);
+  useEffect(() => (busy ? undefined : fetchWhenIdle()), [busy]);
   const { dialog, paletteOpen } = useUi((state) => ({
     dialog: state.dialog,
     paletteOpen: state.paletteOpen,

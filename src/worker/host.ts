@@ -31,6 +31,8 @@ import type {
 
 /** Items between two looks at the clock: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
+/** People mostly look around where they land, so keyframes are sparse only while the target is further away than this. */
+const NEAR_US = 5_000_000;
 
 /** How frames and marks leave the host. */
 export interface Carrier<F, M> {
@@ -61,7 +63,7 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     const until = Math.floor(cursor);
     const endMs = performance.now() + budgetMs;
     while (engine.at < until && !engine.ended) {
-      engine.advance(until, SLICE_ITEMS);
+      engine.advance(until, SLICE_ITEMS, until - engine.at > NEAR_US);
       if (performance.now() >= endMs) break;
     }
     // Items that are due at exactly this time belong to the frame.

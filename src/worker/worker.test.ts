@@ -128,6 +128,22 @@ describe('the door', () => {
     door.close();
   });
 
+  test('a far seek keeps fewer keyframes on its way, and the run stays the same', async () => {
+    const [sought, played] = [new EngineHost(WHOLE), new EngineHost(WHOLE)];
+    for (const host of [sought, played]) await host.load(story());
+    const arrived = await sought.seek(10 * S, Infinity);
+    await played.advance(5 * S, Infinity);
+    expect(arrived.frame).toEqual((await played.advance(10 * S, Infinity)).frame);
+    const [sparse, dense] = [new Set<number>(), new Set<number>()];
+    for (let at = 5 * S; at > 0; at -= S / 2) {
+      const [a, b] = [await sought.seek(at, Infinity), await played.seek(at, Infinity)];
+      expect(a.frame).toEqual(b.frame);
+      sparse.add(a.keyframeAt);
+      dense.add(b.keyframeAt);
+    }
+    expect(sparse.size).toBeLessThan(dense.size);
+  });
+
   test('judges and measures a run from its first moment', async () => {
     const door = client();
     await door.load(story());

@@ -11,6 +11,8 @@ import { mostCrowded } from './thinning.ts';
 
 /** So many items are handled between two new keyframes, however long that takes in simulated time: a seek costs what is replayed. */
 export const ITEMS_BETWEEN = 2_000;
+/** The same while fast-forwarding, where a keyframe every {@link ITEMS_BETWEEN} would take a quarter of the time. */
+export const ITEMS_BETWEEN_SPARSE = 8_000;
 /** What keyframes may take, exactly: ten minutes of 100 Regions. Above it old ones are thinned. */
 export const HISTORY_BYTES_MAX = 200_000_000;
 /** More only make the search for the one to drop slow. */
@@ -69,8 +71,8 @@ export class Keyframes {
   }
 
   /** Keeps one when the run has moved far enough since the newest; true when it did. */
-  maybeKeep(run: Run): boolean {
-    if (run.world.handled - this.newest.handled < ITEMS_BETWEEN) return false;
+  maybeKeep(run: Run, spacing = ITEMS_BETWEEN): boolean {
+    if (run.world.handled - this.newest.handled < spacing) return false;
     this.keep(run);
     while (this.count > 2 && (this.bytesKept > this.bytesMax || this.count > KEYFRAMES_MAX))
       this.states.drop(
@@ -83,8 +85,8 @@ export class Keyframes {
   }
 
   /** Items that may be handled until the next keyframe is wanted. */
-  itemsLeft(run: Run): number {
-    return Math.max(500, ITEMS_BETWEEN - (run.world.handled - this.newest.handled));
+  itemsLeft(run: Run, spacing = ITEMS_BETWEEN): number {
+    return Math.max(500, spacing - (run.world.handled - this.newest.handled));
   }
 
   /** Takes a run back to the newest one at or before `at`; what is returned takes its place, and is mostly made of it. */

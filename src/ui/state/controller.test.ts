@@ -176,6 +176,20 @@ describe('a change of mind', () => {
     expect(store.getState().playing).toBe(false);
   });
 
+  it('a link reports its progress with every portion, and draws the run only on arrival', async () => {
+    const { controller, door, store, doc } = await loaded();
+    door.portion = S;
+    const [progress, drawn] = [new Set<number | undefined>(), new Set<number | undefined>()];
+    store.subscribe(({ journey, frame }) => {
+      progress.add(journey?.at);
+      drawn.add(frame?.at);
+    });
+    await controller.load(doc, { at: 3 * S, selection: null });
+    expect(progress).toEqual(new Set([undefined, 0, S, 2 * S]));
+    expect(drawn).toEqual(new Set([0, 3 * S]));
+    expect(store.getState().journey).toBeNull();
+  });
+
   it('a seek beyond what is computed goes in portions, and a newer wish ends it', async () => {
     const { controller, door, store } = await loaded();
     door.portion = S;

@@ -25,8 +25,12 @@ import type { Branch, Commands, Step } from './versions.ts';
 const BUDGET_MS = 10;
 /** When the engine cannot keep the wished speed, simulated time matters more than smoothness. */
 const BUDGET_BEHIND_MS = 30;
-/** On a long way it only matters to be seen moving: each portion costs a picture besides. */
+/** Worker time per portion of a long seek. */
 const BUDGET_TRAVEL_MS = 100;
+/** A link's first portion is long, so that the worker does not wait while the page mounts its views. */
+const BUDGET_OPENING_MS = 600;
+/** On a long seek the progress bar moves with every portion. The views are drawn less often, because that slows the worker. */
+const TRAVEL_PICTURE_MS = 2_000;
 /** A page that was hidden must not leap when it comes back. */
 const LONGEST_FRAME_MS = 100;
 const TOAST_MS = 6_000;
@@ -91,8 +95,13 @@ export class Controller {
     if (loaded === null) return fail(say.errors.engineStopped);
     if (!loaded.ok) return loaded;
     this.picture.begin(doc, loaded.value, view.selection, origin);
-    if (view.at !== null) await this.seek(Math.min(view.at, loaded.value.untilUs));
-    else await this.move(() => this.door.advance(0, BUDGET_MS), null);
+    if (view.at === null) {
+      await this.move(() => this.door.advance(0, BUDGET_MS), null);
+    } else {
+      const to = Math.min(view.at, loaded.value.untilUs);
+      this.store.setState({ journey: { from: 0, to, at: 0 } });
+      await this.seek(to, BUDGET_OPENING_MS);
+    }
     this.playIfWished();
     return { ok: true, value: true };
   }
@@ -154,31 +163,37 @@ export class Controller {
   }
 
   /** Goes anywhere in the run. While one seek is under way only the newest wish is kept. */
-  async seek(at: SimTime): Promise<void> {
+  async seek(at: SimTime, firstBudgetMs = BUDGET_BEHIND_MS): Promise<void> {
     const target = Math.round(Math.min(Math.max(0, at), this.store.getState().untilUs));
     const waiting = this.wantedSeek !== null;
     this.wantedSeek = target;
     this.newestSeek = ++this.journey;
     this.store.setState({ inspectionBefore: null });
-    if (!waiting) this.travelling = this.travel(target);
+    if (!waiting) this.travelling = this.travel(target, firstBudgetMs);
     await this.travelling;
   }
 
   /** What is not computed yet is computed in portions, so that the page shows how far it is and can change its mind. */
-  private async travel(first: SimTime): Promise<void> {
+  private async travel(first: SimTime, firstBudgetMs: number): Promise<void> {
     let target = first;
     let mine = this.newestSeek;
     let moved = await this.turns.take(() => {
       target = this.wantedSeek ?? first;
       this.wantedSeek = null;
       mine = this.newestSeek;
-      return this.door.seek(target, BUDGET_BEHIND_MS);
+      return this.door.seek(target, firstBudgetMs);
     });
     const from = moved?.frame.at ?? 0;
+    let drawnMs = this.host.now();
     while (moved !== null && mine === this.journey && !isThere(moved, target)) {
-      this.store.setState({ journey: { from, to: target } });
-      this.pass(moved);
-      moved = await this.turns.take(() => this.door.advance(target, BUDGET_TRAVEL_MS));
+      // The next portion is requested first, so that the worker computes while the page draws.
+      const next = this.turns.take(() => this.door.advance(target, BUDGET_TRAVEL_MS));
+      this.store.setState({ journey: { from, to: target, at: moved.frame.at } });
+      if (this.host.now() - drawnMs >= TRAVEL_PICTURE_MS) {
+        drawnMs = this.host.now();
+        this.pass(moved);
+      }
+      moved = await next;
     }
     this.store.setState({ journey: null });
     if (moved === null) return;

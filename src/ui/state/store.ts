@@ -87,8 +87,8 @@ export interface UiState {
   readonly caption: string;
   readonly tryNext: string;
   readonly playing: boolean;
-  /** Where the run is being computed up to, and from where; null: it stands where it shall. */
-  readonly journey: { readonly from: SimTime; readonly to: SimTime } | null;
+  /** A seek that is still being computed, and how far it has come. */
+  readonly journey: { readonly from: SimTime; readonly to: SimTime; readonly at: SimTime } | null;
   /** The engine has been at one thing for a while, and nothing else moves. */
   readonly working: boolean;
   /** Simulated seconds per second of the viewer. */

@@ -134,14 +134,14 @@ export function Crash() {
 
 /** How far a run is on its way to the moment that was asked for, such as that of a link. */
 export function Journey() {
-  const { journey, at } = useUi((state) => ({ journey: state.journey, at: state.shownAt }));
+  const journey = useUi((state) => state.journey);
   if (journey === null || journey.to - journey.from < JOURNEY_US) return null;
   const words = say.timeline.onTheWay(formatMoment(journey.to));
   return (
     <div className="fixed top-[56px] left-1/2 z-40 flex -translate-x-1/2 items-center gap-3 rounded-full border border-line bg-panel px-4 py-[6px] text-xs shadow-float">
       {words}
       <progress
-        value={(at - journey.from) / (journey.to - journey.from)}
+        value={(journey.at - journey.from) / (journey.to - journey.from)}
         aria-label={words}
         className="w-[120px]"
       />
