@@ -1,6 +1,14 @@
 import { defineConfig } from 'vitest/config';
 import { BUNDLE, bundledEngine } from './scripts/bundled-engine.mjs';
 
+/** The unit tests of `npm test`: each layer by itself, and the engine's API. `npm run test:long` has all others. */
+const QUICK = [
+  'src/{app,base,checks,faults,formats,model,scenario,sim,systems,ui,worker}/**/*.test.{ts,tsx}',
+  'src/raft/**/!(fuzz|bench).test.ts',
+  'src/engine/engine.test.ts',
+  'scripts/{law,references,tools}.test.mjs',
+];
+
 /** Tests that replace a module of the engine, or reach into its objects. */
 const UNBUNDLED = ['src/engine/golden/words.test.ts'];
 
@@ -15,23 +23,23 @@ const COLLECTOR = [
   '--retain-maps-for-n-gc=1000',
 ];
 
+const engine = bundledEngine();
+
+/** Modules keep no state of a run, so test files share them, and their compiled code too. */
+function bundled(name: string, include: string[], exclude: string[]) {
+  const server = { deps: { external: [BUNDLE] } };
+  return {
+    plugins: [engine],
+    test: { ...timeouts, name, include, exclude, isolate: false, execArgv: COLLECTOR, server },
+  };
+}
+
 export default defineConfig({
   test: {
     maxWorkers: '100%',
     projects: [
-      {
-        plugins: [bundledEngine()],
-        test: {
-          ...timeouts,
-          name: 'unit',
-          include: ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.mjs'],
-          exclude: UNBUNDLED,
-          // Modules keep no state of a run, so files share them, and the compiled code with them.
-          isolate: false,
-          execArgv: COLLECTOR,
-          server: { deps: { external: [BUNDLE] } },
-        },
-      },
+      bundled('quick', QUICK, UNBUNDLED),
+      bundled('long', ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.mjs'], [...QUICK, ...UNBUNDLED]),
       { test: { ...timeouts, name: 'unbundled', include: UNBUNDLED } },
     ],
   },

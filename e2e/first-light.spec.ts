@@ -52,48 +52,50 @@ test('something happens within a second of the first picture', async ({ page }) 
   await expect(page.locator('footer').getByRole('paragraph')).toContainText(/\w+ \w+ \w+/);
 });
 
-test('a Region is split, merged back and led elsewhere, a capture killed and restarted, by click', async ({
-  page,
-}) => {
-  await openAt(page, 'first-light', '2s');
-  const before = await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
+test(
+  'a Region is split, merged back and led elsewhere, a capture killed and restarted, by click',
+  { tag: '@quick' },
+  async ({ page }) => {
+    await openAt(page, 'first-light', '2s');
+    const before = await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
 
-  await choose(
-    page,
-    thing(page, new RegExp(`^Region ${REGION}, leader`)),
-    `Split Region ${REGION} in the middle`,
-  );
-  const split = await until(page, 'the split', (frame) => ids(frame).length === ids(before).length + 1);
-  const half = ids(split).find((id) => !ids(before).includes(id));
-  await until(page, 'a leader of the new half', (frame) => leaderOf(frame, half ?? 0) !== 0);
-  await expect(thing(page, new RegExp(`^Region ${half}, leader on store`))).toBeVisible();
-  await expectTold(page, `split Region ${REGION} in the middle of its data`);
+    await choose(
+      page,
+      thing(page, new RegExp(`^Region ${REGION}, leader`)),
+      `Split Region ${REGION} in the middle`,
+    );
+    const split = await until(page, 'the split', (frame) => ids(frame).length === ids(before).length + 1);
+    const half = ids(split).find((id) => !ids(before).includes(id));
+    await until(page, 'a leader of the new half', (frame) => leaderOf(frame, half ?? 0) !== 0);
+    await expect(thing(page, new RegExp(`^Region ${half}, leader on store`))).toBeVisible();
+    await expectTold(page, `split Region ${REGION} in the middle of its data`);
 
-  await mergeByMenu(page, REGION, half ?? 0);
-  await until(page, 'the merge', (frame) => ids(frame).length === ids(before).length, 15);
-  await expectTold(page, `merge Region ${half} into Region ${REGION}`);
-  await expect(thing(page, new RegExp(`^Region ${half}, `))).toHaveCount(0);
+    await mergeByMenu(page, REGION, half ?? 0);
+    await until(page, 'the merge', (frame) => ids(frame).length === ids(before).length, 15);
+    await expectTold(page, `merge Region ${half} into Region ${REGION}`);
+    await expect(thing(page, new RegExp(`^Region ${half}, `))).toHaveCount(0);
 
-  const target = followerOf(await frameOf(page), REGION);
-  await choose(
-    page,
-    thing(page, new RegExp(`^Region ${REGION}, follower on store ${target}`)),
-    `Transfer leader of Region ${REGION} to store ${target}`,
-  );
-  await until(page, 'the transfer', (frame) => leaderOf(frame, REGION) === target);
-  await expect(thing(page, new RegExp(`^Region ${REGION}, leader on store ${target}`))).toBeVisible();
-  await expectTold(page, `transfer the leader of Region ${REGION} to store ${target}`);
+    const target = followerOf(await frameOf(page), REGION);
+    await choose(
+      page,
+      thing(page, new RegExp(`^Region ${REGION}, follower on store ${target}`)),
+      `Transfer leader of Region ${REGION} to store ${target}`,
+    );
+    await until(page, 'the transfer', (frame) => leaderOf(frame, REGION) === target);
+    await expect(thing(page, new RegExp(`^Region ${REGION}, leader on store ${target}`))).toBeVisible();
+    await expectTold(page, `transfer the leader of Region ${REGION} to store ${target}`);
 
-  await choose(page, thing(page, new RegExp(`^${CAPTURE}, up`)), `Kill ${CAPTURE}`);
-  await until(page, 'the kill', (frame) => healthOf(frame, CAPTURE) === 'down');
-  await expect(thing(page, new RegExp(`^${CAPTURE}, down`))).toBeVisible();
-  await expectTold(page, `kill ${CAPTURE}`);
+    await choose(page, thing(page, new RegExp(`^${CAPTURE}, up`)), `Kill ${CAPTURE}`);
+    await until(page, 'the kill', (frame) => healthOf(frame, CAPTURE) === 'down');
+    await expect(thing(page, new RegExp(`^${CAPTURE}, down`))).toBeVisible();
+    await expectTold(page, `kill ${CAPTURE}`);
 
-  await choose(page, thing(page, new RegExp(`^${CAPTURE}, down`)), `Restart ${CAPTURE}`);
-  await until(page, 'the restart', (frame) => healthOf(frame, CAPTURE) === 'up');
-  await expect(thing(page, new RegExp(`^${CAPTURE}, up`))).toBeVisible();
-  await expectTold(page, `restart ${CAPTURE}`);
-});
+    await choose(page, thing(page, new RegExp(`^${CAPTURE}, down`)), `Restart ${CAPTURE}`);
+    await until(page, 'the restart', (frame) => healthOf(frame, CAPTURE) === 'up');
+    await expect(thing(page, new RegExp(`^${CAPTURE}, up`))).toBeVisible();
+    await expectTold(page, `restart ${CAPTURE}`);
+  },
+);
 
 async function mergeByMenu(page: Page, into: number, half: number): Promise<void> {
   const frame = await frameOf(page);
@@ -161,38 +163,42 @@ async function advanceUntil(
   }
 }
 
-test('a copied link opened elsewhere shows the same moment of the same run', async ({ page, context }) => {
-  await openAt(page, 'first-light', '3s');
-  await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
-  await thing(page, new RegExp(`^Region ${REGION}, leader`)).click();
-  await choose(
-    page,
-    thing(page, new RegExp(`^Region ${REGION}, leader`)),
-    `Split Region ${REGION} in the middle`,
-  );
-  await seek(page, '4.2s');
-  await choose(page, thing(page, new RegExp(`^${CAPTURE}, up`)), `Kill ${CAPTURE}`);
-  await seek(page, '6.123456s');
+test(
+  'a copied link opened elsewhere shows the same moment of the same run',
+  { tag: '@quick' },
+  async ({ page, context }) => {
+    await openAt(page, 'first-light', '3s');
+    await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
+    await thing(page, new RegExp(`^Region ${REGION}, leader`)).click();
+    await choose(
+      page,
+      thing(page, new RegExp(`^Region ${REGION}, leader`)),
+      `Split Region ${REGION} in the middle`,
+    );
+    await seek(page, '4.2s');
+    await choose(page, thing(page, new RegExp(`^${CAPTURE}, up`)), `Kill ${CAPTURE}`);
+    await seek(page, '6.123456s');
 
-  const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
-  expect(link).toContain('#/run/v1.');
-  const here = await momentOf(page);
-  expect(here.at).toBeLessThanOrEqual(6_123_456);
+    const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
+    expect(link).toContain('#/run/v1.');
+    const here = await momentOf(page);
+    expect(here.at).toBeLessThanOrEqual(6_123_456);
 
-  const other = await context.newPage();
-  await open(other, link);
-  expect(await momentOf(other)).toEqual(here);
-  expect(await frameOf(other)).toEqual(await frameOf(page));
-  await expect(thing(other, new RegExp(`^${CAPTURE}, down`))).toBeVisible();
-  await expect(
-    thing(other, new RegExp(`^Region ${REGION}, `)).and(other.locator('[aria-pressed="true"]')),
-  ).toBeVisible();
-  await expectTold(other, `split Region ${REGION} in the middle of its data`);
+    const other = await context.newPage();
+    await open(other, link);
+    expect(await momentOf(other)).toEqual(here);
+    expect(await frameOf(other)).toEqual(await frameOf(page));
+    await expect(thing(other, new RegExp(`^${CAPTURE}, down`))).toBeVisible();
+    await expect(
+      thing(other, new RegExp(`^Region ${REGION}, `)).and(other.locator('[aria-pressed="true"]')),
+    ).toBeVisible();
+    await expectTold(other, `split Region ${REGION} in the middle of its data`);
 
-  // And it goes on in the same way.
-  for (const each of [page, other]) await seek(each, '9s');
-  expect(await momentOf(other)).toEqual(await momentOf(page));
-});
+    // And it goes on in the same way.
+    for (const each of [page, other]) await seek(each, '9s');
+    expect(await momentOf(other)).toEqual(await momentOf(page));
+  },
+);
 
 test('a link of a story as it is stays short', async ({ page }) => {
   await openAt(page, 'first-light', '12.5s');
@@ -200,7 +206,7 @@ test('a link of a story as it is stays short', async ({ page }) => {
   expect(link).toMatch(/#\/first-light\?t=12\.5s&fp=[\w-]{21}$/);
 });
 
-test('time goes back and forth, and a step is one event', async ({ page }) => {
+test('time goes back and forth, and a step is one event', { tag: '@quick' }, async ({ page }) => {
   await openAt(page, 'first-light', '5s');
   const five = await momentOf(page);
   await page.getByRole('button', { name: 'Step one event' }).click();

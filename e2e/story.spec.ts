@@ -4,7 +4,7 @@ import { unreadable } from './unreadable.ts';
 
 const caption = '[data-caption]';
 
-test('a first visit sees a store die, and what that cost', async ({ page }) => {
+test('a first visit sees a store die, and what that cost', { tag: '@quick' }, async ({ page }) => {
   await open(page, '');
   await pause(page);
   await expect(page.getByRole('button', { name: 'A store dies' })).toBeVisible();
@@ -19,7 +19,7 @@ test('a first visit sees a store die, and what that cost', async ({ page }) => {
   await expect(page.locator(caption)).toContainText('It has them.');
 });
 
-test('who acts is answered, and the script ends', async ({ page }) => {
+test('who acts is answered, and the script ends', { tag: '@quick' }, async ({ page }) => {
   await open(page, '');
   await pause(page);
   await seek(page, '3s');

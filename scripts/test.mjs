@@ -7,15 +7,18 @@ import { root } from './sources.mjs';
 import { closingLine, flakyCount, fromPlaywright, fromVitest } from './tally.mjs';
 
 /**
- * `npm test`: installs what is missing, then holds the project against everything it claims. The closing line
- * is summed from the runners' own reports; a step that is not a test counts only when it fails, as one failure.
+ * Runs one of the two tiers of tests: the quick one (`npm test`) or, with `--long`, exactly the rest (`npm run test:long`). Either
+ * installs what is missing first. The closing line is summed from the runners' own reports. A step that is not a test counts
+ * only when it fails, as one failure.
  *
  * @typedef {import('./tally.mjs').Tally} Tally
  */
 
 const MINUTE_MS = 60_000;
-const UNIT_REPORT = '.reports/unit.json';
-const E2E_REPORT = '.reports/e2e.json';
+const isLong = process.argv.includes('--long');
+const REPORTS = `.reports/${isLong ? 'long' : 'quick'}`;
+const UNIT_REPORT = `${REPORTS}/unit.json`;
+const E2E_REPORT = `${REPORTS}/e2e.json`;
 
 /** @type {Tally} */
 const total = { passed: 0, failed: 0, skipped: 0 };
@@ -75,31 +78,26 @@ const tested = (ended, tally) => ({
 
 async function main() {
   const from = Date.now();
-  rmSync(path.join(root, '.reports'), { recursive: true, force: true });
-  mkdirSync(path.join(root, '.reports'), { recursive: true });
+  rmSync(path.join(root, REPORTS), { recursive: true, force: true });
+  mkdirSync(path.join(root, REPORTS), { recursive: true });
 
   const installed = await section('packages', async () => ({ ok: await ensureInstalled() }));
   if (installed) {
-    await section('lock file', () => node(['scripts/check-lock.mjs']));
-    for (const part of ['engine', 'app', 'node']) {
-      await section(`types: ${part}`, () =>
-        node(['node_modules/typescript/bin/tsc', '--noEmit', '-p', `tsconfig.${part}.json`]),
-      );
-    }
-    await section('lint', () => node(['node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings']));
-    await section('format', () =>
-      node(['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.']),
-    );
+    if (!isLong) await staticChecks();
     await section('unit', async () => {
       const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${UNIT_REPORT}`];
-      const ended = await node(['node_modules/vitest/vitest.mjs', 'run', ...reporters], {}, 20 * MINUTE_MS);
+      const ended = await node(
+        ['node_modules/vitest/vitest.mjs', 'run', `--project=${isLong ? '!quick' : 'quick'}`, ...reporters],
+        {},
+        20 * MINUTE_MS,
+      );
       return tested(ended, fromVitest(readReport(UNIT_REPORT)));
     });
     const built = await section('build', () =>
       node(['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn']),
     );
     if (built) {
-      await section('size', () => node(['scripts/size.mjs']));
+      if (!isLong) await section('size', () => node(['scripts/size.mjs']));
       await section('end to end', endToEnd);
     }
   }
@@ -112,6 +110,19 @@ async function main() {
   return failures.length === 0 ? 0 : 1;
 }
 
+async function staticChecks() {
+  await section('lock file', () => node(['scripts/check-lock.mjs']));
+  for (const part of ['engine', 'app', 'node']) {
+    await section(`types: ${part}`, () =>
+      node(['node_modules/typescript/bin/tsc', '--noEmit', '-p', `tsconfig.${part}.json`]),
+    );
+  }
+  await section('lint', () => node(['node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings']));
+  await section('format', () =>
+    node(['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.']),
+  );
+}
+
 async function endToEnd() {
   const { ensureBrowser } = await import('./browser.mjs');
   const browser = await ensureBrowser();
@@ -122,7 +133,13 @@ async function endToEnd() {
     ...(browser.path === undefined ? {} : { CHROMIUM_PATH: browser.path }),
   };
   const ended = await node(
-    ['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json'],
+    [
+      'node_modules/@playwright/test/cli.js',
+      'test',
+      '--reporter=list,json',
+      isLong ? '--grep-invert' : '--grep',
+      '@quick',
+    ],
     env,
     25 * MINUTE_MS,
   );
