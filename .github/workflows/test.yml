@@ -1,0 +1,48 @@
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - script: test
+          - script: test:long
+            programs: mariadb-server prometheus firefox-esr webkit2gtk-driver xvfb xauth
+    name: npm run ${{ matrix.script }}
+    runs-on: ubuntu-latest
+    # Debian packages every browser and server that the tests need. Node 20 is the oldest that we support.
+    container:
+      image: node:20-bookworm
+      options: --init --ipc=host
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          path: raftide
+      - name: Check out the scripts of etcd-io/raft
+        uses: actions/checkout@v5
+        with:
+          repository: etcd-io/raft
+          ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
+          path: etcd-raft
+      - name: Install browsers and servers
+        env:
+          DEBIAN_FRONTEND: noninteractive
+        run: |
+          apt-get update -q
+          apt-get install -qy --no-install-recommends chromium chromium-headless-shell fonts-liberation ${{ matrix.programs }}
+      # Firefox refuses to run as root in the home folder of another user.
+      - run: HOME=/root npm run ${{ matrix.script }}
+        working-directory: raftide
+        env:
+          RAFT_SCRIPTS: ../etcd-raft
+          NEEDS_PROGRAMS: 1
