@@ -1,4 +1,5 @@
 import process from 'node:process';
+import { setTimeout } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { Rng } from '../src/base/rng.ts';
 import { goldens } from './goldens.ts';
@@ -6,6 +7,8 @@ import { expect, frameOf, open, test } from './helpers.ts';
 
 const SEED = Number(process.env['WANDER_SEED'] ?? 1);
 const DURATION_MS = Number(process.env['WANDER_S'] ?? 40) * 1_000;
+const PATIENCE_MS = 60_000;
+const HANGS = 'a move that got no answer';
 
 /** In the largest stories the visitor would only wait. */
 const STORIES = goldens.filter(({ events }) => events < 50_000).map(({ scenario }) => scenario);
@@ -126,7 +129,7 @@ function fault(): string {
 }
 
 test(`a restless visitor meets no error and no empty stage (seed ${SEED})`, async ({ page }) => {
-  test.setTimeout(DURATION_MS + 180_000);
+  test.setTimeout(DURATION_MS + 3 * PATIENCE_MS);
   const rng = Rng.fromSeed(SEED);
   const done: string[] = [];
   const thrown: string[] = [];
@@ -136,11 +139,15 @@ test(`a restless visitor meets no error and no empty stage (seed ${SEED})`, asyn
   await open(page, '');
   // The seed fixes the choices, but a run plays in real time: what there is to choose from can differ.
   for (const end = Date.now() + DURATION_MS; Date.now() < end;) {
-    done.push(await (pick(rng, MOVES) ?? seek)(page, rng));
-    const since = Math.max(0, done.findLastIndex((move) => move.startsWith('open')) - 3);
+    const move = (pick(rng, MOVES) ?? seek)(page, rng);
+    done.push(await Promise.race([move, setTimeout(PATIENCE_MS, HANGS, { ref: false })]));
+    const since = Math.max(0, done.findLastIndex((each) => each.startsWith('open')) - 3);
     const message = `after ${done.length} moves:\n${done.slice(since).join('\n')}\n`;
-    await expect.poll(() => page.evaluate(fault), { message, timeout: 60_000 }).toBe('');
+    expect(done.at(-1), message).not.toBe(HANGS);
+    await expect.poll(() => page.evaluate(fault), { message, timeout: PATIENCE_MS }).toBe('');
     expect(thrown, message).toEqual([]);
   }
-  process.stdout.write(`${done.length} moves\n`);
+  process.stdout.write(
+    `${done.length} moves, among them ${done.filter((each) => each.startsWith('open')).length} stories\n`,
+  );
 });

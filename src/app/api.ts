@@ -25,7 +25,7 @@ export interface RaftideApi {
   readonly version: string;
   /** Resolves when the first run stands on the page. */
   readonly ready: Promise<true>;
-  /** Resolves when the engine has answered everything that was asked. */
+  /** Resolves when the engine has answered everything that was asked. While a run plays, it waits at most a second for that run. */
   idle(): Promise<true>;
   /** A story id, a link, or a scenario document (complete or only what differs from the defaults). */
   load(spec: string | object): Promise<Result<{ readonly title: string; readonly untilUs: number }>>;

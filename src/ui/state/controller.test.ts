@@ -12,6 +12,19 @@ describe('Controller', () => {
     expect(store.getState().playing).toBe(true);
   });
 
+  it('does not keep a script waiting for ever while a run plays that keeps the engine busy', async () => {
+    const { controller, host, door } = await loaded();
+    door.advance = () => new Promise(() => undefined);
+    controller.play(100);
+    await host.frame(20);
+    let isIdle = false;
+    void controller.idle().then(() => (isIdle = true));
+    await host.frame(20);
+    expect(isIdle).toBe(false);
+    await host.frame(1_000);
+    await expect.poll(() => isIdle).toBe(true);
+  });
+
   it('says once that the sender of a link saw another run', async () => {
     const { controller, host, store, door, doc } = await loaded();
     controller.play(1);

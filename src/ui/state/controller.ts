@@ -33,6 +33,7 @@ const BUDGET_OPENING_MS = 600;
 const TRAVEL_PICTURE_MS = 2_000;
 /** A page that was hidden must not leap when it comes back. */
 const LONGEST_FRAME_MS = 100;
+const IDLE_WAIT_MS = 1_000;
 const TOAST_MS = 6_000;
 /** A problem takes longer to read, and is no longer true in the next story. */
 const PROBLEM_MS = 15_000;
@@ -398,11 +399,13 @@ export class Controller {
     this.store.setState((state) => ({ toasts: state.toasts.filter((toast) => toast.id !== id) }));
   }
 
-  /** Resolves when nothing is being asked of the engine. */
+  /** Resolves when nothing is being asked of the engine. A large run that plays never gets there, so then the wait is bounded. */
   async idle(): Promise<void> {
+    const patientUntil = this.host.now() + IDLE_WAIT_MS;
     for (;;) {
       const settled = await this.turns.settled();
       if (settled && !this.advancing && !this.questions.open) return;
+      if (settled && this.store.getState().playing && this.host.now() > patientUntil) return;
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
   }
