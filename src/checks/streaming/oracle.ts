@@ -62,37 +62,83 @@ const TESTS: Readonly<Record<Comparison, (a: number | string, b: number | string
   '>=': (a, b) => a >= b,
 };
 
-/** A query over whole relations, by the names of columns. */
+/** Every row of the first list paired with every row of the second. A query without a join has one empty row as its second list. */
+type Product = readonly [left: readonly Row[], right: readonly Row[]];
+
+/** A query over whole relations, by the names of columns. A join can have millions of pairs, so aggregates never list them. */
 export function evaluate({ items, from, on, where, groupBy }: Select, inputs: readonly Relation[]): Relation {
-  const short = inputs.flatMap(({ columns }) => columns);
-  const full = inputs.flatMap(({ columns }, i) => columns.map((name) => `${from[i]?.alias}.${name}`));
-  const cell = (row: Row | undefined, name = ''): Cell =>
-    row?.[(name.includes('.') ? full : short).indexOf(name)] ?? null;
-  const holds = (a: Cell, op: Comparison, b: Cell) => a !== null && b !== null && TESTS[op](a, b);
-  const [left = [], right] = inputs.map((input) => input.rows);
-  const joined =
-    right === undefined
-      ? left
-      : left.flatMap((a) =>
-          right.map((b) => a.concat(b)).filter((row) => holds(cell(row, on[0]), '=', cell(row, on[1]))),
-        );
-  const rows = joined.filter((row) =>
-    where.every(({ column, op, value }) => holds(cell(row, column), op, value)),
-  );
+  /** Which input has a column, and where. */
+  const find = (name: string) => {
+    const places = inputs.map(({ columns }, i) =>
+      columns.findIndex((column) => name === column || name === `${from[i]?.alias}.${column}`),
+    );
+    const side = places.findIndex((place) => place >= 0);
+    return { side, cell: (row: Row | undefined): Cell => row?.[places[side] ?? -1] ?? null };
+  };
+  /** The rows of one input that pass its filters, by their join key and then by their part of the group key. */
+  const partition = (side: number): Map<Cell, Map<string, Row[]>> => {
+    const tests = where
+      .map((test) => ({ ...test, ...find(test.column) }))
+      .filter((test) => test.side === side);
+    const joinColumn = on.map(find).find((column) => column.side === side);
+    const groupColumns = groupBy.map(find).filter((column) => column.side === side);
+    const parts = new Map<Cell, Map<string, Row[]>>();
+    for (const row of inputs[side]?.rows ?? [[]]) {
+      const key = joinColumn === undefined ? '' : joinColumn.cell(row);
+      if (key === null || !tests.every(({ cell, op, value }) => holds(cell(row), op, value))) continue;
+      const part = parts.get(key) ?? new Map<string, Row[]>();
+      parts.set(key, part);
+      append(part, JSON.stringify(groupColumns.map(({ cell }) => cell(row))), row);
+    }
+    return parts;
+  };
   const isTotal = groupBy.length === 0 && items.some(({ fn }) => fn !== 'value');
-  const groups = new Map<string | number, readonly Row[]>(isTotal ? [['', rows]] : []);
-  for (const [i, row] of (isTotal ? [] : rows).entries()) {
-    const key = groupBy.length === 0 ? i : JSON.stringify(groupBy.map((column) => cell(row, column)));
-    groups.set(key, [...(groups.get(key) ?? []), row]);
+  const groups = new Map<string, Product[]>(isTotal ? [['[][]', []]] : []);
+  const rights = partition(1);
+  for (const [key, lefts] of partition(0))
+    for (const [leftKey, left] of lefts)
+      for (const [rightKey, right] of rights.get(key) ?? [])
+        append(groups, leftKey + rightKey, [left, right]);
+  const results =
+    isTotal || groupBy.length > 0 ? [...groups.values()] : [...groups.values()].flat().flatMap(pairsOf);
+  if (items.length === 0) {
+    const rows = results.map(([first]) => first?.flatMap(([row = []]) => row) ?? []);
+    return { columns: inputs.flatMap(({ columns }) => columns), rows };
   }
-  if (items.length === 0) return { columns: short, rows: [...groups.values()].map(([first = []]) => first) };
-  const resultOf = (group: readonly Row[]): Row =>
-    items.map(({ fn, column }) => {
-      if (fn !== 'sum') return fn === 'count' ? group.length : cell(group[0], column);
-      const values = group.flatMap((row) => cell(row, column) ?? []).map(Number);
-      return values.length === 0 ? null : values.reduce((a, b) => a + b);
-    });
-  return { columns: items.map((item) => item.as), rows: [...groups.values()].map(resultOf) };
+  const cells = items.map(({ fn, column }) => {
+    const { side, cell } = find(column);
+    return (group: readonly Product[]): Cell => {
+      if (fn === 'value') return cell(group[0]?.[side]?.[0]);
+      if (fn === 'count')
+        return group.reduce((count, [left, right]) => count + left.length * right.length, 0);
+      let sum: number | null = null;
+      for (const product of group) {
+        const partners = product[1 - side]?.length ?? 0;
+        for (const value of product[side]?.map(cell) ?? [])
+          if (value !== null) sum = (sum ?? 0) + Number(value) * partners;
+      }
+      return sum;
+    };
+  });
+  return {
+    columns: items.map((item) => item.as),
+    rows: results.map((group) => cells.map((of) => of(group))),
+  };
+}
+
+/** Each pair of a product as a group of its own. */
+function pairsOf([left, right]: Product): Product[][] {
+  return left.flatMap((a) => right.map((b): Product[] => [[[a], [b]]]));
+}
+
+function holds(cell: Cell, op: Comparison, value: number | string): boolean {
+  return cell !== null && TESTS[op](cell, value);
+}
+
+function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
 }
 
 export function digestOf(rows: readonly Row[]): number {

@@ -32,6 +32,9 @@ test.each([
   'SELECT balance FROM t GROUP BY note, balance',
   'SELECT * FROM t a JOIN t b ON b.id = a.balance',
   'SELECT a.note, sum(b.id) FROM t a JOIN t b ON a.balance = b.balance WHERE b.id > 1 GROUP BY a.note',
+  'SELECT count(*), sum(a.balance), sum(b.id) FROM t a JOIN t b ON b.note = a.note WHERE a.id < 4',
+  'SELECT b.id, a.balance, count(*) FROM t a JOIN t b ON a.note = b.note GROUP BY b.id, a.balance',
+  'SELECT b.balance FROM t a JOIN t b ON a.note = b.note',
 ])('%s, kept up to date, equals the query over the whole table', (sql) => {
   const select = valueOf(parseSelect(sql, 'bank'));
   const plan = valueOf(planOf(select, [TABLE]));
