@@ -4,6 +4,7 @@ import { isRecordKey } from '../model/record-key.ts';
 import { rangeContains } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
 import { parseSinkUri } from '../model/sink-uri.ts';
+import type { SinkSpec } from '../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { Basis } from './basis.ts';
@@ -150,8 +151,7 @@ class TargetCompleteness extends CheckBase {
     this.debts.delete(changefeed);
     const spec = parseSinkUri(sink);
     if (!spec.ok || !('server' in spec.value)) return;
-    const takesRawKeys = spec.value.kind === 'kafka' && spec.value.protocol === 'open-protocol';
-    this.debts.set(changefeed, new Debt(sink, !takesRawKeys));
+    this.debts.set(changefeed, new Debt(sink, !takesRawKeys(spec.value)));
   }
 
   /** The range is the hull of everything subscribed, the start the smallest checkpoint asked from. */
@@ -243,3 +243,17 @@ class TargetCompleteness extends CheckBase {
 }
 
 export const targetCompleteness: CheckSpec = { ...INFO, create: (basis) => new TargetCompleteness(basis) };
+
+/** Other sinks owe only the rows of tables. */
+function takesRawKeys(target: SinkSpec): boolean {
+  switch (target.kind) {
+    case 'tikv':
+      return true;
+    case 'kafka':
+      return target.protocol === 'open-protocol';
+    case 's3':
+    case 'mysql':
+    case 'blackhole':
+      return false;
+  }
+}

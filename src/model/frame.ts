@@ -12,6 +12,7 @@ import type {
 import type { PeerRole } from './region.ts';
 import type { RecoveryReport } from './report.ts';
 import type { ProcessKind } from './servers.ts';
+import type { TargetKind } from './sink-uri.ts';
 import type { SimTime } from './time.ts';
 import type { SpanState, RaftRole } from './trace.ts';
 import type { Ts } from './ts.ts';
@@ -283,7 +284,7 @@ export interface ChangefeedRow {
 export interface TargetRow {
   readonly changefeed: ChangefeedId;
   readonly process: ProcessId;
-  readonly kind: 'broker' | 'object-store' | 'sql-server';
+  readonly kind: TargetKind;
   readonly health: ProcessHealth;
   readonly parts: readonly TargetPart[];
   /** How a reader finds it, against upstream; null before there is anything to compare. */

@@ -4,11 +4,15 @@ import type { ProcessId } from './ids.ts';
 import { SECRET_REFUSED, withoutSecrets } from './secrets.ts';
 import { HOST, readParameters, wholeOf } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
+import type { ProcessKind } from './servers.ts';
 import { sqlOf } from './sql-target.ts';
 import type { SqlTarget } from './sql-target.ts';
 
-/** Where a changefeed writes to: the URI that the real products take, read. */
+/** The list of sinks: where a changefeed writes to, parsed from the URI that the real products take. */
 export type SinkSpec = TikvTarget | QueueTarget | StorageTarget | SqlTarget | { readonly kind: 'blackhole' };
+
+export type SinkKind = SinkSpec['kind'];
+export type SinkOf<K extends SinkKind> = Extract<SinkSpec, { readonly kind: K }>;
 
 /** The downstream TiKV cluster. */
 export interface TikvTarget {
@@ -45,7 +49,58 @@ export interface StorageTarget {
 /** A changefeed that names no sink writes to the downstream TiKV cluster. */
 export const DEFAULT_SINK = 'tikv://';
 
-export const SINK_SCHEMES = ['tikv', 'tidb', 'mysql', 'kafka', 's3', 'blackhole'] as const;
+interface UriParts {
+  /** In lower case, without `+ssl`. */
+  readonly scheme: string;
+  readonly host: string;
+  readonly path: string;
+  readonly parameters: Parameters;
+}
+
+interface SinkTraits {
+  readonly schemes: readonly string[];
+  readonly parse: (uri: UriParts) => Result<SinkSpec>;
+  /** The kind of server that it writes to; null when it needs none of its own. */
+  readonly server: ProcessKind | null;
+  /** Its changefeed cannot be split into spans. TiCDC ignores that setting for such sinks (tiflow: pkg/config/replica_config.go). */
+  readonly wholeTables: boolean;
+  /**
+   * Updates must come with the old row, even from an incremental scan, since an INSERT over an existing row fails. Real captures
+   * always ask for old rows.
+   */
+  readonly oldValues: boolean;
+}
+
+export const SINKS = {
+  tikv: {
+    schemes: ['tikv'],
+    parse: () => ok({ kind: 'tikv' }),
+    ...{ server: null, wholeTables: false, oldValues: false },
+  },
+  mysql: {
+    schemes: ['tidb', 'tidb+ssl', 'mysql', 'mysql+ssl'],
+    parse: databaseOf,
+    ...{ server: 'sql-server', wholeTables: true, oldValues: true },
+  },
+  kafka: {
+    schemes: ['kafka', 'kafka+ssl'],
+    parse: queueOf,
+    ...{ server: 'broker', wholeTables: false, oldValues: false },
+  },
+  s3: {
+    schemes: ['s3'],
+    parse: storageOf,
+    ...{ server: 'object-store', wholeTables: true, oldValues: false },
+  },
+  blackhole: {
+    schemes: ['blackhole'],
+    parse: () => ok({ kind: 'blackhole' }),
+    ...{ server: null, wholeTables: false, oldValues: false },
+  },
+} as const satisfies Record<SinkKind, SinkTraits>;
+
+/** The kinds of servers that sinks write to. */
+export type TargetKind = NonNullable<(typeof SINKS)[SinkKind]['server']>;
 
 const URI = /^([a-z][a-z0-9+.-]*):\/\/([^/?#]*)([^?#]*)(?:\?([^#]*))?$/i;
 const TOPIC = /^[A-Za-z0-9._-]{1,249}$/;
@@ -61,34 +116,28 @@ export function parseSinkUri(uri: string): Result<SinkSpec> {
   if (withoutSecrets(uri) !== uri) return fail(SECRET_REFUSED);
   const parts = URI.exec(uri);
   if (parts === null) return fail('CDC:ErrSinkURIInvalid: expected scheme://host/path?parameters');
-  const [, scheme = '', authority = '', path = '', query = ''] = parts;
-  const parameters = readParameters(query);
-  const host = authority.replace(/^[^@]*@/, '');
-  switch (scheme.toLowerCase()) {
-    case 'tikv':
-      return ok({ kind: 'tikv' });
-    case 'blackhole':
-      return ok({ kind: 'blackhole' });
-    case 'tidb':
-    case 'tidb+ssl':
-      // Without a host it is the downstream cluster of the run: what `tikv://` writes transactions to.
-      return host === '' ? ok({ kind: 'tikv' }) : sqlOf('tidb', host, parameters, TAKEN);
-    case 'mysql':
-    case 'mysql+ssl':
-      return sqlOf('mysql', host, parameters, TAKEN);
-    case 'kafka':
-    case 'kafka+ssl':
-      return queueOf(host, path.replace(/^\//, ''), parameters);
-    case 's3':
-      return storageOf(host, path.replace(/\/+$/, ''), parameters);
-    default:
-      return fail(
-        `CDC:ErrSinkURIInvalid: can't create sink with unsupported scheme: ${scheme}; there are ${SINK_SCHEMES.join(', ')}`,
-      );
+  const [, given = '', authority = '', path = '', query = ''] = parts;
+  const scheme = given.toLowerCase();
+  const all: readonly SinkTraits[] = Object.values(SINKS);
+  const sink = all.find(({ schemes }) => schemes.includes(scheme));
+  if (sink === undefined) {
+    const known = all.flatMap(({ schemes }) => schemes).filter((each) => !each.endsWith('+ssl'));
+    return fail(
+      `CDC:ErrSinkURIInvalid: can't create sink with unsupported scheme: ${given}; there are ${known.join(', ')}`,
+    );
   }
+  const host = authority.replace(/^[^@]*@/, '');
+  return sink.parse({ scheme: scheme.replace('+ssl', ''), host, path, parameters: readParameters(query) });
 }
 
-function queueOf(host: string, topic: string, given: Parameters): Result<SinkSpec> {
+function databaseOf({ scheme, host, parameters }: UriParts): Result<SinkSpec> {
+  if (scheme === 'mysql') return sqlOf('mysql', host, parameters, TAKEN);
+  // Without a host it is the downstream cluster of the run, which `tikv://` also writes transactions to.
+  return host === '' ? ok({ kind: 'tikv' }) : sqlOf('tidb', host, parameters, TAKEN);
+}
+
+function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> {
+  const topic = path.replace(/^\//, '');
   const server = HOST.exec(host.split(',')[0] ?? '')?.[1];
   if (server === undefined || TAKEN.test(server))
     return fail(
@@ -118,7 +167,8 @@ function queueOf(host: string, topic: string, given: Parameters): Result<SinkSpe
   });
 }
 
-function storageOf(bucket: string, prefix: string, given: Parameters): Result<SinkSpec> {
+function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<SinkSpec> {
+  const prefix = path.replace(/\/+$/, '');
   if (bucket === '') return fail('CDC:ErrStorageSinkInvalidConfig: no bucket is specified in sink-uri');
   const protocol = given.get('protocol');
   if (protocol !== 'canal-json' && protocol !== 'csv')
@@ -147,19 +197,7 @@ export function writesToTikv(uri: string): boolean {
   return spec.ok && spec.value.kind === 'tikv';
 }
 
-const SERVER_KINDS = { kafka: 'broker', s3: 'object-store', mysql: 'sql-server' } as const;
-
-/** The process that a target is, where it is one of its own. */
-export function serverOf(
-  target: SinkSpec,
-): { readonly id: ProcessId; readonly kind: 'broker' | 'object-store' | 'sql-server' } | null {
-  return 'server' in target ? { id: target.server, kind: SERVER_KINDS[target.kind] } : null;
-}
-
-/**
- * Whether updates must come with what was there before, also from an incremental scan: an INSERT where a row is ends the writing.
- * Real captures always ask for it.
- */
-export function wantsOldValues(uri: string): boolean {
-  return /^(?:mysql|tidb)(?:\+ssl)?:\/\/[^/?]/i.test(uri);
+/** The process that a sink writes to, if it has one of its own. */
+export function serverOf(target: SinkSpec): { readonly id: ProcessId; readonly kind: TargetKind } | null {
+  return 'server' in target ? { id: target.server, kind: SINKS[target.kind].server } : null;
 }

@@ -3,9 +3,12 @@ import type { TargetComparison } from '../../checks/index.ts';
 import type { ReaderRow, TargetPart, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
-import { parseSinkUri } from '../../model/sink-uri.ts';
+import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
+import type { SinkKind, SinkOf } from '../../model/sink-uri.ts';
+import type { ProcessKind } from '../../model/servers.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Actor } from '../../sim/actor.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { BrokerActor } from '../../systems/broker/actor.ts';
@@ -16,6 +19,45 @@ import type { Run } from '../run/run.ts';
 import type { Builder } from './builder.ts';
 
 const NONE: TargetComparison = { changefeed: '', keys: 0, equal: 0, missing: 0, stale: 0, extra: 0 };
+
+/** What the engine does for a kind of sink that has servers of its own. */
+interface SinkServers<K extends SinkKind> {
+  add(target: SinkOf<K>, builder: Builder): void;
+  /** The part of its row in the frame that depends on the kind. */
+  row(target: SinkOf<K>, process: Process, run: Run): Pick<TargetRow, 'parts'> & Partial<TargetRow>;
+}
+
+const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
+  tikv: null,
+  blackhole: null,
+  kafka: {
+    add({ server, topic, protocol, extension }, builder) {
+      addOnce(server, 'broker', new BrokerActor(), builder);
+      // Without the extension a consumer could not tell which of two messages is newer.
+      if (protocol === 'canal-json' && extension)
+        addOnce(`consumer-${topic}`, 'consumer', new ConsumerActor(server, topic), builder);
+    },
+    row: ({ server, topic }, process, { world }) => ({
+      parts: brokerActor(process).parts(topic),
+      reader: readerOf(world, server, topic),
+    }),
+  },
+  s3: {
+    add: ({ server }, builder) => addObjectStore(server, builder),
+    row: ({ root }, process) => ({ parts: tablesIn(objectStoreActor(process), root) }),
+  },
+  mysql: {
+    add: ({ server }, builder) => addOnce(server, 'sql-server', new SqlServerActor(), builder),
+    row(_, process, { doc }) {
+      const server = sqlServerActor(process);
+      return { parts: server.parts(), balances: balancesIn(server, doc) };
+    },
+  },
+};
+
+function serversOf<K extends SinkKind>(kind: K): SinkServers<K> | null {
+  return SINK_SERVERS[kind];
+}
 
 /** The servers, besides TiKV clusters, that the changefeeds of a document write to. */
 export function addTargets(builder: Builder): void {
@@ -28,28 +70,16 @@ export function addTargets(builder: Builder): void {
 /** Does nothing where the server is there already, or where the sink needs none. */
 export function addTarget(sink: string, builder: Builder): void {
   const spec = parseSinkUri(sink);
-  if (!spec.ok) return;
-  const target = spec.value;
-  const { recovery, clientAz } = builder.doc.cluster;
-  const az = recovery?.az ?? clientAz;
-  if (target.kind === 's3') addObjectStore(target.server, builder);
-  if (target.kind === 'mysql') {
-    if (!builder.world.hasProcess(target.server))
-      builder.add(target.server, 'sql-server', 'recovery', az, new SqlServerActor());
-  }
-  if (target.kind !== 'kafka') return;
-  const { server, topic, protocol, extension } = target;
-  if (!builder.world.hasProcess(server)) builder.add(server, 'broker', 'recovery', az, new BrokerActor());
-  // Without the extension nobody could tell which of two messages is newer.
-  const consumer = `consumer-${topic}`;
-  if (protocol === 'canal-json' && extension && !builder.world.hasProcess(consumer))
-    builder.add(consumer, 'consumer', 'recovery', az, new ConsumerActor(server, topic));
+  if (spec.ok) serversOf(spec.value.kind)?.add(spec.value, builder);
 }
 
 export function addObjectStore(id: ProcessId, builder: Builder): void {
+  addOnce(id, 'object-store', new ObjectStoreActor(), builder);
+}
+
+function addOnce(id: ProcessId, kind: ProcessKind, actor: Actor, builder: Builder): void {
   const { recovery, clientAz } = builder.doc.cluster;
-  if (!builder.world.hasProcess(id))
-    builder.add(id, 'object-store', 'recovery', recovery?.az ?? clientAz, new ObjectStoreActor());
+  if (!builder.world.hasProcess(id)) builder.add(id, kind, 'recovery', recovery?.az ?? clientAz, actor);
 }
 
 export function brokerActor(process: Process): BrokerActor {
@@ -68,34 +98,23 @@ export function sqlServerActor(process: Process): SqlServerActor {
 }
 
 /** One for each changefeed whose changes go to such a server. */
-export function targetRows(
-  { world, doc, watch }: Run,
-  comparisons: readonly TargetComparison[],
-): TargetRow[] {
+export function targetRows(run: Run, comparisons: readonly TargetComparison[]): TargetRow[] {
+  const { world, watch } = run;
   return [...watch.sinks].flatMap(([changefeed, sink]): TargetRow[] => {
     const spec = parseSinkUri(sink);
-    if (!spec.ok || !('server' in spec.value) || !world.hasProcess(spec.value.server)) return [];
-    const process = world.process(spec.value.server);
+    const server = spec.ok ? serverOf(spec.value) : null;
+    if (!spec.ok || server === null || !world.hasProcess(server.id)) return [];
+    const process = world.process(server.id);
+    const own = serversOf(spec.value.kind)?.row(spec.value, process, run);
+    if (own === undefined) return [];
     const { changefeed: _, ...difference } = comparisons.find((row) => row.changefeed === changefeed) ?? NONE;
-    const common = {
-      ...{ changefeed, process: process.id, health: process.health, balances: null, reader: null },
-      difference: difference.keys + difference.extra === 0 ? null : difference,
-    };
-    switch (spec.value.kind) {
-      case 'kafka': {
-        const { server, topic } = spec.value;
-        const parts = brokerActor(process).parts(topic);
-        return [{ ...common, kind: 'broker', parts, reader: readerOf(world, server, topic) }];
-      }
-      case 's3':
-        return [
-          { ...common, kind: 'object-store', parts: tablesIn(objectStoreActor(process), spec.value.root) },
-        ];
-      case 'mysql': {
-        const server = sqlServerActor(process);
-        return [{ ...common, kind: 'sql-server', parts: server.parts(), balances: balancesIn(server, doc) }];
-      }
-    }
+    return [
+      {
+        ...{ changefeed, process: server.id, kind: server.kind, health: process.health },
+        difference: difference.keys + difference.extra === 0 ? null : difference,
+        ...{ balances: null, reader: null, ...own },
+      },
+    ];
   });
 }
 

@@ -1,6 +1,6 @@
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { wantsOldValues, writesToTikv } from '../../model/sink-uri.ts';
+import { parseSinkUri, SINKS, writesToTikv } from '../../model/sink-uri.ts';
 import type { RedoSpec } from '../../model/recovery.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
@@ -312,7 +312,10 @@ export class Table {
 function wishesOf({ sink: sinkUri, redo, bdrMode }: Goal): Wishes {
   if (bdrMode === true) return { filterLoop: true };
   if (writesToTikv(sinkUri)) return redo === undefined ? {} : { oldValues: true };
-  return wantsOldValues(sinkUri) ? { ownStream: true, oldValues: true } : { ownStream: true };
+  const sink = parseSinkUri(sinkUri);
+  return sink.ok && SINKS[sink.value.kind].oldValues
+    ? { ownStream: true, oldValues: true }
+    : { ownStream: true };
 }
 
 /** The default of tidb_source_id. Stores only ask whether there is one, so both clusters may have the same. */

@@ -1,8 +1,10 @@
+import { unreachable } from '../../../base/assert.ts';
 import { canalWatermark } from '../../../formats/canal-json.ts';
 import { openWatermark } from '../../../formats/open-protocol.ts';
 import { metadataPath, metadataText } from '../../../formats/storage-paths.ts';
 import type { ChangefeedId } from '../../../model/ids.ts';
 import { parseSinkUri } from '../../../model/sink-uri.ts';
+import type { QueueTarget, StorageTarget } from '../../../model/sink-uri.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { bytesOf } from '../../broker/msg.ts';
 import type { Produce, QueueRecord } from '../../broker/msg.ts';
@@ -25,19 +27,43 @@ export function announce(
 ): void {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return;
-  const { ctx } = context;
   const target = spec.value;
-  if (target.kind === 's3') {
-    const body = metadataText(checkpoint);
-    const path = metadataPath(target.root);
-    const put: PutObject = {
-      ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id: requestNumber(context) },
-      ...{ changefeed, path, body, changes: [], upToTs: checkpoint },
-    };
-    ctx.send(target.server, put);
-    return;
+  switch (target.kind) {
+    case 's3':
+      return putMetadata(target, changefeed, checkpoint, context);
+    case 'kafka':
+      return produceWatermark(target, changefeed, checkpoint, context);
+    case 'tikv':
+    case 'mysql':
+    case 'blackhole':
+      return undefined;
+    default:
+      return unreachable(target);
   }
-  if (target.kind !== 'kafka' || (target.protocol === 'canal-json' && !target.extension)) return;
+}
+
+function putMetadata(
+  target: StorageTarget,
+  changefeed: ChangefeedId,
+  checkpoint: Ts,
+  context: CaptureContext,
+): void {
+  const body = metadataText(checkpoint);
+  const put: PutObject = {
+    ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id: requestNumber(context) },
+    ...{ changefeed, path: metadataPath(target.root), body, changes: [], upToTs: checkpoint },
+  };
+  context.ctx.send(target.server, put);
+}
+
+function produceWatermark(
+  target: QueueTarget,
+  changefeed: ChangefeedId,
+  checkpoint: Ts,
+  context: CaptureContext,
+): void {
+  if (target.protocol === 'canal-json' && !target.extension) return;
+  const { ctx } = context;
   const message =
     target.protocol === 'canal-json'
       ? { key: '', value: canalWatermark(checkpoint, ctx.wallMs()) }
