@@ -27,7 +27,7 @@ import type {
   TraceWindow,
   WrittenFile,
 } from './api.ts';
-import { writtenIn } from './export/written.ts';
+import { writtenIn } from './view/servers.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';

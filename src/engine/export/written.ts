@@ -1,45 +1,36 @@
 import { base64 } from '../../formats/base64.ts';
 import { createStatements } from '../../formats/sql.ts';
-import type { World } from '../../sim/world.ts';
+import type { Process } from '../../sim/process.ts';
 import type { WrittenFile } from '../api.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
 import { undoSqlOf } from '../servers/tools.ts';
-import { safePath } from './safe-path.ts';
 
-/**
- * Everything that changefeeds wrote, to be taken along: `{server}/{topic}/{partition}.jsonl` with a message a line, files under the
- * paths that they have, `{server}/statements.sql`. Messages that are no text are written as base64, key and value.
- */
-export function writtenIn(world: World): readonly WrittenFile[] {
-  const files: WrittenFile[] = [];
-  for (const process of world.allProcesses()) {
-    if (process.kind === 'broker')
-      for (const [topic, logs] of brokerActor(process).view())
-        for (const [partition, log] of logs.entries()) {
-          const lines = log
-            .slice(0)
-            .map(({ key, value }) =>
-              value.startsWith('{') ? value : `{"key":"${base64(key)}","value":"${base64(value)}"}`,
-            );
-          files.push({
-            path: `${process.id}/${topic}/${partition}.jsonl`,
-            text: lines.map((line) => `${line}\n`).join(''),
-          });
-        }
-    if (process.kind === 'sql-server') {
-      const txns = sqlServerActor(process)
-        .log.slice(0)
-        .map(({ statements }) => ['BEGIN', ...statements, 'COMMIT']);
-      const lines = [...createStatements(), ...txns.flat()].map((statement) => `${statement};\n`);
-      files.push({ path: `${process.id}/statements.sql`, text: lines.join('') });
-    }
-    const undo = undoSqlOf(process);
-    if (undo !== '') files.push({ path: `${process.id}/undo.sql`, text: undo });
-    if (process.kind === 'object-store') {
-      const store = objectStoreActor(process);
-      for (const path of store.paths())
-        files.push({ path: `${process.id}/${path}`, text: store.bodyOf(path) ?? '' });
-    }
-  }
-  return files.map(({ path, text }) => ({ path: safePath(path), text }));
+/** `{topic}/{partition}.jsonl`, with one message a line. The key and value of a binary message are in base64. */
+export function brokerFiles(process: Process): WrittenFile[] {
+  const line = ({ key, value }: { readonly key: string; readonly value: string }) =>
+    value.startsWith('{') ? `${value}\n` : `{"key":"${base64(key)}","value":"${base64(value)}"}\n`;
+  return [...brokerActor(process).view()].flatMap(([topic, logs]) =>
+    logs.map((log, partition) => ({
+      path: `${topic}/${partition}.jsonl`,
+      text: log.slice(0).map(line).join(''),
+    })),
+  );
+}
+
+export function objectStoreFiles(process: Process): WrittenFile[] {
+  const store = objectStoreActor(process);
+  return store.paths().map((path) => ({ path, text: store.bodyOf(path) ?? '' }));
+}
+
+export function sqlServerFiles(process: Process): WrittenFile[] {
+  const txns = sqlServerActor(process)
+    .log.slice(0)
+    .flatMap(({ statements }) => ['BEGIN', ...statements, 'COMMIT']);
+  const text = [...createStatements(), ...txns].map((statement) => `${statement};\n`).join('');
+  return [{ path: 'statements.sql', text }];
+}
+
+export function undoFiles(process: Process): WrittenFile[] {
+  const text = undoSqlOf(process);
+  return text === '' ? [] : [{ path: 'undo.sql', text }];
 }

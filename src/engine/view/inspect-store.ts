@@ -1,5 +1,8 @@
 import type { InspectionFact, OfferedAction } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
+import { formatDuration } from '../../model/time.ts';
+import type { Ts } from '../../model/ts.ts';
+import { formatTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
@@ -9,8 +12,32 @@ import { fact, label, offer, realFacts, verbatim } from './inspection.ts';
 /** Regions named at most: the first ones tell why. */
 const REGIONS_MAX = 5;
 
+export function storeFacts(process: Process, run: Run): InspectionFact[] {
+  const { store } = storeActor(process).view(run.world.now);
+  return [
+    ...standingFacts(process, run),
+    fact('disk', 'slowScore', store.slowScore),
+    fact('store', 'peers', store.peers, 'peer'),
+    fact('store', 'leaders', process.health === 'down' ? 0 : store.leaders, 'leader'),
+    fact('store', 'diskQueue', store.raftLogQueue),
+    fact('store', 'applyQueue', store.applyQueue, 'applied'),
+    fact('store', 'cdcQueue', store.cdcQueue, 'endpoint'),
+    fact('timestamps', 'next', formatTs(store.clockTs), 'causal timestamp'),
+    fact('timestamps', 'behindPd', behind(store.clockTs, run), 'causal timestamp'),
+    fact('timestamps', 'leftInTheCache', store.tsCached, 'CausalTsProvider'),
+    fact('writes', 'prePropose', store.preProposeUs === null ? '—' : formatDuration(store.preProposeUs)),
+  ];
+}
+
+/** How far a store's clock or cache stands behind (or ahead of) what PD would grant now, by the physical parts. */
+function behind(clockTs: Ts, run: Run): string {
+  const pdTs = pdOf(run.world).view().tso;
+  if (clockTs === TS_ZERO || pdTs === TS_ZERO) return '—';
+  return `${physicalMs(pdTs) - physicalMs(clockTs)} ms`;
+}
+
 /** How a store stands with PD, and what keeps one that is leaving. */
-export function standingFacts(process: Process, { world, doc }: Run): InspectionFact[] {
+function standingFacts(process: Process, { world, doc }: Run): InspectionFact[] {
   const { store } = storeActor(process).view(world.now);
   if (store.cluster !== 'upstream') return [];
   const { service } = pdOf(world);

@@ -1,24 +1,19 @@
 import type { EntityRef, Inspection, InspectionFact } from '../../model/frame.ts';
 import type { Phrase } from '../../model/words/index.ts';
 import { formatDuration, formatInstant } from '../../model/time.ts';
-import type { Ts } from '../../model/ts.ts';
-import { formatTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { changefeedRows, frameOf } from './frame.ts';
+import { formatTs } from '../../model/ts.ts';
+import { changefeedRows } from './frame.ts';
 import { familyOf, flightSeq, labelOf } from '../servers/flights.ts';
-import { fact, label, offer, verbatim, yesOrNo } from './inspection.ts';
-import { standingFacts, storeActions } from './inspect-store.ts';
+import { fact, label, offer, verbatim } from './inspection.ts';
+import { storeActions } from './inspect-store.ts';
 import { inspectPeer, inspectRegion } from './inspect-region.ts';
 import { raftBatchOf, raftMessageFacts } from './inspect-message.ts';
 import { rowFacts, rowsOf } from './inspect-rows.ts';
 import { storeProcess, isStore, storeActor } from '../servers/stores.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor } from '../servers/captures.ts';
-import { clientActor } from '../servers/clients.ts';
-import { etcdRow } from '../servers/etcd.ts';
-import { etcdInside, pdOf } from '../servers/pd.ts';
-import { brokerFacts, objectStoreFacts, sqlServerFacts, undoFacts } from './inspect-target.ts';
+import { SERVER_VIEWS } from './servers.ts';
 import type { Delivery } from '../../sim/item.ts';
-import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 
 /** Full detail of one thing; null when there is no such thing (any more). */
@@ -66,7 +61,7 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   for (const [lane, { depth, asideDepth }] of process.lanes)
     facts.push(fact('lanes', verbatim(lane), ['inspect.lane', depth, asideDepth]));
   if (process.held.length > 0) facts.push(fact('process', 'heldWhilePaused', process.held.length));
-  facts.push(...serverFacts(process, run));
+  facts.push(...SERVER_VIEWS[kind].facts(process, run));
   const store = isStore(process) ? storeActor(process).view(world.now).store.id : null;
   const name = store === null ? id : `store ${store}`;
   const actions = [
@@ -88,149 +83,6 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
     log: null,
     actions,
   };
-}
-
-/** How far a store's clock or cache stands behind (or ahead of) what PD would grant now, by the physical parts. */
-function behind(clockTs: Ts, run: Run): string {
-  const pdTs = pdOf(run.world).view().tso;
-  if (clockTs === TS_ZERO || pdTs === TS_ZERO) return '—';
-  return `${physicalMs(pdTs) - physicalMs(clockTs)} ms`;
-}
-
-function serverFacts(process: Process, run: Run): InspectionFact[] {
-  const { world } = run;
-  if (isStore(process)) {
-    const { store } = storeActor(process).view(world.now);
-    return [
-      ...standingFacts(process, run),
-      fact('disk', 'slowScore', store.slowScore),
-      fact('store', 'peers', store.peers, 'peer'),
-      fact('store', 'leaders', process.health === 'down' ? 0 : store.leaders, 'leader'),
-      fact('store', 'diskQueue', store.raftLogQueue),
-      fact('store', 'applyQueue', store.applyQueue, 'applied'),
-      fact('store', 'cdcQueue', store.cdcQueue, 'endpoint'),
-      fact('timestamps', 'next', formatTs(store.clockTs), 'causal timestamp'),
-      fact('timestamps', 'behindPd', behind(store.clockTs, run), 'causal timestamp'),
-      fact('timestamps', 'leftInTheCache', store.tsCached, 'CausalTsProvider'),
-      fact('writes', 'prePropose', store.preProposeUs === null ? '—' : formatDuration(store.preProposeUs)),
-    ];
-  }
-  switch (process.kind) {
-    case 'recovery-tool':
-      return undoFacts(process);
-    case 'pd': {
-      const row = pdOf(world, process.id).view();
-      return [
-        fact('tso', 'leader', yesOrNo(row.leader), 'leader'),
-        fact('tso', 'lastGranted', formatTs(row.tso), 'TSO'),
-        fact('tso', 'durableUpTo', `${row.savedMs} ms`, 'TSO window'),
-        ...etcdFacts(process, world),
-        ...row.operators.map((says, i) => fact('operators', verbatim(i + 1), says, 'operator')),
-        ...(row.leader
-          ? pdOf(world, process.id)
-              .service.idle(world.now)
-              .map(([name, why]) => fact('nothingToDo', verbatim(name), why))
-          : []),
-      ];
-    }
-    case 'etcd': {
-      const row = etcdRow(world);
-      return row === null
-        ? []
-        : [
-            fact('etcd', 'revision', row.revision),
-            fact('etcd', 'leases', row.leases, 'lease'),
-            fact('election', 'owner', row.owner ?? label('nobody'), 'owner'),
-            fact('election', 'leaseLeft', formatDuration(row.ownerLeaseLeftUs), 'lease'),
-          ];
-    }
-    case 'capture':
-      return captureFacts(process);
-    case 'broker':
-      return brokerFacts(process);
-    case 'object-store':
-      return objectStoreFacts(process);
-    case 'sql-server':
-      return sqlServerFacts(process);
-    case 'client': {
-      const client = clientActor(process);
-      const totals = client.totals();
-      return [
-        ...TOTALS.map((name) => fact('operations', name, totals[name])),
-        ...client.view().map(({ id, says }) => fact('workloads', verbatim(id), says)),
-      ];
-    }
-    case 'consumer':
-      return consumerFacts(process, run);
-    case 'stream-meta':
-    case 'stream-compute':
-    case 'stream-frontend':
-      return streamFacts(process, run);
-    default:
-      return [];
-  }
-}
-
-function consumerFacts({ id }: Process, run: Run): InspectionFact[] {
-  const reader = frameOf(run).targets.find((target) => target.reader?.process === id)?.reader;
-  if (reader === undefined || reader === null) return [];
-  return [
-    fact('data', 'rows', reader.rows),
-    fact('data', 'duplicates', reader.repeated),
-    fact('data', 'outOfOrder', reader.backwards),
-  ];
-}
-
-/** A compute node shows the views that it runs, the coordinator where each view runs, the front end its statement. */
-function streamFacts({ id, kind }: Process, run: Run): InspectionFact[] {
-  const row = frameOf(run).streams.find(({ processes }) => processes.some((each) => each.id === id));
-  if (row === undefined) return [];
-  if (kind === 'stream-frontend') return [fact('process', 'statement', row.running || label('none'))];
-  if (kind === 'stream-meta')
-    return row.views.map(({ name, process }) => fact('views', verbatim(name), process));
-  return row.views
-    .filter(({ process }) => process === id)
-    .map(({ name, sql }) => fact('views', verbatim(name), sql));
-}
-
-/** Of the member of etcd inside a member of PD. */
-function etcdFacts({ id, health }: Process, world: World): InspectionFact[] {
-  const etcd = etcdInside(world, id);
-  if (etcd === null || health === 'down') return [];
-  return [
-    fact('etcd', 'leader', etcd.leader === '' ? label('nobody') : etcd.leader, 'leader'),
-    fact('etcd', 'revision', etcd.revision, 'etcd'),
-  ];
-}
-
-const TOTALS = ['issued', 'acked', 'failed', 'unknown', 'inFlight'] as const;
-
-function captureFacts(process: Process): InspectionFact[] {
-  const { capture } = captureActor(process).view();
-  if (process.health === 'down') return [];
-  const facts = [
-    fact('capture', 'identity', capture.capture === '' ? label('notRegistered') : capture.capture, 'capture'),
-    fact('capture', 'owner', yesOrNo(capture.owner), 'owner'),
-    fact('capture', 'sorterRows', capture.sorterDepth, 'sorter'),
-    fact('capture', 'sorterGate', formatTs(capture.gateTs), 'resolved ts'),
-    fact('capture', 'sinkInFlight', capture.sinkInFlight, 'sink'),
-    fact('capture', 'rowsPerSecond', capture.eventsPerS),
-  ];
-  for (const span of capture.spans) {
-    const group = verbatim(`${span.changefeed} ${span.span}`);
-    facts.push(
-      fact(group, 'state', span.tableState, 'replication set'),
-      fact(
-        group,
-        'regionsInitialized',
-        ['inspect.part-of', span.regionsInitialized, span.regions],
-        'INITIALIZED',
-      ),
-      fact(group, 'resolvedTs', formatTs(span.resolvedTs), 'resolved ts'),
-      fact(group, 'checkpoint', formatTs(span.checkpointTs), 'checkpointTs'),
-    );
-  }
-  return facts;
 }
 
 /* ---- changefeeds and messages -------------------------------------------------------------------------------- */
