@@ -151,6 +151,9 @@ const tests = {
   packages: ['vitest', 'fast-check', 'node:*'],
 };
 
+/** Folders that the rest of their room imports only through `index.ts`. */
+const SUBSYSTEMS = ['src/engine/recovery/', 'src/engine/streaming/'];
+
 /** The only places that may start a worker: the root of the page, and the threads of the headless runner. */
 export const workerStarters = ['src/app/', 'src/cli/jobs.ts'];
 
@@ -193,6 +196,9 @@ export function covers(pattern, file) {
  * @param {string} to
  */
 export function breachOfFile(from, to) {
+  const subsystem = SUBSYSTEMS.find((folder) => to.startsWith(folder) && !from.startsWith(folder));
+  if (subsystem !== undefined && to !== `${subsystem}index.ts` && !isTest(from))
+    return `${from} imports ${to}; the entry point is ${subsystem}index.ts`;
   const room = roomOf(from);
   if (room === null) return `${from} is in no room of the import law`;
   const open = [room.path, ...room.may, ...(isTest(from) ? tests.may : [])];

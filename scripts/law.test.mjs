@@ -48,6 +48,7 @@ describe('imports', () => {
     ['a check that shares code with what it judges', 'src/checks/a.ts', '../raft/quorum.ts', 'src/checks/'],
     ['a server that sees into another', 'src/systems/ticdc/a.ts', '../tikv/store.ts', 'src/systems/ticdc/'],
     ['a raft store that knows who listens', 'src/systems/tikv/raftstore/a.ts', '../cdc/b.ts', 'never'],
+    ['a way past an entry point', 'src/engine/run/a.ts', '../recovery/tools.ts', 'the entry point is'],
     ['a kernel that knows a fault', 'src/sim/a.ts', '../faults/cut.ts', 'src/sim/'],
     [
       'a production file that uses a test bench',

@@ -11,14 +11,15 @@ import type { Ts } from '../../model/ts.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
-import type { ChangefeedSpec as TicdcSpec, ConsoleMessage } from '../../systems/ticdc/msg.ts';
+import type { ConsoleMessage } from '../../systems/ticdc/msg.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pdTimeUs } from '../run/watch.ts';
 import { Builder } from '../servers/builder.ts';
-import { captureActor, captures, liveCapture } from '../servers/captures.ts';
+import { captures, liveCapture } from '../servers/captures.ts';
+import { infoOfFeed, ownerRow, sinkOfFeed, stateOfFeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { addTarget } from '../servers/targets.ts';
-import { toolsOf } from '../servers/tools.ts';
+import { toolsOf } from '../recovery/index.ts';
 import type { Handlers, Situation } from './handler.ts';
 import { createChangefeed, ORDER_BYTES } from './orders.ts';
 import { whyDown, whyNoCapture } from './refusals.ts';
@@ -202,19 +203,6 @@ function hasStopped(changefeed: ChangefeedId, world: World): boolean {
   return state === 'stopped' || state === 'failed';
 }
 
-/** What the captures know of the changefeed; null before they do. */
-export function infoOfFeed(changefeed: ChangefeedId, world: World): TicdcSpec | null {
-  for (const process of captures(world, changefeed)) {
-    const known = captureActor(process).changefeed(changefeed);
-    if (process.health !== 'down' && known !== null) return known;
-  }
-  return null;
-}
-
-export function sinkOfFeed(changefeed: ChangefeedId, world: World): string {
-  return infoOfFeed(changefeed, world)?.sink ?? DEFAULT_SINK;
-}
-
 /** Where the Regions that PD knows, and what was written to them, divide the changefeed. */
 function boundsFor(
   changefeed: ChangefeedId,
@@ -241,24 +229,10 @@ function boundsFor(
   return target.ok && target.value.kind === 'tikv' ? bounds.filter((bound) => !isRecordKey(bound)) : bounds;
 }
 
-/** As the owner shows it; '' while there is none. */
-export function stateOfFeed(changefeed: ChangefeedId, world: World): string {
-  return ownerRow(changefeed, world)?.state ?? '';
-}
-
 /** The id of the span that holds `key`, null when the owner knows none. */
 function spanAt(changefeed: ChangefeedId, key: string, world: World): string | null {
   const spans = ownerRow(changefeed, world)?.spans ?? [];
   const holds = ({ startWords, endWords }: (typeof spans)[number]): boolean =>
     (startWords === '−∞' || startWords <= key) && (endWords === '+∞' || key < endWords);
   return spans.find(holds)?.span ?? null;
-}
-
-function ownerRow(changefeed: ChangefeedId, world: World) {
-  for (const process of captures(world, changefeed)) {
-    if (process.health === 'down') continue;
-    const { changefeeds } = captureActor(process).view();
-    if (changefeeds !== null) return changefeeds.find(({ id }) => id === changefeed);
-  }
-  return undefined;
 }

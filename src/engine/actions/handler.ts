@@ -6,7 +6,7 @@ import type { FaultStatement } from '../../model/words/faults.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
-import type { Failover } from './failover.ts';
+import type { Failover } from '../recovery/index.ts';
 import type { RollingRestart } from './rolling-restart.ts';
 
 /** A fault that holds until it is healed. */

@@ -5,7 +5,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { whyNotInBdrMode } from './bdr.ts';
 import { CHANGEFEED_HANDLERS } from './changefeeds.ts';
-import { DISASTER_HANDLERS, whyNotSinceSwitchover } from './disasters.ts';
+import { DISASTER_HANDLERS, whyNotSinceSwitchover } from '../recovery/index.ts';
 import { ELECTION_HANDLERS } from './elections.ts';
 import { FAULT_HANDLERS } from './faults.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';

@@ -3,7 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { hasDisk } from '../servers/stores.ts';
 import { endsWithUpstream, processesToKill, processesToRestart } from '../servers/zones.ts';
-import { whyNotToolAgain } from './disasters.ts';
+import { whyNotToolAgain } from '../recovery/index.ts';
 import type { Handlers, Situation } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
 

@@ -15,10 +15,8 @@ import { Beats } from '../run/beats.ts';
 import { paceOf } from '../../scenario/document/pace.ts';
 import { Alerts } from '../metrics/alerts.ts';
 import { Collector } from '../metrics/collector.ts';
-import { feedWithPoints } from '../servers/tools.ts';
+import { AckedWrites, feedWithPoints, Losses } from '../recovery/index.ts';
 import { Heat } from './heat.ts';
-import { Ledger } from './ledger.ts';
-import { Losses } from './losses.ts';
 import { Judges } from './judges.ts';
 import { Freshness } from './freshness.ts';
 import { Outages } from './outages.ts';
@@ -91,7 +89,8 @@ export class Analysis {
       this.judges.basis.rows,
     );
     this.losses =
-      from?.losses.clone() ?? new Losses(new Ledger(this.judges.basis.keys), feedWithPoints(doc)?.id ?? null);
+      from?.losses.clone() ??
+      new Losses(new AckedWrites(this.judges.basis.keys), feedWithPoints(doc)?.id ?? null);
     this.writes = from?.writes.clone() ?? new WriteTracker();
     this.uncarried = new Map(from?.uncarried);
     this.checkpoints = new Map(from?.checkpoints);

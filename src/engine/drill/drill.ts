@@ -14,8 +14,7 @@ import { violationEvent } from '../analysis/judges.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { undoSqlOf } from '../servers/tools.ts';
-import { Prospects } from './prospects.ts';
+import { Prospects, undoSqlOf } from '../recovery/index.ts';
 
 /** A computation that gives way now and then, so that a page can do other things meanwhile. */
 export type Sliced<T> = Generator<void, T>;
@@ -77,7 +76,7 @@ export class Drill {
     const { run, analysis } = this.calm;
     while (run.world.now < this.untilUs && !run.watch.progress.drained) {
       run.advance(Math.min(this.untilUs, run.world.now + SAMPLE_US), Infinity);
-      this.prospects.push(this.watermarks.at(run.world.now, analysis.losses.ledger));
+      this.prospects.push(this.watermarks.at(run.world.now, analysis.losses.acked));
       if (run.world.now >= (this.copies.length * this.untilUs) / COPIES) this.copies.push(copyOf(this.calm));
       yield;
     }
@@ -112,7 +111,7 @@ export class Drill {
     return {
       ...{ way, refusal, commands: run.doc.commands, violations: judges.total },
       report: refusal === null ? losses.report(run.world.now, judges.holds('point-in-time')) : null,
-      missing: losses.ledger.missing().slice(0, MISSING_MAX),
+      missing: losses.acked.missing().slice(0, MISSING_MAX),
       sql: [...run.world.allProcesses()].map(undoSqlOf).join(''),
     };
   }

@@ -3,7 +3,7 @@ import { createStatements } from '../../formats/sql.ts';
 import type { Process } from '../../sim/process.ts';
 import type { WrittenFile } from '../api.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
-import { undoSqlOf } from '../servers/tools.ts';
+import { undoSqlOf } from '../recovery/index.ts';
 
 /** `{topic}/{partition}.jsonl`, with one message a line. The key and value of a binary message are in base64. */
 export function brokerFiles(process: Process): WrittenFile[] {

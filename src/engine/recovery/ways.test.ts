@@ -75,7 +75,7 @@ describe.each([
   });
 });
 
-test('without a recovery the ledger finds the transfers that a second count finds torn', () => {
+test('without a recovery the report finds the transfers that a second count finds torn', () => {
   const run = new Played(storyOf('dr-nothing'), 7);
   const arrived = run
     .all('txn.prewrite-proposed')

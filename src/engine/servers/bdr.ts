@@ -4,7 +4,7 @@ import { reversedId } from '../../model/recovery.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import { runsUpstream } from '../../scenario/workloads/traits.ts';
 import type { Builder } from './builder.ts';
-import { startReversedFeed, startSecondClient } from './tools.ts';
+import { startReversedFeed, startSecondClient } from '../recovery/index.ts';
 
 /** What the second cluster has of its own in BDR mode. Only tables go back: a raw write has no place for a source id. */
 export function addSecondDirection(changefeed: ChangefeedId, { doc, world }: Builder): void {

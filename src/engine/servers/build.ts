@@ -9,7 +9,7 @@ import { Builder } from './builder.ts';
 import { addCaptures } from './captures.ts';
 import { addClients } from './clients.ts';
 import { addEtcd } from './etcd.ts';
-import { knownToPd, layOutGiven } from './given.ts';
+import { knownToPd, explicitLayout } from './explicit-layout.ts';
 import type { StorePlace } from './layout.ts';
 import { layOut } from './layout.ts';
 import { addPd } from './pd.ts';
@@ -74,7 +74,7 @@ function addCluster(
   plan: ClusterPlan,
 ): void {
   const placed =
-    plan.regions === undefined ? layOut({ stores, ...plan }) : layOutGiven(plan.splitKeys, plan.regions);
+    plan.regions === undefined ? layOut({ stores, ...plan }) : explicitLayout(plan.splitKeys, plan.regions);
   const isGiven = plan.regions !== undefined || stores.some(({ offline }) => offline === true);
   addPd(builder, cluster, {
     azs: plan.pdAzs,

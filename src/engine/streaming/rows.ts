@@ -8,7 +8,7 @@ import type { StoredView } from '../../systems/streaming/version.ts';
 import { clustersOf, processesOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 import { heldBy } from './held.ts';
-import { wayOf } from './way.ts';
+import { rowPathOf } from './row-path.ts';
 
 export function streamRows(doc: ScenarioDoc, world: World): StreamRow[] {
   return clustersOf(doc, world).map((cluster, _, all) => {
@@ -19,7 +19,7 @@ export function streamRows(doc: ScenarioDoc, world: World): StreamRow[] {
       policy: frontend.session.policy,
       processes: processesOf(spec).map((id) => ({ id, health: world.process(id).health })),
       views: viewRows(cluster),
-      way: all.length === 1 ? wayOf(cluster) : null,
+      way: all.length === 1 ? rowPathOf(cluster) : null,
       answer: frontend.answer,
       running: frontend.running?.text ?? '',
     };

@@ -2,7 +2,7 @@ import type { InspectionFact } from '../../model/frame.ts';
 import type { Process } from '../../sim/process.ts';
 import { TABLES } from '../../model/table-row.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
-import { undoSqlOf } from '../servers/tools.ts';
+import { undoSqlOf } from '../recovery/index.ts';
 import { fact, verbatim } from './inspection.ts';
 
 /** Messages of a partition that are shown: the newest ones. */

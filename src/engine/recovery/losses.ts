@@ -7,7 +7,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import { physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Ledger } from './ledger.ts';
+import type { AckedWrites } from './acked-writes.ts';
 
 interface Phase {
   readonly name: string;
@@ -27,7 +27,7 @@ export class Losses {
 
   /** `rewindable`: the changefeed with syncpoints, if there is one. */
   constructor(
-    readonly ledger: Ledger,
+    readonly acked: AckedWrites,
     private readonly rewindable: ChangefeedId | null,
   ) {}
 
@@ -35,7 +35,7 @@ export class Losses {
     const { kind } = event;
     // What is written after a switchover is no part of its bill.
     if (this.way !== 'switchover' || !this.ended)
-      this.ledger.observe(event, this.rewindable === null ? TS_MAX : (this.points[0] ?? TS_ZERO));
+      this.acked.observe(event, this.rewindable === null ? TS_MAX : (this.points[0] ?? TS_ZERO));
     if (kind === 'syncpoint.written' && event.changefeed === this.rewindable)
       this.points = [...this.points, event.primaryTs].slice(-POINTS_IN_REACH);
     if (kind === 'command.applied' && (event.action === 'disaster' || event.action === 'switchover')) {
@@ -52,7 +52,7 @@ export class Losses {
     const over = servedAt ?? now;
     // Between the last write of a switchover and its timestamp there is nothing to lose.
     const { rpoMs, lostTxns, tornTxns } = dataLossOf(
-      this.ledger.missing(),
+      this.acked.missing(),
       disasterAt,
       way === 'switchover' ? null : claimedTs,
     );
@@ -70,7 +70,7 @@ export class Losses {
   }
 
   clone(): Losses {
-    const copy = new Losses(this.ledger.clone(), this.rewindable);
+    const copy = new Losses(this.acked.clone(), this.rewindable);
     copy.points = this.points;
     copy.way = this.way;
     copy.claimedTs = this.claimedTs;

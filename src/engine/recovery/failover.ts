@@ -15,10 +15,10 @@ import { probeOf } from '../../systems/client/workloads/bank.ts';
 import type { SetChangefeed } from '../../systems/ticdc/msg.ts';
 import { cdcOwner } from '../servers/captures.ts';
 import { clientActor } from '../servers/clients.ts';
-import { SECOND_CLIENT, startReversedFeed, startSecondClient } from '../servers/tools.ts';
-import { infoOfFeed, stateOfFeed } from './changefeeds.ts';
-import type { Stage } from './handler.ts';
-import { ORDER_BYTES } from './orders.ts';
+import { SECOND_CLIENT, startReversedFeed, startSecondClient } from './tools.ts';
+import { infoOfFeed, stateOfFeed } from '../servers/changefeeds.ts';
+import type { Stage } from '../actions/handler.ts';
+import { ORDER_BYTES } from '../actions/orders.ts';
 
 /**
  * What the operator does around the tools, and remembers of them:

@@ -19,12 +19,12 @@ import {
   startBr,
   startRecovery,
   toolsOf,
-} from '../servers/tools.ts';
+} from './tools.ts';
 import { endsWithUpstream } from '../servers/zones.ts';
-import { infoOfFeed, sinkOfFeed, stateOfFeed } from './changefeeds.ts';
+import { infoOfFeed, sinkOfFeed, stateOfFeed } from '../servers/changefeeds.ts';
 import { beginSwitchover, idleFailover } from './failover.ts';
-import type { Handlers, Situation } from './handler.ts';
-import { whyDown } from './refusals.ts';
+import type { Handlers, Situation } from '../actions/handler.ts';
+import { whyDown } from '../actions/refusals.ts';
 
 export const DISASTER_HANDLERS = {
   disaster: {

@@ -6,9 +6,9 @@ import type { TraceEvent } from '../../model/trace.ts';
 import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { Ledger } from '../analysis/ledger.ts';
-import { dataLossOf } from '../analysis/losses.ts';
-import { feedWithPoints, feedWithRedo } from '../servers/tools.ts';
+import type { AckedWrites } from './acked-writes.ts';
+import { dataLossOf } from './losses.ts';
+import { feedWithPoints, feedWithRedo } from './tools.ts';
 
 /** Follows how far the changes of one changefeed have come. */
 export class Prospects {
@@ -59,16 +59,16 @@ export class Prospects {
     }
   }
 
-  at(at: SimTime, ledger: Ledger): Prospect {
+  at(at: SimTime, acked: AckedWrites): Prospect {
     const { marks, secondaryTs, spans } = this;
     const asOf = (ts: Ts | null): DataLoss | null =>
-      ts === TS_ZERO ? null : dataLossOf(ledger.missing(ts), at, ts);
+      ts === TS_ZERO ? null : dataLossOf(acked.missing(ts), at, ts);
     const undo = secondaryTs < this.collected ? null : asOf(marks.syncpoint);
     const pulled = spans.size === 0 ? TS_ZERO : [...spans.values()].reduce(minTs);
     return {
       at,
       secondaryTs,
-      marks: { ...marks, pulled, applied: ledger.applied },
+      marks: { ...marks, pulled, applied: acked.applied },
       losses: { nothing: asOf(null), undo, flashback: undo, redo: asOf(marks.durable), switchover: null },
     };
   }

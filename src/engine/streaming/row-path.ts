@@ -19,7 +19,7 @@ const ACCOUNT = 0;
 const KEY = recordKey(ACCOUNTS.id, ACCOUNT);
 
 /** The balance of one account at each stop of its way, read where it is kept. Null without a table. */
-export function wayOf(cluster: Cluster): RowWay | null {
+export function rowPathOf(cluster: Cluster): RowWay | null {
   const table = cluster.meta.version.views.find(isTable);
   if (table === undefined) return null;
   const actor = cluster.actorOf(table)?.state.operators.rows.find([ACCOUNT])[0]?.row[1] ?? null;

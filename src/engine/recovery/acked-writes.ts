@@ -28,8 +28,8 @@ interface Locked extends Written {
 
 const TIDY_FROM = 256;
 
-/** Holds what clients were told against what a reader of the second cluster gets, whoever wrote that. */
-export class Ledger {
+/** Compares acknowledged writes with what a reader of the second cluster sees, whichever process wrote it. */
+export class AckedWrites {
   /** What is not known to be there for good. */
   private told: Told[] = [];
   /** Upstream versions of records: an undo or a flashback does not say which one it brings back. */
@@ -99,8 +99,8 @@ export class Ledger {
     return [...units.values()].toSorted((a, b) => a.ts - b.ts);
   }
 
-  clone(): Ledger {
-    const copy = new Ledger(this.keys);
+  clone(): AckedWrites {
+    const copy = new AckedWrites(this.keys);
     copy.told = this.told.slice();
     copy.versions = this.versions.slice();
     copy.shown = this.shown.clone();

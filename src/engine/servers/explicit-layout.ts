@@ -7,7 +7,7 @@ import type { PlacedRegion, StorePlace } from './layout.ts';
 import { storeProcess } from './stores.ts';
 
 /** The Regions of the upstream cluster where its document puts them. */
-export function layOutGiven(splitKeys: readonly string[], regions: readonly RegionSpec[]): PlacedRegion[] {
+export function explicitLayout(splitKeys: readonly string[], regions: readonly RegionSpec[]): PlacedRegion[] {
   const bounds = splitKeys.map(encodeRawKey);
   let peerId = 1;
   return regions.map(({ voters, learners = [], pending = [], leader, mib, keys }, i) => {

@@ -23,9 +23,9 @@ import { CaptureActor } from '../../systems/ticdc/capture.ts';
 import type { ConfiguredChangefeed } from '../../systems/ticdc/options.ts';
 import { makeSpan } from '../../systems/ticdc/span.ts';
 import { StatusTap } from '../../systems/ticdc/status-tap.ts';
-import { Builder } from './builder.ts';
-import { membersOf, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
-import { addObjectStore } from './targets.ts';
+import { Builder } from '../servers/builder.ts';
+import { membersOf, RECOVERY_PD, UPSTREAM_PD } from '../servers/members.ts';
+import { addObjectStore } from '../servers/targets.ts';
 
 /** The processes of disaster recovery. Nothing of them is there before an action starts them. */
 
@@ -33,7 +33,7 @@ import { addObjectStore } from './targets.ts';
 export const SECOND_CLIENT: ProcessId = 'r-client-1';
 const SECOND_ETCD: ProcessId = 'r-etcd-1';
 const SECOND_CAPTURE: ProcessId = 'r-capture-a';
-/** Behind those of all upstream clients. */
+/** Above all request ids of upstream clients. */
 const FIRST_REQUEST = 100_000_000_001;
 const MIB = 1_048_576;
 
