@@ -71,7 +71,7 @@ interface SinkTraits {
   readonly oldValues: boolean;
 }
 
-export const SINKS = {
+const SINKS = {
   tikv: {
     schemes: ['tikv'],
     parse: () => ok({ kind: 'tikv' }),
@@ -98,6 +98,10 @@ export const SINKS = {
     ...{ server: null, wholeTables: false, oldValues: false },
   },
 } as const satisfies Record<SinkKind, SinkTraits>;
+
+export function sinkTraits({ kind }: SinkSpec): SinkTraits {
+  return SINKS[kind];
+}
 
 /** The kinds of servers that sinks write to. */
 export type TargetKind = NonNullable<(typeof SINKS)[SinkKind]['server']>;

@@ -6,7 +6,7 @@ import { isRecordKey } from '../../model/record-key.ts';
 import { hasPrecautions } from '../../model/recovery.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import { serverKind } from '../../model/servers.ts';
-import { DEFAULT_SINK, parseSinkUri, serverOf, SINKS, writesToTikv } from '../../model/sink-uri.ts';
+import { DEFAULT_SINK, parseSinkUri, serverOf, sinkTraits, writesToTikv } from '../../model/sink-uri.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
@@ -112,7 +112,7 @@ export const CHANGEFEED_HANDLERS = {
       const missing = whyNoFeed(changefeed, at);
       if (missing !== null) return missing;
       const target = parseSinkUri(sinkOfFeed(changefeed, at.world));
-      if (target.ok && SINKS[target.value.kind].wholeTables) return ['no.whole-tables', changefeed];
+      if (target.ok && sinkTraits(target.value).wholeTables) return ['no.whole-tables', changefeed];
       // The second cluster gets each transaction whole: a table stays in one span.
       if (key !== undefined && target.ok && target.value.kind === 'tikv' && isRecordKey(key))
         return ['no.whole-tables', changefeed];

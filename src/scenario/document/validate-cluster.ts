@@ -1,7 +1,7 @@
 import { encodeRawKey } from '../../model/key.ts';
 import { serverKind } from '../../model/servers.ts';
 import type { ProcessKind } from '../../model/servers.ts';
-import { DEFAULT_SINK, parseSinkUri, serverOf, SINKS } from '../../model/sink-uri.ts';
+import { DEFAULT_SINK, parseSinkUri, serverOf, sinkTraits } from '../../model/sink-uri.ts';
 import type { ScenarioDoc } from './document.ts';
 import { pathText } from './path-text.ts';
 
@@ -116,7 +116,7 @@ function validateChangefeeds(doc: ScenarioDoc): string | null {
       (changefeed.syncpointAlign ?? changefeed.syncpointRetentionUs) !== undefined
     )
       return `${pathText(path)}: expected syncpointIntervalUs beside the other settings of syncpoints`;
-    if (changefeed.splitKeys !== undefined && SINKS[sink.value.kind].wholeTables)
+    if (changefeed.splitKeys !== undefined && sinkTraits(sink.value).wholeTables)
       return expected(
         [...path, 'splitKeys'],
         'none, since files and SQL databases take whole tables',

@@ -1,6 +1,6 @@
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { parseSinkUri, SINKS, writesToTikv } from '../../model/sink-uri.ts';
+import { parseSinkUri, sinkTraits, writesToTikv } from '../../model/sink-uri.ts';
 import type { RedoSpec } from '../../model/recovery.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
@@ -313,7 +313,7 @@ function wishesOf({ sink: sinkUri, redo, bdrMode }: Goal): Wishes {
   if (bdrMode === true) return { filterLoop: true };
   if (writesToTikv(sinkUri)) return redo === undefined ? {} : { oldValues: true };
   const sink = parseSinkUri(sinkUri);
-  return sink.ok && SINKS[sink.value.kind].oldValues
+  return sink.ok && sinkTraits(sink.value).oldValues
     ? { ownStream: true, oldValues: true }
     : { ownStream: true };
 }
