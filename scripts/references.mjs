@@ -5,8 +5,8 @@
  * @property {readonly string[]} files paths from the project's root
  * @property {ReadonlySet<string>} endings of the paths of all files and folders, `raftstore/poll.ts` or `raftstore`; a
  *   file may lack its kind
- * @property {ReadonlySet<string>} entries headings of docs/protocols.md, as links name them
- * @property {ReadonlySet<string>} histories ids of its counter-example histories
+ * @property {ReadonlySet<string>} anchors headings of the pages in docs/, each as the page's name, `#` and the heading's id
+ * @property {ReadonlySet<string>} histories ids of the counter-example histories
  */
 
 /** Notes that no reader has, and the numbers that their bugs and invariants had. */
@@ -28,10 +28,10 @@ const COMMENT = /^\s*(?:\/\*|\*|\/\/)(.*)|\s\/\/ (.*)$/;
 
 /**
  * @param {readonly string[]} files
- * @param {string} protocols the text of docs/protocols.md
+ * @param {Readonly<Record<string, string>>} pages the texts of the pages in docs/, by path
  * @returns {Project}
  */
-export function projectOf(files, protocols) {
+export function projectOf(files, pages) {
   /** @type {Set<string>} */
   const endings = new Set();
   for (const file of files.flatMap((path) => [path, path.replace(/\.\w+$/, '')])) {
@@ -40,18 +40,22 @@ export function projectOf(files, protocols) {
       for (let start = 0; start < end; start++) endings.add(parts.slice(start, end).join('/'));
     }
   }
-  const headings = [...protocols.matchAll(/^#{2,} (.+)$/gm)].map(([, heading = '']) => heading);
-  return {
-    files,
-    endings,
-    entries: new Set(headings.map((heading) => heading.toLowerCase().replaceAll(' ', '-'))),
-    histories: new Set([...protocols.matchAll(/^\| (H\d+[ab]?) /gm)].map(([, id = '']) => id)),
-  };
+  const anchors = Object.entries(pages).flatMap(([path, text]) =>
+    [...text.matchAll(/^#+ (.+)$/gm)].map(
+      ([, heading = '']) =>
+        `${path.split('/').at(-1)}#${heading
+          .toLowerCase()
+          .replaceAll(/[^\w -]/g, '')
+          .replaceAll(' ', '-')}`,
+    ),
+  );
+  const histories = Object.values(pages).flatMap((text) => text.match(/(?<=^\| )H\d+[ab]?(?= )/gm) ?? []);
+  return { files, endings, anchors: new Set(anchors), histories: new Set(histories) };
 }
 
 /**
- * References that a reader cannot follow, one line each: in all of the text those to notes and to dead entries of
- * docs/protocols.md, in comments and Markdown also those to files that are not there.
+ * References that a reader cannot follow, one line each: in all of the text those to notes and to missing headings in
+ * docs/, in comments and Markdown also those to files that are not there.
  *
  * @param {string} file path from the project's root
  * @param {string} source
@@ -78,15 +82,15 @@ export function deadReferences(file, source, project) {
 }
 
 /** @param {string} text @param {Project} project @returns {string[]} */
-function deadIds(text, { entries, histories }) {
+function deadIds(text, { anchors, histories }) {
   return [
     ...NOTES.flatMap((note) => note.exec(text)?.[0] ?? []).map((id) => `no reader has ${id}`),
-    ...[...text.matchAll(/protocols\.md#([\w-]+)/g)]
-      .filter(([, id = '']) => !entries.has(id))
+    ...[...text.matchAll(/(?<![\w-])[a-z-]+\.md#[\w-]+/g)]
+      .filter(([link]) => !anchors.has(link))
       .map(([link]) => `there is no ${link}`),
     ...[...text.matchAll(/\bH\d{1,2}[ab]?\b/g)]
       .filter(([id]) => !histories.has(id))
-      .map(([id]) => `there is no history ${id} in docs/protocols.md`),
+      .map(([id]) => `there is no history ${id} in docs/protocols/raw-writes.md`),
   ];
 }
 

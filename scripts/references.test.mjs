@@ -10,8 +10,9 @@ const files = [
   ...atRoot,
   ...['src', 'docs', 'scripts', 'e2e', 'public'].flatMap((folder) => listFiles(folder, /./)),
 ];
-const protocols = readSource('docs/protocols.md');
-const project = projectOf(files, protocols);
+const pages = Object.fromEntries(listFiles('docs', /\.md$/).map((file) => [file, readSource(file)]));
+const protocols = listFiles('docs/protocols', /\.md$/).map(readSource).join('');
+const project = projectOf(files, pages);
 
 describe('references', () => {
   test('lead a reader somewhere, in code and in documents', () => {
@@ -20,7 +21,7 @@ describe('references', () => {
     expect(texts.flatMap((file) => deadReferences(file, readSource(file), project))).toEqual([]);
   });
 
-  test('from docs/protocols.md to stories name stories of the library', () => {
+  test('from docs/protocols/ to stories name stories of the library', () => {
     const stories = [...protocols.matchAll(/^\|.*\| ((?:`[a-z\d-]+`(?:, )?)+) +\|$/gm)].flatMap(
       ([, cell = '']) => cell.replaceAll('`', '').split(', '),
     );
@@ -31,13 +32,13 @@ describe('references', () => {
 
 const small = projectOf(
   [
-    'docs/protocols.md',
+    'docs/protocols/regions.md',
     'src/raft/log.ts',
     'src/raft/script/format.ts',
     'src/sim/world.ts',
     'scripts/law.mjs',
   ],
-  '## Timestamps\n\n### Region epoch\n\n| H4a | a history | `h4a` |\n',
+  { 'docs/protocols/regions.md': '# Regions\n\n## Region epoch\n\n| H4a | a history | `h4a` |\n' },
 );
 
 describe('a reference', () => {
@@ -48,7 +49,7 @@ describe('a reference', () => {
     ['to a design that no reader has', '// DES' + 'IGN §1.7\n'],
     ['to a numbered bug', 'it("sends nothing (B' + '-21)", go);\n'],
     ['to a numbered invariant', '// I' + '-C1\n'],
-    ['to an entry that is not there', '// docs/proto' + 'cols.md#epochs\n'],
+    ['to an entry that is not there', '// docs/protocols/regions.md#' + 'epochs\n'],
     ['to a history that is not there', '// H' + '9\n'],
     ['to a file that is not there', '/** See `former' + '.ts`. */\n'],
     ['to a file of another room by its name alone', '/** See world' + '.ts. */\n'],
@@ -59,7 +60,7 @@ describe('a reference', () => {
   });
 
   test.each([
-    '// docs/protocols.md#region-epoch, H4a; what is known: facts, figures',
+    '// docs/protocols/regions.md#region-epoch, H4a; what is known: facts, figures',
     '// log.ts, script/format.ts, sim/world.ts, scripts/law.mjs and src/raft/',
     '// tikv: src/storage/mod.rs, tikv#12156, Raft thesis, 3.6; *.test.ts',
     'const path = "gone.ts";',

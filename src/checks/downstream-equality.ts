@@ -55,7 +55,7 @@ class Visible {
 
   /** False when a newer version is there already. */
   write(key: number, ts: number, value: string | null): boolean {
-    // Equal timestamps come from one batch: the last write of a key wins (docs/protocols.md#one-timestamp-per-batch).
+    // Equal timestamps come from one batch: the last write of a key wins (docs/protocols/raw-writes.md#one-timestamp-per-batch).
     if (ts < this.ts.get(key)) return false;
     this.ts.set(key, ts);
     this.code.set(key, value === null ? 0 : hash32(value) + 1);

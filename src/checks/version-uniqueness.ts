@@ -59,7 +59,7 @@ class VersionUniqueness extends CheckBase {
     const twin = placeOf(known, ts);
     if (twin >= 0) {
       const [, otherRegion = 0, otherIndex = 0, otherTerm, otherValue] = known.slice(twin, twin + FIELDS);
-      // A batch may name a key twice: one version, and the later value stays (docs/protocols.md#one-timestamp-per-batch).
+      // A batch may name a key twice: one version, and the later value stays (docs/protocols/raw-writes.md#one-timestamp-per-batch).
       const oneBatch = otherRegion === region && otherIndex === index && otherTerm === term;
       if (!oneBatch) {
         const entries = [index, region, otherIndex, otherRegion] as const;

@@ -1,6 +1,6 @@
 import type { PeerId, RegionId, StoreId } from './ids.ts';
 
-/** Requests under an older epoch are refused. docs/protocols.md#region-epoch says what raises which half. */
+/** Requests under an older epoch are refused. docs/protocols/regions.md#region-epoch says what raises which half. */
 export interface RegionEpoch {
   readonly confVer: number;
   readonly version: number;

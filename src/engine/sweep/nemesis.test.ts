@@ -22,7 +22,7 @@ const SEEDS =
 /**
  * Everything is done to the system at random moments; then it is healed, and it must come to rest with both clusters
  * equal and no promise broken. Captures are not paused: a writer that wakes up after its lease has run out does harm
- * in the real system too (docs/protocols.md#writers-without-a-lease), and that is a story of its own.
+ * in the real system too (docs/protocols/capture-cluster.md#writers-without-a-lease), and that is a story of its own.
  */
 function docOf(seed: number): ScenarioDoc {
   const doc = libraryDoc('first-light');

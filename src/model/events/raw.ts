@@ -66,7 +66,7 @@ export type RawEvent =
       key: string;
       error: Failure;
     }
-  /** The answer never came: the write may or may not have happened (docs/protocols.md#lost-answers). */
+  /** The answer never came: the write may or may not have happened (docs/protocols/raw-writes.md#lost-answers). */
   | {
       kind: 'client.unknown';
       client: ProcessId;

@@ -4,8 +4,8 @@ import { count, oneOf, rhythm } from './setting.ts';
 /** Who stamps raw writes, and how far ahead. */
 export const CAUSAL_TS = {
   /**
-   * What orders raw writes: `batch-tso`, the design that shipped (docs/protocols.md#cached-timestamps), or `hlc`, the one
-   * proposed first (docs/protocols.md#hybrid-clocks). What shipped; an HLC was to be refreshed every 500 ms (rfcs#86); gated
+   * What orders raw writes: `batch-tso`, the design that shipped (docs/protocols/timestamps.md#cached-timestamps), or `hlc`, the one
+   * proposed first (docs/protocols/timestamps.md#hybrid-clocks). What shipped; an HLC was to be refreshed every 500 ms (rfcs#86); gated
    * since tikv#13520.
    */
   generation: oneOf(['hlc', 'batch-tso'], 'batch-tso'),

@@ -59,7 +59,7 @@ export const TICDC = {
   gcUpdateUs: rhythm(60 * US_PER_S),
   /**
    * With R-FENCE: whether a lost capture’s writes are kept out by waiting for its lease, or by a token (tiflow#9440). Only
-   * with R-FENCE (docs/protocols.md#writers-without-a-lease).
+   * with R-FENCE (docs/protocols/capture-cluster.md#writers-without-a-lease).
    */
   fence: oneOf(['leaseWait', 'token'], 'token'),
 };

@@ -12,7 +12,7 @@ interface Node {
 /**
  * The span frontier: a timestamp for every key of a range, kept as sorted pieces, with the smallest at hand. `forward`
  * may lower a piece: a Region's resolved ts may fall back when its range is subscribed again
- * (docs/protocols.md#repeated-changes).
+ * (docs/protocols/change-data-capture.md#repeated-changes).
  *
  *   nodes  │a: 5│d: 9        │m: 7   │     sorted by start; each reaches to the next
  *   heap    a:5 → m:7, d:9                min-heap by (ts, start)

@@ -33,7 +33,7 @@ export interface Span {
   readonly endKey: string;
 }
 
-/** States of a span on one capture (docs/protocols.md#moving-a-span). */
+/** States of a span on one capture (docs/protocols/capture-cluster.md#moving-a-span). */
 export type TableState = 'Absent' | 'Preparing' | 'Prepared' | 'Replicating' | 'Stopping' | 'Stopped';
 
 export interface TableStatus {

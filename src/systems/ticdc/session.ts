@@ -9,7 +9,7 @@ const RESET_BURST = 2;
 type Phase = 'waiting' | 'granting' | 'registering' | 'loading' | 'live' | 'ignored';
 
 /**
- * A capture's claim to exist (docs/protocols.md#captures-and-their-leases): a lease, kept alive every third of its TTL,
+ * A capture's claim to exist (docs/protocols/capture-cluster.md#captures-and-their-leases): a lease, kept alive every third of its TTL,
  * and its key under it.
  *
  *   waiting ──limiter──> granting ──lease──> registering ──key──> loading ──keys──> live

@@ -59,7 +59,7 @@ export class Call {
   attempts = 0;
   /** NotLeader answers with a hint: only the first is followed without waiting. */
   hints = 0;
-  /** An attempt may have been carried out without an answer (docs/protocols.md#lost-answers). */
+  /** An attempt may have been carried out without an answer (docs/protocols/raw-writes.md#lost-answers). */
   undetermined = false;
   /** Raised with every backoff: a wake-up for an earlier one is ignored. */
   wake = 0;

@@ -37,7 +37,7 @@ export interface LeaderInfo {
   readonly epoch: RegionEpoch;
 }
 
-/** Asks another store whether it sees the same leaders (docs/protocols.md#resolved-ts). */
+/** Asks another store whether it sees the same leaders (docs/protocols/change-data-capture.md#resolved-ts). */
 export interface CheckLeader extends Message {
   readonly kind: 'cdc.check-leader';
   readonly id: number;
@@ -147,7 +147,7 @@ export type RegionError =
  * the answer.
  */
 
-/** One pair is a plain put; several share one timestamp (docs/protocols.md#one-timestamp-per-batch). */
+/** One pair is a plain put; several share one timestamp (docs/protocols/raw-writes.md#one-timestamp-per-batch). */
 export interface RawWrite extends Message {
   readonly kind: 'raw.write';
   readonly request: number;

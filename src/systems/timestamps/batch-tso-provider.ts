@@ -60,7 +60,7 @@ export const BATCH_LIST_MAX = 1024;
 const NOTHING: RenewOutcome = { ended: [], flush: null, firstTs: TS_ZERO, error: null, next: null };
 
 /**
- * The causal-timestamp provider of one store (docs/protocols.md#cached-timestamps). Pure: it says which call to
+ * The causal-timestamp provider of one store (docs/protocols/timestamps.md#cached-timestamps). Pure: it says which call to
  * send, the owner sends it and reports how it ended.
  *
  * ```

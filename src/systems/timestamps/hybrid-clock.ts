@@ -2,7 +2,7 @@ import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO, composeTs, physicalMs } from '../../model/ts.ts';
 
 /**
- * The hybrid logical clock of one store (docs/protocols.md#hybrid-clocks): one number, counted up for every timestamp
+ * The hybrid logical clock of one store (docs/protocols/timestamps.md#hybrid-clocks): one number, counted up for every timestamp
  * given out, and lifted by what the store hears of.
  *
  * ```

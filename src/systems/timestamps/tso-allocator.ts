@@ -9,7 +9,7 @@ export const TSO_GUARD_MS = 1;
 
 /**
  * PD's timestamp oracle for one member: physical and logical in memory, and an upper bound that is durable
- * (docs/protocols.md#timestamp-window). Pure: it says what to persist, the owner persists it and reports back.
+ * (docs/protocols/timestamps.md#timestamp-window). Pure: it says what to persist, the owner persists it and reports back.
  *
  * ```
  *              begin(wall)            onSaved

@@ -10,7 +10,7 @@ import type { Peer } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
 import type { CdcRules } from './rules.ts';
 
-/** One attempt to advance resolved ts (docs/protocols.md#resolved-ts). */
+/** One attempt to advance resolved ts (docs/protocols/change-data-capture.md#resolved-ts). */
 export interface Round {
   readonly id: number;
   readonly startedUs: number;

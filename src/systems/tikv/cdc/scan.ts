@@ -40,7 +40,7 @@ export function readChunk({ cf, snapshot, range, position, downstream }: Scan): 
 }
 
 /**
- * The raw scanner (docs/protocols.md#incremental-scan): the whole Region, and of each key only the newest version, if
+ * The raw scanner (docs/protocols/change-data-capture.md#incremental-scan): the whole Region, and of each key only the newest version, if
  * it is newer than the checkpoint. Versions in between are skipped: a subscriber gets the present state, not the
  * history.
  */

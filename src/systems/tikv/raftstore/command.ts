@@ -128,7 +128,7 @@ export interface PendingWrite extends Caller {
   readonly receivedUs: number;
 }
 
-/** A stamped write that the storage layer's worker hands to the raftstore (docs/protocols.md#steps-of-a-raw-write, S5). */
+/** A stamped write that the storage layer's worker hands to the raftstore (docs/protocols/raw-writes.md#steps-of-a-raw-write, S5). */
 export interface StorageWork {
   readonly kind: 'storage';
   readonly region: RegionId;

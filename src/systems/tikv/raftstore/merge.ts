@@ -20,7 +20,7 @@ import { maxTsAfterMerge } from './region-max-ts.ts';
 import { onAbsorbed } from './sync.ts';
 
 /**
- * Merging source S into its neighbour target T (docs/protocols.md#region-merge). On every store that has both:
+ * Merging source S into its neighbour target T (docs/protocols/regions.md#region-merge). On every store that has both:
  *
  *     S:  normal ──PrepareMerge applied──▶ merging ──CommitMerge applied by T──▶ gone (tombstone)
  *                                            │

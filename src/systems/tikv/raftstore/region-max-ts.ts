@@ -6,7 +6,7 @@ import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * Region-Max-TS orders raw writes in the design that was proposed first (docs/protocols.md#hybrid-clocks): every
+ * Region-Max-TS orders raw writes in the design that was proposed first (docs/protocols/timestamps.md#hybrid-clocks): every
  * replica knows the largest timestamp of its Region, and a new leader lifts the clock of its store above it.
  *
  *     entries appended ──R-RMT-APPENDED──┐

@@ -7,7 +7,7 @@ import type { RegionRaftMessage } from '../msg.ts';
 import type { Peer } from './peer.ts';
 import type { LogRead, Store } from './state.ts';
 
-/** What the raftstore does only where replicas pass entries on (docs/protocols.md#follower-replication). */
+/** What the raftstore does only where replicas pass entries on (docs/protocols/follower-replication.md). */
 
 const ASK_BYTES = 32;
 

@@ -10,7 +10,7 @@ import { persistFirst } from './unpersisted.ts';
 import { commitEagerly } from './urgent.ts';
 
 /**
- * The sync gate (docs/protocols.md#flush-before-stamping): a leader may not stamp writes before everything its store
+ * The sync gate (docs/protocols/timestamps.md#flush-before-stamping): a leader may not stamp writes before everything its store
  * cached earlier is discarded.
  *
  *     become leader, CommitMerge as leader          flush ended, status unchanged

@@ -30,7 +30,7 @@ import type { Store } from '../raftstore/state.ts';
 export const STORAGE_LANE = 'storage';
 
 /**
- * The storage layer of RawKV, API V2. A put is (docs/protocols.md#steps-of-a-raw-write):
+ * The storage layer of RawKV, API V2. A put is (docs/protocols/raw-writes.md#steps-of-a-raw-write):
  *
  *     S1 snapshot: leadership by lease or read index, sync bit, term ─▶ S2 guard ts ─▶ S3 lock the key
  *     ─▶ S4 a second, later ts for the data ─▶ storage lane ─▶ S5 propose (raftstore) … apply ─▶ observe ─▶ answer ─▶ unlock

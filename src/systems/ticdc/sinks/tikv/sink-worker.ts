@@ -63,7 +63,7 @@ export class SinkWorker {
 
   /**
    * Takes the next batch: consecutive rows of one op type, within the limits. A key may be in it more than once, and
-   * the last row of it wins (docs/protocols.md#one-timestamp-per-batch). Null while one is under way, or when a
+   * the last row of it wins (docs/protocols/raw-writes.md#one-timestamp-per-batch). Null while one is under way, or when a
    * part-filled one may still wait. Without `keepOpOrder` (R-OP-ORDER off) the puts of a batch-length are written
    * before its deletes (migration#185).
    */
