@@ -20,7 +20,7 @@ export class InFlight<K, V> {
     return this.map.get(key);
   }
 
-  /** Not within a loop over it. */
+  /** Do not call while iterating. */
   set(key: K, value: V): void {
     // The more it holds, the rarer the copy.
     if (++this.sets > SETS_PER_MAP + 8 * this.map.size) {

@@ -1,6 +1,6 @@
 /**
- * Something whose layout tells of its past, and not only of what it holds, settles before it is written down: two states that
- * mean nearly the same are then nearly the same bytes. What it means must not change.
+ * An object whose layout depends on its history normalises that layout before it is serialised. Two nearly equal states then have
+ * nearly equal bytes. Its contents must not change.
  */
 export const SETTLE = Symbol('settle');
 

@@ -34,7 +34,7 @@ export interface BenchFigure {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  /** What etcd-io/raft and tikv/raft-rs did with the same load on the machine of the facts; null where nobody measured. */
+  /** What etcd-io/raft and tikv/raft-rs did with the same load on the reference machine; null where nobody measured. */
   readonly etcd?: number | null;
   readonly raftRs?: number | null;
 }

@@ -16,13 +16,13 @@ import type { Scrape } from './metrics/families.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 
 export interface EngineOptions {
-  /** Keeps keyframes and the trace, so that `seek` can go back. Headless runs say false and stay small. */
+  /** Keeps keyframes and the trace, so that `seek` can go back. Without them a run needs much less memory. */
   readonly history: boolean;
-  /** Trace records kept at once; older ones are made again by a replay. */
+  /** How many trace records are retained. A replay regenerates older ones. */
   readonly recordsMax?: number;
-  /** The run stops when it holds so much; 1 GB when absent. */
+  /** The memory budget at which the run stops; 1 GB by default. */
   readonly memoryBytes?: number;
-  /** Ids of the checks that judge the run; all of them when absent. */
+  /** The ids of the checks to run; all of them by default. */
   readonly checks?: readonly string[] | undefined;
 }
 
@@ -37,67 +37,67 @@ export interface Refusal {
 export interface Advanced {
   readonly at: SimTime;
   readonly ended: boolean;
-  /** Queue items handled now. */
+  /** The number of queue items that this call handled. */
   readonly handled: number;
 }
 
 export interface Caption {
-  /** '' before the first beat. */
+  /** Empty before the story's first beat. */
   readonly caption: string;
-  /** Text of an action worth trying now; '' when the beat offers none. */
+  /** The text of a suggested action; empty when the beat has none. */
   readonly tryNext: string;
 }
 
-/** A file below a folder for each server. */
+/** A file that a server holds. Its path is relative, starts with the server's id, and never leads upward. */
 export interface WrittenFile {
   readonly path: string;
   readonly text: string;
 }
 
-/** Which records are wanted: those up to a moment that pass every filter; null and '' let everything pass. */
+/** Selects the records that pass every filter. A filter that is null or empty passes everything. */
 export interface TraceFilter {
-  /** Nothing later than this. */
+  /** The latest time to include. */
   readonly before: SimTime;
-  /** At most so many, the newest. */
+  /** The most records to return. The newest are kept. */
   readonly limit: number;
   readonly kinds: readonly TraceKind[] | null;
   readonly region: RegionId | null;
   readonly process: ProcessId | null;
-  /** Part of the line in English, or of the kind. */
+  /** A substring of the record's English line or of its kind. */
   readonly text: string;
 }
 
 export interface TraceWindow {
   /** Oldest first. */
   readonly records: readonly TraceRecord[];
-  /** Records that matched in all; the older ones were cut. */
+  /** The total number of matches, including those beyond the limit. */
   readonly matched: number;
-  /** Oldest ordinal still kept; 0 when nothing was dropped. */
+  /** The ordinal of the oldest retained record; 0 when none was dropped. */
   readonly oldestKept: number;
 }
 
 /**
- * One run of one scenario. Whatever is asked, in whatever portions, the same document gives the same trace;
- * looking changes nothing. Methods throw `AssertionError` only for a bug of ours (a replay that differs).
+ * One run of one scenario. The same document always gives the same trace, however the calls are batched, and queries never change
+ * it. An `AssertionError` means a bug in Raftide, such as a replay that differs, or a call that needs `history` without it.
  */
 export interface Engine {
-  /** The document as it now stands: live commands are part of it. A link of this document replays everything. */
+  /** The current document, including the commands added by `act`. A link to it replays the whole run. */
   readonly doc: ScenarioDoc;
-  /** The cursor. */
+  /** The cursor: the current simulated time. */
   readonly at: SimTime;
-  /** Newest moment computed so far; more than `at` after a seek back. */
+  /** The latest time computed so far. It exceeds `at` after a seek back. */
   readonly newest: SimTime;
-  /** Moment of the newest keyframe at or before the cursor; 0 without history. */
+  /** The time of the newest keyframe at or before the cursor; 0 without history. */
   readonly keyframeAt: SimTime;
   /** How many keyframes there are and the bytes they take; null without history. */
   readonly keyframes: { readonly count: number; readonly bytes: number } | null;
   readonly state: RunState;
   /** `state` is not `running`: nothing more will happen. */
   readonly ended: boolean;
-  /** What the run holds at most, by its own count. */
+  /** An upper estimate of the run's memory, which is held against the budget. */
   readonly memoryBytes: number;
   readonly drained: boolean;
-  /** No load goes on, every operation has ended and every changefeed has caught up; also in a run without a workload. */
+  /** No workload is running, every operation has ended and every changefeed has caught up. A run needs no workload for this. */
   readonly atRest: boolean;
   /** Upstream Regions whose replicas do not all hold the same log and data at the cursor. */
   readonly unequalRegions: readonly RegionId[];
@@ -109,24 +109,24 @@ export interface Engine {
   readonly refusals: readonly Refusal[];
   readonly violations: readonly Violation[];
   /**
-   * Told of each new record in order (not of replayed ones), e.g. to write the trace to a file. Null: nobody.
-   * It must not touch the engine.
+   * Called with each new record in order, for example to write the trace to a file. It is not called for replayed records, and
+   * must not call the engine.
    */
   onRecord: ((record: TraceRecord) => void) | null;
 
   /**
-   * Runs to `until` (or the end of the run), at most `itemsMax` items (default: no bound). It got there when
-   * `at` is `until` or `ended`; otherwise call again. How it is cut into portions changes nothing.
-   * With `sparse` it keeps fewer keyframes: it gets there sooner, and seeks into this stretch replay more.
+   * Runs to `until` or to the end of the run, handling at most `itemsMax` queue items (unlimited by default). Call it again until
+   * `at` equals `until` or `ended` is true. With `sparse` it keeps fewer keyframes: it arrives sooner, and later seeks into this
+   * stretch replay more.
    */
   advance(until: SimTime, itemsMax?: number, sparse?: boolean): Advanced;
-  /** Exactly one queue item or command; or up to and with the next message delivery; or the next raft tick. */
+  /** Handles one queue item or command, or runs through the next message delivery or the next Raft tick. */
   step(what: 'event' | 'message' | 'tick'): void;
-  /** The cursor goes anywhere in [0, newest]; beyond, it computes. Going back needs `history`. */
+  /** Moves the cursor, and runs on if `at` lies beyond `newest`. Going back needs `history`. */
   seek(at: SimTime): void;
   /**
-   * Runs to `until`, but stops behind the item (or sample) that makes `condition` true; what has happened already does
-   * not count. At most `itemsMax` items: call again when neither `met` nor there.
+   * Like `advance`, but stops after the item or sample that makes `condition` true. Earlier events do not count. `met` describes
+   * what made it true, and is null otherwise.
    */
   runUntil(
     condition: RunCondition,
@@ -134,25 +134,25 @@ export interface Engine {
     itemsMax?: number,
   ): Advanced & { readonly met: string | null };
   /**
-   * Another list of commands instead of the document's: what was computed stays up to the first difference, and the
-   * cursor stays where it is or goes there. In any order; moments outside of the run are refused.
+   * Replaces the document's commands, which may be given in any order. Results are kept up to the first difference, and a cursor
+   * beyond it moves back there. Times outside the run are refused.
    */
   rewrite(commands: readonly ScenarioCommand[]): Result<null, RefusalStatement>;
-  /** Carries `action` out at the cursor, or says why that is impossible. In the past: a new future begins. */
+  /** Carries `action` out at the cursor, or says why that is impossible. Acting in the past discards everything after the cursor. */
   act(action: Action): Result<null, RefusalStatement>;
   /** Why `action` is impossible now, null when it is possible. */
   impossible(action: Action): RefusalStatement | null;
 
   frame(): Frame;
-  /** Up to `newest`, also while the cursor is behind it. */
+  /** The marks of the timeline up to `newest`, even when the cursor is earlier. */
   marks(): readonly MarkRow[];
   caption(): Caption;
-  /** Up to `newest`, also while the cursor is behind it. */
+  /** Latencies, lags and rates up to `newest`, even when the cursor is earlier. */
   series(from: SimTime, to: SimTime, points: number): SeriesWindow;
-  /** Key space × time, up to `newest`; empty without `history`. */
+  /** A heat map of the key space over time, up to `newest`; empty without `history`. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow;
   trace(filter: TraceFilter): TraceWindow;
-  /** Everything handled in `[from, to]` with its causes; needs `history`. It replays that piece on a copy. */
+  /** Every item handled in `[from, to]`, with its cause. It replays that interval on a copy, and so needs `history`. */
   spaceTime(from: SimTime, to: SimTime): SpaceTime;
   /** Full detail of one thing, in English; null when there is no such thing. */
   inspect(ref: EntityRef): Inspection<string> | null;
@@ -161,15 +161,15 @@ export interface Engine {
   report(): Report;
   /** What changefeeds have written to queues, object stores and databases, as files. */
   written(): readonly WrittenFile[];
-  /** What an SQL database has executed since; null where there is none at the cursor. */
+  /** The transactions that an SQL database has executed after `since`; null if `process` is no such database. */
   committed(process: ProcessId, since: Followed): Committed | null;
-  /** What Prometheus would read of all servers now; needs the cursor at the newest moment. */
+  /** The metrics that Prometheus would scrape from all servers now. The cursor must be at `newest`. */
   scrape(): Scrape;
-  /** What a link says of the run up to `until`, or as far as it has been computed. */
+  /** The fingerprint digits that a link carries, up to `until` or as far as the run has been computed. */
   print(until: SimTime): RunPrint;
   /**
-   * A moment from which on the run is another one than that of the print, with some leeway before it; null: as far as has been
-   * computed both are the same. Only what the document says is compared: not what comes after a command that was changed since.
+   * The time by which this run has diverged from the one that `print` was made of; the divergence may be a little earlier. Null if
+   * they agree as far as has been computed. The comparison ends at the first command that was changed after loading.
    */
   differsFrom(print: RunPrint): SimTime | null;
 }

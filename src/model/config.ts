@@ -15,7 +15,6 @@ export type NetConfig = SystemConfig['net'];
 export type DiskConfig = SystemConfig['disk'];
 
 export type PdSchedulerName = (typeof PD_SCHEDULERS)[number];
-export type FlushMoment = SystemConfig['causalTs']['flushOn'];
 
 /**
  * Names of the protocol rules that are switched. Those in `off` do not hold; those in `on` are rules that the real systems

@@ -26,12 +26,12 @@ import type { WorkloadStatement } from './words/workloads.ts';
 import type { StreamRow } from './streaming/rows.ts';
 
 /**
- * What the scene needs to draw any instant in `[at, validUntil)`: rows of ids, numbers and short strings.
- * No view of the page may need more than this, a trace window, series, or an inspection.
+ * Everything the page needs to draw any instant in `[at, validUntil)`, as rows of ids, numbers and short strings. Besides frames,
+ * a view may use only trace windows, series and inspections.
  */
 export interface Frame {
   readonly at: SimTime;
-  /** The next queue item's time: until then only flights and timers move. */
+  /** The time of the next queue item. Until then only messages in flight and timers move. */
   readonly validUntil: SimTime;
   readonly traceLength: number;
   readonly fingerprint: string;
@@ -40,10 +40,10 @@ export interface Frame {
   readonly processes: readonly ProcessRow[];
   readonly stores: readonly StoreRow[];
   readonly peers: readonly PeerRow[];
-  /** Upstream Regions in key order, as the newest epoch among live peers has them; then the second cluster's. */
+  /** The upstream Regions in key order, each at the newest epoch among its live peers, followed by the second cluster's. */
   readonly regions: readonly RegionRow[];
   readonly flights: readonly FlightRow[];
-  /** Messages in flight in all (flights may be capped for drawing). */
+  /** The total number of messages in flight. `flights` may be capped. */
   readonly flightsTotal: number;
   readonly pd: readonly PdRow[];
   readonly etcd: EtcdRow | null;
@@ -55,17 +55,16 @@ export interface Frame {
   readonly workloads: readonly WorkloadRow[];
   readonly downstream: DownstreamRow | null;
   readonly checks: readonly CheckRow[];
-  /** What the real alert rules would tell an operator now. */
+  /** The alerts that the real alert rules would raise now. */
   readonly alerts: readonly AlertRow[];
-  /** What a disaster cost so far, null without one. */
+  /** What a disaster has cost so far; null without one. */
   readonly recovery: RecoveryReport | null;
   readonly faults: readonly FaultRow[];
   /** Bytes per second over the last second of simulated time, for each ordered AZ pair with traffic. */
   readonly links: readonly LinkRow[];
 }
 
-/** `ended`: `until` reached or drained. `violated`: stopped at a violation because the run was asked to. */
-/** `full`: stopped at its budget of memory. */
+/** A run is `ended` at `untilUs` or when drained, `violated` when `stopOnViolation` stopped it, and `full` at its memory budget. */
 export type RunState = 'running' | 'ended' | 'violated' | 'full';
 
 export interface AzRow {
@@ -91,11 +90,11 @@ export interface StoreRow {
   readonly cluster: ClusterName;
   readonly az: AzId;
   readonly health: ProcessHealth;
-  /** How it stands with PD: it serves, is being emptied, or is gone for good. */
+  /** Its state in PD: serving, being emptied, or removed for good. */
   readonly service: 'Up' | 'Offline' | 'Tombstone';
-  /** PD keeps it free of leaders. */
+  /** PD's evict-leader scheduler keeps leaders off it. */
   readonly evicted: boolean;
-  /** It cannot start again. */
+  /** Its disk is gone, so it cannot restart. */
   readonly diskLost: boolean;
   /** Median of the last fsyncs, µs; null before the first. */
   readonly fsyncUs: number | null;
@@ -109,7 +108,7 @@ export interface StoreRow {
   readonly clockTs: Ts;
   /** Timestamps left in the causal provider's cache. */
   readonly tsCached: number;
-  /** How slow it finds its disk, 1 to 100. */
+  /** The store's own rating of its disk, from 1 (healthy) to 100 (slow). */
   readonly slowScore: number;
   /** Mean time that a raw write spent in the storage layer before it was proposed, µs; null before the first. */
   readonly preProposeUs: number | null;
@@ -121,7 +120,7 @@ export interface PeerRow {
   readonly peer: PeerId;
   readonly role: RaftRole;
   readonly learner: boolean;
-  /** What it is to its Region; `incoming` and `demoting` in a joint state. */
+  /** Its role in the Region's membership. `incoming` and `demoting` occur in a joint configuration. */
   readonly member: PeerRole;
   readonly term: number;
   /** Peer id of the leader this peer follows; 0 for none. */
@@ -132,18 +131,18 @@ export interface PeerRow {
   readonly persisted: number;
   /** Share of the election timeout still left, 0 … 1; 1 for a leader. At 0 the peer campaigns. */
   readonly electionLeft: number;
-  /** Votes this candidate has: granted, rejected and voters in all. Zeroes when not campaigning. */
+  /** A candidate's granted and rejected votes, and the number of voters. All are 0 when it is not campaigning. */
   readonly votesGranted: number;
   readonly votesRejected: number;
   readonly votesNeeded: number;
-  /** Waiting for a snapshot, catching up, in a merge, or passing its leader's entries on to others of its zone. */
+  /** A special state, if any. `relaying`: it forwards its leader's entries to other replicas in its zone. */
   readonly note: '' | 'snapshot' | 'merging' | 'syncing-ts' | 'hibernated' | 'transferring' | 'relaying';
 }
 
 export interface RegionRow {
   readonly id: RegionId;
   readonly cluster: ClusterName;
-  /** Encoded boundaries (for hit tests and actions) and their words. */
+  /** The encoded boundaries, for hit tests and actions, and their readable forms. */
   readonly startKey: string;
   readonly endKey: string;
   readonly startWords: string;
@@ -159,10 +158,10 @@ export interface RegionRow {
   readonly resolvedTs: Ts;
   /** Checkpoint of the changefeed covering it; TS_ZERO when none does. */
   readonly checkpointTs: Ts;
-  /** What holds resolved ts down: writes stamped and not yet applied on the leader's store, and locks of transactions; oldest first, at most 32. */
+  /** The unapplied raw writes and the transaction locks that hold the resolved ts back; oldest first, at most 32. */
   readonly inFlight: readonly InFlightWrite[];
   readonly inFlightTotal: number;
-  /** What holds its resolved ts down; null when nothing notable does. */
+  /** Why its resolved ts lags; null when there is no notable cause. */
   readonly heldBy: Held | null;
   /** Approximate number of keys and bytes. */
   readonly keys: number;
@@ -173,21 +172,21 @@ export interface RegionRow {
 }
 
 export interface InFlightWrite {
-  /** A memory lock is the store's own; a transaction's stands in the Region's data. */
+  /** A memory lock exists only on this store. A transaction's lock is part of the Region's data. */
   readonly lock: 'memory' | 'transaction';
-  /** Of a transaction its start ts. */
+  /** For a transaction, its start ts. */
   readonly ts: Ts;
   readonly key: string;
   readonly sinceUs: number;
 }
 
-/** How a message is drawn: filled for a request, hollow with + or − for a reply. */
-/** Which conversation a message belongs to; each has its colour. */
+/** The protocol that a message belongs to. Each has its own colour. */
 export type FlightFamily = 'raft' | 'client' | 'pd' | 'cdc' | 'sink' | 'etcd' | 'capture' | 'check-leader';
+/** How a message is drawn: filled for a request, hollow with + or − for a reply. */
 export type FlightShape = 'request' | 'accepted' | 'rejected' | 'stream';
 
 export interface FlightRow {
-  /** Queue sequence number; stable while it flies. */
+  /** Its sequence number in the queue, which is stable while it is in flight. */
   readonly id: number;
   readonly from: ProcessId;
   readonly to: ProcessId;
@@ -218,10 +217,10 @@ export interface PdRow {
 
 export interface EtcdRow {
   readonly process: ProcessId;
-  /** It is inside PD, and `process` the member that leads, or the one that knows most. */
+  /** Whether etcd is embedded in PD. If so, `process` is its leader, or else its most up-to-date member. */
   readonly insidePd: boolean;
   readonly revision: number;
-  /** Capture that owns, and what is left of its lease in µs (0 when there is no owner). */
+  /** The owner capture, and the time left on its lease in µs (0 without an owner). */
   readonly owner: CaptureId | null;
   readonly ownerProcess: ProcessId | null;
   readonly ownerLeaseLeftUs: number;
@@ -239,7 +238,7 @@ export interface CaptureRow {
   readonly sorterDepth: number;
   /** Rows handed to the downstream client and not acknowledged. */
   readonly sinkInFlight: number;
-  /** Sorter gate: rows up to here may leave. */
+  /** The sorter releases rows up to this timestamp. */
   readonly gateTs: Ts;
   readonly eventsPerS: number;
 }
@@ -276,30 +275,30 @@ export interface ChangefeedRow {
     readonly secondary: CaptureId | null;
     readonly checkpointTs: Ts;
   }[];
-  /** What holds the checkpoint: the chain of causes from the outermost on. */
+  /** The chain of causes that holds the checkpoint back, outermost first. */
   readonly heldBy: readonly Held[];
 }
 
-/** What a changefeed writes to a server that is no TiKV cluster, by partition of a topic, by folder or by table. */
+/** What a changefeed has written to a queue, object store or SQL database, by partition, folder or table. */
 export interface TargetRow {
   readonly changefeed: ChangefeedId;
   readonly process: ProcessId;
   readonly kind: TargetKind;
   readonly health: ProcessHealth;
   readonly parts: readonly TargetPart[];
-  /** How a reader finds it, against upstream; null before there is anything to compare. */
+  /** How the target differs from upstream; null before there is anything to compare. */
   readonly difference: Omit<DownstreamRow, 'drained'> | null;
-  /** Of a database that holds the accounts of a bank: their sum, and what it is upstream at every moment. Null: nothing to add up. */
+  /** For a database with a bank's accounts: the sum of their balances, and the constant sum upstream. Otherwise null. */
   readonly balances: { readonly sum: number; readonly expected: number } | null;
-  /** Who rebuilds tables from what is there; null where nobody reads. */
+  /** The consumer that rebuilds tables from the topic; null without one. */
   readonly reader: ReaderRow | null;
 }
 
 export interface ReaderRow {
   readonly process: ProcessId;
-  /** Records that it has. */
+  /** The number of rows that it holds. */
   readonly rows: number;
-  /** Messages that it had read before. */
+  /** The number of duplicate messages that it has read. */
   readonly repeated: number;
   /** How often an older version of a record came after a newer one. */
   readonly backwards: number;
@@ -309,7 +308,7 @@ export interface TargetPart {
   readonly name: string;
   /** Messages, files or rows. */
   readonly count: number;
-  /** Its readers may rely on everything up to here; TS_ZERO before the first word of that. */
+  /** The watermark: everything up to it has been written. TS_ZERO before the first one. */
   readonly upToTs: Ts;
 }
 
@@ -327,7 +326,7 @@ export interface WorkloadRow {
 }
 
 export interface DownstreamRow {
-  /** Keys live upstream, and how the second cluster compares right now. */
+  /** The number of live keys upstream, and how the second cluster compares now. */
   readonly keys: number;
   readonly equal: number;
   readonly missing: number;
@@ -344,14 +343,14 @@ export interface CheckRow {
 }
 
 export interface AlertRow {
-  /** Rule and series. */
+  /** Unique for each rule and series. */
   readonly id: string;
-  /** The rule: its name, what it says, and how long that must hold, s. */
+  /** The rule's name, its expression, and for how many seconds that must hold. */
   readonly alert: string;
   readonly expr: string;
   readonly forS: number;
   readonly summary: string;
-  /** Labels of the series for which it holds. */
+  /** The labels of the series that fires. */
   readonly series: string;
   readonly since: SimTime;
 }
@@ -371,9 +370,9 @@ export interface LinkRow {
   /** What a provider would bill for a month of this; 0 within a zone. */
   readonly usdPerMonth: number;
   readonly cut: boolean;
-  /** What a fault adds to the way there, µs. */
+  /** The one-way latency that faults add, µs. */
   readonly addUs: number;
-  /** How many of a million messages a fault loses. */
+  /** The loss rate that faults cause, in parts per million. */
   readonly lossPpm: number;
 }
 
@@ -408,9 +407,9 @@ export interface SeriesWindow {
 export interface MarkRow {
   readonly at: SimTime;
   readonly kind: 'command' | 'fault' | 'heal' | 'refused' | 'violation' | 'outage' | 'caption' | 'drained';
-  /** A caption is a text of the document. */
+  /** A caption is plain text from the document; other marks are statements. */
   readonly says: string | MarkStatement;
-  /** The command of the document that it stands for, counted from 0; null for what happened by itself. */
+  /** The index of its command in the document; null if no command caused it. */
   readonly command: number | null;
 }
 
@@ -435,7 +434,7 @@ export interface InspectionFact<Text = Phrase> {
   readonly group: Text;
   readonly name: Text;
   readonly value: Text;
-  /** Beside a value in words: its statement, where it is a reason or an operator. */
+  /** The statement behind a translated value, if that is a reason or an operator. */
   readonly says?: Statement;
   /** Glossary term explaining `name`, '' when plain. */
   readonly term: string;
@@ -464,13 +463,13 @@ export interface FollowerProgress {
   readonly match: number;
   readonly next: number;
   readonly state: 'probe' | 'replicate' | 'snapshot';
-  /** Appends that are not answered. */
+  /** The number of unacknowledged appends. */
   readonly inflight: number;
-  /** No append until something is heard. */
+  /** The leader sends no appends until the follower responds. */
   readonly paused: boolean;
-  /** Index of the snapshot on its way, 0 for none. */
+  /** The index of the snapshot in flight; 0 for none. */
   readonly pendingSnapshot: number;
-  /** Heard from since the last quorum check. */
+  /** The follower has responded since the last quorum check. */
   readonly recentActive: boolean;
 }
 

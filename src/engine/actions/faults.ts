@@ -52,7 +52,7 @@ export const FAULT_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-/** Of a possible action. */
+/** The action must have been validated. */
 function checked(action: ActionOf['fault']): { readonly kind: FaultKind; readonly params: FaultParams } {
   const kind = findFault(action.fault);
   if (!kind.ok) throw new AssertionError(kind.error.join(' '));

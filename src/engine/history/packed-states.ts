@@ -5,12 +5,12 @@ import type { Sections } from '../../base/sections.ts';
 import { NO_SECTIONS } from '../../base/sections.ts';
 
 /**
- * One state in `PLATE` stands for itself. One in `ROW` is the difference from that one; between them every other one from the one
- * before, every fourth from the one two before, every eighth from the one four before: few differences have to be applied to
- * read any of them.
+ * States form groups of `GROUP_SIZE`. The first of a group is stored in full, and every `ANCHOR_EVERY`th as a delta from it. Between
+ * those anchors the deltas form a binary tree: an odd state refers to the one before, the next level to the one two before, and so
+ * on. Reading any state therefore applies only a few deltas.
  */
-const PLATE = 1_024;
-const ROW = 16;
+const GROUP_SIZE = 1_024;
+const ANCHOR_EVERY = 16;
 
 /** A state in few bytes, and what is known of it without reading it. */
 export interface PackedState<About> {
@@ -18,7 +18,7 @@ export interface PackedState<About> {
   /** The state it is written down as a difference from; null: it stands for itself. */
   base: PackedState<About> | null;
   packed: Packed;
-  /** In its plate, whose first one stands for itself; what is dropped later leaves the places of others. */
+  /** Its index in its group. It does not change when other states are dropped. */
   readonly place: number;
 }
 
@@ -58,7 +58,7 @@ export class PackedStates<About> {
 
   push(about: About, unpacked: Sections): void {
     const { newest } = this;
-    const place = newest === null ? 0 : (newest.place + 1) % PLATE;
+    const place = newest === null ? 0 : (newest.place + 1) % GROUP_SIZE;
     const base = newest === null ? null : baseFor(place, newest);
     const packed = this.packer.pack(unpacked, this.unpack(base));
     const state = { about, base, packed, place };
@@ -86,7 +86,9 @@ export class PackedStates<About> {
     const [victim] = this.kept.splice(place, 1);
     if (victim === undefined) return;
     this.packedBytes -= victim.packed.bytes.length;
-    const [heir, ...others] = this.kept.slice(place, place + PLATE).filter(({ base }) => base === victim);
+    const [heir, ...others] = this.kept
+      .slice(place, place + GROUP_SIZE)
+      .filter(({ base }) => base === victim);
     if (heir === undefined) return;
     this.rebase(heir, victim.base);
     for (const other of others) this.rebase(other, heir);
@@ -115,11 +117,11 @@ export class PackedStates<About> {
   }
 }
 
-/** What the next one, at `place` in its plate, is the difference from. */
+/** The base state of the next delta, which has the index `place` in its group. */
 function baseFor<About>(place: number, newest: PackedState<About>): PackedState<About> | null {
   if (place === 0) return null;
   // The lowest bit that is set: how far back.
-  const wanted = place % ROW === 0 ? 0 : place - (place & -place);
+  const wanted = place % ANCHOR_EVERY === 0 ? 0 : place - (place & -place);
   let base = newest;
   while (base.place > wanted && base.base !== null) base = base.base;
   return base;

@@ -11,7 +11,7 @@ import type { Watch } from './watch.ts';
 
 /** Judges what a run does; not part of its state. */
 export interface Witness {
-  /** Told of each record in order; returns what is traced behind it. */
+  /** Called with each record in order; returns events to append after it. */
   observe(record: TraceRecord): readonly TraceEvent[];
   /** Told after each sample. */
   sample(run: Run): void;
@@ -19,7 +19,7 @@ export interface Witness {
   standing(run: Run): Standing;
 }
 
-/** All that a run is, but for its document, which whoever goes back brings along. */
+/** A run's restorable state. The caller supplies the document. */
 export interface RunParts {
   readonly world: World;
   readonly watch: Watch;

@@ -37,7 +37,3 @@ export function readPdOption(option: PdOption, text: string): Partial<PdConfig> 
   const value = unit === 'MiB' ? given * MIB : given;
   return value < kind.min || value > kind.max ? null : { [setting]: value };
 }
-
-export function isPdDuration(option: PdOption): boolean {
-  return OPTIONS[option][1] === 'duration';
-}

@@ -13,5 +13,3 @@ export interface ClientDo extends Message {
 export interface ClientStop extends Message {
   readonly kind: 'client.stop';
 }
-
-export type ClientMessage = ClientDo | ClientStop;

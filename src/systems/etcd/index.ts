@@ -1,1 +1,0 @@
-export { EtcdActor } from './actor.ts';
