@@ -20,7 +20,8 @@ export const sqlSink = story({
       ...{ at: 4 * US_PER_S, do: 'fault', id: 'slow', fault: 'slow-disk' },
       with: { process: 'mysql-1', addUs: 250 * US_PER_MS },
     },
-    { at: 5 * US_PER_S, do: 'kill', process: 'capture-a' },
+    // By now the slow database is well ahead of the checkpoint, so the next capture has much to write again.
+    { at: 6 * US_PER_S, do: 'kill', process: 'capture-a' },
     { at: 10 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],
   beats: [
@@ -38,7 +39,7 @@ export const sqlSink = story({
     },
     {
       id: 'killed',
-      on: { at: 5 * US_PER_S },
+      on: { at: 6 * US_PER_S },
       caption:
         'The capture that writes is killed. The database stands at a moment that the checkpoint has yet to reach.',
     },
