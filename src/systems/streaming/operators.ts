@@ -62,12 +62,14 @@ export class Operators {
       for (const delta of deltas.values()) this.updateGroup(delta).forEach(emit);
       deltas.clear();
     };
+    const consume = (row: Row, weight: number): void => {
+      for (const test of where) if (!passes(row, test)) return;
+      if (groupBy === null) emit({ row: cellsOf(row, places), weight });
+      else this.accumulate(deltas, cellsOf(row, groupBy), row, weight);
+    };
     for (const change of changes) {
-      for (const { row, weight } of this.join(input, change)) {
-        if (!where.every((test) => passes(row, test))) continue;
-        if (groupBy === null) emit({ row: cellsOf(row, places), weight });
-        else this.accumulate(deltas, cellsOf(row, groupBy), row, weight);
-      }
+      if (this.plan.on === null) consume(change.row, change.weight);
+      else this.join(input, change, consume);
       if (deltas.size > STREAM_LIMITS.rows) flush();
       if (this.isTooLarge) return null;
     }
@@ -80,18 +82,19 @@ export class Operators {
     return this.rows.count > STREAM_LIMITS.rows || pairs > STREAM_LIMITS.pairs;
   }
 
-  private join(input: number, change: Change): readonly Change[] {
-    const column = this.plan.on?.[input];
-    if (column === undefined) return [change];
-    const key = change.row[column] ?? null;
-    if (key === null) return [];
+  /** Calls `consume` with each joined row. All calls share one array, since there may be millions. */
+  private join(input: number, change: Change, consume: (row: Row, weight: number) => void): void {
+    const key = change.row[this.plan.on?.[input] ?? -1] ?? null;
+    if (key === null) return;
     this.table(input === 0 ? 'left' : 'right').add(change);
-    return this.table(input === 0 ? 'right' : 'left')
-      .find([key])
-      .map(({ row, weight }) => ({
-        row: input === 0 ? [...change.row, ...row] : [...row, ...change.row],
-        weight: weight * change.weight,
-      }));
+    const matches = this.table(input === 0 ? 'right' : 'left').find([key]);
+    const first = matches[0]?.row ?? [];
+    const joined = input === 0 ? [...change.row, ...first] : [...first, ...change.row];
+    const offset = input === 0 ? change.row.length : 0;
+    for (const { row, weight } of matches) {
+      for (let i = 0; i < row.length; i++) joined[offset + i] = row[i] ?? null;
+      consume(joined, weight * change.weight);
+    }
   }
 
   private accumulate(deltas: Map<string, GroupDelta>, key: Row, row: Row, weight: number): void {
