@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest';
 import type { ScenarioDoc } from './document.ts';
 import { libraryDoc } from '../library/index.ts';
 import { parseScenario } from './parse.ts';
-import { setPath, setPaths } from './set.ts';
+import { setPaths } from './set.ts';
 
 const doc = libraryDoc('rawkv-case-1') as ScenarioDoc;
 
 function after(assignment: string): ScenarioDoc {
-  const result = setPath(doc, assignment);
+  const result = setPaths(doc, [assignment]);
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
 
 function errorOf(assignment: string, start = doc): string {
-  const result = setPath(start, assignment);
+  const result = setPaths(start, [assignment]);
   return result.ok ? 'it was accepted' : result.error;
 }
 
@@ -43,7 +43,7 @@ describe('setting a field', () => {
 
   test('of several fields needs to make sense only in the end', () => {
     const faster = ['config.raft.tickUs=50ms', 'config.raft.leaderLeaseUs=450ms'];
-    expect(setPath(doc, faster[0] ?? '').ok).toBe(false);
+    expect(setPaths(doc, [faster[0] ?? '']).ok).toBe(false);
     expect(setPaths(doc, faster)).toMatchObject({
       ok: true,
       value: { config: { raft: { tickUs: 50_000, leaderLeaseUs: 450_000 } } },

@@ -11,14 +11,9 @@ type Mutable = null | boolean | number | string | Mutable[] | MutableObject;
 type MutableObject = { [name: string]: Mutable };
 
 /**
- * Changes one field: `config.raft.tickUs=300ms`, `workload.0.threads=400`. A name where a list stands means its first
- * entry, so `workload.threads=400` is the first workload's. The result is checked like any document.
+ * Changes fields in order: `config.raft.tickUs=300ms`, `workload.0.threads=400`. A name where a list stands means its first entry,
+ * so `workload.threads=400` is the first workload's. Only the final result is checked, like any document.
  */
-export function setPath(doc: ScenarioDoc, assignment: string): Result<ScenarioDoc> {
-  return setPaths(doc, [assignment]);
-}
-
-/** Changes several fields, in order; only the outcome must be valid, not what lies between. */
 export function setPaths(doc: ScenarioDoc, assignments: readonly string[]): Result<ScenarioDoc> {
   const root = plain(doc) as MutableObject;
   for (const assignment of assignments) {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../library/index.ts';
-import { setPath } from './set.ts';
+import { setPaths } from './set.ts';
 
 function problem(assignment: string): string {
-  const set = setPath(must(libraryDoc('ckpt-global-vs-partial'), 'story'), assignment);
+  const set = setPaths(must(libraryDoc('ckpt-global-vs-partial'), 'story'), [assignment]);
   return set.ok ? '' : set.error;
 }
 

@@ -1,5 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { firstLight } from './first-light.ts';
 import { story } from './story.ts';
 
 /**
@@ -14,21 +15,13 @@ export const aStoreDies = story({
     'and how far the second cluster falls behind.',
   seed: 4,
   cluster: {
+    ...firstLight.cluster,
     azs: [
       { id: 'az-1', name: 'Data centre 1' },
       { id: 'az-2', name: 'Data centre 2' },
       { id: 'az-3', name: 'Data centre 3' },
       { id: 'dr', name: 'Far away' },
     ],
-    stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
-    splitKeys: ['e', 'i', 'm', 'q', 'u'],
-    replicas: 3,
-    pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] },
-    etcd: null,
-    captures: [{ az: 'az-1' }, { az: 'az-2' }],
-    clientAz: 'az-1',
-    recovery: { stores: 1, replicas: 1, az: 'dr' },
-    changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 4 }],
   },
   config: WATCHABLE_CONFIG,
   workload: [

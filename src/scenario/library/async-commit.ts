@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { BARE_CONFIG } from './captured.ts';
-import { story } from './story.ts';
-import { RECOVERY_SITE, TXN_AZS } from './txn-parts.ts';
+import { FOUR_ZONES, story } from './story.ts';
+import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** A commit ts that no provider of timestamps has given out. */
 export const asyncCommit = story({
@@ -15,7 +15,7 @@ export const asyncCommit = story({
   seed: 3,
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
-  cluster: { ...RECOVERY_SITE, azs: TXN_AZS, splitKeys: ['t1_r5'] },
+  cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['t1_r5'] },
   config: BARE_CONFIG,
   workload: [
     {

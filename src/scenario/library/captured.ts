@@ -1,20 +1,13 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, WorkloadSpec } from '../document/document.ts';
+import { FOUR_ZONES } from './story.ts';
 
 /** Three zones with a store and two captures, and a recovery site: where the stories about change capture play. */
 export const CAPTURED: Partial<ClusterSpec> = {
-  azs: [
-    { id: 'az-1', name: 'AZ 1' },
-    { id: 'az-2', name: 'AZ 2' },
-    { id: 'az-3', name: 'AZ 3' },
-    { id: 'dr', name: 'Recovery site' },
-  ],
-  stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
-  replicas: 3,
+  azs: FOUR_ZONES,
   etcd: { az: 'az-1' },
   captures: [{ az: 'az-1' }],
-  clientAz: 'az-1',
   recovery: { stores: 1, replicas: 1, az: 'dr' },
   changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 }],
 };

@@ -5,8 +5,8 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
-import { story } from './story.ts';
-import { RECOVERY_SITE, TXN_AZS } from './txn-parts.ts';
+import { FOUR_ZONES, story } from './story.ts';
+import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** The upstream cluster is lost while money moves; each story does something else about it. */
 
@@ -50,7 +50,7 @@ function disasterStory(
     cluster: {
       captures: [{ az: 'az-2' }, { az: 'az-3' }],
       recovery,
-      azs: TXN_AZS,
+      azs: FOUR_ZONES,
       splitKeys: ['t1_r3', 't1_r7'],
       changefeeds: [{ ...FEED, ...prepared }],
     },
@@ -377,7 +377,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       'A second cluster is set up while clients write raw keys to the first. The backup is no snapshot: it has every change up to its backup ts and some later ones. A changefeed from that timestamp makes the copy equal.',
     seed: 12,
     untilUs: 10 * US_PER_S,
-    cluster: { ...RECOVERY_SITE, azs: TXN_AZS, splitKeys: ['h', 'q'], changefeeds: [] },
+    cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['h', 'q'], changefeeds: [] },
     config: WATCHABLE_CONFIG,
     workload: [
       {

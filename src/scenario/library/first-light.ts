@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
+import { FOUR_ZONES, story } from './story.ts';
 
 /** The default: a whole system at work, calm enough to follow, with something happening every few seconds. */
 export const firstLight = story({
@@ -11,19 +11,11 @@ export const firstLight = story({
     'client to the far side, then split, merge, transfer and kill, and watch the latency chart answer.',
   seed: 7,
   cluster: {
-    azs: [
-      { id: 'az-1', name: 'AZ 1' },
-      { id: 'az-2', name: 'AZ 2' },
-      { id: 'az-3', name: 'AZ 3' },
-      { id: 'dr', name: 'Recovery site' },
-    ],
-    stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
+    azs: FOUR_ZONES,
     splitKeys: ['e', 'i', 'm', 'q', 'u'],
-    replicas: 3,
     pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] },
     etcd: null,
     captures: [{ az: 'az-1' }, { az: 'az-2' }],
-    clientAz: 'az-1',
     recovery: { stores: 1, replicas: 1, az: 'dr' },
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 4 }],
   },

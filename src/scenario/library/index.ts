@@ -127,9 +127,6 @@ const STORIES: readonly ScenarioDoc[] = [
   huge,
 ];
 
-/** What the page opens when a link says nothing. */
-export const DEFAULT_STORY = firstLight.id;
-
 export interface LibraryEntry {
   readonly id: string;
   readonly title: string;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioDoc } from '../document/document.ts';
 import { RULES } from '../rules/index.ts';
-import { DEFAULT_STORY, libraryDoc, libraryList } from './index.ts';
+import { libraryDoc, libraryList } from './index.ts';
 
 const stories = libraryList().map((entry) => [entry.id, libraryDoc(entry.id) as ScenarioDoc] as const);
 
@@ -20,7 +20,6 @@ test('the ids that links rely on are there, first-light first', () => {
     'rawkv-case-3-3-transfer',
   ])
     expect(ids).toContain(id);
-  expect(DEFAULT_STORY).toBe('first-light');
   expect(libraryDoc('no-such-story')).toBeNull();
 });
 

@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG } from './captured.ts';
-import { story } from './story.ts';
-import { BETWEEN_TWO_ACCOUNTS, RECOVERY_SITE, slowToAccount0, twoAccounts, TXN_AZS } from './txn-parts.ts';
+import { FOUR_ZONES, story } from './story.ts';
+import { BETWEEN_TWO_ACCOUNTS, RECOVERY_SITE, slowToAccount0, twoAccounts } from './txn-parts.ts';
 
 export const locksBeforeFeed = story({
   id: 'locks-before-feed',
@@ -14,7 +14,7 @@ export const locksBeforeFeed = story({
   stopWhenDrained: true,
   cluster: {
     ...RECOVERY_SITE,
-    azs: TXN_AZS,
+    azs: FOUR_ZONES,
     splitKeys: BETWEEN_TWO_ACCOUNTS,
     changefeeds: [{ id: 'cf-1', atUs: 3_800 * US_PER_MS, startKey: '', endKey: '', spans: 1 }],
   },

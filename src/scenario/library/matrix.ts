@@ -9,7 +9,7 @@ import type {
   WorkloadSpec,
 } from '../document/document.ts';
 import type { StoryParts } from './story.ts';
-import { story } from './story.ts';
+import { FOUR_ZONES, story } from './story.ts';
 
 /**
  * The parts that the cases of the correctness matrix share. The workload is the same in all: N threads, each with M
@@ -58,14 +58,7 @@ export const SINGLE_STORE: Partial<ClusterSpec> = {
 
 /** Case 3: one PD, three stores, one capture (T3). */
 export const THREE_STORES: Partial<ClusterSpec> = {
-  azs: [
-    { id: 'az-1', name: 'AZ 1' },
-    { id: 'az-2', name: 'AZ 2' },
-    { id: 'az-3', name: 'AZ 3' },
-    { id: 'dr', name: 'Recovery site' },
-  ],
-  stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
-  replicas: 3,
+  azs: FOUR_ZONES,
   captures: [{ az: 'az-1' }],
   recovery: { stores: 1, replicas: 1, az: 'dr' },
   changefeeds: [MATRIX_CHANGEFEED],

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
-import { story } from './story.ts';
+import { FOUR_ZONES, story } from './story.ts';
 
 /** When the load ends: a nemesis has made its trouble by then, and everything is healed. */
 const LOAD_US = 30 * US_PER_S;
@@ -16,12 +16,7 @@ export const nemesisTikv = story({
     'moves, kills, cuts and stalls something else for thirty seconds, then heals, and must come to rest with both clusters equal and ' +
     'no money lost. The second cluster refuses a capture that lost its lease (R-FENCE). TiKV-CDC has no such rule, and would lose to some of these seeds.',
   cluster: {
-    azs: [
-      { id: 'az-1', name: 'AZ 1' },
-      { id: 'az-2', name: 'AZ 2' },
-      { id: 'az-3', name: 'AZ 3' },
-      { id: 'dr', name: 'Recovery site' },
-    ],
+    azs: FOUR_ZONES,
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3' }],
     // The accounts have two Regions of their own, after all raw keys; a merge may put both on one Region.
     splitKeys: ['g', 'n', 't', 't1_r0', 't1_r4'],

@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { BARE_CONFIG, traffic } from './captured.ts';
-import { story } from './story.ts';
-import { RECOVERY_SITE, TXN_AZS } from './txn-parts.ts';
+import { FOUR_ZONES, story } from './story.ts';
+import { RECOVERY_SITE } from './txn-parts.ts';
 
 export const oldObservation = story({
   id: 'old-observation',
@@ -14,7 +14,7 @@ export const oldObservation = story({
   seed: 3,
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
-  cluster: { ...RECOVERY_SITE, azs: TXN_AZS },
+  cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES },
   /** So far apart that a quorum takes a moment: between the two observations the transactions end. */
   config: { ...BARE_CONFIG, net: { ...BARE_CONFIG.net, crossAzUs: 20 * US_PER_MS } },
   workload: [

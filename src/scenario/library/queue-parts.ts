@@ -2,12 +2,12 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, WorkloadSpec } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { TXN_AZS } from './txn-parts.ts';
+import { FOUR_ZONES } from './story.ts';
 
 /** What the stories of queues and files have in common: a bank whose changes leave for one other system, and no second cluster. */
 export function bankInto(sink: string): Partial<ClusterSpec> {
   return {
-    azs: TXN_AZS,
+    azs: FOUR_ZONES,
     splitKeys: ['t1_r5'],
     captures: [{ az: 'az-1' }, { az: 'az-2' }],
     recovery: null,

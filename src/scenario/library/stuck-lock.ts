@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { BARE_CONFIG, traffic } from './captured.ts';
-import { story } from './story.ts';
-import { RECOVERY_SITE, TXN_AZS } from './txn-parts.ts';
+import { FOUR_ZONES, story } from './story.ts';
+import { RECOVERY_SITE } from './txn-parts.ts';
 
 export const stuckLock = story({
   id: 'stuck-lock',
@@ -14,7 +14,7 @@ export const stuckLock = story({
   seed: 4,
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
-  cluster: { ...RECOVERY_SITE, azs: TXN_AZS, splitKeys: ['m'], clients: 2 },
+  cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['m'], clients: 2 },
   config: BARE_CONFIG,
   workload: [
     traffic({ threads: 3, startAtUs: 1 * US_PER_S, endAtUs: 10 * US_PER_S, thinkUs: 60 * US_PER_MS }),

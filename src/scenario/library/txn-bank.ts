@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { story } from './story.ts';
-import { RECOVERY_SITE, TXN_AZS } from './txn-parts.ts';
+import { FOUR_ZONES, story } from './story.ts';
+import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** Money moves between records of one table while its Regions split and change leaders. */
 export const txnBank = story({
@@ -14,7 +14,7 @@ export const txnBank = story({
   seed: 12,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
-  cluster: { ...RECOVERY_SITE, azs: TXN_AZS, splitKeys: ['t1_r3', 't1_r7'] },
+  cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['t1_r3', 't1_r7'] },
   config: { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 } },
   workload: [
     {

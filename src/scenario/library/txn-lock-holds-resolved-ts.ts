@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { story } from './story.ts';
-import { RECOVERY_SITE, TXN_AZS } from './txn-parts.ts';
+import { FOUR_ZONES, story } from './story.ts';
+import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** A client dies between its locks and its commit. */
 export const txnLockHoldsResolvedTs = story({
@@ -14,7 +14,7 @@ export const txnLockHoldsResolvedTs = story({
   seed: 4,
   untilUs: 25 * US_PER_S,
   stopWhenDrained: true,
-  cluster: { ...RECOVERY_SITE, azs: TXN_AZS, splitKeys: ['t1_r4'] },
+  cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['t1_r4'] },
   // Captures that look after old locks themselves have a story of their own, stuck-lock.
   rules: { off: ['R-RESOLVE-STUCK-LOCKS'] },
   config: { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 } },
