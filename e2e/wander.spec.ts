@@ -10,8 +10,10 @@ const DURATION_MS = Number(process.env['WANDER_S'] ?? 40) * 1_000;
 const PATIENCE_MS = 60_000;
 const HANGS = 'a move that got no answer';
 
-/** In the largest stories the visitor would only wait. */
-const STORIES = goldens.filter(({ events }) => events < 50_000).map(({ scenario }) => scenario);
+/** In the largest stories the visitor would only wait. `huge` has few events, but each of them is about hundreds of Regions. */
+const STORIES = goldens
+  .filter(({ scenario, events }) => events < 50_000 && scenario !== 'huge')
+  .map(({ scenario }) => scenario);
 
 const CONTROLS = ['button', 'menuitem', 'tab', 'option', 'radio', 'switch', 'checkbox'];
 const KEYS = ['Space', 'Control+z', 'Control+Shift+z', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'b'];
