@@ -38,6 +38,10 @@ class Plain implements Records {
     return this.all[id] as object;
   }
 
+  read(id: number): object {
+    return this.get(id);
+  }
+
   find(object: object): { id: number; kind: number } | null {
     const id = this.all.indexOf(object);
     return id < 0 ? null : { id, kind: 0 };

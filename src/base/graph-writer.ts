@@ -186,7 +186,10 @@ export class GraphWriter {
   private object(object: object): void {
     const { out } = this;
     if (this.isPlain) {
-      this.contents(object, isContainer(object) ? null : this.vocabulary.shapes.of(object));
+      // A record may hold others, as a merge's entry holds the source's log. After a restore those are stand-ins that know their keeper.
+      const kept = this.records.find(object);
+      const plain = kept === null ? object : this.records.read(kept.id);
+      this.contents(plain, isContainer(plain) ? null : this.vocabulary.shapes.of(plain));
       return;
     }
     const record = this.recordOf(object);

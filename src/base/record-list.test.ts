@@ -22,6 +22,10 @@ class Shelf implements Records {
     return { value: this.all[id]?.value ?? -1 };
   }
 
+  read(id: number): Item {
+    return this.get(id);
+  }
+
   find(): null {
     return null;
   }

@@ -6,6 +6,8 @@ export interface Records {
   add(record: object, kind: number): number;
   /** It, or something that reads the same. */
   get(id: number, kind: number): object;
+  /** A plain object with the fields of a record. */
+  read(id: number): object;
   /** Of something that `get` returned; null for anything else. */
   find(object: object): Kept | null;
 }

@@ -181,3 +181,20 @@ describe('the trace of the far past', () => {
     expect(kinds).toContain('process.crashed');
   });
 });
+
+test('a merge can be kept in a keyframe although its source’s log was restored from one', () => {
+  const story = libraryDoc('a-store-dies') as ScenarioDoc;
+  const built = createEngine(story, { history: true });
+  if (!built.ok) throw new Error(built.error);
+  const engine = built.value;
+  // While store 3 is down, the merge's entry carries the entries of Region 4 that this store lacks.
+  engine.advance(7_000_000);
+  engine.seek(5_109_959);
+  expect(engine.act({ do: 'mergeRegion', region: 4, target: 5 }).ok).toBe(true);
+  engine.advance(10_000_000);
+  const { fingerprint } = engine;
+  expect(engine.frame().regions.map(({ id }) => id)).not.toContain(4);
+  engine.seek(8_000_000);
+  engine.seek(10_000_000);
+  expect(engine.fingerprint).toBe(fingerprint);
+});
