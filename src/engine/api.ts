@@ -6,12 +6,16 @@ import type { RunCondition } from '../model/condition.ts';
 import type { EntityRef, Frame, Inspection, MarkRow, RunState, SeriesWindow } from '../model/frame.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
+import type { ExperimentSpec } from '../model/experiment.ts';
+import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind, TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import type { Experiment } from './experiment/experiment.ts';
+import type { WriteFollower } from './experiment/follow-write.ts';
 import type { Scrape } from './metrics/families.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 
@@ -152,6 +156,14 @@ export interface Engine {
   /** A heat map of the key space over time, up to `newest`; empty without `history`. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow;
   trace(filter: TraceFilter): TraceWindow;
+  /** Writes and checkpoints between two moments, up to `newest`; needs `history`. */
+  journal(from: SimTime, to: SimTime): JournalWindow;
+  /** Raft messages that ended their way after `after` and up to the cursor; empty without `history`. A large run gives a sample. */
+  delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[];
+  /** Compares the run with and without some commands, on two copies; needs `history`. */
+  experiment(spec: ExperimentSpec): Experiment;
+  /** Follows the first put to a Region from a moment on, on a copy; needs `history`. */
+  followWrite(from: SimTime, region: RegionId): WriteFollower;
   /** Every item handled in `[from, to]`, with its cause. It replays that interval on a copy, and so needs `history`. */
   spaceTime(from: SimTime, to: SimTime): SpaceTime;
   /** Full detail of one thing, in English; null when there is no such thing. */

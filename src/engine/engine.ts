@@ -1,4 +1,4 @@
-import { AssertionError } from '../base/assert.ts';
+import { AssertionError, must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Violation } from '../checks/index.ts';
@@ -8,6 +8,8 @@ import type { RunCondition } from '../model/condition.ts';
 import type { EntityRef, Frame, Inspection, MarkRow, RunState, SeriesWindow } from '../model/frame.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
+import type { ExperimentSpec } from '../model/experiment.ts';
+import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
@@ -34,6 +36,10 @@ import { AnalysisHistory } from './analysis/analysis-history.ts';
 import { committedIn } from './view/committed.ts';
 import { frameOf } from './view/frame.ts';
 import { inspect } from './view/inspect.ts';
+import { Experiment } from './experiment/experiment.ts';
+import { WriteFollower } from './experiment/follow-write.ts';
+import { Delivered } from './journal/delivered.ts';
+import { Journal } from './journal/journal.ts';
 import { ITEMS_BETWEEN, ITEMS_BETWEEN_SPARSE, Keyframes } from './history/keyframes.ts';
 import { ReplayCheck } from './history/replay-check.ts';
 import { PrintLog } from './history/print-log.ts';
@@ -58,6 +64,8 @@ interface History {
   readonly replayCheck: ReplayCheck;
   readonly trace: TraceHistory;
   readonly selfTest: ReplaySelfTest;
+  readonly journal: Journal;
+  readonly delivered: Delivered;
 }
 
 /** Builds the cluster of a document and stands at time 0. Fails with one line when it cannot be built. */
@@ -91,6 +99,8 @@ class RunEngine implements Engine {
           replayCheck: new ReplayCheck(),
           trace: new TraceHistory(options.recordsMax),
           selfTest: new ReplaySelfTest(),
+          journal: new Journal(),
+          delivered: new Delivered(),
         }
       : null;
     this.listen();
@@ -308,6 +318,23 @@ class RunEngine implements Engine {
     return trace.window(filter, end, (n, at) => this.givenUp(keyframes.before(n, at, this.document)));
   }
 
+  journal(from: SimTime, to: SimTime): JournalWindow {
+    return this.past.journal.window(from, to);
+  }
+
+  delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[] {
+    return this.history?.delivered.since(after, favourite) ?? [];
+  }
+
+  experiment(spec: ExperimentSpec): Experiment {
+    const first = must(this.document.commands[spec.commands[0] ?? -1], 'first command of an experiment');
+    return new Experiment(this.copyAt(first.at - 1), this.past.journal, spec);
+  }
+
+  followWrite(from: SimTime, region: RegionId): WriteFollower {
+    return new WriteFollower(this.copyAt(from), this.past.journal, region);
+  }
+
   spaceTime(from: SimTime, to: SimTime): SpaceTime {
     const { history } = this;
     if (history === null) throw new AssertionError('an engine without history cannot draw the past');
@@ -358,10 +385,25 @@ class RunEngine implements Engine {
 
   /* ---- history -------------------------------------------------------------------------------------- */
 
+  private get past(): History {
+    return must(this.history, 'history of an engine that is asked about the past');
+  }
+
+  /** A copy of the run at a moment, or before its first item for −1. Nobody judges what it does from there. */
+  private copyAt(at: SimTime): Run {
+    const copy = this.past.keyframes.nearest(at, this.document);
+    // Over known ground it repeats the violations that were found, so that its records keep their numbers.
+    if (at >= 0) this.givenUp(copy).advance(Math.min(at, this.newestAt), Infinity);
+    copy.witness = null;
+    if (at > this.newestAt) copy.advance(at, Infinity);
+    return copy;
+  }
+
   private restore(at: SimTime): void {
     const { history } = this;
     if (history === null) throw new AssertionError('an engine without history cannot go back');
     this.run = history.keyframes.takeBack(this.run, at);
+    history.delivered.clear();
     history.trace.restored(this.run.world.traceLength);
     this.listen();
   }
@@ -407,6 +449,7 @@ class RunEngine implements Engine {
     if (history === null) return;
     history.replayCheck.truncate(run.world.traceLength);
     history.trace.truncate(run.world.traceLength);
+    history.journal.truncate(run.world.traceLength);
     history.keyframes.truncate(run);
     this.analysisHistory.cut(run, history.keyframes);
     this.newestAt = run.world.now;
@@ -419,9 +462,12 @@ class RunEngine implements Engine {
     run.listener = (record) => {
       const isNew = history === null || history.replayCheck.note(record, run.world.fingerprint.short);
       history?.trace.note(record, isNew);
+      if (isNew) history?.journal.note(record);
       if (isNew) this.onRecord?.(record);
       if (this.waiting?.onRecord(record) === true) run.halt();
     };
+    if (history !== null)
+      run.world.onDelivered = (batch, isDropped) => history.delivered.note(batch, isDropped);
     run.onSampled = () => {
       this.prints.note(run.world.now, run.world.fingerprint);
       if (this.waiting?.onSample(run.watch.lags, run.world.now) === true) run.halt();

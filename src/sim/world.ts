@@ -42,6 +42,8 @@ export class World {
   onRecord: ((record: TraceRecord) => void) | null = null;
   /** Told after each item. Not part of the state. */
   onHandled: (() => void) | null = null;
+  /** Told of each message at the end of its way. Not part of the state. */
+  onDelivered: ((delivery: Delivery, isDropped: boolean) => void) | null = null;
   conditions = new Conditions();
   traffic = new Traffic();
   fingerprint = new Fingerprint();
@@ -231,6 +233,7 @@ export class World {
     const from = this.process(item.from);
     const direction = must(from.out.get(item.to), 'connection of a message in flight');
     const reason = lossReason(this, item, from, to, direction);
+    this.onDelivered?.(item, reason !== null);
     if (reason !== null) {
       this.trace('', {
         kind: 'net.dropped',

@@ -8,7 +8,9 @@ import type { RunCondition } from '../model/condition.ts';
 import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
 import type { EntityRef, Inspection, SeriesWindow } from '../model/frame.ts';
 import type { HeatWindow } from '../model/heat.ts';
-import type { ProcessId } from '../model/ids.ts';
+import type { ExperimentSpec, ExperimentView, FollowedWrite } from '../model/experiment.ts';
+import type { ProcessId, RegionId } from '../model/ids.ts';
+import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
@@ -126,6 +128,27 @@ class Client implements EngineClient {
 
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow> {
     return this.call(() => this.remote.series(from, to, points));
+  }
+
+  journal(from: SimTime, to: SimTime): Promise<JournalWindow> {
+    return this.call(() => this.remote.journal(from, to));
+  }
+
+  delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]> {
+    return this.call(() => this.remote.delivered(after, favourite));
+  }
+
+  experiment(
+    spec: ExperimentSpec,
+    now: SimTime,
+    until: SimTime,
+    budgetMs: number,
+  ): Promise<ExperimentView | null> {
+    return this.call(async () => this.remote.experiment(spec, now, until, budgetMs));
+  }
+
+  followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'> {
+    return this.call(async () => this.remote.followWrite(from, region, budgetMs));
   }
 
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow> {

@@ -9,13 +9,16 @@ import type { RunCondition } from '../model/condition.ts';
 import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
 import type { EntityRef, Frame, Inspection, MarkRow, SeriesWindow } from '../model/frame.ts';
 import type { HeatWindow } from '../model/heat.ts';
-import type { ProcessId } from '../model/ids.ts';
+import type { ExperimentSpec, ExperimentView, FollowedWrite } from '../model/experiment.ts';
+import type { ProcessId, RegionId } from '../model/ids.ts';
+import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import { Drills } from './drills.ts';
+import { Latest } from './latest.ts';
 import type {
   Changed,
   EngineDoor,
@@ -44,6 +47,8 @@ export interface Carrier<F, M> {
 export class EngineHost<F, M> implements EngineDoor<F, M> {
   private loaded: Engine | null = null;
   private drills: Drills | null = null;
+  private readonly experiments = new Latest<ReturnType<Engine['experiment']>>();
+  private readonly followers = new Latest<ReturnType<Engine['followWrite']>>();
   /** The fingerprints that came with a link, to which this run is compared. */
   private compared: RunPrint | null = null;
 
@@ -112,6 +117,37 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
 
   async series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow> {
     return this.engine.series(from, to, points);
+  }
+
+  async journal(from: SimTime, to: SimTime): Promise<JournalWindow> {
+    return this.engine.journal(from, to);
+  }
+
+  async delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]> {
+    return this.engine.delivered(after, favourite);
+  }
+
+  async experiment(
+    spec: ExperimentSpec,
+    now: SimTime,
+    until: SimTime,
+    budgetMs: number,
+  ): Promise<ExperimentView | null> {
+    const { engine } = this;
+    if (spec.commands.some((index) => engine.doc.commands[index] === undefined)) return null;
+    const experiment = this.experiments.get(engine.doc, spec, () => engine.experiment(spec));
+    within(budgetMs, () => experiment.advance(until, SLICE_ITEMS));
+    return experiment.view(now);
+  }
+
+  async followWrite(
+    from: SimTime,
+    region: RegionId,
+    budgetMs: number,
+  ): Promise<FollowedWrite | null | 'pending'> {
+    const { engine } = this;
+    const follower = this.followers.get(engine.doc, [from, region], () => engine.followWrite(from, region));
+    return within(budgetMs, () => follower.advance(SLICE_ITEMS)) ? follower.followed : 'pending';
   }
 
   async heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow> {
@@ -184,4 +220,11 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
       differsFrom: this.compared === null ? null : engine.differsFrom(this.compared),
     };
   }
+}
+
+/** Repeats `step` until it returns true, or the budget is spent; says which. */
+function within(budgetMs: number, step: () => boolean): boolean {
+  const endMs = performance.now() + budgetMs;
+  while (!step()) if (performance.now() >= endMs) return false;
+  return true;
 }

@@ -6,7 +6,9 @@ import type { RunCondition } from '../model/condition.ts';
 import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
 import type { EntityRef, Frame, Inspection, MarkRow, SeriesWindow } from '../model/frame.ts';
 import type { HeatWindow } from '../model/heat.ts';
-import type { ProcessId } from '../model/ids.ts';
+import type { ExperimentSpec, ExperimentView, FollowedWrite } from '../model/experiment.ts';
+import type { ProcessId, RegionId } from '../model/ids.ts';
+import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
@@ -56,6 +58,22 @@ export interface EngineDoor<F = Frame, M = readonly MarkRow[]> {
   trace(filter: TraceFilter): Promise<TraceWindow>;
   /** Series between two moments with at most `points` buckets. */
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
+  /** Writes and checkpoints between two moments. */
+  journal(from: SimTime, to: SimTime): Promise<JournalWindow>;
+  /** Raft messages that ended their way after `after`. A large run gives a sample that has all of `favourite`. */
+  delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]>;
+  /**
+   * Runs the experiment towards `until` for about `budgetMs`, and gives its figures at `now`. Asking again with the same `spec` goes on
+   * from there. Null if the run has no such commands any more.
+   */
+  experiment(
+    spec: ExperimentSpec,
+    now: SimTime,
+    until: SimTime,
+    budgetMs: number,
+  ): Promise<ExperimentView | null>;
+  /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
+  followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
   /** Key space × time between two moments, in at most so many cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
   /** A piece of the run as a space-time diagram; not beyond what has been computed. */

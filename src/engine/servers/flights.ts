@@ -132,7 +132,7 @@ const RAFT_LABELS: Readonly<Record<string, string>> = {
   MsgReadIndexResp: 'read index reply',
 };
 
-function raftLabel(message: RaftMessage): string {
+export function raftLabel(message: RaftMessage): string {
   return RAFT_LABELS[message.type] ?? message.type;
 }
 

@@ -145,6 +145,31 @@ class FakeDoor implements EngineDoor {
     return Promise.resolve(NO_SERIES);
   }
 
+  journal(_from: number, to: number) {
+    return Promise.resolve({
+      to,
+      writes: [],
+      isSample: false,
+      keptFrom: 0,
+      slowest: [],
+      lags: [],
+      copies: [],
+      splitKeys: [],
+    });
+  }
+
+  delivered() {
+    return Promise.resolve([]);
+  }
+
+  experiment() {
+    return Promise.resolve(null);
+  }
+
+  followWrite() {
+    return Promise.resolve(null);
+  }
+
   heat() {
     return Promise.resolve({
       from: 0,

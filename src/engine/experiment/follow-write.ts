@@ -1,0 +1,86 @@
+import type { FollowedWrite } from '../../model/experiment.ts';
+import type { RegionId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Journal } from '../journal/journal.ts';
+import type { Run } from '../run/run.ts';
+import { Branch } from './branch.ts';
+
+/** A write that is not under the checkpoint by then is no example of the usual way. */
+const FOLLOWED_US = 4_000_000;
+
+type Steps = { -readonly [K in Exclude<keyof FollowedWrite, 'write'>]: FollowedWrite[K] };
+
+/** Runs a copy ahead, and follows the first put that is requested from now on and reaches a Region. */
+export class WriteFollower {
+  private readonly branch: Branch;
+  private readonly from: SimTime;
+  private readonly puts = new Map<number, string>();
+  private request = 0;
+  private index = Infinity;
+  private steps: Steps | null = null;
+
+  constructor(
+    run: Run,
+    journal: Journal,
+    private readonly region: RegionId,
+  ) {
+    this.from = run.world.now;
+    this.branch = new Branch(run, journal, (record) => this.note(record));
+  }
+
+  /** Runs at most `itemsMax` items; true once there is nothing more to find out. */
+  advance(itemsMax: number): boolean {
+    return (
+      (this.steps?.checkpointedAt ?? null) !== null || this.branch.advance(this.from + FOLLOWED_US, itemsMax)
+    );
+  }
+
+  /** Null if no put came. */
+  get followed(): FollowedWrite | null {
+    const writes = this.branch.journal.writes.between(this.from, Infinity);
+    const write = writes.find(({ request }) => request === this.request);
+    return write === undefined || this.steps === null ? null : { write, ...this.steps };
+  }
+
+  private note({ at, event }: TraceRecord): void {
+    const { steps } = this;
+    if (steps === null) {
+      if (event.kind === 'client.invoked' && event.op === 'put') this.puts.set(event.request, event.key);
+      if (event.kind !== 'raw.stamped' || event.region !== this.region || !this.puts.has(event.request))
+        return;
+      this.request = event.request;
+      const { region, store, ts } = event;
+      const later = {
+        committedAt: null,
+        answeredAt: null,
+        resolvedAt: null,
+        copiedAt: null,
+        checkpointedAt: null,
+      };
+      this.steps = { region, store, ts, stampedAt: at, ...later };
+      return;
+    }
+    switch (event.kind) {
+      case 'raw.proposed':
+        if (event.request === this.request) this.index = event.index;
+        return;
+      case 'raft.committed':
+        if (event.region === steps.region && event.index >= this.index) steps.committedAt ??= at;
+        return;
+      case 'client.acked':
+        if (event.request === this.request) steps.answeredAt = at;
+        return;
+      case 'cdc.resolved':
+        if (event.regions.includes(steps.region) && event.ts >= steps.ts) steps.resolvedAt ??= at;
+        return;
+      case 'sink.wrote':
+        if (event.ts === steps.ts && event.key === this.puts.get(this.request)) steps.copiedAt ??= at;
+        return;
+      case 'changefeed.checkpoint':
+        if (event.checkpoint >= steps.ts) steps.checkpointedAt ??= at;
+        return;
+      default:
+    }
+  }
+}

@@ -1,0 +1,47 @@
+import type { RegionId } from '../../model/ids.ts';
+import type { RaftMessageRow } from '../../model/journal.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Delivery } from '../../sim/item.ts';
+import type { RaftBatch } from '../../systems/tikv/msg.ts';
+import { raftLabel } from '../servers/flights.ts';
+
+const BATCHES_KEPT = 512;
+/** A column shows one exchange at a time, so a few of each Region are enough to choose from. */
+const ROWS_PER_REGION = 24;
+const ROWS_MAX = 400;
+
+/** The Raft batches that were delivered or dropped last. A message flies for a millisecond, so pictures alone would miss most. */
+export class Delivered {
+  private readonly batches: Delivery[] = [];
+  private readonly dropped: boolean[] = [];
+  private count = 0;
+
+  note(delivery: Delivery, isDropped: boolean): void {
+    if (delivery.message.kind !== 'raft.batch') return;
+    const slot = this.count++ % BATCHES_KEPT;
+    this.batches[slot] = delivery;
+    this.dropped[slot] = isDropped;
+  }
+
+  clear(): void {
+    this.count = 0;
+  }
+
+  /** Messages that came to their end after `after`, oldest first. Those of `favourite` are never crowded out by other Regions. */
+  since(after: SimTime, favourite: RegionId): RaftMessageRow[] {
+    const rows: RaftMessageRow[] = [];
+    const taken = new Map<RegionId, number>();
+    for (let i = this.count - 1; i >= Math.max(0, this.count - BATCHES_KEPT); i--) {
+      const { seq, from, to, sentAt, dueAt, message } = this.batches[i % BATCHES_KEPT] as Delivery;
+      if (dueAt <= after) break;
+      const doomed = this.dropped[i % BATCHES_KEPT] === true;
+      for (const { region, message: raft } of (message as RaftBatch).items) {
+        const count = taken.get(region) ?? 0;
+        if (count >= ROWS_PER_REGION || (rows.length >= ROWS_MAX && region !== favourite)) continue;
+        taken.set(region, count + 1);
+        rows.push({ seq, region, from, to, label: raftLabel(raft), sentAt, dueAt, doomed });
+      }
+    }
+    return rows.reverse();
+  }
+}

@@ -1,0 +1,98 @@
+import { latencyOf, WAITS_US } from '../../model/journal.ts';
+import type { CopyRow, JournalWindow, LagPoint, WriteRow } from '../../model/journal.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { CheckpointLog } from './checkpoint-log.ts';
+import { WriteLog } from './write-log.ts';
+
+/** More dots than this merge into a band anyway. */
+const WRITES_SHOWN = 500;
+const WAITERS_SHOWN = 150;
+const SLOWEST_EVERY_US = 250_000;
+/** Copies are drawn for a moment only. */
+const COPIES_KEPT = 4_000;
+const COPIES_SHOWN = 12;
+
+type Numbered<T> = T & { readonly n: TraceRecord['n'] };
+
+/**
+ * What clients and changefeeds experienced, write by write and checkpoint by checkpoint. The trace itself keeps only its newest
+ * records, which a busy run fills in a tenth of a second.
+ */
+export class Journal {
+  private copies: Numbered<CopyRow>[] = [];
+  private splits: Numbered<{ readonly at: SimTime; readonly key: string }>[] = [];
+
+  constructor(
+    readonly writes = new WriteLog(),
+    readonly checkpoints = new CheckpointLog(),
+  ) {}
+
+  note(record: TraceRecord): void {
+    const { n, at, by, event } = record;
+    this.writes.note(record);
+    this.checkpoints.note(record);
+    if (event.kind === 'region.split-proposed') this.splits.push({ n, at, key: event.splitKey });
+    if (event.kind !== 'sink.wrote') return;
+    this.copies.push({ n, at, process: by, key: event.key });
+    if (this.copies.length > 2 * COPIES_KEPT) this.copies = this.copies.slice(-COPIES_KEPT);
+  }
+
+  /** Forgets everything from record `length` on. */
+  truncate(length: number): void {
+    this.writes.truncate(length);
+    this.checkpoints.truncate(length);
+    this.copies = this.copies.filter(({ n }) => n < length);
+    this.splits = this.splits.filter(({ n }) => n < length);
+  }
+
+  /** The journal for a copy of the run that stands before record `length`: it knows what was under way then. */
+  branch(length: number): Journal {
+    return new Journal(this.writes.branch(length), this.checkpoints.branch(length));
+  }
+
+  window(from: SimTime, to: SimTime): JournalWindow {
+    const writes = this.writes.between(from, to);
+    const copied = this.copies.findLastIndex(({ at }) => at <= to) + 1;
+    return {
+      to,
+      ...sampleOf(writes, to),
+      keptFrom: this.writes.keptFrom,
+      slowest: slowestOf(writes),
+      lags: this.checkpoints.between(from, to),
+      copies: this.copies.slice(Math.max(0, copied - COPIES_SHOWN), copied),
+      splitKeys: this.splits.flatMap(({ at, key }) => (at <= to ? [key] : [])),
+    };
+  }
+}
+
+function sampleOf(writes: readonly WriteRow[], now: SimTime): Pick<JournalWindow, 'writes' | 'isSample'> {
+  if (writes.length <= WRITES_SHOWN) return { writes, isSample: false };
+  const waits = (write: WriteRow): boolean => latencyOf(write, now) > WAITS_US;
+  const everyWaiter = strideFor(writes.filter(waits).length, WAITERS_SHOWN);
+  const every = strideFor(writes.length, WRITES_SHOWN);
+  // By start, not by place in the window: a write stays in the sample while the window slides over it.
+  const sample = writes.filter((write) => hashOf(write) % (waits(write) ? everyWaiter : every) === 0);
+  return { writes: sample, isSample: everyWaiter > 1 };
+}
+
+/** A power of two, so that a thinner sample is part of the thicker one. */
+function strideFor(count: number, wanted: number): number {
+  let stride = 1;
+  while (count / stride > wanted) stride *= 2;
+  return stride;
+}
+
+function hashOf({ request, at }: WriteRow): number {
+  return Math.imul(request + at, 0x9e3779b1) >>> 12;
+}
+
+function slowestOf(writes: readonly WriteRow[]): LagPoint[] {
+  const slowest = new Map<number, LagPoint>();
+  for (const { at, until } of writes) {
+    if (until === null) continue;
+    const bucket = Math.floor(until / SLOWEST_EVERY_US);
+    if (until - at > (slowest.get(bucket)?.us ?? -1)) slowest.set(bucket, { at: until, us: until - at });
+  }
+  return [...slowest.values()].sort((a, b) => a.at - b.at);
+}

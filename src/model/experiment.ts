@@ -1,0 +1,95 @@
+import type { CaptureSpanRow } from './frame.ts';
+import type { ChangefeedId, ProcessId, RegionId, StoreId } from './ids.ts';
+import type { JournalWindow, WriteRow } from './journal.ts';
+import type { SimTime } from './time.ts';
+import type { TraceRecord } from './trace.ts';
+import type { Ts } from './ts.ts';
+
+/** An experiment stays open at least this long: a write needs about a second to get under the checkpoint. */
+export const OBSERVED_US = 1_400_000;
+
+/** Asks what some commands of a run did: the run is computed with them and without them. */
+export interface ExperimentSpec {
+  /** The commands, by their places in the document; ascending, and at least one. */
+  readonly commands: readonly number[];
+  /** If the run has not settled this long after the last of them, the experiment closes anyway. */
+  readonly horizonUs: number;
+}
+
+/** What one of the two runs did since the first command. */
+export interface Figures {
+  readonly writes: number;
+  /** Writes that took longer than `WAITS_US`; of these, the ones still under way, and the ones that ended without success. */
+  readonly waited: number;
+  readonly waiting: number;
+  readonly unanswered: number;
+  /** The time that these writes spent waiting since the first command, added up. */
+  readonly waitedUs: number;
+  /** When the last write that waited ended; null if none has. */
+  readonly waitEndedAt: SimTime | null;
+  readonly slowestUs: number | null;
+  readonly retried: number;
+  /** The worst lag and the present one of `Impact.changefeed`; null without it. */
+  readonly worstLagUs: number | null;
+  readonly lagUs: number | null;
+  /** The greatest age of `Impact.view`; null without it. */
+  readonly worstAgeUs: number | null;
+}
+
+/** The same write, by key and start, in both runs. */
+export interface Twins {
+  readonly at: SimTime;
+  readonly withUs: number;
+  readonly withoutUs: number;
+}
+
+/** The two runs compared, up to a moment. */
+export interface Impact {
+  readonly with: Figures;
+  readonly without: Figures;
+  /** The changefeed and the materialized view that differ most between the runs. */
+  readonly changefeed: ChangefeedId | null;
+  readonly view: string | null;
+  /** How many views grew clearly older than without the commands. */
+  readonly viewsLate: number;
+  /** The slowest write that was retried only with the commands. */
+  readonly retry: Twins | null;
+  /** Writes to the Regions that the commands name, retried in neither run. */
+  readonly twins: readonly Twins[];
+}
+
+/** How things stood just before the last command. */
+export interface Before {
+  readonly leaders: readonly (readonly [region: RegionId, store: StoreId])[];
+  readonly spans: readonly (CaptureSpanRow & { readonly process: ProcessId })[];
+}
+
+export interface ExperimentView {
+  /** Both runs are computed up to here, usually ahead of the playhead. */
+  readonly reached: SimTime;
+  /** When the run had settled, or the horizon or its end had come; null while that is still ahead of `reached`. */
+  readonly closedAt: SimTime | null;
+  /** When the lag was back beside the other run's, after it had been greater; null if it is not, or never was. */
+  readonly caughtUpAt: SimTime | null;
+  /** Null until the last command is reached. */
+  readonly before: Before | null;
+  /** Protocol events of the run with the commands, from the first of them up to `reached`. */
+  readonly records: readonly TraceRecord[];
+  /** Up to the moment that was asked for, at most to the close. */
+  readonly impact: Impact;
+  readonly without: JournalWindow;
+}
+
+/** One raw write on its way from the client into the changefeed's checkpoint. Steps that it has not taken are null. */
+export interface FollowedWrite {
+  readonly write: WriteRow;
+  readonly region: RegionId;
+  readonly store: StoreId;
+  readonly ts: Ts;
+  readonly stampedAt: SimTime;
+  readonly committedAt: SimTime | null;
+  readonly answeredAt: SimTime | null;
+  readonly resolvedAt: SimTime | null;
+  readonly copiedAt: SimTime | null;
+  readonly checkpointedAt: SimTime | null;
+}

@@ -1,0 +1,94 @@
+import type { ChangefeedId, ProcessId, RegionId } from './ids.ts';
+import type { SimTime } from './time.ts';
+import type { Ts } from './ts.ts';
+
+/** A write that takes longer than this has had to wait for something. */
+export const WAITS_US = 50_000;
+
+/** One write of a client, from its request to its answer. A transaction counts as one write. */
+export interface WriteRow {
+  readonly request: number;
+  readonly at: SimTime;
+  readonly op: 'put' | 'delete' | 'cas' | 'txn';
+  /** Of a transaction, its primary key; '' until that is known. */
+  readonly key: string;
+  /** TS_ZERO until it is stamped. */
+  readonly ts: Ts;
+  /** When it ended; null while it is under way. */
+  readonly until: SimTime | null;
+  readonly outcome: 'acked' | 'failed' | 'unknown' | null;
+  readonly retries: number;
+}
+
+/** How long the write took, or has taken by `now`. */
+export function latencyOf({ at, until }: WriteRow, now: SimTime): number {
+  return Math.min(until ?? now, now) - at;
+}
+
+export interface LagPoint {
+  readonly at: SimTime;
+  readonly us: number;
+}
+
+/**
+ * A checkpoint moves in steps, so its age is a sawtooth. The curve joins the peaks: each point is the age of a checkpoint at the moment
+ * that the next one replaced it.
+ */
+export interface LagCurve {
+  readonly changefeed: ChangefeedId;
+  readonly points: readonly LagPoint[];
+  /** The newest checkpoint; null once the changefeed is gone. */
+  readonly checkpoint: Checkpoint | null;
+}
+
+export interface Checkpoint {
+  readonly at: SimTime;
+  readonly ts: Ts;
+  /** Its age when it was published. */
+  readonly ageUs: number;
+  /** How long a checkpoint of this changefeed has lately stood before the next one came. */
+  readonly periodUs: number;
+}
+
+/** The lag at `now`. It holds the sawtooth's peak, and grows only once the next checkpoint is overdue. */
+export function lagAt({ at, ageUs, periodUs }: Checkpoint, now: SimTime): number {
+  return ageUs + Math.max(periodUs, now - at);
+}
+
+/** A row that a capture has written to its target. */
+export interface CopyRow {
+  readonly at: SimTime;
+  readonly process: ProcessId;
+  readonly key: string;
+}
+
+/** What clients and changefeeds experienced between two moments. Nothing in it is later than `to`. */
+export interface JournalWindow {
+  readonly to: SimTime;
+  /** In the order of their requests. A busy run gives a sample, which favours writes that waited. */
+  readonly writes: readonly WriteRow[];
+  /** Some writes that waited were left out, too. */
+  readonly isSample: boolean;
+  /** Writes that were requested before this moment are no longer kept. */
+  readonly keptFrom: SimTime;
+  /** The slowest write that ended in each quarter of a second, sampled or not. */
+  readonly slowest: readonly LagPoint[];
+  readonly lags: readonly LagCurve[];
+  readonly copies: readonly CopyRow[];
+  /** The encoded key of every split so far, in the order in which they were proposed. */
+  readonly splitKeys: readonly string[];
+}
+
+/** A Raft message that has reached the end of its way. */
+export interface RaftMessageRow {
+  /** The queue number of its batch. */
+  readonly seq: number;
+  readonly region: RegionId;
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  /** As in a frame's flights: `append`, `vote reply` … */
+  readonly label: string;
+  readonly sentAt: SimTime;
+  readonly dueAt: SimTime;
+  readonly doomed: boolean;
+}
