@@ -20,7 +20,7 @@ test(
 
 for (const [locale, sentence] of [
   ['en-GB', 'Three zones, one database.'],
-  ['zh-CN', '三个数据中心，一个数据库。'],
+  ['zh-CN', '三个可用区，一个数据库。'],
 ] as const) {
   test.describe(locale, () => {
     test.use({ locale });

@@ -74,7 +74,7 @@ test('a cut zone is known by the kind of its fault, not by its id', async ({ pag
   await open(page, '#/a-store-dies?t=2.5s&look=story');
   expect(await act(page, 'fault id=mine fault=partition-az az=az-2')).toBe('');
   await seek(page, '3s');
-  await expect(page.locator('[data-caption]')).toContainText(/ 2 is cut off|You cut off zone 2/);
+  await expect(page.locator('[data-caption]')).toContainText('You cut off zone 2');
   await page.getByRole('button', { name: /reconnect/i }).click();
   await expect.poll(async () => (await frameOf(page)).faults).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import { expect, open, pause, seek, test } from './helpers.ts';
+import { unreadable } from './unreadable.ts';
 
 const caption = '[data-caption]';
 
@@ -6,7 +7,7 @@ for (const [name, width, height, letters] of [
   ['1080p', 1920, 1080, 65],
   ['4K', 3840, 2160, 130],
 ] as const)
-  test(`on a stage at ${name} the last row reads along, and arrows go from caption to caption`, async ({
+  test(`in a talk at ${name} the last row reads along, and arrows go from sentence to sentence`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -18,30 +19,33 @@ for (const [name, width, height, letters] of [
     const size = () =>
       page.locator(caption).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
     await expect.poll(size).toBeGreaterThan(letters);
-    await expect(page.locator('.story-offers')).toBeHidden();
+    await expect(page.locator('.story-transport')).toBeHidden();
     await page.keyboard.press('ArrowRight');
-    await expect(page.locator(caption)).toContainText('wants to lead');
+    await expect(page.locator(caption)).toContainText('needs two votes');
     await page.keyboard.press('ArrowRight');
-    await expect(page.locator(caption)).toContainText('and none was lost');
+    await expect(page.locator(caption)).toContainText('None was lost');
     await page.keyboard.press('ArrowLeft');
-    await expect(page.locator(caption)).toContainText('It has them.');
+    await expect(page.locator(caption)).toContainText('needs two votes');
     await page.mouse.move(300, 300);
     await page.mouse.move(320, 320);
-    await expect(page.locator('.story-offers')).toBeVisible();
-    const cut = await page.evaluate(() =>
-      [...document.querySelectorAll('.story-zone-title strong, .story-cell, .story-caption')]
-        .filter((element) => element.scrollHeight > element.clientHeight + 2)
-        .map((element) => element.textContent),
-    );
-    expect(cut).toEqual([]);
+    await expect(page.locator('.story-transport')).toBeVisible();
+    expect(await unreadable(page)).toEqual([]);
   });
 
-test('votes are seen being given, in slow motion, and then time goes on as before', async ({ page }) => {
+test('a vote plays in slow motion, and then time goes on as before', async ({ page }) => {
   await open(page, '');
   await pause(page);
   await seek(page, '4.65s');
-  await page.evaluate(() => window.raftide.play());
-  await expect(page.locator('.story-time')).toContainText('600 times slower');
-  await expect(page.getByRole('button', { name: /^Region \d, store \d, 1 of 2 votes$/ })).toHaveCount(1);
-  await expect(page.locator('.story-time')).toContainText('4 times slower');
+  const speed = page.getByRole('combobox', { name: 'Speed' }).locator(':checked');
+  const current = page.locator('[aria-current=step]');
+  // Polling could miss a state that lasts a second, so the page notes each one.
+  await page.evaluate(() => {
+    const note = () => performance.mark(document.querySelector('.story-time :checked')?.textContent ?? '');
+    new MutationObserver(note).observe(document.body, { subtree: true, characterData: true });
+    return window.raftide.play();
+  });
+  await expect(current).toContainText('caught up', { timeout: 40_000 });
+  await expect(speed).toHaveText('¼ speed');
+  const seen = await page.evaluate(() => performance.getEntriesByType('mark').map(({ name }) => name));
+  expect(seen).toContainEqual(expect.stringMatching(/^1\/\d{3} speed$/));
 });

@@ -1,78 +1,195 @@
+import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
-import { expect, open, pause, seek, test } from './helpers.ts';
+import { expect, frameOf, open, pause, seek, test, upstream } from './helpers.ts';
 import { unreadable } from './unreadable.ts';
 
-const caption = '[data-caption]';
+const caption = (page: Page) => page.locator('[data-caption]');
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+
+async function openFirst(page: Page, at: string): Promise<void> {
+  await open(page, '');
+  await pause(page);
+  await seek(page, at);
+}
+
+/** Clicks a verb, which plays the run, and holds the run again at a later moment. */
+async function clickAndSeek(page: Page, verb: RegExp, at: string): Promise<void> {
+  await button(page, verb).click();
+  await expect(caption(page)).toContainText(/^You /);
+  await pause(page);
+  await seek(page, at);
+}
 
 test('a first visit sees a store die, and what that cost', { tag: '@quick' }, async ({ page }) => {
-  await open(page, '');
-  await pause(page);
-  await expect(page.getByRole('button', { name: 'A store dies' })).toBeVisible();
-  await seek(page, '4.4s');
-  await expect(page.locator(caption)).toContainText('Store 3 has died. It led Regions');
-  await expect(page.getByRole('button', { name: /^Region \d, store 1, no leader$/ }).first()).toBeVisible();
-  await expect(page.getByText('✕ Store 3 is down')).toBeVisible();
-  await expect(page.locator('.story-store[data-state=down]')).toHaveCSS('border-top-style', 'dashed');
-  await seek(page, '6s');
-  await expect(page.locator(caption)).toContainText('and none was lost');
+  await openFirst(page, '3.01s');
+  await expect(caption(page)).toHaveText(
+    'Three zones, one database. Follow one write down to the second cluster.',
+  );
+  await expect(page.getByText(/^put “ok…” at ts 2\s564 · \d+$/)).toBeVisible();
+  await expect(page.locator('.stage-clock')).toHaveText([/^2\s\d{3} · \d+$/, /·/, /·/]);
+  await expect(page.locator('[data-messages]')).not.toHaveAttribute('data-messages', '0');
+  await seek(page, '4.6s');
+  await expect(caption(page)).toContainText('Store 3 has died. Regions 3 and 6 have no leader');
+  await expect(button(page, /^Region \d, store 1, no leader$/)).toHaveCount(2);
+  await expect(page.getByText(/^\d writes? waits?$/)).toHaveCount(2);
+  await seek(page, '6.5s');
+  await expect(caption(page)).toContainText('Six writes waited, the slowest 1.2 s.');
+  await expect(page.getByRole('row', { name: /^Writes that waited 6 none$/ })).toBeVisible();
   await page.keyboard.press('ArrowLeft');
-  await expect(page.locator(caption)).toContainText('It has them.');
+  await expect(caption(page)).toContainText('two votes of three');
 });
 
-test('who acts is answered, and the script ends', { tag: '@quick' }, async ({ page }) => {
-  await open(page, '');
-  await pause(page);
-  await seek(page, '3s');
-  await page.getByRole('button', { name: /^Kill store \d$/ }).click();
-  await pause(page);
-  await seek(page, '3.6s');
-  await expect(page.locator(caption)).toContainText(/^You killed store \d\. It led Region/);
-  // The script would have killed and started store 3 by now.
-  await seek(page, '8s');
-  await expect(page.getByRole('button', { name: /^Start store \d again$/ })).toHaveCount(1);
-  await page.evaluate(() => window.raftide.pause());
-  await page.keyboard.press('Control+z');
-  await expect(page.getByRole('button', { name: /^Start store \d again$/ })).toHaveCount(0);
+test('each verb is answered with its steps and a measured sentence', { tag: '@quick' }, async ({ page }) => {
+  await openFirst(page, '10s');
+  for (const [verb, steps, sentence] of [
+    [
+      /^Split Region 4/,
+      /cut on store 1 \+[\d.]+ ms/,
+      /^You split Region 4 in two\. It took [\d.]+ ms, and no write noticed\.$/,
+    ],
+    [
+      /^Merge 4 into 5/,
+      /the seam closes \+\d+ ms/,
+      /^You merged Region 4 into 5\. One write tried again: [\d.]+ ms, not [\d.]+ ms\.$/,
+    ],
+    [
+      /^Move leader 4 to store 3/,
+      /it leads \+[\d.]+ ms/,
+      /^You moved the leader of Region 4 to store 3\. Its writes took [\d.]+ ms longer/,
+    ],
+    [
+      /^Kill capture B/,
+      /its lease runs out \+[\d.]+ s/,
+      /^You killed capture B\. No write noticed, but the second cluster fell [\d.]+ s behind\.$/,
+    ],
+  ] as const) {
+    await clickAndSeek(page, verb, '13.6s');
+    await expect(caption(page)).toHaveText(sentence);
+    await expect(button(page, steps)).toBeVisible();
+    await expect(page.getByRole('columnheader', { name: 'without' })).toBeVisible();
+    await button(page, 'Undo').click();
+    await expect(caption(page)).toContainText('Your turn');
+    await seek(page, '10s');
+  }
 });
 
-test('a click on the map opens what can be done, and all instruments are one key away', async ({ page }) => {
-  await open(page, '');
-  await pause(page);
-  await page.getByRole('button', { name: /^Region 1, store 1/ }).click();
-  await expect(page.getByRole('menuitem', { name: /store 1/ }).first()).toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('p');
-  await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible();
-  await page.reload();
-  await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible();
+test('a click ends the script, and one Undo takes quick clicks back together', async ({ page }) => {
+  await openFirst(page, '3s');
+  const script = await page.evaluate(() => window.raftide.commands());
+  await clickAndSeek(page, /^Kill capture/, '3.3s');
+  await clickAndSeek(page, /^Split/, '8s');
+  await expect(caption(page)).toContainText('You killed capture B and split Region 4 in two.');
+  expect((await frameOf(page)).stores.map(({ health }) => health)).not.toContain('down');
+  await button(page, 'Undo').click();
+  await expect.poll(() => page.evaluate(() => window.raftide.commands())).toEqual(script);
 });
 
-test('a phone names the stores, and says what cells and bars mean', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, '');
-  await pause(page);
-  await seek(page, '4.4s');
-  for (const words of ['store 1', 'Data centre 3', '✕ Store 3 is down', 'leads', 'no leader'])
-    await expect(page.locator('.story-map').getByText(words, { exact: true }).first()).toBeVisible();
-  await expect(page.getByText('one that waits')).toBeVisible();
-  expect(await unreadable(page)).toEqual([]);
+test('a split is a cut in place, and a merge closes a seam', async ({ page }) => {
+  await openFirst(page, '10s');
+  const edges = async () => {
+    const heads = await button(page, /^Region \d+, keys from/).all();
+    return Promise.all(heads.map(async (head) => Math.round((await head.boundingBox())?.x ?? 0)));
+  };
+  const before = await edges();
+  await clickAndSeek(page, /^Split/, '12s');
+  const cut = await edges();
+  expect(cut.toSpliced(4, 1)).toEqual(before);
+  await clickAndSeek(page, /^Merge/, '14s');
+  expect(await edges()).toEqual(cut.toSpliced(5, 1));
+});
+
+test('a click chooses the target of the verbs, and a second one opens its menu', async ({ page }) => {
+  await openFirst(page, '10s');
+  const follower = button(page, /^Region 2, store 1/);
+  await follower.click();
+  await expect(button(page, /^Split Region 2/)).toBeVisible();
+  await expect(button(page, /^Move leader 2 to store 1/)).toBeVisible();
+  await button(page, /^Capture A, owner/).click();
+  await expect(button(page, /^Kill capture A/)).toBeVisible();
+  await expect(button(page, /^Split Region 2/)).toBeVisible();
+  await button(page, /^store 2$/).click();
+  await button(page, /^store 2$/).click();
+  await page.getByRole('menuitem', { name: /^Kill store 2/ }).click();
+  await expect(caption(page)).toContainText('You killed store 2.');
+  await button(page, 'restart store 2').click();
+  await expect(caption(page)).toContainText('restarted store 2');
+});
+
+test('the keyboard reaches the stage in one stop, and moves within it by arrows', async ({ page }) => {
+  await openFirst(page, '10s');
+  await expect(page.locator('[data-spot][tabindex="0"]')).toHaveCount(1);
+  await button(page, /^Region 4, keys/).focus();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowRight');
+  await expect(button(page, /^Region 5, store 1/)).toBeFocused();
+  await page.keyboard.press('Enter');
+  await button(page, /^Split Region 5/).press('Enter');
+  await expect(caption(page)).toContainText('split Region 5');
+});
+
+test('a verb that cannot work stays in place and says why', async ({ page }) => {
+  await open(page, '#/ckpt-slow-view?t=2s&look=story');
+  await expect(button(page, /^Move leader only one replica/)).toBeDisabled();
+  await open(page, '#/hot-region?t=2s&look=story');
+  await button(page, /^Kill capture none here/).click({ force: true });
+  await expect(page.getByText('Kill capture is not possible now')).toBeVisible();
+});
+
+test('the clocks can be switched to HLC, and a new leader then advances its own', async ({ page }) => {
+  await openFirst(page, '10s');
+  await button(page, /^HLC/).click();
+  await expect(page.getByText('HLC: physical · logical')).toBeVisible();
+  await expect(page.getByText('Each store counts on its own clock.')).toBeVisible();
+  await expect(caption(page)).toContainText('Your turn');
+  expect((await frameOf(page)).at).toBe(10_000_000);
+  await clickAndSeek(page, /^Move leader/, '12s');
+  await expect(button(page, /^it advances its clock \+/)).toBeVisible();
+});
+
+test('dragging the timeline seeks, and a step seeks to its moment', async ({ page }) => {
+  await openFirst(page, '6.5s');
+  await button(page, /^it asks for votes/).click();
+  await expect(button(page, /^Region 6, store 1, candidate/)).toBeVisible();
+  const box = await page.locator('.stage-scrub').boundingBox();
+  await page.mouse.click((box?.x ?? 0) + 10, (box?.y ?? 0) + 50);
+  await expect.poll(async () => (await frameOf(page)).at).toBeLessThan(2_500_000);
+  expect(upstream(await frameOf(page)).map(({ leader }) => leader)).not.toContain(0);
+});
+
+test('with reduced motion, Next takes the place of slow motion', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openFirst(page, '4.5s');
+  await button(page, 'Next').click();
+  await expect(page.locator('[aria-current=step]')).toContainText('store 1 times out');
+  await expect(page.getByRole('combobox', { name: 'Speed' }).locator(':checked')).toHaveText('¼ speed');
+});
+
+test('after a recovery the page shows what was lost, not a lag', async ({ page }) => {
+  await open(page, '#/dr-undo?t=13s&look=story');
+  const { recovery } = await page.evaluate(() => window.raftide.report());
+  await expect(page.locator('.stage-target')).toHaveText(
+    `${((recovery?.rpoMs ?? 0) / 1_000).toFixed(1)} s lost: ${recovery?.lostTxns} transactions missing`,
+  );
 });
 
 for (const [name, width, height] of [
   ['a screen', 1440, 900],
+  ['a laptop', 1366, 768],
   ['an embed', 900, 600],
   ['a phone', 390, 844],
 ] as const)
-  test(`nothing scrolls or is inaccessible on ${name}`, async ({ page }) => {
+  test(`on ${name} all verbs are in sight, and nothing scrolls, overlaps or is inaccessible`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
-    await open(page, '');
-    await pause(page);
-    await seek(page, '4.4s');
-    const overflow = await page.evaluate(() => ({
-      x: document.documentElement.scrollWidth - window.innerWidth,
-      y: document.documentElement.scrollHeight - window.innerHeight,
-    }));
-    expect(overflow).toEqual({ x: 0, y: 0 });
+    await openFirst(page, '4.6s');
+    for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/, /^HLC/])
+      await expect(button(page, verb)).toBeInViewport({ ratio: 1 });
+    const overflow = await page
+      .getByRole('main')
+      .evaluate((main) => [main.scrollWidth - main.clientWidth, main.scrollHeight - main.clientHeight]);
+    expect(overflow).toEqual([0, 0]);
+    expect(await unreadable(page)).toEqual([]);
     const { violations } = await axeOn(page).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
   });

@@ -44,14 +44,13 @@ test('what a story is about is drawn large', async ({ page }) => {
 });
 
 for (const [story, at, shown] of [
-  ['resolved-ts', '2s', 'resolved ts'],
   ['mq-consumer', '2s', /kafka-1.*messages/],
-  ['fr-2-2-1', '1.5s', /AZ 1 → AZ 2.*B\/s/],
+  ['fr-2-2-1', '1.5s', /(AZ|Zone) 1 → (AZ|Zone) 2.*B\/s/],
 ] as const)
   test(`the story view of ${story} shows what its captions speak of`, async ({ page }) => {
     await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
     await openAt(page, story, at);
-    await expect(page.locator('.story-subject')).toContainText(shown);
+    await expect(page.locator('.stage-subject')).toContainText(shown);
     expect(await act(page, 'fault id=f fault=stall-disk process=store-2')).toBe('');
     await expect(page.locator('.story-fault')).toContainText('store-2');
   });

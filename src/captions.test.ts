@@ -2,18 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { createEngine } from './engine/index.ts';
 import type { Engine } from './engine/index.ts';
-import type { SimTime } from './model/time.ts';
-import type { TraceKind } from './model/trace.ts';
 import { parseAction } from './scenario/actions/parse-action.ts';
 import type { ScenarioCommand, ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { RULES, withRule } from './scenario/rules/index.ts';
 import { isPossible } from './ui/offers/possible.ts';
-import { accountOf, BUSY_KINDS, TURNING_KINDS } from './ui/story/account.ts';
-import { piecesOf } from './ui/story/marked.ts';
-import { mineOf } from './ui/story/mine.ts';
-import { tellingOf } from './ui/story/telling.ts';
-import { holdsUntil } from './ui/story/told.ts';
+import { holdsUntil } from './ui/story/script.ts';
+import { toldOf } from './ui/story/testing.ts';
 
 /** Long enough for most of what a story tells, short enough for a hundred of them. */
 const LOOKED_AT_US = 4_000_000;
@@ -25,85 +20,6 @@ function engineOf(doc: ScenarioDoc): Engine {
   const built = createEngine({ ...doc, stopOnViolation: false }, { history: true });
   if (!built.ok) throw new Error(built.error);
   return built.value;
-}
-
-function records(engine: Engine, kinds: readonly TraceKind[]) {
-  const filter = { before: engine.at, limit: 1_200, kinds, region: null, process: null, text: '' };
-  return engine.trace(filter).records;
-}
-
-/** What the page tells of a run at its present moment. */
-function toldBy(engine: Engine, original: ScenarioDoc): readonly { at: SimTime; words: string }[] {
-  const { commands } = engine.doc;
-  const account = accountOf(records(engine, TURNING_KINDS), records(engine, BUSY_KINDS));
-  const scene = {
-    frame: engine.frame(),
-    now: engine.at,
-    from: 0,
-    holdUs: 3_400_000 * original.rate,
-    isMine: mineOf(original.commands, commands),
-    moreToCome: commands.some(({ at }) => at > engine.at),
-  };
-  const told = { doc: engine.doc, original, commands, marks: engine.marks() };
-  return tellingOf(account, scene, told).map(({ at, words }) => ({
-    at,
-    words: piecesOf(words)
-      .map((piece) => piece.words)
-      .join(''),
-  }));
-}
-
-/** Every claim about a store that died, and about what a check found, counted in the trace by itself. */
-function expectTrue(engine: Engine, told: readonly { at: SimTime; words: string }[]): void {
-  const events = engine.trace({
-    before: engine.at,
-    limit: 1e6,
-    kinds: [
-      'process.crashed',
-      'process.started',
-      'raft.role-changed',
-      'region.merge-committed',
-      'check.violated',
-    ],
-    region: null,
-    process: null,
-    text: '',
-  }).records;
-  const killedAt = new Set(events.flatMap(({ at, event }) => (event.kind === 'process.crashed' ? [at] : [])));
-  for (const { words } of told) {
-    const died =
-      /^(?:You killed store|Store) (\d+)(?: has died)?\. It led (nothing|Regions? ([\d, and]+))/.exec(words);
-    if (died !== null) {
-      const store = Number(died[1]);
-      const crash = events.findLast(
-        ({ event }) => event.kind === 'process.crashed' && event.process === `store-${store}`,
-      );
-      expect(crash, words).toBeDefined();
-      const leaders = new Map<number, number>();
-      for (const { at, event } of events)
-        if (event.kind === 'raft.role-changed' && at < (crash?.at ?? 0)) {
-          if (event.role === 'leader') leaders.set(event.region, event.store);
-        } else if (event.kind === 'region.merge-committed' && at < (crash?.at ?? 0)) {
-          leaders.delete(event.source);
-        }
-      const led = [...leaders].flatMap(([region, leader]) =>
-        leader === store && region < 1_000 ? [region] : [],
-      );
-      const said = (died[3] ?? '').match(/\d+/g)?.map(Number) ?? [];
-      expect(said, words).toEqual(led.sort((a, b) => a - b));
-    }
-    if (words.startsWith('A promise is broken'))
-      expect(
-        events.some(({ event }) => event.kind === 'check.violated'),
-        words,
-      ).toBe(true);
-    if (/ is back\.| again\. (It has|The others)/.test(words))
-      expect(
-        events.some(({ event }) => event.kind === 'process.started'),
-        words,
-      ).toBe(true);
-  }
-  if (told.some(({ words }) => words.includes('has died'))) expect(killedAt.size).toBeGreaterThan(0);
 }
 
 describe('what a story tells fits the run that stands on the page', () => {
@@ -150,15 +66,20 @@ describe('what a story tells fits the run that stands on the page', () => {
       original.advance(at);
       expect(original.fingerprint).toBe(before);
       engine.advance(Math.min(doc.untilUs, at + 1_500_000));
-      const told = toldBy(engine, doc);
-      const own = new Set(doc.beats.map(({ caption }) => caption));
-      for (const { at: when, words } of told) if (own.has(words)) expect(when).toBeLessThan(until);
-      if (doc.beats.length > 0)
-        expect(
-          told.some(({ words }) => !own.has(words)),
-          told.at(-1)?.words,
-        ).toBe(true);
-      expectTrue(engine, told);
+      const { plain } = toldOf(engine, doc);
+      expect(plain).toMatch(new RegExp(`^You killed store ${victim.id}\\.`));
+      // What it says of leaders and of checks is counted again, in the frame and in the report.
+      const leaderless = engine
+        .frame()
+        .regions.flatMap(({ id, leader, stores: on }) =>
+          leader === 0 && on.includes(victim.id) ? [id] : [],
+        );
+      const named = /Regions? ([\d, and]+) ha(?:s|ve) no leader/.exec(plain)?.[1]?.match(/\d+/g)?.map(Number);
+      expect(named ?? leaderless).toEqual(leaderless);
+      expect(plain.includes('It led no Region') ? led(victim.id) : 0).toBe(0);
+      expect(plain.includes('A promise is broken')).toBe(
+        engine.marks().some((mark) => mark.kind === 'violation' && mark.at >= at),
+      );
     },
     60_000,
   );

@@ -2,187 +2,185 @@ import { describe, expect, it } from 'vitest';
 import { must } from './base/assert.ts';
 import { createEngine } from './engine/index.ts';
 import type { Engine } from './engine/index.ts';
-import type { TraceKind, TraceRecord } from './model/trace.ts';
-import type { ScenarioCommand } from './scenario/document/document.ts';
+import { parseAction } from './scenario/actions/parse-action.ts';
+import type { ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc } from './scenario/library/index.ts';
-import { accountOf, BUSY_KINDS, TURNING_KINDS } from './ui/story/account.ts';
-import { captionsOf } from './ui/story/captions.ts';
-import { piecesOf } from './ui/story/marked.ts';
-import { mineOf } from './ui/story/mine.ts';
+import { toldOf } from './ui/story/testing.ts';
 
 const S = 1_000_000;
-const DOC = must(libraryDoc('a-store-dies'), 'the story');
+const storyOf = (id: string): ScenarioDoc => must(libraryDoc(id), id);
+const DOC = storyOf('a-store-dies');
 
-function records(engine: Engine, kinds: readonly TraceKind[]): readonly TraceRecord[] {
-  const before = engine.frame().at;
-  return engine.trace({ before, limit: 100_000, kinds, region: null, process: null, text: '' }).records;
+function engineOf(doc: ScenarioDoc): Engine {
+  const built = createEngine(doc, { history: true });
+  if (!built.ok) throw new Error(built.error);
+  return built.value;
 }
 
-/** What the story view says at `at`, in plain words. */
-function told(engine: Engine, commands: readonly ScenarioCommand[]): string {
-  const frame = engine.frame();
-  const captions = captionsOf(accountOf(records(engine, TURNING_KINDS), records(engine, BUSY_KINDS)), {
-    frame,
-    now: frame.at,
-    from: 2 * S,
-    holdUs: 0.85 * S,
-    isMine: mineOf(DOC.commands, commands),
-    moreToCome: commands.some((command) => command.at > frame.at),
-    tellsFrom: -1,
+/** A story in which a visitor clicks at these seconds, which ends its script. Gives what is said at any second. */
+function visit(story: ScenarioDoc, ...clicks: readonly (readonly [seconds: number, action: string])[]) {
+  const added = clicks.map(([seconds, text]) => {
+    const action = parseAction(text);
+    if (!action.ok) throw new Error(action.error);
+    return { at: Math.round(seconds * S), ...action.value };
   });
-  return piecesOf(captions.at(-1)?.words ?? '')
-    .map(({ words }) => words)
-    .join('');
+  const script = story.commands.filter(({ at }) => at <= (added[0]?.at ?? Infinity));
+  const engine = engineOf({ ...story, commands: [...script, ...added] });
+  return (seconds: number) => {
+    engine.seek(Math.round(seconds * S));
+    return toldOf(engine, story);
+  };
 }
 
-/** A second count of the same trace, without the story's code: writes that took over 50 ms, and how they ended. */
-function slowWrites(engine: Engine, from: number): { waited: number; lost: number } {
-  const began = new Map<number, number>();
-  let waited = 0;
-  let lost = 0;
-  for (const { at, event } of records(engine, [
-    'client.invoked',
-    'client.acked',
-    'client.failed',
-    'client.unknown',
-  ])) {
-    if (event.kind === 'client.invoked' && event.op !== 'get') began.set(event.request, at);
-    else if (
-      'request' in event &&
-      began.has(event.request) &&
-      at > from &&
-      at - (began.get(event.request) ?? at) > 50_000
-    ) {
-      waited++;
-      if (event.kind !== 'client.acked') lost++;
-    }
-  }
-  return { waited, lost };
-}
+describe('the first story', () => {
+  it('tells a death, a vote, what they cost, and then invites the visitor', () => {
+    const at = visit(DOC);
+    expect(at(2.1).plain).toBe('Three zones, one database.');
+    expect(at(4.4).plain).toBe('Store 3 has died. Regions 3 and 6 have no leader: their writes must wait.');
+    expect(at(4.751).plain).toBe('Store 3 has died. Store 1 needs two votes of three to lead Region 6.');
+    expect(at(4.8).plain).toBe('Store 3 has died. Store 1 got two votes of three to lead Region 6.');
+    expect(at(6.5).plain).toMatch(
+      /^Store 3 has died\. Six writes waited, the slowest 1\.2 s\. The lag reached 2\.\d s\. None was lost\.$/,
+    );
+    expect(at(7.1).plain).toMatch(/^Store 3 is back\. Your turn/);
+  });
 
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+  it('follows one write under the checkpoint before the store dies', () => {
+    const engine = engineOf(DOC);
+    engine.advance(2 * S);
+    const follower = engine.followWrite(2.6 * S, 4);
+    while (!follower.advance(1_000));
+    const { write, stampedAt, committedAt, answeredAt, resolvedAt, copiedAt, checkpointedAt, ts } = must(
+      follower.followed,
+      'a write',
+    );
+    const moments = [
+      write.at,
+      stampedAt,
+      committedAt,
+      answeredAt,
+      resolvedAt,
+      copiedAt,
+      checkpointedAt,
+      3.75 * S,
+    ].map((at) => at ?? NaN);
+    expect(moments).toEqual(moments.toSorted((a, b) => a - b));
+    expect(new Set(moments).size).toBe(moments.length);
+    engine.advance(3.7 * S);
+    const acked = engine.trace({
+      before: 3.7 * S,
+      limit: 1_000,
+      kinds: ['client.acked'],
+      region: null,
+      process: null,
+      text: '',
+    });
+    expect(acked.records).toContainEqual(
+      expect.objectContaining({ at: answeredAt, event: expect.objectContaining({ key: write.key, ts }) }),
+    );
+  });
+});
 
-describe('the story view tells what the trace says', () => {
-  it('for the story as it is', () => {
-    const engine = createEngine(DOC, { history: true });
-    if (!engine.ok) throw new Error(engine.error);
+describe('a visitor who leaves the script', () => {
+  it('is told what was asked until it has happened', () => {
+    const at = visit(DOC, [10, 'splitRegion region=4']);
+    expect(at(10.001).plain).toBe('You asked to split Region 4.');
+    expect(at(10.005).plain).toBe('You split Region 4 in two.');
+    expect(at(10.005).highlights.cut?.region).toBe(7);
+  });
+
+  it('gets one sentence for quick clicks, measured against a run without all of them', () => {
+    const at = visit(DOC, [10, 'splitRegion region=4'], [10.5, 'kill process=capture-b']);
+    expect(at(10.4).plain).toBe('You split Region 4 in two.');
+    expect(at(15).plain).toMatch(
+      /^You split Region 4 in two and killed capture B\. .*the second cluster fell \d\.\d s behind\.$/,
+    );
+  });
+
+  it('gets a new comparison for a later click, whose second run has the earlier ones', () => {
+    const { plain, experiment } = visit(
+      DOC,
+      [10, 'kill process=capture-b'],
+      [12, 'transferLeader region=4 store=3'],
+    )(16);
+    expect(plain).toMatch(/^You moved the leader of Region 4 to store 3\./);
+    expect(plain).not.toContain('behind');
+    expect(experiment?.impact.without.worstLagUs).toBeGreaterThan(3 * S);
+  });
+
+  it('is told of a store that led nothing', () => {
+    const at = visit(DOC, [8.5, 'kill process=store-3']);
+    expect(at(8.9).plain).toBe('You killed store 3. It led no Region.');
+    expect(at(11).plain).not.toContain('waited');
+  });
+
+  it('is told that nothing is answered without a majority, and when that is over', () => {
+    const at = visit(
+      DOC,
+      [3, 'kill process=store-2'],
+      [7, 'kill process=store-3'],
+      [17, 'restart process=store-2'],
+    );
+    for (const seconds of [9.5, 16])
+      expect(at(seconds).plain).toBe(
+        'You killed store 3. No Region has a majority of replicas, so no write is answered.',
+      );
+    expect(at(27).plain).toMatch(/^You restarted store 2\. Writes were answered again/);
+  });
+
+  it('is told when PD has no majority', () => {
+    expect(visit(DOC, [3, 'kill process=pd-1'], [3, 'kill process=pd-2'])(4).plain).toBe(
+      'You killed pd-1 and killed pd-2. With one of three members PD has no majority, and hands out no timestamps.',
+    );
+  });
+
+  it('is told of a zone by the kind of its fault, whatever the id', () => {
+    expect(visit(DOC, [3, 'fault id=mine fault=partition-az az=az-2'])(3.2).plain).toMatch(
+      /^You cut off zone 2\./,
+    );
+  });
+
+  it('is told why an action was refused, and what a read got', () => {
+    expect(visit(DOC, [3, 'restart process=store-1'])(3.1).plain).toMatch(
+      /^The last action was refused: .*store-1/,
+    );
+    expect(visit(DOC, [3, 'put key=g value=hello'], [6, 'get key=g'])(6.1).plain).toMatch(
+      /^You sent “get.*The answer: .*hello/,
+    );
+  });
+
+  it('is told what a dead queue, a dead capture and a slow view do', () => {
+    const queue = visit(storyOf('mq-consumer'), [2, 'kill process=kafka-1']);
+    expect(queue(4).plain).toBe('You killed kafka-1. While kafka-1 is down, the checkpoint stands still.');
+    expect(queue(12).plain).toMatch(/^You killed kafka-1\. .*fell \d+\.\d s behind, and more\.$/);
+    expect(visit(storyOf('owner-switch'), [1.5, 'kill process=capture-b'])(2).plain).toBe(
+      'You killed capture B. Its spans stand still until its lease runs out.',
+    );
+    const views = storyOf('ckpt-slow-view');
+    expect(visit(views, [1, 'slowView view=rich rowUs=150000'])(views.untilUs / S).plain).toMatch(
+      /^You set the view rich to take 150 ms per row\. Five views fell behind: \w+ grew [\d.]+ s old, not [\d.]+ s\.$/,
+    );
+  });
+
+  it('hears of a disaster as one event, and of its recovery with the report’s figures', () => {
+    const story = storyOf('dr-undo');
+    const commands = story.commands.map((command) => ({ ...command, at: command.at - 300_000 }));
+    const engine = engineOf({ ...story, commands });
+    const disasterAt = must(
+      commands.find((command) => command.do === 'disaster'),
+      'a disaster',
+    ).at;
     const said = new Set<string>();
-    for (let at = 2 * S; at <= 10 * S; at += 0.1 * S) {
-      engine.value.advance(at);
-      said.add(told(engine.value, DOC.commands));
+    for (let at = disasterAt; at <= story.untilUs; at += 250_000) {
+      engine.seek(at);
+      said.add(toldOf(engine, story).plain);
     }
-    const text = [...said].join('\n');
-    expect(text).toContain('Store 3 has died. It led Regions');
-    expect(text).toContain('It has them.');
-    const { waited, lost } = slowWrites(engine.value, 3.75 * S);
-    expect(lost).toBe(0);
-    expect(text.toLowerCase()).toContain(
-      `${NUMBERS[waited] ?? waited} writes waited for them, and none was lost`,
+    expect(
+      [...said].filter((words) => !/upstream cluster is lost for good|^Recovered by undo/.test(words)),
+    ).toEqual([]);
+    const { lostTxns, rpoMs } = must(engine.report().recovery, 'a recovery');
+    expect([...said].at(-1)).toContain(
+      `The last ${(rpoMs / 1_000).toFixed(1)} s and ${lostTxns} transactions are lost.`,
     );
-    expect(text).toContain('has caught up');
-    expect(text).toContain('Store 3 is back.');
-    expect([...said].at(-1)).toContain('Your turn.');
-  });
-
-  it.each([1, 2, 3])(
-    'for whoever kills store %i instead, with the store that it was and what it led',
-    (store) => {
-      const commands: readonly ScenarioCommand[] = [{ at: 3 * S, do: 'kill', process: `store-${store}` }];
-      const engine = createEngine({ ...DOC, commands }, { history: true });
-      if (!engine.ok) throw new Error(engine.error);
-      engine.value.advance(3 * S - 1);
-      const led = engine.value
-        .frame()
-        .regions.filter(({ leader }) => leader === store)
-        .map(({ id }) => id);
-      engine.value.advance(3.3 * S);
-      const words = told(engine.value, commands);
-      expect(words).toContain(`You killed store ${store}.`);
-      for (const id of led) expect(words).toContain(String(id));
-      expect(words).toContain('have to wait');
-      engine.value.advance(9 * S);
-      expect(told(engine.value, commands)).not.toContain('Your turn');
-    },
-  );
-
-  it('says that a store that led nothing is not missed', () => {
-    const commands: readonly ScenarioCommand[] = [
-      { at: 3 * S, do: 'kill', process: 'store-3' },
-      { at: 5 * S, do: 'restart', process: 'store-3' },
-      { at: 8 * S, do: 'kill', process: 'store-3' },
-    ];
-    const engine = createEngine({ ...DOC, commands }, { history: true });
-    if (!engine.ok) throw new Error(engine.error);
-    engine.value.advance(8.9 * S);
-    expect(told(engine.value, commands)).toBe('You killed store 3. It led nothing, so every write goes on.');
-  });
-
-  it('for whoever takes the power of a data centre, whichever it is: what waited is answered within 5 s', () => {
-    for (const az of ['az-1', 'az-2', 'az-3']) {
-      const commands: readonly ScenarioCommand[] = [{ at: 3 * S, do: 'killAz', az }];
-      const engine = createEngine({ ...DOC, commands }, { history: true });
-      if (!engine.ok) throw new Error(engine.error);
-      const said = new Set<string>();
-      for (let at = 3.1 * S; at <= 12 * S; at += 0.1 * S) {
-        engine.value.advance(at);
-        said.add(told(engine.value, commands));
-      }
-      const text = [...said].join('\n');
-      expect(text).toContain(`You killed store ${az.slice(3)}.`);
-      expect(text).toMatch(/New leaders after .* and none was lost/);
-      if (az === 'az-1') expect(text).toMatch(/PD, which hands out timestamps, had its leader there/);
-      else expect(text).not.toContain('PD');
-      expect(engine.value.violations).toEqual([]);
-      const open = new Map<number, number>();
-      for (const { at, event } of records(engine.value, ['client.invoked', 'client.acked'])) {
-        if (event.kind === 'client.invoked') open.set(event.request, at);
-        else if ('request' in event) open.delete(event.request);
-        if (at > 8 * S) for (const since of open.values()) expect(at - since).toBeLessThan(0.5 * S);
-      }
-    }
-  });
-
-  it('says that nothing is written where most copies are gone, until one is back', () => {
-    const commands: readonly ScenarioCommand[] = [
-      { at: 3 * S, do: 'kill', process: 'store-2' },
-      { at: 5 * S, do: 'kill', process: 'store-3' },
-      { at: 9 * S, do: 'restart', process: 'store-2' },
-    ];
-    const engine = createEngine({ ...DOC, commands }, { history: true });
-    if (!engine.ok) throw new Error(engine.error);
-    engine.value.advance(8.5 * S);
-    expect(told(engine.value, commands)).toBe(
-      'You killed store 3. Every Region has lost most of its copies: no write is answered until one of them is back.',
-    );
-    expect(records(engine.value, ['client.acked']).filter(({ at }) => at > 5.1 * S)).toEqual([]);
-    engine.value.advance(12 * S);
-    expect(records(engine.value, ['client.acked']).some(({ at }) => at > 9 * S)).toBe(true);
-  });
-
-  it('says what is left when PD has no majority', () => {
-    const commands: readonly ScenarioCommand[] = [
-      { at: 3 * S, do: 'kill', process: 'pd-1' },
-      { at: 3 * S, do: 'kill', process: 'pd-2' },
-      { at: 6 * S, do: 'restart', process: 'pd-2' },
-    ];
-    const engine = createEngine({ ...DOC, commands }, { history: true });
-    if (!engine.ok) throw new Error(engine.error);
-    engine.value.advance(5 * S);
-    expect(told(engine.value, commands)).toBe(
-      'PD has no majority: one of its three members runs. Reads go on, and writes until the stores have used up their timestamps.',
-    );
-    engine.value.advance(7 * S);
-    expect(told(engine.value, commands)).toBe('PD has a majority again.');
-  });
-
-  it('names a data centre that is cut off', () => {
-    const commands: readonly ScenarioCommand[] = [
-      { at: 3 * S, do: 'fault', id: 'cut-az-2', fault: 'partition-az', with: { az: 'az-2' } },
-    ];
-    const engine = createEngine({ ...DOC, commands }, { history: true });
-    if (!engine.ok) throw new Error(engine.error);
-    engine.value.advance(6 * S);
-    const said = told(engine.value, commands);
-    expect(said).toMatch(/Data centre 2 is cut off|New leaders after/);
   });
 });

@@ -4,7 +4,7 @@ import type { LinkOrigin, LinkView } from '../scenario/link/view.ts';
 import { NO_ORIGIN, NO_VIEW } from '../scenario/link/view.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { aStoreDies } from '../scenario/library/a-store-dies.ts';
-import { opensAt } from '../ui/story/opening.ts';
+import { stagingOf } from '../ui/story/staging.ts';
 import { say } from '../ui/strings/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 
@@ -32,7 +32,7 @@ export async function readAddress(href: string): Promise<Result<Opened>> {
 
 export function defaultRun(): Opened {
   const opened = fresh(aStoreDies);
-  return { ...opened, view: { ...opened.view, at: opensAt(aStoreDies.id) }, play: true };
+  return { ...opened, view: { ...opened.view, at: stagingOf(aStoreDies.id).opensAt }, play: true };
 }
 
 /** A run that no link tells of. */

@@ -4,7 +4,6 @@ import { Guard } from './views/shell/guard.tsx';
 import { installKeys } from './keys.ts';
 import { PageContext, usePage, useUi } from './state/context.ts';
 import type { Page } from './state/page.ts';
-import { watchVotes } from './state/slow-vote.ts';
 import { say } from './strings/index.ts';
 import { fetchWhenIdle, late } from './views/late.ts';
 import { Banner, Crash, Journey, LinkNote, MemoryNote, Toasts } from './views/shell/notices.tsx';
@@ -47,7 +46,6 @@ const RulesDialog = lazy(async () => ({
 
 export function AppShell({ page }: { page: Page }) {
   useEffect(() => installKeys(page), [page]);
-  useEffect(() => watchVotes(page.controller, page.door), [page]);
   return (
     <PageContext.Provider value={page}>
       <Everything />

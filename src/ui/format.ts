@@ -27,6 +27,17 @@ export function age(valueMs: number): string {
   return `${Math.round(valueMs / 60_000)} min`;
 }
 
+/** A duration for a sentence: `7.8 ms`, `110 ms`, `2.4 s`. */
+export function brief(us: number): string {
+  if (us < 9_950) return `${(us / 1_000).toFixed(1)} ms`;
+  return us < 999_500 ? `${Math.round(us / 1_000)} ms` : tenths(us);
+}
+
+/** Seconds with one decimal. Rounding twice keeps a lag of 1.25 s, give or take a microsecond, from flickering between two figures. */
+export function tenths(us: number): string {
+  return `${(Math.round(Math.round(us / 10_000) / 10) / 10).toFixed(1)} s`;
+}
+
 /** `940 B/s`, `12.4 kB/s`, `3.1 MB/s`. */
 export function bytesPerS(value: number): string {
   return `${bytes(value)}/s`;
@@ -90,6 +101,11 @@ export function tickMs(value: number): string {
   if (value < 1_000) return `${trim(value)} ms`;
   if (value < 60_000) return `${trim(value / 1_000)} s`;
   return `${trim(value / 60_000)} min`;
+}
+
+/** How many Latin letters a text is wide: a Chinese character counts as two. */
+export function lettersOf(text: string): number {
+  return text.length + (text.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0);
 }
 
 /** First letter large: words of the engine that begin a line of their own. */

@@ -1,5 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
-import { storeZones, upstreamRegions } from '../story/captions.ts';
+import { storeZones, upstreamRegions } from '../scene/lookup.ts';
 
 /** Of a large cluster a small picture shows a part. */
 const STORES_MAX = 4;
@@ -16,11 +16,11 @@ export interface SketchedStore {
  * with its replicas in the order of the keys.
  */
 export function sketchOf(frame: Frame): string {
-  const regions = upstreamRegions(frame).slice(0, CELLS_MAX);
+  const regions = upstreamRegions(frame.regions).slice(0, CELLS_MAX);
   return storeZones(frame)
     .map((zone) =>
       frame.stores
-        .filter(({ az, cluster }) => az === zone && cluster === 'upstream')
+        .filter(({ az, cluster }) => az === zone.id && cluster === 'upstream')
         .slice(0, STORES_MAX)
         .map(({ id, health }) => {
           const cells = regions

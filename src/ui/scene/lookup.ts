@@ -15,6 +15,19 @@ export const regionsById: (rows: Frame['regions']) => ReadonlyMap<RegionId, Regi
   (rows) => new Map(rows.map((row) => [row.id, row])),
 );
 
+export const upstreamRegions: (rows: Frame['regions']) => readonly RegionRow[] = memo((rows) =>
+  rows.filter(({ cluster }) => cluster === 'upstream'),
+);
+
+/** Zones that hold a store of the upstream cluster, in the order of the document. */
+export function storeZones({ azs, stores }: Frame): Frame['azs'] {
+  return azs.filter(({ id }) => stores.some(({ az, cluster }) => az === id && cluster === 'upstream'));
+}
+
+export const hibernating: (rows: Frame['peers']) => ReadonlySet<RegionId> = memo(
+  (rows) => new Set(rows.flatMap(({ region, note }) => (note === 'hibernated' ? [region] : []))),
+);
+
 export const storesById: (rows: Frame['stores']) => ReadonlyMap<StoreId, Frame['stores'][number]> = memo(
   (rows) => new Map(rows.map((row) => [row.id, row])),
 );

@@ -1,21 +1,19 @@
-import type { Action } from '../../model/command.ts';
 import type { Result } from '../../base/result.ts';
+import type { Action } from '../../model/command.ts';
 import type { Refused } from '../../worker/protocol.ts';
 import type { Controller } from './controller.ts';
 
 /**
- * Carries out an action and ends the story's script with it: what the script had still to do would spoil what the person
- * wants to see. One undo brings both back.
+ * Carries out what a visitor clicked. In the story view this ends the story's script, which would spoil the answer, and plays the run.
+ * One undo brings the script back.
  */
 export async function actAlone(controller: Controller, action: Action): Promise<Result<true, Refused>> {
-  const { commands, cursor, playing } = controller.store.getState();
-  const at = Math.floor(cursor);
-  const later = commands.some((command) => command.at > at);
+  const { look, playing } = controller.store.getState();
+  if (look !== 'story') return controller.act(action);
+  const acted = controller.act(action, 'alone');
   // Before the engine answers, so that a pause in between counts.
   controller.play();
-  const done = later
-    ? await controller.rewrite('edit', [...commands.filter((command) => command.at <= at), { at, ...action }])
-    : await controller.act(action);
+  const done = await acted;
   if (!done.ok && !playing) controller.pause();
   return done;
 }

@@ -4,6 +4,8 @@ import type { SimTime } from '../../model/time.ts';
 import { inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { Refused } from '../../worker/protocol.ts';
+import type { Episode } from '../story/episode.ts';
+import { isNotIn } from '../story/script.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
 import type { Branch } from './versions.ts';
@@ -15,6 +17,18 @@ export async function undo(controller: Controller): Promise<Result<true, Refused
   return before === undefined
     ? nothing(controller, say.timeline.nothingToUndo)
     : controller.rewrite('undo', before);
+}
+
+/** Takes back a group of clicks as one. Where they replaced a story's script, that comes back too. */
+export function undoEpisode(
+  controller: Controller,
+  { commands: group }: Episode,
+): Promise<Result<true, Refused>> {
+  const { commands, versions } = controller.store.getState();
+  const isOther = isNotIn(group);
+  const before = versions.undo.findLast((version) => version.every(isOther));
+  const isNewest = commands.every((command) => command.at <= (group.at(-1)?.at ?? 0));
+  return controller.rewrite('edit', before !== undefined && isNewest ? before : commands.filter(isOther));
 }
 
 export async function redo(controller: Controller): Promise<Result<true, Refused>> {

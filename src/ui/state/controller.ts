@@ -9,6 +9,7 @@ import type { LinkOrigin } from '../../scenario/link/view.ts';
 import { NO_ORIGIN } from '../../scenario/link/view.ts';
 import type { Changed, EngineDoor, Moved, Refused } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../refs.ts';
+import { playOn, rateAt, SLOW_MOTION_RATE } from '../story/pace.ts';
 import { say, tell } from '../strings/index.ts';
 import type { Telling } from './authoring.ts';
 import { PAGE_HOST } from './page-host.ts';
@@ -17,6 +18,7 @@ import { Picture } from './picture.ts';
 import { EVERYTHING, Questions } from './questions.ts';
 import { RATE_MAX, stepRate } from './rates.ts';
 import type { DiagramState, LogFilter, UiStore } from './store.ts';
+import { StoryFeed } from './story-feed.ts';
 import { Turns } from './turns.ts';
 import { stepped } from './versions.ts';
 import type { Branch, Commands, Step } from './versions.ts';
@@ -63,6 +65,7 @@ export class Controller {
   private travelling: Promise<void> = Promise.resolve();
 
   private readonly questions: Questions;
+  private readonly story: StoryFeed;
   private readonly picture: Picture;
   /** Operations other than advance; the loop waits for them. */
   private readonly turns: Turns;
@@ -74,6 +77,7 @@ export class Controller {
     private readonly crashed: (error: unknown) => void = () => undefined,
   ) {
     this.questions = new Questions(door, store, () => host.now(), crashed);
+    this.story = new StoryFeed(door, store, () => host.now(), crashed);
     this.picture = new Picture(store, host);
     const over = (): void => {
       this.lastTick = host.now();
@@ -294,11 +298,17 @@ export class Controller {
 
   /* ---- acting ------------------------------------------------------------------------------------------ */
 
-  /** Carries out an action at the cursor; a refusal is said in one line and changes nothing. */
-  async act(action: Action): Promise<Result<true, Refused>> {
+  /** Carries out an action at the cursor; a refusal is said in one line and changes nothing. `alone` drops all later commands. */
+  async act(action: Action, how: 'added' | 'alone' = 'added'): Promise<Result<true, Refused>> {
     this.journey++;
     this.store.setState({ inspectionBefore: this.store.getState().inspection });
-    return this.change('edit', () => this.door.act(action));
+    return this.change('edit', async () => {
+      const done = await this.door.act(action);
+      if (!done.ok || how === 'added') return done;
+      const { commands, frame } = done.value;
+      const kept = commands.filter(({ at }) => at <= frame.at);
+      return kept.length === commands.length ? done : this.door.rewrite(kept);
+    });
   }
 
   /** The run with other commands, seen from the same moment. */
@@ -368,7 +378,12 @@ export class Controller {
 
   select(ref: EntityRef | null): void {
     if (this.store.getState().selection === ref) return;
-    this.store.setState({ selection: ref, inspection: null, inspectionBefore: null });
+    this.store.setState(({ frame, lastRegion }) => ({
+      selection: ref,
+      lastRegion: frame?.regions.find(({ id }) => id === regionOf(ref)) ?? lastRegion,
+      inspection: null,
+      inspectionBefore: null,
+    }));
     this.refresh();
   }
 
@@ -379,6 +394,7 @@ export class Controller {
 
   /** Series, inspection, log and what else open views show, for the present moment. */
   refresh(): void {
+    this.story.refresh();
     this.questions.refresh();
   }
 
@@ -404,7 +420,7 @@ export class Controller {
     const patientUntil = this.host.now() + IDLE_WAIT_MS;
     for (;;) {
       const settled = await this.turns.settled();
-      if (settled && !this.advancing && !this.questions.open) return;
+      if (settled && !this.advancing && !this.questions.open && !this.story.open) return;
       if (settled && this.store.getState().playing && this.host.now() > patientUntil) return;
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
@@ -414,16 +430,17 @@ export class Controller {
 
   private readonly onFrame = (): void => {
     this.frameRequest = this.host.requestFrame(this.onFrame);
-    const { frame, cursor, rate, untilUs } = this.store.getState();
+    const { frame, cursor, rate, pace, untilUs } = this.store.getState();
     // While the engine works, time adds up: the next answer catches up with it.
     if (frame === null || this.turns.taken || this.advancing) return;
     const now = this.host.now();
     const elapsed = Math.min(LONGEST_FRAME_MS, now - this.lastTick);
     this.lastTick = now;
-    const target = Math.min(untilUs, cursor + elapsed * 1_000 * rate);
+    const target = Math.min(untilUs, playOn(pace, cursor, elapsed * 1_000, rate));
     if (target < frame.validUntil && target < untilUs) {
       this.store.setState({ cursor: target });
       this.picture.show(false);
+      this.story.refreshSometimes();
     } else {
       void this.advanceTo(target);
     }
@@ -439,7 +456,10 @@ export class Controller {
       if (session !== this.session || this.turns.taken || !this.store.getState().playing) return;
       this.picture.take(moved, target);
       this.picture.measureRate();
-      this.picture.show(false);
+      // In slow motion events are rare, and each is what the visitor is waiting for.
+      const { pace, rate } = this.store.getState();
+      this.picture.show(rateAt(pace, target, rate) < Math.min(rate, SLOW_MOTION_RATE));
+      this.story.refreshSometimes();
       this.questions.refreshSometimes();
       if (this.atEnd()) this.pause();
     } catch (error) {

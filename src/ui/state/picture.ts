@@ -5,6 +5,7 @@ import type { LinkOrigin } from '../../scenario/link/view.ts';
 import type { Loaded, Moved } from '../../worker/protocol.ts';
 import { originalOf } from './original.ts';
 import type { Host } from './page-host.ts';
+import { UNTOLD } from './store.ts';
 import type { UiStore } from './store.ts';
 import { NO_VERSIONS } from './versions.ts';
 
@@ -72,7 +73,7 @@ export class Picture {
       // What went wrong in the run before is no longer true.
       toasts: [],
       original: null,
-      account: null,
+      ...UNTOLD,
       subject: [],
     }));
     void originalOf(doc).then((original) => {

@@ -1,12 +1,8 @@
 import type { EntityRef, Inspection } from '../../model/frame.ts';
-import type { SimTime } from '../../model/time.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { EngineDoor, TraceFilter } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../refs.ts';
 import { subjectFor } from '../subject/for-story.ts';
 import { say } from '../strings/index.ts';
-import { accountOf, BUSY_KINDS, TURNING_KINDS } from '../story/account.ts';
-import { holdsUntil } from '../story/told.ts';
 import type { UiStore } from './store.ts';
 import type { ViewId } from './views.ts';
 
@@ -15,9 +11,6 @@ const SERIES_POINTS = 200;
 /** The chart shows at most this much of the past. */
 export const CHART_WINDOW_US = 60_000_000;
 const LOG_LINES = 500;
-const TURNINGS = 2_000;
-/** Some fifteen seconds of the story that a first visit sees. */
-const BUSY = 1_200;
 const CONSOLE_LINES = 100;
 const CONSOLE_KINDS: TraceFilter['kinds'] = [
   'client.answered',
@@ -112,7 +105,7 @@ export class Questions {
       const inspection = (await this.door.inspect(selection)) ?? (await this.inspectHere(selection));
       if (this.store.getState().selection === selection) this.store.setState({ inspection });
     }
-    await this.queryStory(session);
+    await this.querySubject(session);
     await this.queryDiagram(session);
     await this.queryHeat(session);
     if (this.isOpen('console')) {
@@ -133,27 +126,13 @@ export class Questions {
     return view === stage || view === panel || view === narrowView;
   }
 
-  /** What the story view tells: few turning points, all of them, and the newest of what happens all the time. */
-  private async queryStory(session: number): Promise<void> {
-    const { look, shownAt, doc, original, commands } = this.store.getState();
-    // All instruments show the story's own captions, as long as these hold.
-    const isWanted =
-      look === 'story' ||
-      (doc !== null && original !== null && holdsUntil(original, doc, commands) <= shownAt);
-    if (!isWanted) return;
-    const before = Math.ceil(shownAt);
-    const turning = await this.door.trace({ ...EVERYTHING, before, limit: TURNINGS, kinds: TURNING_KINDS });
-    const busy = await this.door.trace({ ...EVERYTHING, before, limit: BUSY, kinds: BUSY_KINDS });
-    if (session === this.session) this.store.setState({ account: accountOf(turning.records, busy.records) });
-    if (look === 'story' && doc !== null) await this.querySubject(doc, before, session);
-  }
-
   /** Records that the subject of the story is drawn from. */
-  private async querySubject(doc: ScenarioDoc, before: SimTime, session: number): Promise<void> {
-    const subject = subjectFor(doc);
+  private async querySubject(session: number): Promise<void> {
+    const { look, doc, shownAt } = this.store.getState();
+    const subject = look === 'story' && doc !== null ? subjectFor(doc) : null;
     if (subject === null) return;
     const { recordsFor } = await import('../subject/subject.ts');
-    const records = await recordsFor(subject, before, (filter) => this.door.trace(filter));
+    const records = await recordsFor(subject, Math.ceil(shownAt), (filter) => this.door.trace(filter));
     if (session === this.session) this.store.setState({ subject: records });
   }
 

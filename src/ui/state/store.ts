@@ -7,8 +7,11 @@ import type {
   Inspection,
   MarkRow,
   LineId,
+  RegionRow,
   SeriesWindow,
 } from '../../model/frame.ts';
+import type { ExperimentView, FollowedWrite } from '../../model/experiment.ts';
+import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
 import type { HeatWindow } from '../../model/heat.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SpaceTime } from '../../model/spacetime.ts';
@@ -22,7 +25,9 @@ import type { Language } from '../strings/index.ts';
 import type { Theme, ThemeChoice } from '../theme/theme.ts';
 import type { Density } from '../scene/density.ts';
 import type { Draft } from '../scene/timeline-flags.ts';
-import type { Account } from '../story/account.ts';
+import type { TimeWindow } from '../stage/chart-window.ts';
+import type { Episode } from '../story/episode.ts';
+import type { Stretch } from '../story/pace.ts';
 import type { Grab } from './grab.ts';
 import { DEFAULT_LAYOUT } from './layout.ts';
 import type { Layout } from './layout.ts';
@@ -124,8 +129,25 @@ export interface UiState {
   readonly breaking: string | null;
   /** What the subject of the story is drawn from. */
   readonly subject: readonly TraceRecord[];
-  /** What the story view tells from; null before it was asked for. */
-  readonly account: Account | null;
+  /** From here on the story view tells the run from its trace; null until `original` is known. */
+  readonly tracedFrom: SimTime | null;
+  /** The commands that the story view's sentence is about, and the run compared with and without them. */
+  readonly episode: Episode | null;
+  readonly experiment: ExperimentView | null;
+  readonly followed: FollowedWrite | null;
+  readonly journal: JournalWindow | null;
+  readonly delivered: readonly RaftMessageRow[];
+  /** Where the run plays more slowly than `rate`, and whether the visitor has skipped that for this episode. */
+  readonly pace: readonly Stretch[];
+  readonly skipped: boolean;
+  /** The Region that was selected last. The verbs keep it while a store or a capture is selected. */
+  readonly lastRegion: RegionRow | null;
+  /** The changefeed that the stage shows; null: the first. */
+  readonly changefeed: string | null;
+  /** The zone whose stores are listed, where there are too many to list all. */
+  readonly openZone: string | null;
+  /** The chart stands still while its timeline is dragged. */
+  readonly heldWindow: TimeWindow | null;
   readonly stage: StageId;
   readonly density: Density;
   readonly layout: Layout;
@@ -162,6 +184,22 @@ export interface UiState {
 }
 
 export type UiStore = StoreApi<UiState>;
+
+/** What the story view knows of a run that has just been built. */
+export const UNTOLD = {
+  tracedFrom: null,
+  episode: null,
+  experiment: null,
+  followed: null,
+  journal: null,
+  delivered: [],
+  pace: [],
+  skipped: false,
+  lastRegion: null,
+  changefeed: null,
+  openZone: null,
+  heldWindow: null,
+} as const satisfies Partial<UiState>;
 
 export const INITIAL: UiState = {
   phase: 'loading',
@@ -202,7 +240,7 @@ export const INITIAL: UiState = {
   original: null,
   subject: [],
   breaking: null,
-  account: null,
+  ...UNTOLD,
   heat: null,
   heatBy: 'writes',
   diagram: { piece: null, spanUs: 60_000, axis: 'time', hidden: [] },

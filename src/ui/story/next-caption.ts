@@ -1,31 +1,39 @@
+import type { SimTime } from '../../model/time.ts';
 import type { Controller } from '../state/controller.ts';
-import { tellingIn } from './telling-in.ts';
+import { narrate } from './narrate.ts';
 
-/** Right behind its moment a caption is there. */
-export const BEHIND_US = 25_000;
-/** So many steps are tried before the page gives up: a minute of most stories. */
-const STEPS_MAX = 80;
+/** No sentence is meant to stand for less than this much of the viewer's time, in µs, so a search in such strides finds each. */
+const STRIDE_US = 1_700_000;
+/** So many strides are tried before the page gives up: a minute of most stories. */
+const STRIDES_MAX = 80;
 
 /** Goes on until something new is told, and waits there; or back to what was told before. */
 export async function goToCaption(controller: Controller, by: 1 | -1): Promise<void> {
   const { store } = controller;
-  controller.pause();
-  const { captions, holdUs } = tellingIn(store.getState());
-  if (by < 0) {
-    const before = captions.at(-2);
-    if (before !== undefined) await controller.seek(before.at + BEHIND_US);
-    return;
-  }
-  const known = captions.at(-1)?.at ?? -1;
-  for (let step = 0; step < STEPS_MAX && !controller.atEnd(); step++) {
-    const at = store.getState().cursor + holdUs / 2;
+  const since = (): SimTime => narrate(store.getState(), store.getState().frame, store.getState().cursor).at;
+  const go = async (at: SimTime): Promise<void> => {
     await controller.seek(at);
     await controller.idle();
-    // Somebody has gone elsewhere meanwhile.
-    if (Math.abs(store.getState().cursor - at) > holdUs && !controller.atEnd()) return;
-    const next = tellingIn(store.getState()).captions.find((caption) => caption.at > known);
-    if (next === undefined) continue;
-    await controller.seek(next.at + BEHIND_US);
+  };
+  controller.pause();
+  await controller.idle();
+  const known = since();
+  if (by < 0) {
+    await go(known - 1);
+    await go(since());
+    return;
+  }
+  const stride = STRIDE_US * (store.getState().doc?.rate ?? 1);
+  for (let i = 0; i < STRIDES_MAX && !controller.atEnd(); i++) {
+    const at = store.getState().cursor + stride;
+    await go(at);
+    // The visitor has gone elsewhere meanwhile.
+    if (Math.abs(store.getState().cursor - at) > stride && !controller.atEnd()) return;
+    if (since() <= known) continue;
+    // A stride may have passed more than one sentence.
+    let next = since();
+    for (await go(next - 1); since() > known && since() < next; await go(next - 1)) next = since();
+    await go(next);
     return;
   }
 }

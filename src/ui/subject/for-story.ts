@@ -1,4 +1,3 @@
-import type { ProcessKind } from '../../model/servers.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Subject } from './subject.ts';
 
@@ -56,13 +55,7 @@ export function isHeated({ id }: ScenarioDoc): boolean {
   return HEATED.has(id);
 }
 
-/** Servers besides stores that the story's captions speak of, and the map shows. */
-export function serversOf({ id, beats }: ScenarioDoc): readonly ProcessKind[] {
-  // A first visit has enough to look at.
-  if (id === 'a-store-dies') return [];
-  const words = beats.map(({ caption }) => caption).join(' ');
-  return [
-    ...(/\bPD\b/.test(words) ? (['pd'] as const) : []),
-    ...(/\bcaptures?\b/i.test(words) ? (['capture'] as const) : []),
-  ];
+/** The story's captions speak of PD, so the stage shows its members. */
+export function speaksOfPd({ beats }: ScenarioDoc): boolean {
+  return beats.some(({ caption }) => /\bPD\b/.test(caption));
 }

@@ -27,7 +27,7 @@ export const captures = {
     /** Of all balances in a database that a changefeed keeps up to date. */
     sum: (sum: string) => `sum ${sum}, as upstream`,
     sumOff: (sum: string, off: string) => `sum ${sum}: off by ${off}`,
-    readable: (words: string) => `complete up to ${words} ago`,
+    readable: (words: string) => `newest watermark or file: ${words} old`,
     readerRows: (rows: string) => `a reader has rebuilt ${rows} records`,
     readerBackwards: (rows: string, times: string) =>
       `a reader has rebuilt ${rows} records; ${times} times an older version came after a newer one`,

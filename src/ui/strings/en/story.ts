@@ -1,127 +1,191 @@
-const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
+import { shortTs, brief, count as grouped, sentenceCase, tenths } from '../../format.ts';
+import type { Ts } from '../../../model/ts.ts';
+import { stage } from './stage.ts';
 
-const number = (count: number): string => NUMBERS[count] ?? String(count);
-const small = (count: number): string => number(count).toLowerCase();
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-const store = (id: number, words = `Store ${id}`): string => `[[store:${id}|${words}]]`;
+const number = (count: number): string => NUMBERS[count] ?? grouped(count);
+const some = (count: number, noun: string): string => `${number(count)} ${noun}${count === 1 ? '' : 's'}`;
+const Some = (count: number, noun: string): string => sentenceCase(some(count, noun));
+const list = (items: readonly (string | number)[]): string =>
+  items.length === 1 ? String(items[0]) : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 
-/** `Regions 3 and 6`, each of which can be pointed at. */
+const store = (id: number, words = `store ${id}`): string => `[[store:${id}|${words}]]`;
+const region = (id: number): string => `[[region:${id}|Region ${id}]]`;
+/** `Regions 3 and 6`, each of which is lit on the stage. */
 function regions(ids: readonly number[]): string {
-  const refs = ids.map((id) => `region:${id}`).join(' ');
   const names =
-    ids.length > 4 ? `${small(ids.length)} Regions` : `Region${ids.length === 1 ? '' : 's'} ${list(ids)}`;
-  return `[[${refs}|${names}]]`;
+    ids.length > 4 ? Some(ids.length, 'Region') : `Region${ids.length === 1 ? '' : 's'} ${list(ids)}`;
+  return `[[${ids.map((id) => `region:${id}`).join(' ')}|${names}]]`;
 }
+/** A marked name at the beginning of a sentence. An id such as `pd-1` keeps its spelling. */
+const leading = (marked: string): string =>
+  marked.replace(/\|(store|capture) /, (_, noun: string) => `|${sentenceCase(noun)} `);
+const changefeed = (id: string): string => `[[changefeed:${id}|changefeed ${id}]]`;
 
-const list = (ids: readonly number[]): string =>
-  ids.length === 1 ? String(ids[0]) : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
-
-const their = (ids: readonly number[]): string => (ids.length === 1 ? 'its' : 'their');
-
-const capital = (words: string): string => words.slice(0, 1).toUpperCase() + words.slice(1);
-
-const tenths = (us: number): string => `${(us / 1e6).toFixed(1)} s`;
-
-/** The story view. In captions, `[[store:3|Store 3]]` marks what is lit up in the map. */
+/** What the story view says. `[[store:3|Store 3]]` marks what is lit on the stage. */
 export const story = {
   story: {
-    opening: (zones: number) =>
-      zones === 1
-        ? 'One data centre, one database.'
-        : `${number(zones)} data centres, one database. Each of them holds a copy of everything.`,
-    regions: (count: number) =>
-      `The data is cut into ${small(count)} Region${count === 1 ? '' : 's'}. The filled copy of each leads: it takes the writes.`,
-    died: (id: number, led: readonly number[], healed: boolean, mine: boolean) => {
-      const what = mine ? `You killed ${store(id, `store ${id}`)}.` : `${store(id)} has died.`;
-      if (led.length === 0) return `${what} It led nothing, so every write goes on.`;
-      return `${what} It led ${regions(led)}: ${their(led)} writes ${healed ? 'had to wait' : 'have to wait'}.`;
+    /** Between two sentences. */
+    space: ' ',
+    zone: (id: string) => `Zone ${id}`,
+    inSentence: (zone: string) => zone.replace(/^Zone /, 'zone '),
+    process: (id: string) =>
+      id
+        .replace(/^store-/, 'store ')
+        .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`),
+
+    opening: (zones: number) => `${Some(zones, 'zone')}, one database.`,
+    follow: 'Follow [[|one write]] down to the second cluster.',
+    yourTurn: 'Your turn: split a Region, move a leader, kill a capture.',
+
+    did: (isMine: boolean, deeds: readonly string[]) => `${isMine ? 'You' : 'The script'} ${list(deeds)}.`,
+    hasDied: (name: string) => `${leading(name)} has died.`,
+    isBack: (name: string) => `${leading(name)} is back.`,
+    deeds: {
+      askedToSplit: (id: number) => `asked to split ${region(id)}`,
+      split: (id: number) => `split ${region(id)} in two`,
+      askedToMerge: (id: number, into: number | null) =>
+        `asked to merge ${region(id)} into ${into ?? 'its neighbour'}`,
+      merged: (id: number, into: number) => `merged [[region:${into}|Region ${id} into ${into}]]`,
+      askedToMove: (id: number, to: number) => `asked to move the leader of ${region(id)} to ${store(to)}`,
+      moved: (id: number, to: number) => `moved the leader of ${region(id)} to ${store(to)}`,
+      killed: (name: string) => `killed ${name}`,
+      restarted: (name: string) => `restarted ${name}`,
+      froze: (name: string) => `paused ${name}`,
+      thawed: (name: string) => `resumed ${name}`,
+      lostDisk: (id: number) => `destroyed the disk of ${store(id)}`,
+      cutPower: (zone: string) => `cut the power of ${zone}`,
+      restoredPower: (zone: string) => `restored the power of ${zone}`,
+      cutOff: (zone: string) => `cut off ${zone}`,
+      beganFault: (what: string) => `began a fault: ${what}`,
+      endedFault: (what: string) => `ended the fault “${what}”`,
+      createdFeed: (id: string) => `created ${changefeed(id)}`,
+      pausedFeed: (id: string) => `paused ${changefeed(id)}`,
+      resumedFeed: (id: string) => `resumed ${changefeed(id)}`,
+      removedFeed: (id: string) => `removed ${changefeed(id)}`,
+      slowedView: (view: string, rowUs: number) =>
+        `set the view [[|${view}]] to take ${rowUs < 100 ? `${rowUs} µs` : brief(rowUs)} per row`,
+      destroyedUpstream: 'destroyed the upstream cluster',
+      sent: (text: string) => `sent “${text}”`,
+      askedPd: (words: string) => `asked PD to ${words}`,
+      chose: (words: string) => `chose to ${words}`,
+      several: (count: number, last: string) => `made ${number(count)} changes, and last ${last}`,
     },
-    /** `stuck` of `all` Regions have lost most of their copies. */
-    stuck: (id: number, stuck: number, all: number, mine: boolean) =>
-      `${mine ? `You killed ${store(id, `store ${id}`)}.` : `${store(id)} has died.`} ${stuck === all ? 'Every Region has lost most of its' : `${number(stuck)} Region${stuck === 1 ? ' has lost most of its' : 's have lost most of their'}`} copies: no write${stuck === all ? '' : ' there'} is answered until one of them is back.`,
-    vote: (id: number, region: number, needed: number, voters: number, has: boolean) =>
-      `${store(id)} wants to lead ${regions([region])}. It needs ${small(needed)} votes of ${small(voters)}.${has ? ' It has them.' : ''}`,
-    recovered: (us: number, waited: number, doubtful: number) => {
-      const leaders = `New leaders after ${tenths(us)}.`;
-      if (waited === 0) return `${leaders} No write had to wait.`;
-      const writes = `${number(waited)} write${waited === 1 ? '' : 's'} waited for them`;
-      if (doubtful === 0) return `${leaders} ${writes}, and none was lost.`;
-      return `${leaders} ${writes}; ${small(doubtful)} got no answer and may or may not have happened.`;
-    },
-    caughtUp: (us: number) => `The second cluster, far away, fell ${tenths(us)} behind and has caught up.`,
-    back: (id: number, level: boolean) =>
-      `${store(id)} is back. ${level ? 'The others have sent it what it missed.' : 'The others send it what it missed.'}`,
-    youRestarted: (id: number, level: boolean) =>
-      `You started ${store(id, `store ${id}`)} again. ${level ? 'It has every write that it had missed.' : 'The others send it what it missed.'}`,
-    cutOff: (zone: string, name: string, lost: readonly number[], healed: boolean) => {
-      const what = `[[az:${zone}|${name}]] is cut off.`;
-      if (lost.length === 0) return `${what} The others go on without it.`;
-      return `${what} ${regions(lost)} ${healed ? 'found new leaders elsewhere' : 'need new leaders elsewhere'}.`;
-    },
-    reconnected: (zone: string, name: string) => `[[az:${zone}|${name}]] is connected again.`,
-    faultBegan: (what: string, lost: readonly number[]) =>
-      `${capital(what)}. ${lost.length === 0 ? 'Every Region keeps its leader.' : `${regions(lost)} changed leaders.`}`,
-    faultOver: (what: string) => `This is over: ${what}.`,
-    pdMoved: (us: number) =>
-      `PD, which hands out timestamps, had its leader there. Another member took over after ${tenths(us)}.`,
-    pdGone: (running: number, members: number, served: boolean) => {
-      const what =
+
+    vote: (id: number, of: number, needed: number, voters: number, hasWon: boolean) =>
+      `${store(id, `Store ${id}`)} ${hasWon ? 'got' : 'needs'} ${number(needed)} vote${needed === 1 ? '' : 's'} of ${number(voters)} to lead ${region(of)}.`,
+    ledNothing: 'It led no Region.',
+    refused: (reason: string) => `The last action was refused: ${reason}.`,
+    gaveUp: (reason: string) => `PD gave up: ${reason}.`,
+    answer: (words: string) => `The answer: ${words}.`,
+    failed: (reason: string) => `That failed: ${reason}.`,
+    redoReaches: (ts: Ts) => `It reaches ts ${shortTs(ts)}.`,
+    copiedKeys: (keys: number, us: number) => `${Some(keys, 'key')} took ${brief(us)}.`,
+    broken: (what: string) => `[[|A promise is broken.]] ${sentenceCase(what)}.`,
+
+    situations: {
+      noMajority: (stuck: number, all: number) =>
+        `${stuck === all ? 'No Region has' : `${Some(stuck, 'Region')} of ${number(all)} ${stuck === 1 ? 'lacks' : 'lack'}`} a majority of replicas, so ${stuck === all ? 'no write is' : 'no write there is'} answered.`,
+      noPd: (running: number, members: number) =>
         members === 1
-          ? 'PD is down: nobody hands out timestamps.'
-          : `PD has no majority: ${small(running)} of its ${small(members)} members ${running === 1 ? 'runs' : 'run'}.`;
-      return `${what} ${served ? 'Reads go on, and writes until the stores have used up their timestamps.' : 'No Region has one either, so nothing is answered.'}`;
+          ? 'PD is down, so no new timestamps are handed out.'
+          : `With ${number(running)} of ${number(members)} members PD has no majority, and hands out no timestamps.`,
+      noCapture: 'No capture is left, so nothing is copied.',
+      noLeader: (ids: readonly number[]) =>
+        `${regions(ids)} ${ids.length === 1 ? 'has no leader: its' : 'have no leader: their'} writes must wait.`,
+      spansStand: (capture: string | null) =>
+        `${capture === null ? 'Its spans' : `The spans of ${capture}`} stand still until its lease runs out.`,
+      noOwner: 'The checkpoint stands still until another capture is the owner.',
+      spansMove: 'Another capture is taking the spans over.',
+      targetDown: (name: string) => `While ${name} is down, the checkpoint stands still.`,
+      feedStopped: (id: string) => `While ${id} is paused, its checkpoint stands still.`,
+      viewsLate: 'Some views are falling behind.',
     },
-    pdBack: (members: number) => (members === 1 ? 'PD is back.' : 'PD has a majority again.'),
-    broken: (what: string) => `[[|A promise is broken.]] ${what}.`,
-    latest: (what: string) => `Last action: ${what}.`,
-    yourTurn: 'Your turn. Kill a store, cut off a data centre, and see what it survives.',
-    leads: 'leads',
-    owner: 'owner',
-    serverDown: 'down',
-    serverPaused: 'frozen',
-    rate: (perSecond: number) => `${perSecond}/s`,
-    noLeader: 'no leader',
-    staleLeader: 'stale leader',
-    stale: 'stale',
-    votes: (granted: number, needed: number) => `${granted} of ${needed} votes`,
-    isDown: (id: number) => `Store ${id} is down`,
-    isPaused: (id: number) => `Store ${id} is frozen`,
-    cut: 'cut off',
-    chart: 'Copied to the second cluster, far away',
-    chartBack: 'Copied back to the first cluster',
-    upstream: 'Upstream',
-    chartTo: (targets: string) => `Written to ${targets}`,
-    notDrawn: 'earlier writes are not drawn',
-    spans: (count: number) => `${count} span${count === 1 ? '' : 's'}`,
-    learner: 'learner',
-    chartBare: 'Writes',
-    now: 'now',
-    atOnce: 'a write, answered at once',
-    thatWaits: 'one that waits',
-    behind: 'behind',
-    wait: (count: number) => `${count} write${count === 1 ? ' waits' : 's wait'}`,
-    slower: (times: number) =>
-      times === 1
-        ? 'as fast as it happens'
-        : times > 1
-          ? `${times} times slower than it happens`
-          : `${Math.round(1 / times)} times faster`,
-    down: (name: string) => `${name} dies`,
-    comesBack: (name: string) => `${name} is back`,
-    look: 'Look of the page',
-    looks: { story: 'Story', instruments: 'Instruments' },
-    showLook: { story: 'Show the story view', instruments: 'Show all instruments' },
-    view: 'Story',
-    fullScreen: 'Full screen',
-    captions: 'Captions',
-    caption: (index: number, words: string) => `Caption ${index}: ${words}`,
-    previous: 'Previous caption',
-    next: 'Next caption',
-    kill: (id: number) => `Kill store ${id}`,
-    restart: (id: number) => `Start store ${id} again`,
-    compareWays: 'Compare the ways to recover',
-    cutZone: (name: string) => `Cut off ${name}`,
-    reconnect: (name: string) => `Reconnect ${name}`,
-    map: (title: string) => `Stores and Regions of ${title}`,
+    recovery: {
+      ways: { undo: 'undo', flashback: 'flashback', redo: 'redo', restore: 'the restore' },
+      struck: '[[|The upstream cluster is lost for good.]]',
+      lost: (rpoUs: number, transactions: number) =>
+        `[[|The upstream cluster is lost for good.]] The second cluster lacks the last ${brief(rpoUs)}${transactions === 0 ? '' : `: ${some(transactions, 'transaction')}`}.`,
+      recovering: (way: string) =>
+        `The upstream cluster is lost for good. Recovery by [[|${way}]] is under way.`,
+      recovered: (way: string, rtoUs: number, rpoUs: number, transactions: number) =>
+        `Recovered by [[|${way}]] after ${brief(rtoUs)}. The last ${brief(rpoUs)} ${transactions === 0 ? 'are' : `and ${some(transactions, 'transaction')} are`} lost.`,
+      switching: '[[|Switching over:]] writes stop until the second cluster has them all.',
+      switched: (rtoUs: number, transactions: number) =>
+        `[[|Switched over]] after ${brief(rtoUs)} without writes. ${Some(transactions, 'transaction')} ${transactions === 1 ? 'was' : 'were'} lost.`,
+    },
+    effects: {
+      waited: (count: number, slowestUs: number, without: number) =>
+        `${Some(count, 'write')} waited${without === 0 ? '' : ` instead of ${number(without)}`}, ${count === 1 ? 'for' : 'the slowest'} ${brief(slowestUs)}.`,
+      lagReached: (us: number) => `The lag reached ${tenths(us)}.`,
+      stillWaiting: (count: number) => `${sentenceCase(number(count))} had no answer yet.`,
+      unanswered: (count: number) => `${sentenceCase(number(count))} failed or timed out.`,
+      noneLost: 'None was lost.',
+      relieved: (without: number) =>
+        `Writes were answered again; otherwise ${number(without)} would have waited on.`,
+      lagged: (target: string | null, us: number, isUnnoticed: boolean, isGrowing: boolean) => {
+        const fell = `${target ?? 'the second cluster'} fell ${tenths(us)} behind${isGrowing ? ', and more' : ''}.`;
+        return isUnnoticed ? `No write noticed, but ${fell}` : target === null ? sentenceCase(fell) : fell;
+      },
+      caughtUp: (us: number, withoutUs: number) =>
+        `The lag came down to ${tenths(us)}; otherwise it would have been ${tenths(withoutUs)}.`,
+      aged: (count: number, view: string, us: number, withoutUs: number) =>
+        `${Some(count, 'view')} fell behind: ${view} grew ${tenths(us)} old, not ${tenths(withoutUs)}.`,
+      retried: (count: number, us: number, withoutUs: number) =>
+        `${Some(count, 'write')} tried again${count === 1 ? ':' : ', the slowest in'} ${brief(us)}, not ${brief(withoutUs)}.`,
+      shifted: (us: number, zone: string | null) =>
+        `Its writes took ${brief(Math.abs(us))} ${us > 0 ? 'longer' : 'less'}${zone === null ? '' : `: the client is in ${zone}`}.`,
+      viewsUnharmed: 'No write waited for it, and no view fell behind.',
+      noDifference: (waiting: number) =>
+        `It made no difference: ${some(waiting, 'write')} waited either way.`,
+      noWrites: (tookUs: number | null) =>
+        tookUs === null
+          ? 'No write was there to notice.'
+          : `It took ${brief(tookUs)}; no write was there to notice.`,
+      unnoticed: (tookUs: number | null) =>
+        tookUs === null ? 'No write noticed.' : `It took ${brief(tookUs)}, and no write noticed.`,
+    },
+    steps: {
+      title: 'Steps',
+      stamped: 'stamped',
+      onDisks: (majority: number, replicas: number) =>
+        replicas === 1 ? 'on disk' : `on ${number(majority)} of ${number(replicas)} disks`,
+      answered: 'answered',
+      underTide: 'under the tide',
+      copied: 'copied',
+      underCheckpoint: 'under the checkpoint',
+      proposed: 'proposed',
+      cut: (id: number | null) => (id === null ? 'cut' : `cut on store ${id}`),
+      newElects: 'the new Region elects',
+      elects: (id: number, leader: number) => `Region ${id} elects store ${leader}`,
+      takesWrites: 'it takes writes',
+      capturesFollow: 'captures follow it',
+      frozen: (id: number) => `Region ${id} is frozen`,
+      seamCloses: 'the seam closes',
+      campaignNow: '“campaign now”',
+      asksForVotes: 'it asks for votes',
+      leads: 'it leads',
+      freshTimestamps: 'it takes fresh timestamps',
+      advancesClock: 'it advances its clock',
+      membershipChanges: 'the membership changes',
+      snapshotSent: 'a snapshot is sent',
+      done: 'done',
+      dies: (name: string) => `${name} dies`,
+      freezes: (name: string) => `${name} is paused`,
+      timesOut: (id: number | null) => (id === null ? 'a follower times out' : `store ${id} times out`),
+      writesGoOn: 'the writes go on',
+      leadsPd: (member: string) => `${member} leads PD`,
+      owns: (name: string) => `${name} is the owner`,
+      leaseRunsOut: 'its lease runs out',
+      scans: (name: string | null, rows: number | null) =>
+        `${name === null ? 'others scan' : `${name} scans`} ${rows === null ? 'the rows' : `${grouped(rows)} row${rows === 1 ? '' : 's'}`}`,
+      hasSpans: (count: number) => `${some(count, 'span')} ${count === 1 ? 'runs' : 'run'} again`,
+      caughtUp: 'caught up',
+      registers: 'it registers',
+      viewsRestart: (count: number) => `${some(count, 'view')} ${count === 1 ? 'restarts' : 'restart'}`,
+      viewsRun: 'running again',
+    },
+    ...stage,
   },
 } as const;

@@ -13,11 +13,13 @@ export function ActionsList({
   target,
   at,
   byKeyboard,
+  side = 'right',
   onClose,
 }: {
   target: EntityRef;
   at: Point;
   byKeyboard: boolean;
+  side?: 'right' | 'top';
   onClose: () => void;
 }) {
   const page = usePage();
@@ -34,7 +36,7 @@ export function ActionsList({
       label={say.menu.title(name)}
       place={{ position: 'fixed', left: at.x, top: at.y }}
       byKeyboard={byKeyboard}
-      side="right"
+      side={side}
       className="max-h-[70vh] overflow-y-auto"
       onClose={onClose}
     >
@@ -48,6 +50,14 @@ export function ActionsList({
       >
         {say.menu.inspect}
       </MenuItem>
+      {store.getState().look === 'story' && store.getState().embed === null && (
+        <MenuItem
+          className="menu-item"
+          onSelect={() => store.setState({ paletteOpen: true, paletteText: '' })}
+        >
+          {say.story.verbs.everything}
+        </MenuItem>
+      )}
       {groups.map((group) => (
         <div key={group[0]?.group}>
           <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />

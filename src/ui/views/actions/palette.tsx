@@ -10,6 +10,7 @@ import { isReady, textToFinish } from '../../offers/offer.ts';
 import { refTo } from '../../refs.ts';
 import { usePage } from '../../state/context.ts';
 import { resetLayout } from '../../state/layout.ts';
+import { actAlone } from '../../state/act-alone.ts';
 import { showView } from '../../state/show-view.ts';
 import { offeredOf, VIEWS } from '../../state/views.ts';
 import { selectMessage } from '../../state/messages.ts';
@@ -144,7 +145,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
       run: () => {
         if (isReady(offer)) {
           close();
-          void controller.act(offer.action);
+          void actAlone(controller, offer.action);
         } else setText(textToFinish(offer));
       },
     });

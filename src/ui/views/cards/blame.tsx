@@ -5,7 +5,7 @@ import type { Rect } from '../../scene/geometry.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { commandBehind, rootOf, stepsOf } from '../../story/lag-cause.ts';
 import type { LagRoot, LagStep } from '../../story/lag-cause.ts';
-import { mineOf } from '../../story/mine.ts';
+import { isNotIn } from '../../story/script.ts';
 import { tell } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { place } from './card.tsx';
@@ -21,9 +21,11 @@ export function Blame({ frame, box, feed }: { frame: Frame; box: Rect; feed: Cha
   const { controller, store } = usePage();
   const { commands, original } = useUi((state) => ({ commands: state.commands, original: state.original }));
   if (frame.captures.length === 0) return null;
-  const steps =
-    feed === undefined || (feed.checkpointLagUs ?? Infinity) < USUAL_LAG_US ? [] : stepsOf(frame, feed);
-  const root = steps.length === 0 ? null : rootOf(frame, steps);
+  const chain = feed === undefined ? [] : stepsOf(frame, feed);
+  const root = feed === undefined ? null : rootOf(frame, chain);
+  // A process of the chain that is down or hindered is named at any lag.
+  const isUsual = root === null && (feed?.checkpointLagUs ?? Infinity) < USUAL_LAG_US;
+  const steps = isUsual ? [] : chain;
   const cause =
     root === null
       ? undefined
@@ -31,7 +33,7 @@ export function Blame({ frame, box, feed }: { frame: Frame; box: Rect; feed: Cha
           root,
           commands.filter(({ at }) => at <= frame.at),
         );
-  const isMine = mineOf(original?.commands ?? [], commands);
+  const isMine = isNotIn(original?.commands ?? []);
   const sentence = root === null ? sentenceOf(feed, steps) : rootSentence(frame, root);
   return (
     <div data-blame="" className="absolute flex flex-col justify-center overflow-hidden" style={place(box)}>

@@ -5,13 +5,13 @@ import type { SimTime } from '../../../model/time.ts';
 import { splitTerms } from '../../glossary/split.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
-import type { StoryCaption } from '../../story/captions.ts';
-import { piecesOf } from '../../story/marked.ts';
-import { holdsUntil } from '../../story/told.ts';
+import { plainOf } from '../../story/markup.ts';
+import type { Narrative } from '../../story/narrate.ts';
+import { holdsUntil } from '../../story/script.ts';
 import { say, tellStory } from '../../strings/index.ts';
 import { late } from '../late.ts';
 import { PaceBadge } from './pace-badge.tsx';
-import { useTelling } from '../story/use-telling.ts';
+import { useNarrative, useShown } from '../story/use-narrative.ts';
 import { Said } from '../glossary/term.tsx';
 
 // Reading an action takes its schema, which the first picture does without.
@@ -23,9 +23,9 @@ const TryNext = late(async () => (await import('./try-next.tsx')).TryNext);
  */
 export function Caption() {
   const { store } = usePage();
-  const { captions } = useTelling();
+  const narrative = useNarrative(useShown());
   const { caption, tryNext, doc, at, run, playing, loading, working } = useUi((state) => ({
-    ...toldIn(state, captions),
+    ...toldIn(state, narrative),
     doc: state.doc,
     run: state.shown?.run ?? 'running',
     playing: state.playing,
@@ -78,13 +78,11 @@ export function Caption() {
 /** The story's own caption as long as it holds, else the newest that the trace gives. */
 function toldIn(
   { caption, tryNext, marks, doc, original, commands, shownAt }: UiState,
-  captions: readonly StoryCaption[],
+  narrative: Narrative,
 ): { caption: string; tryNext: string; at: SimTime | null } {
   const until = doc === null || original === null ? Infinity : holdsUntil(original, doc, commands);
   const at = marks.findLast((mark) => mark.kind === 'caption' && mark.says === caption)?.at ?? null;
   if (shownAt < until || (at === 0 && until === 0))
     return { caption: tellStory(doc?.id, caption), tryNext, at };
-  const newest = captions.at(-1);
-  const words = piecesOf(newest?.words ?? '').map((piece) => piece.words);
-  return { caption: words.join(''), tryNext: '', at: newest?.at ?? null };
+  return { caption: plainOf(narrative.words), tryNext: '', at: narrative.at };
 }

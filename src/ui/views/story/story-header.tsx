@@ -14,7 +14,7 @@ export function StoryHeader({ title: given }: { title?: string }) {
     ready: state.phase === 'ready',
   }));
   return (
-    <header className="story-header flex h-[48px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px]">
+    <header className="story-header flex h-[48px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px] max-sm:gap-0 max-sm:px-2">
       <Logo />
       <span className="text-[16px] font-semibold tracking-tight max-sm:hidden">{say.app.name}</span>
       <h1 className="min-w-0">
@@ -28,7 +28,7 @@ export function StoryHeader({ title: given }: { title?: string }) {
           <ChevronDown size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
         </button>
       </h1>
-      <div className="ml-auto flex items-center gap-2">
+      <div className="ml-auto flex items-center gap-2 max-sm:gap-1">
         <LookSwitch />
         <InspectButton />
         <button type="button" className="btn max-md:hidden" title="F" onClick={() => void toggleFullScreen()}>

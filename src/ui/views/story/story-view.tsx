@@ -1,121 +1,122 @@
-import { lazy, Suspense, useMemo, useRef } from 'react';
-import { piecesOf } from '../../story/marked.ts';
-import type { Piece } from '../../story/marked.ts';
-import { useUi } from '../../state/context.ts';
-import { presentFor, subjectFor } from '../../subject/for-story.ts';
-import { say, tellStory } from '../../strings/index.ts';
-import { ActionsMenu } from '../actions/actions-menu.tsx';
+import { lazy, Suspense, useEffect, useState } from 'react';
+import type { CSSProperties } from 'react';
+import type { EntityRef } from '../../../model/frame.ts';
+import { lettersOf } from '../../format.ts';
+import { usePage } from '../../state/context.ts';
+import { piecesOf, plainOf } from '../../story/markup.ts';
+import { goToCaption } from '../../story/next-caption.ts';
+import { chosenRegion, verbsOf } from '../../story/verbs.ts';
+import type { VerbId } from '../../story/verbs.ts';
+import { say, tell } from '../../strings/index.ts';
 import { late } from '../late.ts';
-import { useSize } from '../widgets/layer.tsx';
-import { StoryChart } from './story-chart.tsx';
-import { StoryFoot } from './story-foot.tsx';
-import { StoryMap } from './story-map.tsx';
-import { useStage } from './use-stage.ts';
-import { useTelling } from './use-telling.ts';
+import { Stage } from '../stage/stage.tsx';
+import { Steps } from './steps.tsx';
+import { Transport } from './transport.tsx';
+import { useNarrative, useShown } from './use-narrative.ts';
+import { useVenue } from './use-venue.ts';
+import { Verbs } from './verbs.tsx';
 import './story.css';
 
-const SubjectPicture = late(async () => (await import('../subject/subject-picture.tsx')).SubjectPicture);
-const PresentPicture = late(async () => (await import('../subject/present-picture.tsx')).PresentPicture);
 const DetailsDrawer = late(async () => (await import('./details-drawer.tsx')).DetailsDrawer);
 
 const StreamsBoard = lazy(async () => ({
   default: (await import('../streams/streams-board.tsx')).StreamsBoard,
 }));
 
-/** One sentence, the map and one chart: what happens, for a first visit, a talk and a phone. */
+/** One sentence with its steps, the stage with its chart, and four verbs: for a first visit, a talk and a phone. */
 export function StoryView() {
-  const { frame, account, doc, loading, records, at, drawerOpen } = useUi((state) => ({
-    frame: state.shown,
-    account: state.account,
-    doc: state.doc,
-    loading: state.phase === 'loading',
-    records: state.subject,
-    at: state.shownAt,
-    drawerOpen: state.drawerOpen,
-  }));
-  const subject = useMemo(() => (doc === null ? null : subjectFor(doc)), [doc]);
-  const present = useMemo(() => (doc === null ? null : presentFor(doc)), [doc]);
-  const { captions } = useTelling();
-  const { onStage, isStill } = useStage();
-  const current = captions.at(-1) ?? null;
-  const pieces = piecesOf(current?.words ?? '');
-  const lit = new Set([...(current?.lit ?? []), ...pieces.flatMap(({ refs }) => refs)]);
+  const state = useShown();
+  const narrative = useNarrative(state);
+  const venue = useVenue();
+  const [previewed, preview] = useState<VerbId | null>(null);
+  useCaptionKeys();
+  const { frame, doc, selection } = state;
+  const chosen = frame === null ? undefined : chosenRegion(frame, selection, state.lastRegion);
+  const verbs = frame === null ? [] : verbsOf(frame, chosen, selection, narrative.highlights.transfer);
+  // The newest first: a long list is shortened at its end.
+  const faults = [...new Set(frame?.faults.map(({ says }) => tell(says)))].reverse().join('; ');
+  const pieces = piecesOf(narrative.words);
+  const lit = new Set<EntityRef>(pieces.flatMap(({ refs }) => refs));
+  const unit: CSSProperties & { '--u': string } = { '--u': `${venue.unit}px` };
   return (
     <main
       className="story"
+      style={unit}
       data-view="story"
-      data-stage={onStage || undefined}
-      data-still={isStill || undefined}
+      data-talk={venue.isTalk || undefined}
+      data-still={venue.isStill || undefined}
       aria-label={say.story.view}
     >
       <p
         className="story-caption chart-voice"
         data-caption=""
-        data-length={lengthOf(pieces)}
+        data-length={lengthOf(narrative.words)}
         aria-live="polite"
       >
         <span>
-          {loading
+          {state.phase === 'loading'
             ? say.app.loading
             : pieces.map(({ words, marked }, index) =>
                 marked ? <mark key={`${index}/${words}`}>{words}</mark> : words,
               )}
         </span>
       </p>
-      {doc?.cluster.streaming !== undefined ? (
+      <div className="story-under">
+        <Steps state={state} narrative={narrative} />
+        {faults !== '' && (
+          <em className="story-fault truncate" title={faults}>
+            {faults}
+          </em>
+        )}
+      </div>
+      {doc?.cluster.streaming === undefined ? (
+        <Stage
+          state={state}
+          narrative={narrative}
+          venue={venue}
+          chosen={chosen}
+          lit={lit}
+          previewed={verbs.find(({ id }) => id === previewed)}
+        />
+      ) : (
         <Suspense fallback={<div className="flex-1" />}>
           <StreamsBoard />
         </Suspense>
-      ) : (
-        <>
-          <ActionsMenu>
-            <MapArea isStrip={subject !== null || present !== null} lit={lit} />
-          </ActionsMenu>
-          {subject !== null && (
-            <div className="subject-frame story-subject">
-              <Suspense fallback={null}>
-                <SubjectPicture subject={subject} records={records} at={at} />
-              </Suspense>
-            </div>
-          )}
-          {present !== null && frame !== null && (
-            <div className="subject-frame story-subject">
-              <Suspense fallback={null}>
-                <PresentPicture subject={present} frame={frame} />
-              </Suspense>
-            </div>
-          )}
-          <StoryChart account={account} />
-        </>
       )}
-      <StoryFoot captions={captions} />
-      <Suspense fallback={null}>{drawerOpen && <DetailsDrawer />}</Suspense>
+      <footer className="story-foot">
+        <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
+        <Transport state={state} narrative={narrative} />
+      </footer>
+      <Suspense fallback={null}>{state.drawerOpen && <DetailsDrawer />}</Suspense>
     </main>
   );
 }
 
-function MapArea({ isStrip, lit }: { isStrip: boolean; lit: ReadonlySet<string> }) {
-  const area = useRef<HTMLElement>(null);
-  const size = useSize(area);
-  const { frame, doc } = useUi((state) => ({ frame: state.shown, doc: state.doc }));
-  return (
-    <section
-      ref={area}
-      className="story-map"
-      data-strip={isStrip ? '' : undefined}
-      aria-label={say.story.map(tellStory(doc?.id, doc?.title ?? ''))}
-    >
-      {frame !== null && doc !== null && size.w > 0 && (
-        <StoryMap frame={frame} size={size} lit={lit} doc={doc} />
-      )}
-    </section>
-  );
+/** Elsewhere the arrow keys move by hundredths of the run; here they go from sentence to sentence. */
+function useCaptionKeys(): void {
+  const { controller } = usePage();
+  useEffect(() => {
+    // A search for the next sentence takes several seeks, so a second key waits for it.
+    let going = Promise.resolve();
+    const press = (event: KeyboardEvent) => {
+      const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+      const { target } = event;
+      const isTaken =
+        target instanceof Element &&
+        target.closest('input, textarea, select, [role=dialog], [role=menu], [role=tab], [data-spot]') !==
+          null;
+      if (by === 0 || isTaken || event.shiftKey) return;
+      event.stopPropagation();
+      event.preventDefault();
+      going = going.then(() => goToCaption(controller, by));
+    };
+    window.addEventListener('keydown', press, { capture: true });
+    return () => window.removeEventListener('keydown', press, { capture: true });
+  }, [controller]);
 }
 
 /** Long sentences are set smaller, so that they keep their place. */
-function lengthOf(pieces: readonly Piece[]): 'short' | 'middling' | 'long' | 'longest' {
-  const text = pieces.map(({ words }) => words).join('');
-  // A Chinese character is as wide as two letters.
-  const length = text.length + (text.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0);
-  return length > 200 ? 'longest' : length > 110 ? 'long' : length > 76 ? 'middling' : 'short';
+function lengthOf(words: string): 'short' | 'middling' | 'long' | 'longest' {
+  const length = lettersOf(plainOf(words));
+  return length > 210 ? 'longest' : length > 108 ? 'long' : length > 84 ? 'middling' : 'short';
 }

@@ -4,10 +4,9 @@ import { usePage } from '../../state/context.ts';
 
 /** Carries an action out. A statement is answered only as time goes on, so it starts a paused run. */
 export function useAct(): (action: Action) => void {
-  const { controller, store } = usePage();
+  const { controller } = usePage();
   return (action) => {
     if (action.do === 'sql') void controller.act(action).then((done) => done.ok && controller.play());
-    else if (store.getState().look === 'story') void actAlone(controller, action);
-    else void controller.act(action);
+    else void actAlone(controller, action);
   };
 }

@@ -9,17 +9,10 @@ import { showView } from '../../state/show-view.ts';
 import { say } from '../../strings/later.ts';
 import type { Present } from '../../subject/for-story.ts';
 import { linesOf } from '../cards/target-card.tsx';
-import { TideView } from '../charts/tide-view.tsx';
 import './subject.css';
 
 /** What a story is about, where the frame alone tells it. */
-export function PresentPicture({ subject, frame }: { subject: Present; frame: Frame }) {
-  if (subject === 'tide')
-    return (
-      <div className="flex h-full">
-        <TideView />
-      </div>
-    );
+export function PresentPicture({ subject, frame }: { subject: Exclude<Present, 'tide'>; frame: Frame }) {
   return subject === 'sinks' ? <Sinks frame={frame} /> : <Traffic frame={frame} />;
 }
 
@@ -34,20 +27,18 @@ function Sinks({ frame }: { frame: Frame }) {
   return (
     <figure className="subject subject-way" aria-label={say.views.captures}>
       <div>
-        {frame.captures
-          .slice(0, 3)
-          .map(({ process, health, spans, sorterDepth, sinkInFlight, eventsPerS }) => (
-            <Fragment key={process}>
-              <div className="truncate">
-                <b>{process}</b>{' '}
-                {health === 'down' ? `✕ ${say.story.serverDown}` : say.story.spans(spans.length)}
-              </div>
-              <div className="truncate text-ink-2">
-                {say.story.rate(Math.round(eventsPerS))} · {say.lane.sorter} {count(sorterDepth)} ·{' '}
-                {say.lane.sink} {count(sinkInFlight)}
-              </div>
-            </Fragment>
-          ))}
+        {frame.captures.slice(0, 3).map(({ process, health, sorterDepth, sinkInFlight, eventsPerS }) => (
+          <Fragment key={process}>
+            <div className="truncate">
+              <b>{process}</b>
+              {health === 'down' && ` ✕ ${say.story.stage.health.down}`}
+            </div>
+            <div className="truncate text-ink-2">
+              {say.story.rate(Math.round(eventsPerS))} · {say.lane.sorter} {count(sorterDepth)} ·{' '}
+              {say.lane.sink} {count(sinkInFlight)}
+            </div>
+          </Fragment>
+        ))}
       </div>
       {frame.targets.slice(0, 3).map((row) => (
         <div key={row.changefeed} className="relative" data-down={row.health === 'down' || undefined}>
@@ -59,7 +50,7 @@ function Sinks({ frame }: { frame: Frame }) {
             >
               → {row.process}
             </button>{' '}
-            {row.health === 'down' ? `✕ ${say.story.serverDown}` : row.changefeed}
+            {row.health === 'down' ? `✕ ${say.story.stage.health.down}` : row.changefeed}
           </div>
           {linesOf(row, pdNowMs(frame, frame.at)).slice(0, frame.targets.length > 1 ? 4 : 6)}
         </div>

@@ -1,110 +1,162 @@
+import { brief, shortTs, tenths } from '../../../format.ts';
 import type { story as english } from '../../en/story.ts';
 import type { Said } from '../../said.ts';
+import { stage } from './stage.ts';
 
 const store = (id: number): string => `[[store:${id}|store ${id}]]`;
-
-const regions = (ids: readonly number[]): string => {
-  const refs = ids.map((id) => `region:${id}`).join(' ');
-  return `[[${refs}|${ids.length > 4 ? `${ids.length} 个 Region` : `Region ${ids.join('、')}`}]]`;
-};
-
-const tenths = (us: number): string => `${(us / 1e6).toFixed(1)} 秒`;
+const region = (id: number): string => `[[region:${id}|Region ${id}]]`;
+const regions = (ids: readonly number[]): string =>
+  `[[${ids.map((id) => `region:${id}`).join(' ')}|${ids.length > 4 ? `${ids.length} 个 Region` : `Region ${ids.join('、')}`}]]`;
+const changefeed = (id: string): string => `[[changefeed:${id}|changefeed ${id}]]`;
+const COUNTS = ['零', '一', '两', '三', '四', '五'];
 
 export const story: Said<typeof english> = {
   story: {
-    opening: (zones) =>
-      zones === 1
-        ? '一个数据中心，一个数据库。'
-        : `${zones} 个数据中心，一个数据库。每个数据中心都有全部数据的一份副本。`,
-    regions: (count) => `数据分为 ${count} 个 Region。每个 Region 中填满的副本是 leader，它接受写入。`,
-    died: (id, led, healed, mine) => {
-      const what = mine ? `你杀死了 ${store(id)}。` : `${store(id)} 崩溃了。`;
-      if (led.length === 0) return `${what}它不是任何 Region 的 leader，所有写入照常进行。`;
-      return `${what}它是 ${regions(led)} 的 leader：它们的写入${healed ? '曾经等待' : '必须等待'}。`;
+    space: '',
+    zone: (id) => `可用区 ${id}`,
+    inSentence: (zone) => zone,
+    process: (id) =>
+      id
+        .replace(/^store-/, 'store ')
+        .replace(/^capture-([a-z])$/, (_, letter: string) => `capture ${letter.toUpperCase()}`),
+
+    opening: (zones) => `${COUNTS[zones] ?? `${zones} `}个可用区，一个数据库。`,
+    follow: '跟随[[|一次写入]]，直到第二个集群。',
+    yourTurn: '轮到你了：分裂 Region、转移 leader，或杀死 capture。',
+
+    did: (isMine, deeds) => `${isMine ? '你' : '脚本'}${deeds.join('，')}。`,
+    hasDied: (name) => `${name} 崩溃了。`,
+    isBack: (name) => `${name} 回来了。`,
+    deeds: {
+      askedToSplit: (id) => `请求分裂 ${region(id)}`,
+      split: (id) => `把 ${region(id)} 一分为二`,
+      askedToMerge: (id, into) => `请求把 ${region(id)} 并入${into === null ? '相邻的 Region' : ` ${into}`}`,
+      merged: (id, into) => `把 [[region:${into}|Region ${id} 并入了 ${into}]]`,
+      askedToMove: (id, to) => `请求把 ${region(id)} 的 leader 转移到 ${store(to)}`,
+      moved: (id, to) => `把 ${region(id)} 的 leader 转移到了 ${store(to)}`,
+      killed: (name) => `杀死了 ${name}`,
+      restarted: (name) => `重启了 ${name}`,
+      froze: (name) => `暂停了 ${name}`,
+      thawed: (name) => `恢复了 ${name}`,
+      lostDisk: (id) => `毁掉了 ${store(id)} 的磁盘`,
+      cutPower: (zone) => `切断了${zone} 的电源`,
+      restoredPower: (zone) => `恢复了${zone} 的电源`,
+      cutOff: (zone) => `隔离了${zone}`,
+      beganFault: (what) => `注入了故障：${what}`,
+      endedFault: (what) => `结束了故障“${what}”`,
+      createdFeed: (id) => `创建了 ${changefeed(id)}`,
+      pausedFeed: (id) => `暂停了 ${changefeed(id)}`,
+      resumedFeed: (id) => `恢复了 ${changefeed(id)}`,
+      removedFeed: (id) => `删除了 ${changefeed(id)}`,
+      slowedView: (view, rowUs) =>
+        `让视图 [[|${view}]] 每行耗时 ${rowUs < 100 ? `${rowUs} µs` : brief(rowUs)}`,
+      destroyedUpstream: '摧毁了上游集群',
+      sent: (text) => `发送了“${text}”`,
+      askedPd: (words) => `请求 PD ${words}`,
+      chose: (words) => `选择${words}`,
+      several: (count, last) => `做了 ${count} 个改动，最后${last}`,
     },
-    stuck: (id, stuck, all, mine) =>
-      `${mine ? `你杀死了 ${store(id)}。` : `${store(id)} 崩溃了。`}${stuck === all ? '每个' : `${stuck} 个`} Region 都失去了多数副本：在其中一个回来之前，那里的写入都得不到答复。`,
-    vote: (id, region, needed, voters, has) =>
-      `${store(id)} 想成为 ${regions([region])} 的 leader。它需要 ${voters} 票中的 ${needed} 票。${has ? '它得到了。' : ''}`,
-    recovered: (us, waited, doubtful) => {
-      const leaders = `${tenths(us)}后选出了新 leader。`;
-      if (waited === 0) return `${leaders}没有写入需要等待。`;
-      if (doubtful === 0) return `${leaders}${waited} 个写入等待过，没有一个丢失。`;
-      return `${leaders}${waited} 个写入等待过；其中 ${doubtful} 个没有答复，可能已写入，也可能没有。`;
-    },
-    caughtUp: (us) => `远处的第二个集群曾落后 ${tenths(us)}，现在已经追上。`,
-    back: (id, level) =>
-      `${store(id)} 回来了。${level ? '其他 store 已把它错过的内容发给它。' : '其他 store 正在把它错过的内容发给它。'}`,
-    youRestarted: (id, level) =>
-      `你重新启动了 ${store(id)}。${level ? '它已有错过的每个写入。' : '其他 store 正在把它错过的内容发给它。'}`,
-    cutOff: (zone, name, lost, healed) => {
-      const what = `[[az:${zone}|${name}]] 与其他数据中心断开。`;
-      if (lost.length === 0) return `${what}其他数据中心照常工作。`;
-      return `${what}${regions(lost)} ${healed ? '在别处选出了新 leader' : '需要在别处选出新 leader'}。`;
-    },
-    reconnected: (zone, name) => `[[az:${zone}|${name}]] 重新连接。`,
-    faultBegan: (what, lost) =>
-      `${what}。${lost.length === 0 ? '每个 Region 都保有 leader。' : `${regions(lost)} 更换了 leader。`}`,
-    faultOver: (what) => `已结束：${what}。`,
-    pdMoved: (us) => `发放时间戳的 PD 的 leader 也在那里。${tenths(us)}后另一个成员接替了它。`,
-    pdGone: (running, members, served) => {
-      const what =
-        members === 1
-          ? 'PD 已宕机：没有谁发放时间戳。'
-          : `PD 没有多数派：${members} 个成员中只有 ${running} 个在运行。`;
-      return `${what}${served ? '读照常进行；写也照常，直到 store 用完手中的时间戳。' : 'Region 也都没有多数派，所以什么都得不到答复。'}`;
-    },
-    pdBack: (members) => (members === 1 ? 'PD 回来了。' : 'PD 又有了多数派。'),
+
+    vote: (id, of, needed, voters, hasWon) =>
+      `${store(id)} ${hasWon ? '得到了' : '需要'} ${voters} 票中的 ${needed} 票来领导 ${region(of)}。`,
+    ledNothing: '它不是任何 Region 的 leader。',
+    refused: (reason) => `上一个操作被拒绝：${reason}。`,
+    gaveUp: (reason) => `PD 放弃了：${reason}。`,
+    answer: (words) => `答复：${words}。`,
+    failed: (reason) => `失败了：${reason}。`,
+    redoReaches: (ts) => `它到 ts ${shortTs(ts)} 为止。`,
+    copiedKeys: (keys, us) => `${keys} 个键用了 ${brief(us)}。`,
     broken: (what) => `[[|一个承诺被打破。]]${what}。`,
-    latest: (what) => `最近的操作：${what}。`,
-    yourTurn: '轮到你了。杀死一个 store，断开一个数据中心，看看系统能承受什么。',
-    leads: 'leader',
-    owner: 'owner',
-    serverDown: '宕机',
-    serverPaused: '冻结',
-    rate: (perSecond) => `${perSecond}/秒`,
-    noLeader: '没有 leader',
-    staleLeader: '过时的 leader',
-    stale: '已过时',
-    votes: (granted, needed) => `${needed} 票中已得 ${granted} 票`,
-    isDown: (id) => `store ${id} 已宕机`,
-    isPaused: (id) => `store ${id} 已冻结`,
-    cut: '已断开',
-    chart: '复制到远处的第二个集群',
-    chartBack: '复制回第一个集群',
-    upstream: '上游',
-    chartTo: (targets) => `写入 ${targets}`,
-    notDrawn: '更早的写入未画出',
-    spans: (count) => `${count} 个 span`,
-    learner: 'learner',
-    chartBare: '写入',
-    now: '现在',
-    atOnce: '立即得到答复的写入',
-    thatWaits: '等待中的写入',
-    behind: '落后',
-    wait: (count) => `${count} 个写入在等待`,
-    slower: (times) =>
-      times === 1
-        ? '与实际一样快'
-        : times > 1
-          ? `比实际慢 ${times} 倍`
-          : `比实际快 ${Math.round(1 / times)} 倍`,
-    down: (name) => `${name} 崩溃`,
-    comesBack: (name) => `${name} 回来了`,
-    look: '页面外观',
-    looks: { story: '故事', instruments: '仪表' },
-    showLook: { story: '显示故事视图', instruments: '显示全部仪表' },
-    view: '故事',
-    fullScreen: '全屏',
-    captions: '说明',
-    caption: (index, words) => `说明 ${index}：${words}`,
-    previous: '上一条说明',
-    next: '下一条说明',
-    kill: (id) => `杀死 store ${id}`,
-    restart: (id) => `重新启动 store ${id}`,
-    compareWays: '比较各种恢复方式',
-    cutZone: (name) => `断开${name}`,
-    reconnect: (name) => `重新连接${name}`,
-    map: (title) => `${title}的 store 与 Region`,
+
+    situations: {
+      noMajority: (stuck, all) =>
+        `${stuck === all ? '每个 Region 都' : `${all} 个 Region 中有 ${stuck} 个`}失去了多数副本，那里的写入得不到答复。`,
+      noPd: (running, members) =>
+        members === 1
+          ? 'PD 已宕机，不再发放新的时间戳。'
+          : `PD 的 ${members} 个成员只剩 ${running} 个，没有多数派，不再发放时间戳。`,
+      noCapture: '没有 capture 在运行，复制停止了。',
+      noLeader: (ids) => `${regions(ids)} 没有 leader，写入必须等待。`,
+      spansStand: (capture) => `在租约到期之前，${capture === null ? '它' : `${capture} `}的 span 停滞不前。`,
+      noOwner: '在另一个 capture 成为 owner 之前，checkpoint 停滞不前。',
+      spansMove: '另一个 capture 正在接管这些 span。',
+      targetDown: (name) => `${name} 宕机期间，checkpoint 停滞不前。`,
+      feedStopped: (id) => `${id} 暂停期间，它的 checkpoint 停滞不前。`,
+      viewsLate: '有些视图正在落后。',
+    },
+    recovery: {
+      ways: { undo: 'undo', flashback: 'flashback', redo: 'redo', restore: '备份' },
+      struck: '[[|上游集群永久丢失了。]]',
+      lost: (rpoUs, transactions) =>
+        `[[|上游集群永久丢失了。]]第二个集群缺少最后 ${brief(rpoUs)} 的数据${transactions === 0 ? '' : `：${transactions} 个事务`}。`,
+      recovering: (way) => `上游集群永久丢失了。正在通过 [[|${way}]] 恢复。`,
+      recovered: (way, rtoUs, rpoUs, transactions) =>
+        `${brief(rtoUs)} 后通过 [[|${way}]] 恢复。丢失了最后 ${brief(rpoUs)} 的数据${transactions === 0 ? '' : `，共 ${transactions} 个事务`}。`,
+      switching: '[[|正在切换：]]写入暂停，直到第二个集群拥有全部数据。',
+      switched: (rtoUs, transactions) =>
+        `写入暂停 ${brief(rtoUs)} 后[[|切换完成]]。丢失了 ${transactions} 个事务。`,
+    },
+    effects: {
+      waited: (count, slowestUs, without) =>
+        `${count} 个写入等待过${without === 0 ? '' : `（否则是 ${without} 个）`}，最久 ${brief(slowestUs)}。`,
+      lagReached: (us) => `复制延迟达到 ${tenths(us)}。`,
+      stillWaiting: (count) => `其中 ${count} 个当时还没有答复。`,
+      unanswered: (count) => `其中 ${count} 个失败或超时。`,
+      noneLost: '没有一个丢失。',
+      relieved: (without) => `写入重新得到答复；否则有 ${without} 个会继续等待。`,
+      lagged: (target, us, isUnnoticed, isGrowing) =>
+        `${isUnnoticed ? '写入不受影响，但' : ''}${target === null ? '第二个集群' : ` ${target} `}落后了 ${tenths(us)}${isGrowing ? '，而且还在增加' : ''}。`,
+      caughtUp: (us, withoutUs) => `复制延迟降到 ${tenths(us)}；否则会是 ${tenths(withoutUs)}。`,
+      aged: (count, view, us, withoutUs) =>
+        `${count} 个视图落后了：${view} 落后 ${tenths(us)}，而不是 ${tenths(withoutUs)}。`,
+      retried: (count, us, withoutUs) =>
+        `${count} 个写入重试了：最慢 ${brief(us)}，而不是 ${brief(withoutUs)}。`,
+      shifted: (us, zone) =>
+        `它的写入${us > 0 ? '慢' : '快'}了 ${brief(Math.abs(us))}${zone === null ? '' : `：客户端在${zone}`}。`,
+      viewsUnharmed: '没有写入因此等待，也没有视图落后。',
+      noDifference: (waiting) => `没有区别：无论如何都有 ${waiting} 个写入在等待。`,
+      noWrites: (tookUs) => `${tookUs === null ? '' : `用时 ${brief(tookUs)}；`}当时没有写入。`,
+      unnoticed: (tookUs) => `${tookUs === null ? '' : `用时 ${brief(tookUs)}，`}写入不受影响。`,
+    },
+    steps: {
+      title: '步骤',
+      stamped: '获得时间戳',
+      onDisks: (majority, replicas) =>
+        replicas === 1 ? '已落盘' : `写入 ${replicas} 块磁盘中的 ${majority} 块`,
+      answered: '已答复',
+      underTide: '没入潮水',
+      copied: '已复制',
+      underCheckpoint: '低于 checkpoint',
+      proposed: '已提议',
+      cut: (id) => (id === null ? '切开' : `在 store ${id} 上切开`),
+      newElects: '新 Region 选举',
+      elects: (id, leader) => `Region ${id} 选出 store ${leader}`,
+      takesWrites: '接受写入',
+      capturesFollow: 'capture 跟上',
+      frozen: (id) => `Region ${id} 冻结`,
+      seamCloses: '接缝合拢',
+      campaignNow: '“立即竞选”',
+      asksForVotes: '请求投票',
+      leads: '成为 leader',
+      freshTimestamps: '获取新时间戳',
+      advancesClock: '推进时钟',
+      membershipChanges: '成员变更',
+      snapshotSent: '发送快照',
+      done: '完成',
+      dies: (name) => `${name} 崩溃`,
+      freezes: (name) => `${name} 暂停`,
+      timesOut: (id) => (id === null ? 'follower 超时' : `store ${id} 超时`),
+      writesGoOn: '写入继续',
+      leadsPd: (member) => `${member} 领导 PD`,
+      owns: (name) => `${name} 成为 owner`,
+      leaseRunsOut: '租约到期',
+      scans: (name, rows) => `${name ?? '其他 capture'} 扫描${rows === null ? '数据' : ` ${rows} 行`}`,
+      hasSpans: (count) => `${count} 个 span 恢复运行`,
+      caughtUp: '已追上',
+      registers: '完成注册',
+      viewsRestart: (count) => `${count} 个视图重启`,
+      viewsRun: '恢复运行',
+    },
+    ...stage,
   },
 };

@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import { must } from './base/assert.ts';
+import { createEngine } from './engine/index.ts';
+import type { Action } from './model/command.ts';
+import { groupOf } from './scenario/library/groups.ts';
+import { libraryDoc, libraryList } from './scenario/library/index.ts';
+import { refTo } from './ui/refs.ts';
+import { isReady } from './ui/offers/offer.ts';
+import { allOffers, offersFor } from './ui/offers/offers.ts';
+import { toldOf } from './ui/story/testing.ts';
+
+const CLICK_US = 1_300_000;
+/** Of each kind of action and of fault, one offer is followed to its closing sentence. The others differ only in their target. */
+const kindOf = (action: Action): string => (action.do === 'fault' ? action.fault : action.do);
+
+/** The story of each group that has the fewest Regions and still something to do. */
+const STORIES = [...new Set(libraryList().map(({ id }) => groupOf(id)))].map((group) => {
+  const docs = libraryList().flatMap((entry) =>
+    groupOf(entry.id) === group ? [must(libraryDoc(entry.id), entry.id)] : [],
+  );
+  const lasting = docs.filter(({ untilUs, stopWhenDrained }) => untilUs > 4 * CLICK_US && !stopWhenDrained);
+  const size = ({ cluster }: (typeof docs)[number]) => (cluster.splitKeys.length + 1) * cluster.stores.length;
+  return [
+    group,
+    must((lasting.length > 0 ? lasting : docs).toSorted((a, b) => size(a) - size(b))[0], group),
+  ] as const;
+});
+
+/** What the sentence must contain to name the action: each Region, store, process, zone or changefeed that it is about. */
+function namesOf(action: Action): readonly RegExp[] {
+  const given: Record<string, unknown> = action.do === 'fault' ? action.with : action;
+  return Object.entries(given).flatMap(([name, value]) => {
+    if (['region', 'store', 'target', 'changefeed', 'view'].includes(name))
+      return [new RegExp(`\\b${String(value)}\\b`)];
+    if (!['process', 'az', 'from', 'to'].includes(name)) return [];
+    return [
+      new RegExp(
+        String(value)
+          .replace(/^az:/, '')
+          .replace(/^az-(\d)/, '(az-|zone )$1')
+          .replace(/^(store|capture)-/, '$1[- ]'),
+        'i',
+      ),
+    ];
+  });
+}
+
+test.each(STORIES)(
+  'every action that is offered in a story of “%s” gets a sentence that names it',
+  (_, story) => {
+    const built = createEngine({ ...story, stopOnViolation: false }, { history: true });
+    if (!built.ok) throw new Error(built.error);
+    const engine = built.value;
+    engine.advance(CLICK_US);
+    while (engine.frame().flights.length === 0) engine.step('event');
+    engine.advance(engine.at);
+    const { at } = engine;
+    const script = story.commands.filter((command) => command.at <= at);
+    const frame = engine.frame();
+    const before = toldOf(engine, story).plain;
+    const message = offersFor(frame, refTo.message(frame.flights[0]?.id ?? 0));
+    const offers = [...allOffers(frame), ...message]
+      .filter(isReady)
+      .filter(({ impossible }) => impossible === '');
+    expect(offers.length).toBeGreaterThan(10);
+    const closed = new Set<string>();
+    for (const { action, words } of offers) {
+      engine.rewrite(script);
+      engine.seek(at);
+      // The engine has the last word on an offer, and its refusal is shown as a notice.
+      if (!engine.act(action).ok) continue;
+      engine.advance(at + 10_000);
+      const told = [toldOf(engine, story).plain];
+      if (!closed.has(kindOf(action))) {
+        closed.add(kindOf(action));
+        engine.advance(at + 2_000_000);
+        told.push(toldOf(engine, story).plain);
+      }
+      for (const sentence of told) {
+        expect(sentence, words).not.toBe(before);
+        expect(sentence, words).not.toMatch(
+          /undefined|NaN|null|\[\[|\b(do|fault|no|cancel)\.[a-z]|\s\s|\.\./,
+        );
+        expect(sentence, words).toMatch(
+          action.do === 'disaster' || action.do === 'switchover' ? /upstream cluster|Switch/ : /^You /,
+        );
+        const zone = frame.azs.find(
+          ({ id, name }) => sentence.includes(name) && JSON.stringify(action).includes(`"${id}"`),
+        );
+        for (const name of namesOf(action)) expect(`${sentence} ${zone?.id ?? ''}`, words).toMatch(name);
+      }
+    }
+    expect(closed.size).toBeGreaterThan(5);
+  },
+  300_000,
+);

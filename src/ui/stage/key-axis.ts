@@ -1,0 +1,155 @@
+import type { RegionRow } from '../../model/frame.ts';
+import type { RegionId } from '../../model/ids.ts';
+import { decodeRawKey } from '../../model/key.ts';
+import { parseRecordKey } from '../../model/record-key.ts';
+import { clamp } from '../scene/geometry.ts';
+
+/** Narrower columns cannot be clicked, so their Regions share bins. */
+const COLUMN_MIN = 9;
+const BIN = 4;
+/** A cut leaves no column narrower than this, while there is room for that. */
+const CUT_MIN = 22;
+/** Among bins, the chosen Region and its two neighbours get columns this wide. */
+const LENS = 44;
+
+/** A Region, or a bin of neighbours. */
+export interface Column {
+  readonly regions: readonly RegionId[];
+  readonly isBin: boolean;
+  readonly startKey: string;
+  readonly x: number;
+  readonly w: number;
+}
+
+/** The one horizontal axis of the stage. */
+export interface KeyAxis {
+  readonly columns: readonly Column[];
+  columnOf(region: RegionId): Column | undefined;
+  /** Where an encoded key lies; '' is the left end. */
+  xOf(key: string): number;
+}
+
+interface Anchor {
+  readonly key: string;
+  /** 0 … 1. */
+  readonly share: number;
+}
+
+/**
+ * The Regions that a run began with are equally wide, and each later boundary halves the gap that it falls into. So a split is a cut in
+ * place, a merge closes a seam, and nothing else moves.
+ */
+export function keyAxisOf(
+  regions: readonly RegionRow[],
+  history: { readonly firstKeys: readonly string[]; readonly splitKeys: readonly string[] },
+  { x, w }: { readonly x: number; readonly w: number },
+  chosen: RegionId,
+): KeyAxis {
+  const first = ['', ...history.firstKeys];
+  const anchors: Anchor[] = first.map((key, i) => ({ key, share: i / first.length }));
+  for (const key of [...history.splitKeys, ...regions.map(({ startKey }) => startKey)]) {
+    const i = lastAtOrBelow(anchors, (anchor) => anchor.key <= key);
+    if (anchors[i]?.key === key) continue;
+    anchors.splice(i + 1, 0, { key, share: ((anchors[i]?.share ?? 0) + (anchors[i + 1]?.share ?? 1)) / 2 });
+  }
+  const shareOf = (key: string): number => {
+    const i = lastAtOrBelow(anchors, (anchor) => anchor.key <= key);
+    const [low, high] = [anchors[i], anchors[i + 1]];
+    const from = low?.share ?? 0;
+    return from + ((high?.share ?? 1) - from) * between(key, low?.key ?? '', high?.key ?? '');
+  };
+  const shares = regions.map(({ startKey }) => shareOf(startKey));
+  const columns =
+    w / regions.length < COLUMN_MIN ? binsOf(regions, x, w, chosen) : columnsOf(regions, shares, x, w);
+  const byRegion = new Map(columns.flatMap((column) => column.regions.map((id) => [id, column] as const)));
+  const edges = [...columns.map(({ startKey }) => shareOf(startKey)), 1];
+  return {
+    columns,
+    columnOf: (region) => byRegion.get(region),
+    xOf(key) {
+      const i = Math.max(
+        0,
+        lastAtOrBelow(columns, ({ startKey }) => startKey <= key),
+      );
+      const [column, from = 0, to = 1] = [columns[i], edges[i], edges[i + 1]];
+      return column === undefined
+        ? x
+        : column.x + column.w * clamp((shareOf(key) - from) / (to - from || 1), 0, 1);
+    },
+  };
+}
+
+/** Where cuts have left a sliver, all widths move towards equal ones until it can be seen. */
+function columnsOf(regions: readonly RegionRow[], shares: readonly number[], x: number, w: number): Column[] {
+  const equal = 1 / regions.length;
+  const narrowest = Math.min(...shares.map((share, i) => (shares[i + 1] ?? 1) - share));
+  const wanted = Math.min(CUT_MIN / w, equal * 0.75);
+  const evenness = narrowest >= wanted ? 0 : (wanted - narrowest) / (equal - narrowest);
+  const edge = (i: number) => x + w * ((shares[i] ?? 1) * (1 - evenness) + i * equal * evenness);
+  return regions.map(({ id, startKey }, i) => ({
+    regions: [id],
+    isBin: false,
+    startKey,
+    x: edge(i),
+    w: edge(i + 1) - edge(i),
+  }));
+}
+
+function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: RegionId): Column[] {
+  const at = regions.findIndex(({ id }) => id === chosen);
+  const [from, to] = at < 0 ? [0, 0] : [Math.max(0, at - 1), Math.min(regions.length, at + 2)];
+  const lens = Math.min(LENS, w / 9);
+  const each = (w - (to - from) * lens) / (regions.length - (to - from));
+  const perBin = Math.ceil(BIN / each);
+  const columns: Column[] = [];
+  let left = x;
+  for (let i = 0; i < regions.length;) {
+    const isBin = i < from || i >= to;
+    const group = regions.slice(i, isBin ? Math.min(i + perBin, i < from ? from : regions.length) : i + 1);
+    const width = isBin ? group.length * each : lens;
+    columns.push({
+      regions: group.map(({ id }) => id),
+      isBin,
+      startKey: group[0]?.startKey ?? '',
+      x: left,
+      w: width,
+    });
+    left += width;
+    i += group.length;
+  }
+  return columns;
+}
+
+/** How far a key lies from `low` to `high`, 0 … 1. An open end counts as the end of the alphabet. */
+function between(key: string, low: string, high: string): number {
+  if (key === low) return 0;
+  const [k = '', a = '', b = ''] = [key, low, high].map((each) => (each === '' ? '' : decodeRawKey(each)));
+  const record = parseRecordKey(k);
+  if (record !== null) {
+    const from = parseRecordKey(a)?.handle ?? 0;
+    const to = parseRecordKey(b)?.handle;
+    const distance = record.handle - from;
+    return clamp(distance / (to === undefined || to <= from ? distance + 10 : to - from), 0, 1);
+  }
+  let shared = 0;
+  while (shared < a.length && a[shared] === b[shared]) shared++;
+  const [from, to] = [a === '' ? 0 : valueOf(a, shared), b === '' ? 1 : valueOf(b, shared)];
+  return to > from ? clamp((valueOf(k, shared) - from) / (to - from), 0, 1) : 0.5;
+}
+
+/** Three letters as a fraction in base 26. Other characters count as the nearest letter. */
+function valueOf(key: string, from: number): number {
+  const digit = (i: number) => clamp((key.codePointAt(from + i) ?? 0) - 97, 0, 25);
+  return (digit(0) + (digit(1) + digit(2) / 26) / 26) / 26;
+}
+
+/** The last index for which `holds` is true, of a list in which the true ones come first; −1 if there is none. */
+function lastAtOrBelow<T>(list: readonly T[], holds: (each: T) => boolean): number {
+  let [low, high] = [0, list.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (holds(list[middle] as T)) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}

@@ -1,0 +1,149 @@
+import type { ProcessId } from '../../model/ids.ts';
+import type { Point } from '../scene/geometry.ts';
+import { say } from '../strings/index.ts';
+import { isReply, kindOf } from './exchanges.ts';
+import type { Arrow } from './exchanges.ts';
+import type { Line } from './layout.ts';
+import { faded, stroke, trace, widthOf, write } from './pen.ts';
+import type { Picture } from './scene.ts';
+
+/** With more columns than this, only the chosen Region shows its heartbeats. */
+const QUIET_ABOVE = 12;
+/** Among bins, more arrows than this are noise. */
+const ARROWS_MAX = 60;
+const TAIL_POINTS = 10;
+
+/** Paints Raft messages between the cells of their Region, and returns how many it painted. */
+export function paintMessages(picture: Picture, arrows: readonly Arrow[]): number {
+  const { layout, axis, chosen, frame } = picture;
+  const lines = new Map<ProcessId, Line>();
+  for (const line of layout.bands.flatMap((band) => band.lines))
+    for (const { process } of line.stores) lines.set(process, line);
+  const dead = new Set(frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])));
+  const named = new Set<string>();
+  let count = 0;
+  // Left to right, so that a name stays with one column while its message flies.
+  const placed = arrows.flatMap((arrow) => {
+    const column = axis.columnOf(arrow.region);
+    return column === undefined ? [] : [{ arrow, column }];
+  });
+  for (const { arrow, column } of placed.sort((a, b) => a.column.x - b.column.x)) {
+    const [from, to] = [lines.get(arrow.from), lines.get(arrow.to)];
+    if (from === undefined || to === undefined || from === to || dead.has(arrow.from)) continue;
+    const kind = kindOf(arrow.label);
+    const isChosen = arrow.region === chosen?.id;
+    if (!isChosen && (count >= ARROWS_MAX || (kind === 'heartbeat' && axis.columns.length > QUIET_ABOVE)))
+      continue;
+    const route = routeOf(picture, column, from, to, isReply(arrow.label));
+    const progress = picture.state.reducedMotion
+      ? 0.92
+      : Math.min(1, route.least + (1 - route.least) * arrow.progress);
+    const name = say.story.messageName(arrow.label);
+    const isNamed = !named.has(name) && !layout.isCompact && column.w > 70 && route.isShort;
+    if (isNamed) named.add(name);
+    faded(picture, Math.min(1, 2 - arrow.progress), () =>
+      paintArrow(picture, arrow, route.at, progress, isNamed ? name : ''),
+    );
+    count++;
+  }
+  return count;
+}
+
+/** Neighbours are joined straight. A longer way bows around the cells between, requests on the left and replies on the right. */
+function routeOf(
+  { layout }: Picture,
+  { x, w }: { x: number; w: number },
+  from: Line,
+  to: Line,
+  reply: boolean,
+) {
+  const isDown = to.y > from.y;
+  const [y0, y1] = isDown ? [from.cellY + from.cellH, to.cellY - 2] : [from.cellY, to.cellY + to.cellH + 2];
+  const isShort = Math.abs(to.y - from.y) < 1.5 * Math.max(from.h, to.h);
+  const side = reply ? 1 : -1;
+  // Among many rows nothing bows; the longer a way is, the further from the middle it runs.
+  const aside = layout.isCrowded ? Math.min(0.4, Math.abs(to.y - from.y) / (2.5 * layout.latency.h)) : 0.2;
+  const x0 = x + w / 2 + (isShort ? 0 : side * w * aside);
+  const bow = isShort || layout.isCrowded ? 0 : side * Math.min(w * 0.22, 24 * layout.unit);
+  // An arrow begins with its head clear of the sender's cell.
+  const least = Math.min(0.6, (16 * layout.unit) / Math.abs(y1 - y0));
+  return {
+    isShort,
+    least,
+    at: (t: number): Point => ({ x: x0 + bow * 4 * t * (1 - t), y: y0 + (y1 - y0) * t }),
+  };
+}
+
+function paintArrow(
+  picture: Picture,
+  arrow: Arrow,
+  at: (t: number) => Point,
+  progress: number,
+  name: string,
+): void {
+  const { ctx, colours, layout } = picture;
+  const kind = kindOf(arrow.label);
+  const colour = { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kind];
+  const size = Math.max(4, (layout.isCrowded ? 4.5 : 6.5) * layout.unit) * (kind === 'heartbeat' ? 0.75 : 1);
+  const [start, head] = [at(0), at(progress)];
+  const fade = ctx.createLinearGradient(start.x, start.y, head.x, head.y);
+  fade.addColorStop(0, /^#\w{6}$/.test(colour) ? `${colour}30` : colour);
+  fade.addColorStop(1, colour);
+  trace(
+    picture,
+    Array.from({ length: TAIL_POINTS + 1 }, (_, i) => at((progress * i) / TAIL_POINTS)),
+  );
+  ctx.lineWidth = kind === 'heartbeat' ? 1.1 : layout.isCrowded ? 1.4 : 2;
+  ctx.strokeStyle = fade;
+  ctx.stroke();
+  const behind = at(progress - 0.02);
+  ctx.save();
+  ctx.translate(head.x, head.y);
+  ctx.rotate(Math.atan2(head.y - behind.y, head.x - behind.x));
+  paintHead(picture, arrow, size, colour);
+  ctx.restore();
+  if (arrow.doomed) {
+    const { x, y } = at(1);
+    const below = y + Math.sign(y - start.y) * 2.2 * size;
+    for (const lean of [-1, 1])
+      stroke(
+        picture,
+        [
+          { x: x - size * 0.7, y: below - lean * size * 0.7 },
+          { x: x + size * 0.7, y: below + lean * size * 0.7 },
+        ],
+        colours.accent,
+        1.6,
+      );
+  }
+  if (name === '') return;
+  const lettering = { colour, weight: 600, halo: colours.sea };
+  const fits = head.x + 2 * size + widthOf(picture, name, lettering) < layout.header.x + layout.header.w;
+  write(picture, name, head.x + (fits ? 2 : -2) * size, at(0.5).y, {
+    ...lettering,
+    align: fits ? 'left' : 'right',
+  });
+}
+
+/** Its tip is at the origin, and it points along x. */
+function paintHead(picture: Picture, { label }: Arrow, size: number, colour: string): void {
+  const { ctx, colours } = picture;
+  const kind = kindOf(label);
+  const wing = (y: number, x = -1.7): Point => ({ x: x * size, y: y * size });
+  if (kind === 'heartbeat') {
+    stroke(picture, [wing(-0.9, -1.2), wing(0, 0), wing(0.9, -1.2)], colour, 1.3);
+    return;
+  }
+  trace(
+    picture,
+    kind === 'vote'
+      ? [wing(0, 0), wing(-0.85, -1.1), wing(0, -2.2), wing(0.85, -1.1)]
+      : [wing(0, 0), wing(-0.85), wing(0.85)],
+  );
+  ctx.closePath();
+  ctx.fillStyle = isReply(label) ? colours.panel : colour;
+  ctx.fill();
+  ctx.lineWidth = 1.5;
+  ctx.strokeStyle = colour;
+  ctx.stroke();
+}

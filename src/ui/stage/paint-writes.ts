@@ -1,0 +1,108 @@
+import { clamp } from '../scene/geometry.ts';
+import { regionsById } from '../scene/lookup.ts';
+import { say } from '../strings/index.ts';
+import { lifeOf } from './exchanges.ts';
+import { dot, faded, trace, upright, write } from './pen.ts';
+import { xOfWrite } from './scene.ts';
+import type { Picture } from './scene.ts';
+
+/** More falling dots than this would be a curtain. */
+const FALLING_MAX = 14;
+
+/** Writes leave the client, and rows leave the captures for their target. Both take a moment, and are drawn for longer. */
+export function paintTraffic(picture: Picture): void {
+  const { state, layout, axis, colours, frame, now, rate } = picture;
+  if (state.journal === null) return;
+  const lifeUs = lifeOf(Math.max(rate, 0.05), state.reducedMotion);
+  const progressOf = (at: number) => (state.reducedMotion ? 0.9 : (now - at) / lifeUs);
+  const isFalling = ({ at, key }: { at: number; key: string }) =>
+    key !== '' && at <= now && now - at < lifeUs;
+  const { client, lanes, target } = layout;
+  for (const each of state.journal.writes.slice(-FALLING_MAX).filter(isFalling)) {
+    const x = xOfWrite(each, axis);
+    const y = client.y + client.h * (0.25 + 0.75 * progressOf(each.at));
+    faded(picture, 0.4, () => upright(picture, x, client.y + 2, y, colours.water, 1.2));
+    dot(picture, { x, y }, 2.8, colours.deep);
+  }
+  if (target === null) return;
+  for (const copy of state.journal.copies.filter(isFalling)) {
+    const lane = lanes[frame.captures.findIndex(({ process }) => process === copy.process)];
+    if (lane === undefined) continue;
+    const x = clamp(xOfWrite(copy, axis), target.x + 6, target.x + target.w - 6);
+    const from = lane.y + lane.h - 3;
+    const y = from + (target.y - from) * (0.4 + 0.6 * progressOf(copy.at));
+    faded(picture, 0.5, () => upright(picture, x, from, y - 4, colours.water, 1.2));
+    arrowhead(picture, x, y, 3.5, colours.water);
+  }
+}
+
+/** The followed write's thread down the key axis, as far as it has come. `tideY` is where it has sunk to. */
+export function paintFollowed(picture: Picture, tideY: number | null): void {
+  const { narrative, layout, axis, colours, frame, now } = picture;
+  const { followed } = narrative;
+  if (followed === null || now < followed.write.at) return;
+  const has = (at: number | null) => at !== null && at <= now;
+  const x = xOfWrite(followed.write, axis);
+  const holders = regionsById(frame.regions).get(followed.region)?.stores ?? [];
+  const lines = layout.bands
+    .flatMap((band) => band.lines)
+    .filter(({ stores }) => stores.some(({ id }) => holders.includes(id)));
+  const leader = lines.find(({ stores }) => stores.some(({ id }) => id === followed.store));
+  const middle = (line: (typeof lines)[number] | undefined) =>
+    line === undefined ? 0 : line.cellY + line.cellH / 2;
+  const top = layout.client.y + layout.client.h - 2;
+  const bottom = layout.target?.y ?? middle(lines.at(-1));
+  const share = clamp((now - followed.write.at) / (followed.stampedAt - followed.write.at), 0, 1);
+  let reach = top + (middle(leader) - top) * share;
+  if (has(followed.committedAt)) reach = middle(lines.at(-1));
+  if (has(followed.answeredAt)) reach = tideY ?? reach;
+  // The header's name of the Region stays readable.
+  upright(picture, x, top, Math.min(reach, layout.header.y + 4), colours.accent, 2);
+  const below = layout.header.y + layout.header.h - 4;
+  if (reach > below) upright(picture, x, below, reach, colours.accent, 2);
+  const isCopied = has(followed.copiedAt);
+  faded(picture, isCopied ? 1 : 0.55, () =>
+    upright(
+      picture,
+      x,
+      Math.max(reach, below),
+      bottom,
+      colours.accent,
+      isCopied ? 2 : 1.5,
+      isCopied ? [] : [1.5, 4],
+    ),
+  );
+  if (isCopied) arrowhead(picture, x, bottom, 5.5, colours.accent);
+  for (const line of lines)
+    if (has(line === leader ? followed.stampedAt : followed.committedAt))
+      dot(picture, { x, y: middle(line) }, 4.5, colours.accent, colours.panel);
+  if (tideY === null || !has(followed.answeredAt)) return;
+  dot(picture, { x, y: tideY }, 10, colours.accentSoft);
+  dot(
+    picture,
+    { x, y: tideY },
+    5,
+    has(followed.resolvedAt) ? colours.accent : colours.panel,
+    has(followed.resolvedAt) ? colours.panel : colours.accent,
+  );
+  if (!layout.isCompact)
+    write(picture, say.story.stage.hereNow, x + 15, tideY + 8, { colour: colours.accent, weight: 600 });
+}
+
+export function arrowhead(
+  picture: Picture,
+  x: number,
+  y: number,
+  size: number,
+  colour: string,
+  direction = 1,
+): void {
+  const back = y - 1.8 * size * direction;
+  trace(picture, [
+    { x, y },
+    { x: x - size, y: back },
+    { x: x + size, y: back },
+  ]);
+  picture.ctx.fillStyle = colour;
+  picture.ctx.fill();
+}

@@ -1,0 +1,208 @@
+import { lagAt } from '../../model/journal.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EngineDoor } from '../../worker/protocol.ts';
+import { pastShownUs } from '../stage/chart-window.ts';
+import { HISTORY_LIVES, lifeOf } from '../stage/exchanges.ts';
+import { episodeAt, episodesOf } from '../story/episode.ts';
+import type { Episode } from '../story/episode.ts';
+import { narrate } from '../story/narrate.ts';
+import { slowMotionOf, STEP_US } from '../story/pace.ts';
+import type { Stretch } from '../story/pace.ts';
+import { tracedFrom } from '../story/script.ts';
+import { stagingOf } from '../story/staging.ts';
+import { chosenRegion } from '../story/verbs.ts';
+import type { UiState, UiStore } from './store.ts';
+
+/** Dots and arrows start at most this late. The instruments show only the sentence. */
+const EVERY_MS = { story: 50, instruments: 250 } as const;
+/** Worker time for an experiment in one call: little while the run itself plays. */
+const BUDGET_PLAYING_MS = 8;
+const BUDGET_PAUSED_MS = 60;
+/** An experiment runs this many steps' time ahead of the playhead, so that slow motion can begin before a step. */
+const AHEAD_STEPS = 2.5;
+const AHEAD_MIN_US = 400_000;
+/** The tide shows no write that is older. */
+const TIDE_MAX_US = 30_000_000;
+
+/** Keeps what the story view tells and draws in step with the playhead: the episode, its experiment, the journal, and the pace. */
+export class StoryFeed {
+  private asking = false;
+  private again = false;
+  private lastMs = -Infinity;
+  private episodes: readonly Episode[] = [];
+  /** What `episodes` were made from. */
+  private madeFrom: Pick<UiState, 'original' | 'doc' | 'commands'> | null = null;
+  /** The moments of clicks that came before the answer to the click before them. */
+  private joined = new Set<SimTime>();
+  private hasFollowed = false;
+
+  constructor(
+    private readonly door: EngineDoor,
+    private readonly store: UiStore,
+    private readonly now: () => number,
+    private readonly crashed: (error: unknown) => void,
+  ) {
+    // At once, not with the next answer: the playhead must wait at a click until its steps are known.
+    store.subscribe((state, before) => {
+      if (state.original !== before.original || state.commands !== before.commands) this.refresh();
+      else if (state.cursor !== before.cursor) this.track();
+      else if (state.look !== before.look || state.rate !== before.rate || state.skipped !== before.skipped)
+        this.setPace();
+    });
+  }
+
+  get open(): boolean {
+    return this.asking;
+  }
+
+  refreshSometimes(): void {
+    if (this.now() - this.lastMs >= EVERY_MS[this.store.getState().look]) this.refresh();
+  }
+
+  refresh(): void {
+    this.lastMs = this.now();
+    this.track();
+    this.again = true;
+    if (!this.asking) void this.askWhileWanted();
+  }
+
+  private async askWhileWanted(): Promise<void> {
+    this.asking = true;
+    try {
+      while (this.again && this.store.getState().phase === 'ready') {
+        this.again = false;
+        await Promise.all([this.askExperiment(), this.askStage()]);
+        await this.askFollowed();
+      }
+    } catch (error) {
+      this.crashed(error);
+    } finally {
+      this.asking = false;
+    }
+  }
+
+  /** Finds the episode at the playhead. */
+  private track(): void {
+    const { original, doc, commands, cursor, episode: known, experiment } = this.store.getState();
+    if (original === null || doc === null) return;
+    const isNew =
+      this.madeFrom?.original !== original ||
+      this.madeFrom.doc !== doc ||
+      this.madeFrom.commands !== commands;
+    if (isNew) {
+      if (this.madeFrom?.doc !== doc) this.joined = new Set();
+      const newest = commands.findLast(({ at }) => at <= cursor)?.at ?? -1;
+      if (known?.isMine === true && newest > known.lastAt && newest < (experiment?.closedAt ?? Infinity))
+        this.joined.add(newest);
+      this.episodes = episodesOf(original, doc, commands, this.joined);
+      this.madeFrom = { original, doc, commands };
+      this.hasFollowed = false;
+    }
+    const episode = episodeAt(this.episodes, cursor);
+    if (!isNew && episode?.spec.commands.join() === known?.spec.commands.join()) return;
+    this.store.setState({
+      tracedFrom: tracedFrom(original, doc, commands),
+      episode,
+      experiment: null,
+      skipped: false,
+    });
+    this.setPace();
+    this.again = true;
+    if (!this.asking) void this.askWhileWanted();
+  }
+
+  private async askExperiment(): Promise<void> {
+    const { episode, experiment: known, cursor, rate, playing, journey } = this.store.getState();
+    // A long seek passes many episodes, and needs the worker for itself.
+    if (episode === null || journey !== null) return;
+    const now = Math.floor(cursor);
+    if (
+      known !== null &&
+      known.without.to === Math.min(now, known.closedAt ?? Infinity) &&
+      known.closedAt !== null
+    )
+      return;
+    // The engine's words for faults, refusals and answers.
+    await import('../strings/later.ts');
+    const until = now + Math.max(AHEAD_MIN_US, AHEAD_STEPS * STEP_US * rate);
+    const experiment = await this.door.experiment(
+      episode.spec,
+      now,
+      until,
+      playing ? BUDGET_PLAYING_MS : BUDGET_PAUSED_MS,
+    );
+    if (experiment === null || this.store.getState().episode !== episode) return;
+    this.store.setState({ experiment });
+    this.setPace();
+    if (experiment.closedAt === null && experiment.reached < until) this.again = true;
+  }
+
+  private async askStage(): Promise<void> {
+    const state = this.store.getState();
+    const { look, doc, frame, cursor, rate, reducedMotion, selection, lastRegion } = state;
+    if (look !== 'story' || doc === null || frame === null) return;
+    const now = Math.floor(cursor);
+    const lags = (state.journal?.lags ?? []).map(({ checkpoint }) =>
+      checkpoint === null ? 0 : lagAt(checkpoint, now),
+    );
+    const from = now - Math.max(pastShownUs(state, now) * 1.5, Math.min(TIDE_MAX_US, Math.max(0, ...lags)));
+    const region = chosenRegion(frame, selection, lastRegion)?.id ?? 0;
+    const [journal, delivered] = await Promise.all([
+      this.door.journal(from, now),
+      this.door.delivered(now - HISTORY_LIVES * lifeOf(rate, reducedMotion), region),
+    ]);
+    if (this.store.getState().doc === doc) this.store.setState({ journal, delivered });
+  }
+
+  private async askFollowed(): Promise<void> {
+    const { look, doc, frame, commands, episode, playing } = this.store.getState();
+    const from = stagingOf(doc?.id ?? '').followsWriteFrom;
+    if (this.hasFollowed || from === null || look !== 'story' || frame === null || episode !== null) return;
+    const region = chosenRegion(frame, null, null)?.id ?? 0;
+    const followed = await this.door.followWrite(
+      from,
+      region,
+      playing ? BUDGET_PLAYING_MS : BUDGET_PAUSED_MS,
+    );
+    if (this.store.getState().doc !== doc || this.store.getState().commands !== commands) return;
+    if (followed === 'pending') {
+      this.again = true;
+      return;
+    }
+    this.hasFollowed = true;
+    this.store.setState({ followed });
+    this.setPace();
+  }
+
+  private setPace(): void {
+    const pace = this.paceOf(this.store.getState());
+    if (JSON.stringify(pace) !== JSON.stringify(this.store.getState().pace)) this.store.setState({ pace });
+  }
+
+  private paceOf(state: UiState): readonly Stretch[] {
+    const {
+      look,
+      doc,
+      rate,
+      reducedMotion,
+      breaking,
+      skipped,
+      episode,
+      experiment,
+      followed,
+      frame,
+      cursor,
+    } = state;
+    // A visitor who speeds the run up wants no slow motion.
+    if (look !== 'story' || doc === null || rate > doc.rate || reducedMotion || breaking !== null) return [];
+    // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
+    const next = this.episodes.find(({ from }) => from > cursor)?.from;
+    const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
+    if (skipped || (episode?.commands.length ?? 1) > 1) return stop;
+    const { steps, stepsFrom } = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
+    const slow = slowMotionOf(stepsFrom, steps, rate);
+    if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
+    const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);
+    return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+  }
+}

@@ -1,0 +1,66 @@
+import { OBSERVED_US } from '../../model/experiment.ts';
+import type { ExperimentSpec } from '../../model/experiment.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { isNotIn, tracedFrom } from './script.ts';
+
+/** A script's next command does not cut the answer to a click short. */
+const ANSWER_US = 3 * US_PER_S;
+/** A run that does not settle gets its closing sentence after this much simulated time, or this much of the viewer's if that is more. */
+const HORIZON_US = 8 * US_PER_S;
+const HORIZON_VIEWER_US = 24 * US_PER_S;
+
+/** What one sentence answers: a click, some quick clicks, or what the script does at one moment. */
+export interface Episode {
+  readonly spec: ExperimentSpec;
+  readonly commands: readonly ScenarioCommand[];
+  /** The moments of its first and last command. */
+  readonly from: SimTime;
+  readonly lastAt: SimTime;
+  /** The visitor did it, not the story's script. */
+  readonly isMine: boolean;
+}
+
+/**
+ * Every episode that the trace tells, in order. Clicks form a group if they follow each other sooner than any answer could come, or if
+ * `joined` says that one came before the answer did.
+ */
+export function episodesOf(
+  original: ScenarioDoc,
+  doc: ScenarioDoc,
+  commands: readonly ScenarioCommand[],
+  joined: ReadonlySet<SimTime>,
+): readonly Episode[] {
+  const from = tracedFrom(original, doc, commands);
+  const isAdded = isNotIn(original.commands);
+  const horizonUs = Math.max(HORIZON_US, HORIZON_VIEWER_US * doc.rate);
+  const episodes: Episode[] = [];
+  for (const [index, command] of commands.entries()) {
+    const { at } = command;
+    if (at < from) continue;
+    const isMine = isAdded(command);
+    const last = episodes.at(-1);
+    const gap = at - (last?.lastAt ?? -Infinity);
+    if (last?.isMine === true && !isMine && gap < ANSWER_US) continue;
+    const joins = last?.isMine === isMine && (isMine ? gap < OBSERVED_US || joined.has(at) : gap === 0);
+    const group = joins ? episodes.pop() : undefined;
+    episodes.push({
+      spec: { commands: [...(group?.spec.commands ?? []), index], horizonUs },
+      commands: [...(group?.commands ?? []), command],
+      from: group?.from ?? at,
+      lastAt: at,
+      isMine,
+    });
+  }
+  return episodes;
+}
+
+/** The newest episode at a moment, with the commands that it has by then. */
+export function episodeAt(episodes: readonly Episode[], now: SimTime): Episode | null {
+  const episode = episodes.findLast(({ from }) => from <= now);
+  if (episode === undefined || episode.lastAt <= now) return episode ?? null;
+  const commands = episode.commands.filter(({ at }) => at <= now);
+  const spec = { ...episode.spec, commands: episode.spec.commands.slice(0, commands.length) };
+  return { ...episode, spec, commands, lastAt: commands.at(-1)?.at ?? episode.from };
+}

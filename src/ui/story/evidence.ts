@@ -1,0 +1,60 @@
+import type { ExperimentView } from '../../model/experiment.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf, TraceKind } from '../../model/trace.ts';
+
+/** What is known about one command. The experiment runs ahead of the playhead, so some of it lies after `now`. */
+export interface Evidence {
+  readonly at: SimTime;
+  readonly now: SimTime;
+  readonly isMine: boolean;
+  /** What the timeline's mark says of it. */
+  readonly words: string;
+  readonly frame: Frame;
+  readonly experiment: ExperimentView | null;
+}
+
+export type Found<K extends TraceKind> = EventOf<K> & { readonly at: SimTime };
+
+/** One step of a protocol. `at` is null while the step is expected but has not been found in the trace. */
+export interface Step {
+  readonly words: string;
+  readonly at: SimTime | null;
+}
+
+/** The events of a kind that followed the command, in order. */
+export function all<K extends TraceKind>(
+  { at: from, experiment }: Evidence,
+  kind: K,
+  test: (event: Found<K>) => boolean = () => true,
+): Found<K>[] {
+  const isOfKind = (event: { readonly kind: TraceKind }): event is EventOf<K> => event.kind === kind;
+  return (experiment?.records ?? [])
+    .flatMap(({ at, event }) => (at >= from && isOfKind(event) ? [{ ...event, at }] : []))
+    .filter(test);
+}
+
+export function first<K extends TraceKind>(
+  evidence: Evidence,
+  kind: K,
+  test?: (event: Found<K>) => boolean,
+): Found<K> | undefined {
+  return all(evidence, kind, test)[0];
+}
+
+export function hasHappened<T extends { readonly at: SimTime }>(
+  found: T | undefined,
+  { now }: Evidence,
+): found is T {
+  return found !== undefined && found.at <= now;
+}
+
+/** A step that is shown before it is found. */
+export function expected(words: string, found: { readonly at: SimTime | null } | undefined): Step {
+  return { words, at: found?.at ?? null };
+}
+
+/** A step that is shown only if it is found. */
+export function ifFound(words: string, found: { readonly at: SimTime | null } | undefined): Step[] {
+  return (found?.at ?? null) === null ? [] : [expected(words, found)];
+}

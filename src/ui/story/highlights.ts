@@ -1,0 +1,37 @@
+import type { Before } from '../../model/experiment.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { hasHappened } from './evidence.ts';
+import type { Evidence } from './evidence.ts';
+import { mergeOf, splitOf, transferOf } from './region-steps.ts';
+
+/** What the stage marks of an action: the change in magenta, and what it replaced in dashes. */
+export interface Highlights {
+  /** The Region that a split made, and the encoded key where it cut. */
+  readonly cut?: { readonly region: RegionId; readonly key: string };
+  /** The keys that a merged Region had. */
+  readonly seam?: { readonly startKey: string; readonly endKey: string };
+  readonly transfer?: { readonly region: RegionId; readonly from: StoreId; readonly to: StoreId };
+  /** The spans that a capture had before it was stopped. */
+  readonly lostSpans?: Before['spans'];
+}
+
+export function highlightsOf(command: ScenarioCommand, evidence: Evidence): Highlights {
+  if (command.do === 'splitRegion') {
+    const { proposed, cut } = splitOf(command, evidence);
+    if (proposed !== undefined && hasHappened(cut, evidence))
+      return { cut: { region: cut.region, key: proposed.splitKey } };
+  } else if (command.do === 'mergeRegion') {
+    const { frozen, closed } = mergeOf(command, evidence);
+    if (frozen !== undefined && hasHappened(closed, evidence)) return { seam: frozen };
+  } else if (command.do === 'transferLeader') {
+    const { told, elected } = transferOf(command, evidence);
+    if (told !== undefined && hasHappened(elected, evidence))
+      return { transfer: { region: told.region, from: told.store, to: told.to } };
+  } else if (command.do === 'kill' || command.do === 'drainCapture') {
+    const lostSpans =
+      evidence.experiment?.before?.spans.filter(({ process }) => process === command.process) ?? [];
+    if (lostSpans.length > 0) return { lostSpans };
+  }
+  return {};
+}

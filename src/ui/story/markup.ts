@@ -1,0 +1,45 @@
+import type { EntityRef } from '../../model/frame.ts';
+
+/** A sentence marks what it is about, and the stage lights that up: `[[store:3|Store 3]] has died.` */
+export interface Piece {
+  readonly words: string;
+  /** Things that these words name; none for plain words. */
+  readonly refs: readonly EntityRef[];
+  readonly marked: boolean;
+}
+
+/** Several things may share their words: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word. */
+export function piecesOf(text: string): readonly Piece[] {
+  const pieces: Piece[] = [];
+  let end = 0;
+  for (const match of text.matchAll(/\[\[([^|\]]*)\|([^\]]+)\]\]/g)) {
+    if (match.index > end) pieces.push({ words: text.slice(end, match.index), refs: [], marked: false });
+    pieces.push({
+      words: match[2] ?? '',
+      refs: (match[1] ?? '').split(' ').filter((ref) => ref !== ''),
+      marked: true,
+    });
+    end = match.index + match[0].length;
+  }
+  if (end < text.length) pieces.push({ words: text.slice(end), refs: [], marked: false });
+  return pieces;
+}
+
+export function plainOf(text: string): string {
+  return piecesOf(text)
+    .map(({ words }) => words)
+    .join('');
+}
+
+/** Marks the stores, Regions and captures that a plain text names. Their names are the same in every language of the page. */
+export function markNames(words: string): string {
+  return words.replaceAll(
+    /(?<![\w-])(store|Region|capture) ?-?(\d+|[a-z])\b/gi,
+    (name, kind: string, id: string) => {
+      const ref = kind.toLowerCase();
+      if (ref !== 'capture') return /\d/.test(id) ? `[[${ref}:${id}|${name}]]` : name;
+      // "Capture a write" names no capture.
+      return /^\w+(-[a-z]| [A-Z])$/.test(name) ? `[[process:capture-${id.toLowerCase()}|${name}]]` : name;
+    },
+  );
+}

@@ -1,0 +1,116 @@
+import type { FollowedWrite } from '../../model/experiment.ts';
+import type { Frame, MarkRow } from '../../model/frame.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { storeZones } from '../scene/lookup.ts';
+import type { UiState } from '../state/store.ts';
+import { say, tell, tellStory } from '../strings/index.ts';
+import type { Step } from './evidence.ts';
+import type { Highlights } from './highlights.ts';
+import { markNames } from './markup.ts';
+import { lastingTrouble, passingTrouble, recoveryWords } from './situation.ts';
+import { stagingOf } from './staging.ts';
+import { tellEpisode } from './tell-episode.ts';
+import type { Sentence } from './tell-episode.ts';
+
+/** The sentence that announces the followed write comes this long before it. */
+const ANNOUNCED_US = 300_000;
+
+/** Everything that the story view says at a moment. */
+export interface Narrative extends Sentence {
+  /** What was done, if the sentence is about that; else ''. */
+  readonly deed: string;
+  readonly steps: readonly Step[];
+  /** The steps' times count from here. */
+  readonly stepsFrom: SimTime;
+  readonly highlights: Highlights;
+  /** The experiment is worth showing: its second run as dashes, its figures as a table. */
+  readonly compares: boolean;
+  readonly followed: FollowedWrite | null;
+}
+
+export type Narrated = Pick<
+  UiState,
+  'doc' | 'commands' | 'marks' | 'tracedFrom' | 'episode' | 'experiment' | 'followed'
+>;
+
+const QUIET = { deed: '', steps: [], stepsFrom: 0, highlights: {}, compares: false, followed: null } as const;
+
+/** The story's written captions while they hold, and after that what the trace says. */
+export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Narrative {
+  const { doc, marks, episode, experiment, followed, tracedFrom } = state;
+  if (frame === null || doc === null || tracedFrom === null) return { ...QUIET, at: 0, words: '' };
+  if (episode !== null) {
+    const told = tellEpisode(episode, experiment, { frame, now, marks });
+    const isOver = !episode.isMine && state.commands.every(({ at }) => at <= episode.lastAt);
+    const isWell = lastingTrouble(frame) === null && frame.stores.every(({ health }) => health === 'up');
+    if (
+      stagingOf(doc.id).isToldFromTrace &&
+      isOver &&
+      isWell &&
+      marks.every(({ kind }) => kind !== 'violation')
+    )
+      return {
+        ...QUIET,
+        deed: told.deed,
+        at: episode.lastAt,
+        words: `${told.deed}${say.story.space}${say.story.yourTurn}`,
+      };
+    return { ...told, stepsFrom: episode.lastAt, compares: frame.recovery === null, followed: null };
+  }
+  const written = writtenCaptions(doc, marks, now, tracedFrom).at(-1);
+  const news = now < tracedFrom ? null : newsOf(frame, marks, now, tracedFrom);
+  const sentence = news ?? written;
+  if (sentence !== undefined) return { ...QUIET, ...sentence };
+  const opening = say.story.opening(storeZones(frame).length);
+  if (followed === null || now < followed.write.at - ANNOUNCED_US) return { ...QUIET, at: 0, words: opening };
+  return {
+    ...QUIET,
+    at: followed.write.at - ANNOUNCED_US,
+    words: `${opening}${say.story.space}${say.story.follow}`,
+    steps: stepsOfWrite(followed, frame),
+    stepsFrom: followed.write.at,
+    followed,
+  };
+}
+
+/** The document's captions that have come and that hold: those at a moment, and those that an event brought. */
+export function writtenCaptions(
+  doc: ScenarioDoc,
+  marks: readonly MarkRow[],
+  now: SimTime,
+  until: SimTime,
+): readonly Sentence[] {
+  const timed = doc.beats.flatMap(({ on, caption }) => ('at' in on ? [{ at: on.at, caption }] : []));
+  const brought = marks.flatMap(({ kind, at, says }) =>
+    kind === 'caption' && typeof says === 'string' ? [{ at, caption: says }] : [],
+  );
+  return (
+    [...timed, ...brought]
+      // What was written about the beginning holds there, whatever is done in its first moment.
+      .filter(({ at }) => at <= now && (at < until || (at === 0 && until === 0)))
+      .sort((a, b) => a.at - b.at)
+      .map(({ at, caption }) => ({ at, words: markNames(tellStory(doc.id, caption)) }))
+  );
+}
+
+/** What has gone wrong without a command: a broken promise, or the work of a nemesis. */
+function newsOf(frame: Frame, marks: readonly MarkRow[], now: SimTime, from: SimTime): Sentence | null {
+  const broken = marks.find(({ kind, at }) => kind === 'violation' && at <= now);
+  if (broken !== undefined) return { at: broken.at, words: say.story.broken(tell(broken.says)) };
+  const words = recoveryWords(frame) ?? lastingTrouble(frame) ?? passingTrouble(frame);
+  return words === null ? null : { at: Math.max(0, from), words };
+}
+
+function stepsOfWrite(followed: FollowedWrite, frame: Frame): readonly Step[] {
+  const { steps } = say.story;
+  const replicas = frame.regions.find(({ id }) => id === followed.region)?.stores.length ?? 1;
+  return [
+    { words: steps.stamped, at: followed.stampedAt },
+    { words: steps.onDisks(Math.floor(replicas / 2) + 1, replicas), at: followed.committedAt },
+    { words: steps.answered, at: followed.answeredAt },
+    { words: steps.underTide, at: followed.resolvedAt },
+    { words: steps.copied, at: followed.copiedAt },
+    { words: steps.underCheckpoint, at: followed.checkpointedAt },
+  ];
+}

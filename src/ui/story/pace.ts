@@ -1,0 +1,38 @@
+import type { SimTime } from '../../model/time.ts';
+import type { Step } from './evidence.ts';
+
+/** Each step of a protocol gets at least this much of the viewer's time, in µs. */
+export const STEP_US = 900_000;
+
+/** Below this speed a message between two zones flies long enough to be followed by eye. */
+export const SLOW_MOTION_RATE = 0.01;
+
+/** A stretch of simulated time that plays no faster than `rate`. At 0 the playhead waits at its beginning. */
+export interface Stretch {
+  readonly from: SimTime;
+  readonly to: SimTime;
+  readonly rate: number;
+}
+
+/** Slow motion between steps that would follow each other too fast at `rate`. */
+export function slowMotionOf(from: SimTime, steps: readonly Step[], rate: number): Stretch[] {
+  const moments = [from, ...steps.flatMap(({ at }) => (at === null ? [] : [at]))].sort((a, b) => a - b);
+  return moments.slice(1).flatMap((to, i) => {
+    const start = moments[i] ?? from;
+    const slower = (to - start) / STEP_US;
+    return to > start && slower < rate ? [{ from: start, to, rate: slower }] : [];
+  });
+}
+
+export function rateAt(stretches: readonly Stretch[], at: SimTime, rate: number): number {
+  return stretches.reduce(
+    (least, each) => (each.from <= at && at < each.to ? Math.min(least, each.rate) : least),
+    rate,
+  );
+}
+
+/** Where the playhead is after `viewerUs`. It stops at the edge of a stretch, so that a long frame skips no step. */
+export function playOn(stretches: readonly Stretch[], at: SimTime, viewerUs: number, rate: number): SimTime {
+  const edges = stretches.flatMap(({ from, to }) => [from, to]).filter((edge) => edge > at);
+  return Math.min(at + viewerUs * rateAt(stretches, at, rate), ...edges);
+}

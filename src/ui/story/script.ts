@@ -1,0 +1,40 @@
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { stagingOf } from './staging.ts';
+
+/**
+ * From when on the captions that were written for `original` may be false of the run on the page. Runs are deterministic, so they are
+ * the same up to the first command that differs. With another rule only the caption of the beginning holds; with another seed or
+ * cluster not even that, and the result is −1.
+ */
+export function holdsUntil(
+  original: ScenarioDoc,
+  doc: ScenarioDoc,
+  commands: readonly ScenarioCommand[],
+): SimTime {
+  const same = (part: keyof ScenarioDoc) =>
+    original[part] === doc[part] || JSON.stringify(original[part]) === JSON.stringify(doc[part]);
+  if (!(['seed', 'cluster', 'config', 'workload', 'churn'] as const).every(same)) return -1;
+  const changed = [
+    ...commands.filter(isNotIn(original.commands)),
+    ...original.commands.filter(isNotIn(commands)),
+  ];
+  const first = Math.min(...changed.map(({ at }) => at));
+  return same('rules') ? first : Math.min(0, first);
+}
+
+/** From when on the story view tells the run from its trace, instead of showing the written captions. */
+export function tracedFrom(
+  original: ScenarioDoc,
+  doc: ScenarioDoc,
+  commands: readonly ScenarioCommand[],
+): SimTime {
+  if (stagingOf(doc.id).isToldFromTrace || original.beats.length === 0) return -1;
+  return holdsUntil(original, doc, commands);
+}
+
+/** Given a story's script, this tells the commands that the visitor added. */
+export function isNotIn(script: readonly ScenarioCommand[]): (command: ScenarioCommand) => boolean {
+  const known = new Set(script.map((command) => JSON.stringify(command)));
+  return (command) => !known.has(JSON.stringify(command));
+}

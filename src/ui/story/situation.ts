@@ -1,0 +1,61 @@
+import type { Frame } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { upstreamRegions } from '../scene/lookup.ts';
+import { say } from '../strings/index.ts';
+
+/** These sentences speak of the present frame alone, so they are true whatever led to it. */
+
+/** Trouble that does not end by itself; null if there is none. */
+export function lastingTrouble(frame: Frame): string | null {
+  const words = say.story.situations;
+  const regions = upstreamRegions(frame.regions);
+  const down = new Set(frame.stores.flatMap(({ id, health }) => (health === 'up' ? [] : [id])));
+  const stuck = regions.filter(
+    ({ leader, stores }) =>
+      leader === 0 && stores.filter((store) => down.has(store)).length * 2 >= stores.length,
+  );
+  if (stuck.length > 0) return words.noMajority(stuck.length, regions.length);
+  const members = frame.processes.filter(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream');
+  const running = members.filter(({ health }) => health === 'up').length;
+  if (running * 2 <= members.length) return words.noPd(running, members.length);
+  if (frame.changefeeds.length > 0 && frame.captures.every(({ health }) => health === 'down'))
+    return words.noCapture;
+  return null;
+}
+
+/** Trouble that the cluster is getting over; null if there is none. `named` is the process that the sentence has just named. */
+export function passingTrouble(frame: Frame, named: ProcessId | null = null): string | null {
+  const words = say.story.situations;
+  const isLost = ({ stores }: Frame['regions'][number]) =>
+    frame.stores.some(({ id, health }) => health !== 'up' && stores.includes(id));
+  const leaderless = upstreamRegions(frame.regions).filter((region) => region.leader === 0 && isLost(region));
+  if (leaderless.length > 0) return words.noLeader(leaderless.map(({ id }) => id));
+  const spans = frame.changefeeds.flatMap((feed) => feed.spans);
+  const hasNoOwner = frame.changefeeds.some(({ state }) => state === 'no owner');
+  const silent = frame.captures.filter(({ health }) => health !== 'up');
+  const missed = silent.find(({ process }) =>
+    spans.some(({ primary }) => primary?.startsWith(`${process}#`)),
+  );
+  if (missed !== undefined)
+    return words.spansStand(missed.process === named ? null : say.story.process(missed.process));
+  if (silent.length > 0 && hasNoOwner) return words.noOwner;
+  if (silent.length > 0 && spans.some(({ state }) => state !== 'Replicating')) return words.spansMove;
+  const target = frame.targets.find(({ health }) => health !== 'up');
+  if (target !== undefined) return words.targetDown(target.process);
+  const stopped = frame.changefeeds.find(({ state }) => state === 'stopped');
+  if (stopped !== undefined) return words.feedStopped(stopped.id);
+  return frame.streams.some(({ views }) => views.some(({ heldBy }) => heldBy.length > 0))
+    ? words.viewsLate
+    : null;
+}
+
+/** A disaster and the recovery from it are one event, however many processes it takes down. */
+export function recoveryWords({ recovery }: Frame): string | null {
+  if (recovery === null) return null;
+  const words = say.story.recovery;
+  const { way, rpoMs, rtoMs, lostTxns, tornTxns } = recovery;
+  if (way === 'switchover') return rtoMs === null ? words.switching : words.switched(rtoMs * 1_000, lostTxns);
+  if (way === null) return words.lost(rpoMs * 1_000, lostTxns + tornTxns);
+  if (rtoMs === null) return words.recovering(words.ways[way]);
+  return words.recovered(words.ways[way], rtoMs * 1_000, rpoMs * 1_000, lostTxns);
+}

@@ -1,0 +1,185 @@
+import { must } from '../../base/assert.ts';
+import type { ActionKind } from '../../model/command.ts';
+import type { ExperimentView } from '../../model/experiment.ts';
+import type { Frame, MarkRow } from '../../model/frame.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { regionsById } from '../scene/lookup.ts';
+import { zoneName } from '../scene/zone-name.ts';
+import { say, tell } from '../strings/index.ts';
+import { effectOf, effectWords } from './effect.ts';
+import type { Episode } from './episode.ts';
+import { hasHappened } from './evidence.ts';
+import type { Evidence, Step } from './evidence.ts';
+import { highlightsOf } from './highlights.ts';
+import type { Highlights } from './highlights.ts';
+import { narrationOf } from './narration.ts';
+import { electionOf, ledBy } from './outage-steps.ts';
+import { cancellationOf } from './region-steps.ts';
+import { lastingTrouble, passingTrouble, recoveryWords } from './situation.ts';
+
+/** After a disaster, these are part of it and get no sentence of their own. */
+const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
+/** A sentence lists this many deeds, and counts more. */
+const DEEDS_MAX = 3;
+
+export interface Sentence {
+  /** Since when it has been the sentence, as far as that is known. */
+  readonly at: SimTime;
+  /** With the markup of `markup.ts`. */
+  readonly words: string;
+}
+
+export interface ToldEpisode extends Sentence {
+  /** Its first half: what was done. */
+  readonly deed: string;
+  readonly steps: readonly Step[];
+  readonly highlights: Highlights;
+  readonly isClosed: boolean;
+}
+
+export interface Moment {
+  readonly frame: Frame;
+  readonly now: SimTime;
+  readonly marks: readonly MarkRow[];
+}
+
+/** One sentence about an episode: what was done, then what is happening, or once the experiment has closed, what it caused. */
+export function tellEpisode(
+  episode: Episode,
+  experiment: ExperimentView | null,
+  moment: Moment,
+): ToldEpisode {
+  const told = episode.commands.map((command, i) => {
+    const mark = moment.marks.find((each) => each.command === episode.spec.commands[i]);
+    return tellCommand(command, mark, { ...moment, at: command.at, isMine: episode.isMine, experiment });
+  });
+  const last = must(told.at(-1), 'a command of an episode');
+  const closedAt = experiment?.closedAt ?? Infinity;
+  // The figures are those of the close only once they were asked for at or after it.
+  const isClosed = moment.now >= closedAt && experiment?.without.to === closedAt;
+  const deed = deedOf(episode, told);
+  const { at, words } = sentenceOf(episode, told, deed, moment, isClosed);
+  return {
+    at,
+    words,
+    deed,
+    steps: last.steps.filter((step) => !isClosed || step.at !== null),
+    highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
+    isClosed,
+  };
+}
+
+type ToldCommand = ReturnType<typeof tellCommand>;
+
+function tellCommand(command: ScenarioCommand, mark: MarkRow | undefined, known: Omit<Evidence, 'words'>) {
+  const says = mark?.says ?? '';
+  const words = tell(typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : says);
+  const evidence = { ...known, words };
+  if (mark?.kind !== 'refused')
+    return { command, evidence, refusal: null, ...narrationOf(command, evidence) };
+  return { command, evidence, refusal: words, deed: '', steps: [], reply: undefined, doneAt: undefined };
+}
+
+function deedOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
+  const done = told.filter(({ refusal }) => refusal === null);
+  const [only] = done.length === 1 ? done : [];
+  if (only !== undefined && !isMine) {
+    const { command } = only;
+    const name = /\[\[.*\]\]/.exec(only.deed)?.[0] ?? '';
+    if (command.do === 'kill') return say.story.hasDied(name);
+    if (command.do === 'restart') return say.story.isBack(name);
+  }
+  const deeds =
+    done.length > DEEDS_MAX
+      ? [say.story.deeds.several(done.length, done.at(-1)?.deed ?? '')]
+      : done.map(({ deed }) => deed);
+  return deeds.length === 0 ? '' : say.story.did(isMine, deeds);
+}
+
+function sentenceOf(
+  episode: Episode,
+  told: readonly ToldCommand[],
+  deed: string,
+  { frame, now, marks }: Moment,
+  isClosed: boolean,
+): Sentence {
+  const last = must(told.at(-1), 'a command of an episode');
+  const { evidence, reply } = last;
+  const { experiment } = evidence;
+  const then = (at: SimTime, words: string | null): Sentence => ({
+    at,
+    words: [deed, words ?? ''].filter((part) => part !== '').join(say.story.space),
+  });
+
+  // A script goes on after a promise was broken, but that stays the news. A visitor's later click gets its own answer.
+  const broken = marks.find(
+    ({ kind, at }) => kind === 'violation' && at <= now && (!episode.isMine || at >= episode.from),
+  );
+  if (broken !== undefined) {
+    const words = say.story.broken(tell(broken.says));
+    return episode.isMine ? then(broken.at, words) : { at: broken.at, words };
+  }
+  if (last.refusal !== null) return then(evidence.at, say.story.refused(last.refusal));
+  // The frame has a disaster's figures only from its next sample on.
+  const hasStruck = told.some(({ command, refusal }) => command.do === 'disaster' && refusal === null);
+  const recovery = recoveryWords(frame) ?? (hasStruck ? say.story.recovery.struck : null);
+  const isFailure = hasHappened(reply, evidence) && last.command.do !== 'restore';
+  const isOfDisaster =
+    !episode.isMine ||
+    episode.commands.some((command) => OF_A_DISASTER.has(command.do)) ||
+    last.command.do === 'heal';
+  if (recovery !== null && isOfDisaster && !isFailure) return { at: recoveredAt(frame), words: recovery };
+  const cancelled = cancellationOf(evidence);
+  if (hasHappened(cancelled, evidence)) return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason)));
+  const lasting = recovery === null ? lastingTrouble(frame) : null;
+  const effect = isClosed && experiment !== null ? effectOf(experiment.impact) : 'none';
+  if (hasHappened(reply, evidence) && effect !== 'waited' && effect !== 'aged')
+    return then(reply.at, reply.words);
+  if (isClosed && experiment !== null) {
+    const alone = told.length === 1;
+    const tookUs = alone && last.doneAt !== undefined ? last.doneAt - evidence.at : null;
+    const words = effectWords(experiment, frame, { tookUs, clientZone: alone ? clientZoneOf(last) : null });
+    return then(
+      experiment.closedAt ?? now,
+      lasting !== null && experiment.impact.with.waiting > 0 ? lasting : words,
+    );
+  }
+  if (lasting !== null) return then(evidence.at, lasting);
+  const election = 'region' in last.command ? null : electionOf(evidence);
+  if (election !== null && election.from <= now) {
+    const { region, store, at } = election.won;
+    const voters = regionsById(frame.regions).get(region)?.stores.length ?? 0;
+    return then(election.from, say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now));
+  }
+  return then(
+    evidence.at,
+    (recovery === null
+      ? passingTrouble(frame, 'process' in last.command ? last.command.process : null)
+      : null) ?? ledNothing(last),
+  );
+}
+
+function recoveredAt({ recovery }: Frame): SimTime {
+  return Math.ceil(((recovery?.disasterAtMs ?? 0) + (recovery?.rtoMs ?? 0)) * 1_000);
+}
+
+function ledNothing({ command, evidence }: ToldCommand): string | null {
+  if (command.do !== 'kill' || (evidence.experiment?.before ?? null) === null) return null;
+  const isStore = evidence.frame.stores.some(
+    ({ process, cluster }) => process === command.process && cluster === 'upstream',
+  );
+  return isStore && ledBy([command.process], evidence).length === 0 ? say.story.ledNothing : null;
+}
+
+/** A leader in the client's zone saves a crossing each way, which explains a shift after a transfer. */
+function clientZoneOf({ command, evidence }: ToldCommand): string | null {
+  const { transfer } = highlightsOf(command, evidence);
+  const { processes, stores, azs } = evidence.frame;
+  const az = processes.find(({ kind }) => kind === 'client')?.az;
+  const isThere = (store: number) => stores.some(({ id, az: its }) => id === store && its === az);
+  const zone = azs.find(({ id }) => id === az);
+  if (transfer === undefined || zone === undefined || isThere(transfer.from) === isThere(transfer.to))
+    return null;
+  return say.story.inSentence(zoneName(zone));
+}

@@ -1,0 +1,46 @@
+import type { ExperimentSpec, ExperimentView } from '../../model/experiment.ts';
+import type { Frame, MarkRow } from '../../model/frame.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import '../strings/later.ts';
+import { episodeAt, episodesOf } from './episode.ts';
+import { plainOf } from './markup.ts';
+import { narrate } from './narrate.ts';
+import type { Narrative } from './narrate.ts';
+import { tracedFrom } from './script.ts';
+
+/** The part of an engine that a narrator needs. */
+interface Run {
+  readonly doc: ScenarioDoc;
+  readonly at: SimTime;
+  frame(): Frame;
+  marks(): readonly MarkRow[];
+  experiment(spec: ExperimentSpec): {
+    advance(until: SimTime, itemsMax: number): boolean;
+    view(now: SimTime): ExperimentView;
+  };
+}
+
+/** For tests: what the story view says of a run at its cursor, without a page or a worker. */
+export function toldOf(
+  run: Run,
+  original: ScenarioDoc,
+): Narrative & { readonly plain: string; readonly experiment: ExperimentView | null } {
+  const { doc, at: now } = run;
+  const { commands } = doc;
+  const episode = episodeAt(episodesOf(original, doc, commands, new Set()), now);
+  const copies = episode === null ? null : run.experiment(episode.spec);
+  while (copies?.advance(now + 400_000, 10_000) === false);
+  const experiment = copies?.view(now) ?? null;
+  const state = {
+    doc,
+    commands,
+    marks: run.marks(),
+    tracedFrom: tracedFrom(original, doc, commands),
+    episode,
+    experiment,
+    followed: null,
+  };
+  const narrative = narrate(state, run.frame(), now);
+  return { ...narrative, plain: plainOf(narrative.words), experiment };
+}

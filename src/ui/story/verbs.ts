@@ -1,0 +1,141 @@
+import type { Action } from '../../model/command.ts';
+import type { CaptureRow, EntityRef, Frame, RegionRow } from '../../model/frame.ts';
+import type { StoreId } from '../../model/ids.ts';
+import { rangesTouch } from '../../model/region.ts';
+import { processOf, refTo, regionOf, storeOf } from '../refs.ts';
+import { upstreamRegions } from '../scene/lookup.ts';
+import { say } from '../strings/index.ts';
+import type { Highlights } from './highlights.ts';
+
+export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
+export type VerbId = (typeof VERBS)[number];
+
+/** One of the four buttons. It always names its target, or why it has none. */
+export type Verb = { readonly id: VerbId; readonly about: readonly EntityRef[] } & (
+  { readonly action: Action; readonly target: string } | { readonly action: null; readonly why: string }
+);
+
+/**
+ * The Region that the verbs work on: the selected one, else the one that was chosen last, else the middle one. After a merge its keys
+ * lead to the Region that took them.
+ */
+export function chosenRegion(
+  frame: Frame,
+  selection: EntityRef | null,
+  last: RegionRow | null,
+): RegionRow | undefined {
+  const regions = upstreamRegions(frame.regions);
+  return (
+    regions.find(({ id }) => id === regionOf(selection)) ??
+    regions.find(({ id }) => id === last?.id) ??
+    (last === null ? undefined : regions.findLast(({ startKey }) => startKey <= last.startKey)) ??
+    regions[Math.floor(regions.length / 2)]
+  );
+}
+
+/** `transfer` is the last one that was made: a second click on Move leader moves it back. */
+export function verbsOf(
+  frame: Frame,
+  region: RegionRow | undefined,
+  selection: EntityRef | null,
+  transfer: Highlights['transfer'],
+): readonly Verb[] {
+  const { why } = say.story.verbs;
+  const cannot = (id: VerbId, reason: string): Verb => ({ id, action: null, why: reason, about: [] });
+  if (frame.run !== 'running') return VERBS.map((id) => cannot(id, why.ended));
+  if (frame.recovery !== null && frame.recovery.way !== 'switchover')
+    return VERBS.map((id) => cannot(id, why.lost));
+  const kill = killVerb(frame, selection);
+  const obstacle = region === undefined ? why.noRegion : obstacleOf(frame, region);
+  if (region === undefined || obstacle !== null)
+    return VERBS.map((id) => (id === 'kill' ? kill : cannot(id, obstacle ?? '')));
+  const { target } = say.story.verbs;
+  const regions = upstreamRegions(frame.regions);
+  const neighbour =
+    regions.find((other) => rangesTouch(region, other)) ??
+    regions.find((other) => rangesTouch(other, region));
+  const neighbourObstacle = neighbour === undefined ? why.noNeighbour : obstacleOf(frame, neighbour);
+  const heir = heirOf(frame, region, storeOf(selection), transfer);
+  const about = [refTo.region(region.id)];
+  return [
+    region.keys < 2
+      ? cannot('split', why.tooFewKeys(region.id))
+      : {
+          id: 'split',
+          action: { do: 'splitRegion', region: region.id },
+          target: target.split(region.id),
+          about,
+        },
+    neighbour === undefined || neighbourObstacle !== null
+      ? cannot('merge', neighbourObstacle ?? '')
+      : {
+          id: 'merge',
+          action: { do: 'mergeRegion', region: region.id, target: neighbour.id },
+          target: target.merge(region.id, neighbour.id),
+          about: [...about, refTo.region(neighbour.id)],
+        },
+    heir === undefined
+      ? cannot('move', region.stores.length < 2 ? why.oneReplica : why.noFollower)
+      : {
+          id: 'move',
+          action: { do: 'transferLeader', region: region.id, store: heir },
+          target: target.move(region.id, heir),
+          about: [refTo.peer(region.id, heir)],
+        },
+    kill,
+  ];
+}
+
+function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
+  const { why } = say.story.verbs;
+  if (leader === 0) return why.noLeader(id);
+  const pd = frame.pd.find((row) => row.cluster === 'upstream' && row.leader);
+  if (pd === undefined || frame.processes.some((row) => row.id === pd.process && row.health !== 'up'))
+    return why.noPd;
+  return pd.operators.some((operator) => operator[1] === id) ? why.busy(id) : null;
+}
+
+/** The follower that was clicked, else the one that led before, else the one with the fewest leaders. */
+function heirOf(
+  frame: Frame,
+  region: RegionRow,
+  clicked: StoreId | null,
+  transfer: Highlights['transfer'],
+): StoreId | undefined {
+  const isVoter = (store: StoreId) =>
+    frame.peers.some((peer) => peer.region === region.id && peer.store === store && !peer.learner);
+  const followers = frame.stores
+    .filter(
+      ({ id, health }) =>
+        health === 'up' && id !== region.leader && region.stores.includes(id) && isVoter(id),
+    )
+    .sort((a, b) => a.leaders - b.leaders || a.id - b.id)
+    .map(({ id }) => id);
+  const back = transfer?.region === region.id ? transfer.from : null;
+  return (
+    [clicked, back].find((store): store is StoreId => store !== null && followers.includes(store)) ??
+    followers[0]
+  );
+}
+
+/** The capture that was clicked, else the busiest that is not the owner, else the owner. */
+function killVerb(frame: Frame, selection: EntityRef | null): Verb {
+  const { why, target } = say.story.verbs;
+  const load = ({ owner, spans }: CaptureRow) => (owner ? -1 : spans.length);
+  const alive = frame.captures.filter(({ health }) => health !== 'down').sort((a, b) => load(b) - load(a));
+  const victim = alive.find(({ process }) => process === processOf(selection, frame)) ?? alive[0];
+  if (victim === undefined)
+    return {
+      id: 'kill',
+      action: null,
+      why: frame.captures.length === 0 ? why.noCapture : why.allDown,
+      about: [],
+    };
+  const { process } = victim;
+  return {
+    id: 'kill',
+    action: { do: 'kill', process },
+    target: target.kill(process),
+    about: [refTo.process(process)],
+  };
+}

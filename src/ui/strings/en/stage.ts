@@ -1,0 +1,188 @@
+import { brief, count as grouped, tenths } from '../../format.ts';
+
+const FRACTIONS: Readonly<Record<number, string>> = { 2: '½', 4: '¼' };
+const MESSAGES: Readonly<Record<string, string>> = {
+  'append reply': 'ack',
+  vote: 'vote for me',
+  'vote reply': 'vote',
+  'heartbeat reply': 'reply',
+  MsgTransferLeader: 'take over?',
+};
+
+/** The labels and controls of the story view. */
+export const stage = {
+  view: 'Story',
+  look: 'Look of the page',
+  looks: { story: 'Story', instruments: 'Instruments' },
+  showLook: { story: 'Show the story view', instruments: 'Show all instruments' },
+  fullScreen: 'Full screen',
+  captions: 'Captions',
+  caption: (index: number, words: string) => `Caption ${index}: ${words}`,
+  map: (title: string) => `Stores and Regions of ${title}`,
+  rate: (perSecond: number) => `${perSecond}/s`,
+  reconnect: (zone: string) => `Reconnect ${zone}`,
+  mend: (verb: string, name: string) => `${verb} ${name}`,
+  messageName: (label: string) => MESSAGES[label] ?? label,
+  stage: {
+    client: 'Client',
+    inZone: (zone: string) => `in ${zone}`,
+    write: (op: string, key: string, ts: string) =>
+      key === '' ? `${op} ${ts}` : `${op} “${key}”${ts === '' ? '' : ` at ts ${ts}`}`,
+    wait: (count: number, isBrief: boolean, isSample: boolean) =>
+      `${count}${isSample ? '+' : ''}${isBrief ? '' : count === 1 ? ' write' : ' writes'} wait${count === 1 ? 's' : ''}`,
+    pdDoes: 'timestamps, routes',
+    regions: 'Regions',
+    keys: (regions: number) => (regions > 12 ? `${grouped(regions)} Regions, by key` : 'Keys, in order'),
+    regionName: (id: number, from: string, to: string) => `Region ${id}, keys from ${from} to ${to}`,
+    newRegion: (id: number) => `${id}, new`,
+    stores: (count: number, down: number, isBrief: boolean) =>
+      isBrief ? `× ${count}` : `${count} stores${down === 0 ? '' : `, ${down} down`}`,
+    timestampHint: 'timestamp: physical · logical',
+    hlcHint: 'HLC: physical · logical',
+    leader: 'leader',
+    follower: 'follower',
+    learner: 'learner',
+    candidate: 'candidate',
+    noLeader: 'no leader',
+    staleLeader: 'stale leader',
+    newLeader: 'new leader',
+    ledBefore: 'led before',
+    health: { down: 'down', paused: 'paused' },
+    gone: '✕ gone',
+    restart: 'restart',
+    resume: 'resume',
+    cutOff: 'cut off',
+    reconnect: 'cut off · reconnect',
+    resolvedTs: 'Resolved ts',
+    resolvedMeans: 'the tide: final below it',
+    checkpoint: 'Checkpoint',
+    checkpointMeans: 'all copied below it',
+    sinks: 'Each dot is a write. It sinks as it ages.',
+    hereNow: 'it is here now',
+    stuck: (us: number) => `stuck, ${tenths(us)} old`,
+    lagReached: (us: number) => `the lag reached ${tenths(us)}`,
+    owner: 'owner',
+    range: (from: string, to: string) =>
+      from === '−∞'
+        ? to === '+∞'
+          ? 'all keys'
+          : `up to ${to}`
+        : to === '+∞'
+          ? `from ${from}`
+          : `${from} to ${to}`,
+    span: {
+      copies: (range: string) => `copies ${range}`,
+      waits: (range: string) => `${range} waits`,
+      prepares: (range: string) => `scans ${range}`,
+      stops: (range: string) => `stops ${range}`,
+      tookOver: (range: string) => `took over ${range}`,
+      had: (range: string) => `had ${range}`,
+      down: (range: string) => `✕ ${range}`,
+    },
+    changefeeds: 'Changefeeds',
+    secondCluster: 'Second cluster',
+    firstCluster: 'First cluster',
+    behind: (us: number) => `${tenths(us)} behind`,
+    behindMeans: ': it has every write up to the checkpoint',
+    feedIs: (state: string) => `; the changefeed’s state is “${state}”`,
+    noCheckpoint: 'no checkpoint yet',
+    noChangefeed: 'no changefeed',
+    lost: (us: number) => `${brief(us)} lost`,
+    lostMeans: (lost: number, torn: number) =>
+      `: ${lost} transaction${lost === 1 ? '' : 's'} missing${torn === 0 ? '' : `, ${torn} there in part`}`,
+  },
+  chart: {
+    latency: 'Write latency',
+    latencyKey: 'dot: a write · line: the slowest',
+    lag: 'Replication lag',
+    median: 'median',
+    rising: 'and rising',
+    behind: 'behind',
+    lost: 'lost',
+    now: 'now',
+    noWrites: 'no writes',
+    thisWrite: (us: number) => `this write: ${brief(us)}`,
+    /** The first words of a deed are enough beside its line. */
+    mark: (deed: string, count: number) =>
+      count > 1 ? `${count} actions` : deed.replace(/( in two| of Region .*)?\.$/, ''),
+    ghost: (isMine: boolean, clicks: number, isDeath: boolean) =>
+      isMine
+        ? `without your ${clicks === 1 ? 'click' : `${clicks} clicks`}`
+        : isDeath
+          ? 'had it lived'
+          : 'without it',
+    timeline: 'Timeline',
+    described: (moment: string, medianUs: number | null) =>
+      medianUs === null ? moment : `${moment}; median write latency ${brief(medianUs)}`,
+  },
+  table: {
+    heads: (isMine: boolean, clicks: number) =>
+      isMine ? `Since your ${clicks === 1 ? 'click' : `${clicks} clicks`}` : 'Since it happened',
+    with: 'with',
+    without: 'without',
+    mean: (count: number) => `Mean of its ${count === 1 ? 'one write' : `${count} writes`}`,
+    slowest: 'Slowest write',
+    waited: 'Writes that waited',
+    retried: 'Writes retried',
+    worstLag: 'Worst lag',
+    none: 'none',
+  },
+  legend: {
+    title: 'Raft messages',
+    append: 'append: a new log entry',
+    ack: 'acknowledgement',
+    vote: 'request for a vote',
+    heartbeat: 'heartbeat',
+  },
+  clocks: {
+    title: 'Timestamps',
+    names: { 'batch-tso': 'Timestamps from PD', hlc: 'HLC: hybrid logical clocks' },
+    short: { 'batch-tso': 'From PD', hlc: 'HLC' },
+    brief: { 'batch-tso': 'PD', hlc: 'HLC' },
+    differs: {
+      'batch-tso': 'Stores fetch timestamps from PD in batches. A new leader waits for a fresh batch.',
+      hlc: 'Each store counts on its own clock. A new leader moves it past the Region’s last write.',
+    },
+  },
+  verbs: {
+    title: 'Actions',
+    names: { split: 'Split', merge: 'Merge', move: 'Move leader', kill: 'Kill capture' },
+    target: {
+      split: (id: number) => `Region ${id}`,
+      merge: (id: number, into: number) => `${id} into ${into}`,
+      move: (id: number, store: number) => `${id} to store ${store}`,
+      kill: (process: string) =>
+        process.replace(/^capture-([a-z])$/, (_, letter: string) => letter.toUpperCase()),
+    },
+    why: {
+      ended: 'run has ended',
+      lost: 'cluster is lost',
+      noRegion: 'no Region',
+      noLeader: (id: number) => `${id} has no leader`,
+      noPd: 'PD has no leader',
+      busy: (id: number) => `${id} is busy`,
+      tooFewKeys: (id: number) => `too few keys in ${id}`,
+      noNeighbour: 'no neighbour',
+      oneReplica: 'only one replica',
+      noFollower: 'no follower is up',
+      noCapture: 'none here',
+      allDown: 'all are down',
+    },
+    cannot: (verb: string, why: string) => `${verb} is not possible now: ${why}.`,
+    more: 'More',
+    everything: 'All actions…',
+  },
+  transport: {
+    speed: 'Speed',
+    at: (rate: number) => {
+      if (rate >= 1) return rate === 1 ? 'real time' : `${rate}× speed`;
+      const parts = Number((1 / rate).toPrecision(2));
+      return `${FRACTIONS[parts] ?? `1/${parts}`} speed`;
+    },
+    skip: 'Skip',
+    next: 'Next',
+    undo: 'Undo',
+    replay: 'Replay',
+    compareWays: 'Compare the ways to recover',
+  },
+} as const;

@@ -1,0 +1,40 @@
+import { useMemo } from 'react';
+import { usePage, useUi } from '../../state/context.ts';
+import type { UiState } from '../../state/store.ts';
+import { narrate } from '../../story/narrate.ts';
+import type { Narrative } from '../../story/narrate.ts';
+
+/**
+ * The page's state for words and boxes. The journal and the experiment change twenty times a second; while the run plays, they are read
+ * only when the moment that React shows has changed.
+ */
+export function useShown(): UiState {
+  const { store } = usePage();
+  const changes = useUi((state) => [
+    state.shown,
+    state.shownAt,
+    state.playing,
+    state.phase,
+    state.commands,
+    state.tracedFrom,
+    state.episode,
+    state.followed,
+    state.experiment === null,
+    state.playing ? null : state.experiment,
+    state.playing ? null : state.journal,
+    state.subject,
+    state.selection,
+    state.changefeed,
+    state.openZone,
+    state.drawerOpen,
+    state.rate,
+    state.skipped,
+    state.reducedMotion,
+  ]);
+  return useMemo(() => ({ ...store.getState(), changes }), [store, changes]);
+}
+
+export function useNarrative(state: UiState): Narrative {
+  // An episode begins in the picture in which the playhead reaches it, which may be later than the one that React shows.
+  return useMemo(() => narrate(state, state.frame, state.cursor), [state]);
+}
