@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
-import { encodeBase64Url } from '../scenario/link/base64url.ts';
-import { checksum } from '../scenario/link/checksum.ts';
 import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
-import { deflateAscii } from '../scenario/link/deflate.ts';
+import { packed } from '../scenario/testing.ts';
 import { cli } from './testing.ts';
 
 const SINK = 'mysql://root:hunter2@mysql-1:3306/';
@@ -18,13 +16,6 @@ const SAVED = {
   commands: [{ at: '900ms', do: 'createChangefeed', changefeed: 's', sink: SINK }],
   beats: [{ id: 'b', caption: '', on: { at: 0 }, tryNext: CREATE }],
 };
-
-/** As earlier versions made it, which did not look for secrets. */
-async function savedLink(): Promise<string> {
-  const json = JSON.stringify({ fp: '', doc: SAVED });
-  const packed = await deflateAscii(`{"sum":"${checksum(json)}",${json.slice(1)}`);
-  return `#/run/v1.${encodeBase64Url(must(packed.ok ? packed.value : null, 'bytes'))}`;
-}
 
 test.each([
   ['--do', `at=1s ${CREATE}`],
@@ -44,7 +35,7 @@ test.each([
 
 test('a saved document or link opens with a warning, and without the secret', async () => {
   const files = { 'saved.json': JSON.stringify(SAVED) };
-  for (const source of ['saved.json', await savedLink()]) {
+  for (const source of ['saved.json', await packed(JSON.stringify({ fp: '', doc: SAVED }))]) {
     const shown = await cli(['show', source], { files });
     expect(shown.err).toContain(
       'dropped from cluster.changefeeds[0].sink, commands[0].sink, beats[0].tryNext',
