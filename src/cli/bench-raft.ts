@@ -12,22 +12,12 @@ const GROUPS = 1_000;
 /** Rounds by how many groups are active: about as long for each, and long enough that the garbage of the elections counts little. */
 const ROUNDS: Readonly<Record<number, number>> = { 1000: 40, 100: 200, 0: 200 };
 
-/** What other libraries did with the same load, measured on another machine: etcd-io/raft 3.6.0 and tikv/raft-rs 0.7. */
-const OTHERS: Readonly<Record<string, readonly [number, number]>> = {
-  '3 peers, seq': [59_800, 127_800],
-  '3 peers, pipe': [60_100, 120_400],
-  '3 peers, batch': [692_400, 1_190_000],
-  '5 peers, seq': [40_000, 71_800],
-  '5 peers, pipe': [32_500, 67_800],
-  '5 peers, batch': [392_000, 635_600],
-  '1000 groups, 1000 active': [35_500, 46_600],
-  '1000 groups, 100 active': [17_600, 23_100],
-  '1000 groups, 0 active': [761_100, 1_100_000],
-  'idle peer': [2_200, 3_100],
-};
-
 /** Rows in the order of the table. */
-export const RAFT_BENCHES: readonly string[] = Object.keys(OTHERS);
+export const RAFT_BENCHES: readonly string[] = [
+  ...[3, 5].flatMap((peers) => LOADS.map((load) => `${peers} peers, ${load}`)),
+  ...[GROUPS, 100, 0].map((active) => `${GROUPS} groups, ${active} active`),
+  'idle peer',
+];
 
 /**
  * One row of the consensus core alone. `now` counts CPU time. Null when it cannot be measured here.
@@ -38,10 +28,13 @@ export function benchRaft(row: string, runs: number, now: () => number): BenchFi
     warmUp(measure);
     return median(Array.from({ length: runs }, measure));
   };
-  const figure = (value: number, unit: string): BenchFigure => {
-    const [etcd, raftRs] = OTHERS[row] ?? [null, null];
-    return { name: `raft: ${row}`, value, unit, etcd, raftRs };
-  };
+  const figure = (value: number, unit: string): BenchFigure => ({
+    name: `raft: ${row}`,
+    value,
+    unit,
+    etcd: null,
+    raftRs: null,
+  });
   const [first = '', second = ''] = row.split(', ');
   if (first === 'idle peer') {
     const bytes = heapBytesOf(() => idleGroups(GROUPS));

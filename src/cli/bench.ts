@@ -112,23 +112,16 @@ export async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Re
       `${JSON.stringify({ runs, figures: figures.map((figure) => ({ ...figure, perCalibration: ratio(figure, calibration) })) })}\n`,
     );
   } else {
-    const compared = figures.some((figure) => figure.etcd !== undefined);
-    const head = [
-      'benchmark',
-      'median',
-      'unit',
-      'per calibration',
-      ...(compared ? ['etcd 3.6', 'raft-rs 0.7'] : []),
-    ];
+    const hasRaft = figures.some(({ name }) => name.startsWith('raft:'));
+    const head = ['benchmark', 'median', 'unit', 'per calibration'];
     const rows = figures.map((figure) => [
       figure.name,
       number(figure.value),
       figure.unit,
       perCalibration(figure, calibration),
-      ...(compared ? [other(figure.etcd), other(figure.raftRs)] : []),
     ]);
     await io.out(
-      `${table([head, ...rows], [1, 3, 4, 5])}\nmedians of ${runs} runs${compared ? '; raft in CPU time; other libraries were measured on another machine' : ''}\n`,
+      `${table([head, ...rows], [1, 3])}\nmedians of ${runs} runs${hasRaft ? '; raft in CPU time' : ''}\n`,
     );
   }
   return ok(0);
@@ -210,10 +203,6 @@ function ratio(figure: BenchFigure, calibration: number): number | null {
 function perCalibration(figure: BenchFigure, calibration: number): string {
   const value = ratio(figure, calibration);
   return value === null ? '' : number(value);
-}
-
-function other(value: number | null | undefined): string {
-  return value === null || value === undefined ? '' : number(value);
 }
 
 function number(value: number): string {

@@ -356,6 +356,8 @@ describe('bench', () => {
     ]);
     for (const figure of figures.slice(1))
       expect(figure.perCalibration).toBeCloseTo(figure.value / (figures[0]?.value ?? NaN), 9);
+    for (const figure of figures.slice(-RAFT_BENCHES.length))
+      expect(figure).toMatchObject({ etcd: null, raftRs: null });
   });
 });
 

@@ -34,9 +34,9 @@ export interface BenchFigure {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  /** What etcd-io/raft and tikv/raft-rs did with the same load on the reference machine; null where nobody measured. */
-  readonly etcd?: number | null;
-  readonly raftRs?: number | null;
+  /** Null in the raft rows. `--json` once had figures of other libraries here, and scripts may still read the fields. */
+  readonly etcd?: null;
+  readonly raftRs?: null;
 }
 
 /** The rooms that the runner puts together; `main.ts` names the real ones. */
