@@ -57,6 +57,15 @@ describe('clones', () => {
     expect(shared(copy, original)).toEqual(frozen);
   });
 
+  it('the window of appends in flight', () => {
+    const original = new Progress(2, 3, LIMITS);
+    for (const index of [3, 4, 5]) original.inflights.add(index, 1);
+    const copy = original.clone();
+    expect(copy).toEqual(original);
+    copy.inflights.freeLE(4);
+    expect([original.inflights.count, copy.inflights.count]).toEqual([3, 1]);
+  });
+
   it('the unstable end', () => {
     const original = scramble(new Unstable(3, null), 'sink');
     const copy = new Unstable(1, null).copyFrom(original);
@@ -97,7 +106,9 @@ describe('clones', () => {
     busy.msgsAfterAppend = [];
     busy.readStates = [];
     busy.readOnly = new ReadOnly();
-    const original = scramble(busy, 'sink', 'settings', 'id', 'maxApplyingSize');
+    const original = scramble(busy, 'sink', 'settings', 'id');
+    scramble(original.log, 'sink', 'maxApplyingSize');
+    scramble(original.log.unstable, 'sink');
     busy.readOnly.add(4, makeMessage('MsgReadIndex', 1, 1));
     const copy = raft().copyFrom(original);
     expect(copy).toEqual(original);

@@ -45,9 +45,11 @@ export interface LogFetch {
  *        └───────────────────────────────────────────────────┴─────────────────────┘
  *            a leader of this term, a higher term, lost the vote, quorum not active
  */
-export class Raft extends RaftLog {
+export class Raft {
   readonly id: PeerId;
   readonly settings: Settings;
+  readonly log: RaftLog;
+  readonly sink: LogSink | null;
   trk: Tracker;
 
   role: Role = 'follower';
@@ -95,18 +97,14 @@ export class Raft extends RaftLog {
   rng: Rng;
 
   constructor(id: PeerId, settings: Settings, rng: Rng, storage: MemoryStorage, sink: LogSink | null) {
-    super(storage, settings.maxCommittedSizePerReady, settings.maxApplyUnpersisted, sink);
+    this.log = new RaftLog(storage, settings.maxCommittedSizePerReady, settings.maxApplyUnpersisted, sink);
+    this.sink = sink;
     this.id = id;
     this.settings = settings;
     this.rng = rng;
     this.trk = new Tracker(settings);
     this.priority = settings.initial.priority;
     this.skipBcastCommit = settings.initial.skipBcastCommit;
-  }
-
-  /** Its log; embedded (README.md). */
-  get log(): RaftLog {
-    return this;
   }
 
   /** Sends at the current term. Promises (append and vote responses) wait for the disk, also refusals. */
@@ -240,7 +238,7 @@ export class Raft extends RaftLog {
   }
 
   /** Becomes a copy that shares only frozen records. */
-  override copyFrom(from: this): this {
+  copyFrom(from: this): this {
     this.rng = from.rng.clone();
     this.trk = from.trk.clone();
     this.role = from.role;
@@ -268,7 +266,8 @@ export class Raft extends RaftLog {
     this.msgsAfterAppend = from.msgsAfterAppend?.slice() ?? null;
     this.fetches = sliced(from.fetches);
     this.snapshotsOwed = sliced(from.snapshotsOwed);
-    return super.copyFrom(from);
+    this.log.copyFrom(from.log);
+    return this;
   }
 }
 

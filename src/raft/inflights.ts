@@ -22,7 +22,7 @@ export class Inflights {
   private ring: number[] = NO_SLOTS;
   private start = 0;
 
-  constructor(protected readonly limits: InflightLimits) {}
+  constructor(readonly limits: InflightLimits) {}
 
   /** Appends in flight. */
   get count(): number {

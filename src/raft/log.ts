@@ -9,8 +9,11 @@ import { Unstable } from './unstable.ts';
  * One peer's log: what storage has confirmed plus the unstable end, and the three cursors of applying.
  * Invariant: `applied <= applying <= committed`.
  */
-export class RaftLog extends Unstable {
+export class RaftLog {
   readonly storage: MemoryStorage;
+  /** What storage has not confirmed yet. */
+  readonly unstable: Unstable;
+  private readonly sink: LogSink | null;
   /** Highest index known to be on a quorum. */
   committed: number;
   /** Highest index handed out to be applied. */
@@ -26,7 +29,8 @@ export class RaftLog extends Unstable {
   private applyingPaused = false;
 
   constructor(storage: MemoryStorage, maxApplyingSize: number, maxUnpersisted: number, sink: LogSink | null) {
-    super(storage.lastIndex() + 1, sink);
+    this.unstable = new Unstable(storage.lastIndex() + 1, sink);
+    this.sink = sink;
     this.storage = storage;
     this.maxUnpersisted = maxUnpersisted;
     this.maxApplyingSize = maxApplyingSize;
@@ -36,9 +40,9 @@ export class RaftLog extends Unstable {
     this.applied = compacted;
   }
 
-  /** What storage has not confirmed yet; embedded (README.md). */
-  get unstable(): Unstable {
-    return this;
+  /** Index of the last entry. */
+  get lastIndex(): number {
+    return this.unstable.lastIndex;
   }
 
   /** First index that is not compacted away. */
@@ -224,24 +228,25 @@ export class RaftLog extends Unstable {
   }
 
   /** A leader's snapshot becomes the log's new beginning. */
-  override restore(snapshot: Snapshot): void {
+  restore(snapshot: Snapshot): void {
     this.sink?.(
       'info',
       `log [${this.describe()}] starts to restore snapshot [index: ${snapshot.index}, term: ${snapshot.term}]`,
     );
     this.committed = snapshot.index;
-    super.restore(snapshot);
+    this.unstable.restore(snapshot);
   }
 
   /** Becomes a copy, over its own storage. */
-  override copyFrom(from: this): this {
+  copyFrom(from: this): this {
     this.committed = from.committed;
     this.applying = from.applying;
     this.applied = from.applied;
     this.maxUnpersisted = from.maxUnpersisted;
     this.applyingSize = from.applyingSize;
     this.applyingPaused = from.applyingPaused;
-    return super.copyFrom(from);
+    this.unstable.copyFrom(from.unstable);
+    return this;
   }
 
   private describe(): string {

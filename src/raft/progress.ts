@@ -39,8 +39,10 @@ export interface RelayProgress {
  * probe: one append at a time, to find where the logs agree. replicate: optimistic, a window of appends in
  * flight. snapshot: nothing is sent until the snapshot is known to have arrived.
  */
-export class Progress extends Inflights {
+export class Progress {
   readonly id: PeerId;
+  /** The appends that were sent and not yet acknowledged. */
+  readonly inflights: Inflights;
   /** Highest index known to be durable on the follower. */
   match = 0;
   /** Index of the next entry to send. */
@@ -67,19 +69,15 @@ export class Progress extends Inflights {
   fetching = false;
 
   constructor(id: PeerId, next: number, limits: InflightLimits) {
-    super(limits);
+    this.inflights = new Inflights(limits);
     this.id = id;
     this.next = next;
   }
 
-  /** Its window of appends; embedded (README.md). */
-  get inflights(): Inflights {
-    return this;
-  }
-
   /** A copy that goes its own way. */
   clone(): Progress {
-    const copy = new Progress(this.id, this.next, this.limits).copyFrom(this);
+    const copy = new Progress(this.id, this.next, this.inflights.limits);
+    copy.inflights.copyFrom(this.inflights);
     copy.match = this.match;
     copy.state = this.state;
     copy.recentActive = this.recentActive;

@@ -51,13 +51,6 @@ type Shown =
   | 'pendingConfIndex'
   | 'electionElapsed'
   | 'randomizedElectionTimeout'
-  | 'storage'
-  | 'committed'
-  | 'applied'
-  | 'firstIndex'
-  | 'lastIndex'
-  | 'termAt'
-  | 'entryAt'
   | 'hardState'
   | 'committedInTerm';
 
@@ -72,6 +65,41 @@ class Node extends Raft {
   private owed = new Owed();
   /** A Ready with more than messages waits for `advance()`. */
   private owes = false;
+
+  /** The durable part of the log. */
+  get storage(): MemoryStorage {
+    return this.log.storage;
+  }
+
+  /** The commit index. */
+  get committed(): number {
+    return this.log.committed;
+  }
+
+  /** Highest index confirmed as applied. */
+  get applied(): number {
+    return this.log.applied;
+  }
+
+  /** First index that is not compacted away. */
+  get firstIndex(): number {
+    return this.log.firstIndex;
+  }
+
+  /** Index of the last entry. */
+  get lastIndex(): number {
+    return this.log.lastIndex;
+  }
+
+  /** Term at `index`; negative where the entry is compacted or not written yet. */
+  termAt(index: number): number {
+    return this.log.termAt(index);
+  }
+
+  /** The entry at `index`, or null where it is compacted or not written yet. */
+  entryAt(index: number): Entry | null {
+    return this.log.entryAt(index);
+  }
 
   /** The membership in force. */
   get config(): MemberConfig {
@@ -281,7 +309,7 @@ class Node extends Raft {
 
   /** A copy that goes its own way from here. Containers are copied; entries, payloads and settings are shared. */
   clone(parts?: CloneParts): RawNode {
-    const storage = parts?.storage ?? this.storage.clone();
+    const storage = parts?.storage ?? this.log.storage.clone();
     const sink = parts?.logger === undefined ? this.sink : parts.logger;
     const copy = new Node(this.id, this.settings, this.rng, storage, sink).copyFrom(this);
     copy.owed = this.owed.clone();

@@ -192,7 +192,7 @@ export function appendProposals(r: Raft, proposals: readonly Entry[]): boolean {
   for (let i = 0; i < proposals.length; i++) {
     const { type, data, conf } = proposals[i] as Entry;
     index++;
-    log.push(makeEntry(r.term, index, type, data, conf));
+    log.unstable.push(makeEntry(r.term, index, type, data, conf));
   }
   const ack = r.draft('MsgAppResp', r.id);
   ack.term = r.term;
