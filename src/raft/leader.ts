@@ -82,7 +82,21 @@ function onAppendResponse(r: Raft, m: Message, pr: Progress): void {
   else onAcceptedAppend(r, m, pr);
 }
 
-/** The follower lacks the entry before the append: look for the place where the logs agree. */
+/**
+ * Probing. Every append names the index and term of the entry before it, and a follower rejects the append unless it has that entry.
+ * If it has it, the two logs are equal up to there (paper §5.3). So after a rejection the leader lowers `next` and tries again,
+ * one append at a time, until one is accepted.
+ *
+ * Going back one entry per round trip would be slow, so both sides use the fact that terms never decrease along a log:
+ *
+ *     index      1  2  3  4  5  6  7
+ *     leader     1  1  4  4  4  6  6
+ *     follower   1  1  2  2  2
+ *
+ * The follower rejects the append after index 7. As a hint it names its last entry whose term is at most the rejected one: index 5,
+ * term 2. Its earlier entries cannot have a term above 2, so the leader's entries 3 to 5, of term 4, cannot match them. The leader
+ * skips to index 2, and that probe succeeds. A search thus takes about one round trip per term in which the logs differ.
+ */
 function onRejectedAppend(r: Raft, m: Message, pr: Progress): void {
   r.sink?.(
     'debug',
@@ -97,7 +111,6 @@ function onRejectedAppend(r: Raft, m: Message, pr: Progress): void {
   }
   let hint = m.rejectHint;
   if (m.logTerm > 0 && r.settings.rules.leaderBacktracking) {
-    // Where our terms are above the hinted one, the logs cannot agree: skip them all at once.
     hint = r.log.findConflictByTerm(m.rejectHint, m.logTerm).index;
   }
   if (!pr.maybeDecrease(m.index, hint)) return;
@@ -107,16 +120,20 @@ function onRejectedAppend(r: Raft, m: Message, pr: Progress): void {
   catchUp(r, m.from);
 }
 
-/** The next append to a peer that is behind; where the mode says so, from a neighbour. */
+/** Sends the next append to a peer that is behind. In the relay mode `forward`, a neighbour of the peer may be asked to send it. */
 function catchUp(r: Raft, id: PeerId): void {
   const queued = r.msgs === null ? 0 : r.msgs.length;
   sendAppend(r, id);
   if (r.settings.relay?.mode === 'forward') shareCatchUp(r, queued, id);
 }
 
+/**
+ * The peer's log now equals the leader's up to `m.index`. That ends a probe or frees room in the window, and it may complete a
+ * quorum. The leader's acknowledgement of its own disk write arrives here too.
+ */
 function onAcceptedAppend(r: Raft, m: Message, pr: Progress): void {
-  // A probe that finds what is already known still proves that the follower is there.
-  // So does one that confirms a snapshot which it had asked for without lacking anything.
+  // An acknowledgement that does not raise `match` is normally a duplicate. It still counts if it answers a probe, or a snapshot
+  // that an up-to-date follower requested. Otherwise that follower would never return to the replicate state.
   const confirms = pr.state === 'snapshot' && m.index >= pr.pendingSnapshot;
   if (!pr.maybeUpdate(m.index) && !(pr.match === m.index && (pr.state === 'probe' || confirms))) return;
   if (pr.state === 'replicate') {
@@ -124,7 +141,7 @@ function onAcceptedAppend(r: Raft, m: Message, pr: Progress): void {
   } else if (pr.state === 'probe') {
     pr.becomeReplicate();
   } else if (pr.match + 1 >= r.log.firstIndex) {
-    // Whether or not the snapshot itself arrived: appends can take over from here.
+    // The log still has the entry after `match`, so appends can take over, whether or not the snapshot itself arrived.
     r.sink?.(
       'debug',
       `${hex(r.id)} recovered from needing snapshot, resumed sending replication messages to ` +
@@ -138,24 +155,28 @@ function onAcceptedAppend(r: Raft, m: Message, pr: Progress): void {
     releasePendingReads(r);
     broadcastCommit(r);
   } else if (other && !r.skipBcastCommit && pr.canBumpCommit(r.log.committed)) {
-    // This follower may have been paused when the commit index moved.
+    // This follower may have been paused when the commit index last moved. It need not wait for a heartbeat to learn of that.
     sendAppend(r, m.from);
   }
   if (!other) return;
   const relays = r.settings.relay?.mode === 'forward';
   const queued = relays && r.msgs !== null ? r.msgs.length : 0;
   while (maybeSendAppend(r, m.from, false)) {
-    // The window opened: send as much as it takes.
+    // One acknowledgement can free many slots, so keep sending until the window is full or the follower has everything.
   }
   if (relays) shareCatchUp(r, queued, m.from);
   maybeFinishTransfer(r, m.from, pr);
 }
 
+/**
+ * The core has no timer for lost appends. A lost probe, or a full window of lost appends, would pause a follower for good, so each
+ * heartbeat response lifts the pause for one more append.
+ */
 function onHeartbeatResponse(r: Raft, m: Message, pr: Progress): void {
   pr.recentActive = true;
   pr.paused = false;
   if (m.commit > pr.committed) pr.committed = m.commit;
-  // Also when the window is full: the empty append that results finds out whether something was lost.
+  // With a full window this append is empty. If the follower accepts it the window is freed, and if not, probing begins.
   if (pr.match < r.log.lastIndex || pr.state === 'probe') {
     if (pr.relay === null || !askTarget(r, m.from, pr)) catchUp(r, m.from);
   }
@@ -171,12 +192,12 @@ function onSnapshotStatus(r: Raft, m: Message, pr: Progress): void {
     `${hex(r.id)} snapshot ${m.reject ? 'failed' : 'succeeded'}, resumed sending replication messages to ` +
       `${hex(m.from)} [${describeProgress(pr)}]`,
   );
-  // Done: the answer to the snapshot itself is about to arrive. Failed: not at once again, the next heartbeat will do.
+  // After a success the follower's own acknowledgement is about to arrive. After a failure the next heartbeat paces the retry.
   pr.paused = true;
 }
 
 function onUnreachable(r: Raft, m: Message, pr: Progress): void {
-  // In flight appends are probably lost.
+  // The appends in flight are probably lost, so the follower would reject any that were sent after them.
   if (pr.state === 'replicate') pr.becomeProbe();
   if (r.settings.relay !== null) {
     for (const id of orphansOf(r, m.from)) {

@@ -36,8 +36,9 @@ export interface RelayProgress {
  *            │ snapshot │
  *            └──────────┘
  *
- * probe: one append at a time, to find where the logs agree. replicate: optimistic, a window of appends in
- * flight. snapshot: nothing is sent until the snapshot is known to have arrived.
+ * In `probe` the leader does not know where the logs agree, so it sends one append and waits for the answer. In `replicate` it
+ * knows, and sends further appends without waiting, as many as the window allows. In `snapshot` the follower needs entries that were
+ * compacted away, and gets no appends until the snapshot has arrived or failed.
  */
 export class Progress {
   readonly id: PeerId;
@@ -140,7 +141,10 @@ export class Progress {
     return true;
   }
 
-  /** Accounts for an append of `count` entries with `bytes` payload bytes that was just sent. */
+  /**
+   * Records an append of `count` entries with `bytes` payload bytes that was just sent. While replicating, `next` moves on at
+   * once, on the assumption that the append arrives. While probing, `next` is only a guess, so it stays until the answer comes.
+   */
   sentEntries(count: number, bytes: number): void {
     if (this.state === 'replicate') {
       if (count > 0) {
@@ -158,7 +162,7 @@ export class Progress {
     return commit > this.sentCommit && this.sentCommit < this.next - 1;
   }
 
-  /** The follower acknowledged `index`. False where that is old news. */
+  /** The follower acknowledged `index`. Returns false if that was already known. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;
@@ -168,8 +172,9 @@ export class Progress {
   }
 
   /**
-   * The follower refused the append after `rejected` and suggests `hint`. False where the refusal is stale: it
-   * answers something sent before what is known now.
+   * Lowers `next` after the follower rejected the append after index `rejected` and suggested `hint`. Responses can be late or
+   * duplicated, so this returns false for a stale one: while replicating, one at or below `match`; otherwise, any that does not
+   * answer the current probe.
    */
   maybeDecrease(rejected: number, hint: number): boolean {
     if (this.state === 'replicate') {

@@ -12,8 +12,13 @@ export function sendAppend(r: Raft, to: PeerId): void {
 }
 
 /**
- * Sends the next append to `to` unless its flow is paused, or there is nothing to say and `sendIfEmpty` is false.
- * A follower that needs compacted entries gets a snapshot. True if anything was sent.
+ * Sends the next append to `to`, or a snapshot if the entries it needs were compacted. Returns whether anything was sent. An
+ * append without entries is sent only if `sendIfEmpty` is set.
+ *
+ * Flow control happens here. Waiting for each acknowledgement would limit a follower to one append per round trip, and never
+ * waiting would let a slow follower fill the network's buffers. So one append carries at most `maxSizePerMsg` bytes, and the
+ * unacknowledged appends must fit into a window (`maxInflightMsgs`, `maxInflightBytes`). A full window pauses only this follower.
+ * Proposals go on, and it gets them in larger appends once acknowledgements make room.
  */
 export function maybeSendAppend(r: Raft, to: PeerId, sendIfEmpty: boolean): boolean {
   const pr = r.trk.get(to) as Progress;
@@ -162,8 +167,13 @@ export function broadcastHeartbeat(r: Raft): void {
 }
 
 /**
- * Moves the commit index to what a quorum has, if that entry is of the leader's own term: an older entry on a
- * majority can still be overwritten (paper §5.4.2). True if it moved.
+ * Advances the commit index, and returns whether it moved. The candidate is the highest index that a majority of the voters has
+ * made durable; in a joint configuration, a majority of each half. Every future leader needs a vote from that majority, and a peer
+ * votes only for a log that is at least as up to date as its own.
+ *
+ * That protects the entry only if it is of the leader's own term. An older entry can be on a majority and still be overwritten, by a
+ * peer that lacks it but wins an election because its last entry has a higher term (paper §5.4.2, figure 8). Older entries are
+ * therefore committed only together with a later one of this term, which is why a new leader appends an empty entry at once.
  */
 export function maybeCommit(r: Raft): boolean {
   const { rules, groupCommit } = r.settings;
@@ -176,7 +186,10 @@ export function maybeCommit(r: Raft): boolean {
   return true;
 }
 
-/** After the commit index moved: tell the followers, or let the next append or heartbeat carry it (raft-rs). */
+/**
+ * Tells the followers of a new commit index, so that they can apply. With `skipBcastCommit` (raft-rs) the next append or heartbeat
+ * carries it instead, which saves a round of messages. A pending membership change is always announced at once.
+ */
 export function broadcastCommit(r: Raft): void {
   if (!r.skipBcastCommit || r.pendingConfIndex > r.log.applied) broadcastAppend(r);
 }
