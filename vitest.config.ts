@@ -3,10 +3,16 @@ import { BUNDLE, bundledEngine } from './scripts/bundled-engine.mjs';
 
 /** The unit tests of `npm test`: each layer by itself, and the engine's API. `npm run test:long` has all others. */
 const QUICK = [
-  'src/{app,base,checks,faults,formats,model,scenario,sim,systems,ui,worker}/**/*.test.{ts,tsx}',
-  'src/raft/**/!(fuzz|bench).test.ts',
+  'src/{app,base,checks,faults,formats,model,raft,scenario,sim,systems,ui,worker}/**/*.test.{ts,tsx}',
   'src/engine/engine.test.ts',
   'scripts/{law,references,tools}.test.mjs',
+];
+
+/** Files in those folders that take too long for `npm test`. */
+const SLOW = [
+  'src/raft/{bench,fuzz}.test.ts',
+  'src/scenario/{round-trip,link/bad-links}.test.ts',
+  'src/systems/testing/etcd-members.test.ts',
 ];
 
 /** Tests that replace a module of the engine, or reach into its objects. */
@@ -38,8 +44,9 @@ export default defineConfig({
   test: {
     maxWorkers: '100%',
     projects: [
-      bundled('quick', QUICK, UNBUNDLED),
+      bundled('quick', QUICK, SLOW),
       bundled('long', ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.mjs'], [...QUICK, ...UNBUNDLED]),
+      bundled('slow', SLOW, []),
       { test: { ...timeouts, name: 'unbundled', include: UNBUNDLED } },
     ],
   },
