@@ -132,23 +132,6 @@ export interface ReplicationReport {
   readonly costUsd: number;
 }
 
-/** Of a run in which nothing was replicated. */
-export const NO_REPLICATION: ReplicationReport = {
-  mode: 'leader',
-  entries: 0,
-  copiesAcrossAz: 0,
-  payloadAcrossAzBytes: 0,
-  savedBytes: 0,
-  relayed: 0,
-  fallbacks: {},
-  agents: {},
-  zoneNews: 0,
-  zonesKept: 0,
-  targetLag: null,
-  links: [],
-  costUsd: 0,
-};
-
 export interface CheckReport {
   readonly id: string;
   readonly evaluations: number;

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { SeriesWindow } from '../../model/frame.ts';
-import { NO_REPLICATION, type Report } from '../../model/report.ts';
+import type { Report } from '../../model/report.ts';
+import { NO_REPLICATION } from '../../model/testing.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { testFrame } from '../scene/testing.ts';
