@@ -1,4 +1,3 @@
-import type { FlightRow } from '../../model/frame.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -128,39 +127,4 @@ function arrowsOf(
     );
     return reply === undefined ? { ...request, progress } : { ...reply, progress: progress - 1 };
   });
-}
-
-/** Messages at their true places. Those that have just landed fade, so that a quick one is not missed. */
-export class TrueFlights {
-  /** Flights of earlier frames: the engine reports a landing up to one poll later. */
-  private readonly seen = new Map<string, RaftMessageRow>();
-  private lastAt = -Infinity;
-
-  /** Messages that fly for less than `shortestUs` are left to {@link Exchanges}. */
-  update(
-    flights: readonly FlightRow[],
-    delivered: readonly RaftMessageRow[],
-    now: SimTime,
-    fadeUs: number,
-    shortestUs: number,
-  ): Arrow[] {
-    if (now < this.lastAt) this.seen.clear();
-    this.lastAt = now;
-    // What is still on its way is taken from the frame anew: it may have been dropped or delayed by hand.
-    for (const [key, row] of this.seen)
-      if (row.dueAt > now || now - row.dueAt >= fadeUs) this.seen.delete(key);
-    const flying = flights.flatMap((row) =>
-      row.family === 'raft' && row.region > 0 ? [{ ...row, seq: Math.floor(row.id) }] : [],
-    );
-    const landed = delivered.filter(({ dueAt }) => dueAt <= now && now - dueAt < fadeUs);
-    for (const row of [...landed, ...flying])
-      if (row.dueAt - row.sentAt >= shortestUs) this.seen.set(`${row.seq} ${row.region}`, row);
-    return [...this.seen.values()].map((row) => ({
-      ...row,
-      progress:
-        now < row.dueAt
-          ? Math.max(0, now - row.sentAt) / (row.dueAt - row.sentAt)
-          : 1 + (now - row.dueAt) / fadeUs,
-    }));
-  }
 }

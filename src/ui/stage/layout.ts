@@ -79,7 +79,7 @@ export function layoutStage(
   const isCrowded = groups.some(({ lines }) => lines.length > 1);
   const stageW = isStacked ? w : w * (1 - CHART_SHARE);
   const isCompact = stageW < 640;
-  const labelW = isCompact ? (isCrowded ? 96 : 80) : px(isCrowded ? 214 : 176, isCrowded ? 170 : 140);
+  const labelW = isCompact ? (isCrowded ? 96 : 80) : px(isCrowded ? 214 : 176, isCrowded ? 180 : 166);
   const row = (y: number, height: number) =>
     rect(labelW, y, stageW - labelW - px(isCompact ? 0 : 10, 2), height);
   const chartH = isStacked ? Math.round(h * (hasChangefeed ? 0.25 : 0.22)) : 0;

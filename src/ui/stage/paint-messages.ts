@@ -20,7 +20,7 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
   for (const line of layout.bands.flatMap((band) => band.lines))
     for (const { process } of line.stores) lines.set(process, line);
   const dead = new Set(frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])));
-  const named = new Set<string>();
+  const named = new Set<string | number>();
   let count = 0;
   // Left to right, so that a name stays with one column while its message flies.
   const placed = arrows.flatMap((arrow) => {
@@ -39,8 +39,10 @@ export function paintMessages(picture: Picture, arrows: readonly Arrow[]): numbe
       ? 0.92
       : Math.min(1, route.least + (1 - route.least) * arrow.progress);
     const name = say.story.messageName(arrow.label);
-    const isNamed = !named.has(name) && !layout.isCompact && column.w > 70 && route.isShort;
-    if (isNamed) named.add(name);
+    // One arrow of each kind carries its name, and no column has two names.
+    const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
+    const isNamed = isFree && !layout.isCompact && column.w > 70 && route.isShort;
+    if (isNamed) named.add(name).add(arrow.region);
     faded(picture, Math.min(1, 2 - arrow.progress), () =>
       paintArrow(picture, arrow, route.at, progress, isNamed ? name : ''),
     );

@@ -2,12 +2,11 @@ import type { SimTime } from '../../model/time.ts';
 import type { Brush } from '../scene/canvas.ts';
 import { clamp } from '../scene/geometry.ts';
 import type { UiState } from '../state/store.ts';
-import { rateAt, SLOW_MOTION_RATE } from '../story/pace.ts';
+import { rateAt } from '../story/pace.ts';
 import type { Palette } from '../theme/palette.ts';
 import { pastShownUs, windowOf } from './chart-window.ts';
 import type { TimeWindow } from './chart-window.ts';
-import { Exchanges, lifeOf, TrueFlights } from './exchanges.ts';
-import type { Arrow } from './exchanges.ts';
+import { Arrows } from './arrows.ts';
 import { paintTimeline } from './paint-chart.ts';
 import { paintBins, paintHighlights } from './paint-cluster.ts';
 import { paintLag, worstLagIn } from './paint-lag.ts';
@@ -29,8 +28,7 @@ export class StagePainter {
   window: TimeWindow = { from: 0, to: 1 };
   /** The Raft messages of the last picture. */
   messages = 0;
-  private readonly exchanges = new Exchanges();
-  private readonly flights = new TrueFlights();
+  private readonly arrows = new Arrows();
   private readonly surfaces = new Surfaces();
   private readonly eased = new Map<string, Eased>();
   private lastMs: number | null = null;
@@ -69,7 +67,7 @@ export class StagePainter {
     const followedY = this.paintTide(picture, depthUs);
     paintTraffic(picture);
     paintHighlights(picture);
-    this.messages = paintMessages(picture, this.arrowsOf(picture));
+    this.messages = paintMessages(picture, this.arrows.update(picture));
     paintFollowed(picture, followedY);
     this.paintLatency(picture, x);
     if (layout.lag !== null) paintLag(picture, layout.lag, { x, depthUs, goalUs });
@@ -80,16 +78,6 @@ export class StagePainter {
     const eased = this.eased.get(name) ?? new Eased();
     this.eased.set(name, eased);
     return eased.towards(target, this.elapsedMs, halfLifeMs);
-  }
-
-  private arrowsOf({ state, frame, now, rate }: Picture): readonly Arrow[] {
-    const lifeUs = lifeOf(rate, state.reducedMotion);
-    if (rate < SLOW_MOTION_RATE)
-      return this.flights.update(frame.flights, state.delivered, now, 2 * lifeUs, 0);
-    return [
-      ...this.exchanges.update(state.delivered, now, lifeUs),
-      ...this.flights.update(frame.flights, state.delivered, now, lifeUs / 2, lifeUs),
-    ];
   }
 
   /** Returns how deep the followed write has sunk. */
