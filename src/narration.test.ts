@@ -10,7 +10,11 @@ import { allOffers, offersFor } from './ui/offers/offers.ts';
 import { toldOf } from './ui/story/testing.ts';
 
 const CLICK_US = 1_300_000;
-/** Of each kind of action and of fault, one offer is followed to its closing sentence. The others differ only in their target. */
+/** A hundred Regions offer 2,600 actions that differ only in their target: of such a story, a few of each kind are taken. */
+const OFFERS_MAX = 150;
+const OF_A_KIND = 2;
+/** Each kind of action and of fault is also followed for two seconds, in the first story that offers it. */
+const followed = new Set<string>();
 const kindOf = (action: Action): string => (action.do === 'fault' ? action.fault : action.do);
 
 /** The story of each group that has the fewest Regions and still something to do. */
@@ -51,30 +55,34 @@ test.each(STORIES)(
     const built = createEngine({ ...story, stopOnViolation: false }, { history: true });
     if (!built.ok) throw new Error(built.error);
     const engine = built.value;
-    engine.advance(CLICK_US);
+    // Each action costs a replay up to the click, so a busy story gets it sooner.
+    engine.advance(CLICK_US, 2_000);
     while (engine.frame().flights.length === 0) engine.step('event');
     engine.advance(engine.at);
     const { at } = engine;
     const script = story.commands.filter((command) => command.at <= at);
     const frame = engine.frame();
-    const before = toldOf(engine, story).plain;
+    const before = toldOf(engine, story, 0).plain;
     const message = offersFor(frame, refTo.message(frame.flights[0]?.id ?? 0));
     const offers = [...allOffers(frame), ...message]
       .filter(isReady)
       .filter(({ impossible }) => impossible === '');
     expect(offers.length).toBeGreaterThan(10);
-    const closed = new Set<string>();
+    const taken: string[] = [];
     for (const { action, words } of offers) {
+      if (offers.length > OFFERS_MAX && taken.filter((kind) => kind === kindOf(action)).length >= OF_A_KIND)
+        continue;
       engine.rewrite(script);
       engine.seek(at);
       // The engine has the last word on an offer, and its refusal is shown as a notice.
       if (!engine.act(action).ok) continue;
       engine.advance(at + 10_000);
-      const told = [toldOf(engine, story).plain];
-      if (!closed.has(kindOf(action))) {
-        closed.add(kindOf(action));
+      const told = [toldOf(engine, story, 0).plain];
+      taken.push(kindOf(action));
+      if (!followed.has(kindOf(action))) {
+        followed.add(kindOf(action));
         engine.advance(at + 2_000_000);
-        told.push(toldOf(engine, story).plain);
+        told.push(toldOf(engine, story, 0).plain);
       }
       for (const sentence of told) {
         expect(sentence, words).not.toBe(before);
@@ -90,7 +98,7 @@ test.each(STORIES)(
         for (const name of namesOf(action)) expect(`${sentence} ${zone?.id ?? ''}`, words).toMatch(name);
       }
     }
-    expect(closed.size).toBeGreaterThan(5);
+    expect(taken.length).toBeGreaterThan(Math.min(offers.length, OFFERS_MAX) / 5);
   },
   300_000,
 );

@@ -25,12 +25,13 @@ interface Run {
 export function toldOf(
   run: Run,
   original: ScenarioDoc,
+  aheadUs = 400_000,
 ): Narrative & { readonly plain: string; readonly experiment: ExperimentView | null } {
   const { doc, at: now } = run;
   const { commands } = doc;
   const episode = episodeAt(episodesOf(original, doc, commands, new Set()), now);
   const copies = episode === null ? null : run.experiment(episode.spec);
-  while (copies?.advance(now + 400_000, 10_000) === false);
+  while (copies?.advance(now + aheadUs, 10_000) === false);
   const experiment = copies?.view(now) ?? null;
   const state = {
     doc,
