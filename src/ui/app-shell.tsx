@@ -1,9 +1,11 @@
 import { Fragment, lazy, Suspense, useEffect } from 'react';
+import type { ComponentType } from 'react';
 import { Announcer } from './views/shell/announcer.tsx';
 import { Guard } from './views/shell/guard.tsx';
 import { installKeys } from './keys.ts';
 import { PageContext, usePage, useUi } from './state/context.ts';
 import type { Page } from './state/page.ts';
+import type { DialogId } from './state/store.ts';
 import { say } from './strings/index.ts';
 import { fetchWhenIdle, late } from './views/late.ts';
 import { Banner, Crash, Journey, LinkNote, MemoryNote, Toasts } from './views/shell/notices.tsx';
@@ -16,33 +18,20 @@ const Palette = late(async () => (await import('./views/actions/palette.tsx')).P
 const Instruments = late(async () => (await import('./views/shell/instruments.tsx')).Instruments);
 const BreakView = late(async () => (await import('./views/breaking/break-view.tsx')).BreakView);
 const Embedded = lazy(async () => ({ default: (await import('./views/shell/embedded.tsx')).Embedded }));
-const ShareDialog = lazy(async () => ({
-  default: (await import('./views/dialogs/share-dialog.tsx')).ShareDialog,
-}));
-const AuthorDialog = lazy(async () => ({
-  default: (await import('./views/dialogs/author-dialog.tsx')).AuthorDialog,
-}));
-const StoriesDialog = lazy(async () => ({
-  default: (await import('./views/gallery/stories-dialog.tsx')).StoriesDialog,
-}));
-const HelpDialog = lazy(async () => ({
-  default: (await import('./views/dialogs/help-dialog.tsx')).HelpDialog,
-}));
-const GlossaryDialog = lazy(async () => ({
-  default: (await import('./views/glossary/glossary-dialog.tsx')).GlossaryDialog,
-}));
-const FidelityDialog = lazy(async () => ({
-  default: (await import('./views/dialogs/fidelity-dialog.tsx')).FidelityDialog,
-}));
-const CompareDialog = lazy(async () => ({
-  default: (await import('./views/compare/compare-dialog.tsx')).CompareDialog,
-}));
-const InspectDialog = lazy(async () => ({
-  default: (await import('./views/inspect/inspect-dialog.tsx')).InspectDialog,
-}));
-const RulesDialog = lazy(async () => ({
-  default: (await import('./views/dialogs/rules-dialog.tsx')).RulesDialog,
-}));
+
+const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
+
+const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
+  share: onDemand(async () => (await import('./views/dialogs/share-dialog.tsx')).ShareDialog),
+  author: onDemand(async () => (await import('./views/dialogs/author-dialog.tsx')).AuthorDialog),
+  stories: onDemand(async () => (await import('./views/gallery/stories-dialog.tsx')).StoriesDialog),
+  help: onDemand(async () => (await import('./views/dialogs/help-dialog.tsx')).HelpDialog),
+  glossary: onDemand(async () => (await import('./views/glossary/glossary-dialog.tsx')).GlossaryDialog),
+  fidelity: onDemand(async () => (await import('./views/dialogs/fidelity-dialog.tsx')).FidelityDialog),
+  compare: onDemand(async () => (await import('./views/compare/compare-dialog.tsx')).CompareDialog),
+  inspect: onDemand(async () => (await import('./views/inspect/inspect-dialog.tsx')).InspectDialog),
+  rules: onDemand(async () => (await import('./views/dialogs/rules-dialog.tsx')).RulesDialog),
+};
 
 export function AppShell({ page }: { page: Page }) {
   useEffect(() => installKeys(page), [page]);
@@ -132,18 +121,11 @@ function Dialogs() {
     dialog: state.dialog,
     paletteOpen: state.paletteOpen,
   }));
+  const Dialog = dialog === null ? null : DIALOGS[dialog];
   return (
     <Suspense fallback={null}>
       {paletteOpen && <Palette />}
-      {dialog === 'share' && <ShareDialog />}
-      {dialog === 'author' && <AuthorDialog />}
-      {dialog === 'stories' && <StoriesDialog />}
-      {dialog === 'help' && <HelpDialog />}
-      {dialog === 'glossary' && <GlossaryDialog />}
-      {dialog === 'fidelity' && <FidelityDialog />}
-      {dialog === 'inspect' && <InspectDialog />}
-      {dialog === 'rules' && <RulesDialog />}
-      {dialog === 'compare' && <CompareDialog />}
+      {Dialog !== null && <Dialog />}
     </Suspense>
   );
 }

@@ -2,35 +2,12 @@ import type { Endpoint, Remote } from 'comlink';
 import { wrap } from 'comlink';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { Action } from '../model/command.ts';
-import type { Committed, Followed } from '../model/committed.ts';
-import type { RunCondition } from '../model/condition.ts';
-import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
-import type { EntityRef, Inspection, SeriesWindow } from '../model/frame.ts';
-import type { HeatWindow } from '../model/heat.ts';
-import type { ExperimentSpec, ExperimentView, FollowedWrite } from '../model/experiment.ts';
-import type { ProcessId, RegionId } from '../model/ids.ts';
-import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
-import type { Report } from '../model/report.ts';
-import type { SpaceTime } from '../model/spacetime.ts';
-import type { SimTime } from '../model/time.ts';
-import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { FramePacket, PackedDoor, PackedMarks } from './frame-packet.ts';
 import { FrameUnpacker } from './frame-unpacker.ts';
 import { watchLifeline } from './lifeline.ts';
-import type {
-  Changed,
-  EngineDoor,
-  Loaded,
-  Met,
-  Moved,
-  Refused,
-  TraceFormat,
-  TraceFilter,
-  TraceWindow,
-  WrittenFile,
-} from './protocol.ts';
+import type { Changed, EngineDoor, Loaded, Moved, Refused, TraceFormat } from './protocol.ts';
 
 /** What is said of a worker that could not say anything itself. */
 export const NOT_STARTED = 'the worker could not be started';
@@ -68,6 +45,8 @@ export function createEngineClient(options: ClientOptions): EngineClient {
   return new Client(options);
 }
 
+type Door = EngineDoor;
+
 class Client implements EngineClient {
   private readonly options: ClientOptions;
   private worker: WorkerPort;
@@ -94,70 +73,27 @@ class Client implements EngineClient {
     });
   }
 
-  advance(until: SimTime, budgetMs: number): Promise<Moved> {
-    return this.show(() => this.remote.advance(until, budgetMs));
-  }
-
-  seek(at: SimTime, budgetMs: number): Promise<Moved> {
-    return this.show(() => this.remote.seek(at, budgetMs));
-  }
-
-  runUntil(condition: RunCondition, budgetMs: number): Promise<Met> {
-    return this.show(() => this.remote.runUntil(condition, budgetMs));
-  }
-
-  step(what: 'event' | 'message' | 'tick'): Promise<Moved> {
-    return this.show(() => this.remote.step(what));
-  }
-
-  act(action: Action): Promise<Result<Changed, Refused>> {
-    return this.change(async () => this.remote.act(action));
-  }
-
-  rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed, Refused>> {
-    return this.change(async () => this.remote.rewrite(commands));
-  }
-
-  inspect(ref: EntityRef): Promise<Inspection | null> {
-    return this.call(() => this.remote.inspect(ref));
-  }
-
-  trace(filter: TraceFilter): Promise<TraceWindow> {
-    return this.call(() => this.remote.trace(filter));
-  }
-
-  series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow> {
-    return this.call(() => this.remote.series(from, to, points));
-  }
-
-  journal(from: SimTime, to: SimTime): Promise<JournalWindow> {
-    return this.call(() => this.remote.journal(from, to));
-  }
-
-  delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]> {
-    return this.call(() => this.remote.delivered(after, favourite));
-  }
-
-  experiment(
-    spec: ExperimentSpec,
-    now: SimTime,
-    until: SimTime,
-    budgetMs: number,
-  ): Promise<ExperimentView | null> {
-    return this.call(async () => this.remote.experiment(spec, now, until, budgetMs));
-  }
-
-  followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'> {
-    return this.call(async () => this.remote.followWrite(from, region, budgetMs));
-  }
-
-  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow> {
-    return this.call(() => this.remote.heat(from, to, columnsMax, bandsMax));
-  }
-
-  spaceTime(from: SimTime, to: SimTime): Promise<SpaceTime> {
-    return this.call(() => this.remote.spaceTime(from, to));
-  }
+  advance: Door['advance'] = (...args) => this.show(async () => this.remote.advance(...args));
+  seek: Door['seek'] = (...args) => this.show(async () => this.remote.seek(...args));
+  runUntil: Door['runUntil'] = (...args) => this.show(async () => this.remote.runUntil(...args));
+  step: Door['step'] = (...args) => this.show(async () => this.remote.step(...args));
+  act: Door['act'] = (...args) => this.change(async () => this.remote.act(...args));
+  rewrite: Door['rewrite'] = (...args) => this.change(async () => this.remote.rewrite(...args));
+  inspect: Door['inspect'] = (...args) => this.call(async () => this.remote.inspect(...args));
+  trace: Door['trace'] = (...args) => this.call(async () => this.remote.trace(...args));
+  series: Door['series'] = (...args) => this.call(async () => this.remote.series(...args));
+  journal: Door['journal'] = (...args) => this.call(async () => this.remote.journal(...args));
+  delivered: Door['delivered'] = (...args) => this.call(async () => this.remote.delivered(...args));
+  experiment: Door['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));
+  followWrite: Door['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));
+  heat: Door['heat'] = (...args) => this.call(async () => this.remote.heat(...args));
+  spaceTime: Door['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));
+  prospects: Door['prospects'] = (...args) => this.call(async () => this.remote.prospects(...args));
+  rehearse: Door['rehearse'] = (...args) => this.call(async () => this.remote.rehearse(...args));
+  written: Door['written'] = (...args) => this.call(async () => this.remote.written(...args));
+  committed: Door['committed'] = (...args) => this.call(async () => this.remote.committed(...args));
+  report: Door['report'] = (...args) => this.call(async () => this.remote.report(...args));
+  print: Door['print'] = (...args) => this.call(async () => this.remote.print(...args));
 
   exportTrace(format: TraceFormat): Promise<Result<string>> {
     return this.asResult(() =>
@@ -165,33 +101,9 @@ class Client implements EngineClient {
     );
   }
 
-  prospects(): Promise<readonly Prospect[] | null> {
-    return this.call(() => this.remote.prospects());
-  }
-
-  rehearse(at: SimTime, way: DrillWay): Promise<Rehearsal | null> {
-    return this.call(() => this.remote.rehearse(at, way));
-  }
-
-  written(): Promise<readonly WrittenFile[]> {
-    return this.call(() => this.remote.written());
-  }
-
-  committed(process: ProcessId, since: Followed): Promise<Committed | null> {
-    return this.call(() => this.remote.committed(process, since));
-  }
-
-  report(): Promise<Report> {
-    return this.call(() => this.remote.report());
-  }
-
   async document(): Promise<ScenarioDoc> {
     if (this.crash !== null && this.doc !== null) return this.doc;
     return this.call(() => this.remote.document());
-  }
-
-  print(until: SimTime): Promise<RunPrint> {
-    return this.call(() => this.remote.print(until));
   }
 
   restart(): Promise<Result<Loaded>> {

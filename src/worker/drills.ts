@@ -12,7 +12,7 @@ export class Drills {
   private readonly drill: Drill | null;
 
   constructor(
-    readonly doc: ScenarioDoc,
+    doc: ScenarioDoc,
     private readonly isWanted: () => boolean,
   ) {
     const built = Drill.of(doc, ['point-in-time']);

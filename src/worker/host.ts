@@ -4,33 +4,16 @@ import { ok } from '../base/result.ts';
 import { createEngine } from '../engine/index.ts';
 import type { Engine } from '../engine/index.ts';
 import type { Action } from '../model/command.ts';
-import type { Committed, Followed } from '../model/committed.ts';
 import type { RunCondition } from '../model/condition.ts';
-import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
-import type { EntityRef, Frame, Inspection, MarkRow, SeriesWindow } from '../model/frame.ts';
-import type { HeatWindow } from '../model/heat.ts';
+import type { Frame, MarkRow } from '../model/frame.ts';
 import type { ExperimentSpec, ExperimentView, FollowedWrite } from '../model/experiment.ts';
-import type { ProcessId, RegionId } from '../model/ids.ts';
-import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
-import type { Report } from '../model/report.ts';
-import type { SpaceTime } from '../model/spacetime.ts';
+import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import { Drills } from './drills.ts';
 import { Latest } from './latest.ts';
-import type {
-  Changed,
-  EngineDoor,
-  Loaded,
-  Met,
-  Moved,
-  Refused,
-  TraceFormat,
-  TraceFilter,
-  TraceWindow,
-  WrittenFile,
-} from './protocol.ts';
+import type { Changed, EngineDoor, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
 
 /** Items between two looks at the clock: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
@@ -46,7 +29,7 @@ export interface Carrier<F, M> {
 /** Serves the page's calls to the engine. It enforces their time budgets, because the engine may not read a clock. */
 export class EngineHost<F, M> implements EngineDoor<F, M> {
   private loaded: Engine | null = null;
-  private drills: Drills | null = null;
+  private readonly drills = new Latest<Drills>();
   private readonly experiments = new Latest<ReturnType<Engine['experiment']>>();
   private readonly followers = new Latest<ReturnType<Engine['followWrite']>>();
   /** The fingerprints that came with a link, to which this run is compared. */
@@ -107,26 +90,6 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     return done.ok ? ok(this.changed()) : done;
   }
 
-  async inspect(ref: EntityRef): Promise<Inspection | null> {
-    return this.engine.details(ref);
-  }
-
-  async trace(filter: TraceFilter): Promise<TraceWindow> {
-    return this.engine.trace(filter);
-  }
-
-  async series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow> {
-    return this.engine.series(from, to, points);
-  }
-
-  async journal(from: SimTime, to: SimTime): Promise<JournalWindow> {
-    return this.engine.journal(from, to);
-  }
-
-  async delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]> {
-    return this.engine.delivered(after, favourite);
-  }
-
   async experiment(
     spec: ExperimentSpec,
     now: SimTime,
@@ -150,14 +113,6 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     return within(budgetMs, () => follower.advance(SLICE_ITEMS)) ? follower.followed : 'pending';
   }
 
-  async heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow> {
-    return this.engine.heat(from, to, columnsMax, bandsMax);
-  }
-
-  async spaceTime(from: SimTime, to: SimTime): Promise<SpaceTime> {
-    return this.engine.spaceTime(from, to);
-  }
-
   async exportTrace(format: TraceFormat): Promise<Result<string>> {
     const { doc, newest } = this.engine;
     const { jsonl, perfetto, record, shiviz } = await import('../engine/export/index.ts');
@@ -167,33 +122,21 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     return ok(`${write(recording.value, null).join('\n')}\n`);
   }
 
-  async written(): Promise<readonly WrittenFile[]> {
-    return this.engine.written();
-  }
-
-  async committed(process: ProcessId, since: Followed): Promise<Committed | null> {
-    return this.engine.committed(process, since);
-  }
-
-  async prospects(): Promise<readonly Prospect[] | null> {
-    return this.drilling().prospects();
-  }
-
-  async rehearse(at: SimTime, way: DrillWay): Promise<Rehearsal | null> {
-    return this.drilling().rehearse(at, way);
-  }
-
-  async report(): Promise<Report> {
-    return this.engine.report();
-  }
-
-  async document(): Promise<ScenarioDoc> {
-    return this.engine.doc;
-  }
-
-  async print(until: SimTime): Promise<RunPrint> {
-    return this.engine.print(until);
-  }
+  inspect: EngineDoor['inspect'] = async (ref) => this.engine.details(ref);
+  trace: EngineDoor['trace'] = async (filter) => this.engine.trace(filter);
+  series: EngineDoor['series'] = async (from, to, points) => this.engine.series(from, to, points);
+  journal: EngineDoor['journal'] = async (from, to) => this.engine.journal(from, to);
+  delivered: EngineDoor['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
+  heat: EngineDoor['heat'] = async (from, to, columnsMax, bandsMax) =>
+    this.engine.heat(from, to, columnsMax, bandsMax);
+  spaceTime: EngineDoor['spaceTime'] = async (from, to) => this.engine.spaceTime(from, to);
+  written: EngineDoor['written'] = async () => this.engine.written();
+  committed: EngineDoor['committed'] = async (process, since) => this.engine.committed(process, since);
+  prospects: EngineDoor['prospects'] = async () => this.drilling().prospects();
+  rehearse: EngineDoor['rehearse'] = async (at, way) => this.drilling().rehearse(at, way);
+  report: EngineDoor['report'] = async () => this.engine.report();
+  document: EngineDoor['document'] = async () => this.engine.doc;
+  print: EngineDoor['print'] = async (until) => this.engine.print(until);
 
   private get engine(): Engine {
     return must(this.loaded, 'loaded scenario');
@@ -201,8 +144,7 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
 
   private drilling(): Drills {
     const { doc } = this.engine;
-    if (this.drills?.doc !== doc) this.drills = new Drills(doc, () => this.engine.doc === doc);
-    return this.drills;
+    return this.drills.get(doc, [], () => new Drills(doc, () => this.engine.doc === doc));
   }
 
   private changed(): Changed<F, M> {

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { conditionText, parseCondition } from './conditions.ts';
+import { parseCondition } from './conditions.ts';
 
 it('reads conditions from text and writes them again', () => {
-  for (const text of [
-    'leader',
-    'leader region=3',
-    'violation',
-    'caption',
-    'lag checkpoint 500ms',
-    'log split Region 2',
-  ])
-    expect(parseCondition(text)).toSatisfy((read) => read.ok && conditionText(read.value) === text);
+  for (const [text, value] of [
+    ['leader', { on: 'leader', region: null }],
+    ['leader region=3', { on: 'leader', region: 3 }],
+    ['violation', { on: 'violation' }],
+    ['caption', { on: 'caption' }],
+    ['lag checkpoint 500ms', { on: 'lag', of: 'checkpoint', aboveMs: 500 }],
+    ['log split Region 2', { on: 'log', words: 'split Region 2' }],
+  ] as const)
+    expect(parseCondition(text)).toEqual({ ok: true, value });
   expect(parseCondition('lag write 2s')).toEqual({
     ok: true,
     value: { on: 'lag', of: 'write', aboveMs: 2_000 },

@@ -39,20 +39,3 @@ export function parseCondition(text: string): Result<RunCondition> {
   }
   return fail(say.until.unknown(text));
 }
-
-/** The same as text again; things of a selection have none. */
-export function conditionText(condition: RunCondition): string {
-  switch (condition.on) {
-    case 'leader':
-      return condition.region === null ? 'leader' : `leader region=${condition.region}`;
-    case 'violation':
-    case 'caption':
-      return condition.on;
-    case 'lag':
-      return `lag ${condition.of} ${condition.aboveMs}ms`;
-    case 'log':
-      return `log ${condition.words}`;
-    case 'thing':
-      return '';
-  }
-}

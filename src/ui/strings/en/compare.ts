@@ -49,7 +49,6 @@ export const compare = {
     columns: { figure: 'figure', a: 'this run', b: 'variant', change: 'change' },
     equal: (count: number) => `${count} figures are the same in both`,
     noDifference: 'Every figure is the same in both runs.',
-    onlyOne: 'only one has it',
     link: 'Copy link to this comparison',
     nothingYet: 'nothing yet',
     segments: {

@@ -55,6 +55,5 @@ export const diagrams = {
     ledBy: (store: number) => `led by store ${store}`,
     age: (words: string) => `resolved ts ${words} old`,
     keys: 'Arrow keys move over cells, Enter goes there and selects the Region.',
-    keySpace: 'key space',
   },
 } as const;

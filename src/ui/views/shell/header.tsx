@@ -1,15 +1,12 @@
 import {
   Check,
-  ChevronDown,
   CircleHelp,
   Command,
   Contrast,
   Fingerprint,
   Languages,
-  Link2,
   Monitor,
   Moon,
-  Share2,
   Siren,
   Sun,
   TriangleAlert,
@@ -19,11 +16,11 @@ import { must } from '../../../base/assert.ts';
 import { count, fingerprint } from '../../format.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
-import { LANGUAGES, say, tellStory } from '../../strings/index.ts';
+import { LANGUAGES, say } from '../../strings/index.ts';
 import { THEME_CHOICES } from '../../theme/theme.ts';
 import type { ThemeChoice } from '../../theme/theme.ts';
 import { InspectButton } from '../inspect/inspect-button.tsx';
-import { Logo } from './logo.tsx';
+import { HeaderBar } from './header-bar.tsx';
 import { LookSwitch } from './look-switch.tsx';
 
 const THEME_ICONS: Readonly<Record<ThemeChoice, LucideIcon>> = {
@@ -36,12 +33,10 @@ const THEME_ICONS: Readonly<Record<ThemeChoice, LucideIcon>> = {
 export function Header() {
   const page = usePage();
   const { store } = page;
-  const { title, choice, language, rulesOff, ready } = useUi((state) => ({
-    title: tellStory(state.doc?.id, state.title),
+  const { choice, language, rulesOff } = useUi((state) => ({
     choice: state.themeChoice,
     language: state.language,
     rulesOff: state.doc?.rules.off.length ?? 0,
-    ready: state.phase === 'ready',
   }));
   const otherLanguage = must(
     LANGUAGES.find(({ id }) => id !== language),
@@ -50,109 +45,66 @@ export function Header() {
   const nextTheme = THEME_CHOICES[(THEME_CHOICES.indexOf(choice) + 1) % THEME_CHOICES.length] ?? 'system';
   const ThemeIcon = THEME_ICONS[choice];
   return (
-    <header className="flex h-[48px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px] max-sm:gap-0 max-sm:px-2">
-      <a
-        href="#/"
-        className="flex shrink-0 items-center gap-2 rounded-md font-semibold"
-        aria-label={say.app.home}
-        onClick={(event) => {
-          event.preventDefault();
-          store.setState({ dialog: 'stories' });
-        }}
+    <HeaderBar>
+      <ChecksPill />
+      <AlertsPill />
+      <Stamp />
+      <LookSwitch />
+      <InspectButton compact />
+      <button
+        type="button"
+        className="btn max-lg:hidden"
+        onClick={() => store.setState({ dialog: 'rules' })}
+        aria-haspopup="dialog"
       >
-        <Logo />
-        <span className="text-[16px] tracking-tight max-sm:hidden">{say.app.name}</span>
-      </a>
-      <span aria-hidden="true" className="text-ink-3 max-sm:hidden">
-        /
-      </span>
-      <h1 className="min-w-0">
-        <button
-          type="button"
-          className="btn btn-ghost max-w-full px-2"
-          onClick={() => store.setState({ dialog: 'stories' })}
-          aria-haspopup="dialog"
-        >
-          <span className="truncate text-sm font-semibold">{title}</span>
-          <ChevronDown size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
-        </button>
-      </h1>
-      <div className="ml-auto flex items-center gap-2 max-sm:gap-1">
-        <ChecksPill />
-        <AlertsPill />
-        <Stamp />
-        <LookSwitch />
-        <InspectButton compact />
-        <button
-          type="button"
-          className="btn max-lg:hidden"
-          onClick={() => store.setState({ dialog: 'rules' })}
-          aria-haspopup="dialog"
-        >
-          {say.header.rules}
-          {rulesOff > 0 && (
-            <span className="num rounded-full bg-warn-soft px-[6px] text-2xs text-warn">
-              {say.header.rulesOff(rulesOff)}
-            </span>
-          )}
-        </button>
-        <button
-          type="button"
-          className="btn px-2"
-          aria-label={say.header.palette}
-          title={`${say.header.palette} (Ctrl K)`}
-          onClick={() => store.setState({ paletteOpen: true, paletteText: '' })}
-        >
-          <Command size={13} aria-hidden="true" />
-          <span aria-hidden="true" className="num max-sm:hidden">
-            K
+        {say.header.rules}
+        {rulesOff > 0 && (
+          <span className="num rounded-full bg-warn-soft px-[6px] text-2xs text-warn">
+            {say.header.rulesOff(rulesOff)}
           </span>
-        </button>
-        <button
-          type="button"
-          className="btn btn-ghost px-[6px] max-sm:hidden"
-          aria-label={say.header.help}
-          title={`${say.header.help} (?)`}
-          onClick={() => store.setState({ dialog: 'help' })}
-        >
-          <CircleHelp size={16} />
-        </button>
-        <button
-          type="button"
-          className="btn btn-ghost px-[6px] max-sm:hidden"
-          aria-label={say.header.theme[choice]}
-          title={say.header.theme[choice]}
-          onClick={() => page.setTheme(nextTheme)}
-        >
-          <ThemeIcon size={16} />
-        </button>
-        <button
-          type="button"
-          className="btn btn-ghost px-[6px] max-sm:hidden"
-          aria-label={`${say.header.language}: ${otherLanguage.name}`}
-          title={otherLanguage.name}
-          lang={otherLanguage.id}
-          onClick={() => void page.setLanguage(otherLanguage.id)}
-        >
-          <Languages size={16} />
-        </button>
-        <button
-          type="button"
-          className="btn btn-ghost px-[6px] max-sm:hidden"
-          aria-label={say.share.open}
-          title={say.share.open}
-          aria-haspopup="dialog"
-          disabled={!ready}
-          onClick={() => store.setState({ dialog: 'share' })}
-        >
-          <Share2 size={16} />
-        </button>
-        <button type="button" className="btn btn-ink" disabled={!ready} onClick={() => void page.copyLink()}>
-          <Link2 size={14} aria-hidden="true" />
-          <span className="max-sm:sr-only">{say.header.copyLink}</span>
-        </button>
-      </div>
-    </header>
+        )}
+      </button>
+      <button
+        type="button"
+        className="btn px-2"
+        aria-label={say.header.palette}
+        title={`${say.header.palette} (Ctrl K)`}
+        onClick={() => store.setState({ paletteOpen: true, paletteText: '' })}
+      >
+        <Command size={13} aria-hidden="true" />
+        <span aria-hidden="true" className="num max-sm:hidden">
+          K
+        </span>
+      </button>
+      <button
+        type="button"
+        className="btn btn-ghost px-[6px] max-sm:hidden"
+        aria-label={say.header.help}
+        title={`${say.header.help} (?)`}
+        onClick={() => store.setState({ dialog: 'help' })}
+      >
+        <CircleHelp size={16} />
+      </button>
+      <button
+        type="button"
+        className="btn btn-ghost px-[6px] max-sm:hidden"
+        aria-label={say.header.theme[choice]}
+        title={say.header.theme[choice]}
+        onClick={() => page.setTheme(nextTheme)}
+      >
+        <ThemeIcon size={16} />
+      </button>
+      <button
+        type="button"
+        className="btn btn-ghost px-[6px] max-sm:hidden"
+        aria-label={`${say.header.language}: ${otherLanguage.name}`}
+        title={otherLanguage.name}
+        lang={otherLanguage.id}
+        onClick={() => void page.setLanguage(otherLanguage.id)}
+      >
+        <Languages size={16} />
+      </button>
+    </HeaderBar>
   );
 }
 

@@ -50,7 +50,6 @@ export const compare: Said<typeof english> = {
     columns: { figure: '数字', a: '这次运行', b: '变体', change: '变化' },
     equal: (count) => `${count} 个数字两边相同`,
     noDifference: '两次运行的每个数字都相同。',
-    onlyOne: '只有一边有',
     link: '复制这次比较的链接',
     nothingYet: '尚无',
     segments: {

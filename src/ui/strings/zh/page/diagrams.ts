@@ -57,6 +57,5 @@ export const diagrams: Said<typeof english> = {
     ledBy: (store) => `由 store ${store} 领导`,
     age: (words) => `resolved ts 已有 ${words}`,
     keys: '方向键在格子间移动，回车前往并选择该 Region。',
-    keySpace: '键空间',
   },
 };
