@@ -84,6 +84,17 @@ test('a click ends the script, and one Undo takes quick clicks back together', a
   await expect.poll(() => page.evaluate(() => window.raftide.commands())).toEqual(script);
 });
 
+test('clicks during slow motion all act, and get one answer', async ({ page }) => {
+  await openFirst(page, '10s');
+  for (const verb of [/^Move leader/, /^Split/, /^Merge/]) await button(page, verb).click();
+  await expect(caption(page)).toContainText(
+    /^You moved the leader of Region 4 to store 3, split Region 4 in two and merged Region 4 into 5\./,
+  );
+  await pause(page);
+  await seek(page, '13s');
+  await expect(page.getByRole('columnheader', { name: 'Since your 3 clicks' })).toBeVisible();
+});
+
 test('a split is a cut in place, and a merge closes a seam', async ({ page }) => {
   await openFirst(page, '10s');
   const edges = async () => {

@@ -139,13 +139,16 @@ function nameStuck(picture: Picture, box: Rect, { column, ageUs }: Water, y: num
     size: 14,
     weight: 600,
     align: 'center',
-    halo: picture.colours.paper,
   } as const;
   const words = [say.story.stage.stuck(ageUs), brief(ageUs)].find(
     (each) => widthOf(picture, each, lettering) < column.w - 2,
   );
-  if (words !== undefined && y > box.y + 18)
-    write(picture, words, column.x + column.w / 2, y - 11, lettering);
+  if (words === undefined || y < box.y + 20) return;
+  // Writes pile up above a stuck surface, so the words get a ground of their own.
+  const w = widthOf(picture, words, lettering) + 4;
+  picture.ctx.fillStyle = picture.colours.paper;
+  picture.ctx.fillRect(column.x + (column.w - w) / 2, y - 19, w, 16);
+  write(picture, words, column.x + column.w / 2, y - 11, lettering);
 }
 
 type Mark = { readonly ts: Ts; readonly y: number } | null;

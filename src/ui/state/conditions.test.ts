@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseCondition } from './conditions.ts';
 
-it('reads conditions from text and writes them again', () => {
+it('reads conditions from text', () => {
   for (const [text, value] of [
     ['leader', { on: 'leader', region: null }],
     ['leader region=3', { on: 'leader', region: 3 }],

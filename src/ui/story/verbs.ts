@@ -33,20 +33,25 @@ export function chosenRegion(
   );
 }
 
-/** `transfer` is the last one that was made: a second click on Move leader moves it back. */
+/**
+ * `transfer` is the last one that was made: a second click on Move leader moves it back. With `willWait`, a Region that is busy or
+ * electing is no obstacle, because the click will wait for it.
+ */
 export function verbsOf(
   frame: Frame,
   region: RegionRow | undefined,
   selection: EntityRef | null,
   transfer: Highlights['transfer'],
+  willWait = false,
 ): readonly Verb[] {
   const { why } = say.story.verbs;
   const cannot = (id: VerbId, reason: string): Verb => ({ id, action: null, why: reason, about: [] });
   if (frame.run !== 'running') return VERBS.map((id) => cannot(id, why.ended));
   if (frame.recovery !== null && frame.recovery.way !== 'switchover')
     return VERBS.map((id) => cannot(id, why.lost));
+  const obstacleIn = (row: RegionRow) => (willWait ? null : obstacleOf(frame, row));
   const kill = killVerb(frame, selection);
-  const obstacle = region === undefined ? why.noRegion : obstacleOf(frame, region);
+  const obstacle = region === undefined ? why.noRegion : obstacleIn(region);
   if (region === undefined || obstacle !== null)
     return VERBS.map((id) => (id === 'kill' ? kill : cannot(id, obstacle ?? '')));
   const { target } = say.story.verbs;
@@ -54,7 +59,7 @@ export function verbsOf(
   const neighbour =
     regions.find((other) => rangesTouch(region, other)) ??
     regions.find((other) => rangesTouch(other, region));
-  const neighbourObstacle = neighbour === undefined ? why.noNeighbour : obstacleOf(frame, neighbour);
+  const neighbourObstacle = neighbour === undefined ? why.noNeighbour : obstacleIn(neighbour);
   const heir = heirOf(frame, region, storeOf(selection), transfer);
   const about = [refTo.region(region.id)];
   return [

@@ -236,9 +236,7 @@ function Cell(props: CellProps) {
   const { state, words, isLit } = roleOf(props);
   const gutter = gutterOf(column.w);
   const ref = refTo.peer(region.id, peer.store);
-  const { followed } = props.narrative;
-  // The followed write's thread runs through this cell, so the words make way for it.
-  const threadX = followed?.region === region.id ? xOfWrite(followed.write, props.axis) - column.x : null;
+  const threadX = lineThrough(props);
   const room = threadX === null ? column.w - gutter : Math.max(threadX, column.w - threadX) - 10;
   const fits = room > lettersOf(words) * Math.max(6.2, 7.2 * layout.unit) && line.cellH >= 15;
   const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - room - 4)) / 2;
@@ -264,6 +262,21 @@ function Cell(props: CellProps) {
       )}
     </Spot>
   );
+}
+
+/** Where the followed write's thread or a closed seam runs through a cell, from its left edge: the words make way for it. */
+function lineThrough({
+  narrative: { followed, highlights },
+  isMarked,
+  axis,
+  region,
+  column,
+}: CellProps): number | null {
+  if (followed?.region === region.id) return xOfWrite(followed.write, axis) - column.x;
+  const keys =
+    isMarked && highlights.seam !== undefined ? [highlights.seam.startKey, highlights.seam.endKey] : [];
+  const seam = keys.find((key) => key > region.startKey && (region.endKey === '' || key < region.endKey));
+  return seam === undefined ? null : axis.xOf(seam) - column.x;
 }
 
 function roleOf({ line, region, peer, narrative, isMarked, hottest }: CellProps): {

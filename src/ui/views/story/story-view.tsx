@@ -3,6 +3,7 @@ import type { CSSProperties } from 'react';
 import type { EntityRef } from '../../../model/frame.ts';
 import { lettersOf } from '../../format.ts';
 import { usePage } from '../../state/context.ts';
+import { isChanging } from '../../state/take-verb.ts';
 import { piecesOf, plainOf } from '../../story/markup.ts';
 import { goToCaption } from '../../story/next-caption.ts';
 import { chosenRegion, verbsOf } from '../../story/verbs.ts';
@@ -32,7 +33,16 @@ export function StoryView() {
   useCaptionKeys();
   const { frame, doc, selection } = state;
   const chosen = frame === null ? undefined : chosenRegion(frame, selection, state.lastRegion);
-  const verbs = frame === null ? [] : verbsOf(frame, chosen, selection, narrative.highlights.transfer);
+  const verbs =
+    frame === null
+      ? []
+      : verbsOf(
+          frame,
+          chosen,
+          selection,
+          narrative.highlights.transfer,
+          isChanging(state.episode, state.cursor),
+        );
   // The newest first: a long list is shortened at its end.
   const faults = [...new Set(frame?.faults.map(({ says }) => tell(says)))].reverse().join('; ');
   const pieces = piecesOf(narrative.words);

@@ -1,11 +1,11 @@
 import { ChevronDown } from 'lucide-react';
-import { Suspense, useState } from 'react';
+import { Suspense, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { RegionRow } from '../../../model/frame.ts';
 import { refTo, regionOf } from '../../refs.ts';
 import type { Point } from '../../scene/geometry.ts';
-import { actAlone } from '../../state/act-alone.ts';
 import { usePage } from '../../state/context.ts';
+import { takeVerb } from '../../state/take-verb.ts';
 import type { Verb, VerbId } from '../../story/verbs.ts';
 import { say } from '../../strings/index.ts';
 import { late } from '../late.ts';
@@ -53,15 +53,11 @@ export function Verbs({
 }) {
   const { controller, store } = usePage();
   const [menu, setMenu] = useState<{ readonly at: Point; readonly byKeyboard: boolean } | null>(null);
-  const take = (verb: Verb) => {
+  // Each click sees what the one before it has done.
+  const clicks = useRef(Promise.resolve());
+  const take = ({ id }: Verb) => {
     onPreview(null);
-    if (verb.action === null) {
-      controller.toast('info', say.story.verbs.cannot(say.story.verbs.names[verb.id], verb.why));
-      return;
-    }
-    // The middle Region is another one after a split or a merge, but the visitor means this one.
-    if (chosen !== undefined) store.setState({ lastRegion: chosen });
-    void actAlone(controller, verb.action);
+    clicks.current = clicks.current.then(() => takeVerb(controller, id));
   };
   const { selection } = store.getState();
   const leader =
