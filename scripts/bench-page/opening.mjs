@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import process from 'node:process';
+import { root } from '../sources.mjs';
+import { line } from './table.mjs';
+import { quantile } from './trace.mjs';
+
+/** How long the page takes to open with an empty cache. These are wall-clock times. */
+
+const LINK = { story: 'a-store-dies', at: '60s', pairs: 5, ratioMax: 1.2 };
+
+/** A first visit, until a Raft message has moved: that is the frame after the first picture that has one. @type {import('../bench-page.mjs').Section} */
+export async function measureStart(newPage) {
+  const page = await newPage();
+  await page.addInitScript(() => {
+    // Asking `window.raftide` would fetch script of its own, so this watches the stage.
+    const observer = new MutationObserver(() => {
+      if (document.querySelector('[data-messages]:not([data-messages="0"])') === null) return;
+      observer.disconnect();
+      requestAnimationFrame(() => performance.mark('moved'));
+    });
+    observer.observe(document, { subtree: true, attributeFilter: ['data-messages'] });
+  });
+  await page.goto('/');
+  const moved = await page.waitForFunction(() => performance.getEntriesByName('moved')[0]?.startTime);
+  line('first moving message', Number(await moved.jsonValue()), 'ms', { max: 1_500 });
+  await page.close();
+}
+
+/** Runs the link's story on the command line, start-up included. @param {string} until */
+function runHeadless(until) {
+  const from = performance.now();
+  const args = ['scripts/raftide.mjs', 'run', LINK.story, '--until', until, '--json'];
+  const output = execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
+  return { ms: performance.now() - from, report: JSON.parse(output) };
+}
+
+/** Opens a link, and runs the same story headless. The two take turns, because a machine's speed drifts. @type {import('../bench-page.mjs').Section} */
+export async function measureLink(newPage) {
+  // The first start builds the command line's bundle.
+  runHeadless('1ms');
+  /** @type {{ page: number, headless: number }[]} */
+  const pairs = [];
+  for (let i = 0; i < LINK.pairs; i++) {
+    const headless = runHeadless(LINK.at);
+    const page = await newPage();
+    await page.goto(`/#/${LINK.story}?t=${LINK.at}`);
+    const ms = await page.evaluate(() => window.raftide.ready.then(() => performance.now()));
+    const { fingerprint, checks } = await page.evaluate(() => window.raftide.report());
+    await page.close();
+    assert.equal(fingerprint, headless.report.fingerprint);
+    assert.deepEqual(checks, headless.report.checks);
+    pairs.push({ page: ms, headless: headless.ms });
+  }
+  const median = (/** @type {(pair: typeof pairs[number]) => number} */ of) => quantile(pairs.map(of), 0.5);
+  const pageMs = median((pair) => pair.page);
+  const headlessMs = median((pair) => pair.headless);
+  const ratio = median((pair) => pair.page / pair.headless);
+  line(`link to ${LINK.story} at ${LINK.at}: page`, pageMs, 'ms');
+  line('the same run, headless', headlessMs, 'ms');
+  line(`page / headless, median of ${LINK.pairs} pairs`, ratio, '', { max: LINK.ratioMax });
+}

@@ -1,0 +1,60 @@
+import process from 'node:process';
+import { line, traceLines } from './table.mjs';
+import { traced } from './trace.mjs';
+
+/** What a story costs the main thread while it plays, and while it is paused. */
+
+const STORIES = [
+  { id: 'first-light', from: '3s', frameMs: 8 },
+  { id: 'large', from: '0.8s', frameMs: 8 },
+  { id: 'huge', from: '0.8s', frameMs: 16 },
+].filter(({ id }) => (process.env.BENCH_STORIES ?? id).split(',').includes(id));
+const PLAY_MS = Number(process.env.BENCH_PLAY_MS ?? 6_000);
+const PAUSE_MS = 10_000;
+
+/** The main thread's CPU time over a pause. @param {import('@playwright/test').Page} page */
+async function pausedMs(page) {
+  const cdp = await page.context().newCDPSession(page);
+  await cdp.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const taskMs = async () => {
+    const { metrics } = await cdp.send('Performance.getMetrics');
+    return (metrics.find((metric) => metric.name === 'TaskDuration')?.value ?? NaN) * 1_000;
+  };
+  // What was under way is answered first.
+  await page.evaluate(() => window.raftide.idle());
+  await page.waitForTimeout(2_000);
+  const before = await taskMs();
+  await page.waitForTimeout(PAUSE_MS);
+  return (await taskMs()) - before;
+}
+
+/** @param {'story' | 'instruments'} look @returns {import('../bench-page.mjs').Section} */
+export function measureStories(look) {
+  return async (newPage) => {
+    for (const story of STORIES) {
+      const name = `${story.id} (${look})`;
+      const page = await newPage();
+      await page.goto(`/#/${story.id}?look=${look}`);
+      await page.waitForFunction(() => 'raftide' in window);
+      await page.evaluate(async (from) => {
+        await window.raftide.ready;
+        await window.raftide.pause();
+        await window.raftide.seek(from);
+        await window.raftide.idle();
+      }, story.from);
+      await page.waitForTimeout(1_500);
+      const found = await traced(page, async () => {
+        await page.evaluate(() => void window.raftide.play());
+        await page.waitForTimeout(PLAY_MS);
+        await page.evaluate(() => window.raftide.pause());
+      });
+      traceLines(name, found, story.frameMs);
+      line(`${name}: main thread in 10 s paused`, await pausedMs(page), 'ms', { max: 50 });
+      const frameBytes = await page.evaluate(async () => JSON.stringify(await window.raftide.frame()).length);
+      line(`${name}: a frame's rows as JSON`, frameBytes / 1_024, 'kB');
+      const elements = await page.evaluate(() => document.querySelectorAll('*').length);
+      line(`${name}: elements on the page`, elements, '');
+      await page.close();
+    }
+  };
+}

@@ -1,0 +1,22 @@
+import process from 'node:process';
+
+/** Prints one figure, and makes the exit code 1 if it misses its goal. @param {string} what @param {number} value @param {string} unit @param {{ max?: number, min?: number }} [goal] */
+export function line(what, value, unit, { max, min } = {}) {
+  const isMissed = Number.isNaN(value) || value > (max ?? Infinity) || value < (min ?? -Infinity);
+  if (isMissed) process.exitCode = 1;
+  const shown = `${value.toFixed(Number.isInteger(value) || value >= 100 ? 0 : value < 10 ? 2 : 1)} ${unit}`;
+  const wanted =
+    max !== undefined ? `goal ≤ ${max} ${unit}` : min !== undefined ? `goal ≥ ${min} ${unit}` : '';
+  process.stdout.write(
+    `${what.padEnd(54)} ${shown.padStart(12)}  ${wanted.padEnd(20)} ${isMissed ? 'missed' : ''}\n`,
+  );
+}
+
+/** @param {string} name @param {Awaited<ReturnType<typeof import('./trace.mjs').traced>>} found @param {number} frameMs */
+export function traceLines(name, found, frameMs) {
+  line(`${name}: script per frame, p50`, found.p50, 'ms');
+  line(`${name}: script per frame, p95`, found.p95, 'ms', { max: frameMs });
+  line(`${name}: tasks over 50 ms`, found.longTasks, '', { max: 0 });
+  line(`${name}: longest task`, found.longestTaskMs, 'ms');
+  line(`${name}: frames drawn per second`, found.framesPerS, '');
+}
