@@ -6,8 +6,10 @@ import type { Source } from './svg.ts';
 /** How a view leaves the page as a picture. */
 export type PictureFormat = 'png' | 'svg';
 
-/** What belongs to handling a view and not to what it shows. The buttons of the chart are its legend. */
-const CONTROLS = ':is(button, [role=tablist], fieldset):not([data-ref], [data-view=latency] *)';
+/** Buttons that also say something: the latency chart's legend, a story's steps, and which timestamps and changefeed its stage shows. */
+const LABELS = '[data-ref], [data-view=latency] *, .story-steps *, .stage .switch, .stage .switch *';
+/** What belongs to handling a view and not to what it shows. */
+const CONTROLS = `:is(button, select, [role=tablist], fieldset):not(${LABELS})`;
 
 /** What may not stand in XML, as it stands in a URL. */
 const UNWRITABLE = /%0[0-8BCEF]|%1[\dA-F]|%EF%BF%B[EF]/g;

@@ -207,7 +207,8 @@ function FilmPart() {
   const problem =
     plan === null ? say.share.filmRange : frames > FILM_FRAMES_MAX ? say.share.filmLong(FILM_FRAMES_MAX) : '';
   const record = async () => {
-    const view = viewElement('story') ?? viewElement(store.getState().stage);
+    const name = viewElement('story') === null ? store.getState().stage : 'story';
+    const view = viewElement(name);
     if (plan === null || view === null) return;
     const abort = new AbortController();
     cancel.current = abort;
@@ -229,7 +230,7 @@ function FilmPart() {
         },
         abort.signal,
       );
-      if (film !== null) saveFile(`raftide-${store.getState().stage}.webm`, film);
+      if (film !== null) saveFile(`raftide-${name}.webm`, film);
     } catch (error) {
       controller.toast('problem', say.share.failed(error instanceof Error ? error.message : String(error)));
     }

@@ -1,0 +1,105 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { expect, open, pause, seek, test } from './helpers.ts';
+import { unreadable } from './unreadable.ts';
+
+const SENTENCE = '[data-caption], .story-steps button';
+
+async function save(page: Page, button: string): Promise<Buffer> {
+  const saving = page.waitForEvent('download', { timeout: 90_000 });
+  await page.getByRole('button', { name: button }).click();
+  const download = await saving;
+  const path = test.info().outputPath(download.suggestedFilename());
+  await download.saveAs(path);
+  return readFileSync(path);
+}
+
+/** A PNG and each picture of a film are drawn from a copy of the view. The result gives the texts of `selector` in each copy so far. */
+async function watchCopies(page: Page): Promise<(selector: string) => Promise<string[][]>> {
+  const copies = await page.evaluateHandle(() => {
+    const seen: Document[] = [];
+    const decode = Reflect.get(HTMLImageElement.prototype, 'decode');
+    HTMLImageElement.prototype.decode = function (this: HTMLImageElement) {
+      const [type, svg = ''] = this.src.split(/,(.*)/s);
+      if (type?.startsWith('data:image/svg') === true)
+        seen.push(new DOMParser().parseFromString(decodeURIComponent(svg), 'image/svg+xml'));
+      return decode.call(this);
+    };
+    return seen;
+  });
+  return (selector) =>
+    copies.evaluate(
+      (seen, wanted) =>
+        seen.map((copy) => [...copy.querySelectorAll(wanted)].map(({ textContent }) => textContent ?? '')),
+      selector,
+    );
+}
+
+test('a picture of the story has its sentence and steps, but no verbs', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=10s&look=story');
+  await page.getByRole('button', { name: /^Split/ }).click();
+  await page.evaluate(() => window.raftide.idle());
+  await pause(page);
+  await seek(page, '12s');
+  await expect(page.locator('[data-caption]')).toContainText('You split');
+  const told = await page.locator(SENTENCE).allTextContents();
+  expect(told.length).toBeGreaterThan(3);
+  const copied = await watchCopies(page);
+  await page.getByRole('button', { name: /^Share/ }).click();
+
+  expect((await save(page, 'Save Story as PNG')).subarray(1, 4).toString()).toBe('PNG');
+  expect(await copied(SENTENCE)).toEqual([told]);
+  expect(await copied('.story-verb, select')).toEqual([[]]);
+
+  const written = await page.evaluate(
+    (svg) =>
+      [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text')]
+        .map(({ textContent }) => textContent)
+        .join(''),
+    (await save(page, 'Save Story as SVG')).toString(),
+  );
+  const squeezed = (text: string) => text.replaceAll(/\s/g, '');
+  for (const words of [...told, 'Zone 1']) expect(squeezed(written)).toContain(squeezed(words));
+  expect(written).not.toContain('Kill capture');
+});
+
+test('each picture of a film tells its own moment, also when the engine answers late', async ({ page }) => {
+  await page.addInitScript(() => {
+    const post = Reflect.get(Worker.prototype, 'postMessage');
+    Worker.prototype.postMessage = function (this: Worker, ...message: unknown[]) {
+      setTimeout(() => Reflect.apply(post, this, message), 60);
+    };
+  });
+  await open(page, '#/a-store-dies?t=1s&look=story');
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('5');
+  const told: string[][] = [];
+  for (const at of ['3.5s', '4.1s', '4.7s', '5.3s', '5.9s', '6.5s']) {
+    await seek(page, at);
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    told.push(await page.locator(SENTENCE).allTextContents());
+  }
+  expect(new Set(told.map((words) => words.join())).size).toBeGreaterThan(2);
+
+  const copied = await watchCopies(page);
+  await page.getByRole('button', { name: /^Share/ }).click();
+  await page.getByLabel('from', { exact: true }).fill('3.5s');
+  await page.getByLabel('to', { exact: true }).fill('6.5s');
+  expect((await save(page, 'Record')).includes('webm')).toBe(true);
+  expect(await copied(SENTENCE)).toEqual(told);
+  expect((await copied('[data-messages]:not([data-messages="0"])')).flat()).toHaveLength(told.length);
+});
+
+test('an embedded story fits its frame and answers a verb', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 600 });
+  await page.goto('./?embed=v1&view=story#/a-store-dies?t=10s');
+  await expect(page.locator('[data-caption]')).toContainText('Your turn');
+  await page.getByRole('button', { name: /^Kill capture/ }).click();
+  await expect(page.locator('[data-caption]')).toContainText('You killed');
+  await pause(page);
+  await seek(page, '18s');
+  await expect(page.locator('[data-caption]')).toContainText('behind');
+  await page.screenshot({ path: test.info().outputPath('embed.png') });
+  for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/, 'Undo'])
+    await expect(page.getByRole('button', { name: verb })).toBeInViewport({ ratio: 1 });
+  expect(await unreadable(page)).toEqual([]);
+});
