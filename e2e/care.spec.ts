@@ -131,7 +131,7 @@ test.describe('by keyboard alone', () => {
     await typeIntoPalette(page, 'Resume store-3');
     await forward('it goes on', health('store-3', 'up'));
 
-    await typeIntoPalette(page, 'Cut az-1 off from the others');
+    await typeIntoPalette(page, 'Cut zone 1 off from the others');
     await forward('a fault', (frame) => frame.faults.length === 1);
     await page.keyboard.press('c');
     await tabTo(page, page.getByRole('button', { name: 'Heal' }));

@@ -81,12 +81,12 @@ test('a follower has nowhere to go where every store has a replica, and says why
 
 test('a stroke across a link cuts it, and a zone pulled down by its header goes down', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
-  const link = await middle(thing(page, /^link AZ 1 to AZ 2/));
+  const link = await middle(thing(page, /^link Zone 1 to Zone 2/));
   await drag(page, { x: link.x, y: link.y - 14 }, { x: link.x + 4, y: link.y + 6 });
   await expect
     .poll(async () => (await frameOf(page)).faults.map((fault) => fault.id))
     .toEqual(['cut-az-1-az-2']);
-  const header = await middle(thing(page, /^zone AZ 2/));
+  const header = await middle(thing(page, /^zone 2/));
   await drag(page, header, { x: header.x, y: header.y + 20 });
   const health = async () =>
     (await frameOf(page)).processes.filter((row) => row.az === 'az-2').map((row) => row.health);

@@ -9,7 +9,7 @@ test('a lag is followed from a calm checkpoint down to the person’s own action
 
   expect(await act(page, 'fault id=cut fault=partition-az az=az-1')).toBe('');
   await seek(page, '4.5s');
-  await expect(blame).toContainText('AZ 1 is cut off, and the owner capture is in it.');
+  await expect(blame).toContainText('Zone 1 is cut off, and the owner capture is in it.');
   expect((await axeOn(page).include('[data-blame]').analyze()).violations).toEqual([]);
   await blame.getByRole('button', { name: /^capture-/ }).click();
   await expect(page.locator('[data-ref^="capture:"][aria-pressed=true]')).toHaveCount(1);

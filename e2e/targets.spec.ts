@@ -9,7 +9,7 @@ test('what was written can be taken along, and each changefeed has its card', as
   await expect(page.locator('[data-view=map]')).toBeVisible();
   for (const id of ['cf-queue', 'cf-files', 'cf-sql']) await expect(page.getByText(id).first()).toBeVisible();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Take along what was written' }).click();
+  await page.getByRole('button', { name: 'Download the output (ZIP)' }).click();
   const file = await download;
   expect(file.suggestedFilename()).toBe('many-changefeeds.zip');
   const files = unzipSync(readFileSync(await file.path()));

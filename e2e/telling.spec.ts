@@ -45,7 +45,7 @@ test('what a story is about is drawn large', async ({ page }) => {
 
 for (const [story, at, shown] of [
   ['mq-consumer', '2s', /kafka-1.*messages/],
-  ['fr-2-2-1', '1.5s', /(AZ|Zone) 1 → (AZ|Zone) 2.*B\/s/],
+  ['fr-2-2-1', '1.5s', /Zone 1 → Zone 2.*B\/s/],
 ] as const)
   test(`the story view of ${story} shows what its captions speak of`, async ({ page }) => {
     await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));

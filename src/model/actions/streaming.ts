@@ -59,7 +59,7 @@ export type StreamActionSentences = {
 
 export const streamActionWords: WordsFor<StreamActionSentences> = {
   'do.sql': (text) => `run ${text}`,
-  'do.slow-view': (name, rowUs) => `let ${name} take ${formatDuration(rowUs)} a row`,
+  'do.slow-view': (name, rowUs) => `set ${name} to ${formatDuration(rowUs)} per row`,
   'do.fail-actor': (name) => `fail the actor of ${name}`,
   'do.fail-upload': (process) => `fail the next upload of ${process}`,
   'do.fail-commit': 'fail the next commit',

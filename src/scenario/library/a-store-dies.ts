@@ -11,7 +11,7 @@ export const aStoreDies = story({
   id: 'a-store-dies',
   title: 'A store dies',
   shows:
-    'A database in three data centres loses one of its stores. See which Regions need new leaders, which writes have to wait, ' +
+    'A database in three zones loses one of its stores. See which Regions need new leaders, which writes have to wait, ' +
     'and how far the second cluster falls behind.',
   seed: 4,
   cluster: {
@@ -47,7 +47,7 @@ export const aStoreDies = story({
       id: 'calm',
       on: { at: 0 },
       caption:
-        'Three data centres, one database. Each of them holds a copy of every Region; the filled one takes its writes.',
+        'Three zones, one database. Each zone holds a copy of every Region; the filled one takes its writes.',
     },
     {
       id: 'crash',
@@ -64,7 +64,7 @@ export const aStoreDies = story({
       id: 'your-turn',
       on: { at: 8 * US_PER_S },
       caption:
-        'The script ends here, and the cluster is yours. Kill a store, cut off a data centre, and see what it survives.',
+        'The script ends here, and the cluster is yours. Kill a store, cut off a zone, and see what it survives.',
       tryNext: 'kill process=store-2',
     },
   ],

@@ -4,7 +4,7 @@ import { story } from './story.ts';
 
 export const alertsFire = story({
   id: 'alerts-fire',
-  title: 'Who tells the operator',
+  title: 'Which alerts fire, and when',
   shows:
     'TiCDC comes with alert rules for Prometheus; here they are evaluated on what it would read. First a queue is down: its changefeed starts over again and again, and a rule says so. ' +
     'Then a store applies nothing for a Region: every changefeed is called normal and nothing arrives, and only a metric of another store gives it away.',
@@ -53,7 +53,7 @@ export const alertsFire = story({
       id: 'told',
       on: { at: 9 * US_PER_S },
       caption:
-        'That lasts too long now: ticdc_changefeed_meet_error fires. The rule, word for word, is with the checks.',
+        'That lasts too long now: ticdc_changefeed_meet_error fires. Open Checks in the instruments to see the Prometheus rule.',
     },
     {
       id: 'stalled',
@@ -65,7 +65,7 @@ export const alertsFire = story({
       id: 'silent',
       on: { at: 24 * US_PER_S },
       caption:
-        'Both changefeeds are normal, and fall further and further behind. What fires is about store 2: transactions that are not decided in Region 1 hold its resolved ts.',
+        'Both changefeeds are normal, and fall further and further behind. The alert names store 2, but the cause is on store 1: transactions that Region 1 cannot decide hold back store 2’s resolved ts.',
     },
     {
       id: 'healed',

@@ -169,13 +169,13 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
         {
           id: 'writes',
           on: { kind: 'recovery.phase', nth: 2 },
-          caption: 'Of each account only the oldest old value counts. The tool writes it back.',
+          caption: 'The tool resets each account to its balance at the syncpoint.',
         },
         {
           id: 'done',
           on: { kind: 'recovery.ended', nth: 1 },
           caption:
-            'Done: every account holds what it held upstream at the moment of the syncpoint. Later transactions are lost, and it is known which.',
+            'Done: every account holds what it held upstream at the moment of the syncpoint. The transactions that committed after it are lost.',
         },
       ],
     },

@@ -48,7 +48,7 @@ export const firstLight = story({
       id: 'welcome',
       on: { at: 0 },
       caption:
-        'Each column is an availability zone, each card a store, each cell one replica of a Region: a slice of the key space. ' +
+        'Each column is a zone, each card a store, each cell one replica of a Region: a slice of the key space. ' +
         'The dots are real messages of a running system, slowed down.',
     },
     {

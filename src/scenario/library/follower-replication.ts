@@ -88,7 +88,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
   }),
   drill({
     id: 'fr-agent-crash',
-    title: 'The replica that passes writes on dies',
+    title: 'The relay replica crashes',
     shows:
       'Store 3 passes the writes of its zone on to store 4, and crashes. What it had in hand for store 4 is lost, and the leader believes that it is on its way. ' +
       'The next write does not fit there. So the leader learns of the gap, fills it within two round trips, and serves store 4 itself. No write that was answered is lost.',
@@ -120,7 +120,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
   }),
   drill({
     id: 'fr-agent-partition',
-    title: 'The replica that passes writes on is cut off',
+    title: 'The relay replica is cut off',
     shows:
       'The line between the leader and store 3 goes silent. Nobody reports that, so the leader goes on giving store 3 the writes for store 4, which is well and gets none of them. ' +
       'At each heartbeat store 4 is found behind and is caught up, until the leader takes store 3 for lost. So it was proposed; with config.replication.afterMiss=direct ' +
@@ -247,7 +247,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'end',
         on: { at: at(18) },
-        caption: 'As many writes, as fast. The difference is on the bill.',
+        caption: 'Same throughput and latency, about half the cross-zone traffic.',
       },
     ],
   }),
@@ -298,7 +298,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
   }),
   drill({
     id: 'fr-late-read',
-    title: 'Passed on for a leader of yesterday',
+    title: 'Relaying for a deposed leader',
     shows:
       'Store 5 was away. Store 1 asks its neighbour, store 2, to send what it lacks, and store 2 has to read that from a disk which takes four seconds. Meanwhile store 1 dies, and store 3 is elected. ' +
       'What store 2 was to pass on in the name of store 1 is void by then (R-RELAY-TERM). Sent all the same, it would make store 5 follow a leader that nobody elected, and could replace entries that the new one counts on.',

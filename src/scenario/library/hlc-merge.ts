@@ -18,7 +18,7 @@ export const hlcMerge = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'The design that was proposed first: each store has a clock of its own. What PD tells store 2 comes a second and a half late, and so does its clock.',
+        'Hybrid logical clocks (HLC): each store has a clock of its own. What PD tells store 2 comes a second and a half late, and so does its clock.',
     },
     {
       id: 'beat-2',

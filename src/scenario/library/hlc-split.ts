@@ -19,7 +19,7 @@ export const hlcSplit = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'The design that was proposed first: each store has a clock of its own. Half a second from now store 2 loses its line to PD, and its clock stands still.',
+        'Hybrid logical clocks (HLC): each store has a clock of its own. Half a second from now store 2 loses its line to PD, and its clock stands still.',
     },
     {
       id: 'beat-2',

@@ -4,7 +4,7 @@ export const hlcTransfer = timestampStory({
   id: 'hlc-transfer',
   title: 'Clocks apart: a transfer',
   shows:
-    'In the design that was proposed first, store 2 comes to lead Region 1 with a clock far behind. It must lift the clock above the largest timestamp of the Region (R-RMT-LEADER), which every replica keeps for that.',
+    'With hybrid logical clocks (HLC), store 2 comes to lead Region 1 with a clock far behind. It must advance the clock past the largest timestamp of the Region (R-RMT-LEADER), which every replica keeps for that.',
   config: HLC_CONFIG,
   commands: [
     cutFromPd(2),
@@ -18,7 +18,7 @@ export const hlcTransfer = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'The design that was proposed first: each store has a clock of its own. Half a second from now store 2 loses its line to PD, and its clock stands still.',
+        'Hybrid logical clocks (HLC): each store has a clock of its own. Half a second from now store 2 loses its line to PD, and its clock stands still.',
     },
     {
       id: 'beat-2',

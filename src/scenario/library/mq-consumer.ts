@@ -4,7 +4,7 @@ import { story } from './story.ts';
 
 export const mqConsumer = story({
   id: 'mq-consumer',
-  title: 'A topic and its reader',
+  title: 'Kafka sink: duplicates after a crash',
   shows:
     'Every transfer of a bank goes into a topic of three partitions, spread by primary key, and a reader rebuilds the accounts from it. Then the capture that ' +
     'writes is killed. The next one begins at the checkpoint, so the topic gets some messages twice: at least once is what a changefeed promises. ' +

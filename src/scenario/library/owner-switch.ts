@@ -53,7 +53,7 @@ export const ownerSwitch = story({
     {
       id: 'resign',
       on: { at: 5 * US_PER_S },
-      caption: 'The owner gives up. The new one knows nothing and asks.',
+      caption: 'The owner resigns. Its successor asks each capture what it is replicating.',
     },
     {
       id: 'landed',

@@ -67,7 +67,7 @@ export const resolvedTs = story({
       on: { at: 7 * US_PER_S },
       caption:
         'Rows of the other Regions wait in the sorter: without the missing ones, the second cluster would get a state that never was. ' +
-        'The lag grows on the chart, and below the map stands who holds it.',
+        'The lag grows: Region 2 is holding the changefeed back.',
       tryNext: 'heal id=slow-apply',
     },
     {

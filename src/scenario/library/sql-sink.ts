@@ -53,7 +53,7 @@ export const sqlSink = story({
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Everything from before the restart has been passed: the sum is right, and stays right. Who reads the database meanwhile cannot tell.',
+        'Everything from before the restart has been passed: the sum is right, and stays right. A reader cannot tell that the data was inconsistent.',
     },
   ],
 });

@@ -29,7 +29,8 @@ export const storageSink = story({
     {
       id: 'file',
       on: { kind: 'storage.put', nth: 4 },
-      caption: 'Definition, index, file: in this order. Click the object store to read them.',
+      caption:
+        'The sink writes the schema, then the index, then the data. Click the object store to read them.',
     },
     {
       id: 'killed',
@@ -40,7 +41,7 @@ export const storageSink = story({
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'The other capture asked the index for the newest file and wrote the next ones. Some changes are in two files: who reads them drops what the checkpoint had covered.',
+        'The other capture asked the index for the newest file and wrote the next ones. Some changes are in two files: consumers must skip the duplicates.',
     },
   ],
 });

@@ -414,7 +414,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     ),
     {
       id: 'nemesis-streaming',
-      title: 'Four scopes in trouble',
+      title: 'Random faults under four checkpoint scopes',
       shows:
         'A streaming cluster of each scope on one feed, made for random trouble. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
       untilUs: s(16),

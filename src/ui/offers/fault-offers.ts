@@ -2,6 +2,7 @@ import type { ActionOf } from '../../model/command.ts';
 import type { EntityRef, Frame } from '../../model/frame.ts';
 import { refTo } from '../refs.ts';
 import { cutOf } from '../scene/cut-zones.ts';
+import { zoneInSentence } from '../scene/zone-name.ts';
 import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';
@@ -27,16 +28,20 @@ export function faultOffers(frame: Frame): readonly Offer[] {
     );
   const offers: Offer[] = [];
   if (frame.azs.length > 1) {
-    for (const { id: az, name } of frame.azs)
+    for (const { id: az } of frame.azs)
       offers.push(
-        start(cutOf(frame.faults, az)?.id ?? `cut-${az}`, 'partition-az', { az }, say.offers.cutAz(name), [
-          refTo.az(az),
-        ]),
+        start(
+          cutOf(frame.faults, az)?.id ?? `cut-${az}`,
+          'partition-az',
+          { az },
+          say.offers.cutAz(zoneInSentence(frame, az)),
+          [refTo.az(az)],
+        ),
       );
   }
   for (const [a, b] of pairsOf(frame.azs)) {
     const ends = { from: `az:${a.id}`, to: `az:${b.id}` };
-    const words = say.map.link(a.name, b.name);
+    const words = say.map.link(zoneInSentence(frame, a.id), zoneInSentence(frame, b.id));
     const about = [refTo.link(a.id, b.id)];
     offers.push(
       start(`cut-${a.id}-${b.id}`, 'cut-link', ends, say.offers.cutLink(words), about),

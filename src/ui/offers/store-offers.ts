@@ -1,5 +1,6 @@
 import type { Frame, StoreRow } from '../../model/frame.ts';
 import { refTo } from '../refs.ts';
+import { zoneInSentence } from '../scene/zone-name.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
@@ -12,8 +13,8 @@ export function storeOffers(frame: Frame): readonly Offer[] {
   return [
     ...stores.flatMap(offersOf),
     ...(stores.length === 0 ? [] : [offer('processes', { do: 'rollingRestart' }, rollingRestart, '', all)]),
-    ...frame.azs.map(({ id, name }) =>
-      offer('processes', { do: 'addStore', az: id }, addStore(name), '', [refTo.az(id)]),
+    ...frame.azs.map(({ id }) =>
+      offer('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), '', [refTo.az(id)]),
     ),
   ];
 }

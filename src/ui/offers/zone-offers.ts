@@ -1,12 +1,14 @@
 import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../refs.ts';
+import { zoneInSentence } from '../scene/zone-name.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
 /** A whole zone at once: a power cut, and the power coming back. */
 export function zoneOffers(frame: Frame): readonly Offer[] {
-  return frame.azs.flatMap(({ id, name }) => {
+  return frame.azs.flatMap(({ id }) => {
+    const name = zoneInSentence(frame, id);
     const own = frame.processes.filter((process) => process.az === id && process.kind !== 'client');
     const down = own.filter((process) => process.health === 'down').length;
     const about = [refTo.az(id)];

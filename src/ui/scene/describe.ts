@@ -5,6 +5,7 @@ import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { linkTrouble } from './layout-links.ts';
 import { regionsById, storesById } from './lookup.ts';
+import { zoneName, zoneNameIn } from './zone-name.ts';
 
 /** A thing in words: its accessible name, and lines for the card under the pointer. */
 export interface Description {
@@ -74,7 +75,7 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
       return {
         name: say.aria.store(store.id, say.health[store.health], store.leaders, store.peers),
         lines: [
-          `${store.process} · ${store.az}`,
+          `${store.process} · ${zoneNameIn(frame, store.az)}`,
           ...(store.fsyncUs === null ? [] : [say.map.fsync(formatDuration(store.fsyncUs))]),
           say.cards.queues(store.raftLogQueue, store.applyQueue, store.cdcQueue),
         ],
@@ -92,25 +93,28 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
             capture.owner,
             capture.spans.length,
           ),
-          lines: [capture.az],
+          lines: [zoneNameIn(frame, capture.az)],
         };
       }
       if (process === undefined) return null;
       const work = frame.workloads.filter((row) => row.process === id).map((row) => tell(row.says));
-      return { name: say.aria.process(process.id, say.health[process.health]), lines: [process.az, ...work] };
+      return {
+        name: say.aria.process(process.id, say.health[process.health]),
+        lines: [zoneNameIn(frame, process.az), ...work],
+      };
     }
     case 'az': {
       const az = frame.azs.find((row) => row.id === id);
       return az === undefined
         ? null
         : {
-            name: az.name,
+            name: zoneName(az),
             lines: frame.processes.filter((row) => row.az === id).map((row) => row.id),
           };
     }
     case 'link': {
       const [from = '', to = ''] = id.split('/');
-      const nameOf = (az: string) => frame.azs.find((row) => row.id === az)?.name ?? az;
+      const nameOf = (az: string) => zoneNameIn(frame, az);
       const rows = frame.links.filter(
         (row) => (row.from === from && row.to === to) || (row.from === to && row.to === from),
       );

@@ -41,7 +41,7 @@ describe('layoutMap', () => {
   });
 
   it('gives a longer name of a zone more room, and ends it before the client', () => {
-    const [short, long] = ['AZ 1', 'Data centre 1'].map((name) => {
+    const [short, long] = ['AZ 1', 'Frankfurt Ost'].map((name) => {
       const frame = testFrame();
       const { azs, clients } = layoutMap(
         { ...frame, azs: frame.azs.map((az) => ({ ...az, name })) },

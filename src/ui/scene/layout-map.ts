@@ -15,16 +15,17 @@ import {
   storeBox,
   storeGrid,
 } from './layout-store.ts';
+import { zoneName } from './zone-name.ts';
 
 /**
  * Where everything of the cluster map and the captures lane stands. Pure: the same frame and size give the same
  * boxes, so a picture is reproducible and tests need no canvas.
  *
  *     wide (columns)                              narrow (rows)
- *     ┌ AZ 1 ───┐ ┌ AZ 2 ───┐ ┌ AZ 3 ───┐         ┌ AZ 1 ──────────┐
+ *     ┌ Zone 1 ─┐ ┌ Zone 2 ─┐ ┌ Zone 3 ─┐         ┌ Zone 1 ────────┐
  *     │ client  │ │ store 2 │ │ store 3 │         │ store 1        │
  *     │ store 1 │ │         │ │         │         └────────────────┘
- *     └─────────┘ └─────────┘ └─────────┘         ┌ AZ 2 ──────────┐ …
+ *     └─────────┘ └─────────┘ └─────────┘         ┌ Zone 2 ────────┐ …
  *     ════ links between zones ════
  *     PD, etcd │ captures          │ recovery     PD, etcd / captures / recovery
  */
@@ -178,7 +179,7 @@ function zonesOf(frame: Frame): readonly Zone[] {
   return frame.azs
     .map((az) => ({
       id: az.id,
-      name: az.name,
+      name: zoneName(az),
       stores: frame.stores.filter((store) => store.cluster === 'upstream' && store.az === az.id),
       clients: frame.processes.filter((process) => process.kind === 'client' && process.az === az.id),
     }))

@@ -4,6 +4,7 @@ import { layoutMap } from './layout-map.ts';
 import { trafficOf } from './layout-links.ts';
 import { capacityFor, peersMaxOf } from './layout-store.ts';
 import { storesById } from './lookup.ts';
+import { zoneNameIn } from './zone-name.ts';
 
 /** A layout and what it is of. */
 export interface Laid {
@@ -18,7 +19,14 @@ export interface Laid {
  * changed: a box that is the same object has not moved, a row that is the same object says the same.
  */
 export function relayoutMap(before: Laid | null, frame: Frame, w: number, h: number): Laid {
-  if (before === null || before.w !== w || before.h !== h || !sameThings(before.frame, frame))
+  if (
+    before === null ||
+    before.w !== w ||
+    before.h !== h ||
+    !sameThings(before.frame, frame) ||
+    // The names of zones change with the language.
+    before.layout.azs.some(({ id, name }) => name !== zoneNameIn(frame, id))
+  )
     return { frame, w, h, layout: layoutMap(frame, w, h) };
   return before.frame === frame
     ? before

@@ -33,7 +33,7 @@ export const captures = {
       `a reader has rebuilt ${rows} records; ${times} times an older version came after a newer one`,
     nothingYet: 'Nothing has arrived yet.',
     missing: 'missing',
-    stale: 'stale',
+    stale: 'behind',
     extra: 'extra',
     drained: 'all changes have arrived',
     behind: 'behind upstream',

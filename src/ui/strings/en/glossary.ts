@@ -57,7 +57,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
     'A Region is swallowed by its neighbour: it stops taking writes (prepare), the neighbour waits on each store until the local peer has everything, then takes over the range (commit), or the whole is called off (rollback).',
   'prepare-merge':
     'The admin entries of a merge: the source freezes itself with PrepareMerge; the target takes it over with CommitMerge; RollbackMerge gives the source its life back.',
-  az: 'An availability zone: stores that fail together. PD spreads the replicas of each Region over zones; traffic between them is slower and costs money.',
+  az: 'An availability zone (AZ) or a data centre: stores that fail together. PD spreads the replicas of each Region over zones; traffic between them is slower and costs money.',
   pd: 'Placement driver: knows all stores and Regions, orders replicas and leaders to move, and grants timestamps.',
   operator:
     'An order of PD to one Region, in steps: add a learner, promote it, transfer the leader, remove a peer, split, merge.',

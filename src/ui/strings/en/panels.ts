@@ -38,7 +38,7 @@ export const panels = {
     fewer: 'Fewer',
   },
   written: {
-    take: 'Take along what was written',
+    take: 'Download the output (ZIP)',
     nothing: 'No changefeed has written anything yet.',
   },
   database: {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { rank } from './palette-rank.ts';
 
 const LOSSY =
-  'Lose messages on the link AZ 1 – Recovery site\tfault id=lossy-az-1-dr fault=lossy-link\tlinks';
+  'Lose messages on the link zone 1 – Recovery site\tfault id=lossy-az-1-dr fault=lossy-link\tlinks';
 const GLOSSARY = 'Glossary\tH\tpage';
 const KILL = 'Kill store 2\tkill process=store-2\tprocesses';
 const TRANSFER = 'Transfer leader of Region 2 to store 1\ttransferLeader region=2 store=1\tregions';

@@ -2,6 +2,7 @@ import type { ChangefeedRow, Frame } from '../../../model/frame.ts';
 import { formatMoment } from '../../../model/time.ts';
 import { age } from '../../format.ts';
 import type { Rect } from '../../scene/geometry.ts';
+import { zoneNameIn } from '../../scene/zone-name.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { commandBehind, rootOf, stepsOf } from '../../story/lag-cause.ts';
 import type { LagRoot, LagStep } from '../../story/lag-cause.ts';
@@ -89,7 +90,7 @@ function rootSentence({ azs, captures }: Frame, { process, fault }: LagRoot): st
   const who = isOwner ? say.lane.ownerCapture : process.id;
   if (fault === null) return say.lane[process.health === 'down' ? 'waitsForDown' : 'waitsForPaused'](who);
   if (fault.says[0] !== 'fault.zone-cut-off') return say.lane.holds(tell(fault.says));
-  return say.lane.inCutZone(azs.find(({ id }) => id === process.az)?.name ?? process.az, who);
+  return say.lane.inCutZone(zoneNameIn({ azs }, process.az), who);
 }
 
 function sentenceOf(feed: ChangefeedRow | undefined, steps: readonly LagStep[]): string {

@@ -1,6 +1,7 @@
 import type { AzId } from '../../../model/ids.ts';
 import type { Frame } from '../../../model/frame.ts';
 import { isCut } from '../../scene/paint-zones.ts';
+import { zoneName } from '../../scene/zone-name.ts';
 import { say } from '../../strings/later.ts';
 
 /** The zone a server stands in, which the lane draws outside all zones, and whether that zone is cut off. */
@@ -10,7 +11,7 @@ export function Zone({ frame, az }: { frame: Frame; az: AzId | undefined }) {
   const cut = isCut({ frame }, zone.id);
   return (
     <span className={`shrink-0 text-2xs whitespace-nowrap ${cut ? 'font-semibold text-bad' : 'text-ink-3'}`}>
-      {cut ? say.lane.zoneCut(zone.name) : zone.name}
+      {cut ? say.lane.zoneCut(zoneName(zone)) : zoneName(zone)}
     </span>
   );
 }

@@ -6,6 +6,7 @@ import { refTo, regionOf } from '../../refs.ts';
 import { linksCrossed } from '../../scene/drag-geometry.ts';
 import type { Rect } from '../../scene/geometry.ts';
 import type { MapLayout } from '../../scene/layout-map.ts';
+import { zoneInSentence } from '../../scene/zone-name.ts';
 import type { Grab } from '../../state/grab.ts';
 import { pullOf } from '../../state/grab.ts';
 import { say } from '../../strings/later.ts';
@@ -121,7 +122,7 @@ function Stroke({ grab, frame, layout }: Of<'stroke'>) {
 
 function Zone({ grab, frame, layout }: Of<'zone'>) {
   const zone = layout.azs.find((az) => az.id === grab.az);
-  const name = frame.azs.find((az) => az.id === grab.az)?.name ?? grab.az;
+  const name = zoneInSentence(frame, grab.az);
   const pulled = pullOf(grab.pulled);
   const [offer] = pulled === null ? [] : offersTo(frame, refTo.az(grab.az), pulled);
   if (zone === undefined) return null;

@@ -4,6 +4,7 @@ import { bytesPerS, count, usd } from '../../format.ts';
 import { refTo } from '../../refs.ts';
 import { trafficOf } from '../../scene/layout-links.ts';
 import { pdNowMs } from '../../scene/layout-tide.ts';
+import { zoneName } from '../../scene/zone-name.ts';
 import { usePage } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
 import { say } from '../../strings/later.ts';
@@ -101,7 +102,7 @@ function Traffic({ frame }: { frame: Frame }) {
       {pairs.slice(0, 3).map(([from, to]) => (
         <Fragment key={`${from.id} ${to.id}`}>
           <span>
-            {from.name} → {to.name}
+            {zoneName(from)} → {zoneName(to)}
           </span>
           <i style={{ width: `${(rate(from.id, to.id) / most) * 100}%` }} />
           <b className="num text-right">{bytesPerS(rate(from.id, to.id))}</b>

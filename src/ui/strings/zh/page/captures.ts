@@ -34,7 +34,7 @@ export const captures: Said<typeof english> = {
       `读者已重建 ${rows} 条记录；有 ${times} 次旧版本在新版本之后到达`,
     nothingYet: '尚无内容到达。',
     missing: '缺失',
-    stale: '过旧',
+    stale: '落后',
     extra: '多出',
     drained: '所有变更都已到达',
     behind: '落后于上游',

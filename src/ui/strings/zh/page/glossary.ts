@@ -44,7 +44,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
     'Region 被邻居吞下：先停止接受写（prepare），邻居在每个 store 上等本地 peer 追上，再接管范围（commit），或整体放弃（rollback）。',
   'prepare-merge':
     '合并的管理条目：source 以 PrepareMerge 冻结自己；target 以 CommitMerge 接管；RollbackMerge 让 source 恢复。',
-  az: '可用区：会一起失效的 store。PD 把每个 Region 的副本分散到各可用区；区间流量较慢且要付费。',
+  az: '可用区（AZ）或数据中心：会一起失效的 store。PD 把每个 Region 的副本分散到各可用区；区间流量较慢且要付费。',
   pd: 'placement driver：知道全部 store 与 Region，下令移动副本与 leader，并发放时间戳。',
   operator: 'PD 对一个 Region 的命令，分步执行：加 learner、提升、转移 leader、移除 peer、分裂、合并。',
   fsync: '写入的数据不再怕崩溃的时刻。其间到达的条目共用下一次。',

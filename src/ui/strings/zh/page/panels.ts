@@ -40,7 +40,7 @@ export const panels: Said<typeof english> = {
     fewer: '收起',
   },
   written: {
-    take: '带走已写入的内容',
+    take: '下载输出（ZIP）',
     nothing: '还没有 changefeed 写入任何内容。',
   },
   database: {

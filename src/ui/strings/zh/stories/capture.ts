@@ -12,7 +12,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
       place: PLACED_IN_C,
       slow: 'capture C 到第二个集群的线路慢了两秒。C 发出的要在途中这么久。',
       move: '中间的 span 要移到 capture B。B 准备，C 被要求停止并等待最后的写。',
-      resign: 'owner 辞任。新 owner 什么也不知道，于是询问。',
+      resign: 'owner 辞任。继任者询问每个 capture 正在复制什么。',
       landed: 'C 最后的写已落地，它报告了 Stopped：那时才提升了 B。',
     },
   },

@@ -38,8 +38,8 @@ export const DISASTERS: Readonly<Record<string, StoryWords>> = {
       point: POINT,
       lost: '上游集群没了。最后一个 syncpoint 之后的事务，下游有一些，缺另一些。',
       reads: '工具找到了最后一对。它像 capture 一样订阅下游集群此后的变更。',
-      writes: '每个账户只有最早的旧值算数。工具把它写回。',
-      done: '完成：每个账户都是它在 syncpoint 那一刻在上游的样子。更晚的事务丢失了，而且知道是哪些。',
+      writes: '工具把每个账户重置为它在 syncpoint 时的余额。',
+      done: '完成：每个账户都是它在 syncpoint 那一刻在上游的样子。在那之后提交的事务丢失了。',
     },
   },
   'dr-redo': {

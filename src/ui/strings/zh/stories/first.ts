@@ -4,12 +4,12 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
   'a-store-dies': {
     title: '一个 store 崩溃',
     shows:
-      '一个跨三个数据中心的数据库失去了一个 store。看看哪些 Region 需要新 leader，哪些写入必须等待，第二个集群落后多少。',
+      '一个跨三个可用区的数据库失去了一个 store。看看哪些 Region 需要新 leader，哪些写入必须等待，第二个集群落后多少。',
     beats: {
-      calm: '三个数据中心，一个数据库。每个数据中心都有每个 Region 的一份副本；填满的副本接受写入。',
+      calm: '三个可用区，一个数据库。每个可用区都有每个 Region 的一份副本；填满的副本接受写入。',
       crash: '一个 store 崩溃了。它领导的 Region 在另一个副本赢得选举之前不接受写入。',
       back: '这个 store 回来了。各 leader 把它错过的日志发给它。',
-      'your-turn': '脚本到此结束，集群归你。杀死一个 store，断开一个数据中心，看看系统能承受什么。',
+      'your-turn': '脚本到此结束，集群归你。杀死一个 store，断开一个可用区，看看系统能承受什么。',
     },
   },
   'first-light': {
@@ -51,7 +51,7 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
       feed: 'changefeed 不会比最低的 Region 更远：这就是它的 resolved ts。其下的行按时间戳的顺序送往第二个集群；送到之后，checkpoint 跟上。',
       held: '现在 store 2 停止 apply Region 2。它的写一直在途，它的水面停住。Region 1 和 3 继续上涨，但 changefeed 的线留在最低处。',
       waiting:
-        '其他 Region 的行在 sorter 中等待：少了缺的那些，第二个集群会得到一个从未存在过的状态。图上的延迟增长，集群图下方写着是谁拖住了它。',
+        '其他 Region 的行在 sorter 中等待：少了缺的那些，第二个集群会得到一个从未存在过的状态。延迟在增长：是 Region 2 拖住了它。',
       healed:
         'store 2 又开始 apply。它的水面上涨，等待的一切按顺序流走。resolved ts：什么是完整的。checkpoint：什么已送达。与现在的距离：灾难会造成的损失。',
     },

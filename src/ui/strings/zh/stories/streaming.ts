@@ -111,7 +111,7 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
     },
   },
   'nemesis-streaming': {
-    title: '麻烦中的四种范围',
+    title: '四种 checkpoint 范围下的随机故障',
     shows:
       '同一个 feed 上每种范围各一个流处理集群，为随机的麻烦而设。用 --nemesis 扫种子：每个种子创建、删除、拖慢和查询视图，并让 actor、上传、提交、链路和进程失败。之后每个视图都必须追上，除非它的日志已被截断。',
     beats: {

@@ -2,7 +2,7 @@ import type { StoryWords } from './words.ts';
 
 export const TARGETS: Readonly<Record<string, StoryWords>> = {
   'mq-consumer': {
-    title: 'Topic 与它的读者',
+    title: 'Kafka sink：崩溃后的重复消息',
     shows:
       '银行的每次转账都进入一个有三个分区的 topic，按主键分布；一个读者据此重建账户。随后负责写入的 capture 被杀死。下一个从 checkpoint 开始，于是 topic 中有些消息出现两次：changefeed 承诺的是至少一次。读者丢弃 watermark 已覆盖的内容。',
     beats: {
@@ -31,7 +31,7 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
       slow: '数据库的磁盘变慢。它经由十六个连接写入，有共同账户的转账互相等待。',
       killed: '负责写入的 capture 被杀死。数据库停在 checkpoint 尚未到达的时刻。',
       again: '它的租约已到期，另一个 capture 从 checkpoint 开始。它逐个账户地用旧余额覆盖新余额：请看总和。',
-      drained: '重启之前的一切都已越过：总和是对的，并保持正确。期间读取数据库的人无从得知。',
+      drained: '重启之前的一切都已越过：总和是对的，并保持正确。读者无从得知数据曾经不一致。',
     },
   },
   'many-changefeeds': {
@@ -73,17 +73,17 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'alerts-fire': {
-    title: '谁来告诉运维',
+    title: '哪些告警会触发，何时触发',
     shows:
       'TiCDC 自带 Prometheus 的告警规则；这里用 Prometheus 会读到的数值来求值。先是一个队列宕机：它的 changefeed 一次次重新开始，有一条规则说出来。然后一个 store 不再为某个 Region apply：每个 changefeed 都显示 normal，却什么也没有到达，只有另一个 store 的一项指标露出了端倪。',
     beats: {
       start: '一家银行，两个 changefeed：一个写入队列，一个写入文件。',
       down: '队列宕机。它的 changefeed 失败、等待、重新开始、再次失败。',
-      told: '这已持续太久：ticdc_changefeed_meet_error 触发。规则原文在检查面板中。',
+      told: '这已持续太久：ticdc_changefeed_meet_error 触发。在仪表的检查面板中可以看到 Prometheus 规则。',
       stalled:
         '队列恢复了；最后一次错误过去一分钟后，告警结束。现在 store 1 不再为 Region 1 apply 任何东西。',
       silent:
-        '两个 changefeed 都是 normal，却越落越远。触发的告警说的是 store 2：Region 1 中尚未决定的事务拖住了它的 resolved ts。',
+        '两个 changefeed 都是 normal，却越落越远。告警指向 store 2，原因却在 store 1：Region 1 无法决定的事务拖住了 store 2 的 resolved ts。',
       healed: 'store 1 又开始 apply。Prometheus 读到的下一个值结束了告警。',
       drained: '一切都已到达，队列里和文件里。',
     },
@@ -95,10 +95,10 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
     beats: {
       start:
         '变更在 sink 中等待两秒，变成一个 CSV 文件。checkpoint 一起等待：它停在第一个还不在任何文件中的变更之前。',
-      file: '先是定义，再是索引，然后是文件。点击对象存储即可阅读。',
+      file: 'sink 先写 schema，再写索引，最后写数据。点击对象存储即可阅读。',
       killed: '负责写入的 capture 被杀死。',
       drained:
-        '另一个 capture 向索引询问最新的文件，并写入后续文件。有些变更在两个文件里：读者丢弃 checkpoint 已覆盖的部分。',
+        '另一个 capture 向索引询问最新的文件，并写入后续文件。有些变更在两个文件里：消费者必须跳过重复的变更。',
     },
   },
 };

@@ -3,7 +3,8 @@ import type { StoryWords } from './words.ts';
 const CACHED =
   'Region 1 止于 m，由 store 1 领导。半秒之后 store 2 失去到 PD 的线路，它缓存的时间戳逐渐变旧。';
 const FIRST_WRITE = 'a 的第一次写得到确认，时间戳来自 store 1 的缓存。';
-const APART = '最初提出的设计：每个 store 有自己的时钟。半秒之后 store 2 失去到 PD 的线路，它的时钟停住。';
+const APART =
+  '混合逻辑时钟（HLC）：每个 store 有自己的时钟。半秒之后 store 2 失去到 PD 的线路，它的时钟停住。';
 
 export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
   'h1-transfer-without-flush': {
@@ -86,7 +87,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
   'hlc-transfer': {
     title: '时钟不一：转移',
     shows:
-      '在最初提出的设计中，时钟落后很多的 store 2 来领导 Region 1。它必须把时钟提到该 Region 最大时间戳之上（R-RMT-LEADER），每个副本都为此记着它。',
+      '使用混合逻辑时钟（HLC）时，时钟落后很多的 store 2 来领导 Region 1。它必须把时钟提到该 Region 最大时间戳之上（R-RMT-LEADER），每个副本都为此记着它。',
     beats: {
       'beat-1': APART,
       'beat-2': FIRST_WRITE,
@@ -110,7 +111,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
       '由 store 1 领导的 Region 1 并入由时钟落后的 store 2 领导的 Region 2。吸收者必须取两个最大值中较大者，并把时钟提到其上（R-RMT-MERGE）。',
     beats: {
       'beat-1':
-        '最初提出的设计：每个 store 有自己的时钟。PD 告诉 store 2 的晚到一秒半，它的时钟也就晚一秒半。',
+        '混合逻辑时钟（HLC）：每个 store 有自己的时钟。PD 告诉 store 2 的晚到一秒半，它的时钟也就晚一秒半。',
       'beat-2': FIRST_WRITE,
       'beat-3': 'store 2 现在领导的键，是 store 1 用更快的时钟打过时间戳的。',
     },

@@ -26,7 +26,7 @@ export const ZONES: Readonly<Record<string, StoryWords>> = {
     },
   },
   'fr-agent-crash': {
-    title: '转发写入的副本死去',
+    title: '中继副本崩溃',
     shows:
       'store 3 把本可用区的写入转发给 store 4，然后崩溃。它手中要给 store 4 的丢失了，而 leader 以为还在途中。下一次写入在那里接不上，leader 由此得知缺口，在两个往返之内补上，并改为直接发给 store 4。已答复的写入一个也不丢。',
     beats: {
@@ -36,7 +36,7 @@ export const ZONES: Readonly<Record<string, StoryWords>> = {
     },
   },
   'fr-agent-partition': {
-    title: '转发写入的副本被切断',
+    title: '中继副本被切断',
     shows:
       'leader 与 store 3 之间的线路沉默了。没有人报告，所以 leader 仍把 store 4 的写入交给 store 3；store 4 完好，却什么也收不到。每次心跳都发现 store 4 落后并让它追上，直到 leader 认为 store 3 已失联。提案就是如此；用 config.replication.afterMiss=direct，第一次缺口之后 leader 就直接发给 store 4。',
     beats: {
@@ -74,11 +74,11 @@ export const ZONES: Readonly<Record<string, StoryWords>> = {
     beats: {
       start: '要对比：打开“规则”，把“发往其他可用区的写入”转到“leader”，再选“改为比较”。',
       links: '从 leader 所在可用区出发的每条线路只运送每次写入一次。在变体中是两次。',
-      end: '写入一样多，一样快。差别在账单上。',
+      end: '吞吐量和延迟不变，跨可用区流量约减半。',
     },
   },
   'fr-late-read': {
-    title: '为昨天的 leader 转发',
+    title: '为已下台的 leader 转发',
     shows:
       'store 5 离开了一会儿。store 1 请它的邻居 store 2 发送它缺少的内容，而 store 2 要从磁盘读取，需要四秒。这期间 store 1 死去，store 3 当选。store 2 以 store 1 之名要转发的内容此时已作废（R-RELAY-TERM）。若照样发出，store 5 就会跟随一个无人选出的 leader，还可能替换掉新 leader 所依赖的条目。',
     beats: {
