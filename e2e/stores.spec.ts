@@ -1,4 +1,4 @@
-import { expect, frameOf, openAt, seek, test, thing, until, upstream } from './helpers.ts';
+import { expect, openAt, seek, test, thing, until, upstream } from './helpers.ts';
 
 /** Stores come and go with a click, as operators do it with `pd-ctl` and `tiup`. */
 test('a new store takes the place of one that is taken out of service', async ({ page }) => {
@@ -6,9 +6,8 @@ test('a new store takes the place of one that is taken out of service', async ({
   const menuOf = async (name: RegExp): Promise<void> => {
     await thing(page, name).click({ button: 'right', position: { x: 8, y: 8 } });
   };
-  const zone = (await frameOf(page)).azs[1]?.name ?? '';
-  await menuOf(new RegExp(`^zone ${zone}`));
-  await page.getByRole('menuitem', { name: `Add a store in ${zone}`, exact: true }).click();
+  await menuOf(/^zone 2/);
+  await page.getByRole('menuitem', { name: 'Add a store in zone 2', exact: true }).click();
   await until(page, 'a fourth store', (frame) => frame.stores.some(({ id }) => id === 4));
   await seek(page, '2s');
   await menuOf(/^store 2, up/);
