@@ -5,7 +5,7 @@ import { traced } from './trace.mjs';
 /** The story view on a first visit, with the run without the click or fault going beside it. Slow motion is included. */
 
 const VISIT_MS = 30_000;
-const ANSWER_MAX_MS = 90_000;
+const ANSWER_MAX_MS = 60_000;
 /** Each verb's button, and how the sentence that marks its click begins. */
 const VERBS = [
   { name: 'Split', mark: /^You (asked to )?split/ },
@@ -91,13 +91,14 @@ function watchClick({ mark, patienceMs }) {
   return { answered };
 }
 
-/** Clicks each verb while the run plays, the first one a second into the visit, and waits for its closing sentence. @type {import('../bench-page.mjs').Section} */
+/** Clicks each verb while the run plays, the first as soon as it is offered, and waits for its closing sentence. @type {import('../bench-page.mjs').Section} */
 export async function measureVerbs(newPage) {
   const page = await visit(newPage);
-  await page.waitForTimeout(1_000);
   for (const { name, mark } of VERBS) {
     // A locator runs script in the page, so it is used before the trace begins.
-    const box = await page.getByRole('button', { name: new RegExp(`^${name}`) }).boundingBox();
+    const box = await page
+      .getByRole('button', { name: new RegExp(`^${name}`), disabled: false })
+      .boundingBox();
     assert.ok(box !== null, `no button "${name}"`);
     const watcher = await page.evaluateHandle(watchClick, { mark, patienceMs: ANSWER_MAX_MS });
     let markMs = NaN;
