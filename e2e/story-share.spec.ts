@@ -21,8 +21,11 @@ async function watchCopies(page: Page): Promise<(selector: string) => Promise<st
     const decode = Reflect.get(HTMLImageElement.prototype, 'decode');
     HTMLImageElement.prototype.decode = function (this: HTMLImageElement) {
       const [type, svg = ''] = this.src.split(/,(.*)/s);
-      if (type?.startsWith('data:image/svg') === true)
-        seen.push(new DOMParser().parseFromString(decodeURIComponent(svg), 'image/svg+xml'));
+      if (type?.startsWith('data:image/svg') === true) {
+        const copy = new DOMParser().parseFromString(decodeURIComponent(svg), 'image/svg+xml');
+        for (const style of copy.querySelectorAll('style')) style.remove();
+        seen.push(copy);
+      }
       return decode.call(this);
     };
     return seen;
@@ -49,7 +52,7 @@ test('a picture of the story has its sentence and steps, but no verbs', async ({
 
   expect((await save(page, 'Save Story as PNG')).subarray(1, 4).toString()).toBe('PNG');
   expect(await copied(SENTENCE)).toEqual([told]);
-  expect(await copied('.story-verb, select')).toEqual([[]]);
+  expect(await copied('.story-foot')).toEqual([[]]);
 
   const written = await page.evaluate(
     (svg) =>

@@ -9,7 +9,7 @@ export type PictureFormat = 'png' | 'svg';
 /** Buttons that also say something: the latency chart's legend, a story's steps, and which timestamps and changefeed its stage shows. */
 const LABELS = '[data-ref], [data-view=latency] *, .story-steps *, .stage .switch, .stage .switch *';
 /** What belongs to handling a view and not to what it shows. */
-const CONTROLS = `:is(button, select, [role=tablist], fieldset):not(${LABELS})`;
+const CONTROLS = `:is(button, [role=tablist], fieldset, .story-foot):not(${LABELS})`;
 
 /** What may not stand in XML, as it stands in a URL. */
 const UNWRITABLE = /%0[0-8BCEF]|%1[\dA-F]|%EF%BF%B[EF]/g;
@@ -18,19 +18,27 @@ const UNWRITABLE = /%0[0-8BCEF]|%1[\dA-F]|%EF%BF%B[EF]/g;
 export async function pictureOf(view: HTMLElement, format: PictureFormat, source: Source): Promise<Blob> {
   const filter = (node: Node) => !(node instanceof HTMLElement && node.matches(CONTROLS));
   const fonts = await (await import('html-to-image')).getFontEmbedCSS(view);
-  if (format === 'svg') return new Blob([svgOf(view, fonts, filter, source)], { type: 'image/svg+xml' });
+  const height = heightOf(view);
+  if (format === 'svg')
+    return new Blob([svgOf(view, height, fonts, filter, source)], { type: 'image/svg+xml' });
   const image = await imageOf(view, { fontEmbedCSS: fonts, filter });
-  const canvas = new OffscreenCanvas(2 * image.width, 2 * (image.height + SOURCE_H));
+  const canvas = new OffscreenCanvas(2 * image.width, 2 * (height + SOURCE_H));
   const ctx = must(canvas.getContext('2d'), 'a canvas');
   const { backgroundColor, color } = getComputedStyle(document.body);
   ctx.scale(2, 2);
   ctx.fillStyle = backgroundColor;
-  ctx.fillRect(0, image.height, image.width, SOURCE_H);
   ctx.drawImage(image, 0, 0);
+  ctx.fillRect(0, height, image.width, SOURCE_H);
   ctx.fillStyle = color;
   ctx.font = SOURCE_FONT;
-  ctx.fillText(source.words, 12, image.height + 15, image.width - 24);
+  ctx.fillText(source.words, 12, height + 15, image.width - 24);
   return canvas.convertToBlob();
+}
+
+/** A story's picture ends above its verbs. */
+function heightOf(view: HTMLElement): number {
+  const { top, bottom } = view.getBoundingClientRect();
+  return Math.round((view.querySelector('.story-foot')?.getBoundingClientRect().top ?? bottom) - top);
 }
 
 /** A view as the browser draws it, for a canvas. One control character in somebody's text would spoil it. */

@@ -21,12 +21,14 @@ export const SOURCE_FONT = '11px sans-serif';
  */
 export function svgOf(
   view: HTMLElement,
+  viewHeight: number,
   fonts: string,
   filter: (node: Node) => boolean,
   source: Source,
 ): string {
-  const { x, y, width, bottom } = view.getBoundingClientRect();
-  const height = bottom - y + SOURCE_H;
+  const { x, y, width } = view.getBoundingClientRect();
+  const bottom = y + viewHeight;
+  const height = viewHeight + SOURCE_H;
   const svg = add(null, 'svg', { width, height, viewBox: `${x} ${y} ${width} ${height}` });
   add(svg, 'style', {}).textContent = fonts;
   add(svg, 'rect', { x, y, width, height, fill: rgba(getComputedStyle(document.body).backgroundColor) });
