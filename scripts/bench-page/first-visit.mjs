@@ -19,7 +19,8 @@ async function visit(newPage) {
   // The table that compares the two runs needs a window of this size.
   const page = await newPage({ width: 1440, height: 900 });
   await page.goto('/');
-  await page.locator('[data-messages]').waitFor({ state: 'attached' });
+  // The run plays from its first message on. The section `start` measures the time before that.
+  await page.locator('[data-messages]:not([data-messages="0"])').waitFor({ state: 'attached' });
   return page;
 }
 
