@@ -42,7 +42,8 @@ export async function filmOf(
   const frames = framesOf(plan);
   const began = performance.now();
   const fonts = await getFontEmbedCSS(view);
-  const properties = new Set<string>();
+  // Without `content` a pseudo-element is lost, such as the line between two steps.
+  const properties = new Set(['content']);
   for (let i = 0; i < frames; i++) {
     if (signal.aborted) {
       await output.cancel();
