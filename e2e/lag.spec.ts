@@ -1,5 +1,13 @@
 import { axeOn } from './axe.ts';
-import { act, expect, frameOf, openAt, seek, test, thing } from './helpers.ts';
+import { act, expect, frameOf, open, openAt, seek, test, thing } from './helpers.ts';
+
+test('a dead capture is named as the cause before the lag is large', async ({ page }) => {
+  await open(page, '#/mq-consumer?t=5s');
+  await expect(page.locator('[data-blame]')).toContainText('capture-a');
+  await expect(page.locator('[data-blame]')).not.toContainText('usual');
+  // The target's age is another figure than the changefeed's lag, and says what it measures.
+  await expect(page.getByText(/^last watermark [\d.]+ m?s old$/)).toBeVisible();
+});
 
 test('a lag is followed from a calm checkpoint down to the person’s own action', async ({ page }) => {
   const blame = page.locator('[data-blame]');

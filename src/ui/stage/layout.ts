@@ -79,7 +79,11 @@ export function layoutStage(
   const isCrowded = groups.some(({ lines }) => lines.length > 1);
   const stageW = isStacked ? w : w * (1 - CHART_SHARE);
   const isCompact = stageW < 640;
-  const labelW = isCompact ? (isCrowded ? 96 : 80) : px(isCrowded ? 214 : 176, isCrowded ? 180 : 166);
+  const labelW = isCompact
+    ? isCrowded || hasSubject
+      ? 96
+      : 80
+    : px(isCrowded ? 214 : 176, isCrowded ? 180 : 166);
   const row = (y: number, height: number) =>
     rect(labelW, y, stageW - labelW - px(isCompact ? 0 : 10, 2), height);
   const chartH = isStacked ? Math.round(h * (hasChangefeed ? 0.25 : 0.22)) : 0;
@@ -108,7 +112,7 @@ export function layoutStage(
   const chartX = isStacked ? 40 : stageW + px(68, 50);
   const chart = (y: number, height: number) => rect(chartX, y, w - chartX, height);
   const chartTop = isStacked ? h - chartH : top;
-  const tableH = isStacked ? 0 : tide !== null ? footH : h >= 520 ? px(112, 84) : 0;
+  const tableH = isStacked ? 0 : tide !== null ? footH : h >= 440 ? px(112, 84) : 0;
   const trackH = isStacked ? 22 : px(28, 22);
   const plotsH = h - chartTop - tableH - trackH;
   // Beside a tide the lag has the tide's scale, so the checkpoint line draws its curve.

@@ -27,7 +27,8 @@ export const captures = {
     /** Of all balances in a database that a changefeed keeps up to date. */
     sum: (sum: string) => `sum ${sum}, as upstream`,
     sumOff: (sum: string, off: string) => `sum ${sum}: off by ${off}`,
-    readable: (words: string) => `newest watermark or file: ${words} old`,
+    readable: (words: string, isQueue: boolean) =>
+      `${isQueue ? 'last watermark' : 'metadata file'} ${words} old`,
     readerRows: (rows: string) => `a reader has rebuilt ${rows} records`,
     readerBackwards: (rows: string, times: string) =>
       `a reader has rebuilt ${rows} records; ${times} times an older version came after a newer one`,

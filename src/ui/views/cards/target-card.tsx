@@ -68,7 +68,7 @@ export function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] 
   if (newest > TS_ZERO)
     lines.push(
       <div key="up-to" className="truncate text-ink-2">
-        {say.lane.readable(age(Math.max(0, nowMs - physicalMs(newest))))}
+        {say.lane.readable(age(Math.max(0, nowMs - physicalMs(newest))), row.kind === 'broker')}
       </div>,
     );
   for (const part of parts)

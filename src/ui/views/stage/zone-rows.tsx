@@ -79,7 +79,7 @@ function Labels(props: RowProps & { band: Band; isFirst: boolean }) {
     (header.x - left) * (isCrowded && !isCompact ? 0.36 : 0.6),
     longest * Math.max(7, 8.6 * unit) + 6,
   );
-  const hasHint = isFirst && !isCompact && !isCrowded && box.h > 4 * lineH;
+  const hasHint = isFirst && !isFolded && !isCompact && !isCrowded && box.h > 4 * lineH;
   // On a phone the zone's name has a line of its own, if the band has three.
   const isTall = isCompact && box.h >= 3 * lineH;
   const rows = isCrowded ? 1 : (isTall ? 3 : box.h >= 2 * lineH ? 2 : 1) + (hasHint ? 0.8 : 0);

@@ -28,7 +28,7 @@ export const captures: Said<typeof english> = {
     rows: (count: string) => `${count} 行`,
     sum: (sum: string) => `余额之和 ${sum}，与上游相同`,
     sumOff: (sum: string, off: string) => `余额之和 ${sum}：相差 ${off}`,
-    readable: (words: string) => `最新的水位或文件：${words} 之前`,
+    readable: (words, isQueue) => `${isQueue ? '最新水位' : 'metadata 文件'}：${words} 之前`,
     readerRows: (rows: string) => `读者已重建 ${rows} 条记录`,
     readerBackwards: (rows: string, times: string) =>
       `读者已重建 ${rows} 条记录；有 ${times} 次旧版本在新版本之后到达`,
