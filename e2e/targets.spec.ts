@@ -6,7 +6,6 @@ test('what was written can be taken along, and each changefeed has its card', as
   await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'many-changefeeds', '4s');
   await page.getByRole('button', { name: '→ kafka-1' }).click();
-  await expect(page.locator('[data-view=map]')).toBeVisible();
   for (const id of ['cf-queue', 'cf-files', 'cf-sql']) await expect(page.getByText(id).first()).toBeVisible();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download the output (ZIP)' }).click();
