@@ -1,7 +1,7 @@
 import { physicalMs } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
 import type { ColumnInfo, RowChange } from './row-change.ts';
-import { wireMs, wireTs } from './wire-time.ts';
+import { wireMs, wireTs } from '../model/wire-time.ts';
 
 /** tiflow: pkg/sink/codec/canal/canal_json_row_event_encoder.go */
 

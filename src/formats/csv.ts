@@ -1,5 +1,5 @@
 import type { RowChange } from './row-change.ts';
-import { wireTs } from './wire-time.ts';
+import { wireTs } from '../model/wire-time.ts';
 
 /** `I`, `U` or `D`, table, schema, commit ts, then the columns (docs.pingcap.com: Replicate Data to Storage Services, CSV). */
 export function csvLine({ type, schema, table, commitTs, data }: RowChange, withTs: boolean): string {

@@ -11,7 +11,7 @@ import { rowChangeOf } from './row-change.ts';
 import type { RowChange } from './row-change.ts';
 import { statementsOf } from './sql.ts';
 import { dataFile, dataFolder, metadataText, numberOfFile, schemaFile } from './storage-paths.ts';
-import { wireDay, wireTs } from './wire-time.ts';
+import { wireDay, wireTs } from '../model/wire-time.ts';
 
 const TS = composeTs(1_234, 56);
 const before = encodeRow(ACCOUNTS, [97, 'a "note"']);

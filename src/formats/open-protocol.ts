@@ -2,7 +2,7 @@ import type { Ts } from '../model/ts.ts';
 import { writtenOut } from '../model/value.ts';
 import { base64 } from './base64.ts';
 import type { ChangedRow, ColumnInfo, RowChange } from './row-change.ts';
-import { wireTs } from './wire-time.ts';
+import { wireTs } from '../model/wire-time.ts';
 
 /**
  * Several events in one message (docs.pingcap.com: TiCDC Open Protocol). Bytes are characters here.

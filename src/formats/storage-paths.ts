@@ -1,7 +1,7 @@
 import type { Ts } from '../model/ts.ts';
 import { crc32 } from './partition.ts';
 import type { ColumnInfo, RowChange } from './row-change.ts';
-import { wireDay, wireTs } from './wire-time.ts';
+import { wireDay, wireTs } from '../model/wire-time.ts';
 
 /**
  * Where files lie (tiflow: pkg/sink/cloudstorage/path.go):

@@ -7,7 +7,11 @@ import { hasPrecautions } from '../../model/recovery.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import { serverKind } from '../../model/servers.ts';
 import { DEFAULT_SINK, parseSinkUri, serverOf, sinkTraits, writesToTikv } from '../../model/sink-uri.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { physicalMs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import { tsOfWire } from '../../model/wire-time.ts';
+import type { WireTs } from '../../model/wire-time.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
@@ -50,11 +54,14 @@ export const CHANGEFEED_HANDLERS = {
       const spec = {
         ...{ id: changefeed, startKey, endKey, spans: 1 },
         ...(sink === undefined ? {} : { sink }),
-        ...(targetTs === undefined ? {} : { targetTs }),
       };
       const start =
-        startTs === 'backup' ? must(standing.failover?.backupTs, 'backup ts') : tsOfMoment(startTs);
-      createChangefeed(spec, start, world);
+        startTs === 'backup'
+          ? must(standing.failover?.backupTs, 'backup ts')
+          : startTs === 'now' || startTs === 'beginning'
+            ? startTs
+            : tsOf(startTs);
+      createChangefeed(spec, start, world, targetTs === undefined ? undefined : tsOf(targetTs));
     },
   },
   pauseChangefeed: {
@@ -69,11 +76,11 @@ export const CHANGEFEED_HANDLERS = {
       if (missing !== null) return missing;
       if (!hasStopped(changefeed, at.world)) return ['no.changefeed-stopped', changefeed];
       if (from === undefined) return null;
-      if (from !== 'now' && from > pdTimeUs(at.world)) return ['no.future-checkpoint'];
+      if (from !== 'now' && isFuture(from, at.world)) return ['no.future-checkpoint'];
       return hasPrecautions(infoOfFeed(changefeed, at.world) ?? {}) ? ['no.overwrite', changefeed] : null;
     },
     perform: ({ changefeed, overwriteCheckpointTs: from }, { world }) => {
-      const moved = from === undefined ? {} : { checkpoint: tsOfMoment(from) };
+      const moved = from === undefined ? {} : { checkpoint: from === 'now' ? from : tsOf(from) };
       send({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to: 'normal', ...moved }, world);
     },
   },
@@ -102,7 +109,7 @@ export const CHANGEFEED_HANDLERS = {
       if (sink !== undefined) addTarget(sink, new Builder(doc, world));
       const change = {
         ...(sink === undefined ? {} : { sink }),
-        ...(targetTs === undefined ? {} : { targetTs: tsOfTarget(targetTs) }),
+        ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
       };
       send({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, world);
     },
@@ -155,19 +162,25 @@ function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'removed', worl
   send({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to }, world);
 }
 
-function tsOfMoment<Word extends string>(moment: Word | number): Word | Ts {
-  return typeof moment === 'number' ? tsOfTarget(moment) : moment;
+/** A moment of PD's clock in µs, or a TSO. */
+function tsOf(moment: number | WireTs): Ts {
+  return typeof moment === 'number' ? tsOfTarget(moment) : must(tsOfWire(moment), 'TSO of this run');
+}
+
+function isFuture(moment: number | WireTs, world: World): boolean {
+  return (typeof moment === 'number' ? moment : physicalMs(tsOf(moment)) * US_PER_MS) > pdTimeUs(world);
 }
 
 function whyNoStart(
   startTs: ActionOf['createChangefeed']['startTs'],
-  targetTs: number | undefined,
+  targetTs: number | WireTs | undefined,
   { world, standing }: Situation,
 ): RefusalStatement | null {
   if (startTs === 'backup' && (standing.failover?.backupTs ?? null) === null) return ['no.backup'];
-  if (typeof startTs !== 'number') return null;
-  if (startTs > pdTimeUs(world)) return ['no.future-start'];
-  return targetTs !== undefined && targetTs <= startTs ? ['no.target-before-start'] : null;
+  if (startTs === undefined || startTs === 'now' || startTs === 'beginning' || startTs === 'backup')
+    return null;
+  if (isFuture(startTs, world)) return ['no.future-start'];
+  return targetTs !== undefined && tsOf(targetTs) <= tsOf(startTs) ? ['no.target-before-start'] : null;
 }
 
 function whyNoFeed(changefeed: ChangefeedId, { world, standing }: Situation): RefusalStatement | null {

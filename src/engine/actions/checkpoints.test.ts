@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { physicalMs } from '../../model/ts.ts';
+import { wireTs } from '../../model/wire-time.ts';
 import { Played, S, variantOf } from '../recovery/testing.ts';
 
 const RAW = 'br-restore-then-follow';
@@ -51,6 +52,24 @@ test('a changefeed starts at a moment of the past', () => {
   expect(run.type('createChangefeed changefeed=cf-1 startTs=2s', 4)).toBe('');
   expect(Math.min(...arrivals(run, 3))).toSatisfy((ms: number) => ms >= 2_000 && ms < 2_500);
   expect([run.engine.drained, run.violated]).toEqual([true, []]);
+});
+
+test('a changefeed between two timestamps of a topic gets exactly the changes between them', () => {
+  const run = new Played(variantOf('mq-consumer', [], ['commands=[]']), 3);
+  const written = (changefeed: string) => {
+    const all = run.all('queue.appended').filter((event) => event.changefeed === changefeed);
+    return [...new Set(all.flatMap(({ tss }) => tss))].toSorted((a, b) => a - b);
+  };
+  const all = written('cf-1');
+  const [start, target] = [wireTs(must(all[20], 'start')), wireTs(must(all[30], 'target'))];
+  const create = 'cdc cli changefeed create -c again --sink-uri=kafka://kafka-1/again?protocol=canal-json';
+  expect(run.type(`${create} --start-ts=${target} --target-ts=${start}`)).toContain(
+    'ErrTargetTsBeforeStartTs',
+  );
+  expect(run.type(`${create} --start-ts=463267598394451245`)).toContain('smaller than current TSO');
+  expect(run.type(`${create} --start-ts=${start} --target-ts=${target}`, 3)).toBe('');
+  expect(written('again')).toEqual(all.slice(21, 31));
+  expect(run.violated).toEqual([]);
 });
 
 test('with captureRemoveTtlUs the spans of a dead capture wait so much longer, as in TiCDC', () => {

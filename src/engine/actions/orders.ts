@@ -1,5 +1,6 @@
 import { must } from '../../base/assert.ts';
 import type { RegionId } from '../../model/ids.ts';
+import type { Ts } from '../../model/ts.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { AdminRequest, Order, Step } from '../../systems/pd/msg.ts';
@@ -22,11 +23,12 @@ export function createChangefeed(
   spec: Omit<ChangefeedSpec, 'atUs'>,
   startTs: CreateChangefeed['spec']['startTs'],
   world: World,
+  targetTs?: Ts,
 ): void {
   const order: CreateChangefeed = {
     kind: 'ticdc.create-changefeed',
     bytes: ORDER_BYTES,
-    spec: specOfFeed(spec, startTs),
+    spec: { ...specOfFeed(spec, startTs), ...(targetTs === undefined ? {} : { targetTs }) },
   };
   world.inject(must(liveCapture(world), 'running capture').id, order);
 }

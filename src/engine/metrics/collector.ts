@@ -1,4 +1,4 @@
-import { wireMs } from '../../formats/wire-time.ts';
+import { wireMs } from '../../model/wire-time.ts';
 import type { CaptureId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';

@@ -1,4 +1,4 @@
-import { wireMs } from '../../formats/wire-time.ts';
+import { wireMs } from '../../model/wire-time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { FAMILIES, labelsText } from './families.ts';
 import type { FamilyName, Scrape } from './families.ts';

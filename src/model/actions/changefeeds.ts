@@ -1,6 +1,6 @@
 import type { ChangefeedId, ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam, momentParam, optional, param, rangeParam } from './declaration.ts';
+import { action, choiceParam, momentParam, optional, orTso, param, rangeParam } from './declaration.ts';
 
 /** What an operator says to the owner of the capture cluster, as TiCDC's console and its API do. */
 
@@ -8,12 +8,14 @@ const SOURCE = 'tiflow: cdc/api/v1/api.go';
 
 const CHANGEFEED = param('name', 'its id');
 
-const TARGET = optional(
-  rangeParam(
-    'duration',
-    1_000,
-    3_600_000_000,
-    'a moment of PD’s clock: once everything up to it has arrived, the changefeed is finished',
+const TARGET = orTso(
+  optional(
+    rangeParam(
+      'duration',
+      1_000,
+      3_600_000_000,
+      'a moment of PD’s clock, or a TSO that a sink wrote: once everything up to it has arrived, the changefeed is finished',
+    ),
   ),
 );
 
@@ -26,10 +28,12 @@ export const CHANGEFEED_ACTIONS = {
       endKey: optional(
         param('boundary', 'first key behind the range; the end of the key space when omitted'),
       ),
-      startTs: optional(
-        momentParam(
-          ['now', 'beginning', 'backup'],
-          'the changes from when on: now (when omitted), beginning, backup (the backup ts of the newest one) or a past moment such as 5s. It fails where garbage collection has passed that',
+      startTs: orTso(
+        optional(
+          momentParam(
+            ['now', 'beginning', 'backup'],
+            'the changes from when on: now (when omitted), beginning, backup (the backup ts of the newest one), a past moment such as 5s, or a TSO that a sink wrote. It fails where garbage collection has passed that',
+          ),
         ),
       ),
       sink: optional(
@@ -55,10 +59,12 @@ export const CHANGEFEED_ACTIONS = {
     words: 'Let a stopped changefeed go on from its checkpoint.',
     params: {
       changefeed: CHANGEFEED,
-      overwriteCheckpointTs: optional(
-        momentParam(
-          ['now'],
-          'goes on from there instead: now or a past moment such as 5s. A later one skips changes, an earlier one repeats them',
+      overwriteCheckpointTs: orTso(
+        optional(
+          momentParam(
+            ['now'],
+            'goes on from there instead: now, a past moment such as 5s, or a TSO that a sink wrote. A later one skips changes, an earlier one repeats them',
+          ),
         ),
       ),
     },

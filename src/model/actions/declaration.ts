@@ -1,3 +1,4 @@
+import type { WireTs } from '../wire-time.ts';
 import type { ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { ActionStatement } from './index.ts';
 
@@ -51,6 +52,8 @@ export interface Param<
   readonly max: number;
   /** For choices. */
   readonly choices: readonly Choice[];
+  /** It also takes a timestamp as sinks write it. */
+  readonly tso?: true;
 }
 
 const base = { optional: false, min: 0, max: 0, choices: [] } as const;
@@ -85,6 +88,10 @@ export function momentParam<const Choice extends string>(
   return { ...base, type: 'moment', words, choices };
 }
 
+export function orTso<P extends Param>(given: P): P & { readonly tso: true } {
+  return { ...given, tso: true };
+}
+
 export function optional<V extends ValueKind, Choice extends string>(
   given: Param<V, false, Choice>,
 ): Param<V, true, Choice> {
@@ -100,6 +107,8 @@ type ValueOf<P extends Param> = P['type'] extends 'choice'
     ? P['choices'][number] | number
     : ValueTypes[P['type']];
 
+type TsoOf<P extends Param> = P extends { readonly tso: true } ? WireTs : never;
+
 type OptionalIn<P extends Params> = {
   [Field in keyof P]: P[Field]['optional'] extends true ? Field : never;
 }[keyof P];
@@ -108,7 +117,7 @@ type OptionalIn<P extends Params> = {
 export type FieldsOf<P extends Params> = {
   readonly [Field in Exclude<keyof P, OptionalIn<P>>]: ValueOf<P[Field]>;
 } & {
-  readonly [Field in OptionalIn<P>]?: ValueOf<P[Field]>;
+  readonly [Field in OptionalIn<P>]?: ValueOf<P[Field]> | TsoOf<P[Field]>;
 };
 
 /** One kind of action, apart from any run. `src/engine/actions/` says why it is impossible, and carries it out. */

@@ -20,6 +20,15 @@ test.each([
     'tikv-cdc cli changefeed create -c cf-2 --sink-uri tikv:// --start-ts 524288000',
     'createChangefeed changefeed=cf-2 sink=tikv:// startTs=2s',
   ],
+  [
+    'cdc cli changefeed create -c again --sink-uri=blackhole:// --start-ts=463267588394451245 --target-ts=0',
+    'createChangefeed changefeed=again sink=blackhole:// startTs=463267588394451245',
+  ],
+  [
+    'cdc cli changefeed resume -c cf-1 --overwrite-checkpoint-ts=524288007',
+    'resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=463267588210688007',
+  ],
+  ['FLASHBACK CLUSTER TO TSO 463267588997120101', 'recover way=flashback tso=1310720101'],
 ])('%s', (line, text) => {
   expect(parseAction(text).ok).toBe(true);
   expect(parseAction(line)).toEqual(parseAction(text));
@@ -34,6 +43,10 @@ test.each([
   ['cdc cli undo --sink-uri mysql://root:hunter2@db/', 'expected tidb://'],
   ['tikv-br backup raw -s s3://b?secret-access-key=hunter2', 'without parameters'],
   ['tikv-br backup raw -s s3://b --start k', 'expected hex digits'],
+  [
+    'cdc cli changefeed create -c a --sink-uri=blackhole:// --start-ts=415241823337054209',
+    '--start-ts: expected a TSO of this run, which starts at 463267587686400000, got 415241823337054209',
+  ],
   ['FLASHBACK TABLE accounts', 'expected FLASHBACK CLUSTER TO TSO'],
 ])('%s is refused', (line, answer) => {
   const parsed = parseAction(line);

@@ -3,7 +3,8 @@ import { fail, ok } from '../../base/result.ts';
 import { writesToTikv } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
-import { physicalMs } from '../../model/ts.ts';
+import { logicalOf, physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { tsOfWire, wireTs } from '../../model/wire-time.ts';
 
 /** The command lines of the real tools of disaster recovery, read as the fields of actions. */
 
@@ -30,11 +31,30 @@ const among =
 /** Addresses, folders and logs of the machine that a real tool runs on. */
 const ignored: Flag = () => ok({});
 
-/** A TSO of the run, to its millisecond; or a word that the action knows. */
+/** Sinks count from 2026 and write 18 digits. Reports and syncpoints count from the start of the run. */
+function readTso(digits: string): Result<Ts> {
+  const ts = digits.length <= 15 ? (Number(digits) as Ts) : tsOfWire(digits);
+  return ts === null
+    ? fail(`expected a TSO of this run, which starts at ${wireTs(TS_ZERO)}, got ${digits}`)
+    : ok(ts);
+}
+
+/** A TSO, or a word that the action knows. */
 const tso =
   (field: string): Flag =>
-  (value) =>
-    ok({ [field]: /^\d+$/.test(value) ? physicalMs(Number(value) as Ts) * US_PER_MS : value });
+  (value) => {
+    if (!/^\d+$/.test(value)) return ok({ [field]: value });
+    const ts = readTso(value);
+    if (!ts.ok) return ts;
+    const ms = physicalMs(ts.value);
+    return ok({ [field]: ms > 0 && logicalOf(ts.value) === 0 ? ms * US_PER_MS : wireTs(ts.value) });
+  };
+
+/** Zero is the default of the real flag, and means that none is given. */
+const optionalTso =
+  (field: string): Flag =>
+  (value, given) =>
+    value === '0' ? ok({}) : tso(field)(value, given);
 
 const secondCluster: Flag = (value) =>
   writesToTikv(value) ? ok({}) : fail('expected tidb://, the second cluster');
@@ -91,8 +111,8 @@ const LINES: Readonly<Record<string, CommandLine>> = {
     flags: {
       ...FEED,
       'sink-uri': text('sink'),
-      'start-ts': tso('startTs'),
-      'target-ts': tso('targetTs'),
+      'start-ts': optionalTso('startTs'),
+      'target-ts': optionalTso('targetTs'),
       'start-key': key('startKey'),
       'end-key': key('endKey'),
       format: FORMAT,
@@ -181,7 +201,8 @@ function fieldsOf(
 
 function readFlashback(source: string): Result<Fields> {
   const digits = /^flashback\s+cluster\s+to\s+tso\s+(\d+)\s*;?$/i.exec(source.trim())?.[1];
-  return digits === undefined
-    ? got('FLASHBACK CLUSTER TO TSO and the secondary_ts of a syncpoint', source.trim())
-    : ok({ do: 'recover', way: 'flashback', tso: Number(digits) });
+  if (digits === undefined)
+    return got('FLASHBACK CLUSTER TO TSO and the secondary_ts of a syncpoint', source.trim());
+  const ts = readTso(digits);
+  return ts.ok ? ok({ do: 'recover', way: 'flashback', tso: ts.value }) : ts;
 }

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { Action, ActionKind } from '../../model/command.ts';
 import { folderOf } from '../../model/recovery.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { tsOfWire } from '../../model/wire-time.ts';
 import { LIMITS } from '../document/limits.ts';
 import {
   boundary,
@@ -109,11 +110,14 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   faultParams: () => faultParams,
 };
 
+const isTso = (input: unknown): boolean => typeof input === 'string' && tsOfWire(input) !== null;
+
 /** The fields of an action but for `do`: a document adds the moment. */
 export function fieldsOf(kind: ActionKind): v.ObjectEntries {
   return Object.fromEntries(
     Object.entries<Param>(DECLARATIONS[kind].params).map(([field, param]) => {
-      const value = VALUES[param.type](param);
+      const plain = VALUES[param.type](param);
+      const value = param.tso === true ? v.lazy((input) => (isTso(input) ? v.string() : plain)) : plain;
       return [field, param.optional ? v.exactOptional(value) : value];
     }),
   );

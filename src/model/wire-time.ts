@@ -1,5 +1,5 @@
-import { LOGICAL_PER_TICK, logicalOf, physicalMs } from '../model/ts.ts';
-import type { Ts } from '../model/ts.ts';
+import { LOGICAL_PER_TICK, logicalOf, physicalMs, TS_ZERO } from './ts.ts';
+import type { Ts } from './ts.ts';
 
 /** 2026-01-01T00:00:00Z: simulated clocks begin near 0, and a file of 1970 would be taken for a mistake. */
 const EPOCH_MS = 1_767_225_600_000;
@@ -17,6 +17,21 @@ export function wireTs(ts: Ts): string {
   const low = (ms % MILLION) * LOGICAL_PER_TICK + logicalOf(ts);
   const high = Math.floor(ms / MILLION) * LOGICAL_PER_TICK + Math.floor(low / MILLION);
   return `${high}${String(low % MILLION).padStart(6, '0')}`;
+}
+
+/** The digits that {@link wireTs} writes. They stay text, because a number cannot hold them. */
+export type WireTs = `${number}`;
+
+/** The largest timestamp that an action may name: 44 days into a run. */
+const TS_NAMED_MAX = 999_999_999_999_999;
+
+/** The inverse of {@link wireTs}; null for anything that no run can have written. */
+export function tsOfWire(digits: string): Ts | null {
+  if (!/^\d{18}$/.test(digits)) return null;
+  const zero = wireTs(TS_ZERO);
+  const high = Number(digits.slice(0, -6)) - Number(zero.slice(0, -6));
+  const ts = high * MILLION + Number(digits.slice(-6)) - Number(zero.slice(-6));
+  return ts >= 0 && ts <= TS_NAMED_MAX ? (ts as Ts) : null;
 }
 
 /** `2026-01-01`: the day of a moment of a simulated clock. */
