@@ -29,3 +29,24 @@ export function wholeOf(
     ? ok(value)
     : fail(`${name}: expected a whole number from ${min} to ${max}, got ${JSON.stringify(text)}`);
 }
+
+const US_PER_UNIT: Readonly<Record<string, number>> = {
+  ...{ ns: 0.001, us: 1, µs: 1, μs: 1, ms: 1_000 },
+  ...{ s: 1_000_000, m: 60_000_000, h: 3_600_000_000 },
+};
+const DURATION_PART = /(\d+(?:\.\d*)?|\.\d+)(ns|[uµμm]?s|m|h)/gy;
+/** Go counts nanoseconds in 63 bits. */
+const DURATION_MAX_US = 9_223_372_036_854_776;
+
+/** What Go's `time.ParseDuration` reads, rounded to µs; null for what it refuses. */
+export function goDurationUs(text: string): number | null {
+  const unsigned = text.replace(/^[+-]/, '');
+  if (unsigned === '0') return 0;
+  let [us, read] = [0, 0];
+  for (const [part, number, unit = ''] of unsigned.matchAll(DURATION_PART)) {
+    us += Number(number) * (US_PER_UNIT[unit] ?? 0);
+    read += part.length;
+  }
+  if (read === 0 || read < unsigned.length || us > DURATION_MAX_US) return null;
+  return text.startsWith('-') ? 0 - Math.round(us) : Math.round(us);
+}

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { goDurationUs } from './sink-parameters.ts';
 import { parseSinkUri, writesToTikv } from './sink-uri.ts';
 
 test('reads the URIs of the real products, with their defaults', () => {
@@ -11,7 +12,7 @@ test('reads the URIs of the real products, with their defaults', () => {
     value: { server: 'queue', partitions: 3, batchMax: 16, messageBytesMax: 10_485_760, dispatcher: 'table' },
   });
   expect(parseSinkUri('s3://bucket/prefix/?protocol=csv&flush-interval=1s')).toMatchObject({
-    value: { kind: 's3', root: 'bucket/prefix', flushIntervalUs: 5_000_000, fileBytesMax: 67_108_864 },
+    value: { kind: 's3', root: 'bucket/prefix', flushIntervalUs: 2_000_000, fileBytesMax: 67_108_864 },
   });
   expect(parseSinkUri('mysql://root@127.0.0.1:3306/?worker-count=9999&write-timeout=30s')).toMatchObject({
     value: { kind: 'mysql', server: 'mysql-127.0.0.1', workers: 1_024, txnRowsMax: 256, atomicity: 'none' },
@@ -24,6 +25,35 @@ test('reads the URIs of the real products, with their defaults', () => {
   expect(parseSinkUri('kafka://q/t?protocol=canal-json&ca=/ca.pem&cert=/c.pem&key=/k.pem').ok).toBe(true);
   expect(parseSinkUri('blackhole://')).toEqual({ ok: true, value: { kind: 'blackhole' } });
   expect([writesToTikv('tikv://'), writesToTikv('blackhole://')]).toEqual([true, false]);
+});
+
+// Cases of Go's own test of time.ParseDuration.
+test.each([
+  ['0', 0],
+  ['-0', 0],
+  ['+5s', 5_000_000],
+  ['-5s', -5_000_000],
+  ['5.6s', 5_600_000],
+  ['5.s', 5_000_000],
+  ['.5s', 500_000],
+  ['12µs', 12],
+  ['13ms', 13_000],
+  ['10.5s4m', 250_500_000],
+  ['1h2m3s4ms5us6ns', 3_723_004_005],
+  ...['', '3', '-', 's', '.', '.s', '1d', '5s ', '3000000h'].map((text) => [text, null] as const),
+] as const)('the duration %j is %j µs', (text, us) => {
+  expect(goDurationUs(text)).toBe(us);
+});
+
+test.each([
+  ['s3://b?protocol=csv&flush-interval=1m', { flushIntervalUs: 60_000_000 }],
+  ['s3://b?protocol=csv&flush-interval=2500ms', { flushIntervalUs: 2_500_000 }],
+  ['s3://b?protocol=csv&flush-interval=1h', { flushIntervalUs: 600_000_000 }],
+  ['s3://b?protocol=csv&file-size=1000', { flushIntervalUs: 5_000_000, fileBytesMax: 1_048_576 }],
+  ['s3://b?protocol=csv&file-size=1073741824', { fileBytesMax: 536_870_912 }],
+  ['mysql://db/?write-timeout=1m30s', { writeTimeoutUs: 90_000_000 }],
+])('reads %s', (uri, value) => {
+  expect(parseSinkUri(uri)).toMatchObject({ value });
 });
 
 test.each([

@@ -2,7 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
 import { SECRET_REFUSED, withoutSecrets } from './secrets.ts';
-import { HOST, readParameters, wholeOf } from './sink-parameters.ts';
+import { goDurationUs, HOST, readParameters, wholeOf } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
 import type { ProcessKind } from './servers.ts';
 import { sqlOf } from './sql-target.ts';
@@ -177,17 +177,19 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
   const protocol = given.get('protocol');
   if (protocol !== 'canal-json' && protocol !== 'csv')
     return fail(unknownProtocol(protocol, 'canal-json or csv'));
-  const seconds = /^(\d{1,4})s$/.exec(given.get('flush-interval') ?? '5s')?.[1];
-  const flushIntervalUs = Number(seconds) * S;
-  // The real sink puts what is out of bounds back to the default.
-  const inBounds = flushIntervalUs >= 2 * S && flushIntervalUs <= 600 * S;
-  const fileBytesMax = wholeOf(given, 'file-size', 64 * MIB, MIB, 512 * MIB);
-  if (!fileBytesMax.ok) return fileBytesMax;
+  // What is out of bounds becomes the nearest bound (tiflow: pkg/sink/cloudstorage/config.go). A saved run may have an interval
+  // that is no duration: it keeps the default, and `whyRefused` in sink-advice.ts refuses it in a new action.
+  const flushIntervalUs = goDurationUs(given.get('flush-interval') ?? '') ?? 5 * S;
+  const fileSize = given.get('file-size') || String(64 * MIB);
+  if (!/^[+-]?\d{1,18}$/.test(fileSize))
+    return fail(
+      `CDC:ErrStorageSinkInvalidConfig: file-size: expected a whole number, got ${JSON.stringify(fileSize)}`,
+    );
   return ok({
     ...{ kind: 's3', server: 's3', root: `${bucket}${prefix}`, protocol },
     extension: given.get('enable-tidb-extension') === 'true',
-    flushIntervalUs: inBounds ? flushIntervalUs : 5 * S,
-    fileBytesMax: fileBytesMax.value,
+    flushIntervalUs: Math.min(Math.max(flushIntervalUs, 2 * S), 600 * S),
+    fileBytesMax: Math.min(Math.max(Number(fileSize), MIB), 512 * MIB),
   });
 }
 

@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
-import { HOST } from './sink-parameters.ts';
+import { goDurationUs, HOST } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
 
 /** An SQL database, with the parameters that TiCDC takes (tiflow: pkg/sink/mysql/config.go). */
@@ -26,7 +26,8 @@ export interface SqlTarget {
   readonly writeTimeoutUs: number;
 }
 
-const US: Readonly<Record<string, number>> = { ms: 1_000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000 };
+/** Longer than any run, and small enough to be added to a moment. */
+const TIMEOUT_MAX_US = 1_000_000_000_000;
 
 /** `taken`: servers that exist anyway. */
 export function sqlOf(
@@ -104,10 +105,10 @@ function flagOf(given: Parameters, name: string, standard: boolean): Result<bool
 
 function durationOf(given: Parameters, name: string, standard: string): Result<number> {
   const text = given.get(name) ?? standard;
-  const parts = /^(\d{1,6})(ms|s|m|h)$/.exec(text);
-  if (parts === null)
+  const us = goDurationUs(text);
+  if (us === null)
     return fail(
       `CDC:ErrMySQLInvalidConfig: ${name}: expected a duration such as 30s, got ${JSON.stringify(text)}`,
     );
-  return ok(Number(parts[1]) * (US[parts[2] ?? ''] ?? 0));
+  return ok(Math.min(Math.max(us, 0), TIMEOUT_MAX_US));
 }

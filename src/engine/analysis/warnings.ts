@@ -3,6 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
+import { sinkWarnings } from '../../scenario/document/sinks.ts';
 import { futile } from '../actions/futile.ts';
 import { withRolesFilled } from '../actions/roles.ts';
 import type { Run } from '../run/run.ts';
@@ -24,6 +25,7 @@ export function warningsOf(run: Run, outages: readonly Outage[]): string[] {
         `${formatTimed({ at: command.at, action: command })} changed nothing: ${put(reason, english)}`,
       );
   }
+  warnings.push(...sinkWarnings(doc, conductor.executed));
   if (run.state === 'ended' && doc.stopWhenDrained && !watch.progress.atRest)
     warnings.push('the run did not come to rest before its end');
   if (run.state === 'full')

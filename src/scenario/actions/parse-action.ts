@@ -3,6 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Action, TimedCommand } from '../../model/command.ts';
 import { SECRET_REFUSED } from '../../model/secrets.ts';
+import { whyRefused } from '../../model/sink-advice.ts';
 import { parseDuration, US_PER_S } from '../../model/time.ts';
 import { isCommandLine, readCommandLine } from './command-lines.ts';
 import { ACTION_SHAPES } from './shapes.ts';
@@ -28,7 +29,9 @@ export function parseActionObject(json: unknown): Result<Action> {
   const parsed = safeParse(shape, json, { abortEarly: true });
   if (!parsed.success) return fail(`${kind}: ${issueLine(parsed.issues[0], 'action')}`);
   const [secret] = dropSecrets(parsed.output).dropped;
-  return secret === undefined ? ok(parsed.output) : fail(`${kind}: ${secret}: ${SECRET_REFUSED}`);
+  if (secret !== undefined) return fail(`${kind}: ${secret}: ${SECRET_REFUSED}`);
+  const refused = 'sink' in parsed.output ? whyRefused(parsed.output.sink) : null;
+  return refused === null ? ok(parsed.output) : fail(`${kind}: sink: ${refused}`);
 }
 
 /** Reads `splitRegion region=3 key=g`; values with blanks are quoted: `put key=a value="two words"`. */
