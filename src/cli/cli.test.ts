@@ -112,7 +112,7 @@ describe('run', () => {
       real: true,
     });
     expect(files['out/s3/backup/prod/metadata']).toMatch(/^\{"checkpoint-ts":\d{18}\}$/);
-    const data = Object.keys(files).find((path) => path.endsWith('CDC000001.csv')) ?? '';
+    const data = Object.keys(files).find((path) => path.endsWith('CDC00000000000000000001.csv')) ?? '';
     expect(files[data]).toMatch(/^"I","accounts","bank",0,100,"opened"\r\n/);
     expect(err).toContain('4 files written to out');
     expect((await cli(['run', 'first-light', '--sink-out', 'out'])).err).toContain('had nothing to write');

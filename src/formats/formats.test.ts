@@ -10,7 +10,14 @@ import { crc32, murmur3, partitionOf, rawPartitionOf } from './partition.ts';
 import { rowChangeOf } from './row-change.ts';
 import type { RowChange } from './row-change.ts';
 import { statementsOf } from './sql.ts';
-import { dataFile, dataFolder, metadataText, numberOfFile, schemaFile } from './storage-paths.ts';
+import {
+  dataFile,
+  dataFolder,
+  metadataText,
+  numberOfFile,
+  schemaChecksum,
+  schemaFile,
+} from './storage-paths.ts';
 import { wireDay, wireTs } from '../model/wire-time.ts';
 
 const TS = composeTs(1_234, 56);
@@ -118,24 +125,47 @@ test('a change goes to the partition that its rule names', () => {
 test('files lie where consumers look for them', () => {
   const row = change(after, before);
   expect(dataFolder(row, 'b/p', 0)).toMatch(/^b\/p\/bank\/accounts\/\d{18}\/2026-01-01$/);
-  expect(dataFile(7, 'csv')).toBe('CDC000007.csv');
-  expect(numberOfFile('CDC000007.csv')).toBe(7);
+  expect(dataFile(7, 'csv')).toBe('CDC00000000000000000007.csv');
+  expect(numberOfFile('CDC00000000000000000007.csv')).toBe(7);
   expect(numberOfFile('metadata')).toBe(0);
   expect(metadataText(TS)).toBe(`{"checkpoint-ts":${wireTs(TS)}}`);
   const schema = schemaFile(row, 'b/p');
-  expect(schema.path).toMatch(/^b\/p\/bank\/accounts\/meta\/schema_\d{18}_\d{10}\.json$/);
+  expect(schema.path).toMatch(/^b\/p\/bank\/accounts\/meta\/schema_\d{18}_1230291941\.json$/);
   expect(JSON.parse(schema.body)).toMatchObject({
     Table: 'accounts',
     Schema: 'bank',
-    TableColumnsTotal: '3',
+    TableColumnsTotal: 3,
     TableColumns: [
       { ColumnName: 'id', ColumnIsPk: 'true' },
       { ColumnName: 'balance' },
-      { ColumnName: 'note' },
+      { ColumnName: 'note', ColumnPrecision: '255' },
     ],
   });
+  expect(schema.body).toContain(`"TableVersion": ${/schema_(\d+)/.exec(schema.path)?.[1]},`);
   expect(csvLine(row, true)).toBe(`"U","accounts","bank",${wireTs(TS)},42,-3,\\N`);
   expect(csvLine(change(null, before), false)).toBe('"D","accounts","bank",42,97,"a ""note"""');
+});
+
+test('the checksum of a schema is the one that TiCDC expects in its own tests', () => {
+  // tiflow: pkg/sink/cloudstorage/table_definition_test.go, before and after its table got default values.
+  const columns = (defaults: readonly unknown[]) =>
+    [
+      ['Id', 'INT', '11', 'false', 'true'],
+      ['LastName', 'VARCHAR', '128', 'false'],
+      ['FirstName', 'VARCHAR', '64'],
+      ['Birthday', 'DATETIME'],
+    ].map(([ColumnName = '', ColumnType = '', ...rest], i) => ({
+      ...{ ColumnName, ColumnType, ColumnDefault: defaults[i] },
+      ...Object.fromEntries(
+        ['ColumnPrecision', 'ColumnNullable', 'ColumnIsPk']
+          .slice(0, rest.length)
+          .map((name, j) => [name, rest[j]]),
+      ),
+    }));
+  expect(schemaChecksum('schema1', '', [])).toBe('3233644819');
+  expect(schemaChecksum('schema1', 'table1', columns([]))).toBe('0785427252');
+  const defaults = [10, 'Default LastName', 'Default FirstName', 12_345_678];
+  expect(schemaChecksum('schema1', 'table1', columns(defaults))).toBe('3752767265');
 });
 
 test('statements of an SQL database are those of TiCDC: one row each, or several at once', () => {

@@ -8,7 +8,7 @@ import { wireDay, wireTs } from '../model/wire-time.ts';
  *
  *     {root}/metadata                                              how far everything is written
  *     {root}/bank/accounts/meta/schema_{version}_{checksum}.json
- *     {root}/bank/accounts/{version}/2026-01-01/CDC000001.json
+ *     {root}/bank/accounts/{version}/2026-01-01/CDC{20 digits}.json
  *     {root}/bank/accounts/{version}/2026-01-01/meta/CDC.index     the name of the newest of them
  */
 
@@ -20,7 +20,7 @@ export function dataFolder({ schema, table }: RowChange, root: string, ms: numbe
 }
 
 export function dataFile(number: number, extension: string): string {
-  return `CDC${String(number).padStart(6, '0')}.${extension}`;
+  return `CDC${String(number).padStart(20, '0')}.${extension}`;
 }
 
 /** The number in a name that {@link dataFile} made; 0 for anything else. */
@@ -44,16 +44,45 @@ export function schemaFile(
   root: string,
 ): { readonly path: string; readonly body: string } {
   const { schema, table, columns } = change;
-  const fields = columns.map(columnText).join(',');
-  const checksum = crc32(`${schema}.${table}:${fields}`);
-  const body =
-    `{"Table":"${table}","Schema":"${schema}","Version":1,"TableVersion":${TABLE_VERSION},"Query":"","Type":0,` +
-    `"TableColumns":[${fields}],"TableColumnsTotal":"${columns.length}"}`;
-  const name = `schema_${TABLE_VERSION}_${String(checksum).padStart(10, '0')}.json`;
+  const fields = columns.map(schemaColumn);
+  const definition = {
+    ...{ Table: table, Schema: schema, Version: 1, TableVersion: 0, Query: '', Type: 0 },
+    ...{ TableColumns: fields, TableColumnsTotal: fields.length },
+  };
+  // The version has more digits than a number holds.
+  const body = indented(definition).replace('"TableVersion": 0', `"TableVersion": ${TABLE_VERSION}`);
+  const name = `schema_${TABLE_VERSION}_${schemaChecksum(schema, table, fields)}.json`;
   return { path: `${root}/${schema}/${table}/meta/${name}`, body };
 }
 
-function columnText({ name, type, key }: ColumnInfo): string {
-  const kind = type === 'int' ? '"BIGINT","ColumnPrecision":"20"' : '"VARCHAR","ColumnLength":"255"';
-  return `{"ColumnName":"${name}","ColumnType":${kind}${key ? ',"ColumnNullable":"false","ColumnIsPk":"true"' : ''}}`;
+/** The order of the fields is part of the checksum. */
+interface SchemaColumn {
+  readonly ColumnName: string;
+  readonly ColumnType: string;
+  readonly ColumnPrecision?: string;
+  readonly ColumnNullable?: string;
+  readonly ColumnIsPk?: string;
+}
+
+/** The ten digits in the name of a schema file, which a consumer computes again (tiflow: pkg/sink/cloudstorage/table_definition.go). */
+export function schemaChecksum(schema: string, table: string, columns: readonly SchemaColumn[]): string {
+  const text = indented({
+    ...{ Table: table, Schema: schema, Version: 0 },
+    TableColumns: columns.toSorted((a, b) => (a.ColumnName < b.ColumnName ? -1 : 1)),
+    TableColumnsTotal: columns.length,
+  });
+  return String(crc32(text)).padStart(10, '0');
+}
+
+function schemaColumn({ name, type, key }: ColumnInfo): SchemaColumn {
+  return {
+    ColumnName: name,
+    ColumnType: type === 'int' ? 'BIGINT' : 'VARCHAR',
+    ColumnPrecision: type === 'int' ? '20' : '255',
+    ...(key ? { ColumnNullable: 'false', ColumnIsPk: 'true' } : {}),
+  };
+}
+
+function indented(json: object): string {
+  return JSON.stringify(json, null, 4);
 }

@@ -98,7 +98,7 @@ test('a new writer goes on with the next file, and none is overwritten', () => {
   };
   engine.advance(40 * S);
   expect(new Set(puts).size).toBe(puts.length);
-  const numbers = puts.map((path) => Number(/CDC(\d{6})\.csv$/.exec(path)?.[1]));
+  const numbers = puts.map((path) => Number(/CDC(\d{20})\.csv$/.exec(path)?.[1]));
   expect(numbers).toEqual(numbers.map((_, i) => i + 1));
   expect(numbers.length).toBeGreaterThan(2);
   const facts = must(engine.inspect('process:s3'), 'inspection').facts;
