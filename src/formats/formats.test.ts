@@ -5,7 +5,7 @@ import { composeTs } from '../model/ts.ts';
 import { base64 } from './base64.ts';
 import { canalJson, canalWatermark } from './canal-json.ts';
 import { csvLine } from './csv.ts';
-import { openMessage, openRaw, openRow, openWatermark } from './open-protocol.ts';
+import { openBatches, openMessage, openRaw, openRow, openWatermark } from './open-protocol.ts';
 import { crc32, murmur3, partitionOf, rawPartitionOf } from './partition.ts';
 import { rowChangeOf } from './row-change.ts';
 import type { RowChange } from './row-change.ts';
@@ -92,16 +92,33 @@ test('Open Protocol frames several events, and raw keys as TiKV-CDC does', () =>
   expect(key.slice(0, 8)).toBe('\0\0\0\0\0\0\0\x01');
   const ts = Number(wireTs(TS));
   expect(framesOf(key.slice(8))).toEqual([
-    { ts, scm: 'bank', tbl: 'accounts', t: 1 },
-    { ts, scm: 'bank', tbl: 'accounts', t: 1 },
-    { ts, k: Buffer.from('k7').toString('base64'), t: 4 },
+    { ts, scm: 'bank', tbl: 'accounts', rid: 42, t: 1 },
+    { ts, scm: 'bank', tbl: 'accounts', rid: 42, t: 1 },
+    { ts, k: Buffer.from('r\0\0\0k7').toString('base64'), t: 4 },
   ]);
   expect(framesOf(value)).toMatchObject([
     { u: { id: { t: 8, h: true, v: 42 }, balance: { v: -3 }, note: { v: null } }, p: { balance: { v: 97 } } },
-    { d: { id: { v: 42 } } },
-    { op: 1, v: Buffer.from('v').toString('base64'), ex: 9 },
+    { d: { id: { v: 42 }, balance: { v: 97 } } },
+    { op: 1, v: Buffer.from('v').toString('base64'), ex: Date.UTC(2026, 0, 1) / 1_000 + 9 },
   ]);
+  expect(value).toMatch(/"u":\{"balance":.*?"id":.*?"note":/);
   expect(framesOf(openWatermark(TS).key.slice(8))).toEqual([{ ts, t: 3 }]);
+});
+
+test('a message of Open Protocol takes as many events as fit', () => {
+  const event = { key: 'k'.repeat(40), value: 'v'.repeat(44) };
+  const sizes = (eventsMax: number, bytesMax: number) =>
+    openBatches(
+      Array.from({ length: 5 }, () => event),
+      eventsMax,
+      bytesMax,
+    ).map(({ length }) => length);
+  // An event takes 100 bytes with its two lengths; the version and the record's overhead take 44.
+  expect([sizes(16, 244), sizes(16, 243), sizes(3, 9_999)]).toEqual([
+    [2, 2, 1],
+    [1, 1, 1, 1, 1],
+    [3, 2],
+  ]);
 });
 
 test('hashes are the published ones', () => {
@@ -117,9 +134,10 @@ test('a change goes to the partition that its rule names', () => {
   const update = change(after, before);
   expect(partitionOf(update, 'table', 3)).toBe(crc32('bankaccounts') % 3);
   expect(partitionOf(update, 'index-value', 3)).toBe(((crc32('bankaccounts') ^ crc32('id42')) >>> 0) % 3);
-  expect(partitionOf(update, 'ts', 3)).toBe(TS % 3);
+  // The exported commit ts is 463267588009885752.
+  expect(partitionOf(update, 'ts', 11)).toBe(5);
   expect(partitionOf(change(null, before), 'index-value', 3)).toBe(partitionOf(update, 'index-value', 3));
-  expect(rawPartitionOf('test', 7)).toBe(0xba6bd213 % 7);
+  expect(rawPartitionOf('test', 7)).toBe(murmur3('r\0\0\0test') % 7);
 });
 
 test('files lie where consumers look for them', () => {
@@ -180,7 +198,7 @@ test('statements of an SQL database are those of TiCDC: one row each, or several
   const [insert, update, remove] = [change(before, null), change(after, before), change(null, before)];
   expect([insert, update, remove].flatMap((each) => texts([each]))).toEqual([
     'INSERT INTO `bank`.`accounts` (`id`,`balance`,`note`) VALUES (42,97,\'a \\"note\\"\')',
-    'UPDATE `bank`.`accounts` SET `id`=42,`balance`=-3,`note`=NULL WHERE `id`=42 LIMIT 1',
+    'UPDATE `bank`.`accounts` SET `id` = 42, `balance` = -3, `note` = NULL WHERE `id` = 42 LIMIT 1',
     'DELETE FROM `bank`.`accounts` WHERE `id` = 42 LIMIT 1',
   ]);
   const other = { ...update, data: ['43', '1', null], old: ['43', '2', null] };

@@ -2,7 +2,7 @@ import type { Ts } from '../model/ts.ts';
 import { writtenOut } from '../model/value.ts';
 import { base64 } from './base64.ts';
 import type { ChangedRow, ColumnInfo, RowChange } from './row-change.ts';
-import { wireTs } from '../model/wire-time.ts';
+import { wireMs, wireTs } from '../model/wire-time.ts';
 
 /**
  * Several events in one message (docs.pingcap.com: TiCDC Open Protocol). Bytes are characters here.
@@ -33,33 +33,65 @@ const FLAGS: Readonly<Record<ColumnInfo['type'], number>> = { int: 1 + 64, text:
 const RAW = 4;
 const RAW_PUT = 1;
 const RAW_DELETE = 2;
+const U64_BYTES = 8;
 
 export function openRow(change: RowChange): OpenEvent {
   const { schema, table, columns, type, commitTs, data, old } = change;
-  const at = (values: readonly (string | null)[], all: boolean): string =>
-    `{${columns
-      .flatMap((column, i) =>
-        all || column.key ? [`${JSON.stringify(column.name)}:${cell(column, values[i])}`] : [],
-      )
-      .join(',')}}`;
+  // Go writes a map in the order of its keys.
+  const sorted = [...columns.entries()].toSorted(([, a], [, b]) => (a.name < b.name ? -1 : 1));
+  const at = (values: readonly (string | null)[]): string =>
+    `{${sorted.map(([i, column]) => `${JSON.stringify(column.name)}:${cell(column, values[i])}`).join(',')}}`;
   const value =
-    type === 'DELETE'
-      ? `{"d":${at(data, false)}}`
-      : `{"u":${at(data, true)}${old === null ? '' : `,"p":${at(old, true)}`}}`;
+    type === 'DELETE' ? `{"d":${at(data)}}` : `{"u":${at(data)}${old === null ? '' : `,"p":${at(old)}`}}`;
+  const handle = data[columns.findIndex(({ key }) => key)];
+  // Go leaves out a field that is zero or empty.
+  const rid = handle === '0' ? '' : `,"rid":${handle}`;
   return {
-    key: `{"ts":${wireTs(commitTs)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)},"t":${ROW}}`,
+    key: `{"ts":${wireTs(commitTs)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)}${rid},"t":${ROW}}`,
     value,
   };
 }
 
+/** A raw key as TiKV-CDC sees it: behind the prefix of API V2, which is `r` and the keyspace 0 in three bytes. */
+export function apiV2Key(key: string): string {
+  return `r\0\0\0${key}`;
+}
+
 /** migration: cdc/cdc/sink/codec/json.go */
 export function openRaw({ key, value, ts, expireS }: ChangedRow): OpenEvent {
-  const ex = expireS === undefined ? '' : `,"ex":${expireS}`;
+  const ex = expireS === undefined ? '' : `,"ex":${wireMs(expireS * 1_000) / 1_000}`;
+  const v = value === null || value === '' ? '' : `,"v":"${base64(writtenOut(value))}"`;
   return {
-    key: `{"ts":${wireTs(ts)},"k":"${base64(key)}","t":${RAW}}`,
-    value:
-      value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT},"v":"${base64(writtenOut(value))}"${ex}}`,
+    key: `{"ts":${wireTs(ts)},"k":"${base64(apiV2Key(key))}","t":${RAW}}`,
+    value: value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT}${v}${ex}}`,
   };
+}
+
+/** What a producer adds to key and value when it compares a message with `max-message-bytes` (TiCDC: MaxRecordOverhead). */
+export const RECORD_OVERHEAD = 36;
+
+/**
+ * Divides events among messages. A new message begins when the last one is full or the next event would not fit, so only a single
+ * event can be too large (tiflow: pkg/sink/codec/open/open_protocol_encoder.go).
+ */
+export function openBatches<Event extends OpenEvent>(
+  events: readonly Event[],
+  eventsMax: number,
+  bytesMax: number,
+): readonly (readonly Event[])[] {
+  const batches: Event[][] = [];
+  let bytes = 0;
+  for (const event of events) {
+    const more = event.key.length + event.value.length + 2 * U64_BYTES;
+    const last = batches.at(-1);
+    if (last !== undefined && last.length < eventsMax && bytes + more <= bytesMax) last.push(event);
+    else {
+      batches.push([event]);
+      bytes = RECORD_OVERHEAD + U64_BYTES;
+    }
+    bytes += more;
+  }
+  return batches;
 }
 
 export function openMessage(events: readonly OpenEvent[]): OpenMessage {
@@ -84,7 +116,7 @@ function cell(column: ColumnInfo, value: string | null | undefined): string {
 /** Eight bytes, the highest first. */
 function u64(value: number): string {
   let out = '';
-  for (let i = 0, rest = value; i < 8; i++, rest = Math.floor(rest / 256))
+  for (let i = 0, rest = value; i < U64_BYTES; i++, rest = Math.floor(rest / 256))
     out = String.fromCharCode(rest % 256) + out;
   return out;
 }

@@ -1,4 +1,6 @@
 import type { QueueTarget } from '../model/sink-uri.ts';
+import { wireTs } from '../model/wire-time.ts';
+import { apiV2Key } from './open-protocol.ts';
 import type { RowChange } from './row-change.ts';
 
 /** How a changefeed spreads its changes over the partitions of a topic. */
@@ -8,7 +10,11 @@ const POLYNOMIAL = 0xedb88320;
 
 /** tiflow: cdc/sink/dmlsink/mq/dispatcher/partition/ */
 export function partitionOf(change: RowChange, dispatcher: Dispatcher, partitions: number): number {
-  if (dispatcher === 'ts') return change.commitTs % partitions;
+  // The exported timestamp is beyond the safe integers, so it is divided digit by digit.
+  if (dispatcher === 'ts')
+    return wireTs(change.commitTs)
+      .split('')
+      .reduce((rest, digit) => (rest * 10 + Number(digit)) % partitions, 0);
   const { schema, table, columns, data } = change;
   let hash = crc32(schema + table);
   if (dispatcher === 'index-value')
@@ -20,7 +26,7 @@ export function partitionOf(change: RowChange, dispatcher: Dispatcher, partition
 
 /** migration: cdc/cdc/sink/mq.go (dispatch) */
 export function rawPartitionOf(key: string, partitions: number): number {
-  return murmur3(key) % partitions;
+  return murmur3(apiV2Key(key)) % partitions;
 }
 
 /** MurmurHash3, 32 bits (public domain, A. Appleby), of a text whose characters are bytes. */

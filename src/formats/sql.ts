@@ -94,27 +94,27 @@ function single(row: RowChange, insert: boolean): SqlStatement {
     case 'INSERT':
       return inserted([row], insert);
     case 'UPDATE': {
-      const set = row.columns.map((column, i) => `${quoted(column.name)}=${literal(column, row.data[i])}`);
+      const set = row.columns.map((column, i) => `${quoted(column.name)} = ${literal(column, row.data[i])}`);
       return {
         ...effect('update', [row]),
-        text: `UPDATE ${tableOf(row)} SET ${set.join(',')} WHERE ${whereOf(row, '=')} LIMIT 1`,
+        text: `UPDATE ${tableOf(row)} SET ${set.join(', ')} WHERE ${whereOf(row)} LIMIT 1`,
       };
     }
     case 'DELETE':
       return {
         ...effect('delete', [row]),
-        text: `DELETE FROM ${tableOf(row)} WHERE ${whereOf(row, ' = ')} LIMIT 1`,
+        text: `DELETE FROM ${tableOf(row)} WHERE ${whereOf(row)} LIMIT 1`,
       };
   }
 }
 
-/** tiflow: pkg/sqlmodel/multi.go */
+/** tiflow: pkg/sqlmodel/multirow.go */
 function batched(rows: readonly RowChange[], insert: boolean, options: Options): readonly SqlStatement[] {
   const of = (type: RowChange['type']) => rows.filter((row) => row.type === type);
   return [
     ...pieces(of('DELETE'), options.txnRowsMax).map((part) => ({
       ...effect('delete', part),
-      text: `DELETE FROM ${tableOf(part[0])} WHERE (${part.map((row) => whereOf(row, ' = ')).join(') OR (')})`,
+      text: `DELETE FROM ${tableOf(part[0])} WHERE (${part.map((row) => whereOf(row)).join(') OR (')})`,
     })),
     ...pieces(of('UPDATE'), options.multiUpdateRowsMax).flatMap((part) => updated(part, options)),
     ...pieces(of('INSERT'), options.txnRowsMax).map((part) => inserted(part, insert)),
@@ -125,10 +125,10 @@ function updated(rows: readonly RowChange[], options: Options): readonly SqlStat
   const bytes = rows.reduce((sum, { data }) => sum + data.join('').length, 0);
   if (options.tidb && bytes < options.multiUpdateBytesMax * rows.length) {
     const set = (rows[0]?.columns ?? []).map((column, i) => {
-      const cases = rows.map((row) => ` WHEN ${whereOf(row, ' = ')} THEN ${literal(column, row.data[i])}`);
+      const cases = rows.map((row) => ` WHEN ${whereOf(row)} THEN ${literal(column, row.data[i])}`);
       return `${quoted(column.name)}=CASE${cases.join('')} END`;
     });
-    const where = rows.map((row) => whereOf(row, ' = ')).join(') OR (');
+    const where = rows.map((row) => whereOf(row)).join(') OR (');
     return [
       {
         ...effect('update', rows),
@@ -136,13 +136,7 @@ function updated(rows: readonly RowChange[], options: Options): readonly SqlStat
       },
     ];
   }
-  return rows.map((row) => {
-    const set = row.columns.map((column, i) => `${quoted(column.name)} = ${literal(column, row.data[i])}`);
-    return {
-      ...effect('update', [row]),
-      text: `UPDATE ${tableOf(row)} SET ${set.join(', ')} WHERE ${whereOf(row, ' = ')} LIMIT 1`,
-    };
-  });
+  return rows.map((row) => single(row, false));
 }
 
 function inserted(rows: readonly RowChange[], insert: boolean): SqlStatement {
@@ -174,11 +168,9 @@ function pieces<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
   return found;
 }
 
-function whereOf({ columns, data }: RowChange, equals: string): string {
+function whereOf({ columns, data }: RowChange): string {
   return columns
-    .flatMap((column, i) =>
-      column.key ? [`${quoted(column.name)}${equals}${literal(column, data[i])}`] : [],
-    )
+    .flatMap((column, i) => (column.key ? [`${quoted(column.name)} = ${literal(column, data[i])}`] : []))
     .join(' AND ');
 }
 

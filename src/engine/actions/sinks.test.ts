@@ -8,3 +8,12 @@ test('a flush-interval that is no duration is refused in a new action, and a sav
   expect(run.engine.report().warnings).toEqual([expect.stringContaining(words)]);
   expect(run.type(`createChangefeed changefeed=cf-2 sink="${sink}"`)).toContain(words);
 });
+
+test('a small max-message-bytes makes smaller batches, and every row arrives', () => {
+  const sink = 'kafka://kafka-1/small?protocol=open-protocol&max-message-bytes=1024';
+  const create = `at=2s createChangefeed changefeed=small startTs=beginning sink="${sink}"`;
+  const run = new Played(variantOf('mq-consumer', [create]), 3.5);
+  const rows = run.all('queue.appended').filter(({ changefeed }) => changefeed === 'small');
+  expect(rows.flatMap(({ tss }) => tss).length).toBeGreaterThan(50);
+  expect(run.engine.frame().changefeeds.map(({ state }) => state)).toEqual(['normal', 'normal']);
+});

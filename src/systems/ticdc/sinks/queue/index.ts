@@ -1,6 +1,11 @@
 import { canalJson } from '../../../../formats/canal-json.ts';
-import type { OpenEvent } from '../../../../formats/open-protocol.ts';
-import { openMessage, openRaw, openRow } from '../../../../formats/open-protocol.ts';
+import {
+  openBatches,
+  openMessage,
+  openRaw,
+  openRow,
+  RECORD_OVERHEAD,
+} from '../../../../formats/open-protocol.ts';
 import { partitionOf, rawPartitionOf } from '../../../../formats/partition.ts';
 import { rowChangeOf } from '../../../../formats/row-change.ts';
 import type { RowChange } from '../../../../formats/row-change.ts';
@@ -44,7 +49,8 @@ export class QueueSink extends ServerSink {
     for (const { records } of batches)
       for (const record of records) {
         bytes += bytesOf(record);
-        if (bytesOf(record) > this.target.messageBytesMax) this.fail(['sink.error', 'ErrMessageTooLarge']);
+        if (record.key.length + record.value.length + RECORD_OVERHEAD > this.target.messageBytesMax)
+          this.fail(['sink.error', 'ErrMessageTooLarge']);
       }
     if (this.failure !== null) return;
     const id = requestNumber(context);
@@ -83,7 +89,7 @@ export class QueueSink extends ServerSink {
     all: readonly { readonly row: CdcRow; readonly change: RowChange | null }[],
     sentMs: number,
   ): readonly QueueRecord[] {
-    const { protocol, extension, batchMax } = this.target;
+    const { protocol, extension, batchMax, messageBytesMax } = this.target;
     const changesOf = (rows: readonly { readonly row: CdcRow }[]) =>
       rows.map(({ row: { key, ts } }) => ({ key, ts }));
     if (protocol === 'canal-json')
@@ -97,14 +103,14 @@ export class QueueSink extends ServerSink {
               },
             ],
       );
-    const records: QueueRecord[] = [];
-    for (let at = 0; at < all.length; at += batchMax) {
-      const part = all.slice(at, at + batchMax);
-      const events = part.map(({ row, change }): OpenEvent =>
-        change === null ? openRaw(row) : openRow(change),
-      );
-      records.push({ ...openMessage(events), changes: changesOf(part), watermark: TS_ZERO });
-    }
-    return records;
+    const events = all.map(({ row, change }) => ({
+      row,
+      ...(change === null ? openRaw(row) : openRow(change)),
+    }));
+    return openBatches(events, batchMax, messageBytesMax).map((part) => ({
+      ...openMessage(part),
+      changes: changesOf(part),
+      watermark: TS_ZERO,
+    }));
   }
 }
