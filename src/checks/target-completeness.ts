@@ -3,8 +3,7 @@ import { encodeRawKey } from '../model/key.ts';
 import { isRecordKey } from '../model/record-key.ts';
 import { rangeContains } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
-import { parseSinkUri } from '../model/sink-uri.ts';
-import type { SinkSpec } from '../model/sink-uri.ts';
+import { parseSinkUri, takesRawKeys } from '../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { Basis } from './basis.ts';
@@ -243,17 +242,3 @@ class TargetCompleteness extends CheckBase {
 }
 
 export const targetCompleteness: CheckSpec = { ...INFO, create: (basis) => new TargetCompleteness(basis) };
-
-/** Other sinks owe only the rows of tables. */
-function takesRawKeys(target: SinkSpec): boolean {
-  switch (target.kind) {
-    case 'tikv':
-      return true;
-    case 'kafka':
-      return target.protocol === 'open-protocol';
-    case 's3':
-    case 'mysql':
-    case 'blackhole':
-      return false;
-  }
-}

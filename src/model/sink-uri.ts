@@ -207,3 +207,17 @@ export function writesToTikv(uri: string): boolean {
 export function serverOf(target: SinkSpec): { readonly id: ProcessId; readonly kind: TargetKind } | null {
   return 'server' in target ? { id: target.server, kind: SINKS[target.kind].server } : null;
 }
+
+/** Other sinks carry only the rows of tables. */
+export function takesRawKeys(target: SinkSpec): boolean {
+  switch (target.kind) {
+    case 'tikv':
+      return true;
+    case 'kafka':
+      return target.protocol === 'open-protocol';
+    case 's3':
+    case 'mysql':
+    case 'blackhole':
+      return false;
+  }
+}

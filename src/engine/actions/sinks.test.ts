@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import { sinkWarnings } from '../../scenario/document/sinks.ts';
+import { libraryList } from '../../scenario/library/index.ts';
 import { Played, variantOf } from '../recovery/testing.ts';
+import { storyOf } from '../testing.ts';
 
 test('a flush-interval that is no duration is refused in a new action, and a saved run warns of it', () => {
   const sink = 's3://b/p?protocol=csv&flush-interval=soon';
@@ -16,4 +19,23 @@ test('a small max-message-bytes makes smaller batches, and every row arrives', (
   const rows = run.all('queue.appended').filter(({ changefeed }) => changefeed === 'small');
   expect(rows.flatMap(({ tss }) => tss).length).toBeGreaterThan(50);
   expect(run.engine.frame().changefeeds.map(({ state }) => state)).toEqual(['normal', 'normal']);
+});
+
+test.each(['kafka://kafka-1/t?protocol=canal-json', 's3://b/p?protocol=csv', 'mysql://mysql-1/'])(
+  'a changefeed of raw keys into %s is refused, and a saved one gets a warning',
+  (sink) => {
+    const words = 'this format carries only tables';
+    const create = `createChangefeed changefeed=cf-2 sink="${sink}"`;
+    const saved = new Played(variantOf('first-light', [], [`cluster.changefeeds[0].sink=${sink}`]), 1);
+    expect(saved.engine.report().warnings).toEqual([expect.stringContaining(words)]);
+    expect(saved.type(create)).toContain(words);
+    expect(() => variantOf('first-light', [`at=1s ${create}`])).toThrow(words);
+    expect(() => variantOf('mq-consumer', [`at=1s ${create} startKey=a endKey=m`])).toThrow(words);
+    expect(variantOf('mq-consumer', [`at=1s ${create}`]).commands).toHaveLength(1);
+  },
+);
+
+test('no story has a sink to warn of', () => {
+  const stories = libraryList().map(({ id }) => storyOf(id));
+  expect(stories.flatMap((doc) => sinkWarnings(doc, doc.commands.length))).toEqual([]);
 });
