@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ignoredParameters } from './sink-advice.ts';
 import { goDurationUs } from './sink-parameters.ts';
 import { parseSinkUri, writesToTikv } from './sink-uri.ts';
 
@@ -52,6 +53,11 @@ test.each([
   ['s3://b?protocol=csv&file-size=1000', { flushIntervalUs: 5_000_000, fileBytesMax: 1_048_576 }],
   ['s3://b?protocol=csv&file-size=1073741824', { fileBytesMax: 536_870_912 }],
   ['mysql://db/?write-timeout=1m30s', { writeTimeoutUs: 90_000_000 }],
+  ['mysql://root:@127.0.0.1:3306/?safe-mode=1', { safeMode: true }],
+  [
+    'kafka://q/t?protocol=default&max-message-bytes=67108864',
+    { protocol: 'open-protocol', messageBytesMax: 67_108_864 },
+  ],
 ])('reads %s', (uri, value) => {
   expect(parseSinkUri(uri)).toMatchObject({ value });
 });
@@ -81,4 +87,19 @@ test.each([
   expect(result.ok).toBe(false);
   expect(result.ok ? '' : result.error).toContain(words);
   expect(result.ok ? '' : result.error).not.toContain('hunter2');
+});
+
+test.each(['file:///tmp/cdc?protocol=csv', 'pulsar://p:6650/t', 'kafka://q/t?protocol=avro'])(
+  'says that %s is not modelled, without an error code of TiCDC',
+  (uri) => {
+    const result = parseSinkUri(uri);
+    expect(result.ok ? '' : result.error).toMatch(/^Raftide does not model /);
+  },
+);
+
+test('names the parameters that have no effect', () => {
+  expect(ignoredParameters('kafka://q/t?protocol=canal-json&partiton-num=1&kafka-version=2.4.0')).toBe(
+    'not modelled, and so ignored: partiton-num, kafka-version',
+  );
+  expect(ignoredParameters('mysql://db/?worker-count=2&safe-mode=true')).toBeNull();
 });

@@ -109,6 +109,10 @@ export type TargetKind = NonNullable<(typeof SINKS)[SinkKind]['server']>;
 const URI = /^([a-z][a-z0-9+.-]*):\/\/([^/?#]*)([^?#]*)(?:\?([^#]*))?$/i;
 const TOPIC = /^[A-Za-z0-9._-]{1,249}$/;
 
+/** What TiCDC has and Raftide does not model. Its error codes would be untrue for them. */
+const OTHER_SCHEMES = /^(?:file|gcs|gs|azblob|azure|noop|pulsar(?:\+(?:ssl|https?))?)$/;
+const OTHER_PROTOCOLS = /^(?:canal|maxwell|avro|flat-avro|craft|debezium|simple)$/;
+
 const S = 1_000_000;
 const MIB = 1_048_576;
 
@@ -126,6 +130,8 @@ export function parseSinkUri(uri: string): Result<SinkSpec> {
   const sink = all.find(({ schemes }) => schemes.includes(scheme));
   if (sink === undefined) {
     const known = all.flatMap(({ schemes }) => schemes).filter((each) => !each.endsWith('+ssl'));
+    if (OTHER_SCHEMES.test(scheme))
+      return fail(`Raftide does not model ${scheme}:// sinks; there are ${known.join(', ')}`);
     return fail(
       `CDC:ErrSinkURIInvalid: can't create sink with unsupported scheme: ${given}; there are ${known.join(', ')}`,
     );
@@ -143,13 +149,17 @@ function databaseOf({ scheme, host, parameters }: UriParts): Result<SinkSpec> {
 function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> {
   const topic = path.replace(/^\//, '');
   const server = HOST.exec(host.split(',')[0] ?? '')?.[1];
-  if (server === undefined || TAKEN.test(server))
+  if (server !== undefined && TAKEN.test(server))
+    return fail(`expected a broker such as kafka-1:9092; ${server} is a name of Raftide's own servers`);
+  if (server === undefined)
     return fail(
       `CDC:ErrKafkaInvalidConfig: expected a broker such as kafka-1:9092, got ${JSON.stringify(host)}`,
     );
   if (topic === '') return fail('CDC:ErrKafkaInvalidConfig: no topic is specified in sink-uri');
   if (!TOPIC.test(topic)) return fail(`CDC:ErrKafkaInvalidTopicName: ${JSON.stringify(topic)}`);
-  const protocol = given.get('protocol');
+  const protocol = given.get('protocol')?.replace(/^default$/, 'open-protocol');
+  if (OTHER_PROTOCOLS.test(protocol ?? ''))
+    return fail(`Raftide does not model protocol=${protocol}; there are canal-json and open-protocol`);
   if (protocol !== 'canal-json' && protocol !== 'open-protocol')
     return fail(unknownProtocol(protocol, 'canal-json or open-protocol'));
   const dispatcher = given.get('partition') ?? 'table';
@@ -157,7 +167,7 @@ function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> 
     return fail(`partition: expected table, index-value or ts, got ${JSON.stringify(dispatcher)}`);
   const partitions = wholeOf(given, 'partition-num', 3, 1, 64);
   if (!partitions.ok) return partitions;
-  const messageBytesMax = wholeOf(given, 'max-message-bytes', 10 * MIB, 1, 10 * MIB);
+  const messageBytesMax = wholeOf(given, 'max-message-bytes', 10 * MIB, 1, 2_048 * MIB);
   if (!messageBytesMax.ok) return messageBytesMax;
   const batchMax = wholeOf(given, 'max-batch-size', 16, 1, 1_000);
   if (!batchMax.ok) return batchMax;

@@ -37,7 +37,11 @@ export function sqlOf(
   taken: RegExp,
 ): Result<SqlTarget> {
   const named = HOST.exec(host)?.[1];
-  if (named === undefined || taken.test(named))
+  if (named !== undefined && taken.test(named))
+    return fail(
+      `expected a database server such as ${scheme}-1; ${named} is a name of Raftide's own servers`,
+    );
+  if (named === undefined)
     return fail(
       `CDC:ErrMySQLInvalidConfig: expected a database server such as ${scheme}-1:${scheme === 'tidb' ? 4000 : 3306}, got ${JSON.stringify(host)}`,
     );
@@ -99,7 +103,9 @@ function countOf(
 function flagOf(given: Parameters, name: string, standard: boolean): Result<boolean> {
   const text = given.get(name);
   if (text === undefined) return ok(standard);
-  if (text === 'true' || text === 'false') return ok(text === 'true');
+  // The spellings of Go's strconv.ParseBool.
+  if (/^(?:1|t|T|true|True|TRUE)$/.test(text)) return ok(true);
+  if (/^(?:0|f|F|false|False|FALSE)$/.test(text)) return ok(false);
   return fail(`CDC:ErrMySQLInvalidConfig: ${name}: expected true or false, got ${JSON.stringify(text)}`);
 }
 

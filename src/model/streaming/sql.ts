@@ -184,6 +184,7 @@ class Parser {
         'in_flight_barrier_nums',
         'max_lag_epochs',
         'isolation',
+        'per_database_isolation',
         'scope',
       ])
     ) {
@@ -196,6 +197,7 @@ class Parser {
       case 'max_lag_epochs':
         return { maxLagEpochs: this.whole(0, count) };
       case 'isolation':
+      case 'per_database_isolation':
         return { isolation: ['on', 'true'].includes(this.choice(['on', 'off', 'true', 'false'])) };
       case 'scope':
         return { scope: this.choice(SCOPES) };

@@ -29,6 +29,11 @@ test.each([
     'resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=463267588210688007',
   ],
   ['FLASHBACK CLUSTER TO TSO 463267588997120101', 'recover way=flashback tso=1310720101'],
+  [
+    'cdc cli changefeed update -c cf-1 --sink-uri=mysql://root:@127.0.0.1:3306/',
+    'updateChangefeed changefeed=cf-1 sink=mysql://root:@127.0.0.1:3306/',
+  ],
+  ['tikv-br restore raw -s s3://b --s3.endpoint=http://minio:9000', 'restore storage=s3://b'],
 ])('%s', (line, text) => {
   expect(parseAction(text).ok).toBe(true);
   expect(parseAction(line)).toEqual(parseAction(text));
@@ -46,6 +51,14 @@ test.each([
   [
     'cdc cli changefeed create -c a --sink-uri=blackhole:// --start-ts=415241823337054209',
     '--start-ts: expected a TSO of this run, which starts at 463267587686400000, got 415241823337054209',
+  ],
+  ['cdc cli changefeed create --sink-uri=blackhole://', 'Raftide does not make up an id'],
+  ['cdc cli changefeed create -c a --config=changefeed.toml', 'Raftide does not model --config'],
+  ['cdc cli changefeed list', 'Raftide does not model "cdc cli changefeed list"'],
+  ['tikv-br backup raw -s local:///tmp/backup', 'Raftide does not model local:// storage'],
+  [
+    'cdc cli changefeed create -c a --sink-uri=kafka://q/t?protocol=default&transaction-atomicity=table',
+    'table level atomicity is not supported by kafka scheme',
   ],
   ['FLASHBACK TABLE accounts', 'expected FLASHBACK CLUSTER TO TSO'],
 ])('%s is refused', (line, answer) => {

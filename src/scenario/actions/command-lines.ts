@@ -56,6 +56,13 @@ const optionalTso =
   (value, given) =>
     value === '0' ? ok({}) : tso(field)(value, given);
 
+const storage: Flag = (value) => {
+  const scheme = /^(?:local|file|nfs|gcs|gs|azure|azblob|hdfs|noop):\/\//.exec(value)?.[0];
+  return scheme === undefined
+    ? ok({ storage: value })
+    : fail(`Raftide does not model ${scheme} storage; expected s3://bucket/prefix`);
+};
+
 const secondCluster: Flag = (value) =>
   writesToTikv(value) ? ok({}) : fail('expected tidb://, the second cluster');
 
@@ -72,15 +79,19 @@ const key =
       : got('hex digits, or --format=raw', value);
   };
 
-const CLI = { server: ignored, pd: ignored, 'log-level': ignored, 'no-confirm': ignored };
+const TLS = { ca: ignored, cert: ignored, key: ignored };
+const CLI = { ...TLS, server: ignored, pd: ignored, 'log-level': ignored, 'no-confirm': ignored };
 const FEED = { ...CLI, 'changefeed-id': text('changefeed') };
-const REDO = { storage: text('storage'), 'tmp-dir': ignored, 'log-level': ignored };
+const REDO = { storage, 'tmp-dir': ignored, 'log-level': ignored };
 const FORMAT = among('raw', 'escaped', 'hex');
 const BR: CommandLine['flags'] = {
+  ...TLS,
   pd: ignored,
+  's3.endpoint': ignored,
+  's3.region': ignored,
   'log-file': ignored,
   'log-level': ignored,
-  storage: text('storage'),
+  storage,
   start: key('startKey'),
   end: key('endKey'),
   format: FORMAT,
@@ -107,7 +118,7 @@ const LINES: Readonly<Record<string, CommandLine>> = {
   },
   'cdc cli changefeed create': {
     fields: { do: 'createChangefeed' },
-    required: ['changefeed-id', 'sink-uri'],
+    required: ['sink-uri'],
     flags: {
       ...FEED,
       'sink-uri': text('sink'),
@@ -117,6 +128,11 @@ const LINES: Readonly<Record<string, CommandLine>> = {
       'end-key': key('endKey'),
       format: FORMAT,
     },
+  },
+  'cdc cli changefeed update': {
+    fields: { do: 'updateChangefeed' },
+    required: ['changefeed-id'],
+    flags: { ...FEED, 'sink-uri': text('sink'), 'target-ts': optionalTso('targetTs') },
   },
   'cdc cli changefeed pause': { fields: { do: 'pauseChangefeed' }, required: ['changefeed-id'], flags: FEED },
   'cdc cli changefeed resume': {
@@ -141,6 +157,12 @@ const LINES: Readonly<Record<string, CommandLine>> = {
   },
   'tikv-br restore raw': { fields: { do: 'restore' }, required: ['storage'], flags: BR },
 };
+
+/** Commands and flags of the real tools that Raftide does not model. Calling them unknown would be untrue. */
+const OTHER_COMMANDS =
+  /^(?:cdc (?:server|version|cli (?:changefeed (?:list|query|statistics)|capture|processor|tso|unsafe))|tikv-br debug)\b/;
+const OTHER_FLAGS =
+  /^(?:config|namespace|n|tz|sort-(?:engine|dir)|schema-registry|disable-gc-check|upstream-.+|(?:s3|gcs|azblob|crypter)\..+|compression(?:-level)?|concurrency|send-credentials-to-tikv|check-requirements)$/;
 
 const SHORT = new Map([
   ['-s', 'storage'],
@@ -172,9 +194,13 @@ export function readCommandLine(source: string): Result<Fields> {
   }
   const name = names.join(' ').replace(/^tikv-cdc/, 'cdc');
   const line = LINES[name];
-  if (line === undefined)
-    return fail(`unknown command ${JSON.stringify(name)}; there are ${Object.keys(LINES).join(', ')}`);
+  if (line === undefined) {
+    const problem = OTHER_COMMANDS.test(name) ? 'Raftide does not model' : 'unknown command';
+    return fail(`${problem} ${JSON.stringify(name)}; there are ${Object.keys(LINES).join(', ')}`);
+  }
   const fields = fieldsOf(line, given);
+  if (fields.ok && fields.value['do'] === 'createChangefeed' && !given.has('changefeed-id'))
+    return fail(`${name}: Raftide does not make up an id, as the real tool does; give --changefeed-id`);
   return fields.ok ? fields : fail(`${name}: ${fields.error}`);
 }
 
@@ -188,8 +214,10 @@ function fieldsOf(
   const all = { ...fields };
   for (const [flag, value] of given) {
     const read = Object.hasOwn(flags, flag) ? flags[flag] : undefined;
-    if (read === undefined)
-      return fail(`unknown flag: --${flag}; there are --${Object.keys(flags).join(', --')}`);
+    if (read === undefined) {
+      const problem = OTHER_FLAGS.test(flag) ? 'Raftide does not model' : 'unknown flag:';
+      return fail(`${problem} --${flag}; there are --${Object.keys(flags).join(', --')}`);
+    }
     if (value === MISSING) return fail(`flag needs an argument: --${flag}`);
     const meant = read(value, given);
     if (!meant.ok) return fail(`--${flag}: ${meant.error}`);

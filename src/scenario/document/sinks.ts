@@ -2,7 +2,7 @@ import type { Action } from '../../model/command.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { recordKey } from '../../model/record-key.ts';
 import { rangesOverlap } from '../../model/region.ts';
-import { whyRefused } from '../../model/sink-advice.ts';
+import { ignoredParameters, whyRefused } from '../../model/sink-advice.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { ScenarioDoc } from './document.ts';
@@ -44,7 +44,11 @@ export function sinkWarnings(doc: ScenarioDoc, executed: number): readonly strin
   return feeds.flatMap((feed) => {
     if (feed.sink === undefined) return [];
     const refused = whyRefused(feed.sink);
-    const remarks = [whyEmpty(feed, doc), refused === null ? null : `TiCDC would refuse it: ${refused}`];
+    const remarks = [
+      whyEmpty(feed, doc),
+      ignoredParameters(feed.sink),
+      refused === null ? null : `TiCDC would refuse it: ${refused}`,
+    ];
     return remarks.flatMap((remark) =>
       remark === null ? [] : [`the sink of ${feed.changefeed}: ${remark}`],
     );
