@@ -129,7 +129,10 @@ describe('run', () => {
 
   test('lets it be read on a port that is free', async () => {
     const { err, code } = await cli(['run', 'first-light', '--until', '3s', '--serve-metrics', '0']);
-    expect([err, code]).toEqual(['metrics: http://127.0.0.1:0/metrics, as long as the run goes on\n', 0]);
+    expect([err, code]).toEqual([
+      'metrics: http://127.0.0.1:0/metrics, as long as the run goes on; scrape with honor_labels: true\n',
+      0,
+    ]);
     expect((await cli(['run', 'first-light', '--serve-metrics', '1'])).err).toContain('port 1 is taken');
     expect((await cli(['run', 'first-light', '--serve-metrics', 'x'])).err).toContain('expected a port');
   });

@@ -39,7 +39,9 @@ export class MetricsOut {
       return fail(`--serve-metrics: expected a port from 0 to ${PORT_MAX}, got ${JSON.stringify(word)}`);
     const served = await io.serve(port, () => openMetrics([out.newest], false));
     if ('problem' in served) return fail(`--serve-metrics: port ${port} ${served.problem}`);
-    io.err(`metrics: http://127.0.0.1:${served.port}/metrics, as long as the run goes on\n`);
+    io.err(
+      `metrics: http://127.0.0.1:${served.port}/metrics, as long as the run goes on; scrape with honor_labels: true\n`,
+    );
     out.served = served;
     out.startedMs = io.now();
     return ok(out);

@@ -4,7 +4,7 @@ import type { SafePoint } from './disk.ts';
 import { GC_WORKER } from './gc-worker.ts';
 
 /**
- * Service safe points (pd: pkg/gc/gc_state_manager.go): each service holds back garbage collection to its timestamp until
+ * Service safe points (pd, master: pkg/gc/gc_state_manager.go): each service holds back garbage collection to its timestamp until
  * its entry expires. A service that asks for less than the smallest live one is told so: the data may be gone.
  */
 export class SafePoints {

@@ -22,7 +22,7 @@ import { R_CKPT_AFTER_FLUSH } from '../tikv/raw-sink.ts';
 import { Dispatch } from './dispatch.ts';
 import type { RowTxn } from './dispatch.ts';
 
-/** A transaction with more rows may be divided (TiCDC: defaultRowsPerTxn). */
+/** A transaction with more rows may be divided. TiCDC divides by size instead, at 256 KiB. */
 const SPLIT_ROWS = 1_024;
 /** BEGIN, COMMIT and what belongs to the protocol. */
 const REQUEST_BYTES = 80;
