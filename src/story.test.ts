@@ -128,6 +128,17 @@ describe('a visitor who leaves the script', () => {
     expect(at(27).plain).toMatch(/^You restarted store 2\. Writes were answered again/);
   });
 
+  it('is told when PD could not finish what was asked', () => {
+    const at = visit(
+      DOC,
+      [3, 'fault id=f fault=stall-disk process=store-3'],
+      [7, 'transferLeader region=4 store=3'],
+    );
+    expect(at(15.5).plain).toMatch(
+      /^You asked to move the leader of Region 4 to store 3\. (That was not finished after 8\.0 s|PD gave up)/,
+    );
+  });
+
   it('is told when PD has no majority', () => {
     expect(visit(DOC, [3, 'kill process=pd-1'], [3, 'kill process=pd-2'])(4).plain).toBe(
       'You killed pd-1 and killed pd-2. With one of three members PD has no majority, and hands out no timestamps.',
@@ -151,7 +162,9 @@ describe('a visitor who leaves the script', () => {
 
   it('is told what a dead queue, a dead capture and a slow view do', () => {
     const queue = visit(storyOf('mq-consumer'), [2, 'kill process=kafka-1']);
-    expect(queue(4).plain).toBe('You killed kafka-1. While kafka-1 is down, the checkpoint stands still.');
+    expect(queue(4).plain).toBe(
+      'You killed kafka-1. While kafka-1 is down, changes cannot be written to it.',
+    );
     expect(queue(12).plain).toMatch(/^You killed kafka-1\. .*fell \d+\.\d s behind, and more\.$/);
     expect(visit(storyOf('owner-switch'), [1.5, 'kill process=capture-b'])(2).plain).toBe(
       'You killed capture B. Its spans stand still until its lease runs out.',

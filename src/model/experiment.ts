@@ -69,6 +69,8 @@ export interface ExperimentView {
   readonly reached: SimTime;
   /** When the run had settled, or the horizon or its end had come; null while that is still ahead of `reached`. */
   readonly closedAt: SimTime | null;
+  /** An operator that the commands gave to PD, or a rolling restart, is still under way at `reached`. */
+  readonly isPending: boolean;
   /** When the lag was back beside the other run's, after it had been greater; null if it is not, or never was. */
   readonly caughtUpAt: SimTime | null;
   /** Null until the last command is reached. */

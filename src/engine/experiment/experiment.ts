@@ -132,12 +132,17 @@ export class Experiment {
     return {
       reached,
       closedAt,
+      isPending: this.isPending,
       caughtUpAt,
       before,
       records: [...records],
       impact: impactOf(runs, from, to, ranges),
       without: runs.without.journal.window(from, to),
     };
+  }
+
+  private get isPending(): boolean {
+    return this.operators.size > 0 || this.runs.with.run.conductor.rolling !== null;
   }
 
   private lookBefore(): void {
@@ -185,7 +190,6 @@ export class Experiment {
       ([view, us]) => us > (otherAges?.get(view) ?? Infinity) + OLDER_US,
     );
     const waits = now - (runs.with.journal.writes.oldestOpenAt ?? now) > WAITS_US;
-    const isPending = this.operators.size > 0 || runs.with.run.conductor.rolling !== null;
-    return !(isBehind || hasStalled || isOlder || waits || isPending);
+    return !(isBehind || hasStalled || isOlder || waits || this.isPending);
   }
 }

@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { upstreamRegions } from '../scene/lookup.ts';
+import { peersByStore, upstreamRegions } from '../scene/lookup.ts';
 import { say } from '../strings/index.ts';
 
 /** These sentences speak of the present frame alone, so they are true whatever led to it. */
@@ -10,10 +10,16 @@ export function lastingTrouble(frame: Frame): string | null {
   const words = say.story.situations;
   const regions = upstreamRegions(frame.regions);
   const down = new Set(frame.stores.flatMap(({ id, health }) => (health === 'up' ? [] : [id])));
-  const stuck = regions.filter(
-    ({ leader, stores }) =>
-      leader === 0 && stores.filter((store) => down.has(store)).length * 2 >= stores.length,
-  );
+  const stuck = regions.filter(({ id, leader, stores }) => {
+    if (leader !== 0 || !stores.some((store) => down.has(store))) return false;
+    const voters = stores.filter(
+      (store) =>
+        !peersByStore(frame.peers)
+          .get(store)
+          ?.some((peer) => peer.region === id && peer.learner),
+    );
+    return voters.filter((store) => down.has(store)).length * 2 >= voters.length;
+  });
   if (stuck.length > 0) return words.noMajority(stuck.length, regions.length);
   const members = frame.processes.filter(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream');
   const running = members.filter(({ health }) => health === 'up').length;
@@ -40,7 +46,7 @@ export function passingTrouble(frame: Frame, named: ProcessId | null = null): st
     return words.spansStand(missed.process === named ? null : say.story.process(missed.process));
   if (silent.length > 0 && hasNoOwner) return words.noOwner;
   if (silent.length > 0 && spans.some(({ state }) => state !== 'Replicating')) return words.spansMove;
-  const target = frame.targets.find(({ health }) => health !== 'up');
+  const target = frame.targets.find(({ health }) => health === 'down');
   if (target !== undefined) return words.targetDown(target.process);
   const stopped = frame.changefeeds.find(({ state }) => state === 'stopped');
   if (stopped !== undefined) return words.feedStopped(stopped.id);

@@ -137,13 +137,13 @@ function sentenceOf(
   if (hasHappened(reply, evidence) && effect !== 'waited' && effect !== 'aged')
     return then(reply.at, reply.words);
   if (isClosed && experiment !== null) {
+    const closedAt = experiment.closedAt ?? now;
+    if (experiment.isPending && effect === 'none')
+      return then(closedAt, say.story.unfinished(closedAt - evidence.at));
     const alone = told.length === 1;
     const tookUs = alone && last.doneAt !== undefined ? last.doneAt - evidence.at : null;
     const words = effectWords(experiment, frame, { tookUs, clientZone: alone ? clientZoneOf(last) : null });
-    return then(
-      experiment.closedAt ?? now,
-      lasting !== null && experiment.impact.with.waiting > 0 ? lasting : words,
-    );
+    return then(closedAt, lasting !== null && experiment.impact.with.waiting > 0 ? lasting : words);
   }
   if (lasting !== null) return then(evidence.at, lasting);
   const election = 'region' in last.command ? null : electionOf(evidence);

@@ -75,6 +75,7 @@ export const story = {
 
     vote: (id: number, of: number, needed: number, voters: number, hasWon: boolean) =>
       `${store(id, `Store ${id}`)} ${hasWon ? 'got' : 'needs'} ${number(needed)} vote${needed === 1 ? '' : 's'} of ${number(voters)} to lead ${region(of)}.`,
+    unfinished: (us: number) => `That was not finished after ${tenths(us)}.`,
     ledNothing: 'It led no Region.',
     refused: (reason: string) => `The last action was refused: ${reason}.`,
     gaveUp: (reason: string) => `PD gave up: ${reason}.`,
@@ -98,7 +99,7 @@ export const story = {
         `${capture === null ? 'Its spans' : `The spans of ${capture}`} stand still until its lease runs out.`,
       noOwner: 'The checkpoint stands still until another capture is the owner.',
       spansMove: 'Another capture is taking the spans over.',
-      targetDown: (name: string) => `While ${name} is down, the checkpoint stands still.`,
+      targetDown: (name: string) => `While ${name} is down, changes cannot be written to it.`,
       feedStopped: (id: string) => `While ${id} is paused, its checkpoint stands still.`,
       viewsLate: 'Some views are falling behind.',
     },

@@ -59,6 +59,7 @@ export const story: Said<typeof english> = {
 
     vote: (id, of, needed, voters, hasWon) =>
       `${store(id)} ${hasWon ? '得到了' : '需要'} ${voters} 票中的 ${needed} 票来领导 ${region(of)}。`,
+    unfinished: (us) => `${tenths(us)} 之后仍未完成。`,
     ledNothing: '它不是任何 Region 的 leader。',
     refused: (reason) => `上一个操作被拒绝：${reason}。`,
     gaveUp: (reason) => `PD 放弃了：${reason}。`,
@@ -80,7 +81,7 @@ export const story: Said<typeof english> = {
       spansStand: (capture) => `在租约到期之前，${capture === null ? '它' : `${capture} `}的 span 停滞不前。`,
       noOwner: '在另一个 capture 成为 owner 之前，checkpoint 停滞不前。',
       spansMove: '另一个 capture 正在接管这些 span。',
-      targetDown: (name) => `${name} 宕机期间，checkpoint 停滞不前。`,
+      targetDown: (name) => `${name} 宕机期间，变更无法写入。`,
       feedStopped: (id) => `${id} 暂停期间，它的 checkpoint 停滞不前。`,
       viewsLate: '有些视图正在落后。',
     },
