@@ -59,7 +59,13 @@ export class ChangefeedScopes {
   /** True when this event shows a changefeed for the first time. */
   observe(event: TraceEvent): boolean {
     if (event.kind === 'changefeed.writes-to') this.onSink(event);
-    if ('changefeed' in event && this.elsewhere.has(event.changefeed)) return false;
+    if ('changefeed' in event && this.elsewhere.has(event.changefeed)) {
+      if (isRemoval(event)) {
+        this.elsewhere.delete(event.changefeed);
+        this.removed.add(event.changefeed);
+      }
+      return false;
+    }
     if (event.kind === 'recovery.reversed') this.onReversed();
     if (event.kind === 'changefeed.overwritten') this.onOverwritten(event);
     if (event.kind === 'changefeed.state-changed') {
@@ -118,6 +124,7 @@ export class ChangefeedScopes {
       return;
     }
     this.elsewhere.add(changefeed);
+    this.removed.delete(changefeed);
     if (this.scopes.has(changefeed)) this.end(changefeed);
   }
 
@@ -157,6 +164,11 @@ export class ChangefeedScopes {
     this.scopes.set(changefeed, scope);
     this.version++;
   }
+}
+
+/** From this event on the changefeed owes nothing, and its name may stand for a new one. */
+export function isRemoval(event: TraceEvent): boolean {
+  return event.kind === 'changefeed.state-changed' && event.state === 'removed';
 }
 
 export function wholeSpace(scope: Scope): boolean {

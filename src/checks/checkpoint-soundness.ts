@@ -4,7 +4,7 @@ import { clusterOf } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { Instead } from '../model/words/violations/capture.ts';
-import { ChangefeedScopes, scopeHolds } from './changefeed-scopes.ts';
+import { ChangefeedScopes, isRemoval, scopeHolds } from './changefeed-scopes.ts';
 import type { Scope } from './changefeed-scopes.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
@@ -65,6 +65,9 @@ class CheckpointSoundness extends CheckBase {
       this.onCheckpoint(event, record, report);
     } else if (event.kind === 'changefeed.writes-to' || event.kind === 'changefeed.overwritten') {
       this.scopes.observe(event);
+    } else if (event.kind === 'changefeed.state-changed') {
+      this.scopes.observe(event);
+      if (isRemoval(event)) this.due.delete(event.changefeed);
     } else if (event.kind === 'recovery.reversed') {
       this.scopes.observe(event);
       this.due.clear();

@@ -4,6 +4,7 @@ import { maxTs, TS_ZERO } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
 import { feedHolds } from './basis.ts';
 import type { PlannedFeed, Basis } from './basis.ts';
+import { isRemoval } from './changefeed-scopes.ts';
 import { CheckBase, IdleCheck } from './check.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
@@ -15,7 +16,14 @@ const INFO = {
     'No change downstream is later than the resolved ts of the redo log. Each change between its checkpoint and its resolved ts is in a file, and no such file is deleted.',
   source: 'tiflow#5587; tiflow: cdc/redo/meta_manager.go',
   only: 'a redo log',
-  kinds: ['storage.put', 'storage.deleted', 'redo.durable', 'recovery.began', 'recovery.reversed'],
+  kinds: [
+    'storage.put',
+    'storage.deleted',
+    'redo.durable',
+    'changefeed.state-changed',
+    'recovery.began',
+    'recovery.reversed',
+  ],
 } as const satisfies CheckInfo;
 
 /** What is known of the log of one changefeed. */
@@ -57,7 +65,8 @@ class RedoCoverage extends CheckBase {
     for (const log of this.logs) {
       if (event.kind === 'storage.deleted') this.onDeleted(log, event.path, record, report);
       if (!('changefeed' in event) || event.changefeed !== log.feed.id) continue;
-      if (event.kind === 'storage.put' && event.keys.length > 0) {
+      if (isRemoval(event)) this.logs = this.logs.filter((each) => each !== log);
+      else if (event.kind === 'storage.put' && event.keys.length > 0) {
         log.files.set(event.path, event.tss.reduce(maxTs));
         event.keys.forEach((key, i) => log.unlogged.delete(`${event.tss[i]} ${key}`));
       } else if (event.kind === 'redo.durable') {

@@ -23,6 +23,7 @@ const INFO = {
   kinds: [
     'changefeed.writes-to',
     'changefeed.overwritten',
+    'changefeed.state-changed',
     'cdc.subscribed',
     'cdc.sent',
     'queue.appended',
@@ -89,6 +90,11 @@ class TargetCompleteness extends CheckBase {
     switch (event.kind) {
       case 'changefeed.writes-to':
         this.onCreated(event);
+        return;
+      case 'changefeed.state-changed':
+        if (event.state !== 'removed') return;
+        this.debts.delete(event.changefeed);
+        for (const [request, id] of this.feeds) if (id === event.changefeed) this.feeds.delete(request);
         return;
       case 'changefeed.overwritten': {
         const debt = this.debts.get(event.changefeed);

@@ -16,6 +16,7 @@ const INFO = {
     'puller.resolved',
     'sink.flushed',
     'changefeed.persisted',
+    'changefeed.state-changed',
     'owner.elected',
     'redo.durable',
     'syncpoint.written',
@@ -28,7 +29,7 @@ class WatermarkOrder extends CheckBase {
   private owner = { process: '', revision: 0 };
   private revision = 0;
 
-  constructor(private readonly feeds: readonly ChangefeedId[]) {
+  constructor(private feeds: readonly ChangefeedId[]) {
     super(INFO);
   }
 
@@ -57,6 +58,10 @@ class WatermarkOrder extends CheckBase {
     // A deposed owner may hear late of its last write. Readers take the largest, so that does no harm.
     const deposed = this.owner.revision > 0 && record.by !== this.owner.process;
     switch (event.kind) {
+      case 'changefeed.state-changed':
+        // A later changefeed of this name has neither syncpoints nor a redo log.
+        if (event.state === 'removed') this.feeds = this.feeds.filter((id) => id !== changefeed);
+        return;
       case 'puller.resolved':
         this.marks.set(`${changefeed} ${event.capture} ${event.span}`, event.ts);
         return;

@@ -24,9 +24,10 @@ import { infoOfFeed, ownerRow, sinkOfFeed, stateOfFeed } from '../servers/change
 import { pdOf } from '../servers/pd.ts';
 import { addTarget } from '../servers/targets.ts';
 import { toolsOf } from '../recovery/index.ts';
-import type { Handlers, Situation } from './handler.ts';
-import { createChangefeed, ORDER_BYTES } from './orders.ts';
+import type { Handlers, Situation, Stage } from './handler.ts';
+import { creationOrder, ORDER_BYTES } from './orders.ts';
 import { whyDown, whyNoCapture } from './refusals.ts';
+import { orderFeed } from './removals.ts';
 
 /** What an operator says to the capture cluster: any capture hands it to the owner. */
 export const CHANGEFEED_HANDLERS = {
@@ -44,13 +45,10 @@ export const CHANGEFEED_HANDLERS = {
         return ['no.key-in-range', startKey, endKey];
       return whyNoCapture(world);
     },
-    perform: (
-      { changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs },
-      { doc, world, standing, progress },
-    ) => {
+    perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs }, on) => {
+      const { doc, world, standing } = on;
       if (sink !== undefined) addTarget(sink, new Builder(doc, world));
       standing.changefeeds = new Set([...standing.changefeeds, changefeed]);
-      progress.expectChangefeed(changefeed);
       const spec = {
         ...{ id: changefeed, startKey, endKey, spans: 1 },
         ...(sink === undefined ? {} : { sink }),
@@ -61,14 +59,15 @@ export const CHANGEFEED_HANDLERS = {
           : startTs === 'now' || startTs === 'beginning'
             ? startTs
             : tsOf(startTs);
-      createChangefeed(spec, start, world, targetTs === undefined ? undefined : tsOf(targetTs));
+      const target = targetTs === undefined ? undefined : tsOf(targetTs);
+      orderFeed(creationOrder(spec, start, target, standing.generations.get(changefeed)), on);
     },
   },
   pauseChangefeed: {
     whyNot: ({ changefeed }, at) =>
       whyNoFeed(changefeed, at) ??
       (stateOfFeed(changefeed, at.world) === 'stopped' ? ['no.changefeed-running', changefeed] : null),
-    perform: ({ changefeed }, { world }) => setChangefeed(changefeed, 'stopped', world),
+    perform: ({ changefeed }, on) => setChangefeed(changefeed, 'stopped', on),
   },
   resumeChangefeed: {
     whyNot: ({ changefeed, overwriteCheckpointTs: from }, at) => {
@@ -79,17 +78,19 @@ export const CHANGEFEED_HANDLERS = {
       if (from !== 'now' && isFuture(from, at.world)) return ['no.future-checkpoint'];
       return hasPrecautions(infoOfFeed(changefeed, at.world) ?? {}) ? ['no.overwrite', changefeed] : null;
     },
-    perform: ({ changefeed, overwriteCheckpointTs: from }, { world }) => {
+    perform: ({ changefeed, overwriteCheckpointTs: from }, on) => {
       const moved = from === undefined ? {} : { checkpoint: from === 'now' ? from : tsOf(from) };
-      send({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to: 'normal', ...moved }, world);
+      orderFeed({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to: 'normal', ...moved }, on);
     },
   },
   removeChangefeed: {
     whyNot: ({ changefeed }, at) => whyNoFeed(changefeed, at),
-    perform: ({ changefeed }, { world, standing, progress }) => {
+    perform: ({ changefeed }, on) => {
+      const { standing } = on;
       standing.changefeeds = new Set([...standing.changefeeds].filter((each) => each !== changefeed));
-      progress.forgetChangefeed(changefeed);
-      setChangefeed(changefeed, 'removed', world);
+      const generation = (standing.generations.get(changefeed) ?? 0) + 1;
+      standing.generations = new Map(standing.generations).set(changefeed, generation);
+      setChangefeed(changefeed, 'removed', on);
     },
   },
   updateChangefeed: {
@@ -105,13 +106,13 @@ export const CHANGEFEED_HANDLERS = {
         return ['no.redo-elsewhere'];
       return whyNoSink(sink, at.doc, at.world);
     },
-    perform: ({ changefeed, sink, targetTs }, { doc, world }) => {
-      if (sink !== undefined) addTarget(sink, new Builder(doc, world));
+    perform: ({ changefeed, sink, targetTs }, on) => {
+      if (sink !== undefined) addTarget(sink, new Builder(on.doc, on.world));
       const change = {
         ...(sink === undefined ? {} : { sink }),
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
       };
-      send({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, world);
+      orderFeed({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, on);
     },
   },
   splitSpans: {
@@ -126,11 +127,12 @@ export const CHANGEFEED_HANDLERS = {
       if (key !== undefined) return by === undefined ? null : ['no.change'];
       return boundsFor(changefeed, by, at.world).length === 0 ? ['no.second-region', changefeed] : null;
     },
-    perform: ({ changefeed, by, key }, { world }) => {
+    perform: ({ changefeed, by, key }, on) => {
+      const { world } = on;
       const before = infoOfFeed(changefeed, world)?.splitKeys ?? [];
       const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
       const change = { splitKeys };
-      send({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, world);
+      orderFeed({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, on);
     },
   },
   moveSpan: {
@@ -158,8 +160,8 @@ function send(order: ConsoleMessage, world: World): void {
   );
 }
 
-function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'removed', world: World): void {
-  send({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to }, world);
+function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'removed', on: Stage): void {
+  orderFeed({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to }, on);
 }
 
 /** A moment of PD's clock in µs, or a TSO. */

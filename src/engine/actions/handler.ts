@@ -7,6 +7,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { Failover } from '../recovery/index.ts';
+import type { Removal } from './removals.ts';
 import type { RollingRestart } from './rolling-restart.ts';
 
 /** A fault that holds until it is healed. */
@@ -21,6 +22,10 @@ export interface ActiveFault {
 export interface Standing {
   faults: readonly ActiveFault[];
   changefeeds: ReadonlySet<ChangefeedId>;
+  /** How often a changefeed of each name was removed. */
+  generations: ReadonlyMap<ChangefeedId, number>;
+  /** Removals that are still under way. */
+  removals: readonly Removal[];
   /** Null: none is under way. */
   rolling: RollingRestart | null;
   /** The upstream cluster is gone for good. */
@@ -43,6 +48,8 @@ export interface Stage extends Situation {
   readonly progress: {
     expectChangefeed(id: ChangefeedId): void;
     forgetChangefeed(id: ChangefeedId): void;
+    expectRemoval(id: ChangefeedId): void;
+    expectsRemoval(id: ChangefeedId): boolean;
   };
 }
 

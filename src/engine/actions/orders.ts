@@ -23,12 +23,23 @@ export function createChangefeed(
   spec: Omit<ChangefeedSpec, 'atUs'>,
   startTs: CreateChangefeed['spec']['startTs'],
   world: World,
-  targetTs?: Ts,
 ): void {
-  const order: CreateChangefeed = {
+  world.inject(must(liveCapture(world), 'running capture').id, creationOrder(spec, startTs));
+}
+
+export function creationOrder(
+  spec: Omit<ChangefeedSpec, 'atUs'>,
+  startTs: CreateChangefeed['spec']['startTs'],
+  targetTs?: Ts,
+  generation = 0,
+): CreateChangefeed {
+  return {
     kind: 'ticdc.create-changefeed',
     bytes: ORDER_BYTES,
-    spec: { ...specOfFeed(spec, startTs), ...(targetTs === undefined ? {} : { targetTs }) },
+    spec: {
+      ...specOfFeed(spec, startTs),
+      ...(targetTs === undefined ? {} : { targetTs }),
+      ...(generation === 0 ? {} : { generation }),
+    },
   };
-  world.inject(must(liveCapture(world), 'running capture').id, order);
 }

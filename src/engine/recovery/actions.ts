@@ -145,9 +145,8 @@ function whyNotSwitchOver({ doc, world, standing }: Situation): RefusalStatement
     feed.endKey === '' &&
     feed.targetTs === undefined &&
     writesToTikv(sinkOfFeed(id, world));
-  return carriesAll && other === undefined && stateOfFeed(id, world) === 'normal'
-    ? null
-    : ['no.switchover-feed'];
+  const alone = other === undefined && standing.removals.length === 0;
+  return carriesAll && alone && stateOfFeed(id, world) === 'normal' ? null : ['no.switchover-feed'];
 }
 
 function whyNotRestore({ doc, world, standing }: Situation): RefusalStatement | null {

@@ -15,6 +15,8 @@ import { Churn } from './churn.ts';
 import type { ActiveFault, Situation, Standing } from '../actions/handler.ts';
 import { impossible, perform, saidOf } from '../actions/index.ts';
 import { createChangefeed } from '../actions/orders.ts';
+import type { Removal } from '../actions/removals.ts';
+import { followRemoval } from '../actions/removals.ts';
 import type { RollingRestart } from '../actions/rolling-restart.ts';
 import { roll } from '../actions/rolling-restart.ts';
 import type { Progress } from './progress.ts';
@@ -30,7 +32,7 @@ interface Awaited {
 }
 
 /**
- * What the document wants to happen, and when: changefeeds, churn, a rolling restart, a failover, commands, in this order at one moment. It acts
+ * What the document wants to happen, and when: changefeeds, churn, a rolling restart, a failover, removals, commands, in this order at one moment. It acts
  * from outside the world, after everything inside that is due at that moment.
  */
 export class Conductor implements Standing {
@@ -39,6 +41,8 @@ export class Conductor implements Standing {
   faults: readonly ActiveFault[] = [];
   refusals: readonly Refusal[] = [];
   changefeeds: ReadonlySet<ChangefeedId>;
+  generations: ReadonlyMap<ChangefeedId, number> = new Map();
+  removals: readonly Removal[] = [];
   rolling: RollingRestart | null = null;
   lost = false;
   failover: Failover | null = null;
@@ -51,6 +55,8 @@ export class Conductor implements Standing {
       this.faults = from.faults;
       this.refusals = from.refusals;
       this.changefeeds = from.changefeeds;
+      this.generations = from.generations;
+      this.removals = from.removals;
       this.rolling = from.rolling;
       this.lost = from.lost;
       this.failover = from.failover;
@@ -74,6 +80,7 @@ export class Conductor implements Standing {
     for (const churn of this.churns) if (churn.nextAt < next) next = churn.nextAt;
     if (this.rolling !== null && this.rolling.nextAt < next) next = this.rolling.nextAt;
     if (this.failover !== null && this.failover.nextAt < next) next = this.failover.nextAt;
+    for (const { nextAt } of this.removals) if (nextAt < next) next = nextAt;
     return next;
   }
 
@@ -123,6 +130,11 @@ export class Conductor implements Standing {
       );
       return;
     }
+    const removal = this.removals.find(({ nextAt }) => nextAt <= now);
+    if (removal !== undefined) {
+      world.external(() => followRemoval(removal, { doc, world, standing: this, progress }));
+      return;
+    }
     const command = doc.commands[this.executed];
     if (command !== undefined && command.at <= now) this.execute(command, doc, world, progress);
   }
@@ -142,6 +154,8 @@ export class Conductor implements Standing {
       return;
     }
     this.awaited = this.awaited.filter((entry) => entry !== due);
+    // It was removed before its time came.
+    if (this.generations.has(due.spec.id)) return;
     world.external(() => createChangefeed(due.spec, 'beginning', world));
   }
 

@@ -48,7 +48,16 @@ export class Progress {
     this.firstRound = waited ? keysOfFirstRound(doc) : null;
   }
 
-  /** It is removed: nothing more is owed by it. */
+  /** The checks hold a changefeed to its promises until it is really gone, so the run does not drain before. */
+  expectRemoval(id: ChangefeedId): void {
+    this.expectChangefeed(`removal/${id}`);
+  }
+
+  expectsRemoval(id: ChangefeedId): boolean {
+    return this.changefeeds.has(`removal/${id}`);
+  }
+
+  /** Nothing more is owed by it. */
   forgetChangefeed(id: ChangefeedId): void {
     this.changefeeds = new Set([...this.changefeeds].filter((each) => each !== id));
   }
@@ -95,7 +104,10 @@ export class Progress {
         return this.drainsNow();
       case 'changefeed.state-changed':
         // What comes later is no concern of one that has reached its end.
-        if (event.state !== 'finished') return false;
+        if (event.state === 'removed') {
+          this.checkpoints.delete(event.changefeed);
+          this.forgetChangefeed(`removal/${event.changefeed}`);
+        } else if (event.state !== 'finished') return false;
         this.forgetChangefeed(event.changefeed);
         return this.drainsNow();
       case 'region.updated':

@@ -73,6 +73,10 @@ export class Watch {
       this.positions.set(event.changefeed, { checkpoint: event.checkpoint, resolved: event.resolved });
     if (kind === 'recovery.reversed') this.positions.clear();
     if (kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
+    if (kind === 'changefeed.state-changed' && event.state === 'removed') {
+      this.positions.delete(event.changefeed);
+      this.sinks.delete(event.changefeed);
+    }
     return this.progress.observe(event);
   }
 

@@ -12,7 +12,7 @@ import type { Outgoing } from './coordinator.ts';
 import { Creation } from './creation.ts';
 import { campaign, CAMPAIGN_EVERY_US, ownedRevision, resign } from './election.ts';
 import { EtcdClient } from './etcd-client.ts';
-import { ownerKey } from './keys.ts';
+import { infoKey, ownerKey } from './keys.ts';
 import { Intake } from './intake.ts';
 import { IdSource, setTimer, type CaptureTimer, type Env, type CaptureContext } from './capture-context.ts';
 import { Mirror } from './mirror.ts';
@@ -240,6 +240,11 @@ export class CaptureActor implements Actor {
     return this.mirror.changefeeds().find((spec) => spec.id === id) ?? null;
   }
 
+  /** It sees the changefeed in etcd, is about to put it there, or still runs a span of it. */
+  knows(id: ChangefeedId): boolean {
+    return this.mirror.has(infoKey(id)) || this.creation.wants(id) || this.processor.runs(id);
+  }
+
   /** It has a span, or writes syncpoints as the owner. */
   get mayWrite(): boolean {
     return this.isOwner || [...this.processor.tables()].length > 0;
@@ -363,6 +368,7 @@ export class CaptureActor implements Actor {
     if (this.resigned && this.mirror.has(ownerKey(this.session.lease))) return;
     this.resigned = false;
     if (this.owner !== null && this.owner.revision !== revision) this.owner = null;
+    this.owner?.onMirrorChanged(this.mirror, context);
     if (this.owner !== null || revision === 0) return;
     const { process, capture } = this.env;
     this.owner = new Owner(revision, ownerKey(this.session.lease));

@@ -26,8 +26,12 @@ export class Creation {
     );
   }
 
+  wants(id: ChangefeedSpec['id']): boolean {
+    return this.wanted.some((spec) => spec.id === id);
+  }
+
   want(spec: ChangefeedSpec): void {
-    if (this.wanted.some((other) => other.id === spec.id)) return;
+    if (this.wants(spec.id)) return;
     this.wanted = [...this.wanted, spec];
     this.createAtUs = 0;
   }

@@ -80,6 +80,7 @@ export function encodeInfo(spec: ChangefeedSpec): string {
     redo,
     splitKeys,
     bdrMode: spec.bdrMode,
+    generation: spec.generation,
   });
 }
 

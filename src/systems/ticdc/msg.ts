@@ -24,6 +24,8 @@ export interface ChangefeedSpec extends Precautions {
   readonly bdrMode?: boolean;
   /** User keys at which its spans are divided. */
   readonly splitKeys?: readonly string[];
+  /** How many changefeeds had this name before; absent: none. */
+  readonly generation?: number;
 }
 
 /** A changefeed's share of the key space, in user keys. `id` is how it is written: `[a, n)`. */

@@ -27,6 +27,9 @@ const ANNOUNCE_EVERY_US = 1_000_000;
 /** The first timestamp of all: replicate what was written before, too. */
 const BEGINNING = 1 as Ts;
 
+/** No two changefeeds of one name share an epoch, so nothing of a removed one is taken for its successor's. */
+const EPOCHS_PER_GENERATION = 1_000_000;
+
 /** A changefeed's failures: when it may start over, and how many there were. */
 interface Backoff {
   /** In which the last failure came. */
@@ -42,6 +45,8 @@ interface Backoff {
  */
 export class Owner {
   private coordinators = new Map<ChangefeedId, Coordinator>();
+  /** The changefeeds that this owner has seen in etcd. */
+  private known = new Map<ChangefeedId, ChangefeedSpec>();
   private pdNowTs = TS_ZERO;
   private tso = { id: 0, sentAtUs: 0, answeredSentAtUs: -1 };
   private firstSeenUs = new Map<ChangefeedId, number>();
@@ -100,9 +105,8 @@ export class Owner {
     );
     const out: Outgoing[] = [];
     if (mirror.revision < this.barrierRevision) return out;
-    for (const id of [...this.coordinators.keys()])
-      if (!mirror.has(infoKey(id))) this.coordinators.delete(id);
     for (const spec of mirror.changefeeds()) {
+      this.known.set(spec.id, spec);
       const stored = mirror.status(spec.id);
       if (stored === null) {
         this.initialize(spec, etcd, context);
@@ -126,6 +130,11 @@ export class Owner {
     }
     this.gc.tick(checkpointsToKeep(mirror), context);
     return out;
+  }
+
+  /** The answer to a removal can be lost, and a former owner's removal can take effect late. */
+  onMirrorChanged(mirror: Mirror, context: CaptureContext): void {
+    for (const id of this.known.keys()) if (!mirror.has(infoKey(id))) this.onRemoved(id, context);
   }
 
   onTso(message: TsoResponse): void {
@@ -201,6 +210,10 @@ export class Owner {
     this.barrierRevision = Math.max(this.barrierRevision, answer.revision);
     const { changefeed, status, reason } = purpose;
     this.gc.settle(changefeed);
+    if (status.state === 'removed') {
+      this.onRemoved(changefeed, context);
+      return;
+    }
     if (reason !== null) {
       context.ctx.trace({ kind: 'changefeed.state-changed', changefeed, state: status.state, reason });
       return;
@@ -244,6 +257,7 @@ export class Owner {
   clone(): Owner {
     const copy = new Owner(this.revision, this.key);
     for (const [id, coordinator] of this.coordinators) copy.coordinators.set(id, coordinator.clone());
+    copy.known = new Map(this.known);
     copy.pdNowTs = this.pdNowTs;
     copy.tso = this.tso;
     copy.firstSeenUs = new Map(this.firstSeenUs);
@@ -256,6 +270,17 @@ export class Owner {
     copy.updates = new Map(this.updates);
     copy.announcedUs = new Map(this.announcedUs);
     return copy;
+  }
+
+  /** Forgets everything about the changefeed: its name is free again. */
+  private onRemoved(changefeed: ChangefeedId, context: CaptureContext): void {
+    if (!this.known.has(changefeed)) return;
+    const { known, coordinators, firstSeenUs, backoffs, wanted, updates, announcedUs } = this;
+    for (const map of [known, coordinators, firstSeenUs, backoffs, wanted, updates, announcedUs])
+      map.delete(changefeed);
+    this.gc.settle(changefeed);
+    const reason = ['feed.set-by-operator', 'removed'] as const;
+    context.ctx.trace({ kind: 'changefeed.state-changed', changefeed, state: 'removed', reason });
   }
 
   private lagUs(ts: Ts): number | null {
@@ -297,6 +322,8 @@ export class Owner {
   /** Writes the first status: the changefeed's start. */
   private initialize(spec: ChangefeedSpec, etcd: EtcdClient, context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();
+    // The order may have been meant for its predecessor. One that is meant for this changefeed comes again.
+    if (this.wanted.get(spec.id)?.to === 'removed') this.wanted.delete(spec.id);
     const seenUs = this.firstSeenUs.get(spec.id) ?? nowUs;
     this.firstSeenUs.set(spec.id, seenUs);
     // 'now' needs a TSO asked for after the changefeed existed; the beginning only the proof that PD answers.
@@ -307,7 +334,8 @@ export class Owner {
     const { start, answered, lost } = this.gc.ensure(spec.id, 'creating', wanted, context);
     if (!answered) return;
     const state = lost === null ? 'normal' : 'failed';
-    const status: ChangefeedStatus = { checkpoint: start, resolved: start, state, epoch: 1 };
+    const epoch = (spec.generation ?? 0) * EPOCHS_PER_GENERATION + 1;
+    const status: ChangefeedStatus = { checkpoint: start, resolved: start, state, epoch };
     this.save({ id: spec.id, modRevision: 0 }, status, lost ?? ['feed.created'], etcd, context);
   }
 

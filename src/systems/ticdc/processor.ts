@@ -46,6 +46,10 @@ export class Processor {
     for (const agent of this.agents.values()) yield* agent.tables;
   }
 
+  runs(changefeed: ChangefeedId): boolean {
+    return this.agents.has(changefeed);
+  }
+
   start(context: CaptureContext): void {
     const { ticdc } = context.env.config;
     setTimer(context, ticdc.sorterFlushUs, 'ticdc.sorter-flush');

@@ -1,0 +1,76 @@
+import { describe, expect, test } from 'vitest';
+import { Played, S, variantOf } from '../recovery/testing.ts';
+
+const REMOVE = 'removeChangefeed changefeed=cf-1';
+const CREATE = 'createChangefeed changefeed=cf-1';
+const OTHER_TOPIC = 'startTs=beginning sink=kafka://kafka-1:9092/other?protocol=canal-json';
+
+function play(story: string, untilS: number, script: readonly string[], off: readonly string[] = []): Played {
+  const commands = script.map((line) => `at=${line}`);
+  const doc = variantOf(story, commands, [], off);
+  const run = new Played({ ...doc, untilUs: untilS * S, stopWhenDrained: false }, untilS);
+  expect(run.engine.refusals).toEqual([]);
+  return run;
+}
+
+const states = (run: Played) => run.all('changefeed.state-changed').map(({ state }) => state);
+const newestCheckpointAt = (run: Played) => run.all('changefeed.checkpoint').at(-1)?.at ?? 0;
+
+describe('a removed changefeed owes nothing', () => {
+  test('the run drains only after it is gone', () => {
+    const doc = variantOf('rawkv-case-3-1-split', null);
+    const removal = variantOf('rawkv-case-3-1-split', [`at=1500ms ${REMOVE}`]).commands;
+    const commands = [...doc.commands, ...removal].toSorted((a, b) => a.at - b.at);
+    const run = new Played({ ...doc, commands }, 10);
+    expect(run.violated).toEqual([]);
+    expect(states(run).at(-1)).toBe('removed');
+    expect(run.engine.drained).toBe(true);
+  });
+
+  test.each([
+    ['first-light', CREATE],
+    ['dr-redo', CREATE],
+    ['dr-redo', 'createChangefeed changefeed=cf-2'],
+    ['dr-syncpoint', CREATE],
+    ['sql-sink', `${CREATE} sink=mysql://root@mysql-1:3306/?transaction-atomicity=table`],
+  ])('%s: nor does its successor owe the gap (%s)', (story, create) => {
+    const run = play(story, 7, [`2s ${REMOVE}`, `3s ${create}`]);
+    expect(run.violated).toEqual([]);
+    expect(newestCheckpointAt(run)).toBeGreaterThan(6 * S);
+  });
+
+  test('a removal outlasts the death of the owner', () => {
+    const owner = play('owner-switch', 1, []).all('owner.elected')[0]?.process;
+    const run = play('owner-switch', 14, [`2s ${REMOVE}`, `2s kill process=${owner}`]);
+    expect(states(run)).toEqual(['normal', 'removed']);
+    expect(run.violated).toEqual([]);
+  });
+});
+
+describe('a changefeed that is made again under its name is a new one', () => {
+  test.each(['4s', '4.1s', '4.2s'])('at %s it writes to its own topic alone', (at) => {
+    const run = play('mq-consumer', 7, [`4s ${REMOVE}`, `${at} ${CREATE} ${OTHER_TOPIC}`]);
+    const createdAt = run.all('changefeed.state-changed').at(-1)?.at ?? 0;
+    const topics = run.all('queue.appended').flatMap((each) => (each.at > createdAt ? [each.topic] : []));
+    expect(states(run)).toEqual(['normal', 'removed', 'normal']);
+    expect([...new Set(topics)]).toEqual(['other']);
+    expect(run.violated).toEqual([]);
+  });
+
+  test('orders of one instant are carried out in their order', () => {
+    const script = [REMOVE, CREATE, REMOVE, CREATE, 'pauseChangefeed changefeed=cf-1'];
+    const run = play(
+      'first-light',
+      6,
+      script.map((line) => `2s ${line}`),
+    );
+    expect(states(run)).toEqual(['normal', 'removed', 'normal', 'removed', 'normal', 'stopped']);
+    expect(run.violated).toEqual([]);
+  });
+
+  test('it does not inherit the checkpoint', () => {
+    const run = play('first-light', 6, [`2s ${REMOVE}`, `2.1s ${CREATE}`]);
+    expect(run.violated).toEqual([]);
+    expect(newestCheckpointAt(run)).toBeGreaterThan(5 * S);
+  });
+});
