@@ -74,3 +74,18 @@ describe('a changefeed that is made again under its name is a new one', () => {
     expect(newestCheckpointAt(run)).toBeGreaterThan(5 * S);
   });
 });
+
+describe('a removed changefeed leaves no redo log', () => {
+  test.each([
+    ['running', []],
+    ['paused', ['2.5s pauseChangefeed changefeed=cf-1']],
+  ])('%s', (_, before) => {
+    const run = play('dr-redo', 9, [...before, `3s ${REMOVE}`, '6s disaster', '7s recover way=redo']);
+    const pathsOf = (kind: 'storage.put' | 'storage.deleted') =>
+      new Set(run.all(kind).map(({ path }) => path));
+    expect([...pathsOf('storage.put')].some((path) => path.endsWith('.log'))).toBe(true);
+    expect(pathsOf('storage.deleted')).toEqual(pathsOf('storage.put'));
+    expect(run.all('recovery.refused').map(({ reason }) => reason[0])).toEqual(['tool.no-redo-log']);
+    expect(run.violated).toEqual([]);
+  });
+});

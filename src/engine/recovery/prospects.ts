@@ -50,6 +50,10 @@ export class Prospects {
         marks.durable = maxTs(marks.durable, event.resolved);
         marks.flushed = maxTs(marks.flushed, event.resolved);
         return;
+      case 'changefeed.state-changed':
+        // Its redo log is deleted with it.
+        if (event.state === 'removed' && event.changefeed === this.logOf) marks.durable = TS_ZERO;
+        return;
       case 'syncpoint.written':
         if (event.changefeed === this.pointsOf)
           [marks.syncpoint, this.secondaryTs] = [event.primaryTs, event.secondaryTs];

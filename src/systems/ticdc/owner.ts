@@ -14,6 +14,7 @@ import { encodeInfo, encodeStatus, infoKey, statusKey, type ChangefeedStatus } f
 import type { CaptureContext } from './capture-context.ts';
 import type { Mirror, StoredStatus } from './mirror.ts';
 import type { AgentToOwner, ChangefeedSpec, MoveSpan, SetChangefeed, UpdateChangefeed } from './msg.ts';
+import { LogCleanup } from './redo/cleanup.ts';
 import { announce } from './sinks/watermark.ts';
 
 export const R_OWNER_TXN_GUARD = 'R-OWNER-TXN-GUARD';
@@ -47,6 +48,7 @@ export class Owner {
   private coordinators = new Map<ChangefeedId, Coordinator>();
   /** The changefeeds that this owner has seen in etcd. */
   private known = new Map<ChangefeedId, ChangefeedSpec>();
+  private cleanups: readonly LogCleanup[] = [];
   private pdNowTs = TS_ZERO;
   private tso = { id: 0, sentAtUs: 0, answeredSentAtUs: -1 };
   private firstSeenUs = new Map<ChangefeedId, number>();
@@ -98,6 +100,8 @@ export class Owner {
 
   tick(mirror: Mirror, etcd: EtcdClient, context: CaptureContext): readonly Outgoing[] {
     this.askTime(context);
+    this.cleanups = this.cleanups.filter(({ done }) => !done);
+    for (const cleanup of this.cleanups) cleanup.tick(context);
     const alive = mirror.captures();
     this.noticeGone(
       alive.map((record) => record.capture),
@@ -169,7 +173,7 @@ export class Owner {
       if (redo?.receive(from, message, context) === true) return true;
     for (const { points } of this.coordinators.values())
       if (points?.receive(from, message, context) === true) return true;
-    return false;
+    return this.cleanups.some((cleanup) => cleanup.receive(from, message, context));
   }
 
   /** False when the timer is none of this owner's. */
@@ -187,6 +191,7 @@ export class Owner {
       points?.disconnected(peer, context);
       redo?.disconnected(peer, context);
     }
+    for (const cleanup of this.cleanups) cleanup.disconnected(peer, context);
   }
 
   onPdDisconnected(): void {
@@ -258,6 +263,7 @@ export class Owner {
     const copy = new Owner(this.revision, this.key);
     for (const [id, coordinator] of this.coordinators) copy.coordinators.set(id, coordinator.clone());
     copy.known = new Map(this.known);
+    copy.cleanups = this.cleanups.map((cleanup) => cleanup.clone());
     copy.pdNowTs = this.pdNowTs;
     copy.tso = this.tso;
     copy.firstSeenUs = new Map(this.firstSeenUs);
@@ -274,13 +280,18 @@ export class Owner {
 
   /** Forgets everything about the changefeed: its name is free again. */
   private onRemoved(changefeed: ChangefeedId, context: CaptureContext): void {
-    if (!this.known.has(changefeed)) return;
+    const spec = this.known.get(changefeed);
+    if (spec === undefined) return;
     const { known, coordinators, firstSeenUs, backoffs, wanted, updates, announcedUs } = this;
     for (const map of [known, coordinators, firstSeenUs, backoffs, wanted, updates, announcedUs])
       map.delete(changefeed);
     this.gc.settle(changefeed);
     const reason = ['feed.set-by-operator', 'removed'] as const;
     context.ctx.trace({ kind: 'changefeed.state-changed', changefeed, state: 'removed', reason });
+    if (spec.redo === undefined) return;
+    const cleanup = new LogCleanup(changefeed);
+    this.cleanups = [...this.cleanups, cleanup];
+    cleanup.tick(context);
   }
 
   private lagUs(ts: Ts): number | null {
