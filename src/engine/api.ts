@@ -101,9 +101,12 @@ export interface Engine {
   /** An upper estimate of the run's memory, which is held against the budget. */
   readonly memoryBytes: number;
   readonly drained: boolean;
-  /** No workload is running, every operation has ended and every changefeed has caught up. A run needs no workload for this. */
+  /**
+   * No workload is running, every operation has ended and every changefeed has caught up. A run needs no workload for this.
+   * After a disaster, which ends all of those, it means that no recovery is under way.
+   */
   readonly atRest: boolean;
-  /** Upstream Regions whose replicas do not all hold the same log and data at the cursor. */
+  /** Upstream Regions whose replicas do not all hold the same log and data at the cursor; none after a disaster. */
   readonly unequalRegions: readonly RegionId[];
   /** Queue items handled up to the cursor. */
   readonly events: number;

@@ -51,6 +51,7 @@ import { ReplaySelfTest } from './history/replay-self-test.ts';
 import { reportOf } from './analysis/report.ts';
 import type { Run } from './run/run.ts';
 import { spaceTimeOf } from './view/spacetime.ts';
+import { isRecovering } from './recovery/index.ts';
 import { unequalRegions } from './servers/replicas.ts';
 import type { Scrape } from './metrics/families.ts';
 import { startRun } from './run/start.ts';
@@ -142,11 +143,12 @@ class RunEngine implements Engine {
   }
 
   get atRest(): boolean {
-    return this.run.watch.progress.atRest;
+    const { conductor, watch, world } = this.run;
+    return conductor.lost ? !isRecovering(conductor.failover, world) : watch.progress.atRest;
   }
 
   get unequalRegions(): readonly RegionId[] {
-    return unequalRegions(this.run.world);
+    return this.run.conductor.lost ? [] : unequalRegions(this.run.world);
   }
 
   get memoryBytes(): number {

@@ -15,7 +15,7 @@ import { probeOf } from '../../systems/client/workloads/bank.ts';
 import type { SetChangefeed } from '../../systems/ticdc/msg.ts';
 import { cdcOwner } from '../servers/captures.ts';
 import { clientActor } from '../servers/clients.ts';
-import { SECOND_CLIENT, startReversedFeed, startSecondClient } from './tools.ts';
+import { SECOND_CLIENT, startReversedFeed, startSecondClient, toolsOf } from './tools.ts';
 import { infoOfFeed, stateOfFeed } from '../servers/changefeeds.ts';
 import type { Stage } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
@@ -45,6 +45,11 @@ const LOOK_EVERY_US = 100 * US_PER_MS;
 
 export function idleFailover(): Failover {
   return { step: 'idle', nextAt: Infinity, switched: null, stopTs: TS_ZERO, wentBack: false, backupTs: null };
+}
+
+/** A tool is at work, or the application has not moved to the second cluster yet. */
+export function isRecovering(failover: Failover | null, world: World): boolean {
+  return (failover !== null && failover.step !== 'idle') || toolsOf(world).some(({ working }) => working);
 }
 
 export function beginSwitchover(changefeed: ChangefeedId, { world, standing, progress }: Stage): void {

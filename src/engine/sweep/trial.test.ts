@@ -90,3 +90,9 @@ test('the document of a run that does not come to rest says so when it is run', 
     'the run did not come to rest before its end',
   );
 });
+
+test.each(['dr-redo', 'dr-undo'])('%s: a sweep waits for the recovery, not for the lost cluster', (id) => {
+  const { failure, paths } = trialOf({ ...must(libraryDoc(id), id), seed: 770_001 }, true);
+  expect(failure).toBeNull();
+  expect(paths['service back']).toBe(1);
+});

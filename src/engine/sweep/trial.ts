@@ -58,6 +58,7 @@ export interface TrialOptions {
 /**
  * Runs `doc` to its end, or to its first violation. With the nemesis, or where the document says that it stops when drained,
  * it must also come to rest: every write answered, every change arrived, and the same log and data in all replicas of a Region.
+ * After a disaster only the recovery has to end.
  */
 export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial> {
   const mustRest = doc.stopWhenDrained || options.nemesis;
@@ -153,7 +154,9 @@ function endOfScript({ commands, untilUs }: ScenarioDoc): SimTime {
 function settle(engine: Engine, doc: ScenarioDoc, nemesis: Nemesis | null): void {
   // A slow view may still be created by a statement that had to wait.
   const scripted = doc.commands.length > 0 || doc.cluster.streaming !== undefined;
-  if (nemesis !== null || doc.workload.length === 0) engine.advance(endOfScript(doc));
+  // A run is at rest between a disaster and the recovery that the script has for it.
+  const disaster = doc.commands.some((command) => command.do === 'disaster');
+  if (nemesis !== null || doc.workload.length === 0 || disaster) engine.advance(endOfScript(doc));
   while (!engine.ended) {
     if (scripted) nemesis?.heal(engine);
     engine.advance(engine.at + LOOK_EVERY_US);
