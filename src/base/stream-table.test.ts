@@ -5,7 +5,7 @@ import type { Sections } from './sections.ts';
 import { NO_SECTIONS } from './sections.ts';
 import { StreamTable } from './stream-table.ts';
 
-const NO_RECORDS = { add: () => 0, get: () => ({}), find: () => null };
+const NO_RECORDS = { add: () => 0, get: () => ({}), read: () => ({}), find: () => null };
 
 test('streams come back as they stood, in new objects and in those of a state that is given up', () => {
   const codec = new GraphCodec(NO_RECORDS, []);
