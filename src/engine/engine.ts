@@ -339,7 +339,8 @@ class RunEngine implements Engine {
   }
 
   followWrite(from: SimTime, region: RegionId): WriteFollower {
-    return new WriteFollower(this.copyAt(from), this.past.journal, region);
+    // The follower covers new ground in slices, so that the run itself does not wait for it.
+    return new WriteFollower(this.copyAt(Math.min(from, this.newestAt)), this.past.journal, from, region);
   }
 
   spaceTime(from: SimTime, to: SimTime): SpaceTime {

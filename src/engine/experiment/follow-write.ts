@@ -11,10 +11,9 @@ const FOLLOWED_US = 4_000_000;
 
 type Steps = { -readonly [K in Exclude<keyof FollowedWrite, 'write'>]: FollowedWrite[K] };
 
-/** Runs a copy ahead, and follows the first put that is requested from now on and reaches a Region. */
+/** Runs a copy ahead, and follows the first put that is requested after `from` and reaches a Region. */
 export class WriteFollower {
   private readonly branch: Branch;
-  private readonly from: SimTime;
   private readonly puts = new Map<number, string>();
   private request = 0;
   private index = Infinity;
@@ -23,9 +22,9 @@ export class WriteFollower {
   constructor(
     run: Run,
     journal: Journal,
+    private readonly from: SimTime,
     private readonly region: RegionId,
   ) {
-    this.from = run.world.now;
     this.branch = new Branch(run, journal, (record) => this.note(record));
   }
 
@@ -46,6 +45,7 @@ export class WriteFollower {
   private note({ at, event }: TraceRecord): void {
     const { steps } = this;
     if (steps === null) {
+      if (at <= this.from) return;
       if (event.kind === 'client.invoked' && event.op === 'put') this.puts.set(event.request, event.key);
       if (event.kind !== 'raw.stamped' || event.region !== this.region || !this.puts.has(event.request))
         return;

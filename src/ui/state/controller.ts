@@ -99,14 +99,12 @@ export class Controller {
     const loaded = await this.turns.take(() => this.door.load(doc, origin.print));
     if (loaded === null) return fail(say.errors.engineStopped);
     if (!loaded.ok) return loaded;
+    const to = view.at === null ? null : Math.min(view.at, loaded.value.untilUs);
+    // Set before the run is shown, so that no view asks about a moment that is only passed.
+    if (to !== null) this.store.setState({ journey: { from: 0, to, at: 0 } });
     this.picture.begin(doc, loaded.value, view.selection, origin);
-    if (view.at === null) {
-      await this.move(() => this.door.advance(0, BUDGET_MS), null);
-    } else {
-      const to = Math.min(view.at, loaded.value.untilUs);
-      this.store.setState({ journey: { from: 0, to, at: 0 } });
-      await this.seek(to, BUDGET_OPENING_MS);
-    }
+    if (to === null) await this.move(() => this.door.advance(0, BUDGET_MS), null);
+    else await this.seek(to, BUDGET_OPENING_MS);
     this.playIfWished();
     return { ok: true, value: true };
   }

@@ -71,6 +71,8 @@ export class StoryFeed {
     try {
       while (this.again && this.store.getState().phase === 'ready') {
         this.again = false;
+        // A long seek passes many episodes, and needs the worker for itself.
+        if (this.store.getState().journey !== null) return;
         await Promise.all([this.askExperiment(), this.askStage()]);
         await this.askFollowed();
       }
@@ -112,9 +114,8 @@ export class StoryFeed {
   }
 
   private async askExperiment(): Promise<void> {
-    const { episode, experiment: known, cursor, rate, playing, journey } = this.store.getState();
-    // A long seek passes many episodes, and needs the worker for itself.
-    if (episode === null || journey !== null) return;
+    const { episode, experiment: known, cursor, rate, playing } = this.store.getState();
+    if (episode === null) return;
     const now = Math.floor(cursor);
     if (
       known !== null &&
