@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
+import type { Action } from '../../model/command.ts';
 import type {
   EntityRef,
   FlightFamily,
@@ -135,6 +136,8 @@ export interface UiState {
   readonly episode: Episode | null;
   readonly experiment: ExperimentView | null;
   readonly followed: FollowedWrite | null;
+  /** The verb that was clicked, until the engine has answered. */
+  readonly clicked: Action | null;
   readonly journal: JournalWindow | null;
   readonly delivered: readonly RaftMessageRow[];
   /** Where the run plays more slowly than `rate`, and whether the visitor has skipped that for this episode. */
@@ -191,6 +194,7 @@ export const UNTOLD = {
   episode: null,
   experiment: null,
   followed: null,
+  clicked: null,
   journal: null,
   delivered: [],
   pace: [],

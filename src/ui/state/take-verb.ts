@@ -43,6 +43,13 @@ export async function takeVerb(controller: Controller, id: VerbId): Promise<void
     verb = verbIn(store.getState(), id);
   }
   if (verb === undefined) return;
-  if (verb.action !== null) await actAlone(controller, verb.action);
-  else controller.toast('info', say.story.verbs.cannot(say.story.verbs.names[id], verb.why));
+  const { action } = verb;
+  if (action === null) {
+    controller.toast('info', say.story.verbs.cannot(say.story.verbs.names[id], verb.why));
+    return;
+  }
+  // The sentence names the click at once, however busy the worker is.
+  store.setState({ clicked: action });
+  await actAlone(controller, action);
+  if (store.getState().clicked === action) store.setState({ clicked: null });
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { usePage, useUi } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
 import { narrate } from '../../story/narrate.ts';
-import type { Narrative } from '../../story/narrate.ts';
+import type { Narrated, Narrative } from '../../story/narrate.ts';
 
 /**
  * The page's state for words and boxes. The journal and the experiment change twenty times a second; while the run plays, they are read
@@ -19,6 +19,7 @@ export function useShown(): UiState {
     state.tracedFrom,
     state.episode,
     state.followed,
+    state.clicked,
     state.experiment === null,
     state.playing ? null : state.experiment,
     state.playing ? null : state.journal,
@@ -34,7 +35,19 @@ export function useShown(): UiState {
   return useMemo(() => ({ ...store.getState(), changes }), [store, changes]);
 }
 
+/** A click that the engine has not answered yet is told as an episode of which nothing else is known. */
+function withClick(state: UiState): Narrated {
+  const { clicked, cursor, episode } = state;
+  const at = Math.floor(cursor);
+  // A second click joins the sentence of the first, or replaces it. Only the answer tells which.
+  if (clicked === null || (episode?.isMine === true && (state.experiment?.closedAt ?? Infinity) > at))
+    return state;
+  const spec = { commands: [state.commands.length], horizonUs: 0 };
+  const commands = [{ ...clicked, at }];
+  return { ...state, episode: { spec, commands, from: at, lastAt: at, isMine: true }, experiment: null };
+}
+
 export function useNarrative(state: UiState): Narrative {
   // An episode begins in the picture in which the playhead reaches it, which may be later than the one that React shows.
-  return useMemo(() => narrate(state, state.frame, state.cursor), [state]);
+  return useMemo(() => narrate(withClick(state), state.frame, state.cursor), [state]);
 }
