@@ -129,9 +129,9 @@ export const stage = {
   },
   legend: {
     title: 'Raft messages',
-    append: 'append: a new log entry',
-    ack: 'acknowledgement',
-    vote: 'request for a vote',
+    append: 'log entry',
+    ack: 'reply',
+    vote: 'vote request',
     heartbeat: 'heartbeat',
   },
   clocks: {
