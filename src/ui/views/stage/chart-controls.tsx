@@ -14,6 +14,8 @@ import type { RowProps } from './spot.tsx';
 
 /** An arrow key moves the playhead by this much of the viewer's time, in µs. */
 const KEY_STEP_US = 400_000;
+/** After a seek the two runs must catch up. Figures that are older than this would contradict the chart. */
+const STALE_US = 250_000;
 
 /** What is not painted of the chart: its timeline as a slider, the switch of timestamps above it, and figures or a legend below it. */
 export function ChartControls({ painter, ...props }: RowProps & { painter: StagePainter }) {
@@ -29,7 +31,9 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
       window.from + clamp((event.clientX - left) / width, 0, 1) * (window.to - window.from),
     );
   };
-  const impact = narrative.compares && isMarked ? state.experiment?.impact : undefined;
+  const { experiment, cursor } = state;
+  const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
+  const impact = narrative.compares && isMarked && !isStale ? experiment?.impact : undefined;
   const { medianUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
   return (
     <>
