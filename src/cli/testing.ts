@@ -192,7 +192,7 @@ export async function cli(
     }),
     inFreshThread: <T extends Task>(task: T) => {
       if (task.kind !== 'raft-bench') throw new Error('only rows of the benchmark are measured so');
-      const figure = { name: `raft: ${task.row}`, value: 1_000, unit: 'entries/s' };
+      const figure = { name: `raft: ${task.row}`, value: 1_000, unit: 'entries/s', etcd: null, raftRs: null };
       return Promise.resolve(figure as AnswerOf<T>);
     },
     cpus: 1,
