@@ -132,6 +132,17 @@ function recount(
         expectFigure(slowest, Math.max(...a.map(({ us }) => us)));
       },
     ],
+    [
+      'A merge waits until every replica has caught up, and store (\\d) is down\\.',
+      ([, store]) => {
+        expect(runs.a.filter(({ event }) => event.kind === 'region.merge-committed')).toEqual([]);
+        const fates = runs.a.filter(
+          ({ event }) =>
+            event.kind.startsWith('process.') && 'process' in event && event.process === `store-${store}`,
+        );
+        expect(fates.at(-1)?.event.kind).toBe('process.crashed');
+      },
+    ],
     ['None was lost\\.', () => expect(waited(a).filter(({ acked }) => !acked)).toEqual([])],
     [
       `(?:The lag reached|[Tt]he second cluster fell) ${TIME}(?: behind)?\\.`,
@@ -199,7 +210,9 @@ describe.each(VERBS)('the closing sentence of %s', (id) => {
       const to = must(experiment?.closedAt, 'a close');
       const runs = { a: traceOf({ ...STORY, commands }, to), b: traceOf({ ...STORY, commands: script }, to) };
       const effect = plain.slice(plain.indexOf('. ') + 2);
-      expect(deed).toMatch(/^You (split|merged|moved|killed) /);
+      expect(deed, `${plain} (at ${from} µs)`).toMatch(
+        effect.startsWith('A merge waits') ? /^You asked to merge / : /^You (split|merged|moved|killed) /,
+      );
       expect(recount(effect, action, runs, from, to, range), `${plain} (at ${from} µs)`).toBe('');
     }
   }, 240_000);

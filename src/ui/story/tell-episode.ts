@@ -139,7 +139,7 @@ function sentenceOf(
   if (isClosed && experiment !== null) {
     const closedAt = experiment.closedAt ?? now;
     if (experiment.isPending && effect === 'none')
-      return then(closedAt, say.story.unfinished(closedAt - evidence.at));
+      return then(closedAt, mergeObstacle(last) ?? say.story.unfinished(closedAt - evidence.at));
     const alone = told.length === 1;
     const tookUs = alone && last.doneAt !== undefined ? last.doneAt - evidence.at : null;
     const words = effectWords(experiment, frame, { tookUs, clientZone: alone ? clientZoneOf(last) : null });
@@ -158,6 +158,14 @@ function sentenceOf(
       ? passingTrouble(frame, 'process' in last.command ? last.command.process : null)
       : null) ?? ledNothing(last),
   );
+}
+
+/** TiKV puts a merge off while a follower is far behind, as the one on a dead store soon is. */
+function mergeObstacle({ command, evidence: { frame } }: ToldCommand): string | null {
+  if (command.do !== 'mergeRegion') return null;
+  const holders = regionsById(frame.regions).get(command.region)?.stores ?? [];
+  const dead = frame.stores.find(({ id, health }) => health === 'down' && holders.includes(id));
+  return dead === undefined ? null : say.story.mergeWaits(dead.id);
 }
 
 function recoveredAt({ recovery }: Frame): SimTime {

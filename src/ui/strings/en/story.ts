@@ -76,6 +76,7 @@ export const story = {
     vote: (id: number, of: number, needed: number, voters: number, hasWon: boolean) =>
       `${store(id, `Store ${id}`)} ${hasWon ? 'got' : 'needs'} ${number(needed)} vote${needed === 1 ? '' : 's'} of ${number(voters)} to lead ${region(of)}.`,
     unfinished: (us: number) => `That was not finished after ${tenths(us)}.`,
+    mergeWaits: (id: number) => `A merge waits until every replica has caught up, and ${store(id)} is down.`,
     ledNothing: 'It led no Region.',
     refused: (reason: string) => `The last action was refused: ${reason}.`,
     gaveUp: (reason: string) => `PD gave up: ${reason}.`,

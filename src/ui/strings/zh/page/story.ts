@@ -60,6 +60,7 @@ export const story: Said<typeof english> = {
     vote: (id, of, needed, voters, hasWon) =>
       `${store(id)} ${hasWon ? '得到了' : '需要'} ${voters} 票中的 ${needed} 票来领导 ${region(of)}。`,
     unfinished: (us) => `${tenths(us)} 之后仍未完成。`,
+    mergeWaits: (id) => `合并要等每个副本都追上，而 ${store(id)} 已宕机。`,
     ledNothing: '它不是任何 Region 的 leader。',
     refused: (reason) => `上一个操作被拒绝：${reason}。`,
     gaveUp: (reason) => `PD 放弃了：${reason}。`,
