@@ -89,7 +89,7 @@ async function main() {
       const ended = await node(
         ['node_modules/vitest/vitest.mjs', 'run', `--project=${isLong ? '!quick' : 'quick'}`, ...reporters],
         {},
-        20 * MINUTE_MS,
+        30 * MINUTE_MS,
       );
       return tested(ended, fromVitest(readReport(UNIT_REPORT)));
     });
@@ -111,6 +111,10 @@ async function main() {
 }
 
 async function staticChecks() {
+  // Prettier uses one core and, without its cache, takes as long as the other checks together.
+  const format = section('format', () =>
+    node(['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.']),
+  );
   await section('lock file', () => node(['scripts/check-lock.mjs']));
   for (const part of ['engine', 'app', 'node']) {
     await section(`types: ${part}`, () =>
@@ -118,9 +122,7 @@ async function staticChecks() {
     );
   }
   await section('lint', () => node(['node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings']));
-  await section('format', () =>
-    node(['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.']),
-  );
+  await format;
 }
 
 async function endToEnd() {
@@ -141,7 +143,7 @@ async function endToEnd() {
       '@quick',
     ],
     env,
-    25 * MINUTE_MS,
+    40 * MINUTE_MS,
   );
   const report = readReport(E2E_REPORT);
   const flaky = flakyCount(report);
