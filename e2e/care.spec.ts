@@ -154,6 +154,18 @@ test.describe('by keyboard alone', () => {
       'true',
     );
 
+    // A term where it stands, its neighbour, and all of them.
+    await tabTo(page, page.locator('[data-caption] .term').first());
+    await page.keyboard.press('Enter');
+    await expect(dialog(page)).toBeVisible();
+    await tabTo(page, dialog(page).getByRole('button', { name: 'All terms' }));
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
+    await tabTo(page, page.getByRole('searchbox', { name: 'Find a term' }));
+    await page.keyboard.type('RPO');
+    await expect(dialog(page)).toContainText('Recovery point objective');
+    await closeDialog(page);
+
     // The panels.
     for (const [key, tab] of [
       ['l', 'Log'],
@@ -174,18 +186,6 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.press('d');
     await idle(page);
     await expect(page.getByRole('log', { name: 'Answers of the cluster' })).toContainText('ok, version');
-
-    // A term where it stands, its neighbour, and all of them.
-    await tabTo(page, page.locator('[data-caption] .term').first());
-    await page.keyboard.press('Enter');
-    await expect(dialog(page)).toBeVisible();
-    await tabTo(page, dialog(page).getByRole('button', { name: 'All terms' }));
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
-    await tabTo(page, page.getByRole('searchbox', { name: 'Find a term' }));
-    await page.keyboard.type('RPO');
-    await expect(dialog(page)).toContainText('Recovery point objective');
-    await closeDialog(page);
 
     // Dialogs that have a key, and those that have a button.
     for (const [key, title] of [
