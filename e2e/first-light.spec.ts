@@ -203,7 +203,7 @@ test(
 test('a link of a story as it is stays short', async ({ page }) => {
   await openAt(page, 'first-light', '12.5s');
   const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
-  expect(link).toMatch(/#\/first-light\?t=12\.5s&fp=[\w-]{21}$/);
+  expect(link).toMatch(/#\/first-light\?t=12\.5s&look=instruments&fp=[\w-]{21}$/);
 });
 
 test('time goes back and forth, and a step is one event', { tag: '@quick' }, async ({ page }) => {
