@@ -67,7 +67,7 @@ test('a finished run offers nothing that it would refuse', async ({ page }) => {
     .first()
     .click({ button: 'right' });
   await expect(page.getByRole('menuitem', { name: /^Split.*the run has ended/ }).first()).toBeVisible();
-  await expect(page.getByRole('menuitem', { disabled: false })).toHaveText(['Inspect']);
+  await expect(page.getByRole('menuitem', { disabled: false })).toHaveText(['Inspect', 'All actions…']);
 });
 
 test('a cut zone is known by the kind of its fault, not by its id', async ({ page }) => {
