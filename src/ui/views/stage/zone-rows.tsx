@@ -35,14 +35,18 @@ export function ZoneRows(props: RowProps) {
       <Labels {...props} band={band} isFirst={index === 0} />
       {band.lines.map((line) => {
         const shown = new Set(columns.map(({ regions }) => regions[0]));
-        const peers = line.stores
-          .flatMap(({ id }) => peersByStore(frame.peers).get(id) ?? [])
-          .filter(({ region }) => shown.has(region));
+        const all = line.stores.flatMap(({ id }) => peersByStore(frame.peers).get(id) ?? []);
+        const peers = all.filter(({ region }) => shown.has(region));
+        // The leader of a Region that was merged away has no column. It stands where its store still waits for the merge.
+        const outlived = all.find(
+          ({ role, region }) => role === 'leader' && !regionsById(frame.regions).has(region),
+        );
         return columns.map((column, i) => {
           const own = peers.filter(({ region }) => region === column.regions[0]);
           const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
           const peer = own.find(({ store }) => store === region?.leader) ?? own[0];
           if (peer === undefined || region === undefined) return null;
+          const isWaiting = peer.note === 'merging' && region.leader !== peer.store;
           const key = `${region.id}@${line.stores[0]?.id}`;
           return (
             <Cell
@@ -51,7 +55,7 @@ export function ZoneRows(props: RowProps) {
               line={line}
               column={column}
               region={region}
-              peer={peer}
+              peer={isWaiting && outlived?.store === peer.store ? outlived : peer}
               isFirst={i === 0}
               hottest={hottest}
             />
@@ -235,7 +239,7 @@ function Cell(props: CellProps) {
   const { line, column, region, peer, hottest, previewed, layout } = props;
   const { state, words, isLit } = roleOf(props);
   const gutter = gutterOf(column.w);
-  const ref = refTo.peer(region.id, peer.store);
+  const ref = refTo.peer(peer.region, peer.store);
   const threadX = lineThrough(props);
   const room = threadX === null ? column.w - gutter : Math.max(threadX, column.w - threadX) - 10;
   const fits = room > lettersOf(words) * Math.max(6.2, 7.2 * layout.unit) && line.cellH >= 15;
@@ -246,7 +250,7 @@ function Cell(props: CellProps) {
   return (
     <Spot
       target={ref}
-      name={`Region ${region.id}, ${say.map.storeName(peer.store)}, ${words}`}
+      name={`Region ${peer.region}, ${say.map.storeName(peer.store)}, ${words}`}
       className="stage-cell"
       state={state}
       isLit={isLit}
