@@ -11,7 +11,7 @@ function sketchOf(values: readonly number[]): Sketch {
 test('quantiles are within one part in 128 of the exact ones, for any values', () => {
   fc.assert(
     fc.property(
-      fc.array(fc.oneof(fc.nat(100), fc.nat(100_000), fc.nat(2_000_000_000)), {
+      fc.array(fc.oneof(fc.nat(100), fc.nat(100_000), fc.nat(2_000_000_000), fc.maxSafeNat()), {
         minLength: 1,
         maxLength: 200,
       }),
@@ -38,8 +38,8 @@ test('merging two is the same as adding everything to one', () => {
   expect(copy.count).toBe(4);
 });
 
-test('an empty one has no quantile; what is out of range is counted at its end', () => {
+test('an empty one has no quantile; a negative value counts as 0, and a large one is not capped', () => {
   expect(new Sketch().quantile(50)).toBeNull();
   expect(sketchOf([-5]).quantile(50)).toBe(0);
-  expect(sketchOf([1e12]).max).toBe(0x7fffffff);
+  expect(sketchOf([1e12]).max).toBe(1e12);
 });

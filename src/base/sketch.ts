@@ -1,8 +1,7 @@
 /** Values below this have a bin of their own; above, each power of two is divided into so many bins. */
 const SUB_BINS = 64;
 const SUB_BITS = 6;
-/** Largest value kept apart; what is above counts as this. 2^31 µs is 35 minutes. */
-const VALUE_MAX = 0x7fffffff;
+const WORD = 0x100000000;
 
 /**
  * Quantiles of many whole numbers in little space: a histogram whose bins grow with the value, so that an
@@ -16,7 +15,7 @@ export class Sketch {
 
   /** `value` is a whole number ≥ 0; a negative one counts as 0. */
   add(value: number): void {
-    const v = value < 0 ? 0 : value > VALUE_MAX ? VALUE_MAX : value;
+    const v = value < 0 ? 0 : value;
     const bin = binOf(v);
     this.bins.set(bin, (this.bins.get(bin) ?? 0) + 1);
     this.count++;
@@ -52,6 +51,8 @@ export class Sketch {
 
 function binOf(value: number): number {
   if (value < SUB_BINS) return value;
+  // Shifts work on 32 bits, which is 71 minutes in µs. Half the value lies one power of two, or SUB_BINS bins, lower.
+  if (value >= WORD) return binOf(Math.floor(value / 2)) + SUB_BINS;
   const shift = 31 - Math.clz32(value) - SUB_BITS;
   return (shift + 1) * SUB_BINS + ((value >>> shift) & (SUB_BINS - 1));
 }
@@ -59,6 +60,7 @@ function binOf(value: number): number {
 function middleOf(bin: number): number {
   if (bin < SUB_BINS) return bin;
   const shift = Math.floor(bin / SUB_BINS) - 1;
+  if (shift > 30) return 2 * middleOf(bin - SUB_BINS);
   const low = (SUB_BINS + (bin % SUB_BINS)) * (1 << shift);
   return low + Math.floor((1 << shift) / 2);
 }
