@@ -64,38 +64,38 @@ interface SinkTraits {
   readonly server: ProcessKind | null;
   /** Its changefeed cannot be split into spans. TiCDC ignores that setting for such sinks (tiflow: pkg/config/replica_config.go). */
   readonly wholeTables: boolean;
-  /**
-   * Updates must come with the old row, even from an incremental scan, since an INSERT over an existing row fails. Real captures
-   * always ask for old rows.
-   */
-  readonly oldValues: boolean;
 }
 
 const SINKS = {
   tikv: {
     schemes: ['tikv'],
     parse: () => ok({ kind: 'tikv' }),
-    ...{ server: null, wholeTables: false, oldValues: false },
+    server: null,
+    wholeTables: false,
   },
   mysql: {
     schemes: ['tidb', 'tidb+ssl', 'mysql', 'mysql+ssl'],
     parse: databaseOf,
-    ...{ server: 'sql-server', wholeTables: true, oldValues: true },
+    server: 'sql-server',
+    wholeTables: true,
   },
   kafka: {
     schemes: ['kafka', 'kafka+ssl'],
     parse: queueOf,
-    ...{ server: 'broker', wholeTables: false, oldValues: false },
+    server: 'broker',
+    wholeTables: false,
   },
   s3: {
     schemes: ['s3'],
     parse: storageOf,
-    ...{ server: 'object-store', wholeTables: true, oldValues: false },
+    server: 'object-store',
+    wholeTables: true,
   },
   blackhole: {
     schemes: ['blackhole'],
     parse: () => ok({ kind: 'blackhole' }),
-    ...{ server: null, wholeTables: false, oldValues: false },
+    server: null,
+    wholeTables: false,
   },
 } as const satisfies Record<SinkKind, SinkTraits>;
 

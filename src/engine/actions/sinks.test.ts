@@ -39,3 +39,10 @@ test('no story has a sink to warn of', () => {
   const stories = libraryList().map(({ id }) => storyOf(id));
   expect(stories.flatMap((doc) => sinkWarnings(doc, doc.commands.length))).toEqual([]);
 });
+
+test('updates stay updates when an incremental scan sends them', () => {
+  const run = new Played(variantOf('mq-consumer', ['at=1s transferLeader region=1 store=3']), 3);
+  const topic = run.engine.written().flatMap(({ path, text }) => (path.includes('bank/') ? [text] : []));
+  expect(run.all('cdc.sent').filter(({ from }) => from === 'scan').length).toBeGreaterThan(10);
+  expect(topic.join('').match(/"type":"INSERT"/g)).toHaveLength(10);
+});

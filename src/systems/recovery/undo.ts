@@ -77,9 +77,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
       return;
     }
     this.enter('read-changes', 0, context);
-    this.feed = new KvClient(this.name, this.name, this.options.span, this.state.pair.secondaryTs, {
-      oldValues: true,
-    });
+    this.feed = new KvClient(this.name, this.name, this.options.span, this.state.pair.secondaryTs);
     this.feed.start(context);
     // A capture that died in a commit has left locks, and these hold the resolved ts.
     this.resolver.start(context);

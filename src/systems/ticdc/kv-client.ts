@@ -30,7 +30,7 @@ const FAILURE_EVERY_US = 100_000;
 const FAILURE_QUEUE_US = 50_000;
 
 /** What every subscription of a span asks for beyond its rows. */
-export type Wishes = Pick<CdcRegister, 'oldValues' | 'ownStream' | 'filterLoop'>;
+export type Wishes = Pick<CdcRegister, 'ownStream' | 'filterLoop'>;
 
 type Retry =
   | { readonly type: 'range'; readonly range: KeyRange }

@@ -1,6 +1,6 @@
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { parseSinkUri, sinkTraits, writesToTikv } from '../../model/sink-uri.ts';
+import { writesToTikv } from '../../model/sink-uri.ts';
 import type { RedoSpec } from '../../model/recovery.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
@@ -309,13 +309,9 @@ export class Table {
 }
 
 /** How the changes of a changefeed with a target of its own come. */
-function wishesOf({ sink: sinkUri, redo, bdrMode }: Goal): Wishes {
+function wishesOf({ sink, bdrMode }: Goal): Wishes {
   if (bdrMode === true) return { filterLoop: true };
-  if (writesToTikv(sinkUri)) return redo === undefined ? {} : { oldValues: true };
-  const sink = parseSinkUri(sinkUri);
-  return sink.ok && sinkTraits(sink.value).oldValues
-    ? { ownStream: true, oldValues: true }
-    : { ownStream: true };
+  return writesToTikv(sink) ? {} : { ownStream: true };
 }
 
 /** The default of tidb_source_id. Stores only ask whether there is one, so both clusters may have the same. */

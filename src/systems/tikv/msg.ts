@@ -317,8 +317,6 @@ export interface CdcRegister extends Message {
   readonly endKey: string;
   readonly capture: CaptureId;
   readonly changefeed: ChangefeedId;
-  /** What was there before each change is wanted, also from the incremental scan (kvrpcpb.ExtraOp.ReadOldValue). */
-  readonly oldValues?: true;
   /** Leave out what a changefeed has written here. */
   readonly filterLoop?: true | undefined;
   /** The changefeed has a stream of its own, so that it holds up no other one when it is slow. */
@@ -352,7 +350,7 @@ export interface CdcTxnRow {
   readonly key: string;
   readonly op: 'put' | 'delete';
   readonly value: string | null;
-  /** What the key was before, null when it was not there. */
+  /** What the key was before, null when it was not there. TiCDC always asks for it (tiflow: cdc/kv/shared_client.go). */
   readonly oldValue: string | null;
   readonly startTs: Ts;
   /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */

@@ -27,8 +27,6 @@ export interface Downstream {
   /** When it entered its state, and when its resolved ts last rose (0: never). */
   readonly sinceUs: number;
   readonly risenUs: number;
-  /** The scan tells what was there before. */
-  readonly oldValues?: true;
   /** Leave out what a changefeed has written here. */
   readonly filterLoop?: true | undefined;
 }

@@ -47,7 +47,6 @@ export function register(c: CdcState, from: ProcessId, message: CdcRegister, ctx
       sinceUs: ctx.monotonicUs(),
       risenUs: 0,
       filterLoop: message.filterLoop,
-      ...(message.oldValues === undefined ? {} : { oldValues: message.oldValues }),
     },
   ];
   ctx.trace({

@@ -33,9 +33,9 @@ export interface ScanChunk {
 
 /** The next part of a scan. */
 export function readChunk({ cf, snapshot, range, position, downstream }: Scan): ScanChunk {
-  const { checkpointTs, oldValues } = downstream;
+  const { checkpointTs } = downstream;
   return cf === 'write'
-    ? scanCommits(snapshot, range, position, checkpointTs, oldValues === true)
+    ? scanCommits(snapshot, range, position, checkpointTs)
     : scanChunk(snapshot, range, position, checkpointTs);
 }
 
@@ -100,7 +100,6 @@ export function hasCommits({
 export function scanLocks(
   snapshot: KvSnapshot,
   range: KeyRange,
-  withOld: boolean,
 ): {
   readonly locks: readonly { readonly key: string; readonly lock: Lock }[];
   readonly rows: readonly CdcTxnRow[];
@@ -112,7 +111,7 @@ export function scanLocks(
     if (lock.type === 'lock') return true;
     locks.push({ key, lock });
     const value = lock.shortValue ?? snapshot.getCf('default', key + encodeTsSuffix(lock.startTs));
-    const old = withOld ? valueBefore(snapshot, key, lock.startTs) : null;
+    const old = valueBefore(snapshot, key, lock.startTs);
     rows.push(prewriteRow(key, lock, lock.type === 'put' ? value : null, old));
     return true;
   });
@@ -125,7 +124,6 @@ export function scanCommits(
   range: KeyRange,
   position: string,
   checkpointTs: Ts,
-  withOld: boolean,
 ): ScanChunk {
   const txns: CdcTxnRow[] = [];
   let bytes = 0;
@@ -139,7 +137,7 @@ export function scanCommits(
     entries++;
     bytes += storageKey.length + record.length;
     if (splitVersion(storageKey).ts <= checkpointTs) return true;
-    const row = committedRow(snapshot, storageKey, record, withOld);
+    const row = committedRow(snapshot, storageKey, record);
     if (row !== null) txns.push(row);
     return true;
   });

@@ -99,12 +99,7 @@ export function valueBefore(snapshot: KvSnapshot, encodedKey: string, ts: Ts): s
 }
 
 /** A version that an incremental scan found: complete in itself. Null for what changes nothing. */
-export function committedRow(
-  snapshot: KvSnapshot,
-  storageKey: string,
-  bytes: string,
-  withOld: boolean,
-): CdcTxnRow | null {
+export function committedRow(snapshot: KvSnapshot, storageKey: string, bytes: string): CdcTxnRow | null {
   const { encodedKey, ts } = splitVersion(storageKey);
   const write = decodeWrite(bytes);
   if (write.type === 'lock' || write.type === 'rollback') return null;
@@ -114,7 +109,7 @@ export function committedRow(
     key: decodeRawKey(encodedKey),
     op: write.type,
     value,
-    oldValue: withOld ? valueBefore(snapshot, encodedKey, (ts - 1) as Ts) : null,
+    oldValue: valueBefore(snapshot, encodedKey, (ts - 1) as Ts),
     startTs: write.startTs,
     source: write.source,
     commitTs: ts,
