@@ -4,6 +4,7 @@ import { encodeRawKey } from '../model/key.ts';
 import type { Precautions } from '../model/recovery.ts';
 import { US_PER_S } from '../model/time.ts';
 import { AckedVersions } from './acked-versions.ts';
+import { Choices } from './choices.ts';
 import { EffectiveTxns } from './effective-txns.ts';
 import { EffectiveWrites } from './effective-writes.ts';
 import { KeyTable } from './key-table.ts';
@@ -40,6 +41,7 @@ export class Basis {
   readonly txns: EffectiveTxns;
   readonly logs: PeerLogs;
   readonly acked: AckedVersions;
+  readonly choices: Choices;
   /** There are tables and a second cluster: the two may be compared as of a moment of the past. */
   readonly hasPoints: boolean;
 
@@ -57,6 +59,7 @@ export class Basis {
     this.txns = from?.txns.clone(this.rows) ?? new EffectiveTxns(this.rows);
     this.logs = from?.logs.clone(this.rows) ?? new PeerLogs(this.rows);
     this.acked = from?.acked.clone() ?? new AckedVersions();
+    this.choices = from?.choices.clone() ?? new Choices();
   }
 
   /** For a run with these settings. */

@@ -1,6 +1,7 @@
 import type { ChangefeedId, RegionId, StoreId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../model/trace.ts';
+import type { Cause, Caveat } from '../model/verdict.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { Basis } from './basis.ts';
 
@@ -15,6 +16,8 @@ export interface Violation {
   /** Moment and ordinal of the record that broke it; it may lie a few records before the one just observed. */
   readonly at: SimTime;
   readonly n: number;
+  /** The action that forfeited the promise, if the check knows one (`choices.ts`). Then this is damage, and fails no run. */
+  readonly cause?: Cause | null;
 }
 
 export type Report = (violation: Violation) => void;
@@ -75,7 +78,9 @@ export interface Check extends CheckInfo {
   readonly follows: Basis['writes' | 'txns'] | null;
   observe(record: TraceRecord, report: Report): void;
   /** Of the one check that compares clusters: how they compare right now, null before there is a changefeed. */
-  comparison?(): Comparison | null;
+  comparison?(now?: SimTime): Comparison | null;
+  /** Damage that it has measured, and what it could not judge, as of now. It is asked at every sample. */
+  caveats?(now: SimTime): readonly Caveat[];
   /** Of the one check that knows what queues, files and databases have. */
   targets?(): readonly TargetComparison[];
   /**

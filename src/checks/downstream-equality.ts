@@ -1,14 +1,18 @@
 import { hash32 } from '../base/hash.ts';
 import { encodeRawKey } from '../model/key.ts';
 import { rangeContains } from '../model/region.ts';
+import type { SimTime } from '../model/time.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { Ts } from '../model/ts.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
+import type { Caveat } from '../model/verdict.ts';
+import { keysNamed, someKeys } from '../model/verdict.ts';
 import type { Difference } from '../model/words/violations/capture.ts';
 import { ChangefeedScopes, scopeHolds, wholeSpace } from './changefeed-scopes.ts';
 import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, Comparison, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import type { Choices } from './choices.ts';
 import { NumberChunks } from './chunks.ts';
 import type { EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
@@ -19,7 +23,7 @@ const INFO = {
   id: 'downstream-equality',
   title: 'Downstream equality',
   words:
-    'Once writes have stopped and the checkpoint has passed them, the second cluster holds the same keys and values as upstream.',
+    'Once writes have stopped and the checkpoint has passed them, the second cluster holds the same keys and values as upstream. Keys whose changes an operator skipped are reported as damage.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
   kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained', 'backup.restored'],
 } as const satisfies CheckInfo;
@@ -52,20 +56,29 @@ class Visible {
   ts = new NumberChunks();
   /** 0 for absent or deleted, else the value's hash + 1. */
   code = new NumberChunks();
+  /** UNIX second from which the value counts as absent; 0: never. */
+  expireS = new NumberChunks();
 
   /** False when a newer version is there already. */
-  write(key: number, ts: number, value: string | null): boolean {
+  write(key: number, ts: number, value: string | null, expireS = 0): boolean {
     // Equal timestamps come from one batch: the last write of a key wins (docs/protocols/raw-writes.md#one-timestamp-per-batch).
     if (ts < this.ts.get(key)) return false;
     this.ts.set(key, ts);
     this.code.set(key, value === null ? 0 : hash32(value) + 1);
+    if (expireS !== this.expireS.get(key)) this.expireS.set(key, expireS);
     return true;
+  }
+
+  isAbsent(key: number, nowS: number): boolean {
+    const expireS = this.expireS.get(key);
+    return this.code.get(key) === 0 || (expireS > 0 && expireS <= nowS);
   }
 
   clone(): Visible {
     const copy = new Visible();
     copy.ts = this.ts.clone();
     copy.code = this.code.clone();
+    copy.expireS = this.expireS.clone();
     return copy;
   }
 }
@@ -75,10 +88,20 @@ function isOver({ expireS }: MortalVersion, at: number): boolean {
   return (expireS - 1) * US_PER_S <= at;
 }
 
+/** The comparison of the keys that do not simply all count. */
+interface Survey {
+  /** What it was made of. */
+  readonly stamp: string;
+  readonly result: Comparison;
+  /** Keys that differ because changes were skipped. */
+  readonly leftBehind: readonly string[];
+}
+
 /** Values are compared by hash, which keeps a key at a few bytes. */
 export class DownstreamEquality extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
+  private readonly choices: Choices;
   private mortal = new MortalVersions();
   /** Keys that the sink deleted though their value had time left: it may have believed a wrong clock. */
   private early = new Map<number, Early>();
@@ -93,13 +116,16 @@ export class DownstreamEquality extends CheckBase {
   private recoveryWritten = false;
   private restored = false;
   private changes = 0;
-  private cached: { readonly changes: number; readonly scopes: number; readonly result: Comparison } | null =
-    null;
+  private hasExpiries = false;
+  /** The earliest start of any changefeed so far. */
+  private firstStartTs = Infinity;
+  private cached: Survey | null = null;
 
-  constructor({ keys, writes }: Basis) {
+  constructor({ keys, writes, choices }: Basis) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
+    this.choices = choices;
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -107,26 +133,33 @@ export class DownstreamEquality extends CheckBase {
     const { event } = record;
     const { kind } = event;
     this.scopes.observe(event);
+    if (kind === 'cdc.subscribed' && this.scopes.get(event.changefeed) !== null)
+      this.firstStartTs = Math.min(this.firstStartTs, event.checkpointTs);
     if (kind === 'raw.proposed') this.mortal.onProposed(event);
     if (kind === 'recovery.reversed') this.onReversed();
     if (kind === 'backup.restored') this.onRestored(event, record, report);
     if (kind === 'run.drained') this.onDrained(record, report);
   }
 
-  /** The comparison as of the last queue item; null while there is no changefeed to compare for. */
-  comparison(): Comparison | null {
-    if (this.scopes.size === 0 && (!this.recoveryWritten || this.scopes.leftovers)) return null;
-    if (this.carriesEverything()) return this.counts.comparison();
-    if (this.cached?.changes === this.changes && this.cached.scopes === this.scopes.version) {
-      return this.cached.result;
-    }
-    const counts = new Counts();
-    for (let key = 0; key < this.keys.size; key++) {
-      if (this.inScope(key)) counts[this.status(key)]++;
-    }
-    const result = counts.comparison();
-    this.cached = { changes: this.changes, scopes: this.scopes.version, result };
-    return result;
+  /** What readers of the two clusters get, skipped keys included; null while there is no changefeed to compare for. */
+  comparison(now = 0): Comparison | null {
+    if (!this.hasSomethingToCompare()) return null;
+    return this.carriesEverything() && !this.hasExpiries ? this.counts.comparison() : this.survey(now).result;
+  }
+
+  caveats(now: SimTime): readonly Caveat[] {
+    const skip = this.choices.newest('skip');
+    if (skip === null || !this.hasSomethingToCompare()) return [];
+    const { leftBehind } = this.survey(now);
+    const size = leftBehind.length;
+    if (size === 0) return [];
+    const keys = keysNamed(leftBehind);
+    return [
+      {
+        ...{ id: this.id, kind: 'damage', check: this.id, cause: skip.cause, size, unit: 'keys', keys },
+        says: ['damage.left-behind', size, someKeys(keys, size)],
+      },
+    ];
   }
 
   clone(basis: Basis): DownstreamEquality {
@@ -143,6 +176,8 @@ export class DownstreamEquality extends CheckBase {
     copy.recoveryWritten = this.recoveryWritten;
     copy.changes = this.changes;
     copy.restored = this.restored;
+    copy.hasExpiries = this.hasExpiries;
+    copy.firstStartTs = this.firstStartTs;
     copy.cached = this.cached;
     return copy;
   }
@@ -150,15 +185,24 @@ export class DownstreamEquality extends CheckBase {
   private onEffective(write: Proposal, at: number): void {
     const key = this.keys.idOf(write.key);
     const before = this.status(key);
+    const expireS = write.kind === 'raw.proposed' ? write.expireS : undefined;
+    if (expireS !== undefined) this.hasExpiries = true;
     if (write.cluster === this.scopes.source) {
-      this.upstream.write(key, write.ts, write.value);
+      this.upstream.write(key, write.ts, write.value, expireS);
       if (write.ts < this.firstUpstreamTs) this.firstUpstreamTs = write.ts;
     } else {
       this.recoveryWritten = true;
       // A value that had expired when the sink came to it is deleted there: that is carried over too.
       const mortal = write.value === null ? this.mortal.find(write.key, write.sourceTs) : null;
       const over = mortal !== null && isOver(mortal, at);
-      if (this.downstream.write(key, write.ts, over ? mortal.value : write.value)) {
+      if (
+        this.downstream.write(
+          key,
+          write.ts,
+          over ? mortal.value : write.value,
+          over ? mortal.expireS : expireS,
+        )
+      ) {
         this.carried.set(key, write.sourceTs);
         if (mortal === null || over) this.early.delete(key);
         else this.early.set(key, { ts: write.ts, ...mortal });
@@ -175,7 +219,7 @@ export class DownstreamEquality extends CheckBase {
       if (!isOver(deleted, at)) continue;
       this.early.delete(key);
       const before = this.status(key);
-      this.downstream.write(key, deleted.ts, deleted.value);
+      this.downstream.write(key, deleted.ts, deleted.value, deleted.expireS);
       this.counts[before]--;
       this.counts[this.status(key)]++;
       this.changes++;
@@ -206,9 +250,10 @@ export class DownstreamEquality extends CheckBase {
     // A restore alone promises nothing of later changes.
     if (this.restored && this.scopes.size === 0) return;
     this.forgive(record.at);
-    const comparison = this.comparison();
-    if (comparison === null) return;
-    const { keys, missing, stale, extra } = comparison;
+    if (!this.hasSomethingToCompare()) return;
+    const owed = new Counts();
+    for (let key = 0; key < this.keys.size; key++) if (this.inScope(key)) owed[this.status(key)]++;
+    const { keys, missing, stale, extra } = owed.comparison();
     this.evaluations += keys + extra;
     const wrong = missing + stale + extra;
     if (wrong === 0) return;
@@ -242,6 +287,39 @@ export class DownstreamEquality extends CheckBase {
     if (upstream === 0) return downstream === 0 ? 'none' : 'extra';
     if (downstream === 0) return 'missing';
     return upstream === downstream ? 'equal' : 'stale';
+  }
+
+  private hasSomethingToCompare(): boolean {
+    return this.scopes.size > 0 || (this.recoveryWritten && !this.scopes.leftovers);
+  }
+
+  private survey(now: SimTime): Survey {
+    const nowS = Math.floor(now / US_PER_S);
+    const skips = this.choices.newest('skip') !== null;
+    const stamp = `${this.changes} ${this.scopes.version} ${skips} ${this.hasExpiries ? nowS : 0}`;
+    if (this.cached?.stamp === stamp) return this.cached;
+    const counts = new Counts();
+    const leftBehind: string[] = [];
+    for (let key = 0; key < this.keys.size; key++) {
+      const isOwed = this.inScope(key);
+      if (!isOwed && !(skips && this.wasSkipped(key))) continue;
+      const status = this.status(key);
+      if (status !== 'equal' && this.upstream.isAbsent(key, nowS) && this.downstream.isAbsent(key, nowS))
+        continue;
+      counts[status]++;
+      if (!isOwed && status !== 'equal') leftBehind.push(this.keys.keyOf(key));
+    }
+    this.cached = { stamp, result: counts.comparison(), leftBehind };
+    return this.cached;
+  }
+
+  /** Of a key that nobody owes: it would be owed if no change had been skipped. */
+  private wasSkipped(key: number): boolean {
+    const name = this.keys.keyOf(key);
+    return (
+      (this.upstream.ts.get(key) > this.firstStartTs || this.downstream.ts.get(key) > 0) &&
+      this.scopes.all().some((scope) => scopeHolds(scope, name))
+    );
   }
 
   private carriesEverything(): boolean {

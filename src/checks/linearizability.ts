@@ -1,6 +1,8 @@
 import { hash32 } from '../base/hash.ts';
 import { InFlight } from '../base/in-flight.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
+import type { Caveat } from '../model/verdict.ts';
+import { keysNamed, someKeys } from '../model/verdict.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import { brief } from './brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
@@ -16,7 +18,8 @@ const INFO = {
   title: 'Each key behaves like one register',
   words:
     'Gets, puts, deletes and compare-and-swaps of a key can be put in one order that respects real time and explains every answer. ' +
-    'An operation without an answer may have happened at any later time, or never. A key is given up when more than 14 such operations are open.',
+    'An attempt without an answer may have happened at any later time, or never, so a put that the client sent again may take effect twice. ' +
+    'A key with more than 14 open operations, or too many possible orders, is reported as not judged.',
   source: 'Herlihy and Wing, “Linearizability”, 1990; Raft thesis, 6.3 and 6.4',
   kinds: [
     'raw.proposed',
@@ -45,6 +48,9 @@ class Linearizability extends CheckBase {
   /** Attempts that may have been carried out besides the one that was answered: numbers below every request. */
   private ghosts = 0;
   private mortal = new MortalVersions();
+  /** Keys that were given up and have had answers since, and the number of these. */
+  private givenUp: ReadonlySet<string> = new Set();
+  private unjudged = 0;
 
   constructor(keys: KeyTable) {
     super(INFO);
@@ -80,12 +86,27 @@ class Linearizability extends CheckBase {
     }
   }
 
+  caveats(): readonly Caveat[] {
+    const { givenUp, unjudged } = this;
+    if (unjudged === 0) return [];
+    const keys = keysNamed(givenUp);
+    return [
+      {
+        ...{ id: this.id, kind: 'not-judged', check: this.id, cause: null },
+        ...{ size: unjudged, unit: 'answers', keys },
+        says: ['unjudged.keys', unjudged, givenUp.size, someKeys(keys, givenUp.size)],
+      },
+    ];
+  }
+
   clone(): Linearizability {
     const copy = new Linearizability(this.keys);
     copy.evaluations = this.evaluations;
     copy.registers = this.registers.clone();
     copy.begun = new InFlight(this.begun);
     copy.ghosts = this.ghosts;
+    copy.givenUp = this.givenUp;
+    copy.unjudged = this.unjudged;
     copy.mortal = this.mortal.clone();
     return copy;
   }
@@ -131,21 +152,30 @@ class Linearizability extends CheckBase {
     if (begun === undefined) return;
     this.begun.delete(event.request);
     const register = this.registers.get(begun.key) ?? START;
-    if (register.givenUp) return;
+    if (register.givenUp) {
+      this.onUnjudged(event.key);
+      return;
+    }
     const outcome: Outcome = { seen: numberOf(event.value), swapped: event.op === 'cas' && event.ts !== 0 };
     if (!register.open.some((other) => other.id === event.request)) {
       // Begun before a violation was told: it is believed.
       if (event.op !== 'get') this.registers.set(begun.key, believe(register, begun.operation, outcome));
       return;
     }
-    this.evaluations++;
     const next = answer(register, begun.operation, outcome);
     this.registers.set(begun.key, next);
+    if (next.givenUp) this.onUnjudged(event.key);
+    else this.evaluations++;
     if (!next.givenUp && next.states.length === 0) {
       // Told once; from here on the answer is believed.
       this.registers.set(begun.key, believe(register, begun.operation, outcome));
       report(this.violation(record, 0, 0, sayingOf(event, begun, register.open.length - 1)));
     }
+  }
+
+  private onUnjudged(key: string): void {
+    this.unjudged++;
+    if (!this.givenUp.has(key)) this.givenUp = new Set(this.givenUp).add(key);
   }
 
   private onFailed(event: { readonly request: number }): void {

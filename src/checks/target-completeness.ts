@@ -6,7 +6,10 @@ import type { KeyRange } from '../model/region.ts';
 import { parseSinkUri, takesRawKeys } from '../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
+import type { Cause, Caveat } from '../model/verdict.ts';
+import { keysNamed, someKeys } from '../model/verdict.ts';
 import type { Basis } from './basis.ts';
+import type { Choices } from './choices.ts';
 import { NumberChunks } from './chunks.ts';
 import type { KeyTable } from './key-table.ts';
 import type { CheckInfo, CheckSpec, Comparison, RecordFor, Report, TargetComparison } from './check.ts';
@@ -47,6 +50,11 @@ class Debt {
   startTs: Ts | null = null;
   /** An operator has set the start: older subscriptions do not lower it. */
   overwritten = false;
+  /** Where it started before any operator moved its checkpoint. */
+  firstStartTs: Ts | null = null;
+  /** Changes that it passed over for that reason. */
+  skipped: { readonly cause: Cause; readonly changes: number; readonly keys: ReadonlySet<string> } | null =
+    null;
 
   constructor(
     readonly sink: string,
@@ -62,6 +70,8 @@ class Debt {
     copy.range = this.range;
     copy.overwritten = this.overwritten;
     copy.startTs = this.startTs;
+    copy.firstStartTs = this.firstStartTs;
+    copy.skipped = this.skipped;
     return copy;
   }
 }
@@ -71,17 +81,35 @@ class TargetCompleteness extends CheckBase {
   private feeds = new Map<number, ChangefeedId>();
   private readonly writes: EffectiveWrites;
   private readonly keys: KeyTable;
+  private readonly choices: Choices;
   /** By key, its newest version upstream; below 0 where that is a deletion. */
   private newest = new NumberChunks();
 
-  constructor({ keys, writes }: Basis) {
+  constructor({ keys, writes, choices }: Basis) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
+    this.choices = choices;
   }
 
   targets(): readonly TargetComparison[] {
     return [...this.debts].map(([changefeed, debt]) => ({ changefeed, ...this.compare(debt) }));
+  }
+
+  caveats(): readonly Caveat[] {
+    return [...this.debts].flatMap(([changefeed, { skipped }]): Caveat[] => {
+      if (skipped === null) return [];
+      const { cause, changes } = skipped;
+      const count = skipped.keys.size;
+      const keys = keysNamed(skipped.keys);
+      return [
+        {
+          ...{ id: `${this.id}/skipped/${changefeed}`, kind: 'damage', check: this.id, cause },
+          ...{ size: changes, unit: 'changes', keys },
+          says: ['damage.skipped', changefeed, changes, count, someKeys(keys, count)],
+        },
+      ];
+    });
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -99,6 +127,7 @@ class TargetCompleteness extends CheckBase {
       case 'changefeed.overwritten': {
         const debt = this.debts.get(event.changefeed);
         if (debt === undefined) return;
+        debt.firstStartTs ??= debt.startTs;
         debt.startTs = event.checkpoint;
         debt.overwritten = true;
         debt.scanned.clear();
@@ -134,7 +163,9 @@ class TargetCompleteness extends CheckBase {
     return copy;
   }
 
-  private compare({ range, scanned, shown, startTs, tablesOnly }: Debt): Comparison {
+  private compare(debt: Debt): Comparison {
+    const { range, scanned, shown, tablesOnly } = debt;
+    const startTs = debt.firstStartTs ?? debt.startTs;
     const counts = { equal: 0, missing: 0, stale: 0, extra: 0 };
     if (range !== null && startTs !== null)
       for (let id = 0; id < this.keys.size; id++) {
@@ -206,6 +237,22 @@ class TargetCompleteness extends CheckBase {
     });
   }
 
+  private countSkipped(changefeed: ChangefeedId, debt: Debt, due: Debt['owed']): void {
+    const { range, startTs, firstStartTs, there, skipped } = debt;
+    if (range === null || startTs === null || firstStartTs === null) return;
+    const cause = this.choices.newest('skip', changefeed)?.cause;
+    const lost = due.filter(
+      ({ key, ts }) =>
+        ts > firstStartTs &&
+        ts <= startTs &&
+        there.get(key)?.includes(ts) !== true &&
+        rangeContains(range, encodeRawKey(key)),
+    );
+    if (cause === undefined || lost.length === 0) return;
+    const keys = new Set([...(skipped?.keys ?? []), ...lost.map(({ key }) => key)]);
+    debt.skipped = { cause, changes: (skipped?.changes ?? 0) + lost.length, keys };
+  }
+
   private onCheckpoint(
     { changefeed, checkpoint }: EventOf<'changefeed.checkpoint'>,
     record: TraceRecord,
@@ -216,6 +263,7 @@ class TargetCompleteness extends CheckBase {
     const due = debt.owed.filter(({ ts }) => ts <= checkpoint);
     if (due.length === 0) return;
     debt.owed = debt.owed.filter(({ ts }) => ts > checkpoint);
+    this.countSkipped(changefeed, debt, due);
     let missing = 0;
     let first: readonly [key: string, ts: Ts] | null = null;
     for (const { key, ts } of due) {

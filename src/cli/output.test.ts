@@ -121,3 +121,19 @@ test('the report has a field for a stop at the memory budget', () => {
   expect([reportWith(1).stoppedBy, reportWith(1e9).stoppedBy]).toEqual(['memory', null]);
   expect(reportText(reportWith(1))).toContain('held until the memory budget stopped the run');
 });
+
+test('damage that the user chose is a warning in run and sweep, and no failure', async () => {
+  const skip = 'at=2s resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=now';
+  const script = ['--set', 'commands=[]', '--do', 'at=1s pauseChangefeed changefeed=cf-1', '--do', skip];
+  const story = ['dr-nothing', '--until', '2.2s', ...script];
+  const one = await run(['run', ...story]);
+  expect(one.code).toBe(0);
+  expect(one.out).toContain(`warning: damage from "${skip}": `);
+  expect(one.out).toMatch(/\nok with warnings: .* data was damaged by choice \(see above\)\n$/);
+  const many = ['sweep', ...story, '--seeds', '1..1', '--jobs', '1'];
+  const { code, out } = await run(many);
+  expect(code).toBe(0);
+  expect(out).toMatch(/^seed 1: warning: damage from .*\n1 seed, 0 failures, 1 with damage\n$/);
+  const json: unknown = JSON.parse((await run([...many, '--json'])).out);
+  expect(json).toMatchObject({ ok: true, damage: [{ seed: 1, cause: skip, unit: 'keys' }], notJudged: [] });
+});

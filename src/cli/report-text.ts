@@ -95,9 +95,17 @@ function streamText({ id, scope, views, restarts, logKeptBytes, rowsRepeated }: 
 }
 
 function verdict(report: Report): string {
-  if (report.ok && report.stoppedBy === 'memory')
-    return `ok: every check held until the memory budget stopped the run at ${seconds(report.simMs)}`;
-  if (report.ok) return 'ok: every check held';
+  const until =
+    report.stoppedBy === 'memory'
+      ? ` until the memory budget stopped the run at ${seconds(report.simMs)}`
+      : '';
+  const caveats = [
+    ...(report.damage.length > 0 ? ['data was damaged by choice'] : []),
+    ...(report.notJudged.length > 0 ? ['not everything was judged'] : []),
+  ];
+  if (report.ok && caveats.length > 0)
+    return `ok with warnings: the protocol broke no promise${until}, but ${caveats.join(' and ')} (see above)`;
+  if (report.ok) return `ok: every check held${until}`;
   const broken = report.checks.filter((check) => check.violations > 0).map((check) => check.id);
   if (broken.length > 0) return `NOT ok: ${broken.join(', ')} violated`;
   return report.downstream !== null && !report.downstream.equal

@@ -1,6 +1,8 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import type { Trial } from '../engine/index.ts';
 import { formatMoment } from '../model/time.ts';
+import { caveatLines } from '../model/verdict.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
 import type { Args, FlagSpec } from './args.ts';
@@ -34,6 +36,11 @@ interface Line {
   readonly link: string;
 }
 
+type Warned = Pick<Trial, 'seed' | 'damage' | 'notJudged'>;
+
+/** Seeds whose warnings the text spells out. `--json` has all. */
+const WARNED_SHOWN_MAX = 10;
+
 /** One scenario with many seeds; each failure becomes a link that replays it. */
 export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const text = args.value('--seeds');
@@ -64,6 +71,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
   }
   const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), tasks.length, 'seeds');
   const failed: SweepAnswer[] = [];
+  const warned: Warned[] = [];
   let done = 0;
   let events = 0;
   const deeds = new Map<string, number>();
@@ -81,6 +89,8 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
     addUp(agents, answer.value.agents);
     addUp(paths, answer.value.paths);
     if (answer.value.failure !== null) failed.push(answer);
+    const { seed, damage, notJudged } = answer.value;
+    if (damage.length + notJudged.length > 0) warned.push({ seed, damage, notJudged });
     counter.show(done, failed.length);
     return true;
   });
@@ -91,7 +101,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
   for (const answer of failed) if (answer.ok) lines.push(await lineOf(answer.value, base));
   if (args.has('--json')) {
     await io.out(
-      `${JSON.stringify({ scenario: doc.id, seeds: done, events, nemesis: args.has('--nemesis'), ok: lines.length === 0, failures: lines, deeds: Object.fromEntries(deeds), agents: Object.fromEntries(agents), paths: Object.fromEntries(paths) })}\n`,
+      `${JSON.stringify({ scenario: doc.id, seeds: done, events, nemesis: args.has('--nemesis'), ok: lines.length === 0, failures: lines, damage: bySeed(warned, 'damage'), notJudged: bySeed(warned, 'notJudged'), deeds: Object.fromEntries(deeds), agents: Object.fromEntries(agents), paths: Object.fromEntries(paths) })}\n`,
     );
   } else {
     const text = lines.map(
@@ -105,10 +115,30 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
       ? [often, [...paths], [...agents]].map(countsLine).join('')
       : countsLine([...paths]);
     await io.out(
-      `${text.join('')}${counts}${done} ${done === 1 ? 'seed' : 'seeds'}, ${lines.length} ${lines.length === 1 ? 'failure' : 'failures'}\n`,
+      `${text.join('')}${warningLines(warned)}${counts}${done} ${done === 1 ? 'seed' : 'seeds'}, ${lines.length} ${lines.length === 1 ? 'failure' : 'failures'}${warningCounts(warned)}\n`,
     );
   }
   return ok(lines.length === 0 ? 0 : 1);
+}
+
+function bySeed(warned: readonly Warned[], field: 'damage' | 'notJudged'): object[] {
+  return warned.flatMap((trial) => trial[field].map((caveat) => ({ seed: trial.seed, ...caveat })));
+}
+
+function warningLines(warned: readonly Warned[]): string {
+  const lines = warned
+    .slice(0, WARNED_SHOWN_MAX)
+    .flatMap((trial) => caveatLines(trial).map((line) => `seed ${trial.seed}: warning: ${line}\n`));
+  const more = warned.length - WARNED_SHOWN_MAX;
+  return lines.join('') + (more > 0 ? `… and ${more} more with warnings; --json lists them\n` : '');
+}
+
+function warningCounts(warned: readonly Warned[]): string {
+  const damaged = warned.filter(({ damage }) => damage.length > 0).length;
+  const unjudged = warned.filter(({ notJudged }) => notJudged.length > 0).length;
+  return (
+    (damaged > 0 ? `, ${damaged} with damage` : '') + (unjudged > 0 ? `, ${unjudged} not fully judged` : '')
+  );
 }
 
 function addUp(sums: Map<string, number>, counts: Readonly<Record<string, number>>): void {

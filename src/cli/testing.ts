@@ -92,6 +92,8 @@ class FakeEngine implements HeadlessEngine {
       streaming: null,
       changefeeds: [],
       warnings: [],
+      damage: [],
+      notJudged: [],
       stoppedBy: null,
       scenario: this.doc.id,
       seed: this.doc.seed,

@@ -2,6 +2,7 @@ import { must } from '../base/assert.ts';
 import { english } from '../model/words/index.ts';
 import { put } from '../model/words/statement.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
+import { parseTimed } from '../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import type { Engine } from './api.ts';
@@ -57,4 +58,17 @@ export const SHORT = storyOf('first-light', {
 /** Why something is impossible, in English; '' when it is possible. */
 export function told(reason: RefusalStatement | null): string {
   return reason === null ? '' : put(reason, english);
+}
+
+/** A story with another script, played for so many seconds. Lines are as for `--do`, without `at=`. Tests only. */
+export function scripted(id: string, seconds: number, script: readonly string[]): Engine {
+  const commands = script.map((line) => {
+    const parsed = parseTimed(`at=${line}`);
+    if (!parsed.ok) throw new Error(parsed.error);
+    return { at: parsed.value.at, ...parsed.value.action };
+  });
+  const engine = engineOf(storyOf(id, { commands, untilUs: seconds * 1_000 * MS }), false);
+  engine.advance(engine.doc.untilUs);
+  if (engine.refusals.length > 0) throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
+  return engine;
 }

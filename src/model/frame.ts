@@ -16,6 +16,7 @@ import type { TargetKind } from './sink-uri.ts';
 import type { SimTime } from './time.ts';
 import type { SpanState, RaftRole } from './trace.ts';
 import type { Ts } from './ts.ts';
+import type { Caveat } from './verdict.ts';
 import type { FaultStatement } from './words/faults.ts';
 import type { Held } from './words/held.ts';
 import type { MarkStatement } from './words/marks.ts';
@@ -55,6 +56,8 @@ export interface Frame {
   readonly workloads: readonly WorkloadRow[];
   readonly downstream: DownstreamRow | null;
   readonly checks: readonly CheckRow[];
+  /** Damage that the user chose, and what was not judged. */
+  readonly caveats: readonly Caveat[];
   /** The alerts that the real alert rules would raise now. */
   readonly alerts: readonly AlertRow[];
   /** What a disaster has cost so far; null without one. */

@@ -1,6 +1,7 @@
 import type { ClaimingWay } from './recovery.ts';
 import type { Ts } from './ts.ts';
 import type { StreamReport } from './streaming/rows.ts';
+import type { Caveat } from './verdict.ts';
 
 /** What `run --json` prints. A figure that a run has no data for is null, never 0. */
 export interface Report {
@@ -13,7 +14,11 @@ export interface Report {
   /** Set by the caller, who has a clock; null from the engine. */
   readonly wallMs: number | null;
   readonly fingerprint: string;
+  /** No promise was broken. `damage` and `notJudged` do not change it. */
   readonly ok: boolean;
+  /** Damage that the user chose. */
+  readonly damage: readonly DamageReport[];
+  readonly notJudged: readonly CaveatReport[];
   /** Why the run stopped before its end: it reached its memory budget, or `stopOnViolation` is set. Null otherwise. */
   readonly stoppedBy: 'memory' | 'violation' | null;
   readonly checks: readonly CheckReport[];
@@ -70,8 +75,17 @@ export interface Report {
   readonly streaming: readonly StreamReport[] | null;
   readonly drained: boolean;
   readonly incidents: readonly { readonly atMs: number; readonly words: string }[];
-  /** What broke no promise and is yet not well, such as a Region without a working leader. */
+  /** What broke no promise and is yet not well, such as a Region without a working leader. Also each `damage` and `notJudged`. */
   readonly warnings: readonly string[];
+}
+
+export interface CaveatReport extends Pick<Caveat, 'check' | 'size' | 'unit' | 'keys'> {
+  readonly words: string;
+}
+
+export interface DamageReport extends CaveatReport {
+  /** The command that did it, as for `--do`; null where the scenario's settings did. */
+  readonly cause: string | null;
 }
 
 export interface RecoveryReport {

@@ -51,6 +51,7 @@ export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
   streams: byId,
   workloads: byId,
   checks: byId,
+  caveats: byId,
   alerts: byId,
   faults: byId,
   links: ({ from, to }) => `${from}>${to}`,

@@ -142,7 +142,8 @@ export class AnalysisHistory implements Witness {
   private noteStanding(): void {
     const { alerts, judges, length, losses, sampledAt } = this.now;
     const standing = {
-      ...{ comparison: judges.comparison(), targets: judges.targets() },
+      ...{ comparison: judges.comparison(sampledAt), targets: judges.targets() },
+      caveats: judges.caveats(sampledAt),
       alerts: alerts.firing,
       recovery: losses.report(sampledAt, judges.holds('point-in-time')),
     };

@@ -2,12 +2,14 @@ import type { Comparison, TargetComparison, Violation } from '../../checks/index
 import type { AlertRow, CheckRow } from '../../model/frame.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { TraceEvent } from '../../model/trace.ts';
+import type { Caveat } from '../../model/verdict.ts';
 import { violationEvent } from './judges.ts';
 import { DeltaLists } from './delta-lists.ts';
 
 /** How the checks stood at a place of the trace. */
 export interface Standing {
   readonly checks: readonly CheckRow[];
+  readonly caveats: readonly Caveat[];
   /** How the second cluster compares; null where nothing is to be compared. */
   readonly comparison: Comparison | null;
   /** The same for what changefeeds write to other systems. */
@@ -17,7 +19,13 @@ export interface Standing {
   readonly recovery: RecoveryReport | null;
 }
 
-const NOTHING: Omit<Standing, 'checks'> = { comparison: null, targets: [], alerts: [], recovery: null };
+const NOTHING: Omit<Standing, 'checks'> = {
+  caveats: [],
+  comparison: null,
+  targets: [],
+  alerts: [],
+  recovery: null,
+};
 
 interface Found {
   /** Ordinal of the record that showed it. */

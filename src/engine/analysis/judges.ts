@@ -2,8 +2,10 @@ import type { Basis, Check, Comparison, TargetComparison, Violation } from '../.
 import { createChecks } from '../../checks/index.ts';
 import type { CheckRow } from '../../model/frame.ts';
 import type { CheckReport } from '../../model/report.ts';
+import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { Cause, Caveat } from '../../model/verdict.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
 
@@ -17,6 +19,13 @@ const TXN_STEP = 2;
 /** Who is shown a record of some kind, by what took effect with it. */
 type Readers = readonly (readonly Check[])[];
 
+/** What one check found after one action had forfeited its guarantee. */
+interface Consequence {
+  readonly first: Violation;
+  readonly cause: Cause;
+  readonly count: number;
+}
+
 /** The checks of a run and what they found. Each is shown the records that it reads, and any while it waits. */
 export class Judges {
   readonly basis: Basis;
@@ -26,6 +35,7 @@ export class Judges {
   private readonly waiters: readonly Check[];
   private counts: number[];
   private kept: readonly Violation[] = [];
+  private consequences: readonly Consequence[] = [];
   /** To be traced behind the record being observed. */
   private news: Violation[] = [];
 
@@ -42,7 +52,8 @@ export class Judges {
   }
 
   observe(record: TraceRecord): void {
-    const { writes, txns } = this.basis;
+    const { writes, txns, choices } = this.basis;
+    choices.observe(record);
     const effects = (writes.tookEffect(record) ? WRITE : 0) | (txns.tookEffect(record) ? TXN_STEP : 0);
     const readers = this.readersOf(record.event.kind)[effects] as readonly Check[];
     const shown = this.waiters.some(waits) ? this.withWaiting(readers) : readers;
@@ -67,9 +78,18 @@ export class Judges {
     return total;
   }
 
+  /** Damage that the user chose, and what was not judged. */
+  caveats(now: SimTime): readonly Caveat[] {
+    const findings = this.consequences.map(({ first: { check, says }, cause, count }): Caveat => ({
+      ...{ id: `${check}/${cause.command}`, kind: 'damage', check, cause },
+      ...{ size: count, unit: 'findings', keys: [], says: ['damage.findings', check, count, says] },
+    }));
+    return [...this.checks.flatMap((check) => check.caveats?.(now) ?? []), ...findings];
+  }
+
   /** How the second cluster compares; null before there is a changefeed. */
-  comparison(): Comparison | null {
-    for (const check of this.checks) if (check.comparison !== undefined) return check.comparison();
+  comparison(now: SimTime): Comparison | null {
+    for (const check of this.checks) if (check.comparison !== undefined) return check.comparison(now);
     return null;
   }
 
@@ -102,10 +122,10 @@ export class Judges {
     });
   }
 
-  /** False once a check has found something; true also where it had nothing to judge. */
+  /** False once a check has found something, be it damage; true also where it had nothing to judge. */
   holds(check: string): boolean {
     const at = this.checks.findIndex(({ id }) => id === check);
-    return (this.counts[at] ?? 0) === 0;
+    return (this.counts[at] ?? 0) === 0 && this.consequences.every(({ first }) => first.check !== check);
   }
 
   clone(): Judges {
@@ -114,6 +134,7 @@ export class Judges {
     const copy = new Judges(basis, checks);
     copy.counts = this.counts.slice();
     copy.kept = this.kept;
+    copy.consequences = this.consequences;
     copy.news = this.news.slice();
     return copy;
   }
@@ -134,7 +155,24 @@ export class Judges {
     return readers;
   }
 
+  private onConsequence(finding: Violation, cause: Cause): void {
+    const { consequences } = this;
+    const place = consequences.findIndex(
+      (each) => each.first.check === finding.check && each.cause.command === cause.command,
+    );
+    const known = consequences[place];
+    this.consequences =
+      known === undefined
+        ? [...consequences, { first: finding, cause, count: 1 }]
+        : consequences.with(place, { ...known, count: known.count + 1 });
+  }
+
   private readonly report = (violation: Violation): void => {
+    const cause = violation.cause ?? this.basis.choices.forfeiting(violation.check);
+    if (cause !== null) {
+      this.onConsequence(violation, cause);
+      return;
+    }
     const i = this.checks.findIndex((check) => check.id === violation.check);
     const count = (this.counts[i] ?? 0) + 1;
     this.counts[i] = count;

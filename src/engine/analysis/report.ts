@@ -1,5 +1,6 @@
 import type { Sketch } from '../../base/sketch.ts';
 import type { Quantiles, Report } from '../../model/report.ts';
+import { caveatLines } from '../../model/verdict.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
 import type { Analysis } from './analysis.ts';
@@ -7,7 +8,7 @@ import type { Run } from '../run/run.ts';
 import { clients, unansweredIn } from '../servers/clients.ts';
 import { replicationOf } from './replication.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
-import { warningsOf } from './warnings.ts';
+import { caveatsOf, warningsOf } from './warnings.ts';
 
 const STOPPED_BY = { running: null, ended: null, violated: 'violation', full: 'memory' } as const;
 
@@ -18,7 +19,8 @@ export function reportOf(
 ): Report {
   const { doc, world, watch } = run;
   const { progress } = watch;
-  const comparison = judges.comparison();
+  const comparison = judges.comparison(world.now);
+  const { damage, notJudged } = caveatsOf(judges.caveats(world.now), doc);
   const equal = comparison !== null && comparison.missing + comparison.extra + comparison.stale === 0;
   return {
     v: 1,
@@ -29,6 +31,8 @@ export function reportOf(
     wallMs: null,
     fingerprint: world.fingerprint.hex(),
     ok: judges.total === 0,
+    damage,
+    notJudged,
     stoppedBy: STOPPED_BY[run.state],
     checks: judges.reports(),
     workload: workloadOf(world),
@@ -60,7 +64,7 @@ export function reportOf(
     streaming: streams?.report(world) ?? null,
     drained: progress.drained,
     incidents,
-    warnings: warningsOf(run, outages.all),
+    warnings: [...warningsOf(run, outages.all), ...caveatLines({ damage, notJudged })],
   };
 }
 

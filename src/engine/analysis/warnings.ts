@@ -1,8 +1,11 @@
+import type { CaveatReport, Report } from '../../model/report.ts';
 import { formatDuration, formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { Caveat } from '../../model/verdict.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { sinkWarnings } from '../../scenario/document/sinks.ts';
 import { futile } from '../actions/futile.ts';
 import { withRolesFilled } from '../actions/roles.ts';
@@ -33,6 +36,27 @@ export function warningsOf(run: Run, outages: readonly Outage[]): string[] {
       `stopped at ${formatMoment(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with fewer threads, shorter values or pauses between operations`,
     );
   return warnings;
+}
+
+/** The caveats of a run as its report has them. */
+export function caveatsOf(
+  caveats: readonly Caveat[],
+  doc: ScenarioDoc,
+): Pick<Report, 'damage' | 'notJudged'> {
+  const worded = ({ check, size, unit, keys, says }: Caveat): CaveatReport => ({
+    ...{ check, size, unit, keys },
+    words: put(says, english),
+  });
+  const typed = ({ cause }: Caveat): string | null => {
+    const command = doc.commands[cause?.command ?? -1];
+    return command === undefined ? null : formatTimed({ at: command.at, action: command });
+  };
+  return {
+    damage: caveats
+      .filter(({ kind }) => kind === 'damage')
+      .map((each) => ({ cause: typed(each), ...worded(each) })),
+    notJudged: caveats.filter(({ kind }) => kind === 'not-judged').map(worded),
+  };
 }
 
 /** One line for all of them: the longest stands for the rest. */

@@ -11,7 +11,7 @@ const KEYFRAMES = 6;
 const SILENT: Witness = {
   observe: () => [],
   sample: () => {},
-  standing: () => ({ checks: [], comparison: null, targets: [], alerts: [], recovery: null }),
+  standing: () => ({ checks: [], caveats: [], comparison: null, targets: [], alerts: [], recovery: null }),
 };
 
 function started(): Run {

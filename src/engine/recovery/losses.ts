@@ -50,9 +50,9 @@ export class Losses {
     const disasterAt = phases[0]?.at;
     if (disasterAt === undefined) return null;
     const over = servedAt ?? now;
-    // Between the last write of a switchover and its timestamp there is nothing to lose.
+    // A switchover waits for what is still on its way, and between its last write and its timestamp there is nothing to lose.
     const { rpoMs, lostTxns, tornTxns } = dataLossOf(
-      this.acked.missing(),
+      way === 'switchover' && !ended ? [] : this.acked.missing(),
       disasterAt,
       way === 'switchover' ? null : claimedTs,
     );

@@ -1,6 +1,7 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
+import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
@@ -28,7 +29,7 @@ export interface Failure {
 const UNSETTLED: readonly string[] = ['not-drained', 'replicas-differ'];
 
 /** What became of one seed. */
-export interface Trial {
+export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
   readonly seed: number;
   readonly failure: Failure | null;
   /** With every command that chance has added; replays the trial. Null when nothing failed. */
@@ -88,9 +89,12 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
     failure = { id: 'assertion', words: error.message, at: engine.at };
   }
   const { doc: played } = engine;
+  const { damage, notJudged, replication } = engine.report();
   return ok({
     seed: doc.seed,
     failure,
+    damage,
+    notJudged,
     // As it was given, so that a library story keeps its short link.
     doc:
       failure === null
@@ -109,7 +113,7 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
     agents:
       nemesis === null || doc.config.replication.mode === 'leader'
         ? {}
-        : agentTally(nemesis.toAgents, engine.report().replication),
+        : agentTally(nemesis.toAgents, replication),
     paths: paths.tally,
     refused: engine.refusals.map(formatTimed),
     fingerprint: engine.fingerprint,

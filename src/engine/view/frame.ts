@@ -52,6 +52,7 @@ export function frameOf(run: Run): Frame {
         ? null
         : { ...standing.comparison, drained: watch.progress.drained },
     checks: standing?.checks ?? [],
+    caveats: standing?.caveats ?? [],
     alerts: standing?.alerts ?? [],
     recovery: standing?.recovery ?? null,
     faults: conductor.faults,

@@ -1,5 +1,7 @@
 import { actionWords } from '../actions/index.ts';
 import type { ActionSentences } from '../actions/index.ts';
+import { caveatWords } from './caveats.ts';
+import type { CaveatSentences } from './caveats.ts';
 import { clientWords } from './clients.ts';
 import type { ClientSentences } from './clients.ts';
 import { faultWords } from './faults.ts';
@@ -42,6 +44,7 @@ export type Sentences = HeldSentences &
   RestSentences &
   ServerSentences &
   ToolSentences &
+  CaveatSentences &
   ClientSentences &
   StreamSentences &
   WorkloadSentences &
@@ -62,6 +65,7 @@ export const english: WordsFor<Sentences> = {
   ...restWords,
   ...serverWords,
   ...toolWords,
+  ...caveatWords,
   ...clientWords,
   ...streamWords,
   ...workloadWords,

@@ -48,6 +48,8 @@ class FakeEngine implements SpareEngine {
       streaming: null,
       changefeeds: [],
       warnings: [],
+      damage: [],
+      notJudged: [],
       stoppedBy: null,
       scenario: this.loaded?.id ?? '',
       seed: 1,

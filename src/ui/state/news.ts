@@ -1,4 +1,5 @@
 import type { Frame, MarkRow, RegionRow } from '../../model/frame.ts';
+import { verdictOf } from './verdict.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
 
 /** What a person who does not see the page must hear, in one sentence. */
@@ -72,9 +73,7 @@ function nameOf({ at, kind, says }: MarkRow): string {
 
 function verdict(before: Frame, after: Frame): News[] {
   if (before.run !== 'running' || after.run === 'running') return [];
-  const broken = after.checks.filter((check) => check.violations > 0).length;
-  const checks = broken > 0 ? say.header.checksBroken(broken) : say.header.checksHold(after.checks.length);
-  return [{ urgent: false, words: say.live.ended(checks) }];
+  return [{ urgent: false, words: say.live.ended(verdictOf(after).words) }];
 }
 
 function few(news: readonly News[], rest: (count: number) => string): News[] {

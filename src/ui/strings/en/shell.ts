@@ -14,6 +14,8 @@ export const shell = {
     inspect: 'Your cluster',
     checksHold: (count: number) => `${count} ${count === 1 ? 'check holds' : 'checks hold'}`,
     checksBroken: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'} violated`,
+    damage: 'Data damaged by choice',
+    notJudged: 'Not fully judged',
     alerts: (count: number) => `${count} ${count === 1 ? 'alert' : 'alerts'}`,
     evaluations: (words: string) => `${words} evaluations`,
     fingerprint: 'Fingerprint of everything that has happened: the same run gives the same one everywhere',

@@ -176,6 +176,10 @@ function Verdict({ report }: { report: Report }) {
   const first = broken
     .flatMap((check) => (check.first === null ? [] : [check.first]))
     .toSorted((a, b) => a.atMs - b.atMs)[0];
+  if (broken.length === 0 && report.damage.length + report.notJudged.length > 0)
+    return (
+      <span className="text-warn">{report.damage.length > 0 ? say.header.damage : say.header.notJudged}</span>
+    );
   if (broken.length === 0) return <span className="text-ok">{say.compare.holds}</span>;
   return (
     <>

@@ -2,6 +2,7 @@ import { Check, TriangleAlert } from 'lucide-react';
 import { formatMoment } from '../../../model/time.ts';
 import { count } from '../../format.ts';
 import { usePage, useUi } from '../../state/context.ts';
+import { caveatTitle } from '../../state/verdict.ts';
 import { firstViolations } from '../../scene/violations.ts';
 import { splitTerms } from '../../glossary/split.ts';
 import type { TermId } from '../../glossary/terms.ts';
@@ -15,13 +16,14 @@ function reachable(area: HTMLElement | null): void {
   area?.setAttribute('tabindex', '0');
 }
 
-/** Every check with how often it was evaluated, violations with the way to their moment, and active faults. */
+/** Every check with how often it was evaluated, violations with the way to their moment, caveats, and active faults. */
 export function ChecksPanel() {
   const { controller } = usePage();
   const { shown, marks } = useUi((state) => ({ shown: state.shown, marks: state.marks }));
   const checks = shown?.checks ?? [];
   const seen = new Set<TermId>();
   const faults = shown?.faults ?? [];
+  const caveats = shown?.caveats ?? [];
   const violations = firstViolations(marks);
   return (
     <div className="h-full overflow-y-auto px-[14px] py-[10px]" ref={reachable}>
@@ -37,6 +39,15 @@ export function ChecksPanel() {
           {times > 1 && <span className="num shrink-0">{say.checks.times(count(times))}</span>}
         </button>
       ))}
+      {caveats.map((caveat) => (
+        <p
+          key={caveat.id}
+          className="mb-2 rounded-md border border-warn bg-warn-soft px-3 py-2 text-xs text-warn"
+        >
+          <b className="block font-semibold">{caveatTitle(caveat)}</b>
+          {tell(caveat.says)}
+        </p>
+      ))}
       <AlertsList alerts={shown?.alerts ?? []} />
       <div className="mb-2 flex items-end justify-between gap-4 text-2xs text-ink-3">
         <p className="max-w-[560px]">{say.checks.intro}</p>
@@ -49,6 +60,8 @@ export function ChecksPanel() {
             <li key={check.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
               {broken ? (
                 <TriangleAlert size={14} className="shrink-0 text-bad" aria-hidden="true" />
+              ) : caveats.some((caveat) => caveat.check === check.id) ? (
+                <TriangleAlert size={14} className="shrink-0 text-warn" aria-hidden="true" />
               ) : check.evaluations > 0 ? (
                 <Check size={14} className="shrink-0 text-ok" aria-hidden="true" />
               ) : (

@@ -16,6 +16,7 @@ import { must } from '../../../base/assert.ts';
 import { count, fingerprint } from '../../format.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
+import { verdictOf } from '../../state/verdict.ts';
 import { LANGUAGES, say } from '../../strings/index.ts';
 import { THEME_CHOICES } from '../../theme/theme.ts';
 import type { ThemeChoice } from '../../theme/theme.ts';
@@ -108,31 +109,38 @@ export function Header() {
   );
 }
 
+const PILL_TONES = {
+  ok: '',
+  warn: 'border-warn bg-warn-soft text-warn',
+  bad: 'border-bad bg-bad-soft text-bad',
+};
+
 function ChecksPill() {
   const { controller } = usePage();
-  const { checks } = useUi((state) => ({ checks: state.shown?.checks ?? null }));
+  const { checks, caveats } = useUi((state) => ({
+    checks: state.shown?.checks,
+    caveats: state.shown?.caveats,
+  }));
   // They begin to judge a moment after the run is seen.
-  if (checks === null || checks.length === 0) return null;
-  const broken = checks.filter((check) => check.violations > 0).length;
+  if (checks === undefined || caveats === undefined || checks.length === 0) return null;
+  const verdict = verdictOf({ checks, caveats });
   const evaluations = say.header.evaluations(
     count(checks.reduce((sum, check) => sum + check.evaluations, 0)),
   );
   return (
     <button
       type="button"
-      className={`btn rounded-full ${broken > 0 ? 'border-bad bg-bad-soft text-bad' : ''}`}
+      className={`btn rounded-full ${PILL_TONES[verdict.tone]}`}
       onClick={() => showView(controller, 'checks')}
     >
-      {broken > 0 ? (
+      {verdict.tone !== 'ok' ? (
         <TriangleAlert size={13} aria-hidden="true" />
       ) : (
         <Check size={13} className="text-ok" aria-hidden="true" />
       )}
-      <span className="max-md:sr-only">
-        {broken > 0 ? say.header.checksBroken(broken) : say.header.checksHold(checks.length)}
-      </span>
+      <span className="max-md:sr-only">{verdict.words}</span>
       <span aria-hidden="true" className="text-2xs empty:hidden md:hidden">
-        {broken > 0 && broken}
+        {verdict.count > 0 && verdict.count}
       </span>
       <span className="text-2xs text-ink-3 max-[1400px]:hidden">
         · <span className="num">{evaluations}</span>

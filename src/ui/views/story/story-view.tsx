@@ -4,6 +4,7 @@ import type { EntityRef } from '../../../model/frame.ts';
 import { lettersOf } from '../../format.ts';
 import { usePage } from '../../state/context.ts';
 import { isChanging } from '../../state/take-verb.ts';
+import { caveatTitle } from '../../state/verdict.ts';
 import { piecesOf, plainOf } from '../../story/markup.ts';
 import { goToCaption } from '../../story/next-caption.ts';
 import { chosenRegion, verbsOf } from '../../story/verbs.ts';
@@ -45,6 +46,7 @@ export function StoryView() {
         );
   // The newest first: a long list is shortened at its end.
   const faults = [...new Set(frame?.faults.map(({ says }) => tell(says)))].reverse().join('; ');
+  const caveat = frame?.caveats.find(({ kind }) => kind === 'damage') ?? frame?.caveats[0];
   const pieces = piecesOf(narrative.words);
   const lit = new Set<EntityRef>(pieces.flatMap(({ refs }) => refs));
   const unit: CSSProperties & { '--u': string } = { '--u': `${venue.unit}px` };
@@ -79,6 +81,11 @@ export function StoryView() {
           </em>
         )}
       </div>
+      {caveat !== undefined && (
+        <p className="story-caveat">
+          <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
+        </p>
+      )}
       {doc?.cluster.streaming === undefined ? (
         <Stage
           state={state}

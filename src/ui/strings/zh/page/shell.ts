@@ -14,6 +14,8 @@ export const shell: Said<typeof english> = {
     inspect: '你的集群',
     checksHold: (count) => `${count} 项检查成立`,
     checksBroken: (count) => `${count} 项检查被违反`,
+    damage: '操作造成了数据损失',
+    notJudged: '未能全部检查',
     alerts: (count) => `${count} 个告警`,
     evaluations: (words) => `已求值 ${words} 次`,
     fingerprint: '到此为止发生的一切的指纹：同一次运行在任何地方都得到同一个值',

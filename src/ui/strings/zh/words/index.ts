@@ -1,6 +1,7 @@
 import type { Sentences } from '../../../../model/words/index.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 import { actionsZh } from './actions.ts';
+import { caveatsZh } from './caveats.ts';
 import { clientsZh } from './clients.ts';
 import { faultsZh } from './faults.ts';
 import { heldZh } from './held.ts';
@@ -29,6 +30,7 @@ export const engineZh: WordsFor<Sentences> = {
   ...restsZh,
   ...serversZh,
   ...toolsZh,
+  ...caveatsZh,
   ...clientsZh,
   ...workloadsZh,
   ...marksZh,

@@ -1,0 +1,191 @@
+import type { ActionKind } from '../model/command.ts';
+import type { ChangefeedId } from '../model/ids.ts';
+import { rangesOverlap } from '../model/region.ts';
+import type { KeyRange } from '../model/region.ts';
+import { DEFAULT_SINK, parseSinkUri } from '../model/sink-uri.ts';
+import type { EventOf, TraceRecord } from '../model/trace.ts';
+import { TS_ZERO } from '../model/ts.ts';
+import type { Ts } from '../model/ts.ts';
+import type { Cause } from '../model/verdict.ts';
+
+/**
+ * Something an operator did that the real system allows and that forfeits a guarantee.
+ *
+ * - `skip`: a changefeed leaves changes out. Its checkpoint was moved forward, or it starts later than its predecessor ended.
+ * - `second-writer`: a changefeed writes keys to a target to which another one writes them too.
+ */
+export interface Choice {
+  readonly kind: 'skip' | 'second-writer';
+  readonly changefeed: ChangefeedId;
+  /** See {@link targetOf}. */
+  readonly target: string;
+  readonly cause: Cause;
+}
+
+/** The checks whose guarantee a choice forfeits, by the beginning of its target. What they find afterwards is its damage. */
+const FORFEITS: readonly { kind: Choice['kind']; target: string; checks: readonly string[] }[] = [
+  { kind: 'skip', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
+  { kind: 'second-writer', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
+  // The one that lags writes old versions over new ones.
+  {
+    kind: 'second-writer',
+    target: 'tikv',
+    checks: ['point-in-time', 'redo-coverage', 'checkpoint-soundness', 'sink-order', 'downstream-equality'],
+  },
+];
+
+/** A changefeed for as long as it writes to one target. */
+interface Writer {
+  readonly changefeed: ChangefeedId;
+  readonly target: string;
+  /** The command that pointed it there; null if the document did. */
+  readonly cause: Cause | null;
+  /** The hull of its subscriptions. */
+  readonly range: KeyRange | null;
+  readonly checkpoint: Ts;
+}
+
+const DOWNSTREAM = targetOf(DEFAULT_SINK);
+
+/** The choices of a run so far. Its lists and maps are replaced, never changed, so that copies share them. */
+export class Choices {
+  all: readonly Choice[] = [];
+  /** The newest command of each action, and of each action with each thing that it names first. */
+  private commands: ReadonlyMap<string, Cause> = new Map();
+  private writers: ReadonlyMap<ChangefeedId, Writer> = new Map();
+  /** Writers that were removed or pointed elsewhere. */
+  private former: readonly Writer[] = [];
+
+  /** Call with each record, before any check sees it. */
+  observe({ at, event }: TraceRecord): void {
+    switch (event.kind) {
+      case 'command.applied': {
+        const { id, action, says } = event;
+        const cause = { at, command: Number(id.slice(1)) - 1, says };
+        this.commands = new Map(this.commands).set(action, cause).set(`${action} ${String(says[1])}`, cause);
+        return;
+      }
+      case 'changefeed.writes-to':
+        this.onSink(event);
+        return;
+      case 'cdc.subscribed':
+        if (!event.capture.startsWith('tool-')) this.onSubscribed(event);
+        return;
+      case 'changefeed.checkpoint': {
+        const writer = this.writers.get(event.changefeed);
+        if (writer !== undefined) this.set({ ...writer, checkpoint: event.checkpoint });
+        return;
+      }
+      case 'changefeed.overwritten': {
+        const writer = this.writerOf(event.changefeed);
+        if (event.checkpoint > writer.checkpoint)
+          this.add('skip', writer, this.command('resumeChangefeed', event.changefeed));
+        return;
+      }
+      case 'changefeed.state-changed':
+        if (event.state === 'removed' || event.state === 'finished') this.end(event.changefeed);
+        return;
+      case 'recovery.reversed':
+        this.writers = new Map();
+        this.former = [];
+    }
+  }
+
+  /** The newest command of an action; with `subject`, the newest whose statement names that first, such as a changefeed. */
+  command(action: ActionKind, subject?: string | number): Cause | null {
+    return this.commands.get(subject === undefined ? action : `${action} ${subject}`) ?? null;
+  }
+
+  /** The newest choice of a kind that concerns the target of a changefeed, or without one the downstream cluster. */
+  newest(kind: Choice['kind'], changefeed?: ChangefeedId): Choice | null {
+    const target = changefeed === undefined ? DOWNSTREAM : this.writerOf(changefeed).target;
+    return this.all.findLast((choice) => choice.kind === kind && choice.target === target) ?? null;
+  }
+
+  /** The action that forfeited the guarantee of a check; null while that stands. */
+  forfeiting(check: string): Cause | null {
+    const forfeits = (choice: Choice) =>
+      FORFEITS.some(
+        ({ kind, target, checks }) =>
+          kind === choice.kind && choice.target.startsWith(target) && checks.includes(check),
+      );
+    return this.all.find(forfeits)?.cause ?? null;
+  }
+
+  clone(): Choices {
+    return Object.assign(new Choices(), this);
+  }
+
+  private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
+    const target = targetOf(sink);
+    const known = this.writers.get(changefeed);
+    if (known?.target === target) return;
+    this.end(changefeed);
+    const cause = this.command(known === undefined ? 'createChangefeed' : 'updateChangefeed', changefeed);
+    this.set({ changefeed, target, cause, range: null, checkpoint: TS_ZERO });
+  }
+
+  private onSubscribed({ changefeed, startKey, endKey, checkpointTs }: EventOf<'cdc.subscribed'>): void {
+    // A subscription that was on its way when its changefeed ended.
+    const ended = this.former.findLast((each) => each.changefeed === changefeed);
+    const writer = this.writerOf(changefeed);
+    if (!this.writers.has(changefeed) && ended !== undefined && !isNewer(writer, ended)) return;
+    const known = writer.range ?? { startKey, endKey };
+    const range = {
+      startKey: startKey < known.startKey ? startKey : known.startKey,
+      endKey: endKey === '' || known.endKey === '' ? '' : endKey > known.endKey ? endKey : known.endKey,
+    };
+    if (writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey) return;
+    this.set({ ...writer, range });
+    const shares = (other: Writer) =>
+      other.target === writer.target && other.range !== null && rangesOverlap(other.range, range);
+    for (const other of this.writers.values()) {
+      if (other.changefeed === changefeed || !shares(other)) continue;
+      const second = isNewer(other, writer) ? other : writer;
+      this.add('second-writer', second, second.cause);
+    }
+    const predecessor = this.former.findLast(shares);
+    if (predecessor !== undefined && predecessor.checkpoint < checkpointTs)
+      this.add('skip', writer, writer.cause);
+  }
+
+  /** One that has named no sink writes to the downstream cluster. */
+  private writerOf(changefeed: ChangefeedId): Writer {
+    return (
+      this.writers.get(changefeed) ?? {
+        ...{ changefeed, target: DOWNSTREAM, range: null, checkpoint: TS_ZERO },
+        cause: this.command('createChangefeed', changefeed),
+      }
+    );
+  }
+
+  private set(writer: Writer): void {
+    this.writers = new Map(this.writers).set(writer.changefeed, writer);
+  }
+
+  private end(changefeed: ChangefeedId): void {
+    const writer = this.writers.get(changefeed);
+    if (writer === undefined) return;
+    this.former = [...this.former, writer];
+    this.writers = new Map([...this.writers].filter(([id]) => id !== changefeed));
+  }
+
+  private add(kind: Choice['kind'], { changefeed, target }: Writer, cause: Cause | null): void {
+    if (cause === null || this.all.some((each) => each.kind === kind && each.cause === cause)) return;
+    this.all = [...this.all, { kind, changefeed, target, cause }];
+  }
+}
+
+function isNewer(a: Writer, b: Writer): boolean {
+  return (a.cause?.command ?? -1) > (b.cause?.command ?? -1);
+}
+
+/** Equal for sinks that write to the same place: `tikv`, `mysql mysql-1`, `kafka kafka-1 bank`. */
+function targetOf(sink: string): string {
+  const parsed = parseSinkUri(sink);
+  if (!parsed.ok) return sink;
+  const spec = parsed.value;
+  if (!('server' in spec)) return spec.kind;
+  const place = 'topic' in spec ? [spec.topic] : 'root' in spec ? [spec.root] : [];
+  return [spec.kind, spec.server, ...place].join(' ');
+}

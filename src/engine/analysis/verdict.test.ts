@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { parseScenario } from '../../scenario/document/parse.ts';
+import { engineOf, scripted } from '../testing.ts';
+
+const SKIP = 'resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=now';
+
+describe('damage that the user chose', () => {
+  it('of a skip is the keys that the downstream cluster lacks', () => {
+    const engine = scripted('dr-nothing', 12, ['2.5s pauseChangefeed changefeed=cf-1', `7.9s ${SKIP}`]);
+    const { ok, damage, downstream, warnings } = engine.report();
+    expect(ok).toBe(true);
+    expect(downstream).toMatchObject({ equal: false, compared: 10, stale: 8 });
+    expect(damage).toMatchObject([{ cause: `at=7.9s ${SKIP}`, size: 8, unit: 'keys' }]);
+    expect(damage[0]?.keys).toHaveLength(8);
+    expect(warnings).toEqual([expect.stringMatching(/^damage from "at=7.9s resume.*8 keys left behind/)]);
+  });
+
+  it('is the same when a changefeed is removed and made again later', () => {
+    const again = '7.9s createChangefeed changefeed=cf-1';
+    const report = scripted('dr-nothing', 12, ['2.5s removeChangefeed changefeed=cf-1', again]).report();
+    expect(report).toMatchObject({ ok: true, downstream: { equal: false } });
+    expect(report.damage).toMatchObject([{ cause: `at=${again}`, size: report.downstream?.stale }]);
+  });
+
+  it('of a skip into a topic is the changes left out, and the views that read it', () => {
+    const script = ['2s pauseChangefeed changefeed=cf-1', `4s ${SKIP}`];
+    const { ok, damage } = scripted('ckpt-whole-way', 7, script).report();
+    expect(ok).toBe(true);
+    expect(damage.map(({ check, unit, cause }) => [check, unit, cause])).toEqual([
+      ['target-completeness', 'changes', `at=4s ${SKIP}`],
+      ['stream-content', 'findings', `at=4s ${SKIP}`],
+    ]);
+  });
+
+  it.each([
+    ['dr-syncpoint', 'point-in-time'],
+    ['dr-redo', 'redo-coverage'],
+  ])('names a second changefeed over the same keys in %s', (story, check) => {
+    const second = '3.5s createChangefeed changefeed=cf-2';
+    const { ok, damage } = scripted(story, 6, [second]).report();
+    expect(ok).toBe(true);
+    expect(damage).toContainEqual(expect.objectContaining({ check, cause: `at=${second}` }));
+  });
+
+  it('is none after a plain pause', () => {
+    const script = ['1s pauseChangefeed changefeed=cf-1', '2s resumeChangefeed changefeed=cf-1'];
+    expect(scripted('dr-nothing', 4, script).report()).toMatchObject({ damage: [], warnings: [] });
+  });
+});
+
+function reportOf(document: object) {
+  const doc = parseScenario({ v: 1, id: 'verdict', ...document });
+  if (!doc.ok) throw new Error(doc.error);
+  const engine = engineOf(doc.value, false);
+  engine.advance(doc.value.untilUs);
+  return engine.report();
+}
+
+it('keys that linearizability gave up are named as not judged', () => {
+  const workload = [
+    { kind: 'ycsb', id: 'one-key', threads: 20, records: 1, startAtUs: '600ms', endAtUs: '620ms' },
+  ];
+  const { ok, notJudged, checks, workload: done } = reportOf({ untilUs: '700ms', workload });
+  expect(ok).toBe(true);
+  expect(notJudged).toMatchObject([{ check: 'linearizability', unit: 'answers' }]);
+  expect(notJudged[0]?.keys).toHaveLength(1);
+  const judged = checks.find(({ id }) => id === 'linearizability')?.evaluations ?? 0;
+  expect(judged + (notJudged[0]?.size ?? 0)).toBe(done.acked);
+});
+
+describe('no figure is invented', () => {
+  it('for a key that has expired in both clusters', () => {
+    const storage = 's3://backup/monday';
+    const commands = [
+      { at: '2s', do: 'put', key: 'j', value: 'x', ttl: '4s' },
+      { at: '2s', do: 'put', key: 'k', value: 'y' },
+      { at: '4s', do: 'backup', storage },
+      { at: '8s', do: 'restore', storage },
+    ];
+    const { downstream } = reportOf({ untilUs: '12s', cluster: { recovery: { az: 'az-3' } }, commands });
+    expect(downstream).toEqual({ compared: 1, missing: 0, extra: 0, stale: 0, equal: true });
+  });
+
+  it('for a switchover that still waits', () => {
+    const script = ['2.9s pauseChangefeed changefeed=cf-1', '3s switchover'];
+    const { recovery } = scripted('dr-switchover', 5, script).report();
+    expect(recovery).toMatchObject({ way: 'switchover', rtoMs: null, rpoMs: 0, lostTxns: 0, tornTxns: 0 });
+  });
+});

@@ -1,0 +1,25 @@
+import type { StatementOf, WordsFor } from './statement.ts';
+import type { ViolationStatement } from './violations/index.ts';
+
+/** Damage that the user chose, and what was not judged (`verdict.ts`). Each is a clause that follows the name of its cause. */
+export type CaveatSentences = {
+  'damage.findings': [check: string, count: number, first: ViolationStatement];
+  'damage.left-behind': [count: number, keys: string];
+  'damage.skipped': [changefeed: string, changes: number, count: number, keys: string];
+  'unjudged.keys': [answers: number, count: number, keys: string];
+};
+
+export type CaveatStatement = StatementOf<CaveatSentences>;
+
+const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+export const caveatWords: WordsFor<CaveatSentences> = {
+  'damage.findings': (check, count, first) =>
+    `${check} no longer holds (${counted(count, 'finding')}): ${first}`,
+  'damage.left-behind': (count, keys) =>
+    `${counted(count, 'key')} left behind in the downstream cluster (${keys}): no changefeed will bring the skipped changes`,
+  'damage.skipped': (changefeed, changes, count, keys) =>
+    `changefeed ${changefeed} skipped ${counted(changes, 'change')} of ${counted(count, 'key')} (${keys})`,
+  'unjudged.keys': (answers, count, keys) =>
+    `linearizability gave up on ${counted(count, 'key')} with too many open operations (${keys}), and left ${counted(answers, 'answer')} unchecked`,
+};

@@ -1,0 +1,12 @@
+import type { CaveatSentences } from '../../../../model/words/caveats.ts';
+import type { WordsFor } from '../../../../model/words/statement.ts';
+
+export const caveatsZh: WordsFor<CaveatSentences> = {
+  'damage.findings': (check, count, first) => `${check} 不再成立（${count} 处）：${first}`,
+  'damage.left-behind': (count, keys) =>
+    `下游集群有 ${count} 个键落后（${keys}）：被跳过的变更不会再由任何 changefeed 送达`,
+  'damage.skipped': (changefeed, changes, count, keys) =>
+    `changefeed ${changefeed} 跳过了 ${count} 个键（${keys}）的 ${changes} 个变更`,
+  'unjudged.keys': (answers, count, keys) =>
+    `${count} 个键（${keys}）上未决的操作太多，linearizability 放弃了它们，${answers} 个应答未经检查`,
+};
