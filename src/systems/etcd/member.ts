@@ -163,7 +163,8 @@ export class EtcdMember {
     // A new cluster begins with a leader, as its Regions do; who comes back waits less than a whole timeout (etcd: adjustTicks).
     if (this.starts === 1 && this.id === 1) this.node.campaign();
     else if (this.starts > 1) for (let i = 0; i < this.electionTicks - 2; i++) this.node.tick();
-    ctx.setTimer(this.options.tickUs, TICK);
+    // Members that ticked in step would split the vote whenever two of them drew the same timeout.
+    ctx.setTimer(ctx.rng('tick').below(this.options.tickUs) + 1, TICK);
     this.goOn(ctx);
   }
 
