@@ -72,6 +72,43 @@ describe.each([true, false])('with isolation %s', (isolation) => {
   });
 });
 
+describe('the object store', () => {
+  const slowed = (by: string) =>
+    Played.of(stream([accounts, levels, total]))
+      .to(3)
+      .do(`fault id=f fault=slow-link from=mv-compute-1 to=mv-s3 addUs=${by}`);
+
+  test('makes views late when it is slow, and is named as the reason', () => {
+    const run = slowed('1600ms').to(7);
+    for (let step = 0; step < 20; step++) {
+      expect(run.wait(0.37).view('total').why).toMatch(/mv-compute-1 waits for mv-s3$/);
+      expect(run.view('total').ageS).toBeLessThan(6);
+    }
+    expect(run.reports[0]?.restarts).toEqual([]);
+    expect(run.do('heal id=f').wait(5).late).toEqual([]);
+  });
+
+  test('fails an upload after three attempts of 8 s, and is named while the views restart', () => {
+    const run = slowed('4500ms').to(29.9);
+    expect(run.reports[0]?.restarts).toEqual([]);
+    expect(run.to(33).view('total').why).toMatch(
+      /upload of mv-compute-1 failed ← mv-compute-1 waits for mv-s3$/,
+    );
+  });
+
+  test('fails an upload after 3 s when it refuses connections', () => {
+    const run = Played.of(stream([accounts]))
+      .to(2.5)
+      .do('kill process=mv-s3')
+      .to(6.5);
+    expect(run.reports[0]?.restarts.map(({ cause, atMs }) => [cause, Math.floor(atMs / 1_000)])).toEqual([
+      ['upload', 6],
+    ]);
+    expect(run.view('accounts').why).toMatch(/mv-s3 is down$/);
+    expect(run.do('restart process=mv-s3').to(11).late).toEqual([]);
+  });
+});
+
 test('restarts back off from 20 ms to 5 s', () => {
   const run = Played.of(stream([accounts])).to(0.5);
   const atMs: number[] = [];

@@ -50,10 +50,18 @@ function firstAway(processes: readonly ProcessId[], { world }: Cluster): Chain {
 }
 
 function ofOpening(view: StoredView, cluster: Cluster): Chain {
-  const nodes = whoRestarts([view.name], cluster.meta.version)
-    .flat()
-    .map((each) => cluster.processOf(each));
-  return firstAway([...nodes, storageOf(cluster.spec.id)], cluster);
+  const views = whoRestarts([view.name], cluster.meta.version).flat();
+  const away = firstAway(
+    [...views.map((each) => cluster.processOf(each)), storageOf(cluster.spec.id)],
+    cluster,
+  );
+  const loading = views.find((each) => cluster.actorOf(each)?.state.storage.isBusy === true);
+  return away.length > 0 || loading === undefined ? away : ofStorage(loading, cluster);
+}
+
+function ofStorage(view: StoredView, cluster: Cluster): Chain {
+  const storage = storageOf(cluster.spec.id);
+  return [['late.storage', cluster.processOf(view), storage], ...firstAway([storage], cluster)];
 }
 
 /** The first view on the way of the barrier that has not reported it. */
@@ -62,7 +70,11 @@ function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain 
   const holder = meta.sharesOf(barrier).find(({ share }) => !share.collected)?.view;
   if (holder === undefined)
     return [['late.commit', metaOf(spec.id), world.now - (meta.commit?.sinceUs ?? world.now)]];
-  const cause = ofActor(holder, cluster);
+  // It may be busy with later rows, but this barrier waits for the upload.
+  const uploads =
+    cluster.actorOf(holder)?.isUploading === true &&
+    firstAway([cluster.processOf(holder)], cluster).length === 0;
+  const cause = uploads ? ofStorage(holder, cluster) : ofActor(holder, cluster);
   return holder === view
     ? cause
     : [['late.waits', holder.name, cluster.processOf(holder), world.now - barrier.injectedUs], ...cause];
@@ -81,9 +93,7 @@ function ofActor(view: StoredView, cluster: Cluster): Chain {
   const unstored = firstAway([storage], cluster);
   if (actor?.busy === true && unstored.length === 0)
     return [['late.busy', view.name, process, actor.backlog, actor.rowUs]];
-  return actor?.state.storage.isBusy === true
-    ? [['late.storage', process, storage], ...unstored]
-    : [['late.network', process]];
+  return actor?.state.storage.isBusy === true ? ofStorage(view, cluster) : [['late.network', process]];
 }
 
 /** Its barriers pass, and bring nothing new. */

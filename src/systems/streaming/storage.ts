@@ -1,3 +1,4 @@
+import type { ProcessId } from '../../model/ids.ts';
 import { storageOf } from '../../model/streaming/spec.ts';
 import type { Epoch, Position, StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
@@ -31,20 +32,33 @@ export function tableIn(objects: readonly StateObject[], table: TableName): Chan
 }
 
 export const REQUEST_BYTES = 200;
-const RETRY_US = US_PER_S;
-const PUT_TRIES = 3;
+/** RisingWave's defaults (risingwave: src/config/example.toml, `storage.object_store.retry`). */
+const ATTEMPT_US = 8 * US_PER_S;
+const BACKOFF_US = US_PER_S;
+const BACKOFF_MAX_US = 10 * US_PER_S;
+const PUT_ATTEMPTS = 3;
 
+/** A request is to be sent, or the attempt with this id has timed out. */
 export interface StorageTimer {
   readonly kind: 'stream.storage';
   readonly id: number;
-  readonly tries: number;
+}
+
+interface Attempt {
+  readonly request: ObjectRequest;
+  readonly failures: number;
+  readonly sent: boolean;
 }
 
 /** Requests of one reader or writer to the object store. A get is repeated until it is answered. */
 export class StorageClient {
-  private readonly requests = new Map<number, ObjectRequest>();
+  /** Each attempt has an id of its own, so that an answer that comes too late is dropped. */
+  private readonly requests = new Map<number, Attempt>();
   /** Null: there is no such object. */
   private readonly bodies = new Map<string, string | null>();
+
+  /** A put has failed for good. */
+  failed = false;
 
   constructor(private readonly spec: StreamingSpec) {}
 
@@ -53,7 +67,7 @@ export class StorageClient {
   }
 
   awaits(path: string): boolean {
-    return [...this.requests.values()].some((request) => 'path' in request && request.path === path);
+    return [...this.requests.values()].some(({ request }) => 'path' in request && request.path === path);
   }
 
   put(path: string, object: StateObject, ctx: Context): void {
@@ -92,31 +106,44 @@ export class StorageClient {
   }
 
   isPut(id: number): boolean {
-    return this.requests.get(id)?.kind === 's3.put';
+    return this.requests.get(id)?.request.kind === 's3.put';
   }
 
-  /** False: a put has failed for good. */
-  onTimer(timer: StorageTimer, ctx: Context): boolean {
-    const request = this.requests.get(timer.id);
-    if (request === undefined) return true;
-    if (request.kind === 's3.put' && timer.tries >= PUT_TRIES) return false;
-    ctx.send(storageOf(this.spec.id), request);
-    const again: StorageTimer = { ...timer, tries: timer.tries + 1 };
-    ctx.setTimer(RETRY_US, again);
-    return true;
+  onTimer(timer: StorageTimer, ctx: Context): void {
+    const attempt = this.requests.get(timer.id);
+    if (attempt === undefined) return;
+    if (attempt.sent) return this.retry(attempt, ctx);
+    this.requests.set(timer.id, { ...attempt, sent: true });
+    ctx.send(storageOf(this.spec.id), attempt.request);
+    ctx.setTimer(ATTEMPT_US, timer);
+  }
+
+  disconnected(peer: ProcessId, ctx: Context): void {
+    if (peer !== storageOf(this.spec.id)) return;
+    for (const attempt of [...this.requests.values()]) if (attempt.sent) this.retry(attempt, ctx);
   }
 
   onResponse({ id, body }: ObjectResponse): void {
-    const request = this.requests.get(id);
+    const request = this.requests.get(id)?.request;
     this.requests.delete(id);
     if (request?.kind === 's3.get') this.bodies.set(request.path, body);
   }
 
+  private retry({ request, failures }: Attempt, ctx: Context): void {
+    if (request.kind === 's3.put' && failures + 1 >= PUT_ATTEMPTS) {
+      this.failed = true;
+      return;
+    }
+    this.requests.delete(request.id);
+    const waitUs = Math.min(BACKOFF_MAX_US, BACKOFF_US << Math.min(failures, 4));
+    this.ask({ ...request, id: requestId(ctx) }, ctx, failures + 1, waitUs);
+  }
+
   /** The service time passes before the request leaves, so that requests overlap as they do in a real object store. */
-  private ask(request: ObjectRequest, ctx: Context): void {
-    this.requests.set(request.id, request);
-    const timer: StorageTimer = { kind: 'stream.storage', id: request.id, tries: 0 };
-    ctx.setTimer(this.spec.storeUs, timer);
+  private ask(request: ObjectRequest, ctx: Context, failures = 0, waitUs = this.spec.storeUs): void {
+    this.requests.set(request.id, { request, failures, sent: false });
+    const timer: StorageTimer = { kind: 'stream.storage', id: request.id };
+    ctx.setTimer(waitUs, timer);
   }
 }
 

@@ -82,6 +82,8 @@ export class ComputeNode extends StreamServer implements Actor {
     if (peer === metaOf(this.env.spec.id)) this.fail([...this.actors.keys()], 'node', ctx.self, ctx);
     for (const actor of this.actors.values())
       if (actor.outputs.some(({ to }) => to.process === peer)) actor.failure = 'channel';
+    for (const { state } of this.actors.values()) state.storage.disconnected(peer, ctx);
+    this.checkUploads(ctx);
     this.run(ctx);
   }
 
@@ -91,15 +93,20 @@ export class ComputeNode extends StreamServer implements Actor {
     return fresh;
   }
 
-  /** All actors of a node share its uploader, which stops at its first failure. */
   private onStorageTimer(timer: StorageTimer, ctx: Context): void {
-    for (const {
-      state: { storage },
-    } of this.actors.values()) {
-      if (!(this.uploadFails && storage.isPut(timer.id)) && storage.onTimer(timer, ctx)) continue;
-      this.uploadFails = false;
-      this.fail([...this.actors.keys()], 'upload', ctx.self, ctx);
+    for (const { state } of this.actors.values()) {
+      if (this.uploadFails && state.storage.isPut(timer.id)) {
+        this.uploadFails = false;
+        state.storage.failed = true;
+      } else state.storage.onTimer(timer, ctx);
     }
+    this.checkUploads(ctx);
+  }
+
+  /** All actors of a node share its uploader, which stops at its first failure. */
+  private checkUploads(ctx: Context): void {
+    if ([...this.actors.values()].some(({ state }) => state.storage.failed))
+      this.fail([...this.actors.keys()], 'upload', ctx.self, ctx);
   }
 
   private run(ctx: Context): void {

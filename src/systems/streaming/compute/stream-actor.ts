@@ -71,6 +71,11 @@ export class StreamActor {
     return this.feed?.ready ?? this.inputs.reduce((sum, { rows }) => sum + rows, 0);
   }
 
+  /** It has passed a checkpoint whose object is not durable yet. */
+  get isUploading(): boolean {
+    return this.passed.length > 0;
+  }
+
   /** The channel that is full. */
   get blockedBy(): Outlet | undefined {
     return this.outputs.find(({ waiting }) => waiting.length > 0)?.to;

@@ -92,6 +92,7 @@ export class FrontendActor extends StreamServer implements Actor {
   }
 
   disconnected(peer: ProcessId, ctx: Context): void {
+    this.running?.storage.disconnected(peer, ctx);
     if (peer !== metaOf(this.env.spec.id)) return;
     if (!this.reconnecting) ctx.setTimer(RECONNECT_US, RECONNECT);
     this.reconnecting = true;
