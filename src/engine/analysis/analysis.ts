@@ -82,7 +82,7 @@ export class Analysis {
     this.heat = from?.heat.clone() ?? new Heat();
     this.totals = from?.totals.clone() ?? new Totals();
     this.outages = from?.outages.clone() ?? new Outages(doc.config.raft);
-    this.collector = from?.collector.clone() ?? new Collector();
+    this.collector = from?.collector.clone() ?? new Collector(hasRawKeys(doc));
     this.alerts = from?.alerts.clone() ?? new Alerts(paceOf(doc.config).factor);
     this.freshness = new Freshness(
       doc.cluster.stores.map(({ az }) => az),
@@ -304,6 +304,11 @@ function hasPoints({ cluster, workload }: ScenarioDoc): boolean {
     cluster.recovery !== null &&
     (workload.some(({ kind }) => kind === 'bank') || cluster.changefeeds.some(hasPrecautions))
   );
+}
+
+/** Without a workload there are only the keys that people type, which are raw. */
+function hasRawKeys({ workload }: ScenarioDoc): boolean {
+  return workload.length === 0 || workload.some(({ kind }) => kind !== 'bank');
 }
 
 /** Commands are named c1, c2, … in the order of the document. */

@@ -117,7 +117,7 @@ function sum(window: Window, isTrue: (rate: number) => boolean): readonly Sample
 function instancesWithSome(name: FamilyName, window: Window): readonly (string | undefined)[] {
   return window
     .newest(name)
-    .filter(({ value }) => value > 0)
+    .filter(({ value, labels }) => value > 0 && labels['status'] !== 'unresolved')
     .map(({ labels }) => labels['instance']);
 }
 

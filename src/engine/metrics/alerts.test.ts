@@ -33,7 +33,8 @@ const SERIES: readonly (readonly [FamilyName, Sample['labels'], readonly (number
   ['tikv_cdc_min_resolved_ts', OTHER_STORE, ['rises', 7]],
   ['tikv_cdc_region_resolve_status', { ...STORE, status: 'resolved' }, [2]],
   ['tikv_cdc_captured_region_total', STORE, [2, 2, 0]],
-  ['tikv_cdc_region_resolve_status', { ...OTHER_STORE, status: 'resolved' }, [2]],
+  ['tikv_cdc_region_resolve_status', { ...OTHER_STORE, status: 'resolved' }, [2, 0]],
+  ['tikv_cdc_region_resolve_status', { ...OTHER_STORE, status: 'unresolved' }, [1]],
   ['tikv_cdc_captured_region_total', OTHER_STORE, [2]],
 ];
 

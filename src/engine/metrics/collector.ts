@@ -1,8 +1,10 @@
 import { wireMs } from '../../model/wire-time.ts';
 import type { CaptureId, ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { DEFAULT_SINK, parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
+import type { SinkKind } from '../../model/sink-uri.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
-import { physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { minTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
 import { captureActor, captureClusters } from '../servers/captures.ts';
@@ -15,6 +17,15 @@ const STATUS: Readonly<Record<string, number>> = {
   ...{ normal: 0, warning: 1, failed: 2, stopped: 3, finished: 4, removed: 5 },
 };
 
+/** The label `type` of a sink's metrics, in TiCDC (tiflow: pkg/sink/sink_type.go) and in TiKV-CDC (migration: cdc/cdc/sink/). */
+const SINK_TYPES: Readonly<Record<SinkKind, { readonly type: string; readonly rawType: string }>> = {
+  tikv: { type: 'TxnSink', rawType: 'TiKV' },
+  mysql: { type: 'TxnSink', rawType: '' },
+  s3: { type: 'TxnSink', rawType: '' },
+  kafka: { type: 'RowSink', rawType: 'MQ' },
+  blackhole: { type: 'RowSink', rawType: 'blackhole' },
+};
+
 /** Reads the metrics of all servers as Prometheus would: those that are down or stand still answer nothing. */
 export class Collector {
   /** Rows sent, by capture and changefeed; gone with the capture's process. */
@@ -22,6 +33,9 @@ export class Collector {
   /** Time as the owner, µs. */
   private owned = new Map<ProcessId, number>();
   private sampledAt = 0;
+
+  /** `hasRawKeys`: the run writes other keys than the rows of tables. */
+  constructor(private readonly hasRawKeys: boolean) {}
 
   observe(event: TraceEvent): void {
     const { kind } = event;
@@ -59,7 +73,7 @@ export class Collector {
   }
 
   clone(): Collector {
-    const copy = new Collector();
+    const copy = new Collector(this.hasRawKeys);
     copy.rowsSent = new Map(this.rowsSent);
     copy.owned = new Map(this.owned);
     copy.sampledAt = this.sampledAt;
@@ -67,35 +81,68 @@ export class Collector {
   }
 
   private ofCapture(instance: ProcessId, world: World, now: Ts): Sample[] {
-    const { capture, changefeeds } = captureActor(world.process(instance)).view();
+    const actor = captureActor(world.process(instance));
+    const { capture, changefeeds } = actor.view();
     const owned = (this.owned.get(instance) ?? 0) / US_PER_S;
     const samples: Sample[] = [{ name: 'ticdc_owner_ownership_counter', labels: { instance }, value: owned }];
-    const add = (name: FamilyName, changefeed: ChangefeedId, value: number): void => {
-      samples.push({ name, labels: { instance, namespace: 'default', changefeed }, value });
+    if (this.hasRawKeys)
+      samples.push({ name: 'tikv_cdc_owner_ownership_counter', labels: { instance }, value: owned });
+    const seriesOf = (changefeed: ChangefeedId) => {
+      const sink = parseSinkUri(actor.changefeed(changefeed)?.sink ?? DEFAULT_SINK);
+      const kind = sink.ok ? sink.value.kind : 'blackhole';
+      const isRaw = this.hasRawKeys && sink.ok && (kind === 'blackhole' || takesRawKeys(sink.value));
+      return {
+        ...SINK_TYPES[kind],
+        add(name: FamilyName, value: number, more: Sample['labels'] = {}): void {
+          samples.push({ name, labels: { instance, namespace: 'default', changefeed, ...more }, value });
+        },
+        addRaw(name: FamilyName, value: number, more: Sample['labels'] = {}): void {
+          if (isRaw) samples.push({ name, labels: { instance, changefeed, ...more }, value });
+        },
+      };
     };
     for (const row of changefeeds ?? []) {
       const { id, checkpointTs, resolvedTs, state, spans } = row;
       const status = STATUS[state];
       // One that is still being created is not known to the owner.
       if (status === undefined) continue;
-      add('ticdc_owner_status', id, status);
+      const { add, addRaw } = seriesOf(id);
+      add('ticdc_owner_status', status);
+      // TiKV-CDC has one state, `error`, for all that is tried again.
+      addRaw('tikv_cdc_owner_status', state === 'warning' ? 1 : status);
       if (checkpointTs <= 1) continue;
-      add('ticdc_owner_checkpoint_ts', id, wallMs(checkpointTs));
-      add('ticdc_owner_checkpoint_ts_lag', id, lagS(now, checkpointTs));
-      add('ticdc_owner_resolved_ts', id, wallMs(resolvedTs));
-      add('ticdc_owner_resolved_ts_lag', id, lagS(now, resolvedTs));
-      const slowest = spans.reduce((ts, span) => (span.checkpointTs < ts ? span.checkpointTs : ts), now);
-      if (spans.length > 0) add('ticdc_scheduler_slow_table_checkpoint_ts', id, wallMs(slowest));
+      for (const [mark, ts] of [
+        ['checkpoint', checkpointTs],
+        ['resolved', resolvedTs],
+      ] as const) {
+        add(`ticdc_owner_${mark}_ts`, wallMs(ts));
+        add(`ticdc_owner_${mark}_ts_lag`, lagS(now, ts));
+        addRaw(`tikv_cdc_owner_${mark}_ts`, wallMs(ts));
+        addRaw(`tikv_cdc_owner_${mark}_ts_lag`, lagS(now, ts));
+      }
+      const slowest = spans.map((span) => span.checkpointTs).reduce(minTs, now);
+      if (spans.length > 0) add('ticdc_scheduler_slow_table_checkpoint_ts', wallMs(slowest));
     }
-    const running = new Map<ChangefeedId, number>();
-    for (const { changefeed } of capture.spans) running.set(changefeed, (running.get(changefeed) ?? 0) + 1);
-    for (const [changefeed, spans] of running) {
-      add('ticdc_processor_num_of_tables', changefeed, spans);
+    for (const changefeed of new Set(capture.spans.map((span) => span.changefeed))) {
+      const spans = capture.spans.filter((span) => span.changefeed === changefeed);
+      const { add, addRaw, type, rawType } = seriesOf(changefeed);
+      const here = { capture: instance };
+      add('ticdc_processor_num_of_tables', spans.length);
+      addRaw('tikv_cdc_processor_num_of_keyspans', spans.length, here);
       // What ends them takes the series along, before anybody can read it (tiflow: cdc/processor/processor.go, `Close`).
-      add('ticdc_processor_exit_with_error_count', changefeed, 0);
-      add('ticdc_sink_execution_error', changefeed, 0);
+      add('ticdc_processor_exit_with_error_count', 0);
+      addRaw('tikv_cdc_processor_exit_with_error_count', 0, here);
+      add('ticdc_sink_execution_error', 0, { type });
+      addRaw('tikv_cdc_sink_execution_error', 0, { ...here, type: rawType });
       const rows = this.rowsSent.get(`${instance} ${changefeed}`) ?? 0;
-      add('ticdc_sink_batch_row_count_sum', changefeed, rows);
+      add('ticdc_sink_batch_row_count_sum', rows, { type });
+      addRaw('tikv_cdc_sink_txn_batch_size_sum', rows, { ...here, type: rawType });
+      for (const mark of ['checkpoint', 'resolved'] as const) {
+        const ts = spans.map((span) => span[`${mark}Ts`]).reduce(minTs);
+        if (ts <= 1) continue;
+        addRaw(`tikv_cdc_processor_${mark}_ts`, wallMs(ts), here);
+        addRaw(`tikv_cdc_processor_${mark}_ts_lag`, lagS(now, ts), here);
+      }
     }
     return samples;
   }
@@ -103,17 +150,20 @@ export class Collector {
 
 function ofStore(instance: ProcessId, world: World): Sample[] {
   const { regions } = storeActor(world.process(instance)).view(world.now);
-  const captured = regions.filter(({ leader, resolvedTs }) => leader && resolvedTs > TS_ZERO);
+  const captured = regions.filter(({ leader, subscribed }) => leader && subscribed);
+  const resolved = captured.filter(({ resolvedTs }) => resolvedTs > TS_ZERO);
   const samples: Sample[] = [
     { name: 'tikv_cdc_captured_region_total', labels: { instance }, value: captured.length },
-    {
-      name: 'tikv_cdc_region_resolve_status',
-      labels: { instance, status: 'resolved' },
-      value: captured.length,
-    },
+    ...Object.entries({ resolved: resolved.length, unresolved: captured.length - resolved.length }).map(
+      ([status, value]): Sample => ({
+        name: 'tikv_cdc_region_resolve_status',
+        labels: { instance, status },
+        value,
+      }),
+    ),
   ];
   let min: Ts | null = null;
-  for (const { resolvedTs } of captured) if (min === null || resolvedTs < min) min = resolvedTs;
+  for (const { resolvedTs } of resolved) if (min === null || resolvedTs < min) min = resolvedTs;
   if (min !== null)
     samples.push({ name: 'tikv_cdc_min_resolved_ts', labels: { instance }, value: wallMs(min) });
   return samples;

@@ -7,7 +7,7 @@ export interface Family {
 }
 
 /** By name (tiflow: cdc/owner/metrics.go, cdc/processor/metrics.go, cdc/sink/metrics/; tikv: components/cdc/src/metrics.rs). */
-export const FAMILIES = {
+const COMMON = {
   pd_cluster_tso: { type: 'gauge', help: 'The time that PD has given out, ms.' },
   ticdc_owner_ownership_counter: {
     ...{ type: 'counter', seconds: true },
@@ -44,6 +44,28 @@ export const FAMILIES = {
     help: 'Captured Regions with a resolved ts, and without.',
   },
   tikv_cdc_min_resolved_ts: { type: 'gauge', help: 'The smallest resolved ts of the store, ms.' },
+} as const satisfies Readonly<Record<string, Family>>;
+
+/** TiKV-CDC replicates raw keys, and has names of its own (migration: cdc/cdc/owner/metrics.go, cdc/cdc/processor/metrics.go, cdc/cdc/sink/metrics.go). */
+export const FAMILIES = {
+  ...COMMON,
+  tikv_cdc_owner_ownership_counter: COMMON.ticdc_owner_ownership_counter,
+  tikv_cdc_owner_status: COMMON.ticdc_owner_status,
+  tikv_cdc_owner_checkpoint_ts: COMMON.ticdc_owner_checkpoint_ts,
+  tikv_cdc_owner_checkpoint_ts_lag: COMMON.ticdc_owner_checkpoint_ts_lag,
+  tikv_cdc_owner_resolved_ts: COMMON.ticdc_owner_resolved_ts,
+  tikv_cdc_owner_resolved_ts_lag: COMMON.ticdc_owner_resolved_ts_lag,
+  tikv_cdc_processor_checkpoint_ts: {
+    type: 'gauge',
+    help: 'Checkpoint ts of the spans on this capture, ms.',
+  },
+  tikv_cdc_processor_checkpoint_ts_lag: { type: 'gauge', seconds: true, help: 'Its lag in seconds.' },
+  tikv_cdc_processor_resolved_ts: { type: 'gauge', help: 'Resolved ts of the spans on this capture, ms.' },
+  tikv_cdc_processor_resolved_ts_lag: { type: 'gauge', seconds: true, help: 'Its lag in seconds.' },
+  tikv_cdc_processor_num_of_keyspans: COMMON.ticdc_processor_num_of_tables,
+  tikv_cdc_processor_exit_with_error_count: COMMON.ticdc_processor_exit_with_error_count,
+  tikv_cdc_sink_execution_error: COMMON.ticdc_sink_execution_error,
+  tikv_cdc_sink_txn_batch_size_sum: COMMON.ticdc_sink_batch_row_count_sum,
 } as const satisfies Readonly<Record<string, Family>>;
 
 export type FamilyName = keyof typeof FAMILIES;

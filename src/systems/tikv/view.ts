@@ -27,6 +27,7 @@ export interface LedRegion {
   readonly leader: boolean;
   readonly term: number;
   readonly maxTs: Ts;
+  readonly subscribed: boolean;
   /** Last resolved ts published to any subscriber, TS_ZERO without one. */
   readonly resolvedTs: Ts;
   readonly heldBy: Held | null;
@@ -154,13 +155,17 @@ function viewRegion(
   nowUs: number,
 ): LedRegion {
   let resolvedTs: Ts = TS_ZERO;
-  for (const downstream of cdc.subscriptions(peer.region.id))
+  let subscribed = false;
+  for (const downstream of cdc.subscriptions(peer.region.id)) {
     resolvedTs = maxTs(resolvedTs, downstream.resolvedTs);
+    subscribed = true;
+  }
   return {
     region: peer.region,
     leader: peer.isLeader,
     term: peer.raft.term,
     maxTs: peer.maxTs,
+    subscribed,
     resolvedTs,
     heldBy: peer.isLeader ? blame(s, cdc, peer, nowUs) : null,
     inFlight: flying.slice(0, IN_FLIGHT_SHOWN_MAX),
