@@ -3,7 +3,10 @@ import type { ChangefeedId } from '../model/ids.ts';
 import { isRecordKey } from '../model/record-key.ts';
 import { POINTS_IN_REACH } from '../model/recovery.ts';
 import type { SyncpointPair } from '../model/recovery.ts';
+import type { EventOf, TraceRecord } from '../model/trace.ts';
 import { minTs, TS_MAX, TS_ZERO, type Ts } from '../model/ts.ts';
+import type { Cause } from '../model/verdict.ts';
+import type { Choices } from './choices.ts';
 import type { Basis, PlannedFeed } from './basis.ts';
 import { feedHolds } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
@@ -18,7 +21,15 @@ const INFO = {
     'At each syncpoint, and after a recovery, the tables of the downstream cluster are exactly what they were upstream at the moment that is named: every transaction up to it, and nothing later. No later write changes that.',
   source: 'tiflow: cdc/syncpointstore/mysql_syncpoint_store.go',
   only: 'syncpoints or a recovery',
-  kinds: ['syncpoint.written', 'redo.durable', 'recovery.began', 'recovery.ended', 'recovery.reversed'],
+  kinds: [
+    'syncpoint.written',
+    'redo.durable',
+    'recovery.began',
+    'recovery.ended',
+    'recovery.reversed',
+    'sql.committed',
+    'changefeed.state-changed',
+  ],
 } as const satisfies CheckInfo;
 
 interface Version {
@@ -38,6 +49,10 @@ class Past {
     const all = before.toSpliced(at, 0, { ts, code: value === null ? 0 : hash32(value) + 1 });
     const old = all.findLastIndex((each) => each.ts <= horizon);
     this.versions.set(key, old > 0 ? all.slice(old) : all);
+  }
+
+  replace(key: number, code: number): void {
+    this.versions.set(key, [{ ts: TS_ZERO, code }]);
   }
 
   /** The code that a reader at `ts` gets. */
@@ -68,13 +83,17 @@ class PointInTime extends CheckBase {
   private recovering: ChangefeedId = '';
   /** From the end of a recovery until the next one begins, or the application moves in. */
   private recovered: Claim | null = null;
+  /** `cdc redo apply` passes the barriers of syncpoints. Those that the changefeed writes afterwards between these moments are false. */
+  private overtaken: readonly { readonly after: Ts; readonly before: Ts; readonly cause: Cause }[] = [];
+  private readonly choices: Choices;
 
   constructor(
-    { keys, writes }: Basis,
+    { keys, writes, choices }: Basis,
     private feeds: readonly PlannedFeed[],
   ) {
     super(INFO, writes);
     this.keys = keys;
+    this.choices = choices;
     this.writes = writes;
   }
 
@@ -92,7 +111,15 @@ class PointInTime extends CheckBase {
       case 'redo.durable':
         this.logged.set(event.changefeed, event.checkpoint);
         return;
+      case 'sql.committed':
+        this.onStatements(event, record, report);
+        return;
+      case 'changefeed.state-changed':
+        // After a drill the changefeed goes on from its checkpoint.
+        if (event.state !== 'stopped') this.recovered = null;
+        return;
       case 'recovery.began':
+        if (event.way === 'redo') this.onRedo(event);
         this.recovering = event.changefeed;
         this.recovered = null;
         return;
@@ -116,6 +143,7 @@ class PointInTime extends CheckBase {
     copy.logged = new Map(this.logged);
     copy.recovering = this.recovering;
     copy.recovered = this.recovered;
+    copy.overtaken = this.overtaken;
     return copy;
   }
 
@@ -130,6 +158,26 @@ class PointInTime extends CheckBase {
     );
     for (const claim of [...this.points.values(), this.recovered ?? []].flat())
       if (write.ts <= claim[side]) this.compare(claim, [write.key], applied, report);
+  }
+
+  private onRedo({ changefeed, claimedTs: before }: EventOf<'recovery.began'>): void {
+    const after = this.points.get(changefeed)?.at(-1)?.primaryTs ?? TS_ZERO;
+    const cause = this.choices.command('recover');
+    if (cause !== null) this.overtaken = [...this.overtaken, { after, before, cause }];
+  }
+
+  /** A database has no timestamps of its own: each row replaces the one before. */
+  private onStatements(
+    { changefeed, keys, tss }: EventOf<'sql.committed'>,
+    record: TraceRecord,
+    report: Report,
+  ): void {
+    if (!this.feeds.some(({ id, redo }) => id === changefeed && redo !== undefined)) return;
+    for (const [i, key] of keys.entries()) {
+      const id = this.keys.idOf(key);
+      this.downstream.replace(id, this.upstream.codeAt(id, tss[i] ?? TS_ZERO));
+    }
+    if (this.recovered !== null) this.compare(this.recovered, keys, record, report);
   }
 
   /** No claim is about anything earlier. */
@@ -164,8 +212,10 @@ class PointInTime extends CheckBase {
           this.downstream.codeAt(this.keys.idOf(key), secondaryTs),
       )
       .toSorted();
-    if (first !== undefined)
-      report(this.violation(where, 0, 0, ['point-in-time.differs', primaryTs, first, more.length]));
+    if (first === undefined) return;
+    const violation = this.violation(where, 0, 0, ['point-in-time.differs', primaryTs, first, more.length]);
+    const cause = this.overtaken.find(({ after, before }) => after < primaryTs && primaryTs < before)?.cause;
+    report(cause === undefined ? violation : { ...violation, cause });
   }
 }
 

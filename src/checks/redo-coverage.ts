@@ -19,6 +19,7 @@ const INFO = {
   kinds: [
     'storage.put',
     'storage.deleted',
+    'sql.committed',
     'redo.durable',
     'changefeed.state-changed',
     'recovery.began',
@@ -69,6 +70,9 @@ class RedoCoverage extends CheckBase {
       else if (event.kind === 'storage.put' && event.keys.length > 0) {
         log.files.set(event.path, event.tss.reduce(maxTs));
         event.keys.forEach((key, i) => log.unlogged.delete(`${event.tss[i]} ${key}`));
+      } else if (event.kind === 'sql.committed') {
+        for (const [i, key] of event.keys.entries())
+          this.onDownstream(log, key, event.tss[i] ?? TS_ZERO, record, report);
       } else if (event.kind === 'redo.durable') {
         log.checkpoint = maxTs(log.checkpoint, event.checkpoint);
         this.onReached(log, event.resolved, record, report);
@@ -93,23 +97,25 @@ class RedoCoverage extends CheckBase {
     applied: Applied,
     report: Report,
   ): void {
-    for (const { feed, unlogged, resolved } of this.logs) {
-      if (!isRecordKey(key) || !feedHolds(feed, key)) continue;
-      if (cluster === 'upstream') unlogged.set(`${ts} ${key}`, { key, ts });
-      else if (sourceTs > 0) {
-        this.evaluations++;
-        if (sourceTs > resolved)
-          report(
-            this.violation(applied, region, store, [
-              'redo-coverage.outrun',
-              feed.id,
-              key,
-              sourceTs,
-              resolved,
-            ]),
-          );
-      }
+    for (const log of this.logs) {
+      if (!isRecordKey(key) || !feedHolds(log.feed, key)) continue;
+      if (cluster === 'upstream') log.unlogged.set(`${ts} ${key}`, { key, ts });
+      else if (sourceTs > 0) this.onDownstream(log, key, sourceTs, applied, report, region, store);
     }
+  }
+
+  private onDownstream(
+    { feed, resolved }: Log,
+    key: string,
+    ts: Ts,
+    where: Omit<Applied, 'store'>,
+    report: Report,
+    region = 0,
+    store = 0,
+  ): void {
+    this.evaluations++;
+    if (ts > resolved)
+      report(this.violation(where, region, store, ['redo-coverage.outrun', feed.id, key, ts, resolved]));
   }
 
   private onReached(log: Log, resolved: Ts, record: TraceRecord, report: Report): void {

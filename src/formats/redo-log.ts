@@ -18,6 +18,8 @@ export interface RedoRow {
   readonly value: string | null;
   /** The key was not there before. */
   readonly inserted: boolean;
+  /** Of a deletion only: an SQL statement is made from it. */
+  readonly oldValue?: string | null;
 }
 
 /** Everything up to `resolvedTs` is in the log, everything up to `checkpointTs` also downstream. */

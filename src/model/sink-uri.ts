@@ -213,6 +213,18 @@ export function writesToTikv(uri: string): boolean {
   return spec.ok && spec.value.kind === 'tikv';
 }
 
+/** The SQL database that a sink writes to; null of every other sink. */
+export function sqlTargetOf(uri: string = DEFAULT_SINK): SqlTarget | null {
+  const spec = parseSinkUri(uri);
+  return spec.ok && spec.value.kind === 'mysql' ? spec.value : null;
+}
+
+/** Both write to the second cluster, or to the same SQL database. */
+export function sameDownstream(a: string, b: string): boolean {
+  const server = sqlTargetOf(a)?.server;
+  return server === undefined ? writesToTikv(a) && writesToTikv(b) : server === sqlTargetOf(b)?.server;
+}
+
 /** The process that a sink writes to, if it has one of its own. */
 export function serverOf(target: SinkSpec): { readonly id: ProcessId; readonly kind: TargetKind } | null {
   return 'server' in target ? { id: target.server, kind: SINKS[target.kind].server } : null;

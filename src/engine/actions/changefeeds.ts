@@ -6,7 +6,7 @@ import { isRecordKey } from '../../model/record-key.ts';
 import { hasPrecautions } from '../../model/recovery.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import { serverKind } from '../../model/servers.ts';
-import { DEFAULT_SINK, parseSinkUri, serverOf, sinkTraits, writesToTikv } from '../../model/sink-uri.ts';
+import { DEFAULT_SINK, parseSinkUri, sameDownstream, serverOf, sinkTraits } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -79,6 +79,7 @@ export const CHANGEFEED_HANDLERS = {
       return hasPrecautions(infoOfFeed(changefeed, at.world) ?? {}) ? ['no.overwrite', changefeed] : null;
     },
     perform: ({ changefeed, overwriteCheckpointTs: from }, on) => {
+      notePaused(changefeed, false, on);
       const moved = from === undefined ? {} : { checkpoint: from === 'now' ? from : tsOf(from) };
       orderFeed({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to: 'normal', ...moved }, on);
     },
@@ -102,7 +103,10 @@ export const CHANGEFEED_HANDLERS = {
       if (sink === undefined && targetTs === undefined) return ['no.change'];
       if (sink === undefined) return null;
       // Its log would go on, and the cluster that it is for would not.
-      if (!writesToTikv(sink) && hasPrecautions(infoOfFeed(changefeed, at.world) ?? {}))
+      if (
+        !sameDownstream(sink, sinkOfFeed(changefeed, at.world)) &&
+        hasPrecautions(infoOfFeed(changefeed, at.world) ?? {})
+      )
         return ['no.redo-elsewhere'];
       return whyNoSink(sink, at.doc, at.world);
     },
@@ -161,7 +165,13 @@ function send(order: ConsoleMessage, world: World): void {
 }
 
 function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'removed', on: Stage): void {
+  notePaused(changefeed, to === 'stopped', on);
   orderFeed({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to }, on);
+}
+
+function notePaused(changefeed: ChangefeedId, paused: boolean, { standing }: Stage): void {
+  const others = [...standing.paused].filter((each) => each !== changefeed);
+  standing.paused = new Set(paused ? [...others, changefeed] : others);
 }
 
 /** A moment of PD's clock in µs, or a TSO. */

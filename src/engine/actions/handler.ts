@@ -22,6 +22,8 @@ export interface ActiveFault {
 export interface Standing {
   faults: readonly ActiveFault[];
   changefeeds: ReadonlySet<ChangefeedId>;
+  /** Those whose last order was to pause, whether or not the owner has heard it. */
+  paused: ReadonlySet<ChangefeedId>;
   /** How often a changefeed of each name was removed. */
   generations: ReadonlyMap<ChangefeedId, number>;
   /** Removals that are still under way. */

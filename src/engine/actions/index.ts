@@ -5,7 +5,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { whyNotInBdrMode } from './bdr.ts';
 import { CHANGEFEED_HANDLERS } from './changefeeds.ts';
-import { DISASTER_HANDLERS, whyNotSinceSwitchover } from '../recovery/index.ts';
+import { DISASTER_HANDLERS, whyNotDuringDrill, whyNotSinceSwitchover } from '../recovery/index.ts';
 import { ELECTION_HANDLERS } from './elections.ts';
 import { FAULT_HANDLERS } from './faults.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
@@ -34,7 +34,12 @@ const HANDLERS: Handlers = {
 
 /** Why `action` cannot be carried out now; null when it can. */
 export function impossible(action: Action, at: Situation): RefusalStatement | null {
-  return whyNotSinceSwitchover(action.do, at) ?? whyNotInBdrMode(action, at) ?? judged(action.do, action, at);
+  return (
+    whyNotSinceSwitchover(action.do, at) ??
+    whyNotInBdrMode(action, at) ??
+    whyNotDuringDrill(action, at) ??
+    judged(action.do, action, at)
+  );
 }
 
 /** What a possible action does, with the names of what it meets in `world`. */

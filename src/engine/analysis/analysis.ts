@@ -15,7 +15,7 @@ import { Beats } from '../run/beats.ts';
 import { paceOf } from '../../scenario/document/pace.ts';
 import { Alerts } from '../metrics/alerts.ts';
 import { Collector } from '../metrics/collector.ts';
-import { AckedWrites, feedWithPoints, Losses } from '../recovery/index.ts';
+import { AckedWrites, feedIntoDatabase, feedWithPoints, Losses } from '../recovery/index.ts';
 import { Heat } from './heat.ts';
 import { Judges } from './judges.ts';
 import { Freshness } from './freshness.ts';
@@ -90,7 +90,10 @@ export class Analysis {
     );
     this.losses =
       from?.losses.clone() ??
-      new Losses(new AckedWrites(this.judges.basis.keys), feedWithPoints(doc)?.id ?? null);
+      new Losses(
+        new AckedWrites(this.judges.basis.keys, feedIntoDatabase(doc)?.id),
+        feedWithPoints(doc)?.id ?? null,
+      );
     this.writes = from?.writes.clone() ?? new WriteTracker();
     this.uncarried = new Map(from?.uncarried);
     this.checkpoints = new Map(from?.checkpoints);
@@ -117,7 +120,7 @@ export class Analysis {
     if (this.doc.cluster.recovery !== null) {
       this.writes.observe(event, (write) => this.onEffective(write, at));
       this.losses.observe(at, event);
-    }
+    } else if (this.losses.acked.database !== null) this.losses.observe(at, event);
     for (const happened of this.beats.observe(record))
       this.mark(happened.at, 'caption', happened.beat.caption);
     this.measure(at, event);
@@ -301,8 +304,8 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
 /** A moment may come at which the tables of both clusters are compared as of the past. */
 function hasPoints({ cluster, workload }: ScenarioDoc): boolean {
   return (
-    cluster.recovery !== null &&
-    (workload.some(({ kind }) => kind === 'bank') || cluster.changefeeds.some(hasPrecautions))
+    cluster.changefeeds.some(hasPrecautions) ||
+    (cluster.recovery !== null && workload.some(({ kind }) => kind === 'bank'))
   );
 }
 

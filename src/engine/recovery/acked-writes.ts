@@ -2,6 +2,7 @@ import { NumberChunks } from '../../checks/index.ts';
 import type { KeyTable } from '../../checks/index.ts';
 import type { MissingTxn } from '../../model/drill.ts';
 import { clusterOf } from '../../model/ids.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
 import { isSyncpointKey } from '../../model/record-key.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
@@ -42,7 +43,11 @@ export class AckedWrites {
   /** The newest change that has arrived. */
   applied = TS_ZERO;
 
-  constructor(private readonly keys: KeyTable) {}
+  /** `database`: the changefeed whose SQL database stands in for the second cluster, if any. */
+  constructor(
+    private readonly keys: KeyTable,
+    readonly database: ChangefeedId | null = null,
+  ) {}
 
   /** `horizon`: no recovery goes further back. */
   observe(event: TraceEvent, horizon: Ts): void {
@@ -72,6 +77,10 @@ export class AckedWrites {
         else if (event.kind === 'txn.commit-proposed')
           this.versions.push({ key: event.key, ts: event.ts, value: event.value });
         return;
+      case 'sql.committed':
+        if (event.changefeed === this.database)
+          for (const [i, key] of event.keys.entries()) this.show(key, event.tss[i] ?? TS_ZERO);
+        return;
       case 'backup.restored':
         // A backup has no deletions: the key is just not in it.
         for (const { key, ts, deletes } of this.told.toReversed())
@@ -100,7 +109,7 @@ export class AckedWrites {
   }
 
   clone(): AckedWrites {
-    const copy = new AckedWrites(this.keys);
+    const copy = new AckedWrites(this.keys, this.database);
     copy.told = this.told.slice();
     copy.versions = this.versions.slice();
     copy.shown = this.shown.clone();

@@ -1,17 +1,18 @@
 import { must } from '../../base/assert.ts';
 import type { RedoMeta } from '../../formats/redo-log.ts';
 import { changefeedOfFolder, isMetaFile, mergeMeta, readMeta } from '../../formats/redo-log.ts';
-import type { ActionKind, ActionOf } from '../../model/command.ts';
+import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import { folderOf, REDO_STORE } from '../../model/recovery.ts';
 import type { RecoveryWay } from '../../model/recovery.ts';
-import { writesToTikv } from '../../model/sink-uri.ts';
+import { DEFAULT_SINK, parseSinkUri, sameDownstream, writesToTikv } from '../../model/sink-uri.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { captureActor, captures } from '../servers/captures.ts';
 import { objectStoreActor } from '../servers/targets.ts';
 import {
+  feedIntoDatabase,
   feedWithPoints,
   feedWithRedo,
   flashbackJob,
@@ -29,7 +30,7 @@ import { whyDown } from '../actions/refusals.ts';
 export const DISASTER_HANDLERS = {
   disaster: {
     whyNot: (_, { doc, standing }) => {
-      if (doc.cluster.recovery === null) return ['no.downstream'];
+      if (doc.cluster.recovery === null && feedIntoDatabase(doc) === null) return ['no.downstream'];
       return standing.lost ? ['no.disaster-twice'] : null;
     },
     perform: (_, { doc, world, standing }) => {
@@ -39,9 +40,11 @@ export const DISASTER_HANDLERS = {
     },
   },
   recover: {
-    whyNot: (action, at) => whyNotItsParameters(action) ?? whyNotRecover(action.way, at),
+    whyNot: (action, at) =>
+      whyNotItsParameters(action) ?? whyNotRecover(action.way, at) ?? whyNotThere(action, at),
     perform: (action, { doc, world, standing }) => {
-      standing.failover ??= idleFailover();
+      const moves = standing.lost && doc.cluster.recovery !== null;
+      standing.failover = { ...(standing.failover ?? idleFailover()), moves };
       startRecovery(action, doc, world);
     },
   },
@@ -106,29 +109,78 @@ export function whyNotToolAgain(process: ProcessId, at: Situation): RefusalState
   return name === 'backup' ? null : name === 'restore' ? whyNotRestore(at) : whyNotRecover(name, at);
 }
 
-function whyNotItsParameters({ way, mode, tso, storage }: ActionOf['recover']): RefusalStatement | null {
+function whyNotItsParameters({
+  way,
+  mode,
+  tso,
+  storage,
+  sink,
+}: ActionOf['recover']): RefusalStatement | null {
   if (mode !== undefined && way !== 'undo') return ['no.parameter-of-way', 'mode', 'undo'];
   if (tso !== undefined && way !== 'flashback') return ['no.parameter-of-way', 'tso', 'flashback'];
+  if (sink !== undefined && way !== 'redo') return ['no.parameter-of-way', 'sink', 'redo'];
   return storage !== undefined && way !== 'redo' ? ['no.parameter-of-way', 'storage', 'redo'] : null;
+}
+
+/** The log begins at the checkpoint, so any other database would lack what came before. */
+function whyNotThere({ sink }: ActionOf['recover'], { doc }: Situation): RefusalStatement | null {
+  if (sink === undefined) return null;
+  const target = parseSinkUri(sink);
+  if (!target.ok) return ['no.sink', target.error];
+  return sameDownstream(sink, feedWithRedo(doc)?.sink ?? DEFAULT_SINK) ? null : ['no.redo-elsewhere'];
 }
 
 function whyNotRecover(way: RecoveryWay, at: Situation): RefusalStatement | null {
   const { doc, world, standing } = at;
-  if (!standing.lost) return ['no.disaster'];
+  if (!standing.lost && way !== 'redo') return ['no.disaster'];
   if (!doc.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
   if (way === 'redo' && feedWithRedo(doc) === null) return ['no.redo'];
   if (way !== 'redo' && feedWithPoints(doc) === null) return ['no.syncpoints'];
+  const unpaused = standing.lost ? null : whyNoDrill(at);
+  if (unpaused !== null) return unpaused;
   const writer = whoMayWrite(at);
   if (writer !== null) return ['no.recovery-while-written', writer];
   if (way !== 'flashback' && flashbackJob(world) !== null) return ['no.end-of-flashback'];
   return way === 'redo' && standing.failover?.wentBack === true ? ['no.redo-after-undo'] : null;
 }
 
-/** A capture that outlives the disaster writes until its lease ends. */
-function whoMayWrite({ world, standing }: Situation): ProcessId | null {
-  const capture = captures(world).find(
-    (process) => process.health !== 'down' && captureActor(process).mayWrite,
+/** While upstream lives, every changefeed into the downstream must stand still. */
+function whyNoDrill({ doc, world, standing }: Situation): RefusalStatement | null {
+  const { id, sink = DEFAULT_SINK } = must(feedWithRedo(doc), 'changefeed');
+  if (!standing.changefeeds.has(id) || standing.generations.has(id)) return ['no.redo'];
+  const running = [...standing.changefeeds].find(
+    (each) =>
+      (each === id || sameDownstream(sink, sinkOfFeed(each, world))) &&
+      !(standing.paused.has(each) && stateOfFeed(each, world) === 'stopped'),
   );
+  return running === undefined ? null : ['no.redo-unpaused', running];
+}
+
+/** A drill must end before its changefeed writes again or its log is deleted. */
+export function whyNotDuringDrill(action: Action, { doc, world }: Situation): RefusalStatement | null {
+  if (
+    action.do !== 'createChangefeed' &&
+    action.do !== 'resumeChangefeed' &&
+    action.do !== 'removeChangefeed'
+  )
+    return null;
+  const tool = toolsOf(world).find(({ tool: { name }, working }) => working && name === 'redo');
+  if (tool === undefined) return null;
+  const sink = action.do === 'createChangefeed' ? action.sink : sinkOfFeed(action.changefeed, world);
+  return sameDownstream(sink ?? DEFAULT_SINK, feedWithRedo(doc)?.sink ?? DEFAULT_SINK)
+    ? ['no.recovery-while-written', tool.id]
+    : null;
+}
+
+/** A capture that outlives the disaster writes until its lease ends, and one with a paused changefeed until it has closed its spans. */
+function whoMayWrite({ world, standing }: Situation): ProcessId | null {
+  const capture = captures(world).find((process) => {
+    if (process.health === 'down') return false;
+    const actor = captureActor(process);
+    return standing.lost
+      ? actor.mayWrite
+      : actor.view().capture.spans.some(({ changefeed }) => standing.paused.has(changefeed));
+  });
   const probing = standing.failover !== null && standing.failover.step !== 'idle';
   return capture?.id ?? toolsOf(world).find(({ working }) => working)?.id ?? (probing ? SECOND_CLIENT : null);
 }

@@ -36,6 +36,8 @@ export interface Failover {
   readonly stopTs: Ts;
   /** Undo or flashback has begun to write. */
   readonly wentBack: boolean;
+  /** The application moves to the second cluster when a tool has ended: not so in a drill, or with an SQL database. */
+  readonly moves: boolean;
   /** Of the newest finished backup. */
   readonly backupTs: Ts | null;
 }
@@ -44,7 +46,15 @@ const OPERATOR = 'operator';
 const LOOK_EVERY_US = 100 * US_PER_MS;
 
 export function idleFailover(): Failover {
-  return { step: 'idle', nextAt: Infinity, switched: null, stopTs: TS_ZERO, wentBack: false, backupTs: null };
+  return {
+    step: 'idle',
+    nextAt: Infinity,
+    switched: null,
+    stopTs: TS_ZERO,
+    wentBack: false,
+    moves: false,
+    backupTs: null,
+  };
 }
 
 /** A tool is at work, or the application has not moved to the second cluster yet. */
@@ -66,7 +76,9 @@ export function followFailover(failover: Failover, { at, event }: TraceRecord): 
     case 'recovery.began':
       return event.way === 'undo' || event.way === 'flashback' ? { ...failover, wentBack: true } : failover;
     case 'recovery.ended':
-      return event.way === 'switchover' ? failover : { ...failover, step: 'open', nextAt: at };
+      return event.way === 'switchover' || !failover.moves
+        ? failover
+        : { ...failover, step: 'open', nextAt: at };
     case 'txn.committed':
       return failover.step === 'probe' && event.client === SECOND_CLIENT
         ? { ...failover, step: 'served', nextAt: at }

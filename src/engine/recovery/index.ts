@@ -1,7 +1,14 @@
 /** Disaster recovery as the rest of the engine sees it. Nothing else of this folder is imported from outside. */
 export { AckedWrites } from './acked-writes.ts';
-export { DISASTER_HANDLERS, whyNotSinceSwitchover, whyNotToolAgain } from './actions.ts';
+export { DISASTER_HANDLERS, whyNotDuringDrill, whyNotSinceSwitchover, whyNotToolAgain } from './actions.ts';
 export { advanceFailover, followFailover, isRecovering, type Failover } from './failover.ts';
 export { Losses } from './losses.ts';
 export { Prospects } from './prospects.ts';
-export { feedWithPoints, startReversedFeed, startSecondClient, toolsOf, undoSqlOf } from './tools.ts';
+export {
+  feedIntoDatabase,
+  feedWithPoints,
+  startReversedFeed,
+  startSecondClient,
+  toolsOf,
+  undoSqlOf,
+} from './tools.ts';

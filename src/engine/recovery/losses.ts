@@ -96,6 +96,8 @@ export class Losses {
         return;
       case 'recovery.ended':
         this.ended = true;
+        // Nobody simulates an application on an SQL database: it could start now.
+        if (this.acked.database !== null) this.servedAt = at;
         return;
       case 'backup.restored':
       case 'recovery.served':

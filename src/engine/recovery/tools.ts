@@ -3,6 +3,7 @@ import { redoFolder } from '../../formats/redo-log.ts';
 import type { ActionOf } from '../../model/command.ts';
 import type { AzId, ClusterName, ProcessId } from '../../model/ids.ts';
 import { folderOf, REDO_STORE } from '../../model/recovery.ts';
+import { sqlTargetOf } from '../../model/sink-uri.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -14,6 +15,7 @@ import { EtcdActor } from '../../systems/etcd/actor.ts';
 import { Backup } from '../../systems/recovery/backup.ts';
 import { Flashback } from '../../systems/recovery/flashback.ts';
 import { RedoApply } from '../../systems/recovery/redo-apply.ts';
+import { SqlRedoApply } from '../../systems/recovery/redo-apply-sql.ts';
 import { Restore } from '../../systems/recovery/restore.ts';
 import type { RewindState } from '../../systems/recovery/rewind.ts';
 import { Tool } from '../../systems/recovery/tool.ts';
@@ -47,6 +49,11 @@ export function feedWithRedo({ cluster }: ScenarioDoc) {
   return cluster.changefeeds.find(({ redo }) => redo !== undefined) ?? null;
 }
 
+/** The changefeed whose SQL database takes the place of the second cluster in a recovery, null when there is none. */
+export function feedIntoDatabase(doc: ScenarioDoc) {
+  return doc.cluster.recovery === null ? feedWithRedo(doc) : null;
+}
+
 /** In the order in which they were started. */
 export function toolsOf(
   world: World,
@@ -68,7 +75,7 @@ export function undoSqlOf({ actor }: Process): string {
 }
 
 export function startRecovery(
-  { way, mode = 'collapse', tso, storage = '' }: ActionOf['recover'],
+  { way, mode = 'collapse', tso, storage = '', sink }: ActionOf['recover'],
   doc: ScenarioDoc,
   world: World,
 ): void {
@@ -76,10 +83,14 @@ export function startRecovery(
     id: changefeed,
     startKey,
     endKey,
+    sink: ownSink,
   } = must(way === 'redo' ? feedWithRedo(doc) : feedWithPoints(doc), 'changefeed');
   startTool('recovery', doc, world, (options) => {
-    if (way === 'redo')
-      return new RedoApply({ ...options, folder: folderOf(storage) ?? redoFolder(changefeed) });
+    if (way === 'redo') {
+      const redo = { ...options, folder: folderOf(storage) ?? redoFolder(changefeed) };
+      const database = sqlTargetOf(sink ?? ownSink);
+      return database === null ? new RedoApply(redo) : new SqlRedoApply({ ...redo, database });
+    }
     if (way === 'undo') return new Undo({ ...options, changefeed, mode, span: makeSpan(startKey, endKey) });
     return new Flashback({
       ...options,
@@ -158,5 +169,5 @@ function startTool(
 }
 
 function zoneOf(cluster: ClusterName, doc: ScenarioDoc): AzId {
-  return cluster === 'upstream' ? doc.cluster.pd.az : must(doc.cluster.recovery, 'downstream cluster').az;
+  return cluster === 'upstream' ? doc.cluster.pd.az : (doc.cluster.recovery?.az ?? doc.cluster.clientAz);
 }

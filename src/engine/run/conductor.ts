@@ -41,6 +41,7 @@ export class Conductor implements Standing {
   faults: readonly ActiveFault[] = [];
   refusals: readonly Refusal[] = [];
   changefeeds: ReadonlySet<ChangefeedId>;
+  paused: ReadonlySet<ChangefeedId> = new Set();
   generations: ReadonlyMap<ChangefeedId, number> = new Map();
   removals: readonly Removal[] = [];
   rolling: RollingRestart | null = null;
@@ -55,6 +56,7 @@ export class Conductor implements Standing {
       this.faults = from.faults;
       this.refusals = from.refusals;
       this.changefeeds = from.changefeeds;
+      this.paused = from.paused;
       this.generations = from.generations;
       this.removals = from.removals;
       this.rolling = from.rolling;

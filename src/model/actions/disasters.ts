@@ -25,7 +25,8 @@ export const DISASTER_ACTIONS = {
     source: 'jepsen: jepsen/src/jepsen/nemesis.clj',
   }),
   recover: action({
-    words: 'After a disaster, bring the downstream cluster into a state that upstream once had.',
+    words:
+      'After a disaster, bring the downstream into a state that upstream once had. Redo also works as a drill, on a paused changefeed.',
     params: {
       way: choiceParam(
         RECOVERY_WAYS,
@@ -46,6 +47,7 @@ export const DISASTER_ACTIONS = {
         ),
       ),
       storage: optional(param('storage', 'of redo: where the log is, such as s3://redo/cf-1')),
+      sink: optional(param('text', 'of redo: the sink URI to write to; that of the changefeed when omitted')),
     },
     says: ({ way }) => ['do.recover', way],
     example: 'recover way=undo',

@@ -74,6 +74,7 @@ export type RefusalSentences = {
   'no.overwrite': [changefeed: ChangefeedId];
   'no.target-before-start': [];
   'no.redo-elsewhere': [];
+  'no.redo-unpaused': [changefeed: string];
   'no.rolling-twice': [];
   'no.recovery-twice': [];
   'no.store-failed': [store: StoreId];
@@ -188,7 +189,9 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.disaster-twice': 'the upstream cluster is lost already',
   'no.recovery-while-written': (writer) =>
     `${writer} may still write to the downstream cluster: stop it first`,
-  'no.redo-elsewhere': 'the changefeed has a redo log or syncpoints, which are for the second cluster only',
+  'no.redo-elsewhere':
+    'a redo log and syncpoints are of use only for the downstream that their changefeed has filled',
+  'no.redo-unpaused': (changefeed) => `${changefeed} is not paused: pause it, or do “disaster” first`,
   'no.redo-meta': (storage) => `ErrRedoMetaFileNotFound: there is no meta file of a redo log in ${storage}`,
   'no.redo-after-undo':
     'the downstream cluster was taken back to a syncpoint, and the redo log may begin later than that',

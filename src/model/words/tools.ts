@@ -10,6 +10,7 @@ export type ToolSentences = {
   'tool.collected': [wanted: Ts, safePoint: Ts];
   'tool.no-redo-log': [storage: string];
   'tool.no-store': [];
+  'tool.no-database': [server: string];
   'tool.duplicate-entry': [key: string];
   'tool.backup-exists': [storage: string];
   'tool.backup-locked': [storage: string];
@@ -30,6 +31,7 @@ export const toolWords: WordsFor<ToolSentences> = {
   'tool.no-redo-log': (storage) =>
     `ErrRedoMetaFileNotFound: there is no meta file of a redo log in ${storage}`,
   'tool.no-store': 'the object store does not answer',
+  'tool.no-database': (server) => `${server} does not answer`,
   'tool.duplicate-entry': (key) => `ErrMySQLTxnError: Error 1062: Duplicate entry ${key}`,
   'tool.backup-exists': (storage) => `backup meta file exists in ${storage}: name another folder`,
   'tool.backup-locked': (storage) => `backup lock file and sst file exist in ${storage}: name another folder`,

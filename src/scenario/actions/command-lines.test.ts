@@ -4,7 +4,7 @@ import { parseAction, parseTimed } from './parse-action.ts';
 test.each([
   [
     'cdc redo apply --tmp-dir=/tmp/redo --storage="s3://redo/cf-1" --sink-uri \'tidb://\'',
-    'recover way=redo storage=s3://redo/cf-1',
+    'recover way=redo storage=s3://redo/cf-1 sink=tidb://',
   ],
   ['cdc cli undo --mode=reverse', 'recover way=undo mode=reverse'],
   ['flashback cluster to tso 1310720101;', 'recover way=flashback tso=1310720101'],

@@ -107,7 +107,7 @@ const LINES: Readonly<Record<string, CommandLine>> = {
   'cdc redo apply': {
     fields: { do: 'recover', way: 'redo' },
     required: ['storage', 'sink-uri'],
-    flags: { ...REDO, 'sink-uri': secondCluster, 'enable-profiling': ignored, 'memory-limit': ignored },
+    flags: { ...REDO, 'sink-uri': text('sink'), 'enable-profiling': ignored, 'memory-limit': ignored },
   },
   'cdc redo meta': { fields: { do: 'redoMeta' }, required: ['storage'], flags: REDO },
   // Proposed in tiflow#2352, without flags, and never built: these are Raftide's.

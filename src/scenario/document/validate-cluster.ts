@@ -103,10 +103,12 @@ function validateChangefeeds(doc: ScenarioDoc): string | null {
     const path: Path = ['cluster', 'changefeeds', i];
     const sink = parseSinkUri(changefeed.sink ?? DEFAULT_SINK);
     if (!sink.ok) return `${pathText([...path, 'sink'])}: ${sink.error}`;
-    if (changefeed.redo !== undefined && sink.value.kind !== 'tikv')
+    // A run has one downstream to recover.
+    const recoverable = cluster.recovery === null ? 'mysql' : 'tikv';
+    if (changefeed.redo !== undefined && sink.value.kind !== recoverable && sink.value.kind !== 'tikv')
       return expected(
         [...path, 'sink'],
-        `${DEFAULT_SINK}, whose tables the redo log is for`,
+        `${DEFAULT_SINK}, whose tables the redo log is for, or mysql:// in a run without a second cluster`,
         changefeed.sink,
       );
     if (changefeed.syncpointIntervalUs !== undefined && sink.value.kind !== 'tikv')

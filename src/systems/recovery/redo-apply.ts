@@ -40,8 +40,8 @@ const BATCH = 64;
  * Downstream some of these rows are there already, and none that is later. Rows are written as they were, whatever stands there, so that
  * who starts it again after a crash ends in the same state. Everything is read and sorted before anything is written: on disk there.
  */
-export class RedoApply extends Tool<RedoApplyOptions, RedoState> {
-  constructor(options: RedoApplyOptions) {
+export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> extends Tool<Options, RedoState> {
+  constructor(options: Options) {
     super('redo', options, {
       metaFiles: null,
       logFiles: [],
@@ -59,7 +59,7 @@ export class RedoApply extends Tool<RedoApplyOptions, RedoState> {
     else this.onRows(readRows(reply.body ?? ''), context);
   }
 
-  protected fresh(): RedoApply {
+  protected fresh(): RedoApply<Options> {
     return new RedoApply(this.options);
   }
 
@@ -68,7 +68,7 @@ export class RedoApply extends Tool<RedoApplyOptions, RedoState> {
     this.askStore({ kind: 's3.list', prefix: this.options.folder }, context);
   }
 
-  private get changefeed(): ChangefeedId {
+  protected get changefeed(): ChangefeedId {
     return changefeedOfFolder(this.options.folder);
   }
 
@@ -137,15 +137,19 @@ export class RedoApply extends Tool<RedoApplyOptions, RedoState> {
     return found.some((value) => value !== null) ? [] : super.writes();
   }
 
-  private writeNext(context: CaptureContext): void {
-    const { process, rules } = this.options;
+  protected writeNext(context: CaptureContext): void {
+    const { process } = this.options;
     const { rows, meta } = this.state;
     if (rows.length === 0) {
       this.end({ kind: 'recovery.ended', process, way: 'redo', claimedTs: meta.resolvedTs }, context);
       return;
     }
-    const batch = this.takeBatch(context);
-    const inserts = ruleOn(rules, 'R-REDO-SAFE-MODE') ? [] : batch.filter((row) => row.inserted);
+    this.write(this.takeBatch(context), context);
+  }
+
+  /** One transaction downstream. */
+  protected write(batch: readonly RedoRow[], context: CaptureContext): void {
+    const inserts = ruleOn(this.options.rules, 'R-REDO-SAFE-MODE') ? [] : batch.filter((row) => row.inserted);
     const last = new Map(
       batch.map(({ key, value, commitTs: sourceTs }): [string, TxnWrite] => [
         key,

@@ -50,7 +50,9 @@ export class RedoWriter {
   add(row: CdcRow): void {
     const { startTs, ts: commitTs, key, value } = row;
     if (startTs === undefined) return;
-    this.rows.push({ commitTs, startTs, key, value, inserted: value !== null && row.oldValue === null });
+    const inserted = value !== null && row.oldValue === null;
+    const deleted = value === null ? { oldValue: row.oldValue ?? null } : {};
+    this.rows.push({ commitTs, startTs, key, value, inserted, ...deleted });
     this.kept += rowBytes(row);
   }
 

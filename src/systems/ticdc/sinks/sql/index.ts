@@ -16,7 +16,6 @@ import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
 import { rowBytes } from '../../row-bytes.ts';
 import { ServerRequest } from '../request.ts';
-import type { Patience } from '../request.ts';
 import type { SpanScope, SpanSink } from '../span-sink.ts';
 import { R_CKPT_AFTER_FLUSH } from '../tikv/raw-sink.ts';
 import { Dispatch } from './dispatch.ts';
@@ -28,6 +27,14 @@ const SPLIT_ROWS = 1_024;
 const REQUEST_BYTES = 80;
 /** What the network may take on top of the time that the database is given. */
 const DRIFT_US = 5_000_000;
+
+/** tiflow: pkg/sink/mysql/config.go (BackoffBaseDelay), mysql.go (defaultDMLMaxRetry) */
+export function databaseRequest({ server, writeTimeoutUs }: SqlTarget): ServerRequest {
+  return new ServerRequest(server, {
+    ...{ triesMax: 8, backoffUs: 500_000, backoffMaxUs: 60_000_000 },
+    timeoutUs: writeTimeoutUs + DRIFT_US,
+  });
+}
 
 /** A transaction that may get more rows. */
 interface OpenTxn extends RowTxn {
@@ -70,14 +77,9 @@ export class SqlSink implements SpanSink {
   ) {
     this.marked = startTs;
     this.dispatch = new Dispatch(target.workers);
-    // tiflow: pkg/sink/mysql/config.go (BackoffBaseDelay), mysql.go (defaultDMLMaxRetry)
-    const patience: Patience = {
-      ...{ triesMax: 8, backoffUs: 500_000, backoffMaxUs: 60_000_000 },
-      timeoutUs: target.writeTimeoutUs + DRIFT_US,
-    };
     this.lanes = Array.from({ length: target.workers }, () => ({
       ...{ queue: [], underWay: [] },
-      request: new ServerRequest(target.server, patience),
+      request: databaseRequest(target),
     }));
   }
 

@@ -11,6 +11,7 @@ export const toolsZh: WordsFor<ToolSentences> = {
     `${formatTs(wanted)} 的快照早于 GC safe point ${formatTs(safePoint)}`,
   'tool.no-redo-log': (storage) => `ErrRedoMetaFileNotFound：${storage} 中没有 redo log 的 meta 文件`,
   'tool.no-store': '对象存储没有应答',
+  'tool.no-database': (server) => `${server} 没有应答`,
   'tool.duplicate-entry': (key) => `ErrMySQLTxnError：Error 1062：${key} 主键重复`,
   'tool.backup-exists': (storage) => `${storage} 中已有 backupmeta：请换一个目录`,
   'tool.backup-locked': (storage) => `${storage} 中已有 backup.lock 与 sst 文件：请换一个目录`,

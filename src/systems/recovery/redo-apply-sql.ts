@@ -1,0 +1,79 @@
+import type { RedoRow } from '../../formats/redo-log.ts';
+import { rowChangeOf } from '../../formats/row-change.ts';
+import type { RowChange } from '../../formats/row-change.ts';
+import { statementsOf } from '../../formats/sql.ts';
+import { ruleOn } from '../../model/config.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { SqlTarget } from '../../model/sql-target.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { Context, Message } from '../../sim/actor.ts';
+import type { ExecuteTxn, ExecuteTxnResponse } from '../sql-server/msg.ts';
+import { requestNumber } from '../ticdc/capture-context.ts';
+import type { CaptureContext } from '../ticdc/capture-context.ts';
+import { REQUEST_BYTES } from '../ticdc/redo/store.ts';
+import { databaseRequest } from '../ticdc/sinks/sql/index.ts';
+import { RedoApply } from './redo-apply.ts';
+import type { RedoApplyOptions } from './redo-apply.ts';
+
+interface SqlOptions extends RedoApplyOptions {
+  readonly database: SqlTarget;
+}
+
+/** `cdc redo apply` into an SQL database: the same batches, as the statements of the SQL sink in safe mode, through one connection. */
+export class SqlRedoApply extends RedoApply<SqlOptions> {
+  private request = databaseRequest(this.options.database);
+
+  override disconnected(peer: ProcessId, ctx: Context): void {
+    super.disconnected(peer, ctx);
+    this.request.disconnected(peer, this.context(ctx));
+  }
+
+  override clone(): SqlRedoApply {
+    const copy = this.copyInto(this.fresh());
+    copy.request = this.request.clone();
+    return copy;
+  }
+
+  protected override fresh(): SqlRedoApply {
+    return new SqlRedoApply(this.options);
+  }
+
+  protected override write(batch: readonly RedoRow[], context: CaptureContext): void {
+    const { database, rules } = this.options;
+    const safeMode = ruleOn(rules, 'R-REDO-SAFE-MODE');
+    const statements = statementsOf(txnsOf(batch), { ...database, safeMode }, TS_ZERO);
+    const message: ExecuteTxn = {
+      ...{ kind: 'sql.execute', id: requestNumber(context), changefeed: this.changefeed, statements },
+      bytes: statements.reduce((sum, { text }) => sum + text.length + 1, REQUEST_BYTES),
+      changes: batch.map(({ key, commitTs: ts }) => ({ key, ts })),
+    };
+    this.request.send(message, context);
+  }
+
+  protected override take(from: ProcessId, message: Message, context: CaptureContext): boolean {
+    if (!this.request.takes(from, message)) return super.take(from, message, context);
+    if ((message as ExecuteTxnResponse).error === null) this.writeNext(context);
+    else this.giveUp('failed', ['tool.duplicate-entry', 'PRIMARY'], context);
+    return true;
+  }
+
+  protected override tick(context: CaptureContext): void {
+    if (this.request.tick(context)) super.tick(context);
+    else this.giveUp('failed', ['tool.no-database', this.options.database.server], context);
+  }
+}
+
+/** What each transaction did to each table. A statement finds a row by its key, so the new value can stand in for the old one. */
+function txnsOf(batch: readonly RedoRow[]) {
+  const txns = new Map<string, { readonly commitTs: Ts; readonly changes: RowChange[] }>();
+  for (const { key, value, commitTs, inserted, oldValue = inserted ? null : value } of batch) {
+    const change = rowChangeOf({ key, value, oldValue, ts: commitTs });
+    if (change === null) continue;
+    const name = `${commitTs} ${change.tableId}`;
+    const txn = txns.get(name) ?? { commitTs, changes: [] };
+    txns.set(name, txn);
+    txn.changes.push(change);
+  }
+  return [...txns.values()];
+}
