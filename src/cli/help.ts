@@ -59,9 +59,9 @@ export const COMMANDS: readonly CommandHelp[] = [
   },
   {
     name: 'sweep',
-    usage: `sweep <scenario> --seeds 0..999 [--nemesis] [--checks ID,…] [--shard i/n] [--jobs J] [--shrink] [--json] ${OVERRIDES}`,
+    usage: `sweep <scenario> --seeds 0..999 [--nemesis | --mix] [--checks ID,…] [--shard i/n] [--jobs J] [--shrink] [--json] ${OVERRIDES}`,
     words:
-      'many seeds, each failure as a link; --nemesis adds random faults and operations, then heals; --shrink makes a failure small',
+      'many seeds, each failure as a link; --nemesis adds random faults and operations, then heals; --mix replaces the script with any actions in any order; --shrink makes a failure small',
   },
   {
     name: 'exhibit',

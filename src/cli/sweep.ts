@@ -18,6 +18,7 @@ export const SWEEP_FLAGS: FlagSpec = {
   ...SCENARIO_FLAGS,
   '--seeds': 'value',
   '--nemesis': 'switch',
+  '--mix': 'switch',
   '--shard': 'value',
   '--jobs': 'value',
   '--checks': 'value',
@@ -46,6 +47,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
   const text = args.value('--seeds');
   if (text === null) return fail('sweep: --seeds is missing; expected a range such as 0..999');
   if (args.value('--seed') !== null) return fail('sweep: --seed is for one run; here it is --seeds 0..999');
+  if (args.has('--mix') && args.has('--nemesis')) return fail('sweep: expected --mix or --nemesis, not both');
   const seeds = readSeeds(text);
   if (!seeds.ok) return seeds;
   const shard = readShard(args.value('--shard'));
@@ -65,6 +67,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
       kind: 'sweep',
       doc: { ...doc, seed },
       nemesis: args.has('--nemesis'),
+      mix: args.has('--mix'),
       checks: checks.value,
       shrink: args.has('--shrink'),
     });
@@ -101,7 +104,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
   for (const answer of failed) if (answer.ok) lines.push(await lineOf(answer.value, base));
   if (args.has('--json')) {
     await io.out(
-      `${JSON.stringify({ scenario: doc.id, seeds: done, events, nemesis: args.has('--nemesis'), ok: lines.length === 0, failures: lines, damage: bySeed(warned, 'damage'), notJudged: bySeed(warned, 'notJudged'), deeds: Object.fromEntries(deeds), agents: Object.fromEntries(agents), paths: Object.fromEntries(paths) })}\n`,
+      `${JSON.stringify({ scenario: doc.id, seeds: done, events, nemesis: args.has('--nemesis'), mix: args.has('--mix'), ok: lines.length === 0, failures: lines, damage: bySeed(warned, 'damage'), notJudged: bySeed(warned, 'notJudged'), deeds: Object.fromEntries(deeds), agents: Object.fromEntries(agents), paths: Object.fromEntries(paths) })}\n`,
     );
   } else {
     const text = lines.map(
@@ -111,9 +114,10 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
         `    ${link}\n`,
     );
     const often = [...deeds].sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1));
-    const counts = args.has('--nemesis')
-      ? [often, [...paths], [...agents]].map(countsLine).join('')
-      : countsLine([...paths]);
+    const counts =
+      args.has('--nemesis') || args.has('--mix')
+        ? [often, [...paths], [...agents]].map(countsLine).join('')
+        : countsLine([...paths]);
     await io.out(
       `${text.join('')}${warningLines(warned)}${counts}${done} ${done === 1 ? 'seed' : 'seeds'}, ${lines.length} ${lines.length === 1 ? 'failure' : 'failures'}${warningCounts(warned)}\n`,
     );

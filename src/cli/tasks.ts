@@ -22,6 +22,7 @@ export interface SweepTask {
   readonly kind: 'sweep';
   readonly doc: ScenarioDoc;
   readonly nemesis: boolean;
+  readonly mix?: boolean;
   /** Ids of the checks that judge; all when absent. */
   readonly checks?: readonly string[] | undefined;
   /** A failure is made as small as possible. */

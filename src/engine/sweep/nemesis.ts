@@ -1,5 +1,5 @@
 import { Rng } from '../../base/rng.ts';
-import type { FaultKind, FaultParam, FaultParams } from '../../faults/index.ts';
+import type { FaultKind, FaultParam } from '../../faults/index.ts';
 import { FAULTS } from '../../faults/index.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
@@ -53,11 +53,20 @@ const APART: readonly string[] = [
 
 const SURVIVABLE = FAULTS.filter(({ breaksPromises }) => breaksPromises !== true);
 
+/** Acts on a run by chance until `untilUs`, and then lets it heal. */
+export interface Troublemaker {
+  readonly untilUs: SimTime;
+  readonly nextAt: SimTime;
+  /** One move at the cursor. */
+  strike(engine: Engine): void;
+  heal(engine: Engine): void;
+}
+
 /**
  * Faults and operations at random moments, drawn from the catalogues: a new fault or action takes part without an edit here.
  * What it does is carried out through the engine and so becomes part of the document: a link of it replays everything.
  */
-export class Nemesis {
+export class Nemesis implements Troublemaker {
   private readonly rng: Rng;
   /** Trouble ends and everything is healed. */
   readonly untilUs: SimTime;
@@ -71,7 +80,6 @@ export class Nemesis {
     this.untilUs = endOfTrouble(doc);
   }
 
-  /** One move at the cursor. */
   strike(engine: Engine): void {
     this.nextAt = engine.at + this.rng.between(GAP_MIN_US, GAP_MAX_US);
     const frame = engine.frame();
@@ -86,13 +94,8 @@ export class Nemesis {
     }
   }
 
-  /** Everything that is wrong is put right. */
   heal(engine: Engine): void {
-    const frame = engine.frame();
-    for (const action of healing(frame)) engine.act(action);
-    for (const { id: changefeed, state } of frame.changefeeds) {
-      if (state === 'stopped') engine.act({ do: 'resumeChangefeed', changefeed });
-    }
+    putRight(engine);
   }
 
   private draw(frame: Frame): Action | null {
@@ -106,8 +109,7 @@ export class Nemesis {
     if (way < HEAL_PERCENT + 30) {
       if (frame.faults.length >= FAULTS_MAX) return null;
       const kind = SURVIVABLE[rng.below(SURVIVABLE.length)] as FaultKind;
-      const id = `n${++this.faults}`;
-      return { do: 'fault', id, fault: kind.id, with: this.faultParams(kind, frame) };
+      return drawFault(kind, `n${++this.faults}`, frame, rng);
     }
     const specs = ACTIONS.filter((spec) => !APART.includes(spec.id));
     return this.action(specs[rng.below(specs.length)] as ActionSpec, frame);
@@ -146,40 +148,47 @@ export class Nemesis {
     }
   }
 
-  private faultParams(kind: FaultKind, frame: Frame): FaultParams {
-    const pairs = kind.params.map((param): [string, string | number] => [
-      param.name,
-      this.faultValue(param, frame),
-    ]);
-    return Object.fromEntries(pairs);
-  }
-
-  private faultValue(param: FaultParam, frame: Frame): string | number {
-    const { rng } = this;
-    const zones = frame.azs.map((az) => az.id);
-    switch (param.type) {
-      case 'az':
-        return this.one(zones) ?? '';
-      case 'process':
-        return this.one(targets(frame)) ?? '';
-      case 'endpoint':
-        return this.one([...targets(frame), ...zones.map((zone) => `az:${zone}`)]) ?? '';
-      case 'choice':
-        return this.one(param.choices) ?? '';
-      // From a quarter to four times what is usual.
-      case 'duration':
-        return Math.max(1, Math.floor((Number(param.standard ?? US_PER_MS) * rng.between(1, 16)) / 4));
-      case 'offset':
-        return Math.floor((Number(param.standard ?? US_PER_MS) * rng.between(-8, 8)) / 4);
-      case 'number':
-        return rng.between(param.min, Math.min(param.max, param.min + 100));
-    }
-  }
-
   private one<T>(all: readonly T[]): T | null {
-    const draw = this.rng.below(Math.max(1, all.length));
-    return all[draw] ?? null;
+    return oneOf(all, this.rng);
   }
+}
+
+function oneOf<T>(all: readonly T[], rng: Rng): T | null {
+  return all[rng.below(Math.max(1, all.length))] ?? null;
+}
+
+export function drawFault(kind: FaultKind, id: string, frame: Frame, rng: Rng): Action {
+  const pairs = kind.params.map((param) => [param.name, faultValue(param, frame, rng)] as const);
+  return { do: 'fault', id, fault: kind.id, with: Object.fromEntries(pairs) };
+}
+
+function faultValue(param: FaultParam, frame: Frame, rng: Rng): string | number {
+  const zones = frame.azs.map((az) => az.id);
+  switch (param.type) {
+    case 'az':
+      return oneOf(zones, rng) ?? '';
+    case 'process':
+      return oneOf(targets(frame), rng) ?? '';
+    case 'endpoint':
+      return oneOf([...targets(frame), ...zones.map((zone) => `az:${zone}`)], rng) ?? '';
+    case 'choice':
+      return oneOf(param.choices, rng) ?? '';
+    // From a quarter to four times what is usual.
+    case 'duration':
+      return Math.max(1, Math.floor((Number(param.standard ?? US_PER_MS) * rng.between(1, 16)) / 4));
+    case 'offset':
+      return Math.floor((Number(param.standard ?? US_PER_MS) * rng.between(-8, 8)) / 4);
+    case 'number':
+      return rng.between(param.min, Math.min(param.max, param.min + 100));
+  }
+}
+
+/** Ends every fault, brings every process back and resumes every changefeed. */
+export function putRight(engine: Engine): void {
+  const frame = engine.frame();
+  for (const action of healing(frame)) engine.act(action);
+  for (const { id: changefeed, state } of frame.changefeeds)
+    if (state === 'stopped') engine.act({ do: 'resumeChangefeed', changefeed });
 }
 
 /** Trouble fills the first half of a run; the second is for healing and draining. */

@@ -13,7 +13,9 @@ import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import type { Tally } from './agents.ts';
 import { agentTally } from './agents.ts';
+import { Mix } from './mix.ts';
 import { endOfTrouble, Nemesis } from './nemesis.ts';
+import type { Troublemaker } from './nemesis.ts';
 import { RarePaths } from './rare-paths.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 
@@ -52,6 +54,8 @@ export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
 export interface TrialOptions {
   /** Random faults and operations in the first half of the run; the second half is for healing and draining. */
   readonly nemesis: boolean;
+  /** Random actions of any kind take the place of the script. They may leave a cluster that never comes to rest. */
+  readonly mix?: boolean;
   /** Ids of the checks that judge; all when absent. */
   readonly checks?: readonly string[] | undefined;
 }
@@ -62,26 +66,29 @@ export interface TrialOptions {
  * After a disaster only the recovery has to end.
  */
 export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial> {
-  const mustRest = doc.stopWhenDrained || options.nemesis;
+  const nemesis = options.nemesis ? new Nemesis(doc) : null;
+  const mix = options.mix === true ? new Mix(doc) : null;
+  const chance = mix ?? nemesis;
+  const mustRest = mix === null && (doc.stopWhenDrained || nemesis !== null);
   const judged: ScenarioDoc = {
     ...doc,
     stopOnViolation: true,
     // Replicas still have to hear what is committed.
     stopWhenDrained: false,
     beats: [],
-    untilUs: options.nemesis ? endOfHealing(doc) : doc.untilUs,
-    ...(options.nemesis ? { workload: doc.workload.map((spec) => endingBy(spec, endOfTrouble(doc))) } : {}),
+    untilUs: mix?.healedByUs ?? (nemesis === null ? doc.untilUs : endOfHealing(doc)),
+    ...(mix === null ? {} : { commands: [] }),
+    ...(chance === null ? {} : { workload: doc.workload.map((spec) => endingBy(spec, chance.untilUs)) }),
   };
   const built = createEngine(judged, { history: false, checks: options.checks });
   if (!built.ok) return built;
   const engine = built.value;
-  const nemesis = options.nemesis ? new Nemesis(doc) : null;
   const paths = new RarePaths(doc, options.nemesis);
   engine.onRecord = ({ event }) => paths.observe(event);
   let failure: Failure | null = null;
   try {
-    if (nemesis !== null) trouble(engine, nemesis);
-    if (mustRest) settle(engine, doc, nemesis);
+    if (chance !== null) trouble(engine, chance);
+    if (mustRest || mix !== null) settle(engine, { ...doc, commands: judged.commands }, chance);
     else engine.advance(judged.untilUs);
     failure = verdict(engine, mustRest);
   } catch (error) {
@@ -114,7 +121,7 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
       nemesis === null || doc.config.replication.mode === 'leader'
         ? {}
         : agentTally(nemesis.toAgents, replication),
-    paths: paths.tally,
+    paths: { ...paths.tally, ...(mix === null ? {} : { [engine.atRest ? 'at rest' : 'not at rest']: 1 }) },
     refused: engine.refusals.map(formatTimed),
     fingerprint: engine.fingerprint,
   });
@@ -155,7 +162,7 @@ function endOfScript({ commands, untilUs }: ScenarioDoc): SimTime {
 }
 
 /** Runs until everything is at rest, or to the end. What the story's own script breaks or pauses is put right too. */
-function settle(engine: Engine, doc: ScenarioDoc, nemesis: Nemesis | null): void {
+function settle(engine: Engine, doc: ScenarioDoc, nemesis: Troublemaker | null): void {
   // A slow view may still be created by a statement that had to wait.
   const scripted = doc.commands.length > 0 || doc.cluster.streaming !== undefined;
   // A run is at rest between a disaster and the recovery that the script has for it.
@@ -168,7 +175,7 @@ function settle(engine: Engine, doc: ScenarioDoc, nemesis: Nemesis | null): void
   }
 }
 
-function trouble(engine: Engine, nemesis: Nemesis): void {
+function trouble(engine: Engine, nemesis: Troublemaker): void {
   while (nemesis.nextAt < nemesis.untilUs) {
     engine.advance(nemesis.nextAt);
     if (engine.ended) return;

@@ -1,0 +1,172 @@
+import { Rng } from '../../base/rng.ts';
+import { FAULTS } from '../../faults/index.ts';
+import { CHANGEFEED_ACTIONS } from '../../model/actions/changefeeds.ts';
+import type { Param } from '../../model/actions/declaration.ts';
+import { DISASTER_ACTIONS } from '../../model/actions/disasters.ts';
+import { ACTION_KINDS, DECLARATIONS } from '../../model/actions/index.ts';
+import { PD_ACTIONS } from '../../model/actions/pd.ts';
+import { PROCESS_ACTIONS } from '../../model/actions/processes.ts';
+import { REGION_ACTIONS } from '../../model/actions/regions.ts';
+import { STORE_ACTIONS } from '../../model/actions/stores.ts';
+import { STREAM_ACTIONS } from '../../model/actions/streaming.ts';
+import type { Action, ActionKind } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { parseAction } from '../../scenario/actions/parse-action.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import type { Engine } from '../api.ts';
+import { drawFault, putRight } from './nemesis.ts';
+import type { Troublemaker } from './nemesis.ts';
+import { streamTrouble } from './stream-trouble.ts';
+
+/** In election timeouts, so that a mix fits the clocks of any story. */
+const MIX_ELECTIONS = 5;
+const HEALING_ELECTIONS = 12;
+const GAPS_PER_ELECTION = [1_000, 100, 10, 4, 2, 1];
+/** Of a hundred moves, so many repeat the last action, and so many come at the same instant as the one before. */
+const TWICE_PERCENT = 15;
+const AT_ONCE_PERCENT = 40;
+const DRAWS_MAX = 12;
+
+/** Actions that depend on each other. A mix takes a few groups only: with all actions at once, no two would meet. */
+const GROUPS = [
+  { ...REGION_ACTIONS, ...PD_ACTIONS },
+  STORE_ACTIONS,
+  PROCESS_ACTIONS,
+  CHANGEFEED_ACTIONS,
+  DISASTER_ACTIONS,
+].map((group) => ACTION_KINDS.filter((kind) => kind in group));
+const SINGLE_KINDS = 8;
+
+const KEYS = ['a', 'g', 'm', 't', 'z', 'k1', 't1_r3', 't1_r7'];
+const SINKS = [
+  'tikv://',
+  'blackhole://',
+  'mysql://root@mysql-1:3306/',
+  'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true',
+  'kafka://kafka-1:9092/other?protocol=open-protocol',
+  's3://backup/prod?protocol=csv&flush-interval=2s',
+];
+
+/**
+ * An operator who takes no care: any action with any parameters, in any order, twice, and several at one instant. Unlike the nemesis it does not
+ * spare the cluster. What it does is refused, or harmless, or damage that the report blames on it.
+ */
+export class Mix implements Troublemaker {
+  readonly untilUs: SimTime;
+  /** The run ends here at the latest. */
+  readonly healedByUs: SimTime;
+  nextAt: SimTime;
+  private readonly rng: Rng;
+  private readonly electionUs: number;
+  private readonly kinds: readonly ActionKind[];
+  private last: Action | null = null;
+
+  constructor(doc: ScenarioDoc) {
+    const rng = Rng.fromSeed(doc.seed).fork(`mix/${doc.id}`);
+    this.rng = rng;
+    this.electionUs = doc.config.raft.electionTicks * doc.config.raft.tickUs;
+    this.untilUs = MIX_ELECTIONS * this.electionUs;
+    this.healedByUs = Math.min(LIMITS.untilUs, this.untilUs + HEALING_ELECTIONS * this.electionUs);
+    this.nextAt = rng.below(2 * this.electionUs);
+    this.kinds = [
+      ...GROUPS.filter(() => rng.below(5) < 2).flat(),
+      ...ACTION_KINDS.filter(() => rng.below(ACTION_KINDS.length) < SINGLE_KINDS),
+      ...ACTION_KINDS.filter((kind) => kind in STREAM_ACTIONS && doc.cluster.streaming !== undefined),
+      'fault',
+    ];
+  }
+
+  strike(engine: Engine): void {
+    const { rng } = this;
+    const longestUs = Math.floor(this.electionUs / this.one(GAPS_PER_ELECTION));
+    this.nextAt = engine.at + (rng.below(100) < AT_ONCE_PERCENT ? 0 : rng.between(1, longestUs));
+    if (this.last !== null && rng.below(100) < TWICE_PERCENT && engine.act(this.last).ok) return;
+    const frame = engine.frame();
+    for (let draw = 0; draw < DRAWS_MAX; draw++) {
+      const action = this.draw(this.one(this.kinds), frame);
+      if (action === null || !engine.act(action).ok) continue;
+      this.last = action;
+      return;
+    }
+  }
+
+  heal(engine: Engine): void {
+    putRight(engine);
+  }
+
+  /** Null where the drawn values make no action. */
+  draw(kind: ActionKind, frame: Frame): Action | null {
+    const { rng } = this;
+    if (kind === 'fault') return drawFault(this.one(FAULTS), `m${rng.below(4)}`, frame, rng);
+    if (kind === 'sql') return streamTrouble(frame, rng).find((action) => action.do === 'sql') ?? null;
+    const words = Object.entries<Param>(DECLARATIONS[kind].params)
+      .filter(([, { optional }]) => !optional || rng.below(3) === 0)
+      .map(([name, param]) => `${name}="${this.one(this.values(kind, name, param, frame)) ?? ''}"`);
+    const parsed = parseAction([kind, ...words].join(' '));
+    return parsed.ok ? parsed.value : null;
+  }
+
+  /** What a person who looks at the run might type for a parameter. */
+  private values(kind: ActionKind, name: string, param: Param, frame: Frame): readonly (string | number)[] {
+    const stores = frame.stores.map(({ id }) => id);
+    const moments = [0, 1, 2, 3].map((thirds) => `${1 + Math.floor((frame.at * thirds) / 2 / US_PER_MS)}ms`);
+    switch (name) {
+      case 'changefeed':
+        return ['cf-1', 'cf-2', ...frame.changefeeds.map(({ id }) => id)];
+      case 'sink':
+        return SINKS;
+      case 'stores':
+        return [this.one(stores), `${this.one(stores)},${this.one(stores)}`];
+      case 'id':
+        return frame.faults.map(({ id }) => id);
+      case 'message':
+        return frame.flights.map(({ id }) => id);
+      case 'stream':
+        return frame.streams.map(({ id }) => id);
+      case 'view':
+        return frame.streams.flatMap(({ views }) => views.map((view) => view.name));
+      case 'targetTs':
+        return moments;
+    }
+    switch (param.type) {
+      case 'region':
+        return frame.regions.map(({ id }) => id);
+      case 'store':
+        return stores;
+      case 'process':
+        return kind in CHANGEFEED_ACTIONS
+          ? frame.captures.map(({ process }) => process)
+          : frame.processes.map(({ id }) => id);
+      case 'az':
+        return frame.azs.map(({ id }) => id);
+      case 'choice':
+        return param.choices;
+      case 'moment':
+        return [...param.choices, ...param.choices, ...moments];
+      case 'key':
+      case 'boundary':
+      case 'typedKey':
+        return KEYS;
+      case 'keys':
+        return ['a,m', 'g,t,z'];
+      case 'pairs':
+        return ['a=1,m=2', 'g=3,t=4,z=5'];
+      case 'storage':
+        return ['s3://redo/cf-1', 's3://backup/a', 's3://backup/a', 's3://backup/b'];
+      case 'number':
+      case 'seconds':
+        return [1, 2, 50];
+      case 'duration':
+        return ['1ms', '50ms', '1s'];
+      default:
+        return ['0', '1', '2', '5', '1s'];
+    }
+  }
+
+  private one<T>(all: readonly T[]): T {
+    return all[this.rng.below(Math.max(1, all.length))] as T;
+  }
+}
