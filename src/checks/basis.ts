@@ -8,6 +8,7 @@ import { Choices } from './choices.ts';
 import { EffectiveTxns } from './effective-txns.ts';
 import { EffectiveWrites } from './effective-writes.ts';
 import { KeyTable } from './key-table.ts';
+import { LostWrites } from './lost-writes.ts';
 import { PeerLogs } from './peer-log.ts';
 import { RegionRows } from './region-rows.ts';
 
@@ -42,6 +43,7 @@ export class Basis {
   readonly logs: PeerLogs;
   readonly acked: AckedVersions;
   readonly choices: Choices;
+  readonly lost: LostWrites;
   /** There are tables and a second cluster: the two may be compared as of a moment of the past. */
   readonly hasPoints: boolean;
 
@@ -60,6 +62,7 @@ export class Basis {
     this.logs = from?.logs.clone(this.rows) ?? new PeerLogs(this.rows);
     this.acked = from?.acked.clone() ?? new AckedVersions();
     this.choices = from?.choices.clone() ?? new Choices();
+    this.lost = from?.lost.clone(this) ?? new LostWrites(this);
   }
 
   /** For a run with these settings. */

@@ -1,5 +1,5 @@
 import type { ActionKind } from '../model/command.ts';
-import type { ChangefeedId } from '../model/ids.ts';
+import type { ChangefeedId, StoreId } from '../model/ids.ts';
 import { rangesOverlap } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
 import { DEFAULT_SINK, parseSinkUri } from '../model/sink-uri.ts';
@@ -34,6 +34,46 @@ const FORFEITS: readonly { kind: Choice['kind']; target: string; checks: readonl
   },
 ];
 
+/**
+ * The checks that stay in force when an unsafe recovery has given history up: those of Raft and Regions judge the surviving
+ * history, and the others do not depend on what was written.
+ */
+const OUTLIVE_LOST_HISTORY: readonly string[] = [
+  ...[
+    'election-safety',
+    'log-matching',
+    'log-kept',
+    'leader-completeness',
+    'state-machine-safety',
+    'commit-order',
+  ],
+  ...[
+    'leader-calm',
+    'lease-disjoint',
+    'range-partition',
+    'epoch-arithmetic',
+    'split-keys',
+    'merge-completeness',
+  ],
+  ...[
+    'merge-rollback',
+    'tso-monotonic',
+    'tso-window',
+    'tso-single-issuer',
+    'provider-order',
+    'write-availability',
+  ],
+  ...[
+    'stamped-under-leadership',
+    'key-guard',
+    'resolved-ts-quorum',
+    'sink-memory',
+    'single-writer',
+    'owner-writes',
+  ],
+  ...['gc-safe-point', 'store-id', 'no-loop'],
+];
+
 /** A changefeed for as long as it writes to one target. */
 interface Writer {
   readonly changefeed: ChangefeedId;
@@ -50,11 +90,18 @@ const DOWNSTREAM = targetOf(DEFAULT_SINK);
 /** The choices of a run so far. Its lists and maps are replaced, never changed, so that copies share them. */
 export class Choices {
   all: readonly Choice[] = [];
+  /** An unsafe recovery has begun and not finished: it is under way, has failed, or ended with PD's leader. */
+  isRecovering = false;
   /** The newest command of each action, and of each action with each thing that it names first. */
   private commands: ReadonlyMap<string, Cause> = new Map();
   private writers: ReadonlyMap<ChangefeedId, Writer> = new Map();
   /** Writers that were removed or pointed elsewhere. */
   private former: readonly Writer[] = [];
+  private failed: readonly StoreId[] = [];
+  /** The newest unsafe recovery, the first that lost something, and the first whose stores went on running. */
+  private recovery: Cause | null = null;
+  private lostHistory: Cause | null = null;
+  private splitBrain: Cause | null = null;
 
   /** Call with each record, before any check sees it. */
   observe({ at, event }: TraceRecord): void {
@@ -85,6 +132,16 @@ export class Choices {
       case 'changefeed.state-changed':
         if (event.state === 'removed' || event.state === 'finished') this.end(event.changefeed);
         return;
+      case 'pd.unsafe-recovery':
+        this.isRecovering = event.says[0] !== 'recovery.finished';
+        if (event.named === undefined) return;
+        this.failed = [...this.failed, ...event.named];
+        this.recovery = this.command('removeFailedStores');
+        return;
+      case 'raft.committed':
+      case 'raft.lease-read':
+        if (this.recovery !== null && this.failed.includes(event.store)) this.splitBrain ??= this.recovery;
+        return;
       case 'recovery.reversed':
         this.writers = new Map();
         this.former = [];
@@ -102,8 +159,16 @@ export class Choices {
     return this.all.findLast((choice) => choice.kind === kind && choice.target === target) ?? null;
   }
 
+  /** The unsafe recovery under way has lost entries that were applied. Returns its command. */
+  giveUpHistory(): Cause | null {
+    this.lostHistory ??= this.recovery;
+    return this.recovery;
+  }
+
   /** The action that forfeited the guarantee of a check; null while that stands. */
   forfeiting(check: string): Cause | null {
+    if (this.splitBrain !== null) return this.splitBrain;
+    if (this.lostHistory !== null && !OUTLIVE_LOST_HISTORY.includes(check)) return this.lostHistory;
     const forfeits = (choice: Choice) =>
       FORFEITS.some(
         ({ kind, target, checks }) =>

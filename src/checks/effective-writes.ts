@@ -44,7 +44,12 @@ interface Effective<P> {
 }
 
 /** What decides the fate of a proposal. */
-const FATES = ['raft.applied', 'region.updated', 'run.drained'] as const satisfies readonly TraceKind[];
+const FATES = [
+  'raft.applied',
+  'region.updated',
+  'run.drained',
+  'raft.forced',
+] as const satisfies readonly TraceKind[];
 
 interface Batch {
   readonly record: TraceRecord;
@@ -121,6 +126,15 @@ export abstract class EffectiveProposals<P extends Entry> {
         const before = region.step;
         if (before === null || event.version > before.version)
           region.step = { index: before === null ? 0 : event.index, version: event.version, before };
+        return found;
+      }
+      case 'raft.forced': {
+        // The Region's history is this survivor's log from now on.
+        const region = this.regionOf(event.region);
+        const last = event.committed + event.terms.length;
+        region.applied = Math.min(region.applied, last);
+        region.pending = region.pending.filter(({ index }) => index <= last);
+        while (region.step !== null && region.step.index > last) region.step = region.step.before;
         return found;
       }
       default: {

@@ -8,7 +8,7 @@ const INFO = {
   title: 'Election safety',
   words: 'A Region has at most one leader in a term, and every peer of that term follows that one.',
   source: 'Raft paper, 5.2',
-  kinds: ['raft.role-changed'],
+  kinds: ['raft.role-changed', 'raft.forced'],
 } as const satisfies CheckInfo;
 
 interface Leader {
@@ -26,6 +26,8 @@ class ElectionSafety extends CheckBase {
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     const event = record.event;
+    // The lost replicas may have been in terms that the survivors reach only now.
+    if (event.kind === 'raft.forced') this.leaders.delete(event.region);
     if (event.kind !== 'raft.role-changed') return;
     if (event.role === 'leader') this.onLeader(event, record, report);
     else if (event.lead !== 0) this.onFollower(event, record, report);

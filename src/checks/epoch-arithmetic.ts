@@ -11,7 +11,7 @@ const INFO = {
   words:
     'A split raises the version by the number of new Regions, a change of peers the confVer, a merge both as it must; and one log entry gives one epoch on every store.',
   source: 'tikv: components/raftstore/src/store/fsm/apply.rs',
-  kinds: ['region.merge-committed', 'region.updated', 'region.destroyed'],
+  kinds: ['region.merge-committed', 'region.updated', 'region.destroyed', 'raft.forced'],
 } as const satisfies CheckInfo;
 
 interface Epoch {
@@ -39,6 +39,9 @@ class EpochArithmetic extends CheckBase {
     if (event.kind === 'region.merge-committed') this.absorbing.set(event.store, event.source);
     else if (event.kind === 'region.updated') this.onUpdated(event, record, report);
     else if (event.kind === 'region.destroyed') this.epochs.delete(`${event.store}/${event.region}`);
+    else if (event.kind === 'raft.forced')
+      for (const entry of this.byEntry.keys())
+        if (entry.startsWith(`${event.region}/`)) this.byEntry.delete(entry);
   }
 
   clone(): EpochArithmetic {
@@ -72,8 +75,7 @@ class EpochArithmetic extends CheckBase {
     switch (event.reason) {
       case 'split':
         return version >= 1 && confVer === 0 ? null : ['epoch.split'];
-      case 'conf-change':
-      case 'forced': {
+      case 'conf-change': {
         const came = event.stores.filter((store) => !before.stores.includes(store)).length;
         const left = before.stores.filter((store) => !event.stores.includes(store)).length;
         return version === 0 && confVer >= Math.max(1, came + left) ? null : ['epoch.change-of-peers'];
@@ -96,7 +98,7 @@ class EpochArithmetic extends CheckBase {
 
   /** Replicas that applied the same entry must agree. */
   private brokenEntry(event: Updated): EpochRule | null {
-    if (['bootstrap', 'recovered', 'snapshot', 'split-new', 'forced'].includes(event.reason)) return null;
+    if (['bootstrap', 'recovered', 'snapshot', 'split-new', 'created'].includes(event.reason)) return null;
     const entry = `${event.region}/${event.index}`;
     const epoch = shown(event);
     const known = this.byEntry.get(entry);

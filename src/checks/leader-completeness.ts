@@ -13,7 +13,7 @@ const INFO = {
   words:
     'What was committed in a term is in the log of every leader of a later term, and no two peers commit different entries at one index.',
   source: 'Raft paper, 5.4',
-  kinds: [...PeerLogs.kinds, 'raft.role-changed', 'raft.committed'],
+  kinds: [...PeerLogs.kinds, 'raft.role-changed', 'raft.committed', 'raft.forced'],
 } as const satisfies CheckInfo;
 
 /** Entries `start … end`, all of `term`, committed while the Region was in `committedIn`. */
@@ -63,6 +63,9 @@ class LeaderCompleteness extends CheckBase {
     switch (event.kind) {
       case 'raft.role-changed':
         this.onRoleChanged(event, record, report);
+        return;
+      case 'raft.forced':
+        this.regions.delete(event.region);
         return;
       case 'raft.committed':
         this.onCommitted(event, record, report);

@@ -11,7 +11,13 @@ const INFO = {
   words:
     'No leader answers a read by its lease once any store has applied an entry of a later term of the Region, or has merged the Region into its neighbour.',
   source: 'Raft thesis, 6.4.1; tikv#8056',
-  kinds: ['raft.applied', 'raft.snapshot-applied', 'region.merge-committed', 'raft.lease-read'],
+  kinds: [
+    'raft.applied',
+    'raft.snapshot-applied',
+    'region.merge-committed',
+    'raft.lease-read',
+    'raft.forced',
+  ],
 } as const satisfies CheckInfo;
 
 /** Who first applied the newest term seen in a Region. */
@@ -47,6 +53,10 @@ class LeaseDisjoint extends CheckBase {
       case 'region.merge-committed':
         if (!this.merged.has(event.source))
           this.merged.set(event.source, { into: event.region, store: event.store });
+        return;
+      case 'raft.forced':
+        this.newest.delete(event.region);
+        this.merged.delete(event.region);
         return;
       case 'raft.lease-read':
         this.onRead(event, record, report);

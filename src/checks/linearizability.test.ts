@@ -62,6 +62,18 @@ describe('linearizability', () => {
     expect(judge(linearizability, history(['failure.error', 'NotLeader'])).words).toHaveLength(1);
   });
 
+  it('any number of lost attempts keep a key judged, and one takes effect only once', () => {
+    const history = (attempts: number) => {
+      const built = trace().invoke(1, 'put', 'a', '1');
+      for (let i = 0; i < attempts; i++) built.retried(1, ['failure.timed-out']);
+      built.ack(1, 'put', 'a', '1', 10).put(2, 'a', '2', 20).got(3, 'a', '1', 30);
+      return built.put(4, 'a', '3', 40).got(5, 'a', '1', 50);
+    };
+    expect(judge(linearizability, history(1)).words).toHaveLength(1);
+    expect(judge(linearizability, history(30)).words).toEqual([]);
+    expect(judge(linearizability, history(30).got(6, 'a', '2', 20)).words).toHaveLength(1);
+  });
+
   it('compare-and-swaps: one of two with the same expectation loses, and is told the truth', () => {
     const race = (held: string | null) =>
       trace()

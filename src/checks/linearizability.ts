@@ -11,14 +11,14 @@ import { ListChunks } from './chunks.ts';
 import type { KeyTable } from './key-table.ts';
 import { MortalVersions } from './mortal-versions.ts';
 import type { Operation, Outcome, RegisterState } from './register.ts';
-import { ABSENT, answer, begin, believe, cancel, START } from './register.ts';
+import { ABSENT, answer, begin, believe, cancel, loseAttempt, START } from './register.ts';
 
 const INFO = {
   id: 'linearizability',
   title: 'Each key behaves like one register',
   words:
     'Gets, puts, deletes and compare-and-swaps of a key can be put in one order that respects real time and explains every answer. ' +
-    'An attempt without an answer may have happened at any later time, or never, so a put that the client sent again may take effect twice. ' +
+    'An attempt without an answer may have happened at any later time, or never, so a put that the client sent again may take effect twice, or more often. ' +
     'A key with more than 14 open operations, or too many possible orders, is reported as not judged.',
   source: 'Herlihy and Wing, “Linearizability”, 1990; Raft thesis, 6.3 and 6.4',
   kinds: [
@@ -39,13 +39,15 @@ interface Begun {
   readonly shown: string | null;
   /** The request that carries it together with others; its own where it is alone. */
   readonly carrier: number;
+  /** The number of its lost attempts' operation, once there is one. */
+  readonly ghost?: number;
 }
 
 class Linearizability extends CheckBase {
   private readonly keys: KeyTable;
   private registers = new ListChunks<RegisterState>();
   private begun = new InFlight<number, Begun>();
-  /** Attempts that may have been carried out besides the one that was answered: numbers below every request. */
+  /** Operations that nobody answers have numbers below every request. */
   private ghosts = 0;
   private mortal = new MortalVersions();
   /** Keys that were given up and have had answers since, and the number of these. */
@@ -127,16 +129,13 @@ class Linearizability extends CheckBase {
   /** A lost attempt may still be carried out, besides the next one: an operation of its own that nobody answers. */
   private onRetried(event: EventOf<'client.retried'>): void {
     if (event.error[0] !== 'failure.timed-out' && event.error[0] !== 'failure.connection-lost') return;
-    for (const begun of this.begun.values()) {
-      if (begun.carrier === event.request && begun.operation.op !== 'get')
-        this.addGhost(begun.key, begun.operation);
+    for (const begun of [...this.begun.values()]) {
+      const { key, operation, carrier } = begun;
+      if (carrier !== event.request || operation.op === 'get') continue;
+      const ghost = begun.ghost ?? -++this.ghosts;
+      this.begun.set(operation.id, { ...begun, ghost });
+      this.registers.set(key, loseAttempt(this.registers.get(key) ?? START, { ...operation, id: ghost }));
     }
-  }
-
-  private addGhost(key: number, operation: Omit<Operation, 'id'>): void {
-    this.ghosts++;
-    const ghost = { ...operation, id: -this.ghosts };
-    this.registers.set(key, begin(this.registers.get(key) ?? START, ghost));
   }
 
   /** A value may go away by itself from now on: a compare-and-swap to nothing that nobody asked for or answers. */
@@ -144,7 +143,14 @@ class Linearizability extends CheckBase {
     if (event.cluster !== 'upstream') return;
     const expiry = this.mortal.judge(event);
     if (expiry === null) return;
-    this.addGhost(this.keys.idOf(event.key), { op: 'cas', value: ABSENT, expected: numberOf(expiry.value) });
+    const key = this.keys.idOf(event.key);
+    const ghost: Operation = {
+      id: -++this.ghosts,
+      op: 'cas',
+      value: ABSENT,
+      expected: numberOf(expiry.value),
+    };
+    this.registers.set(key, begin(this.registers.get(key) ?? START, ghost));
   }
 
   private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: Report): void {

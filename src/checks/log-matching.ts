@@ -14,7 +14,7 @@ const INFO = {
   words:
     'Two logs of a Region that hold an entry with the same index and term hold the same command there, and are the same before it. No log on disk has a gap.',
   source: 'Raft paper, 5.3',
-  kinds: [...PeerLogs.kinds],
+  kinds: [...PeerLogs.kinds, 'raft.forced'],
 } as const satisfies CheckInfo;
 
 /** What the entry named by (index, term) is: its command, and the term of the entry before it (0: not known). */
@@ -56,12 +56,15 @@ class LogMatching extends CheckBase {
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     this.logs.observe(record);
     if (record.event.kind === 'raft.appended') this.onAppended(record.event, record, report);
-    else if (this.gaps.size > 0) this.settleGap(record.event, report);
+    else if (record.event.kind === 'raft.forced') {
+      this.newest.delete(record.event.region);
+      this.others.delete(record.event.region);
+    } else if (this.gaps.size > 0) this.settleGap(record.event, report);
   }
 
   /** A snapshot before it closes the gap, a crash forgets it; on disk it stays. */
   private settleGap(
-    event: Exclude<RecordFor<typeof INFO>['event'], { kind: 'raft.appended' }>,
+    event: Exclude<RecordFor<typeof INFO>['event'], { kind: 'raft.appended' | 'raft.forced' }>,
     report: Report,
   ): void {
     const name = `${event.region}@${event.store}`;

@@ -21,6 +21,7 @@ const INFO = {
     'region.updated',
     'raw.proposed',
     'region.merge-committed',
+    'raft.forced',
   ],
 } as const satisfies CheckInfo;
 
@@ -68,6 +69,10 @@ class MergeCompleteness extends CheckBase {
       case 'region.updated':
         if (event.reason === 'prepare-merge')
           this.prepared.set(event.region, { index: event.index, version: event.version });
+        return;
+      case 'raft.forced':
+        this.prepared.delete(event.region);
+        this.late.delete(event.region);
         return;
       case 'raw.proposed':
         this.onProposed(event);

@@ -10,7 +10,7 @@ const INFO = {
     'No store takes a merge back that another has carried out, and none carries out one that was taken back.',
   source: 'tikv#6584',
   only: 'merges',
-  kinds: ['region.merge-prepared', 'region.merge-committed', 'region.merge-rolled-back'],
+  kinds: ['region.merge-prepared', 'region.merge-committed', 'region.merge-rolled-back', 'raft.forced'],
 } as const satisfies CheckInfo;
 
 /** How a merge, named by its source and the index of its PrepareMerge, ended, and where that was seen first. */
@@ -35,6 +35,8 @@ class MergeRollback extends CheckBase {
     else if (event.kind === 'region.merge-committed')
       this.onEnd(event.source, event.sourceIndex, { how: 'committed', store: event.store }, record, report);
     else if (event.kind === 'region.merge-rolled-back') this.onRolledBack(event, record, report);
+    else if (event.kind === 'raft.forced')
+      for (const merge of this.ends.keys()) if (merge.startsWith(`${event.region}/`)) this.ends.delete(merge);
   }
 
   clone(): MergeRollback {

@@ -20,6 +20,8 @@ const INFO = {
     'raw.proposed',
     'process.crashed',
     'run.drained',
+    'raft.forced',
+    'pd.unsafe-recovery',
   ],
 } as const satisfies CheckInfo;
 
@@ -41,6 +43,7 @@ interface Authority extends KeyRange {
 /** One store's own view. A source Region that waits to be absorbed does not count. */
 interface LocalView extends KeyRange {
   readonly merging: boolean;
+  readonly told: Authority;
 }
 
 interface Touched {
@@ -65,6 +68,10 @@ class RangePartition extends CheckBase {
   /** What is wrong at present, so that it is told once. */
   private standing: Record<ClusterName, ReadonlySet<string>> = { upstream: new Set(), recovery: new Set() };
 
+  /** Stores that were given up. Until the recovery has finished, upstream may have holes and overlaps. */
+  private failed: readonly StoreId[] = [];
+  private recovering = false;
+
   constructor() {
     super(INFO);
   }
@@ -88,6 +95,12 @@ class RangePartition extends CheckBase {
       case 'region.destroyed':
         this.local.get(event.store)?.delete(event.region);
         return;
+      case 'raft.forced':
+        this.regions.delete(event.region);
+        return;
+      case 'pd.unsafe-recovery':
+        this.onRecovery(event, record);
+        return;
       case 'raw.proposed':
         this.serve(event.cluster, record);
         return;
@@ -109,6 +122,8 @@ class RangePartition extends CheckBase {
     copy.serving = { ...this.serving };
     copy.changed = { ...this.changed };
     copy.touched = this.touched.slice();
+    copy.failed = this.failed;
+    copy.recovering = this.recovering;
     copy.pending = this.pending;
     copy.standing = { ...this.standing };
     return copy;
@@ -126,29 +141,21 @@ class RangePartition extends CheckBase {
     const before = views.get(event.region);
     const merging =
       event.reason === 'prepare-merge' || (event.reason === 'conf-change' && before?.merging === true);
+    const { region: id, cluster, startKey, endKey, version, confVer } = event;
+    const told = { id, cluster, startKey, endKey, version, confVer, store: event.store, merged: false };
+    views.set(id, { startKey, endKey, merging, told });
     if (
       before === undefined ||
       before.startKey !== event.startKey ||
       before.endKey !== event.endKey ||
       before.merging !== merging
-    ) {
-      views.set(event.region, { startKey: event.startKey, endKey: event.endKey, merging });
+    )
       this.touched.push({ store: event.store, region: event.region });
-    }
 
     const known = this.regions.get(event.region);
     const order = known === undefined ? 1 : compareEpochs(event, known);
     if (order > 0) {
-      this.regions.set(event.region, {
-        id: event.region,
-        cluster: event.cluster,
-        startKey: event.startKey,
-        endKey: event.endKey,
-        version: event.version,
-        confVer: event.confVer,
-        store: event.store,
-        merged: false,
-      });
+      this.regions.set(event.region, told);
       if (known?.startKey !== event.startKey || known.endKey !== event.endKey || known.merged) {
         this.changed[event.cluster] = true;
       }
@@ -161,6 +168,28 @@ class RangePartition extends CheckBase {
         report(this.violation(record, region, store, says));
       }
     }
+  }
+
+  /** When it has finished, the upstream Regions are the newest that the living stores have. */
+  private onRecovery({ named, says }: EventOf<'pd.unsafe-recovery'>, record: TraceRecord): void {
+    this.failed = [...this.failed, ...(named ?? [])];
+    this.recovering = says[0] !== 'recovery.finished';
+    if (this.recovering) return;
+    const survivors = [...this.local]
+      .flatMap(([store, views]) => (this.failed.includes(store) ? [] : [...views.values()]))
+      .map(({ told }) => told)
+      .filter(({ cluster }) => cluster === 'upstream')
+      .sort((a, b) => compareEpochs(b, a));
+    for (const [id, { cluster }] of this.regions) if (cluster === 'upstream') this.regions.delete(id);
+    const kept: Authority[] = [];
+    for (const region of survivors) {
+      if (this.regions.has(region.id)) continue;
+      const merged = kept.some((newer) => rangesOverlap(newer, region));
+      this.regions.set(region.id, { ...region, merged });
+      if (!merged) kept.push(region);
+    }
+    this.changed.upstream = true;
+    this.pending = record;
   }
 
   private onMergeCommitted(event: EventOf<'region.merge-committed'>, record: TraceRecord): void {
@@ -182,6 +211,7 @@ class RangePartition extends CheckBase {
     this.pending = null;
     for (const cluster of ['upstream', 'recovery'] as const) {
       if (!this.serving[cluster] || !this.changed[cluster]) continue;
+      if (this.recovering && cluster === 'upstream') continue;
       this.changed[cluster] = false;
       this.judgeCluster(cluster, record, report);
     }

@@ -26,6 +26,8 @@ export interface Operation {
   readonly value: number;
   /** `cas`: what the register must hold. */
   readonly expected: number;
+  /** It stands for several lost attempts of one write, and may take effect any number of times. */
+  readonly repeats?: true;
 }
 
 export interface Outcome {
@@ -71,6 +73,16 @@ export function begin(register: RegisterState, operation: Operation): RegisterSt
     views: [...state.views, { id: operation.id, values: [state.value] }],
   }));
   return { open, states, givenUp: false };
+}
+
+/**
+ * An attempt of a write was lost, and nobody will answer it. All lost attempts of a write are one open operation: during an outage
+ * a client makes dozens, and their orders would be too many to keep.
+ */
+export function loseAttempt(register: RegisterState, attempt: Operation): RegisterState {
+  const at = register.open.findIndex(({ id }) => id === attempt.id);
+  if (at < 0) return begin(register, attempt);
+  return { ...register, open: register.open.with(at, { ...attempt, repeats: true }) };
 }
 
 /** The operation was answered so. No states left: nothing explains it. */
@@ -147,12 +159,13 @@ function afterRead(state: Possible, operation: Operation, { seen }: Outcome): Po
 /** An open write takes effect; null when it has already, or does not swap here. */
 function takeEffect(state: Possible, operation: Operation): Possible | null {
   const { id, op, value } = operation;
-  if (state.done.includes(id)) return null;
+  const again = state.done.includes(id);
+  if (again && operation.repeats !== true) return null;
   if (op === 'cas' && state.value !== operation.expected) return null;
   const views = state.views
     .filter((view) => view.id !== id)
     .map((view) => (view.values.includes(value) ? view : { ...view, values: ascending(view.values, value) }));
-  return { value, done: ascending(state.done, id), views };
+  return { value, done: again ? state.done : ascending(state.done, id), views };
 }
 
 function forget(state: Possible, id: number): Possible {

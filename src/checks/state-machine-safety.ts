@@ -13,7 +13,7 @@ const INFO = {
   words:
     'All stores apply the same command at the same index of a Region, in order and without gaps; only a snapshot jumps ahead.',
   source: 'Raft paper, 5.4.3',
-  kinds: ['raft.applied', 'raft.snapshot-applied', 'raft.recovered', 'region.destroyed'],
+  kinds: ['raft.applied', 'raft.snapshot-applied', 'raft.recovered', 'region.destroyed', 'raft.forced'],
 } as const satisfies CheckInfo;
 
 class StateMachineSafety extends CheckBase {
@@ -54,6 +54,9 @@ class StateMachineSafety extends CheckBase {
         }
         return;
       }
+      case 'raft.forced':
+        this.entries.delete(event.region);
+        return;
       case 'region.destroyed':
         this.applied.delete(event.region, event.store);
         return;

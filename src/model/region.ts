@@ -51,6 +51,13 @@ export function rangesOverlap(a: KeyRange, b: KeyRange): boolean {
   return (a.endKey === '' || b.startKey < a.endKey) && (b.endKey === '' || a.startKey < b.endKey);
 }
 
+export function rangeCovers(outer: KeyRange, inner: KeyRange): boolean {
+  return (
+    outer.startKey <= inner.startKey &&
+    (outer.endKey === '' || (inner.endKey !== '' && inner.endKey <= outer.endKey))
+  );
+}
+
 export function sameEpoch(a: RegionEpoch, b: RegionEpoch): boolean {
   return a.confVer === b.confVer && a.version === b.version;
 }

@@ -191,6 +191,7 @@ export class Raft {
     const { requestedSnapshot } = this;
     this.reset(term);
     this.requestedSnapshot = requestedSnapshot;
+    this.trk.survivors = null;
     this.lead = lead;
     this.role = 'follower';
     // What a leader may do within its term ends here, before the next committed entries are handed out.

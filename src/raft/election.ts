@@ -32,6 +32,7 @@ export function hup(r: Raft, kind: CampaignKind): void {
     return;
   }
   r.sink?.('info', `${hex(r.id)} is starting a new election at term ${r.term}`);
+  r.trk.survivors = null;
   campaign(r, kind);
 }
 
@@ -47,7 +48,8 @@ export function hasUnappliedConfChange(r: Raft, applied: number): boolean {
   return false;
 }
 
-function campaign(r: Raft, kind: CampaignKind): void {
+/** Asks for votes without looking whether this peer may. */
+export function campaign(r: Raft, kind: CampaignKind): void {
   let term: number;
   if (kind === 'pre-election') {
     r.becomePreCandidate();
@@ -59,7 +61,7 @@ function campaign(r: Raft, kind: CampaignKind): void {
   const request = kind === 'pre-election' ? 'MsgPreVote' : 'MsgVote';
   const index = r.log.lastIndex;
   const logTerm = r.log.lastTerm();
-  for (const id of votersOf(r.trk.config)) {
+  for (const id of r.trk.survivors ?? votersOf(r.trk.config)) {
     if (id === r.id) {
       // The own vote counts once it is durable, like anybody's.
       const own = r.draft(kind === 'pre-election' ? 'MsgPreVoteResp' : 'MsgVoteResp', id);

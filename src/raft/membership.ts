@@ -33,7 +33,7 @@ function switchTo(r: Raft, changed: ChangedConfig): ConfState {
   const state = toConfState(config);
   if (r.role !== 'leader') return state;
   const own = r.progressOf(r.id);
-  if (own === undefined || own.isLearner) {
+  if (own === undefined || (own.isLearner && r.trk.survivors === null)) {
     // A removed leader keeps leading (without counting itself) until something ends it, or steps down at once.
     if (r.settings.stepDownOnRemoval) r.becomeFollower(r.term, NONE);
     return state;

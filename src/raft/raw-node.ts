@@ -3,6 +3,7 @@ import { EMPTY } from '../base/lists.ts';
 import { resolveConfig, type Config, type SettledConfig } from './config.ts';
 import { Raft, type LogFetch } from './core.ts';
 import { makeEntry } from './entry.ts';
+import { endForce, forceCampaign } from './force.ts';
 import type { MemberConfig } from './membership-config.ts';
 import { applyConfChange } from './membership.ts';
 import { isLocalThread, isLocalType, isResponseType, makeMessage, proposal } from './message.ts';
@@ -129,6 +130,21 @@ class Node extends Raft {
   /** Campaigns as if the election timeout had passed. */
   campaign(): void {
     step(this, makeMessage('MsgHup', NONE, NONE));
+  }
+
+  /** Campaigns among `survivors` alone, and leads with them in place of a quorum (`force.ts`). */
+  forceCampaign(survivors: readonly PeerId[]): void {
+    forceCampaign(this, survivors);
+  }
+
+  /** From {@link forceCampaign} until {@link endForce}, or until this peer becomes a follower. */
+  get isForced(): boolean {
+    return this.trk.survivors !== null;
+  }
+
+  /** Majorities count again. */
+  endForce(): void {
+    endForce(this);
   }
 
   /** Offers one entry. `ok` means taken in or passed on to the leader, not committed; else why it was dropped. */

@@ -30,6 +30,9 @@ export class Tracker {
   /** Null outside of an election. */
   votes: Map<PeerId, boolean> | null = null;
 
+  /** The peers that stand in for a quorum while leadership is forced (`force.ts`); else null. */
+  survivors: readonly PeerId[] | null = null;
+
   constructor(private readonly limits: InflightLimits) {}
 
   /** What is known of a member, or undefined for a stranger. A group is too small for a map to pay. */
@@ -65,6 +68,8 @@ export class Tracker {
   /** The index that the configuration agrees on. `bothHalves` false is the broken variant of a joint commit. */
   committed(bothHalves: boolean, groupCommit: boolean): number {
     const { incoming, outgoing } = this.config;
+    if (this.survivors !== null)
+      return Math.min(...this.survivors.map((id) => this.get(id)?.match ?? Infinity));
     if (groupCommit) return groupJointCommitted(incoming, outgoing, this);
     if (!bothHalves) return majorityCommitted(incoming, this);
     return jointCommitted(incoming, outgoing, this);
@@ -72,6 +77,7 @@ export class Tracker {
 
   /** Whether the voters heard from since the last check could form a quorum. */
   quorumActive(): boolean {
+    if (this.survivors !== null) return true;
     const active = { get: (id: PeerId) => this.get(id)?.recentActive };
     return jointVote(this.config.incoming, this.config.outgoing, active) === 'won';
   }
@@ -87,11 +93,18 @@ export class Tracker {
     const votes = this.votes ?? new Map<PeerId, boolean>();
     let granted = 0;
     let rejected = 0;
-    for (const id of votersOf(this.config)) {
+    const { survivors } = this;
+    for (const id of survivors ?? votersOf(this.config)) {
       const vote = votes.get(id);
       if (vote === true) granted++;
       else if (vote === false) rejected++;
     }
+    if (survivors !== null)
+      return {
+        granted,
+        rejected,
+        result: rejected > 0 ? 'lost' : granted === survivors.length ? 'won' : 'pending',
+      };
     return { granted, rejected, result: jointVote(this.config.incoming, this.config.outgoing, votes) };
   }
 
@@ -99,6 +112,7 @@ export class Tracker {
   clone(): Tracker {
     const copy = new Tracker(this.limits);
     copy.config = this.config;
+    copy.survivors = this.survivors;
     copy.progress = this.progress.map((pr) => pr.clone());
     copy.votes = this.votes === null ? null : new Map(this.votes);
     return copy;

@@ -109,7 +109,7 @@ export const FIDELITY = {
     ],
     storeChanges: [
       'Stores that come and go',
-      'A store leaves as with pd-ctl store delete and joins with a new id, as with tiup scale-out. A Tombstone runs on until a new store gets its address. That store refuses a capture that asks for the old id; real TiCDC fails earlier, when it asks PD about that id. Unsafe recovery forces leaders by rounds of reports, as PD does, but makes no empty Region where every replica is lost, and waits where a change of peers was under way.',
+      'A store leaves as with pd-ctl store delete and joins with a new id, as with tiup scale-out. A Tombstone runs on until a new store gets its address. That store refuses a capture that asks for the old id; real TiCDC fails earlier, when it asks PD about that id. Unsafe recovery works in rounds of reports, as in PD, but needs fewer: a forced leader demotes the lost voters without being told.',
     ],
     streaming: [
       'Streaming',

@@ -1,6 +1,7 @@
 import type { AzId, ProcessId } from '../../model/ids.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
+import { isGivenUp } from '../servers/pd.ts';
 import { hasDisk } from '../servers/stores.ts';
 import { endsWithUpstream, processesToKill, processesToRestart } from '../servers/zones.ts';
 import { whyNotToolAgain } from '../recovery/index.ts';
@@ -21,7 +22,8 @@ export const PROCESS_HANDLERS = {
       (healthOf(process, world) === 'down' ? null : ['no.process-runs', process]) ??
       (standing.lost && endsWithUpstream(world.process(process), doc) ? ['no.upstream', process] : null) ??
       whyNotToolAgain(process, { doc, world, standing }) ??
-      (hasDisk(world.process(process)) ? null : ['no.disk', process]),
+      (hasDisk(world.process(process)) ? null : ['no.disk', process]) ??
+      (isGivenUp(process, world) ? ['no.store-given-up', process] : null),
     perform: ({ process }, { world }) => world.restart(process),
   },
   pause: {

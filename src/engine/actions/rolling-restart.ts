@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { EvictLeader } from '../../systems/pd/msg.ts';
-import { pdLeader, pdOf } from '../servers/pd.ts';
+import { isGivenUp, pdLeader, pdOf } from '../servers/pd.ts';
 import { hasDisk, storeProcess } from '../servers/stores.ts';
 import { ORDER_BYTES } from './orders.ts';
 import { whyNoPd } from './refusals.ts';
@@ -44,7 +44,8 @@ export function roll(rolling: RollingRestart, doc: ScenarioDoc, world: World): R
   const onTo = (next: RollingRestart['phase'], inUs: number): RollingRestart => ({
     ...{ left, phase: next, since: now, nextAt: now + inUs },
   });
-  if (phase === 'stopped' && process.health === 'down' && hasDisk(process)) world.restart(process.id);
+  if (phase === 'stopped' && process.health === 'down' && hasDisk(process) && !isGivenUp(process.id, world))
+    world.restart(process.id);
   // What it asks of PD has to wait for PD.
   if (whyNoPd(world) !== null) return later;
   switch (phase) {

@@ -196,7 +196,7 @@ describe('two of three replicas that are lost for good', () => {
     expect(engine.act({ do: 'removeFailedStores', stores: '2,3' }).ok).toBe(true);
     engine.advance(8 * S);
     expect(leaderless(engine)).toBe(0);
-    expect(states(events)).toEqual(['2 Offline', '3 Offline', '2 Tombstone', '3 Tombstone']);
+    expect(states(events)).toEqual(['2 Tombstone', '3 Tombstone']);
     const said = events.flatMap((event) => (event.kind === 'pd.unsafe-recovery' ? [event.says[0]] : []));
     expect(said).toEqual(['recovery.begun', 'recovery.forced', 'recovery.finished']);
     expect(engine.violations).toEqual([]);

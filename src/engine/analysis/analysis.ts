@@ -263,6 +263,7 @@ export class Analysis {
       case 'capture.gone':
       case 'capture.session-lost':
       case 'ts.flush-failed':
+      case 'pd.unsafe-recovery':
       case 'recovery.refused':
       case 'recovery.failed':
       case 'recovery.ended':

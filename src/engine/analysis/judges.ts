@@ -52,8 +52,9 @@ export class Judges {
   }
 
   observe(record: TraceRecord): void {
-    const { writes, txns, choices } = this.basis;
+    const { writes, txns, choices, lost } = this.basis;
     choices.observe(record);
+    lost.observe(record);
     const effects = (writes.tookEffect(record) ? WRITE : 0) | (txns.tookEffect(record) ? TXN_STEP : 0);
     const readers = this.readersOf(record.event.kind)[effects] as readonly Check[];
     const shown = this.waiters.some(waits) ? this.withWaiting(readers) : readers;
@@ -84,7 +85,8 @@ export class Judges {
       ...{ id: `${check}/${cause.command}`, kind: 'damage', check, cause },
       ...{ size: count, unit: 'findings', keys: [], says: ['damage.findings', check, count, says] },
     }));
-    return [...this.checks.flatMap((check) => check.caveats?.(now) ?? []), ...findings];
+    const measured = this.checks.flatMap((check) => check.caveats?.(now) ?? []);
+    return [...this.basis.lost.caveats(), ...measured, ...findings];
   }
 
   /** How the second cluster compares; null before there is a changefeed. */

@@ -6,7 +6,8 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { StoreActor } from '../../systems/tikv/index.ts';
-import { storeProcess } from '../servers/stores.ts';
+import { pdOf } from '../servers/pd.ts';
+import { hasDisk, storeProcess } from '../servers/stores.ts';
 
 /** For longer than an election explains, a Region had no leader, or one that applied nothing of what it had taken in. */
 export interface Outage {
@@ -108,6 +109,11 @@ function regionsOf(world: World, leftOut = new IdArray<true>()): Map<RegionId, R
       if (known === undefined || changesOf(region) > changesOf(known)) regions.set(region.id, region);
     }
   }
+  if (!upstreamStores(world).some(({ store }) => store.diskLost)) return regions;
+  // Only PD remembers a Region that has lost every replica.
+  for (const { region } of pdOf(world).service.regions())
+    if (region.peers.every(({ storeId }) => !hasDisk(world.process(storeProcess(storeId)))))
+      regions.set(region.id, region);
   return regions;
 }
 

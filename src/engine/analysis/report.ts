@@ -64,7 +64,10 @@ export function reportOf(
     streaming: streams?.report(world) ?? null,
     drained: progress.drained,
     incidents,
-    warnings: [...warningsOf(run, outages.all), ...caveatLines({ damage, notJudged })],
+    warnings: [
+      ...warningsOf(run, outages.all, judges.basis.choices.isRecovering),
+      ...caveatLines({ damage, notJudged }),
+    ],
   };
 }
 

@@ -13,7 +13,7 @@ import type { Run } from '../run/run.ts';
 import type { Outage } from './outages.ts';
 
 /** What breaks no promise, and what the reader of "every check held" would yet want to know. */
-export function warningsOf(run: Run, outages: readonly Outage[]): string[] {
+export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: boolean): string[] {
   const { doc, world, watch, conductor } = run;
   const warnings = [true, false].flatMap((hasMajority) =>
     outageWarning(
@@ -28,6 +28,8 @@ export function warningsOf(run: Run, outages: readonly Outage[]): string[] {
         `${formatTimed({ at: command.at, action: command })} changed nothing: ${put(reason, english)}`,
       );
   }
+  if (isRecovering)
+    warnings.push('the unsafe recovery has not finished: some keys may have no Region with a majority');
   warnings.push(...sinkWarnings(doc, conductor.executed));
   if (run.state === 'ended' && doc.stopWhenDrained && !watch.progress.atRest)
     warnings.push('the run did not come to rest before its end');

@@ -90,3 +90,8 @@ function leaderOf(world: World, what: 'serving' | 'leading'): ProcessId | null {
   }
   return best === null ? null : best.id;
 }
+
+/** An unsafe recovery has made this store Tombstone. A real one would be turned away by PD at its start. */
+export function isGivenUp(id: ProcessId, world: World): boolean {
+  return pdOf(world).service.hasFailed(id);
+}

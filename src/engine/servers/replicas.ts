@@ -1,14 +1,15 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { World } from '../../sim/world.ts';
-import { pdOf } from './pd.ts';
+import { isGivenUp, pdOf } from './pd.ts';
 import { hasDisk, storeOf, storeProcess } from './stores.ts';
 
-/** Upstream Regions whose replicas do not all hold the same log and data right now; those on lost disks do not count. */
+/** Upstream Regions whose replicas do not all hold the same log and data right now; those on lost disks or stores do not count. */
 export function unequalRegions(world: World): readonly RegionId[] {
   const unequal: RegionId[] = [];
   for (const { region } of pdOf(world).service.regions()) {
     const [first, ...others] = region.peers
       .filter(({ storeId }) => hasDisk(world.process(storeProcess(storeId))))
+      .filter(({ storeId }) => !isGivenUp(storeProcess(storeId), world))
       .map(({ storeId }) => storeOf(world, storeId));
     if (first !== undefined && !others.every((other) => first.agreesWith(other, region.id)))
       unequal.push(region.id);

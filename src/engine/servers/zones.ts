@@ -2,6 +2,7 @@ import type { AzId } from '../../model/ids.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isGivenUp } from './pd.ts';
 import { hasDisk } from './stores.ts';
 
 /** What a power cut in a zone stops: clients stand outside of zones. */
@@ -10,7 +11,9 @@ export function processesToKill(az: AzId, world: World): Process[] {
 }
 
 export function processesToRestart(az: AzId, world: World): Process[] {
-  return ofZone(az, world).filter((process) => process.health === 'down' && hasDisk(process));
+  return ofZone(az, world).filter(
+    (process) => process.health === 'down' && hasDisk(process) && !isGivenUp(process.id, world),
+  );
 }
 
 /** `az:az-1` → `az-1`; null for a process. */

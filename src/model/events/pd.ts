@@ -40,7 +40,8 @@ export type PdEvent =
     }
   /** PD takes a store out of service, takes it back, or has emptied it. */
   | { kind: 'pd.store-state'; pd: ProcessId; store: StoreId; state: 'Up' | 'Offline' | 'Tombstone' }
-  | { kind: 'pd.unsafe-recovery'; pd: ProcessId; says: RecoveryStatement }
+  /** `named`: at its beginning, the stores that are given up. */
+  | { kind: 'pd.unsafe-recovery'; pd: ProcessId; says: RecoveryStatement; named?: readonly StoreId[] }
   /** One of PD's schedulers or checkers does nothing, for another reason than before. */
   | { kind: 'pd.resting'; pd: ProcessId; scheduler: string; reason: RestStatement }
   /** A service asked that nothing above `ts` be collected; refused where more may be gone already. `min`: of all services. */

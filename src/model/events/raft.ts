@@ -60,6 +60,15 @@ export type RaftEvent =
       applied: number;
       last: number;
     }
+  /** Unsafe recovery made it leader. What its log lacks is given up; `terms` are those of its entries after `committed`. */
+  | {
+      kind: 'raft.forced';
+      region: RegionId;
+      store: StoreId;
+      term: number;
+      committed: number;
+      terms: readonly number[];
+    }
   /** The store is asked to take leadership over, and has so many entries to apply first. */
   | { kind: 'raft.transfer-deferred'; region: RegionId; store: StoreId; behind: number }
   | { kind: 'raft.transfer-started'; region: RegionId; store: StoreId; to: StoreId }

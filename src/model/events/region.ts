@@ -9,8 +9,8 @@ export type RegionChange =
   | 'commit-merge'
   | 'rollback-merge'
   | 'conf-change'
-  /** Unsafe recovery: it did not wait for the log. */
-  | 'forced'
+  /** By unsafe recovery, empty, where no replica was left. */
+  | 'created'
   | 'snapshot'
   | 'recovered';
 

@@ -6,6 +6,7 @@ export type CaveatSentences = {
   'damage.findings': [check: string, count: number, first: ViolationStatement];
   'damage.left-behind': [count: number, keys: string];
   'damage.skipped': [changefeed: string, changes: number, count: number, keys: string];
+  'damage.writes-lost': [writes: number, count: number, keys: string];
   'unjudged.keys': [answers: number, count: number, keys: string];
 };
 
@@ -20,6 +21,8 @@ export const caveatWords: WordsFor<CaveatSentences> = {
     `${counted(count, 'key')} left behind in the downstream cluster (${keys}): no changefeed will bring the skipped changes`,
   'damage.skipped': (changefeed, changes, count, keys) =>
     `changefeed ${changefeed} skipped ${counted(changes, 'change')} of ${counted(count, 'key')} (${keys})`,
+  'damage.writes-lost': (writes, count, keys) =>
+    `${counted(writes, 'acknowledged write')} of ${counted(count, 'key')} given up (${keys})`,
   'unjudged.keys': (answers, count, keys) =>
     `linearizability gave up on ${counted(count, 'key')} with too many open operations (${keys}), and left ${counted(answers, 'answer')} unchecked`,
 };

@@ -27,7 +27,11 @@ export type OperatorSentences = {
 export type RecoverySentences = {
   'recovery.begun': [stores: string];
   'recovery.forced': [regions: string];
+  'recovery.destroyed': [regions: string];
+  'recovery.created': [ranges: string];
   'recovery.finished': [];
+  'recovery.no-store': [];
+  'recovery.store-alive': [store: number];
   'recovery.no-report': [stores: string];
   'recovery.timed-out': [];
 };
@@ -112,12 +116,17 @@ export const operatorWords: WordsFor<OperatorSentences> = {
 };
 
 export const recoveryWords: WordsFor<RecoverySentences> = {
-  'recovery.begun': (stores) => `the stores ${stores} are given up; the others are asked what they have`,
+  'recovery.begun': (stores) =>
+    `started: stores ${stores} are given up, and the others report their replicas`,
   'recovery.forced': (regions) =>
-    `most voters are lost of the Regions ${regions}: in each, who has most of the log leads with those that are left`,
-  'recovery.finished': 'every Region has a majority again',
-  'recovery.no-report': (stores) => `given up: nothing was heard of the stores ${stores}`,
-  'recovery.timed-out': 'given up: some Regions still have no majority',
+    `Regions ${regions} have lost their majority: in each, the survivor with the newest log is forced to lead`,
+  'recovery.destroyed': (regions) => `obsolete replicas of Regions ${regions} are destroyed`,
+  'recovery.created': (ranges) => `no replica is left of ${ranges}: empty Regions take their place`,
+  'recovery.finished': 'finished: every key has a Region with a majority again',
+  'recovery.no-store': 'failed: no store is left',
+  'recovery.store-alive': (store) => `failed: store ${store} was given up, but sends heartbeats`,
+  'recovery.no-report': (stores) => `failed: no report came from stores ${stores}`,
+  'recovery.timed-out': 'failed: the time ran out before every key had a Region with a majority',
 };
 
 export const cancelWords: WordsFor<CancelSentences> = {

@@ -77,6 +77,7 @@ export type RefusalSentences = {
   'no.redo-unpaused': [changefeed: string];
   'no.rolling-twice': [];
   'no.recovery-twice': [];
+  'no.store-given-up': [process: ProcessId];
   'no.store-failed': [store: StoreId];
   'no.stores-named': [];
   'no.option-value': [name: string, value: string];
@@ -222,6 +223,8 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.redo': 'no changefeed has a redo log: give one “redo”',
   'no.syncpoints': 'no changefeed writes syncpoints: give one syncpointIntervalUs',
   'no.disk': (process) => `the disk of ${process} is lost: add a new store, and take this one out of service`,
+  'no.store-given-up': (process) =>
+    `${process} was given up and is Tombstone: PD does not let it start again`,
   'no.recovery-twice': 'an unsafe recovery is under way',
   'no.store-failed': (store) => `PD still hears of store ${store}: it has not failed`,
   'no.stores-named': 'no store is named, as in stores=2,3',

@@ -23,6 +23,7 @@ export type PeerGoneSentences = {
   'gone.removed-says-pd': [];
   'gone.replaced': [];
   'gone.range-taken': [];
+  'gone.given-up': [];
 };
 
 /** Why a member of PD leads no longer. */
@@ -94,6 +95,7 @@ export const serverWords: WordsFor<ServerSentences> = {
   'gone.removed-meanwhile': 'it was removed meanwhile',
   'gone.removed-says-pd': 'PD says that it was removed',
   'gone.replaced': 'a newer peer takes its place',
+  'gone.given-up': 'unsafe recovery found it obsolete',
   'gone.range-taken': 'its range belongs to a newer Region',
 
   'pd.resigned': 'it resigned',

@@ -14,6 +14,8 @@ export interface StoreRecord {
   readonly address?: ProcessId | undefined;
   /** It is being emptied, or is gone for good; absent: it serves. */
   readonly leaving?: 'offline' | 'tombstone';
+  /** An unsafe recovery made it Tombstone: Regions may still name it. */
+  readonly failed?: true;
   /** It holds learners of all Regions and nothing else: a rule of its own places them. */
   readonly learners?: true;
 }
@@ -38,6 +40,7 @@ export type PdWork =
   | { readonly kind: 'pd.save-window'; readonly boundMs: number }
   | { readonly kind: 'pd.save-ids'; readonly regionBound: RegionId; readonly peerBound: number }
   | { readonly kind: 'pd.save-region'; readonly region: Region }
+  | { readonly kind: 'pd.save-region-removal'; readonly region: Region }
   | { readonly kind: 'pd.save-store'; readonly record: StoreRecord }
   | { readonly kind: 'pd.save-safe-point'; readonly safePoint: SafePoint }
   | { readonly kind: 'pd.save-gc-safe-point'; readonly ts: Ts }
@@ -74,6 +77,9 @@ export class PdDisk {
         return;
       case 'pd.save-region':
         this.regions.upsert({ region: work.region });
+        return;
+      case 'pd.save-region-removal':
+        this.regions.remove(work.region.id);
         return;
       case 'pd.save-store':
         this.stores.set(work.record.store, work.record);

@@ -350,6 +350,7 @@ function keyOf(work: PdWork): string {
     case 'pd.save-ids':
       return `${DATA_PREFIX}alloc-id`;
     case 'pd.save-region':
+    case 'pd.save-region-removal':
       return `${DATA_PREFIX}region/${String(work.region.id).padStart(12, '0')}`;
     case 'pd.save-store':
       return `${DATA_PREFIX}store/${String(work.record.store).padStart(12, '0')}`;

@@ -160,6 +160,8 @@ export interface ScanRegionsResponse extends Message {
   readonly routes: readonly RegionRoute[];
   /** Process of each store in the routes. */
   readonly stores: readonly StoreAddress[];
+  /** Stores that an unsafe recovery gave up; absent without any. */
+  readonly failed?: readonly StoreId[];
 }
 
 export type StoreAddress = Pick<RegisterStore, 'store' | 'process' | 'address'>;

@@ -92,9 +92,11 @@ export class Patrol {
     ctx.setTimer(this.picture.config.patrolUs, timer);
   }
 
-  onTimer(timer: PatrolTimer, around: Around, ctx: Context): void {
+  /** `paused`: an unsafe recovery is under way, and nothing is scheduled. */
+  onTimer(timer: PatrolTimer, around: Around, ctx: Context, paused = false): void {
     if (!this.running || timer.round !== this.round) return;
     this.arm(ctx);
+    if (paused) return;
     const { picture } = this;
     const nowUs = ctx.monotonicUs();
     if (!picture.isPrepared(around, nowUs)) {

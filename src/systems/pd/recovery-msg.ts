@@ -14,6 +14,7 @@ export interface RemoveFailedStores extends Message {
 export interface AskPeers extends Message {
   readonly kind: 'pd.ask-peers';
   readonly round: number;
+  readonly failed: readonly StoreId[];
 }
 
 export interface PeerReports extends Message {
@@ -26,15 +27,34 @@ export interface PeerReports extends Message {
 export interface PeerReport {
   readonly region: Region;
   readonly peer: PeerId;
+  /** Term and index of its last entry. */
   readonly term: number;
   readonly last: number;
+  /** A CommitMerge is in its log and not applied yet. */
+  readonly commitsMerge: boolean;
+  readonly leads: boolean;
+  /** It leads by force. */
+  readonly forced: boolean;
 }
 
-/** This replica is to lead without the voters on stores that have failed. */
+/** This replica is to lead without the voters on some stores. */
 export interface ForceLeader extends Message {
   readonly kind: 'pd.force-leader';
   readonly region: RegionId;
-  readonly failed: readonly StoreId[];
+  readonly without: readonly StoreId[];
 }
 
-export type RecoveryMessage = RemoveFailedStores | AskPeers | PeerReports | ForceLeader;
+export interface DestroyPeer extends Message {
+  readonly kind: 'pd.destroy-peer';
+  readonly region: RegionId;
+  readonly peer: PeerId;
+}
+
+/** An empty Region whose only replica is on this store. */
+export interface CreateRegion extends Message {
+  readonly kind: 'pd.create-region';
+  readonly region: Region;
+}
+
+export type RecoveryOrder = AskPeers | ForceLeader | DestroyPeer | CreateRegion;
+export type RecoveryMessage = RemoveFailedStores | PeerReports | RecoveryOrder;

@@ -67,6 +67,18 @@ export class RegionService {
     }
   }
 
+  /** After an unsafe recovery: forgets the Regions that are `lost`, and takes in those of `found` that it then lacks. */
+  reset(lost: (region: Region) => boolean, found: readonly RegionRoute[], ctx: Context): void {
+    for (const { region } of this.table.all().filter((row) => lost(row.region))) {
+      this.table.remove(region.id);
+      const work: PdWork = { kind: 'pd.save-region-removal', region };
+      ctx.write(work, REGION_BYTES);
+    }
+    for (const route of found)
+      if (this.table.byId(route.region.id) === null)
+        this.take({ ...route, term: 0, bytes: 0, keys: 0, pending: [] }, ctx);
+  }
+
   routes(startKey: string, endKey: string, limit: number): RegionRoute[] {
     return this.table.scan(startKey, endKey, limit).map(routeOf);
   }

@@ -18,6 +18,7 @@ import type {
   GetGcSafePointResponse,
   Order,
   PdMessage,
+  PeerReports,
   RegionRoute,
   GetStoresResponse,
   ScanRegions,
@@ -40,7 +41,7 @@ import { Scheduler } from './scheduler.ts';
 import type { OperatorTimer, SchedulerWorld } from './scheduler.ts';
 import { STATES, StoreRegistry } from './store-registry.ts';
 import type { StoreStanding } from './store-registry.ts';
-import { beginRecovery, onHeard, onReports } from './unsafe-recovery.ts';
+import { beginRecovery, onHeard, onReports, onTick } from './unsafe-recovery.ts';
 import type { UnsafeRecovery } from './unsafe-recovery.ts';
 
 const IDS_BYTES = 24;
@@ -192,9 +193,15 @@ export class PdService {
     const { picture } = this.patrol;
     for (const store of stores) {
       if (this.stores.get(store) === null) return ['no.store', store];
-      if (picture.stateOf(store, nowUs) === 'up') return ['no.store-failed', store];
+      if (this.stores.get(store)?.leaving === undefined && picture.stateOf(store, nowUs) === 'up')
+        return ['no.store-failed', store];
     }
     return stores.length === 0 ? ['no.stores-named'] : null;
+  }
+
+  /** An unsafe recovery gave up the store of this process. */
+  hasFailed(process: ProcessId): boolean {
+    return this.stores.failed.some((store) => this.processOf(store) === process);
   }
 
   /** An operator is under way for the Region. */
@@ -226,6 +233,7 @@ export class PdService {
   serve(from: ProcessId, request: PdMessage, ctx: Context): void {
     switch (request.kind) {
       case 'pd.region-heartbeat':
+        if (this.stores.get(request.leaderStore)?.failed === true) return;
         if (this.regionService.onHeartbeat(request, ctx)) {
           this.patrol.picture.onRegionHeartbeat(request);
           this.scheduler.onRegion(request.region.id, this.world(ctx.monotonicUs()), ctx);
@@ -275,8 +283,7 @@ export class PdService {
         this.onRemoveFailed(request.stores, ctx);
         return;
       case 'pd.peer-reports':
-        if (this.recovery !== null)
-          this.recovery = onReports(this.recovery, request, (store) => this.processOf(store), ctx);
+        this.onPeerReports(request, ctx);
         return;
       case 'pd.validate-peer':
         this.onValidatePeer(from, request, ctx);
@@ -292,7 +299,7 @@ export class PdService {
         return;
       case 'pd.store-heartbeat':
         this.patrol.picture.onStoreHeartbeat(request, ctx.monotonicUs());
-        if (this.recovery !== null) this.recovery = onHeard(this.recovery, request.store, from, ctx);
+        if (this.recovery !== null) this.recovery = onHeard(this.recovery, request.store, this.stores, ctx);
         return;
       default:
         // Answers are not for PD, and timestamps are not this service's.
@@ -302,7 +309,8 @@ export class PdService {
 
   onTimer(due: OperatorTimer | PatrolTimer | GcTimer, ctx: Context): void {
     if (due.kind === 'pd.patrol') {
-      this.patrol.onTimer(due, this.around(ctx.monotonicUs()), ctx);
+      if (this.recovery !== null) this.recovery = onTick(this.recovery, this.patrol.picture.config, ctx);
+      this.patrol.onTimer(due, this.around(ctx.monotonicUs()), ctx, this.recovery !== null);
       this.stores.bury(this.regionService.table.all(), ctx);
       this.saveIds(ctx);
     } else if (due.kind === 'pd.gc') this.onGcTimer(due, ctx);
@@ -336,9 +344,16 @@ export class PdService {
   }
 
   private onRemoveFailed(failed: readonly StoreId[], ctx: Context): void {
-    for (const store of failed) this.stores.setLeaving(store, true, ctx);
-    this.patrol.startRounds(this.stores.leaving, ctx);
-    this.recovery = beginRecovery(failed, this.stores.others(failed), this.patrol.picture.config, ctx);
+    if (this.recovery !== null) return;
+    this.recovery = beginRecovery(failed, this.stores, this.patrol.picture.config, ctx);
+    this.patrol.startRounds(true, ctx);
+  }
+
+  private onPeerReports(reports: PeerReports, ctx: Context): void {
+    if (this.recovery === null) return;
+    const { stores, regionService: regions, ids } = this;
+    this.recovery = onReports(this.recovery, reports, { stores, regions, ids }, ctx);
+    this.saveIds(ctx);
   }
 
   /** What people set holds for whoever leads next, too. */
@@ -362,12 +377,14 @@ export class PdService {
       const process = this.processOf(store);
       if (process !== null) stores.push({ store, process, address: this.stores.get(store)?.address });
     }
+    const { failed } = this.stores;
     const response: ScanRegionsResponse = {
       kind: 'pd.scan-regions-response',
       bytes: ANSWER_BYTES + routes.length * ROUTE_BYTES,
       id: request.id,
       routes,
       stores,
+      ...(failed.length > 0 ? { failed } : {}),
     };
     ctx.send(from, response);
   }

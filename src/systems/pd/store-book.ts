@@ -61,7 +61,7 @@ export class StoreBook {
     return silentUs > config.storeDisconnectedUs ? 'disconnected' : 'up';
   }
 
-  /** Of the stores that are not gone for good. */
+  /** Of the stores that may have replicas. */
   facts(
     records: readonly StoreRecord[],
     evicted: readonly StoreId[],
@@ -69,9 +69,9 @@ export class StoreBook {
     config: PdConfig,
   ): StoreFacts[] {
     return records
-      .filter(({ leaving }) => leaving !== 'tombstone')
+      .filter(({ leaving, failed }) => leaving !== 'tombstone' || failed === true)
       .map(({ store, az, leaving }) => ({
-        ...{ store, az, state: this.state(store, nowUs, config), leaving: leaving === 'offline' },
+        ...{ store, az, state: this.state(store, nowUs, config), leaving: leaving !== undefined },
         ...{ evicted: evicted.includes(store), slowScore: this.slowScores.get(store) ?? 1 },
       }))
       .sort((a, b) => a.store - b.store);

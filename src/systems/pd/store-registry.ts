@@ -34,20 +34,24 @@ export class StoreRegistry {
     return this.records.get(store) ?? null;
   }
 
-  /** Stores that serve, but for these. */
-  others(than: readonly StoreId[]): readonly StoreId[] {
-    return this.all()
-      .filter(({ store, leaving }) => leaving !== 'tombstone' && !than.includes(store))
-      .map(({ store }) => store);
+  /** Stores that are not gone for good. */
+  get living(): readonly StoreId[] {
+    return this.all().flatMap(({ store, leaving }) => (leaving === 'tombstone' ? [] : [store]));
   }
 
-  /** Some store is being emptied. */
+  /** Stores that an unsafe recovery gave up. */
+  get failed(): readonly StoreId[] {
+    return this.all().flatMap(({ store, failed }) => (failed === true ? [store] : []));
+  }
+
+  /** Some store's replicas are to go elsewhere. */
   get leaving(): boolean {
-    return [...this.records.values()].some(({ leaving }) => leaving === 'offline');
+    return [...this.records.values()].some(({ leaving, failed }) => leaving === 'offline' || failed === true);
   }
 
   register({ store, process, az, learners, address }: RegisterStore, ctx: Context): void {
     const known = this.records.get(store);
+    if (known?.failed === true) return;
     if (known !== undefined && known.process === process && known.az === az) return;
     this.keep({ store, process, az, address, ...(learners === true ? { learners } : {}) }, ctx);
   }
@@ -82,6 +86,14 @@ export class StoreRegistry {
     const { leaving: _, ...stays } = record;
     this.keep({ ...stays, ...(leaving ? { leaving: 'offline' } : {}) }, ctx);
     ctx.trace({ kind: 'pd.store-state', pd: ctx.self, store, state: leaving ? 'Offline' : 'Up' });
+  }
+
+  /** Unsafe recovery does not wait until the store is empty. */
+  giveUp(store: StoreId, ctx: Context): void {
+    const record = this.records.get(store);
+    if (record === undefined || record.leaving === 'tombstone') return;
+    this.keep({ ...record, leaving: 'tombstone', failed: true }, ctx);
+    ctx.trace({ kind: 'pd.store-state', pd: ctx.self, store, state: 'Tombstone' });
   }
 
   /** Stores that have been emptied are gone for good. */

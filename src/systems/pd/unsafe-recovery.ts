@@ -1,119 +1,167 @@
 import type { PdConfig } from '../../model/config.ts';
-import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
-import type { Region } from '../../model/region.ts';
-import { hasQuorum } from '../../model/region.ts';
+import type { StoreId } from '../../model/ids.ts';
+import type { KeyRange, Region } from '../../model/region.ts';
+import { keysOf } from '../../model/words/formats.ts';
 import type { RecoveryStatement } from '../../model/words/operators.ts';
 import type { Context } from '../../sim/actor.ts';
-import type { AskPeers, ForceLeader, PeerReport, PeerReports } from './recovery-msg.ts';
+import type { IdAllocator } from './id-allocator.ts';
+import type { PeerReports, RecoveryOrder } from './recovery-msg.ts';
+import { planOf, survives } from './recovery-plan.ts';
+import type { Survivor } from './recovery-plan.ts';
+import type { RegionService } from './region-service.ts';
+import type { StoreRegistry } from './store-registry.ts';
 
-/** What living stores are waited for, together: --timeout 300 s, five times as long as an operator's step. */
+/** How long it may take: --timeout 300 s, five times as long as an operator's step. */
 const PATIENCE = 5;
 
 /**
- * Regions that have lost most of their voters for good go on with those that are left; what only the lost ones had is gone (pd:
- * pkg/unsaferecovery/unsafe_recovery_controller.go):
+ * Regions that have lost most of their voters for good go on with the replicas that are left, and what only the lost ones had is gone
+ * (pd: pkg/unsaferecovery/unsafe_recovery_controller.go). In each round every living store reports its replicas with its next
+ * heartbeat, and PD orders the first of these that is needed:
  *
- *     asked ──every living store says what it has──▶ a leader is forced in each Region without a quorum ──┐
- *       ▲                                                                                               │
- *       └──────────────────── until none is without ◀───────────────────────────────────────────────────┘
+ *     force leaders ──▶ destroy replicas that newer Regions overlap ──▶ create empty Regions in the holes ──▶ finished
  *
- * Stores are asked when their heartbeats come. Frozen: each step makes a new one.
+ * Frozen: each step makes a new one. It is kept in memory only, so a change of PD's leader ends it.
  */
 export interface UnsafeRecovery {
+  /** With those of earlier recoveries. */
   readonly failed: readonly StoreId[];
   /** Stores that have to report. */
   readonly living: readonly StoreId[];
   readonly round: number;
-  readonly asked: readonly StoreId[];
-  readonly reports: ReadonlyMap<StoreId, readonly PeerReport[]>;
+  readonly roundBeganUs: number;
+  readonly reports: ReadonlyMap<StoreId, readonly Survivor[]>;
   readonly untilUs: number;
 }
 
-export function beginRecovery(
-  failed: readonly StoreId[],
-  living: readonly StoreId[],
-  config: PdConfig,
-  ctx: Context,
-): UnsafeRecovery {
-  tell(['recovery.begun', failed.join(', ')], ctx);
-  const untilUs = ctx.monotonicUs() + PATIENCE * config.operatorTimeoutUs;
-  return { failed, living, round: 1, asked: [], reports: new Map(), untilUs };
+/** The parts of PD that a recovery works with. */
+export interface Recovering {
+  readonly stores: StoreRegistry;
+  readonly regions: RegionService;
+  readonly ids: IdAllocator;
 }
 
-/** A living store is heard: it is asked once a round. Null when the time is over. */
+/** Null when no store is left to recover on. */
+export function beginRecovery(
+  named: readonly StoreId[],
+  stores: StoreRegistry,
+  config: PdConfig,
+  ctx: Context,
+): UnsafeRecovery | null {
+  ctx.trace({ kind: 'pd.unsafe-recovery', pd: ctx.self, says: ['recovery.begun', named.join(', ')], named });
+  for (const store of named) stores.giveUp(store, ctx);
+  const { failed, living } = stores;
+  if (living.length === 0) {
+    tell(['recovery.no-store'], ctx);
+    return null;
+  }
+  const nowUs = ctx.monotonicUs();
+  const untilUs = nowUs + PATIENCE * config.operatorTimeoutUs;
+  return { failed, living, round: 1, roundBeganUs: nowUs, reports: new Map(), untilUs };
+}
+
+/** Null when the time is over. */
+export function onTick(recovery: UnsafeRecovery, config: PdConfig, ctx: Context): UnsafeRecovery | null {
+  const { living, reports, roundBeganUs, untilUs } = recovery;
+  const nowUs = ctx.monotonicUs();
+  if (nowUs < untilUs) return recovery;
+  const silent = living.filter((store) => !reports.has(store)).join(', ');
+  const isOverdue = nowUs - roundBeganUs > config.storeDisconnectedUs;
+  tell(isOverdue ? ['recovery.no-report', silent] : ['recovery.timed-out'], ctx);
+  return null;
+}
+
+/** A store's heartbeat. Null when it comes from one that was said to be lost. */
 export function onHeard(
   recovery: UnsafeRecovery,
   store: StoreId,
-  process: ProcessId,
+  stores: StoreRegistry,
   ctx: Context,
 ): UnsafeRecovery | null {
-  const { living, asked, round, reports } = recovery;
-  if (ctx.monotonicUs() >= recovery.untilUs) {
-    const silent = living.filter((each) => !reports.has(each));
-    tell(silent.length > 0 ? ['recovery.no-report', silent.join(', ')] : ['recovery.timed-out'], ctx);
+  const { failed, living, round, reports } = recovery;
+  if (failed.includes(store)) {
+    tell(['recovery.store-alive', store], ctx);
     return null;
   }
-  if (!living.includes(store) || asked.includes(store)) return recovery;
-  const question: AskPeers = { kind: 'pd.ask-peers', bytes: 16, round };
-  ctx.send(process, question);
-  return { ...recovery, asked: [...asked, store] };
+  if (living.includes(store) && !reports.has(store))
+    send(store, { kind: 'pd.ask-peers', bytes: 16, round, failed }, stores, ctx);
+  return recovery;
 }
 
-/** Null when every Region has a quorum again. */
+/** Null when it has finished. */
 export function onReports(
   recovery: UnsafeRecovery,
   { store, round, peers }: PeerReports,
-  processOf: (store: StoreId) => ProcessId | null,
+  pd: Recovering,
   ctx: Context,
 ): UnsafeRecovery | null {
   if (round !== recovery.round) return recovery;
   const { living, failed } = recovery;
-  const reports = new Map([...recovery.reports, [store, peers]]);
-  if (living.some((each) => !reports.has(each))) return { ...recovery, reports };
-  const lost = [...newestOf(reports).values()].filter(
-    (region) => !hasQuorum(region, ({ storeId }) => !failed.includes(storeId)),
+  const reports = new Map(recovery.reports).set(
+    store,
+    peers.map((peer) => ({ ...peer, store })),
   );
-  if (lost.length === 0) {
-    tell(['recovery.finished'], ctx);
-    return null;
+  if (living.some((each) => !reports.has(each))) return { ...recovery, reports };
+  const plan = planOf(
+    living.flatMap((each) => reports.get(each) ?? []),
+    failed,
+  );
+  const regionsOf = (list: readonly Survivor[]) =>
+    [...new Set(list.map(({ region }) => region.id))].join(', ');
+  switch (plan.stage) {
+    case 'force':
+      tell(['recovery.forced', regionsOf(plan.leaders)], ctx);
+      for (const { store: to, region, absent } of plan.leaders) {
+        const without = [...failed, ...absent];
+        send(to, { kind: 'pd.force-leader', bytes: 64, region: region.id, without }, pd.stores, ctx);
+      }
+      break;
+    case 'destroy':
+      tell(['recovery.destroyed', regionsOf(plan.peers)], ctx);
+      for (const { store: to, region, peer } of plan.peers)
+        send(to, { kind: 'pd.destroy-peer', bytes: 32, region: region.id, peer }, pd.stores, ctx);
+      break;
+    case 'create':
+      create(plan.holes, living, pd, ctx);
+      break;
+    case 'wait':
+      break;
+    case 'done':
+      // PD may remember epochs and terms that no survivor has reached, and would take their heartbeats for stale.
+      pd.regions.reset(
+        (region) => !survives(region, failed),
+        plan.regions.map(({ region, store: at, leads }) => ({ region, leaderStore: leads ? at : 0 })),
+        ctx,
+      );
+      tell(['recovery.finished'], ctx);
+      return null;
   }
-  for (const { id } of lost) {
-    const process = processOf(bestOf(id, reports));
-    if (process === null) continue;
-    const order: ForceLeader = { kind: 'pd.force-leader', bytes: 64, region: id, failed };
-    ctx.send(process, order);
-  }
-  tell(['recovery.forced', lost.map(({ id }) => id).join(', ')], ctx);
-  return { ...recovery, round: round + 1, asked: [], reports: new Map() };
+  return { ...recovery, round: round + 1, roundBeganUs: ctx.monotonicUs(), reports: new Map() };
 }
 
-/** Each Region as the newest epoch has it. */
-function newestOf(reports: UnsafeRecovery['reports']): ReadonlyMap<RegionId, Region> {
-  const newest = new Map<RegionId, Region>();
-  for (const peers of reports.values())
-    for (const { region } of peers) {
-      const known = newest.get(region.id)?.epoch;
-      const { version, confVer } = region.epoch;
-      if (
-        known === undefined ||
-        version > known.version ||
-        (version === known.version && confVer > known.confVer)
-      )
-        newest.set(region.id, region);
-    }
-  return newest;
+/** Each with one replica. Without ids it is left to the next round. */
+function create(holes: readonly KeyRange[], living: readonly StoreId[], pd: Recovering, ctx: Context): void {
+  const ordinary = living.filter((store) => pd.stores.get(store)?.learners !== true);
+  const hosts = ordinary.length > 0 ? ordinary : living;
+  const ids = pd.ids.allocate(holes.length, 1);
+  if (ids === null) return;
+  tell(['recovery.created', holes.map(keysOf).join(', ')], ctx);
+  holes.forEach((hole, i) => {
+    const storeId = hosts[i % hosts.length] ?? 0;
+    // The real PD begins at version 1. Here records of earlier Regions stay in its storage, and would outrank that.
+    const known = pd.regions.table.scan(hole.startKey, hole.endKey, Infinity);
+    const version = known.reduce((most, { region }) => Math.max(most, region.epoch.version), 0) + 1;
+    const region: Region = {
+      ...{ id: ids[i]?.regionId ?? 0, ...hole, epoch: { confVer: 1, version } },
+      peers: [{ id: ids[i]?.peerIds[0] ?? 0, storeId, role: 'voter' }],
+    };
+    send(storeId, { kind: 'pd.create-region', bytes: 128, region }, pd.stores, ctx);
+  });
 }
 
-/** Who has most of a Region's log: the newest term, then the longest. */
-function bestOf(region: RegionId, reports: UnsafeRecovery['reports']): StoreId {
-  let best: { readonly store: StoreId; readonly peer: PeerReport } | null = null;
-  for (const [store, peers] of reports) {
-    const peer = peers.find((each) => each.region.id === region);
-    if (peer === undefined) continue;
-    const { term = 0, last = 0 } = best?.peer ?? {};
-    if (best === null || peer.term > term || (peer.term === term && peer.last > last)) best = { store, peer };
-  }
-  return best?.store ?? 0;
+function send(store: StoreId, order: RecoveryOrder, stores: StoreRegistry, ctx: Context): void {
+  const process = stores.processOf(store);
+  if (process !== null) ctx.send(process, order);
 }
 
 function tell(says: RecoveryStatement, ctx: Context): void {

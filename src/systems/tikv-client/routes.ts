@@ -39,11 +39,19 @@ export class Routes {
   learn(response: ScanRegionsResponse): void {
     for (const { store, process } of response.stores) this.processes.set(store, process);
     for (const route of response.routes) {
+      if (response.failed !== undefined) this.forgetLost(route.region, response.failed);
       const known = this.table.byId(route.region.id);
       const fresh =
         known !== null && known.leaderStore !== 0 && sameEpoch(known.region.epoch, route.region.epoch);
       if (!fresh) this.table.upsert(route);
     }
+  }
+
+  /** After an unsafe recovery, what is cached of a range may be newer than anything that survived. */
+  private forgetLost({ startKey, endKey }: Region, failed: readonly StoreId[]): void {
+    for (const { region } of this.table.scan(startKey, endKey, Infinity))
+      if (region.peers.some((peer) => isVoter(peer) && failed.includes(peer.storeId)))
+        this.table.remove(region.id);
   }
 
   /** Regions from an EpochNotMatch: their leader is most likely where the answer came from. */

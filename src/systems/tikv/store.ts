@@ -15,7 +15,6 @@ import type { TikvMessage } from './msg.ts';
 import { onPdGone, onTsoResponse, registerStore } from './pd-line.ts';
 import { onApplyWork, onLateObservation } from './raftstore/apply.ts';
 import { checkMerge, onWantRollback, tryMergeWishes } from './raftstore/merge.ts';
-import { onAskPeers, onForceLeader, tellForced } from './raftstore/force-leader.ts';
 import { onGcPeer, onGcPeerResponse, remindRemoved } from './raftstore/gc-peers.ts';
 import {
   onHibernateAnswer,
@@ -49,6 +48,7 @@ import type {
 import { collectLog } from './raftstore/log-gc.ts';
 import { onRetryFlush } from './raftstore/sync.ts';
 import { onPreTransfer, onPreTransferResponse, tryTransfer } from './raftstore/transfer.ts';
+import { leadByForce, onRecoveryOrder } from './raftstore/unsafe-recovery.ts';
 import type { RetryFlush } from './raftstore/sync.ts';
 import type { AtomicState, ScheduledTimer } from './rawkv/atomic.ts';
 import { RawService, STORAGE_LANE } from './rawkv/service.ts';
@@ -258,10 +258,10 @@ export class StoreActor implements Actor {
         onOperatorStep(s, m satisfies OperatorStep, ctx);
         return;
       case 'pd.ask-peers':
-        onAskPeers(s, m, ctx);
-        return;
       case 'pd.force-leader':
-        onForceLeader(s, m, ctx);
+      case 'pd.destroy-peer':
+      case 'pd.create-region':
+        onRecoveryOrder(s, m, ctx);
         return;
       case 'pd.get-stores-response':
         onZones(s, m);
@@ -349,7 +349,7 @@ export class StoreActor implements Actor {
         tryTransfer(s, peer, ctx);
         reportCaughtUp(s, peer, ctx);
         if (peer.removed.length > 0) remindRemoved(s, peer, ctx);
-        if (peer.forced.length > 0) tellForced(s, peer, ctx);
+        if (peer.raft.isForced) leadByForce(s, peer, ctx);
       }
       if (peer.raft.hasReady()) s.markDirty(peer);
     }

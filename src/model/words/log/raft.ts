@@ -24,6 +24,8 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
     `Region ${region}: store ${store} compacts its log up to entry ${index}`,
   'raft.recovered': ({ region, store, term, last, applied }) =>
     `Region ${region}: store ${store} recovers from its disk in term ${term}, with entries up to ${last}, applied up to ${applied}`,
+  'raft.forced': ({ region, store, committed, terms }) =>
+    `Region ${region}: store ${store} is forced to lead; its log, up to entry ${committed + terms.length}, is all that is kept`,
   'raft.transfer-deferred': ({ region, store, behind }) =>
     `Region ${region}: store ${store} cannot lead yet: it has ${behind} entries to apply`,
   'raft.transfer-started': ({ region, store, to }) =>

@@ -28,7 +28,7 @@ const CHANGES: Readonly<Record<RegionChange, string>> = {
   'commit-merge': 'applies the merge: it grows to',
   'rollback-merge': 'gives the merge up: it stays',
   'conf-change': 'notes its new peers, it stays',
-  forced: 'takes its lost voters for learners, it stays',
+  created: 'creates it empty as',
   snapshot: 'learns it from a snapshot as',
   recovered: 'finds it on its disk as',
 };

@@ -103,7 +103,7 @@ function unsafe(s: Store, peer: Peer, command: ChangePeersCommand, ctx: Context)
 /** Why it has to wait, or null. */
 function obstacleNow(s: Store, peer: Peer, command: ChangePeersCommand): StepFailure | null {
   if (peer.raft.leadTransferee !== 0) return ['cancel.transferring'];
-  if (peer.raft.confChangePending || peer.forced.length > 0) return ['cancel.peers-changing'];
+  if (peer.raft.confChangePending || peer.raft.isForced) return ['cancel.peers-changing'];
   if (s.mergeWishes.has(peer.region.id)) return ['cancel.merging'];
   const late = command.changes.find((c) => c.change === 'promote' && lagging(s, peer, c.peer));
   return late === undefined ? null : ['cancel.not-caught-up', late.peer];
@@ -169,7 +169,6 @@ export function applyChangePeers(
   command: ChangePeersCommand,
   index: number,
   ctx: Context,
-  reason: 'conf-change' | 'forced' = 'conf-change',
 ): void {
   const before = peer.region;
   peer.region = changedRegion(before, command);
@@ -183,7 +182,7 @@ export function applyChangePeers(
   peer.storage.setConfState(state);
   const gone = before.peers.filter((old) => peer.peerById(old.id) === null);
   for (const { id, storeId } of gone) peer.removed = pushed(peer.removed, { id, store: storeId });
-  announceRegion(s, peer, reason, index, ctx);
+  announceRegion(s, peer, 'conf-change', index, ctx);
   if (peer.peerById(peer.id) === null) {
     destroyPeer(s, peer, ['gone.no-member'], ctx, 'removed');
     return;

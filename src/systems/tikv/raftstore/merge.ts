@@ -243,7 +243,8 @@ export function onWantRollback(
   if (peer === undefined || merge === null || !peer.isLeader || merge.commit !== wish.commit) return;
   if (!peer.rollbackWishes.includes(wish.store))
     peer.rollbackWishes = pushed(peer.rollbackWishes, wish.store);
-  const agreed = hasQuorum(peer.region, (p) => peer.rollbackWishes.includes(p.storeId));
+  // A forced leader has no majority to ask (tikv#15580).
+  const agreed = peer.raft.isForced || hasQuorum(peer.region, (p) => peer.rollbackWishes.includes(p.storeId));
   if (!agreed && s.rules.rollbackMajority) return;
   peer.rollbackWishes = EMPTY;
   proposeAdmin(s, peer, rollbackMergeCommand(peer.region.epoch, merge.target.id, merge.commit), ctx);

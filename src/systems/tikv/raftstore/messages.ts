@@ -18,7 +18,7 @@ export function onRaftBatch(s: Store, batch: RaftBatch, ctx: Context): void {
 }
 
 export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): void {
-  if (buried(s, item)) return;
+  if (buried(s, item) || (s.failedStores.length > 0 && s.failedStores.includes(item.fromStore))) return;
   const peer = receiverOf(s, item, ctx);
   if (peer === null || peer.id !== item.toPeer) return;
   if (fromRemoved(peer, item)) {

@@ -7,6 +7,7 @@ import type { Store } from './state.ts';
 /** Tells the trace how this store now sees a Region. */
 export function traceRegion(s: Store, peer: Peer, reason: RegionChange, index: number, ctx: Context): void {
   const { region } = peer;
+  const hasFailed = region.peers.some(({ storeId }) => s.failedStores.includes(storeId));
   ctx.trace({
     kind: 'region.updated',
     region: region.id,
@@ -18,7 +19,7 @@ export function traceRegion(s: Store, peer: Peer, reason: RegionChange, index: n
     confVer: region.epoch.confVer,
     version: region.epoch.version,
     stores: region.peers.map((p) => p.storeId),
-    ...(reason === 'forced' ? { voters: region.peers.filter(isVoter).map((p) => p.storeId) } : {}),
+    ...(hasFailed ? { voters: region.peers.filter(isVoter).map((p) => p.storeId) } : {}),
     index,
   });
 }
@@ -44,4 +45,12 @@ export function traceBeginning(s: Store, peer: Peer, ctx: Context): void {
     index: peer.appliedIndex,
     term: peer.appliedTerm,
   });
+}
+
+/** A forced leader was elected: its log, without the empty entry of its new term, is the Region's history from now on. */
+export function traceForced(s: Store, { region, raft }: Peer, ctx: Context): void {
+  const { term, committed } = raft;
+  const terms: number[] = [];
+  for (let index = committed + 1; index < raft.lastIndex; index++) terms.push(raft.termAt(index));
+  ctx.trace({ kind: 'raft.forced', region: region.id, store: s.storeId, term, committed, terms });
 }

@@ -7,7 +7,7 @@ import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Entry, MemoryStorage, Message as RaftMessage, RawNode } from '../../../raft/index.ts';
 import type { Caller, RawBatchGet, RawScan, ReceivedWrite, TxnReadMessage } from '../msg.ts';
-import type { ChangePeersCommand, PendingWrite } from './command.ts';
+import type { PendingWrite } from './command.ts';
 import type { ZoneBook } from './zones.ts';
 
 /** A proposal waiting for its index to be applied here: the callback of the real system, as data. */
@@ -83,7 +83,7 @@ const NOT_SYNCED: SyncStatus = { term: 0, version: 0, synced: false };
 /**
  * One replica of a Region on this store: its raft node, what it has applied, and what waits for it.
  *
- *     durable (on disk or in the engine): storage, region, applied, mergeState, removed, forced
+ *     durable (on disk or in the engine): storage, region, applied, mergeState, removed
  *     volatile (gone after a crash):      everything else
  *
  * A store has thousands: a map is null while it would be empty.
@@ -119,8 +119,6 @@ export class Peer {
   reportedPending: readonly PeerId[] = EMPTY;
   /** Members that were removed and have not confirmed that they are gone. Durable. */
   removed: readonly { readonly id: PeerId; readonly store: StoreId }[] = EMPTY;
-  /** Changes that were forced here and that the others have to learn of (`force-leader.ts`). Durable. */
-  forced: readonly ChangePeersCommand[] = EMPTY;
   /** When this leader heard of each other peer last (monotonic µs). */
   heardUs: Map<PeerId, number> | null = null;
 
@@ -167,6 +165,8 @@ export class Peer {
   sleepers: readonly PeerId[] = EMPTY;
 
   // Now and then.
+  /** The stores that it does without while its leadership is forced (`unsafe-recovery.ts`). */
+  forcedWithout: readonly StoreId[] = EMPTY;
   /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
   rollbackWishes: readonly StoreId[] = EMPTY;
   /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
@@ -279,7 +279,7 @@ export class Peer {
     copy.rollbackWishes = sliced(this.rollbackWishes);
     copy.contacts = this.contacts && new Map(this.contacts);
     copy.removed = sliced(this.removed);
-    copy.forced = this.forced;
+    copy.forcedWithout = this.forcedWithout;
     copy.reportedPending = this.reportedPending;
     copy.reportedWrites = this.reportedWrites;
     copy.reportedUs = this.reportedUs;

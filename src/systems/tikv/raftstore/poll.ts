@@ -7,6 +7,7 @@ import { APPEND_THREAD, APPLY_THREAD } from '../../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
 import { digestOf } from './command.ts';
 import { wake } from './hibernate.ts';
+import { traceForced } from './metadata.ts';
 import { heartbeatPd } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
 import { proposeWrites } from './propose.ts';
@@ -84,6 +85,7 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
   peer.role = raft.role;
   peer.term = raft.term;
   peer.lead = raft.lead;
+  if (peer.isLeader && !wasLeader && raft.isForced) traceForced(s, peer, ctx);
   ctx.trace({
     kind: 'raft.role-changed',
     region: peer.region.id,
@@ -142,7 +144,7 @@ function noticeCommit(s: Store, peer: Peer, ctx: Context): void {
 /** A quorum answered for everything up to the commit index: the lease counts from when that was proposed. */
 function renewLease(s: Store, peer: Peer): void {
   if (!peer.isLeader || !peer.raft.committedInTerm()) return;
-  const standing = committedUnapplied(peer, 'split') || peer.raft.leadTransferee !== 0;
+  const standing = committedUnapplied(peer, 'split') || peer.raft.isForced || peer.raft.leadTransferee !== 0;
   let done = 0;
   for (const mark of peer.leaseMarks) {
     if (mark.index > peer.committed) break;

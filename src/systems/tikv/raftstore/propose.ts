@@ -79,6 +79,7 @@ function stampAtPropose(s: Store, peer: Peer, write: PendingWrite, ctx: Context)
 /** Why a stamped write may no longer be proposed. */
 function refusal(s: Store, peer: Peer, write: PendingWrite): RegionError | null {
   if (peer.raft.role !== 'leader') return notLeader(peer);
+  if (peer.raft.isForced) return { type: 'ProposalDropped' };
   if (s.rules.termCheck && peer.raft.term > write.term + 1) return { type: 'StaleCommand' };
   if (peer.region.epoch.version !== write.version) return epochNotMatch(peer);
   if (peer.mergeState !== null) return { type: 'ProposalInMergingMode', region: peer.region.id };
@@ -154,8 +155,9 @@ export function markLease(peer: Peer, index: number, ctx: Context): void {
 
 /** Proposes an admin command on the leader; false when raft refuses it now. */
 export function proposeAdmin(s: Store, peer: Peer, command: Command, ctx: Context): boolean {
-  // The others do not know of the same peers yet: this would be refused there.
-  if (peer.forced.length > 0 || peer.raft.propose(command) !== 'ok') return false;
+  // A forced leader begins nothing new.
+  if (peer.raft.isForced && command.type !== 'rollback-merge') return false;
+  if (peer.raft.propose(command) !== 'ok') return false;
   const index = peer.raft.lastIndex;
   markLease(peer, index, ctx);
   commitEagerly(peer);

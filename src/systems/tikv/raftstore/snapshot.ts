@@ -1,5 +1,5 @@
 import { EMPTY } from '../../../base/lists.ts';
-import { rangesOverlap } from '../../../model/region.ts';
+import { rangeCovers, rangesOverlap } from '../../../model/region.ts';
 import type { KeyRange, Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Snapshot } from '../../../raft/index.ts';
@@ -43,7 +43,9 @@ export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ct
     (p) => p.region.id !== regionId && p.initialized && rangesOverlap(p.region, incoming),
   );
   if (
-    overlapping.some((p) => p.region.epoch.version >= incoming.epoch.version || !covers(incoming, p.region))
+    overlapping.some(
+      (p) => p.region.epoch.version >= incoming.epoch.version || !rangeCovers(incoming, p.region),
+    )
   )
     return false;
   // Until the snapshot is durable a crash must find both as they were (R-MERGE-ATOMIC-DESTROY).
@@ -53,13 +55,6 @@ export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ct
 
 function clearWay(s: Store, stale: readonly Peer[], ctx: Context): void {
   for (const peer of stale) destroyPeer(s, peer, ['gone.range-taken'], ctx, 'overtaken');
-}
-
-function covers(outer: KeyRange, inner: KeyRange): boolean {
-  return (
-    outer.startKey <= inner.startKey &&
-    (outer.endKey === '' || (inner.endKey !== '' && inner.endKey <= outer.endKey))
-  );
 }
 
 /** The snapshot is durable: log, metadata and data of the Region are replaced together. */

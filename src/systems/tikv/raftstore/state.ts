@@ -240,6 +240,8 @@ export class Store {
   memberWishes = new Map<RegionId, MemberWish>();
   /** The newest token of each scope that has written here (R-FENCE). Durable: it belongs with the data. */
   fences = new Map<string, number>();
+  /** Stores that an unsafe recovery gave up: their Raft messages are dropped. Durable. */
+  failedStores: readonly StoreId[] = EMPTY;
   /** Raw writes proposed here, and how long they had been in the storage layer by then, µs. */
   proposedWrites = 0;
   preProposeUs = 0;
@@ -369,6 +371,7 @@ export class Store {
     for (const [id, wish] of this.mergeWishes) copy.mergeWishes.set(id, wish);
     for (const [id, wish] of this.memberWishes) copy.memberWishes.set(id, wish);
     copy.fences = new Map(this.fences);
+    copy.failedStores = this.failedStores;
     copy.proposedWrites = this.proposedWrites;
     copy.preProposeUs = this.preProposeUs;
     copy.gcSafePoint = this.gcSafePoint;
@@ -389,6 +392,7 @@ export class Store {
     next.nextId = this.nextId + 1_000_000;
     next.engine = this.engine;
     next.fences = this.fences;
+    next.failedStores = this.failedStores;
     next.meter = this.meter;
     for (const [id, tombstone] of this.tombstones) next.tombstones.set(id, tombstone);
     for (const old of this.peers.values()) {
@@ -406,7 +410,6 @@ export class Store {
       // Without the flag it takes proposals, and lets go of log that the merge still needs (tikv#5868).
       peer.mergeState = this.rules.mergeFlagRestore ? old.mergeState : null;
       peer.removed = old.removed;
-      peer.forced = old.forced;
       peer.keys = old.keys;
       peer.bytes = old.bytes;
       peer.maxTs = old.maxTs;

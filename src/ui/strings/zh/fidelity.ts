@@ -92,7 +92,7 @@ export const FIDELITY_ZH: typeof FIDELITY = {
     ],
     storeChanges: [
       'store 的加入与离开',
-      'store 像 pd-ctl store delete 那样离开，像 tiup scale-out 那样以新的 id 加入。Tombstone 的进程一直运行，直到新 store 得到它的地址。新 store 拒绝请求旧 id 的 capture；真实的 TiCDC 失败得更早，在向 PD 查询该 id 时。unsafe recovery 像 PD 那样按一轮轮报告强制选出 leader，但所有副本都丢失时不创建空 Region；正在变更 peer 的 Region 会等待。',
+      'store 像 pd-ctl store delete 那样离开，像 tiup scale-out 那样以新的 id 加入。Tombstone 的进程一直运行，直到新 store 得到它的地址。新 store 拒绝请求旧 id 的 capture；真实的 TiCDC 失败得更早，在向 PD 查询该 id 时。unsafe recovery 像 PD 那样按一轮轮报告进行，但轮数更少：被强制选出的 leader 自行降级失去的 voter，不等 PD 下令。',
     ],
     streaming: [
       '流处理',

@@ -24,6 +24,8 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
     `Region ${region}：store ${store} 压缩到第 ${index} 条为止的日志`,
   'raft.recovered': ({ region, store, term, last, applied }) =>
     `Region ${region}：store ${store} 从磁盘恢复，任期 ${term}，日志到第 ${last} 条，已 apply 到第 ${applied} 条`,
+  'raft.forced': ({ region, store, committed, terms }) =>
+    `Region ${region}：store ${store} 被强制成为 leader；只保留它到第 ${committed + terms.length} 条为止的日志`,
   'raft.transfer-deferred': ({ region, store, behind }) =>
     `Region ${region}：store ${store} 还不能当 leader：它还有 ${behind} 条日志要 apply`,
   'raft.transfer-started': ({ region, store, to }) =>

@@ -28,7 +28,7 @@ const CHANGES: Readonly<Record<RegionChange, string>> = {
   'commit-merge': 'apply 合并，它扩大为',
   'rollback-merge': '放弃合并，它仍是',
   'conf-change': '记下新的 peer，范围仍是',
-  forced: '把失去的 voter 当作 learner，范围仍是',
+  created: '把它创建为空 Region：',
   snapshot: '从快照得知它是',
   recovered: '在磁盘上找到它：',
 };

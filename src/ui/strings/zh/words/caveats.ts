@@ -7,6 +7,7 @@ export const caveatsZh: WordsFor<CaveatSentences> = {
     `下游集群有 ${count} 个键落后（${keys}）：被跳过的变更不会再由任何 changefeed 送达`,
   'damage.skipped': (changefeed, changes, count, keys) =>
     `changefeed ${changefeed} 跳过了 ${count} 个键（${keys}）的 ${changes} 个变更`,
+  'damage.writes-lost': (writes, count, keys) => `放弃了 ${count} 个键（${keys}）的 ${writes} 次已确认的写`,
   'unjudged.keys': (answers, count, keys) =>
     `${count} 个键（${keys}）上未决的操作太多，linearizability 放弃了它们，${answers} 个应答未经检查`,
 };

@@ -9,9 +9,13 @@ import type { WordsFor } from '../../../../model/words/statement.ts';
 export const operatorsZh: WordsFor<OperatorSentences & CancelSentences & RecoverySentences> = {
   'recovery.begun': (stores) => `放弃 store ${stores}；询问其余的 store 还有什么`,
   'recovery.forced': (regions) => `Region ${regions} 失去了多数 voter：各由日志最多的副本与剩下的一起领导`,
-  'recovery.finished': '每个 Region 又有多数派',
-  'recovery.no-report': (stores) => `放弃：没有 store ${stores} 的消息`,
-  'recovery.timed-out': '放弃：仍有 Region 没有多数派',
+  'recovery.destroyed': (regions) => `销毁 Region ${regions} 已过时的副本`,
+  'recovery.created': (ranges) => `${ranges} 没有剩下任何副本：由空 Region 填补`,
+  'recovery.finished': '完成：每个键又都属于一个有多数派的 Region',
+  'recovery.no-store': '失败：没有剩下任何 store',
+  'recovery.store-alive': (store) => `失败：store ${store} 已被放弃，却仍在发送心跳`,
+  'recovery.no-report': (stores) => `失败：没有收到 store ${stores} 的报告`,
+  'recovery.timed-out': '失败：已超时，仍有键不属于有多数派的 Region',
 
   'operator.balance-leaders': (region, from, to) =>
     `均衡 leader：Region ${region} 从 store ${from} 到 store ${to}`,

@@ -78,6 +78,7 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.redo': '没有 changefeed 有 redo log：给它 redo',
   'no.syncpoints': '没有 changefeed 写 syncpoint：给它 syncpointIntervalUs',
   'no.disk': (process) => `${process} 的磁盘已丢失：增加一个新的 store，再让这个下线`,
+  'no.store-given-up': (process) => `${process} 已被放弃，状态为 Tombstone：PD 不允许它再次启动`,
   'no.recovery-twice': 'unsafe recovery 正在进行',
   'no.store-failed': (store) => `PD 仍收到 store ${store} 的消息：它没有失效`,
   'no.stores-named': '没有指明 store，例如 stores=2,3',

@@ -17,6 +17,7 @@ export const serversZh: WordsFor<ServerSentences> = {
   'gone.removed-meanwhile': '它期间已被移除',
   'gone.removed-says-pd': 'PD 说它已被移除',
   'gone.replaced': '更新的 peer 取代了它',
+  'gone.given-up': 'unsafe recovery 认定它已过时',
   'gone.range-taken': '它的范围属于更新的 Region',
 
   'pd.resigned': '它辞任了',

@@ -1,0 +1,161 @@
+import { describe, expect, it } from 'vitest';
+import { scripted, told } from '../testing.ts';
+import { replay, THREE_PDS, WRITERS } from './testing.ts';
+
+type Run = ReturnType<typeof replay>;
+
+const lose = (at: string, ...stores: number[]) => stores.map((store) => `${at} loseDisk store=${store}`);
+const cutOff = (at: string, store: number, ...others: number[]) =>
+  others.map((to) => `${at} fault id=f${to} fault=cut-link from=store-${store} to=store-${to}`);
+const stores = (count: number) => Array.from({ length: count }, (_, i) => ({ az: `az-${(i % 3) + 1}` }));
+const stages = (run: Run) =>
+  run.all('pd.unsafe-recovery').map(({ says }) => says[0].replace('recovery.', ''));
+const TWO_REGIONS = {
+  splitKeys: ['m'],
+  regions: [1, 2].map((leader) => ({ voters: [1, 2, 3], leader })),
+};
+
+/** It finished, no promise is broken, and both ends of the key space take writes again. */
+function recovered(incident: Parameters<typeof replay>[0]): Run {
+  const at = `${incident.seconds - 1}s`;
+  const puts = ['a', 'z'].map((key) => `${at} put key=${key} value=again`);
+  const run = replay({ ...incident, script: [...incident.script, ...puts] });
+  expect(run.engine.violations).toEqual([]);
+  expect(stages(run).at(-1)).toBe('finished');
+  expect(run.all('client.answered', incident.seconds - 1)).toHaveLength(2);
+  expect(run.all('client.acked', incident.seconds - 1)).toHaveLength(2);
+  expect(run.engine.unequalRegions).toEqual([]);
+  return run;
+}
+
+describe('unsafe recovery', () => {
+  it('promotes the only learner that is left, which has every write (tikv#8706)', () => {
+    const run = recovered({
+      seconds: 8,
+      cluster: { stores: stores(5), regions: [{ voters: [1, 2, 3], learners: [4], leader: 1 }] },
+      script: [
+        ...['1s put key=k value=kept', ...lose('2s', 1, 2, 3)],
+        ...['4.5s removeFailedStores stores=1,2,3', '6.5s get key=k'],
+      ],
+    });
+    expect(run.leaders(4.5)[0]?.store).toBe(4);
+    expect(run.first('client.acked', 6.5).value).toBe('kept');
+    expect(run.report.damage).toEqual([]);
+    expect(run.all('pd.store-state').map(({ state, s }) => [state, s])).toEqual(
+      Array.from({ length: 3 }, () => ['Tombstone', 4.5]),
+    );
+    expect(run.report.incidents.filter(({ words }) => words.includes('unsafe recovery'))).toHaveLength(3);
+  });
+
+  it('creates an empty Region where no replica is left, and the next leader of PD knows it (pd#6859)', () => {
+    const regions = [
+      { voters: [1, 2, 3], leader: 1 },
+      { voters: [4, 5, 6], leader: 4 },
+    ];
+    const run = recovered({
+      seconds: 12,
+      cluster: { ...THREE_PDS, stores: stores(6), splitKeys: ['m'], regions },
+      script: [
+        ...[
+          '2s put key=k value=1',
+          '2.2s put key=k value=2',
+          '2.2s put key=x value=3',
+          ...lose('2.5s', 1, 2, 3),
+        ],
+        ...['5s removeFailedStores stores=1,2,3', '7.5s kill process=pd-leader', '10.5s get key=k'],
+      ],
+    });
+    expect(stages(run)).toEqual(['begun', 'created', 'finished']);
+    expect(run.first('client.acked', 10.5)).toMatchObject({ key: 'k', value: null });
+    expect(run.report.damage[0]).toMatchObject({ size: 2, unit: 'writes', keys: ['k'] });
+    expect(run.report.warnings[0]).toMatch(/Region 1 had no working leader/);
+  });
+
+  it.each([
+    ['mergeRegion region=1', 'region.merge-rolled-back', 2],
+    ['splitRegion region=1 key=g', 'region.split-proposed', 3],
+    ['removePeer region=1 store=3', 'raft.forced', 2],
+  ] as const)('commits "%s", which the survivor alone has in its log', (order, kind, regions) => {
+    const script = [...lose('2s', 2, 3), `2s ${order}`, '4.5s removeFailedStores stores=2,3'];
+    const run = recovered({ seconds: 9, cluster: TWO_REGIONS, script });
+    expect(run.all('raft.forced').find(({ region }) => region === 1)?.terms).toHaveLength(1);
+    expect(run.all(kind)).not.toEqual([]);
+    expect(run.engine.frame().regions).toHaveLength(regions);
+    expect(run.report.damage).toEqual([]);
+  });
+
+  it('completes a merge whose CommitMerge the survivor has, before the source gets a leader (tikv#12627)', () => {
+    const cluster = { splitKeys: ['m'], regions: [1, 1].map((leader) => ({ voters: [1, 2, 3], leader })) };
+    const merge = '2s mergeRegion region=1';
+    const prepared = replay({ seconds: 3, cluster, script: [merge] }).first('region.merge-prepared').s;
+    const script = [
+      merge,
+      ...lose(`${Math.round(prepared * 1e6)}us`, 2, 3),
+      '4.5s removeFailedStores stores=2,3',
+    ];
+    const run = recovered({ seconds: 8, cluster, script });
+    expect(run.all('raft.forced').map(({ region }) => region)).toEqual([2]);
+    expect(run.first('region.merge-committed').s).toBeGreaterThan(4.5);
+  });
+
+  it('counts the acknowledged writes that a lagging survivor lacks, across a split that it missed', () => {
+    const cause = '6.5s removeFailedStores stores=2,3';
+    const run = recovered({
+      seconds: 10,
+      cluster: { regions: [{ voters: [1, 2, 3], leader: 2 }] },
+      workload: [{ ...WRITERS, endAtUs: '3.5s' }],
+      script: [...cutOff('1.55s', 1, 2, 3), '2.5s splitRegion region=1 key=m', ...lose('4s', 2, 3), cause],
+    });
+    const missed = run.all('client.acked', 1.55, 4);
+    const keys = [...new Set(missed.map(({ key }) => key))].sort();
+    expect(missed.length).toBeGreaterThan(20);
+    expect(run.report.damage).toMatchObject([{ cause: `at=${cause}`, size: missed.length, keys }]);
+    expect(run.engine.frame().regions).toHaveLength(1);
+  });
+
+  it('blames the operator for a bank that a lagging survivor tears, and the changefeed goes on', () => {
+    const cause = '4.5s removeFailedStores stores=2,3';
+    const engine = scripted('sql-sink', 7, [...cutOff('900ms', 1, 2, 3), ...lose('2s', 2, 3), cause]);
+    const { ok, damage, changefeeds } = engine.report();
+    expect(ok).toBe(true);
+    expect(damage[0]?.unit).toBe('writes');
+    expect(new Set(damage.map((each) => each.cause))).toEqual(new Set([`at=${cause}`]));
+    expect(changefeeds[0]?.checkpointLagMs).toBeLessThan(2_000);
+  });
+
+  it('can be done twice, and a store that was given up does not start again', () => {
+    const run = recovered({
+      seconds: 12,
+      cluster: { stores: stores(5), replicas: 5 },
+      script: [
+        ...[...lose('1s', 1, 2), '1s kill process=store-3', '3.5s removeFailedStores stores=1,2,3'],
+        ...[...lose('6s', 4), '8.5s removeFailedStores stores=4'],
+      ],
+    });
+    expect(stages(run)).toEqual(['begun', 'forced', 'finished', 'begun', 'forced', 'finished']);
+    expect(told(run.engine.impossible({ do: 'restart', process: 'store-3' }))).toMatch(/is Tombstone/);
+  });
+
+  it.each([
+    ['no-store', 5, [...lose('1s', 1, 2, 3), '3.5s removeFailedStores stores=1,2,3']],
+    ['no-report', 35, [...lose('1s', 2, 3), '3.5s removeFailedStores stores=2']],
+    [
+      'store-alive',
+      6,
+      [
+        ...lose('1s', 3),
+        '1s pause process=store-2',
+        '3.5s removeFailedStores stores=2,3',
+        '3.6s resume process=store-2',
+      ],
+    ],
+  ])('fails with %s, and the report says so', (reason, seconds, script) => {
+    const run = replay({ seconds, script });
+    expect(stages(run).at(-1)).toBe(reason);
+    expect(run.report.ok).toBe(true);
+    expect(run.report.incidents.at(-1)?.words).toMatch(/unsafe recovery: failed/);
+    expect(run.report.warnings).toContainEqual(
+      expect.stringMatching(/^the unsafe recovery has not finished/),
+    );
+  });
+});

@@ -1,0 +1,101 @@
+import { EMPTY } from '../../../base/lists.ts';
+import { hasQuorum, isJoint, isVoter, rangesOverlap } from '../../../model/region.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type {
+  AskPeers,
+  CreateRegion,
+  DestroyPeer,
+  ForceLeader,
+  PeerReport,
+  PeerReports,
+  RecoveryOrder,
+} from '../../pd/msg.ts';
+import { changePeersCommand, commandOf } from './command.ts';
+import type { PeerChange } from './command.ts';
+import { destroyPeer } from './destroy.ts';
+import { wake } from './hibernate.ts';
+import { proposeChange } from './members.ts';
+import { announceRegion, traceBeginning } from './metadata.ts';
+import type { Peer } from './peer.ts';
+import type { Store } from './state.ts';
+
+/**
+ * A store's part in unsafe recovery (tikv: components/raftstore/src/store/unsafe_recovery.rs). A forced leader serves nobody. It
+ * commits what it has, whatever splits, merges and changes of peers that brings, and then gives its Region a majority again:
+ *
+ *     elected by all survivors ──▶ log applied ──▶ merge rolled back ──▶ joint state left ──▶ lost voters demoted ──▶ an ordinary leader
+ */
+export function onRecoveryOrder(s: Store, order: RecoveryOrder, ctx: Context): void {
+  if (order.kind === 'pd.ask-peers') report(s, order, ctx);
+  else if (order.kind === 'pd.force-leader') force(s, order, ctx);
+  else if (order.kind === 'pd.destroy-peer') destroy(s, order, ctx);
+  else create(s, order, ctx);
+}
+
+function report(s: Store, { round, failed }: AskPeers, ctx: Context): void {
+  s.failedStores = failed;
+  const peers = [...s.peers.values()].filter(({ initialized }) => initialized).map(reportOf);
+  const bytes = 64 + 128 * peers.length;
+  const answer: PeerReports = { kind: 'pd.peer-reports', bytes, store: s.storeId, round, peers };
+  s.sendPd(answer, ctx);
+}
+
+function reportOf({ region, id, raft, appliedIndex, isLeader }: Peer): PeerReport {
+  let commitsMerge = false;
+  for (let index = appliedIndex + 1; index <= raft.lastIndex; index++) {
+    const entry = raft.entryAt(index);
+    if (entry !== null && commandOf(entry)?.type === 'commit-merge') commitsMerge = true;
+  }
+  return {
+    ...{ region, peer: id, term: raft.termAt(raft.lastIndex), last: raft.lastIndex, commitsMerge },
+    ...{ leads: isLeader, forced: isLeader && raft.isForced },
+  };
+}
+
+function force(s: Store, { region, without }: ForceLeader, ctx: Context): void {
+  const peer = s.peers.get(region);
+  if (peer === undefined || !peer.initialized || peer.raft.restoringTo !== 0) return;
+  wake(peer);
+  peer.forcedWithout = without;
+  const voters = peer.region.peers.filter((each) => isVoter(each) && !without.includes(each.storeId));
+  peer.raft.forceCampaign(voters.map(({ id }) => id));
+  s.touch(peer, ctx);
+}
+
+/** At each tick of a forced leader. */
+export function leadByForce(s: Store, peer: Peer, ctx: Context): void {
+  const { raft, region, forcedWithout: without } = peer;
+  // A merge ends when its target has changed its peers (`merge.ts`).
+  if (peer.appliedIndex < raft.lastIndex || raft.confChangePending || peer.mergeState !== null) return;
+  if (isJoint(region)) {
+    proposeChange(s, peer, changePeersCommand(region.epoch, 'leave-joint', []), ctx);
+    return;
+  }
+  if (hasQuorum(region, ({ storeId }) => !without.includes(storeId))) {
+    peer.forcedWithout = EMPTY;
+    raft.endForce();
+    s.touch(peer, ctx);
+    return;
+  }
+  const changes = region.peers.flatMap(({ id, storeId: store, role }): PeerChange[] => {
+    if (id === peer.id) return role === 'learner' ? [{ change: 'promote', peer: id, store }] : [];
+    return role === 'voter' && without.includes(store) ? [{ change: 'demote', peer: id, store }] : [];
+  });
+  const mode = changes.length === 1 ? 'simple' : 'enter-joint';
+  proposeChange(s, peer, changePeersCommand(region.epoch, mode, changes), ctx);
+}
+
+function destroy(s: Store, { region, peer: id }: DestroyPeer, ctx: Context): void {
+  const peer = s.peers.get(region);
+  if (peer?.id === id) destroyPeer(s, peer, ['gone.given-up'], ctx, 'removed');
+}
+
+function create(s: Store, { region }: CreateRegion, ctx: Context): void {
+  for (const other of s.peers.values()) if (other.initialized && rangesOverlap(other.region, region)) return;
+  s.engine.clearRange(region);
+  const peer = s.createPeer(region, region.peers[0]?.id ?? 0);
+  traceBeginning(s, peer, ctx);
+  announceRegion(s, peer, 'created', peer.appliedIndex, ctx);
+  peer.raft.campaign();
+  s.touch(peer, ctx);
+}
