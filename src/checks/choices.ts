@@ -94,6 +94,10 @@ export class Choices {
   isRecovering = false;
   /** The newest command of each action, and of each action with each thing that it names first. */
   private commands: ReadonlyMap<string, Cause> = new Map();
+  private lying: readonly { readonly id: string; readonly process: string; readonly cause: Cause | null }[] =
+    [];
+  /** A disk that lied has lost what it had acknowledged. Every guarantee rests on disks that do not. */
+  private forgetful: Cause | null = null;
   private writers: ReadonlyMap<ChangefeedId, Writer> = new Map();
   /** Writers that were removed or pointed elsewhere. */
   private former: readonly Writer[] = [];
@@ -112,6 +116,19 @@ export class Choices {
         this.commands = new Map(this.commands).set(action, cause).set(`${action} ${String(says[1])}`, cause);
         return;
       }
+      case 'fault.began':
+        if (event.says[0] === 'fault.disk-lies')
+          this.lying = [
+            ...this.lying,
+            { id: event.id, process: event.says[1], cause: this.command('fault') },
+          ];
+        return;
+      case 'fault.healed':
+        this.lying = this.lying.filter(({ id }) => id !== event.id);
+        return;
+      case 'process.crashed':
+        this.forgetful ??= this.lying.find(({ process }) => process === event.process)?.cause ?? null;
+        return;
       case 'changefeed.writes-to':
         this.onSink(event);
         return;
@@ -174,7 +191,7 @@ export class Choices {
         ({ kind, target, checks }) =>
           kind === choice.kind && choice.target.startsWith(target) && checks.includes(check),
       );
-    return this.all.find(forfeits)?.cause ?? null;
+    return this.all.find(forfeits)?.cause ?? this.forgetful;
   }
 
   clone(): Choices {

@@ -148,7 +148,10 @@ describe('logs and disks', () => {
       panic: expect.stringContaining('beyond the last index') as string,
     });
     expect(run.all('client.acked', 5)).not.toEqual([]);
-    expect(run.report.ok).toBe(false);
+    expect(run.report).toMatchObject({
+      ok: true,
+      damage: [{ check: 'log-kept', cause: 'at=2s fault id=f fault=lying-disk process=store-2' }],
+    });
 
     const seeking = engineAt(run.engine.doc, run.engine.at);
     seeking.seek(2_900_000);
