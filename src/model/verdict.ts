@@ -17,7 +17,7 @@ export interface Caveat {
   readonly cause: Cause | null;
   readonly size: number;
   /** `findings`: how often the check would have been violated. */
-  readonly unit: 'keys' | 'rows' | 'changes' | 'writes' | 'answers' | 'findings';
+  readonly unit: 'keys' | 'rows' | 'changes' | 'writes' | 'transactions' | 'answers' | 'findings';
   /** The first {@link KEYS_NAMED_MAX} keys that it concerns, in key order. */
   readonly keys: readonly string[];
   readonly says: CaveatStatement;

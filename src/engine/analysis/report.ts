@@ -20,7 +20,10 @@ export function reportOf(
   const { doc, world, watch } = run;
   const { progress } = watch;
   const comparison = judges.comparison(world.now);
-  const { damage, notJudged } = caveatsOf(judges.caveats(world.now), doc);
+  const { damage, notJudged } = caveatsOf(
+    [...judges.caveats(world.now), ...losses.caveats(judges.basis.choices.command('disaster'))],
+    doc,
+  );
   const equal = comparison !== null && comparison.missing + comparison.extra + comparison.stale === 0;
   return {
     v: 1,

@@ -7,6 +7,9 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import { physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import { keysNamed } from '../../model/verdict.ts';
+import type { Cause, Caveat } from '../../model/verdict.ts';
+import type { ToolError } from '../../model/words/tools.ts';
 import type { AckedWrites } from './acked-writes.ts';
 
 interface Phase {
@@ -24,6 +27,8 @@ export class Losses {
   private phases: readonly Phase[] = [];
   private ended = false;
   private servedAt: SimTime | null = null;
+  /** Why the newest tool gave up, unless the downstream has been recovered. */
+  private gaveUp: ToolError | null = null;
 
   /** `rewindable`: the changefeed with syncpoints, if there is one. */
   constructor(
@@ -69,6 +74,25 @@ export class Losses {
     };
   }
 
+  /** What a disaster has cost, for the verdict; `cause` is null without one. */
+  caveats(cause: Cause | null): readonly Caveat[] {
+    if (cause === null) return [];
+    const { gaveUp } = this;
+    const missing = this.acked.missing();
+    if (missing.length === 0 && gaveUp === null) return [];
+    const { lostTxns, tornTxns } = dataLossOf(missing, cause.at, null);
+    return [
+      {
+        ...{ id: 'disaster', kind: 'damage', check: null, cause, size: missing.length, unit: 'transactions' },
+        keys: keysNamed(new Set(missing.flatMap((txn) => txn.missing))),
+        says:
+          gaveUp === null
+            ? ['damage.disaster', lostTxns, tornTxns]
+            : ['damage.unrecovered', lostTxns, tornTxns, gaveUp],
+      },
+    ];
+  }
+
   clone(): Losses {
     const copy = new Losses(this.acked.clone(), this.rewindable);
     copy.points = this.points;
@@ -77,6 +101,7 @@ export class Losses {
     copy.phases = this.phases;
     copy.ended = this.ended;
     copy.servedAt = this.servedAt;
+    copy.gaveUp = this.gaveUp;
     return copy;
   }
 
@@ -107,6 +132,7 @@ export class Losses {
         return;
       case 'recovery.refused':
       case 'recovery.failed':
+        if (!this.ended) this.gaveUp = event.reason;
         this.enter('wait', at);
     }
   }
@@ -116,6 +142,7 @@ export class Losses {
     this.claimedTs = claimedTs;
     this.ended = false;
     this.servedAt = null;
+    this.gaveUp = null;
   }
 
   private enter(name: string, at: SimTime): void {

@@ -5,7 +5,7 @@ import { put } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { createEngine } from '../index.ts';
-import { engineAt } from '../testing.ts';
+import { engineAt, storyOf } from '../testing.ts';
 import { shrink } from './shrink.ts';
 import { runTrial } from './trial.ts';
 
@@ -95,4 +95,20 @@ test.each(['dr-redo', 'dr-undo'])('%s: a sweep waits for the recovery, not for t
   const { failure, paths } = trialOf({ ...must(libraryDoc(id), id), seed: 770_001 }, true);
   expect(failure).toBeNull();
   expect(paths['service back']).toBe(1);
+});
+
+test('a disaster before the first syncpoint is damage, and says why there was no recovery', () => {
+  const trial = runTrial(storyOf('dr-undo', { seed: 770_000 }), { nemesis: true });
+  expect(trial).toMatchObject({
+    value: {
+      failure: null,
+      damage: [
+        {
+          cause: 'at=5.9s disaster',
+          unit: 'transactions',
+          words: expect.stringMatching(/gave up: no syncpoint was written/) as string,
+        },
+      ],
+    },
+  });
 });

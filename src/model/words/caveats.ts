@@ -1,8 +1,11 @@
 import type { StatementOf, WordsFor } from './statement.ts';
+import type { ToolError } from './tools.ts';
 import type { ViolationStatement } from './violations/index.ts';
 
 /** Damage that the user chose, and what was not judged (`verdict.ts`). Each is a clause that follows the name of its cause. */
 export type CaveatSentences = {
+  'damage.disaster': [lost: number, torn: number];
+  'damage.unrecovered': [lost: number, torn: number, why: ToolError];
   'damage.findings': [check: string, count: number, first: ViolationStatement];
   'damage.left-behind': [count: number, keys: string];
   'damage.skipped': [changefeed: string, changes: number, count: number, keys: string];
@@ -15,6 +18,10 @@ export type CaveatStatement = StatementOf<CaveatSentences>;
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export const caveatWords: WordsFor<CaveatSentences> = {
+  'damage.disaster': (lost, torn) =>
+    `downstream lacks ${counted(lost, 'acknowledged transaction')}, and parts of ${torn} more`,
+  'damage.unrecovered': (lost, torn, why) =>
+    `downstream lacks ${counted(lost, 'acknowledged transaction')}, and parts of ${torn} more; the recovery gave up: ${why}`,
   'damage.findings': (check, count, first) =>
     `${check} no longer holds (${counted(count, 'finding')}): ${first}`,
   'damage.left-behind': (count, keys) =>

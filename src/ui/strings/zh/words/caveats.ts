@@ -2,6 +2,9 @@ import type { CaveatSentences } from '../../../../model/words/caveats.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
 export const caveatsZh: WordsFor<CaveatSentences> = {
+  'damage.disaster': (lost, torn) => `下游缺少 ${lost} 个已确认的事务，另有 ${torn} 个不完整`,
+  'damage.unrecovered': (lost, torn, why) =>
+    `下游缺少 ${lost} 个已确认的事务，另有 ${torn} 个不完整；恢复已放弃：${why}`,
   'damage.findings': (check, count, first) => `${check} 不再成立（${count} 处）：${first}`,
   'damage.left-behind': (count, keys) =>
     `下游集群有 ${count} 个键落后（${keys}）：被跳过的变更不会再由任何 changefeed 送达`,
