@@ -1,6 +1,7 @@
 import type { ClusterName } from '../model/ids.ts';
 import { clusterOf } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
+import { isRecordKey } from '../model/record-key.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { Ts } from '../model/ts.ts';
@@ -17,7 +18,7 @@ const INFO = {
     'All keys of a transaction are committed at one commit ts, or none is. A transaction that its client was told is committed stays so. On the second cluster each commit carries upstream transactions whole.',
   source: 'Percolator paper, 2.2; tiflow: pkg/config/sink.go (transaction-atomicity)',
   only: 'transactions',
-  kinds: ['run.drained', 'txn.committed', 'recovery.began', 'recovery.ended'],
+  kinds: ['run.drained', 'txn.committed', 'recovery.began', 'recovery.ended', 'span.table-state'],
 } as const satisfies CheckInfo;
 
 /** One transaction as it is seen so far. Replaced, never changed. */
@@ -43,10 +44,10 @@ class TxnAtomicity extends CheckBase {
   /** A flashback rolls locks back whatever became of their primaries: it takes those back, too. */
   private inFlashback = false;
 
-  /** `cuts`: encoded keys at which a document divides a table among spans. */
+  /** `cuts`: encoded keys at which a span begins or ends inside a table. */
   constructor(
     private readonly steps: EffectiveTxns,
-    private readonly cuts: readonly string[],
+    private cuts: readonly string[],
   ) {
     super(INFO, steps);
   }
@@ -56,6 +57,7 @@ class TxnAtomicity extends CheckBase {
     const { event } = record;
     if (event.kind === 'txn.committed') this.onTold(event, record, report);
     else if (event.kind === 'run.drained') this.onDrained(record, report);
+    else if (event.kind === 'span.table-state') this.onSpan(event.span);
     else if (event.kind === 'recovery.began' || event.kind === 'recovery.ended')
       this.inFlashback = event.kind === 'recovery.began' && event.way === 'flashback';
   }
@@ -67,6 +69,12 @@ class TxnAtomicity extends CheckBase {
     copy.txns = new Map(this.txns);
     copy.byCommit = new Map(this.byCommit);
     return copy;
+  }
+
+  /** An operator can create a changefeed for a part of a table. A span is named `[start, end)`. */
+  private onSpan(span: string): void {
+    const bounds = span.slice(1, -1).split(', ').filter(isRecordKey).map(encodeRawKey);
+    if (bounds.some((bound) => !this.cuts.includes(bound))) this.cuts = [...this.cuts, ...bounds];
   }
 
   private onStep(step: TxnStep, applied: Applied, report: Report): void {

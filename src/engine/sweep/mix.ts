@@ -14,7 +14,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Engine } from '../api.ts';
 import { drawFault, putRight } from './nemesis.ts';
@@ -49,6 +49,13 @@ const SINKS = [
   'kafka://kafka-1:9092/other?protocol=open-protocol',
   's3://backup/prod?protocol=csv&flush-interval=2s',
 ];
+
+/** A mix is about actions, so a trickle of writes will do. */
+export function lightened(spec: WorkloadSpec): WorkloadSpec {
+  return spec.kind === 'bank' || spec.kind === 'mixed'
+    ? { ...spec, threads: Math.min(spec.threads, 2), thinkUs: Math.max(spec.thinkUs, 120 * US_PER_MS) }
+    : spec;
+}
 
 /**
  * An operator who takes no care: any action with any parameters, in any order, twice, and several at one instant. Unlike the nemesis it does not
@@ -104,7 +111,9 @@ export class Mix implements Troublemaker {
     if (kind === 'sql') return streamTrouble(frame, rng).find((action) => action.do === 'sql') ?? null;
     const words = Object.entries<Param>(DECLARATIONS[kind].params)
       .filter(([, { optional }]) => !optional || rng.below(3) === 0)
-      .map(([name, param]) => `${name}="${this.one(this.values(kind, name, param, frame)) ?? ''}"`);
+      .map(
+        ([name, param]) => `${name}=${JSON.stringify(this.one(this.values(kind, name, param, frame)) ?? '')}`,
+      );
     const parsed = parseAction([kind, ...words].join(' '));
     return parsed.ok ? parsed.value : null;
   }
@@ -119,7 +128,7 @@ export class Mix implements Troublemaker {
       case 'sink':
         return SINKS;
       case 'stores':
-        return [this.one(stores), `${this.one(stores)},${this.one(stores)}`];
+        return [String(this.one(stores)), `${this.one(stores)},${this.one(stores)}`];
       case 'id':
         return frame.faults.map(({ id }) => id);
       case 'message':

@@ -13,7 +13,7 @@ import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import type { Tally } from './agents.ts';
 import { agentTally } from './agents.ts';
-import { Mix } from './mix.ts';
+import { lightened, Mix } from './mix.ts';
 import { endOfTrouble, Nemesis } from './nemesis.ts';
 import type { Troublemaker } from './nemesis.ts';
 import { RarePaths } from './rare-paths.ts';
@@ -78,7 +78,13 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
     beats: [],
     untilUs: mix?.healedByUs ?? (nemesis === null ? doc.untilUs : endOfHealing(doc)),
     ...(mix === null ? {} : { commands: [] }),
-    ...(chance === null ? {} : { workload: doc.workload.map((spec) => endingBy(spec, chance.untilUs)) }),
+    ...(chance === null
+      ? {}
+      : {
+          workload: doc.workload.map((spec) =>
+            endingBy(mix === null ? spec : lightened(spec), chance.untilUs),
+          ),
+        }),
   };
   const built = createEngine(judged, { history: false, checks: options.checks });
   if (!built.ok) return built;

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { ACTION_KINDS } from '../../model/actions/index.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { variantOf } from '../recovery/testing.ts';
+import { engineOf, storyOf } from '../testing.ts';
+import { lightened, Mix } from './mix.ts';
+import { runTrial } from './trial.ts';
+
+/** One story of each subsystem. docs/development.md has the command for many seeds. */
+const STORIES = [
+  ...['first-light', 'store-replaced', 'fr-2-2-1', 'txn-bank', 'sql-sink', 'mq-consumer', 'storage-sink'],
+  ...['dr-redo', 'both-directions', 'br-restore-then-follow', 'ckpt-whole-way'],
+];
+
+test.each(STORIES)('%s: any actions in any order break no promise', (story) => {
+  const trial = runTrial(storyOf(story, { seed: 1 }), { nemesis: false, mix: true });
+  if (!trial.ok) throw new Error(trial.error);
+  const { failure, commands, damage } = trial.value;
+  expect(failure).toBeNull();
+  expect(commands).toBeGreaterThan(10);
+  expect(damage.filter(({ cause }) => cause === null)).toEqual([]);
+});
+
+test('a mix can draw every kind of action, repeats actions, and gives several at one instant', () => {
+  const doc = storyOf('ckpt-whole-way', { commands: [] });
+  const [engine, mix] = [engineOf(doc, false), new Mix(doc)];
+  engine.act({ do: 'fault', id: 'f', fault: 'slow-disk', with: { process: 'store-1' } });
+  engine.advance(US_PER_S / 2);
+  while (engine.frame().flights.length === 0) engine.step('event');
+  const frame = engine.frame();
+  const drawn = (kind: (typeof ACTION_KINDS)[number]) =>
+    Array.from({ length: 30 }, () => mix.draw(kind, frame)).some((action) => action?.do === kind);
+  expect(ACTION_KINDS.filter((kind) => !drawn(kind))).toEqual([]);
+
+  for (let move = 0; move < 40; move++) {
+    mix.strike(engine);
+    engine.advance(Math.min(mix.nextAt, engine.at + 1_000));
+  }
+  const { commands } = engine.doc;
+  const pairs = commands.slice(1).map((command, i) => [commands[i], command] as const);
+  expect(pairs.some(([a, b]) => a?.at === b.at && a.do !== b.do)).toBe(true);
+  expect(pairs.some(([a, b]) => JSON.stringify({ ...a, at: 0 }) === JSON.stringify({ ...b, at: 0 }))).toBe(
+    true,
+  );
+});
+
+/** What mixes have found, each made as small as possible: a story, its script, and the seconds to play. */
+const FOUND: Readonly<Record<string, readonly [string, readonly string[], number]>> = {
+  'a changefeed for a part of a table carries that part of each transaction': [
+    'txn-bank',
+    ['0.1s removeChangefeed changefeed=cf-1', '0.1s createChangefeed changefeed=cf-1 startKey=t1_r3'],
+    4.5,
+  ],
+};
+
+test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds]) => {
+  const doc = variantOf(
+    story,
+    script.map((line) => `at=${line}`),
+  );
+  const engine = engineOf({ ...doc, workload: doc.workload.map(lightened) }, false);
+  engine.advance(seconds * US_PER_S);
+  expect([engine.violations, engine.refusals]).toEqual([[], []]);
+});
