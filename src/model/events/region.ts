@@ -37,7 +37,7 @@ export type RegionEvent =
       confVer: number;
       version: number;
       stores: readonly StoreId[];
-      /** Those of them that still vote, where others were given up. */
+      /** Those of them that vote: where others were given up, or a majority of the voters is less than half of all. */
       voters?: readonly StoreId[];
       index: number;
     }

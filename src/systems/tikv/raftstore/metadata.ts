@@ -8,6 +8,8 @@ import type { Store } from './state.ts';
 export function traceRegion(s: Store, peer: Peer, reason: RegionChange, index: number, ctx: Context): void {
   const { region } = peer;
   const hasFailed = region.peers.some(({ storeId }) => s.failedStores.includes(storeId));
+  const voters = region.peers.filter(isVoter).map((p) => p.storeId);
+  const hasManyLearners = 2 * (Math.floor(voters.length / 2) + 1) < region.peers.length;
   ctx.trace({
     kind: 'region.updated',
     region: region.id,
@@ -19,7 +21,7 @@ export function traceRegion(s: Store, peer: Peer, reason: RegionChange, index: n
     confVer: region.epoch.confVer,
     version: region.epoch.version,
     stores: region.peers.map((p) => p.storeId),
-    ...(hasFailed ? { voters: region.peers.filter(isVoter).map((p) => p.storeId) } : {}),
+    ...(hasFailed || hasManyLearners ? { voters } : {}),
     index,
   });
 }
