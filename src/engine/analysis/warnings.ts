@@ -31,6 +31,9 @@ export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: b
   if (isRecovering)
     warnings.push('the unsafe recovery has not finished: some keys may have no Region with a majority');
   warnings.push(...sinkWarnings(doc, conductor.executed));
+  for (const { id, changefeed } of doc.cluster.streaming ?? [])
+    if (!conductor.changefeeds.has(changefeed))
+      warnings.push(`changefeed ${changefeed} was removed, and the views of ${id} get nothing more from it`);
   if (run.state === 'ended' && doc.stopWhenDrained && !watch.progress.atRest)
     warnings.push('the run did not come to rest before its end');
   if (run.state === 'full')

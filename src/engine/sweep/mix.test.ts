@@ -44,21 +44,38 @@ test('a mix can draw every kind of action, repeats actions, and gives several at
   );
 });
 
-/** What mixes have found, each made as small as possible: a story, its script, and the seconds to play. */
-const FOUND: Readonly<Record<string, readonly [string, readonly string[], number]>> = {
+/** What mixes have found, each made as small as possible: a story, its script, the seconds to play, and settings. */
+const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, (readonly string[])?]>> = {
   'a changefeed for a part of a table carries that part of each transaction': [
     'txn-bank',
     ['0.1s removeChangefeed changefeed=cf-1', '0.1s createChangefeed changefeed=cf-1 startKey=t1_r3'],
     4.5,
   ],
+  'learners that are down take nothing from the quorum of a resolved ts': [
+    'fr-three-az-learners',
+    [
+      '0.1s createChangefeed changefeed=cf-1 sink=blackhole://',
+      ...[3, 4, 5, 6].map((store) => `0.5s kill process=store-${store}`),
+      '0.6s splitRegion region=1',
+    ],
+    2.5,
+    ['cluster.captures=[{"az":"az-1"}]'],
+  ],
 };
 
-test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds]) => {
+test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
   const doc = variantOf(
     story,
     script.map((line) => `at=${line}`),
+    set,
   );
   const engine = engineOf({ ...doc, workload: doc.workload.map(lightened) }, false);
   engine.advance(seconds * US_PER_S);
   expect([engine.violations, engine.refusals]).toEqual([[], []]);
+});
+
+test('views whose changefeed was removed stand still with a warning', () => {
+  const engine = engineOf(variantOf('ckpt-whole-way', ['at=0.2s removeChangefeed changefeed=cf-1']), false);
+  engine.advance(US_PER_S / 2);
+  expect(engine.report().warnings).toEqual([expect.stringContaining('the views of mv get nothing more')]);
 });

@@ -40,6 +40,10 @@ const GROUPS = [
 ].map((group) => ACTION_KINDS.filter((kind) => kind in group));
 const SINGLE_KINDS = 8;
 
+/** After these little else can be done, so only one in so many draws of them counts. */
+const FINAL: readonly ActionKind[] = ['loseDisk', 'removeFailedStores', 'disaster', 'switchover'];
+const FINAL_ONE_IN = 4;
+
 const KEYS = ['a', 'g', 'm', 't', 'z', 'k1', 't1_r3', 't1_r7'];
 const SINKS = [
   'tikv://',
@@ -93,7 +97,9 @@ export class Mix implements Troublemaker {
     if (this.last !== null && rng.below(100) < TWICE_PERCENT && engine.act(this.last).ok) return;
     const frame = engine.frame();
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
-      const action = this.draw(this.one(this.kinds), frame);
+      const kind = this.one(this.kinds);
+      if (FINAL.includes(kind) && rng.below(FINAL_ONE_IN) > 0) continue;
+      const action = this.draw(kind, frame);
       if (action === null || !engine.act(action).ok) continue;
       this.last = action;
       return;
