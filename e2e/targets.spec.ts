@@ -20,7 +20,7 @@ test('what was written can be taken along, and each changefeed has its card', as
 });
 
 test('an alert is shown while it fires, with the text of its rule', async ({ page }) => {
-  await openAt(page, 'alerts-fire', '10s');
+  await openAt(page, 'alerts-fire', '25s');
   await page.getByRole('button', { name: '1 alert' }).click();
-  await expect(page.getByText('(max_over_time(ticdc_owner_status[1m]) == 1) > 0 for 60 s')).toBeVisible();
+  await expect(page.getByText(/^changes\(tikv_cdc_min_resolved_ts\[1m\]\) < 1 .* for 60 s$/)).toBeVisible();
 });

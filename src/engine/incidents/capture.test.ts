@@ -122,17 +122,3 @@ describe('wrong clocks', () => {
     expect(run.report.changefeeds).toEqual([{ id: 'cf-1', checkpointLagMs: null }]);
   });
 });
-
-test('a failure counts once for the back-off, however long etcd takes to store it', () => {
-  const run = captured({
-    seconds: 9,
-    cluster: { changefeeds: [{ id: 'cf-1', sink: 'kafka://kafka-1:9092/t?protocol=open-protocol' }] },
-    script: [
-      '3s kill process=kafka-1',
-      '3.5s fault id=f fault=stall-disk process=etcd-1',
-      '5.5s heal id=f',
-      '5.5s restart process=kafka-1',
-    ],
-  });
-  expect(run.all('changefeed.state-changed', 3).map(({ state }) => state)).toEqual(['warning', 'normal']);
-});

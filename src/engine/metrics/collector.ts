@@ -12,9 +12,9 @@ import { pdLeader, pdOf } from '../servers/pd.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 import type { FamilyName, Sample, Scrape } from './families.ts';
 
-/** As numbers (tiflow: cdc/model/changefeed.go, `ToInt`). What waits before it starts over is pending there, and called a warning. */
+/** As numbers (tiflow: cdc/model/changefeed.go, `ToInt`). */
 const STATUS: Readonly<Record<string, number>> = {
-  ...{ normal: 0, warning: 1, failed: 2, stopped: 3, finished: 4, removed: 5 },
+  ...{ normal: 0, pending: 1, failed: 2, stopped: 3, finished: 4, removed: 5, warning: 6 },
 };
 
 /** The label `type` of a sink's metrics, in TiCDC (tiflow: pkg/sink/sink_type.go) and in TiKV-CDC (migration: cdc/cdc/sink/). */

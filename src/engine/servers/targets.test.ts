@@ -151,27 +151,27 @@ test('a database that commits and cannot say so has the rows already: the change
     'created',
     expect.stringMatching(/^the sink on capture-.#1 gave up: ErrMySQLDuplicateEntry$/),
     'starts over',
+    'its checkpoint moves again',
   ]);
   expect(engine.drained).toBe(true);
   expect(engine.violations).toEqual([]);
   expect(targetOf(engine).balances).toEqual({ sum: 4_000, expected: 4_000 });
 });
 
-test('a queue that is away makes the changefeed wait and start over, and nothing is lost', () => {
+test('a queue that is away makes the changefeed warn, and nothing is lost', () => {
   const doc = storyOf('mq-consumer', {
     commands: [
       { at: 2 * S, do: 'kill', process: 'kafka-1' },
       { at: 9 * S, do: 'restart', process: 'kafka-1' },
     ],
   });
-  const engine = engineOf({ ...doc, untilUs: 60 * S }, false);
+  const engine = engineOf({ ...doc, untilUs: 14 * S, stopWhenDrained: false }, false);
   const states: string[] = [];
   engine.onRecord = ({ event }) => {
     if (event.kind === 'changefeed.state-changed') states.push(event.state);
   };
   engine.advance(60 * S);
-  expect(states).toEqual(expect.arrayContaining(['normal', 'warning']));
-  expect(states.at(-1)).toBe('normal');
+  expect(states).toEqual(['normal', 'warning', 'normal']);
   expect(engine.drained).toBe(true);
   expect(engine.violations).toEqual([]);
   expect(targetOf(engine).reader?.rows).toBe(10);
@@ -190,7 +190,7 @@ test('a second cluster that is away for long makes the changefeed say so, and wa
     if (event.kind === 'changefeed.state-changed') states.push([Math.round(at / S), event.state]);
   };
   engine.advance(90 * S);
-  expect(states[1]).toEqual([expect.closeTo(23, -0.5), 'warning']);
+  expect(states[1]).toEqual([expect.closeTo(23, -0.5), 'pending']);
   expect(states.at(-1)?.[1]).toBe('normal');
   expect(engine.violations).toEqual([]);
   const { downstream } = engine.frame();

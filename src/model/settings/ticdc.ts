@@ -2,8 +2,13 @@ import { US_PER_MS, US_PER_S } from '../time.ts';
 import { bytes, count, long, MIB, oneOf, rhythm, time, whole } from './setting.ts';
 
 export const TICDC = {
-  /** Before a failed changefeed starts over; doubles up to sixty times as much. Backoff 10 s (tiflow: cdc/owner/feed_state_manager.go). */
+  /**
+   * Before a changefeed starts over; doubles up to sixty times as much. Backoff 10 s (tiflow: cdc/owner/feed_state_manager.go). The sink
+   * of a queue or a bucket is rebuilt after half to three times as much.
+   */
   changefeedBackoffUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
+  /** A changefeed that has had errors and no progress for this long fails. changefeed-error-stuck-duration 30 min. */
+  changefeedErrorStuckUs: long(1_800 * US_PER_S, 180 * US_PER_S),
   /** A capture that lost its session comes back at most this often, after the first two times. 20 s (migration: cdc/cdc/capture/capture.go). */
   sessionResetUs: rhythm(20 * US_PER_S, 2 * US_PER_S),
   /**

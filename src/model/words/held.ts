@@ -2,6 +2,7 @@ import type { CaptureId, ProcessId, RegionId, StoreId } from '../ids.ts';
 import { formatDuration } from '../time.ts';
 import type { Ts } from '../ts.ts';
 import { formatTs } from '../ts.ts';
+import type { SinkError } from './servers.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
 /**
@@ -35,6 +36,7 @@ export type HeldSentences = {
   'held.table-stopping': [rowsInFlight: number];
   'held.table-without-sink': [state: string];
   'held.rows-not-acknowledged': [rows: number];
+  'held.sink-rebuilt': [error: SinkError];
   'held.rows-wait-for-tick': [rows: number];
   'held.syncpoint': [primaryTs: Ts];
   'held.redo': [durableTs: Ts];
@@ -85,6 +87,7 @@ export const heldWords: WordsFor<HeldSentences> = {
     `the redo log, which reaches up to ${formatTs(durableTs)}: nothing later may go downstream`,
   'held.syncpoint': (primaryTs) =>
     `the syncpoint of ${formatTs(primaryTs)}: nothing later may go downstream before it`,
+  'held.sink-rebuilt': (error) => `sink: tries again after an error: ${error}`,
   'held.rows-wait-for-tick': (rows) =>
     `sink: ${rows} ${rows === 1 ? 'row waits' : 'rows wait'} for the next tick`,
   'held.oldest-region': (region, process) => `Region ${region} on ${process} has the oldest resolved ts`,

@@ -57,6 +57,8 @@ export type SinkErrorSentences = {
 export type FeedStateSentences = {
   'feed.created': [];
   'feed.starts-over': [];
+  'feed.recovered': [];
+  'feed.stuck': [stuckUs: number];
   'feed.set-by-operator': [state: string];
   'feed.resumed-by-operator': [];
   'feed.updated': [];
@@ -116,6 +118,9 @@ export const serverWords: WordsFor<ServerSentences> = {
 
   'feed.created': 'created',
   'feed.starts-over': 'starts over',
+  'feed.recovered': 'its checkpoint moves again',
+  'feed.stuck': (stuckUs) =>
+    `errors and no progress for ${formatDuration(stuckUs)}; an operator can resume it`,
   'feed.set-by-operator': (state) => `${state} by the operator`,
   'feed.resumed-by-operator': 'resumed by the operator',
   'feed.updated': 'changed by the operator',

@@ -6,7 +6,7 @@ export const alertsFire = story({
   id: 'alerts-fire',
   title: 'Which alerts fire, and when',
   shows:
-    'TiCDC comes with alert rules for Prometheus; here they are evaluated on what it would read. First a queue is down: its changefeed starts over again and again, and a rule says so. ' +
+    'TiCDC comes with alert rules for Prometheus; here they are evaluated on what it would read. First a queue is down: its changefeed goes into the state warning, and no rule of TiCDC 8.5 says so. ' +
     'Then a store applies nothing for a Region: every changefeed is called normal and nothing arrives, and only a metric of another store gives it away.',
   seed: 6,
   untilUs: 40 * US_PER_S,
@@ -47,25 +47,26 @@ export const alertsFire = story({
     {
       id: 'down',
       on: { at: 1_500 * US_PER_MS },
-      caption: 'The queue goes down. Its changefeed fails, waits, starts over and fails again.',
+      caption:
+        'The queue goes down. Its changefeed keeps running, rebuilds its sink again and again, and reports a warning.',
     },
     {
       id: 'told',
       on: { at: 9 * US_PER_S },
       caption:
-        'That lasts too long now: ticdc_changefeed_meet_error fires. Open Checks in the instruments to see the Prometheus rule.',
+        'No alert fires: ticdc_changefeed_meet_error tests for state 1, and warning is 6. Only the rule on checkpoint lag would notice, after ten minutes.',
     },
     {
       id: 'stalled',
       on: { at: 11 * US_PER_S },
       caption:
-        'The queue is back; the alert ends when the last error is a minute old. Now store 1 applies nothing more for Region 1.',
+        'The queue is back, and its changefeed is normal once the checkpoint moves. Now store 1 applies nothing more for Region 1.',
     },
     {
       id: 'silent',
       on: { at: 24 * US_PER_S },
       caption:
-        'Both changefeeds are normal, and fall further and further behind. The alert names store 2, but the cause is on store 1: transactions that Region 1 cannot decide hold back store 2’s resolved ts.',
+        'Both changefeeds are normal, and fall further and further behind. An alert names store 2, but the cause is on store 1: transactions that Region 1 cannot decide hold back store 2’s resolved ts.',
     },
     {
       id: 'healed',

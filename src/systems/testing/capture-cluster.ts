@@ -82,6 +82,7 @@ export const CONFIG: SystemConfig = {
   },
   ticdc: {
     changefeedBackoffUs: 10_000_000,
+    changefeedErrorStuckUs: 1_800_000_000,
     sessionResetUs: 20_000_000,
     sessionTtlUs: 10_000_000,
     captureRemoveTtlUs: 0,

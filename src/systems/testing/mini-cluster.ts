@@ -80,6 +80,7 @@ export const TEST_CONFIG: SystemConfig = {
   },
   ticdc: {
     changefeedBackoffUs: 10_000_000,
+    changefeedErrorStuckUs: 1_800_000_000,
     sessionResetUs: 20_000_000,
     sessionTtlUs: 3_000_000,
     captureRemoveTtlUs: 0,

@@ -53,6 +53,8 @@ export class Coordinator {
   private balanceAtUs: number;
   private moves: { readonly span: string; readonly to: ProcessId }[] = [];
   private failureNow: FeedStateReason | null = null;
+  /** By span, why its sink is being rebuilt. */
+  private warnings = new Map<string, FeedStateReason>();
   private syncpoints: Syncpoints | null = null;
   private log: MetaLog | null;
   private revision = 0;
@@ -88,6 +90,12 @@ export class Coordinator {
   /** Why the changefeed must start over; null while it need not. */
   get failure(): FeedStateReason | null {
     return this.failureNow;
+  }
+
+  /** Why a sink is being rebuilt; null while none is. */
+  get warning(): FeedStateReason | null {
+    const [first = null] = this.warnings.values();
+    return first;
   }
 
   receive(message: AgentToOwner): void {
@@ -192,6 +200,7 @@ export class Coordinator {
     copy.balanceAtUs = this.balanceAtUs;
     copy.moves = this.moves.slice();
     copy.failureNow = this.failureNow;
+    copy.warnings = new Map(this.warnings);
     copy.syncpoints = this.syncpoints?.clone() ?? null;
     copy.log = this.log?.clone() ?? null;
     copy.revision = this.revision;
@@ -277,7 +286,11 @@ export class Coordinator {
   private onTable(capture: CaptureId, table: TableStatus, out: Outgoing[], context: CaptureContext): void {
     const set = this.sets.get(table.span);
     if (set === undefined) return;
-    if (capture === (set.primary ?? set.secondary)) this.heldBy.set(table.span, table.heldBy);
+    if (capture === (set.primary ?? set.secondary)) {
+      this.heldBy.set(table.span, table.heldBy);
+      if (table.warning === undefined) this.warnings.delete(table.span);
+      else this.warnings.set(table.span, ['feed.sink-failed', capture, table.warning]);
+    }
     if (table.state === 'Replicating' && !ruleOn(context.env.rules, 'R-REDO-MONOTONE'))
       this.reported.set(table.span, table.resolved);
     if (table.error !== undefined) this.failureNow = ['feed.sink-failed', capture, table.error];

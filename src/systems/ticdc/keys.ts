@@ -17,7 +17,13 @@ export interface CaptureRecord {
 }
 
 /** `removed` is never stored: the keys are gone then. */
-export type ChangefeedState = 'normal' | 'warning' | 'stopped' | 'failed' | 'finished' | 'removed';
+export type ChangefeedState =
+  'normal' | 'warning' | 'pending' | 'stopped' | 'failed' | 'finished' | 'removed';
+
+/** In the other states it has no processors. */
+export function isRunning(state: string): boolean {
+  return state === 'normal' || state === 'warning';
+}
 
 /** What the owner persists. `epoch` grows with every restart of the changefeed, so stale processors are known. */
 export interface ChangefeedStatus {
@@ -27,6 +33,8 @@ export interface ChangefeedStatus {
   readonly epoch: number;
   /** In the one write with which an operator sets the checkpoint. */
   readonly overwritten?: true;
+  /** It has failed, but not from GC: its history is kept, so that an operator can resume it. */
+  readonly resumable?: true | undefined;
 }
 
 export function ownerKey(lease: number): string {
@@ -89,8 +97,8 @@ export function decodeInfo(value: string): ChangefeedSpec {
 }
 
 export function encodeStatus(status: ChangefeedStatus): string {
-  const { checkpoint, resolved, state, epoch, overwritten } = status;
-  return JSON.stringify({ checkpoint, resolved, state, epoch, overwritten });
+  const { checkpoint, resolved, state, epoch, overwritten, resumable } = status;
+  return JSON.stringify({ checkpoint, resolved, state, epoch, overwritten, resumable });
 }
 
 export function decodeStatus(value: string): ChangefeedStatus {

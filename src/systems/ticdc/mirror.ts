@@ -87,8 +87,8 @@ export class Mirror {
   status(id: ChangefeedId): StoredStatus | null {
     const kv = this.keys.get(statusKey(id));
     if (kv === undefined) return null;
-    const { checkpoint, resolved, state, epoch } = decodeStatus(kv.value);
-    return { id, status: { checkpoint, resolved, state, epoch }, modRevision: kv.modRevision };
+    const { overwritten: _, ...status } = decodeStatus(kv.value);
+    return { id, status, modRevision: kv.modRevision };
   }
 
   clone(): Mirror {

@@ -47,6 +47,8 @@ export interface TableStatus {
   readonly heldBy: readonly Held[];
   /** What its sink has failed with. */
   readonly error?: SinkError;
+  /** Why its sink is being rebuilt. */
+  readonly warning?: SinkError;
 }
 
 /* ---- from the console ------------------------------------------------------------------------------- */

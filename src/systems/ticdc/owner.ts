@@ -10,17 +10,15 @@ import type { TsoRequest, TsoResponse, UpdateSafePointResponse } from '../pd/msg
 import { Coordinator, type Outgoing } from './coordinator.ts';
 import type { EtcdClient, Purpose } from './etcd-client.ts';
 import { GcManager } from './gc-manager.ts';
-import { encodeInfo, encodeStatus, infoKey, statusKey, type ChangefeedStatus } from './keys.ts';
+import { encodeInfo, encodeStatus, infoKey, isRunning, statusKey, type ChangefeedStatus } from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
 import type { Mirror, StoredStatus } from './mirror.ts';
 import type { AgentToOwner, ChangefeedSpec, MoveSpan, SetChangefeed, UpdateChangefeed } from './msg.ts';
 import { LogCleanup } from './redo/cleanup.ts';
+import { Retries } from './retries.ts';
 import { announce } from './sinks/watermark.ts';
 
 export const R_OWNER_TXN_GUARD = 'R-OWNER-TXN-GUARD';
-
-/** The longest wait before a failed changefeed starts over, in first waits. */
-const BACKOFF_CAP = 60;
 
 /** tiflow: cdc/owner/ddl_sink.go */
 const ANNOUNCE_EVERY_US = 1_000_000;
@@ -30,14 +28,6 @@ const BEGINNING = 1 as Ts;
 
 /** No two changefeeds of one name share an epoch, so nothing of a removed one is taken for its successor's. */
 const EPOCHS_PER_GENERATION = 1_000_000;
-
-/** A changefeed's failures: when it may start over, and how many there were. */
-interface Backoff {
-  /** In which the last failure came. */
-  readonly epoch?: number;
-  readonly untilUs: number;
-  readonly failures: number;
-}
 
 /**
  * What the elected capture does every tick: it learns PD's time, sets changefeeds up, runs their
@@ -57,7 +47,7 @@ export class Owner {
   private barrierRevision = 0;
   private gc = new GcManager();
   private knownCaptures: readonly CaptureId[] = [];
-  private backoffs = new Map<ChangefeedId, Backoff>();
+  private retries = new Retries();
   private wanted = new Map<ChangefeedId, SetChangefeed>();
   private updates = new Map<ChangefeedId, UpdateChangefeed['change']>();
   /** When it last told the readers of a target how far everything is written. */
@@ -120,17 +110,19 @@ export class Owner {
       this.maybeSetState(stored, etcd, context);
       this.maybeUpdate(spec, stored, etcd, context);
       this.maybeFinish(spec, stored, etcd, context);
-      const { state } = stored.status;
-      if (state !== 'normal') {
+      const { status } = stored;
+      if (!isRunning(status.state)) {
         this.coordinators.delete(spec.id);
-        if (state === 'warning') this.maybeStartOver(stored, etcd, context);
+        const next = status.state === 'pending' ? this.retries.whilePending(stored, context) : null;
+        if (next !== null) this.save(stored, next.status, next.reason, etcd, context);
         continue;
       }
-      const coordinator = this.coordinatorOf(spec, stored.status, context);
-      coordinator.keepPoints(stored.status, context);
+      const coordinator = this.coordinatorOf(spec, status, context);
+      coordinator.keepPoints(status, context);
       out.push(...coordinator.tick(alive, mirror.revision, context));
-      if (coordinator.failure !== null) this.becomeWarning(coordinator, stored, etcd, context);
-      else this.maybeSave(coordinator, stored, etcd, context);
+      const next = this.retries.whileRunning(stored, coordinator, context);
+      if (next === null) this.maybeSave(coordinator, stored, etcd, context);
+      else this.save(stored, next.status, next.reason, etcd, context);
     }
     this.gc.tick(checkpointsToKeep(mirror), context);
     return out;
@@ -271,7 +263,7 @@ export class Owner {
     copy.barrierRevision = this.barrierRevision;
     copy.gc = this.gc.clone();
     copy.knownCaptures = this.knownCaptures;
-    copy.backoffs = new Map(this.backoffs);
+    copy.retries = this.retries.clone();
     copy.wanted = new Map(this.wanted);
     copy.updates = new Map(this.updates);
     copy.announcedUs = new Map(this.announcedUs);
@@ -282,9 +274,10 @@ export class Owner {
   private onRemoved(changefeed: ChangefeedId, context: CaptureContext): void {
     const spec = this.known.get(changefeed);
     if (spec === undefined) return;
-    const { known, coordinators, firstSeenUs, backoffs, wanted, updates, announcedUs } = this;
-    for (const map of [known, coordinators, firstSeenUs, backoffs, wanted, updates, announcedUs])
+    const { known, coordinators, firstSeenUs, wanted, updates, announcedUs } = this;
+    for (const map of [known, coordinators, firstSeenUs, wanted, updates, announcedUs])
       map.delete(changefeed);
+    this.retries.forget(changefeed);
     this.gc.settle(changefeed);
     const reason = ['feed.set-by-operator', 'removed'] as const;
     context.ctx.trace({ kind: 'changefeed.state-changed', changefeed, state: 'removed', reason });
@@ -365,41 +358,6 @@ export class Owner {
     return fresh;
   }
 
-  /** Stops every table of the changefeed by a new epoch; it starts over after a backoff. */
-  private becomeWarning(
-    coordinator: Coordinator,
-    stored: StoredStatus,
-    etcd: EtcdClient,
-    context: CaptureContext,
-  ): void {
-    const { id } = stored;
-    const { checkpoint, resolved, epoch, failure } = coordinator;
-    const before = this.backoffs.get(id);
-    // Until etcd has the new state, each tick finds the same failure again.
-    const failures = (before?.failures ?? 0) + (before?.epoch === epoch ? 0 : 1);
-    const { changefeedBackoffUs } = context.env.config.ticdc;
-    let waits = 1;
-    for (let i = 1; i < failures && waits < BACKOFF_CAP; i++) waits *= 2;
-    this.backoffs.set(id, {
-      untilUs: context.ctx.monotonicUs() + changefeedBackoffUs * Math.min(waits, BACKOFF_CAP),
-      failures,
-      epoch,
-    });
-    this.save(stored, { checkpoint, resolved, state: 'warning', epoch: epoch + 1 }, failure, etcd, context);
-  }
-
-  private maybeStartOver(stored: StoredStatus, etcd: EtcdClient, context: CaptureContext): void {
-    const { id, status } = stored;
-    const nowUs = context.ctx.monotonicUs();
-    const backoff = this.backoffs.get(id);
-    // A new owner does not know the old one's backoff and begins its own.
-    const { changefeedBackoffUs } = context.env.config.ticdc;
-    if (backoff === undefined) this.backoffs.set(id, { untilUs: nowUs + changefeedBackoffUs, failures: 1 });
-    else if (nowUs >= backoff.untilUs) {
-      this.save(stored, { ...status, state: 'normal' }, ['feed.starts-over'], etcd, context);
-    }
-  }
-
   /** What the console asked for. A stop gives the changefeed a new epoch, so that its processors end. */
   private maybeSetState(stored: StoredStatus, etcd: EtcdClient, context: CaptureContext): void {
     const { id, status } = stored;
@@ -407,22 +365,24 @@ export class Owner {
     if (order === undefined || this.saving.has(id)) return;
     const { to } = order;
     const { checkpoint, resolved } = this.coordinators.get(id) ?? status;
-    if (to === 'normal' && status.state !== 'normal') {
+    if (to === 'normal' && !isRunning(status.state)) {
       const from = order.checkpoint === 'now' ? this.pdNowTs : (order.checkpoint ?? checkpoint);
       if (from === TS_ZERO) return;
       const { start, answered, lost } = this.gc.ensure(id, 'resuming', from, context);
       if (!answered) return;
       this.wanted.delete(id);
+      this.retries.forget(id);
       const state = lost === null ? 'normal' : 'failed';
       const moved =
         order.checkpoint === undefined || lost !== null
           ? {}
           : ({ checkpoint: start, resolved: start, overwritten: true } as const);
-      this.save(stored, { ...status, state, ...moved }, lost ?? ['feed.resumed-by-operator'], etcd, context);
+      const resumed = { ...status, state, resumable: undefined, ...moved } as const;
+      this.save(stored, resumed, lost ?? ['feed.resumed-by-operator'], etcd, context);
       return;
     }
     this.wanted.delete(id);
-    if (to === status.state) return;
+    if (to === status.state || to === 'normal') return;
     const stopped = { checkpoint, resolved, state: to, epoch: status.epoch + 1 };
     this.save(stored, stopped, ['feed.set-by-operator', to], etcd, context);
   }
@@ -450,7 +410,7 @@ export class Owner {
     context: CaptureContext,
   ): void {
     const { status } = stored;
-    if (targetTs === undefined || status.state !== 'normal' || status.checkpoint < targetTs) return;
+    if (targetTs === undefined || !isRunning(status.state) || status.checkpoint < targetTs) return;
     const finished = { ...status, state: 'finished' as const, epoch: status.epoch + 1 };
     this.save(stored, finished, ['feed.target-reached', targetTs], etcd, context);
   }
@@ -458,10 +418,11 @@ export class Owner {
   /** What it would need to go on from its checkpoint may be collected: it cannot recover. */
   private maybeLose(stored: StoredStatus, etcd: EtcdClient, context: CaptureContext): void {
     const { status } = stored;
-    if (status.state === 'failed' || status.state === 'finished' || this.pdNowTs === TS_ZERO) return;
+    if (!needsHistory(status) || this.pdNowTs === TS_ZERO) return;
     const reason = this.gc.lost(status.checkpoint, this.pdNowTs, context);
     if (reason === null) return;
-    this.save(stored, { ...status, state: 'failed', epoch: status.epoch + 1 }, reason, etcd, context);
+    const failed = { ...status, state: 'failed', epoch: status.epoch + 1, resumable: undefined } as const;
+    this.save(stored, failed, reason, etcd, context);
   }
 
   private maybeSave(
@@ -507,17 +468,19 @@ export class Owner {
   }
 }
 
-/** What a changefeed that failed would need is not kept: it cannot go on anyway. One that has finished needs nothing. */
+/** One that has lost its history to GC cannot go on anyway, and one that has finished needs nothing (tiflow: NeedBlockGC). */
+function needsHistory({ state, resumable }: ChangefeedStatus): boolean {
+  return state === 'failed' ? resumable === true : state !== 'finished';
+}
+
 function checkpointsToKeep(mirror: Mirror): readonly Ts[] {
   return mirror.changefeeds().flatMap(({ id }) => {
     const status = mirror.status(id)?.status;
-    return status === undefined || status.state === 'failed' || status.state === 'finished'
-      ? []
-      : [status.checkpoint];
+    return status !== undefined && needsHistory(status) ? [status.checkpoint] : [];
   });
 }
 
 /** Its captures have given its spans up. */
 function standsStill(state: ChangefeedRow['state']): boolean {
-  return state !== 'creating' && state !== 'normal';
+  return state !== 'creating' && !isRunning(state);
 }

@@ -6,7 +6,7 @@ import type { Message } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { CdcEventBatch, CdcResolved } from '../tikv/msg.ts';
 import { Agent } from './agent.ts';
-import { infoKey } from './keys.ts';
+import { infoKey, isRunning } from './keys.ts';
 import { setTimer, type CaptureTimer, type CaptureContext } from './capture-context.ts';
 import type { Feed } from './feed.ts';
 import { LockResolver } from './lock-resolver.ts';
@@ -181,12 +181,12 @@ export class Processor {
       const status = mirror.status(id)?.status;
       if (status === undefined) continue;
       const agent = this.agents.get(id);
-      if (agent !== undefined && (agent.changefeedEpoch !== status.epoch || status.state !== 'normal')) {
+      if (agent !== undefined && (agent.changefeedEpoch !== status.epoch || !isRunning(status.state))) {
         agent.abandon(context);
         this.agents.delete(id);
       }
       const goal = { sink, targetTs, bdrMode, ...(redo === undefined ? {} : { redo }) };
-      if (status.state === 'normal' && !this.agents.has(id))
+      if (isRunning(status.state) && !this.agents.has(id))
         this.agents.set(id, new Agent(id, status.epoch, goal, context));
     }
   }

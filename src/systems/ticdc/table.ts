@@ -250,7 +250,8 @@ export class Table {
     const { stateNow: state, flushed: checkpoint, resolved } = this;
     const error = this.sink?.failure ?? null;
     const status = { span: this.span.id, state, checkpoint, resolved, heldBy: this.heldBy(nowUs) };
-    return error === null ? status : { ...status, error };
+    const warning = this.sink?.warning ?? null;
+    return error !== null ? { ...status, error } : warning !== null ? { ...status, warning } : status;
   }
 
   clone(): Table {
@@ -284,6 +285,7 @@ export class Table {
     if (this.sink === null) return [['held.table-without-sink', this.stateNow]];
     const { inFlight, queued } = this.sink;
     if (this.stateNow === 'Stopping') return [['held.table-stopping', inFlight]];
+    if (this.sink.warning) return [['held.sink-rebuilt', this.sink.warning]];
     if (inFlight > 0) return [['held.rows-not-acknowledged', inFlight]];
     if (queued > 0) return [['held.rows-wait-for-tick', queued]];
     if (this.published > minTs(this.barrier, this.durable))

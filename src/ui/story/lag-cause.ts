@@ -53,6 +53,7 @@ function partiesOf(frame: Frame, feed: ChangefeedRow, says: Held): [EntityRef | 
     case 'held.asks-pd-for-regions':
       return [null, all(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream')];
     case 'held.rows-not-acknowledged':
+    case 'held.sink-rebuilt':
     case 'held.table-stopping': {
       const target = frame.targets.find(({ changefeed }) => changefeed === feed.id)?.process;
       return [null, target === undefined ? all(({ cluster }) => cluster === 'recovery') : [target]];

@@ -24,12 +24,13 @@ export abstract class ServerSink implements SpanSink {
   protected closed = false;
   private marked: Ts;
   private error: SinkError | null = null;
+  private rebuiltAtUs = 0;
   private kept = 0;
 
   constructor(
     protected readonly scope: SpanScope,
     private readonly startTs: Ts,
-    server: ProcessId,
+    private readonly server: ProcessId,
   ) {
     this.marked = startTs;
     this.request = new ServerRequest(server);
@@ -59,7 +60,7 @@ export abstract class ServerSink implements SpanSink {
     return this.request.pending ? 1 : 0;
   }
 
-  get failure(): SinkError | null {
+  get warning(): SinkError | null {
     return this.error;
   }
 
@@ -81,7 +82,7 @@ export abstract class ServerSink implements SpanSink {
   }
 
   tick(context: CaptureContext): void {
-    if (!this.request.tick(context)) this.fail(['sink.no-answer']);
+    if (!this.request.tick(context)) this.rebuild(['sink.no-answer'], context);
     this.maybeWrite(context);
   }
 
@@ -112,13 +113,22 @@ export abstract class ServerSink implements SpanSink {
     copy.closed = this.closed;
     copy.marked = this.marked;
     copy.error = this.error;
+    copy.rebuiltAtUs = this.rebuiltAtUs;
     copy.kept = this.kept;
     return copy;
   }
 
-  /** Nothing more is written: the changefeed hears of it and starts over. */
-  protected fail(error: SinkError): void {
-    this.error ??= error;
+  /**
+   * The processor goes on, reports a warning, and after 5 to 30 s writes again from its checkpoint (tiflow:
+   * cdc/processor/sinkmanager/manager.go, pkg/retry/error_retry.go).
+   */
+  protected rebuild(error: SinkError, { ctx, env }: CaptureContext): void {
+    const stepUs = Math.ceil(env.config.ticdc.changefeedBackoffUs / 10);
+    this.rebuiltAtUs = ctx.monotonicUs() + stepUs * (5 + ctx.rng('sink-rebuild').below(25));
+    this.error = error;
+    this.rows = [...this.underWay, ...this.rows];
+    this.underWay = [];
+    this.request = new ServerRequest(this.server);
   }
 
   /** The rows under way are at the target for good. */
@@ -131,6 +141,7 @@ export abstract class ServerSink implements SpanSink {
       ctx.trace({ kind: 'sink.wrote', capture, changefeed, span, key, ts });
     }
     this.underWay = [];
+    this.error = null;
   }
 
   protected traceSent(request: number, { ctx, env }: CaptureContext): void {
@@ -140,6 +151,7 @@ export abstract class ServerSink implements SpanSink {
   }
 
   private maybeWrite(context: CaptureContext): void {
-    if (!this.closed && this.error === null && !this.request.pending) this.write(context);
+    if (this.closed || this.request.pending || context.ctx.monotonicUs() < this.rebuiltAtUs) return;
+    this.write(context);
   }
 }

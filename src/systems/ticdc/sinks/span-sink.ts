@@ -46,5 +46,7 @@ export interface SpanSink {
   readonly unanswered: number;
   /** What ended the writing; the changefeed starts over then. */
   readonly failure?: SinkError | null;
+  /** What interrupted the writing; the sink tries again by itself. */
+  readonly warning?: SinkError | null;
   clone(): SpanSink;
 }

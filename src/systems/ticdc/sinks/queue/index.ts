@@ -49,10 +49,11 @@ export class QueueSink extends ServerSink {
     for (const { records } of batches)
       for (const record of records) {
         bytes += bytesOf(record);
-        if (record.key.length + record.value.length + RECORD_OVERHEAD > this.target.messageBytesMax)
-          this.fail(['sink.error', 'ErrMessageTooLarge']);
+        if (record.key.length + record.value.length + RECORD_OVERHEAD > this.target.messageBytesMax) {
+          this.rebuild(['sink.error', 'ErrMessageTooLarge'], context);
+          return;
+        }
       }
-    if (this.failure !== null) return;
     const id = requestNumber(context);
     const { topic, partitions } = this.target;
     const { changefeed } = this.scope;

@@ -14,6 +14,7 @@ import type { StorageTarget } from '../../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../../model/ts.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import { sizeOf } from '../../../../model/value.ts';
+import type { SinkError } from '../../../../model/words/servers.ts';
 import type { ObjectRequest, ObjectResponse } from '../../../object-store/msg.ts';
 import type { CdcRow } from '../../../tikv/msg.ts';
 import { requestNumber } from '../../capture-context.ts';
@@ -86,6 +87,14 @@ export class StorageSink extends ServerSink {
     const job = must(this.jobs[0], 'job that was answered');
     this.jobs = [...this.followUp(job, body), ...this.jobs.slice(1)];
     this.next(context);
+  }
+
+  /** Whether its last put arrived is not known, so it looks for the next number again. */
+  protected override rebuild(error: SinkError, context: CaptureContext): void {
+    super.rebuild(error, context);
+    this.numbers = new Map();
+    this.known = new Set();
+    this.jobs = [];
   }
 
   protected copy(): StorageSink {

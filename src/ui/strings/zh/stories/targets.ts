@@ -75,13 +75,13 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
   'alerts-fire': {
     title: '哪些告警会触发，何时触发',
     shows:
-      'TiCDC 自带 Prometheus 的告警规则；这里用 Prometheus 会读到的数值来求值。先是一个队列宕机：它的 changefeed 一次次重新开始，有一条规则说出来。然后一个 store 不再为某个 Region apply：每个 changefeed 都显示 normal，却什么也没有到达，只有另一个 store 的一项指标露出了端倪。',
+      'TiCDC 自带 Prometheus 的告警规则；这里用 Prometheus 会读到的数值来求值。先是一个队列宕机：它的 changefeed 进入 warning 状态，而 TiCDC 8.5 没有任何规则报告它。然后一个 store 不再为某个 Region apply：每个 changefeed 都显示 normal，却什么也没有到达，只有另一个 store 的一项指标露出了端倪。',
     beats: {
       start: '一家银行，两个 changefeed：一个写入队列，一个写入文件。',
-      down: '队列宕机。它的 changefeed 失败、等待、重新开始、再次失败。',
-      told: '这已持续太久：ticdc_changefeed_meet_error 触发。在仪表的检查面板中可以看到 Prometheus 规则。',
+      down: '队列宕机。它的 changefeed 继续运行，一次次重建 sink，并报告 warning。',
+      told: '没有告警触发：ticdc_changefeed_meet_error 只检查状态 1，而 warning 是 6。只有 checkpoint 延迟的规则会在十分钟后发现它。',
       stalled:
-        '队列恢复了；最后一次错误过去一分钟后，告警结束。现在 store 1 不再为 Region 1 apply 任何东西。',
+        '队列恢复了；checkpoint 推进之后，它的 changefeed 回到 normal。现在 store 1 不再为 Region 1 apply 任何东西。',
       silent:
         '两个 changefeed 都是 normal，却越落越远。告警指向 store 2，原因却在 store 1：Region 1 无法决定的事务拖住了 store 2 的 resolved ts。',
       healed: 'store 1 又开始 apply。Prometheus 读到的下一个值结束了告警。',

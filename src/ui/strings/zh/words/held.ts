@@ -37,6 +37,7 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.rows-not-acknowledged': (rows) => `sink：${rows} 行下游尚未确认`,
   'held.redo': (durableTs) => `redo log 只到 ${formatTs(durableTs)}：更晚的内容不得发往下游`,
   'held.syncpoint': (primaryTs) => `${formatTs(primaryTs)} 的 syncpoint：在它之前，更晚的内容不得发往下游`,
+  'held.sink-rebuilt': (error) => `sink：出错后正在重试：${error}`,
   'held.rows-wait-for-tick': (rows) => `sink：${rows} 行等待下一个 tick`,
   'held.oldest-region': (region, process) => `${process} 上的 Region ${region} 的 resolved ts 最旧`,
   'held.region-not-initialized': (region, process) => `${process} 上的 Region ${region} 尚未初始化`,

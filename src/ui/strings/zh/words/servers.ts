@@ -38,6 +38,8 @@ export const serversZh: WordsFor<ServerSentences> = {
 
   'feed.created': '已创建',
   'feed.starts-over': '重新开始',
+  'feed.recovered': '它的 checkpoint 重新开始推进',
+  'feed.stuck': (stuckUs) => `持续出错且没有进展已达 ${formatDuration(stuckUs)}；操作员可以恢复它`,
   'feed.set-by-operator': (state) => `由操作员设为 ${state}`,
   'feed.resumed-by-operator': '由操作员恢复',
   'feed.updated': '由操作者更改',

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { Played, S, variantOf } from '../recovery/testing.ts';
+
+/** A quiet bank on one capture, whose changefeed gives up after eight seconds of errors. */
+function played(sink: string, commands: readonly string[], untilS: number): Played {
+  const set = [
+    ...['cluster.captures=[{"az":"az-1"}]', `cluster.changefeeds[0].sink=${sink}`, 'untilUs=100s'],
+    ...['workload[0].threads=1', 'workload[0].thinkUs=300ms', 'workload[0].endAtUs=3s'],
+    'config.ticdc.changefeedErrorStuckUs=8s',
+  ];
+  return new Played(variantOf('mq-consumer', commands, set), untilS);
+}
+
+const statesOf = (run: Played) => run.all('changefeed.state-changed').map(({ state }) => state);
+
+test.each([
+  ['kafka-1', 'kafka://kafka-1/bank?protocol=canal-json'],
+  ['s3', 's3://b/p?protocol=csv&flush-interval=2s'],
+])('while %s is down the sink is rebuilt, and the changefeed warns until it fails', (server, sink) => {
+  const run = played(sink, [`at=1s kill process=${server}`], 14);
+  const [, warned, failed] = run.all('changefeed.state-changed');
+  expect(statesOf(run)).toEqual(['normal', 'warning', 'failed']);
+  expect(((failed?.at ?? 0) - (warned?.at ?? 0)) / S).toBeCloseTo(8, 0);
+  expect(run.all('span.table-state').filter(({ state }) => state === 'Replicating')).toHaveLength(1);
+  expect(run.all('sink.sent').filter(({ at }) => at > (warned?.at ?? 0)).length).toBeGreaterThan(1);
+
+  expect(run.type(`restart process=${server}`, 0)).toBe('');
+  expect(run.type('resumeChangefeed changefeed=cf-1', 5)).toBe('');
+  expect([run.engine.drained, run.violated]).toEqual([true, []]);
+});
+
+/** Eight tries of five seconds each: the sink gives up after 42 s. */
+const DATABASE = 'mysql://mysql-1/?write-timeout=1ms';
+
+test('a silent database restarts the changefeed, which is not normal again, and fails', () => {
+  const run = played(DATABASE, ['at=1s pause process=mysql-1'], 87);
+  expect(statesOf(run)).toEqual(['normal', 'pending', 'warning', 'pending', 'failed']);
+});
+
+test('a failure counts once for the backoff, however long etcd takes to store it', () => {
+  const slowEtcd = ['at=41.5s fault id=f fault=stall-disk process=etcd-1', 'at=43.3s heal id=f'];
+  const run = played(
+    DATABASE,
+    ['at=1s pause process=mysql-1', ...slowEtcd, 'at=43.3s resume process=mysql-1'],
+    47,
+  );
+  const [, pending, restarted] = run.all('changefeed.state-changed');
+  expect(pending?.at).toBeGreaterThan(43.3 * S);
+  expect(restarted).toMatchObject({ state: 'warning', at: expect.closeTo(43.8 * S, -6) as number });
+  expect([run.engine.drained, run.violated]).toEqual([true, []]);
+});
+
+test('a row that exceeds max-message-bytes fails the changefeed in the end (tiflow#10439)', () => {
+  const run = played('kafka://kafka-1/bank?protocol=canal-json&max-message-bytes=100', [], 10);
+  expect(statesOf(run)).toEqual(['normal', 'warning', 'failed']);
+  expect(run.engine.report().incidents[1]?.words).toContain('ErrMessageTooLarge');
+});
+
+test('no alert of TiCDC 8.5 fires while the queue of alerts-fire is down', () => {
+  const run = new Played(variantOf('alerts-fire', null), 9.9);
+  const status = run.engine.scrape().samples.filter(({ name }) => name === 'ticdc_owner_status');
+  expect(status.map(({ labels, value }) => [labels['changefeed'], value])).toContainEqual(['cf-queue', 6]);
+  expect(run.engine.frame().alerts).toEqual([]);
+});

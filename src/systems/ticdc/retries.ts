@@ -1,0 +1,121 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { CaptureContext } from './capture-context.ts';
+import type { Coordinator } from './coordinator.ts';
+import type { ChangefeedStatus } from './keys.ts';
+import type { StoredStatus } from './mirror.ts';
+
+/** The longest wait before a changefeed starts over, in first waits. */
+const BACKOFF_CAP = 60;
+
+/** The errors of a changefeed since it was last normal. */
+interface Errors {
+  readonly sinceUs: number;
+  /** Where it stood at the newest error. */
+  readonly checkpoint: Ts;
+  readonly restarts: number;
+  /** The epoch that the newest restart ended, and when the next may begin. */
+  readonly epoch: number;
+  readonly untilUs: number;
+}
+
+export interface Transition {
+  readonly status: ChangefeedStatus;
+  readonly reason: FeedStateReason;
+}
+
+/**
+ * What errors do to the state of a changefeed (tiflow: cdc/owner/feed_state_manager.go). A new owner counts them anew.
+ *
+ *     normal ──a sink is rebuilt──▶ warning ──the checkpoint moves──▶ normal
+ *        │                           │   ▲
+ *        └──a processor ends──▶ pending ─┘ after a backoff          pending, warning ──for too long──▶ failed
+ */
+export class Retries {
+  private errors = new Map<ChangefeedId, Errors>();
+
+  whilePending({ id, status }: StoredStatus, context: CaptureContext): Transition | null {
+    const errors = this.errors.get(id) ?? this.restart(id, status, context);
+    const failed = giveUp(errors, status, context);
+    if (failed !== null || context.ctx.monotonicUs() < errors.untilUs) return failed;
+    return { status: { ...status, state: 'warning' }, reason: ['feed.starts-over'] };
+  }
+
+  whileRunning(
+    { id, status }: StoredStatus,
+    coordinator: Coordinator,
+    context: CaptureContext,
+  ): Transition | null {
+    const { checkpoint, resolved, epoch, failure, warning } = coordinator;
+    if (failure !== null) {
+      // Until etcd has the new state, each tick finds the same failure again.
+      if (this.errors.get(id)?.epoch !== epoch) this.restart(id, coordinator, context);
+      return { status: { checkpoint, resolved, state: 'pending', epoch: epoch + 1 }, reason: failure };
+    }
+    if (warning !== null) {
+      const errors = { ...this.errorsOf(id, checkpoint, context), checkpoint };
+      this.errors.set(id, errors);
+      if (status.state !== 'normal') return giveUp(errors, status, context);
+      return { status: { ...status, state: 'warning' }, reason: warning };
+    }
+    if (status.state === 'normal') {
+      this.forget(id);
+      return null;
+    }
+    const errors = this.errorsOf(id, status.checkpoint, context);
+    this.errors.set(id, errors);
+    if (status.checkpoint <= errors.checkpoint) return null;
+    return { status: { ...status, state: 'normal' }, reason: ['feed.recovered'] };
+  }
+
+  forget(id: ChangefeedId): void {
+    this.errors.delete(id);
+  }
+
+  clone(): Retries {
+    const copy = new Retries();
+    copy.errors = new Map(this.errors);
+    return copy;
+  }
+
+  private errorsOf(id: ChangefeedId, checkpoint: Ts, { ctx }: CaptureContext): Errors {
+    return (
+      this.errors.get(id) ?? { sinceUs: ctx.monotonicUs(), checkpoint, restarts: 0, epoch: 0, untilUs: 0 }
+    );
+  }
+
+  /** Each wait is twice the last. */
+  private restart(
+    id: ChangefeedId,
+    { checkpoint, epoch }: Pick<ChangefeedStatus, 'checkpoint' | 'epoch'>,
+    context: CaptureContext,
+  ): Errors {
+    const { sinceUs, restarts } = this.errorsOf(id, checkpoint, context);
+    let waits = 1;
+    for (let i = 0; i < restarts && waits < BACKOFF_CAP; i++) waits *= 2;
+    const waitUs = context.env.config.ticdc.changefeedBackoffUs * Math.min(waits, BACKOFF_CAP);
+    const errors = {
+      sinceUs,
+      checkpoint,
+      restarts: restarts + 1,
+      epoch,
+      untilUs: context.ctx.monotonicUs() + waitUs,
+    };
+    this.errors.set(id, errors);
+    return errors;
+  }
+}
+
+function giveUp(
+  { sinceUs }: Errors,
+  status: ChangefeedStatus,
+  { ctx, env }: CaptureContext,
+): Transition | null {
+  const { changefeedErrorStuckUs } = env.config.ticdc;
+  if (ctx.monotonicUs() - sinceUs < changefeedErrorStuckUs) return null;
+  return {
+    status: { ...status, state: 'failed', epoch: status.epoch + 1, resumable: true },
+    reason: ['feed.stuck', changefeedErrorStuckUs],
+  };
+}
