@@ -16,7 +16,7 @@ const SLOW = [
 ];
 
 /** Tests that replace a module of the engine, or reach into its objects. */
-const UNBUNDLED = ['src/engine/golden/words.test.ts'];
+const UNBUNDLED = ['src/engine/golden/words.test.ts', 'src/engine/incidents/target-contents.test.ts'];
 
 // Whole-cluster runs share two cores with their neighbours.
 const timeouts = { testTimeout: 60_000, hookTimeout: 60_000 };

@@ -49,6 +49,7 @@ describe('the list of checks', () => {
       'checkpoint-soundness',
       'downstream-equality',
       'target-completeness',
+      'target-contents',
       'point-in-time',
       'redo-coverage',
       'watermark-order',
@@ -191,7 +192,8 @@ describe('the list of checks', () => {
       .inQueue('cf-2', 'a@100 a@120 b@122 t1_r0@124')
       .checkpoint(130, 'cf-2')
       .drained();
-    const checks = createChecks();
+    // This trace has no bytes; see src/engine/incidents/target-contents.test.ts.
+    const checks = createChecks().filter(({ id }) => id !== 'target-contents');
     const found: string[] = [];
     for (const record of trace.records) {
       for (const check of checks) check.observe(record, (violation) => found.push(violation.says[0]));

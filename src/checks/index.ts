@@ -43,6 +43,7 @@ import { snapshotIsolation } from './snapshot-isolation.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 import { txnAtomicity } from './txn-atomicity.ts';
 import { targetCompleteness } from './target-completeness.ts';
+import { targetContents } from './targets/contents.ts';
 import { tsoMonotonic } from './tso-monotonic.ts';
 import { tsoSingleIssuer } from './tso-single-issuer.ts';
 import { tsoWindow } from './tso-window.ts';
@@ -108,6 +109,7 @@ export const CHECKS: readonly CheckSpec[] = [
   checkpointSoundness,
   downstreamEquality,
   targetCompleteness,
+  targetContents,
   pointInTime,
   redoCoverage,
   watermarkOrder,

@@ -398,6 +398,8 @@ export class TraceBuilder {
         partition: 0,
         offset: 0,
         messages: 1,
+        messageKeys: [],
+        messageValues: [],
       },
       keys: all.map(([key = '']) => key),
       tss: all.map(([, ts]) => Number(ts) as Ts),

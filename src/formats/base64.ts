@@ -11,6 +11,15 @@ export function base64(bytes: string): string {
   return blocks.join('');
 }
 
+/** The bytes of a text, as characters. Half a surrogate pair becomes U+FFFD, as in Go. */
+export function utf8(text: string): string {
+  return text.replaceAll(/\P{ASCII}/gu, (char) =>
+    encodeURIComponent(char.replace(/\p{Cs}/u, '\uFFFD')).replaceAll(/%(..)/g, (_, hex: string) =>
+      String.fromCharCode(Number.parseInt(hex, 16)),
+    ),
+  );
+}
+
 function encodeBlock(bytes: string): string {
   const codes: number[] = [];
   for (let at = 0; at < bytes.length; at += 3) {

@@ -1,6 +1,6 @@
 import type { Ts } from '../model/ts.ts';
 import { writtenOut } from '../model/value.ts';
-import { base64 } from './base64.ts';
+import { base64, utf8 } from './base64.ts';
 import type { ChangedRow, ColumnInfo, RowChange } from './row-change.ts';
 import { wireMs, wireTs } from '../model/wire-time.ts';
 
@@ -60,7 +60,7 @@ export function apiV2Key(key: string): string {
 /** migration: cdc/cdc/sink/codec/json.go */
 export function openRaw({ key, value, ts, expireS }: ChangedRow): OpenEvent {
   const ex = expireS === undefined ? '' : `,"ex":${wireMs(expireS * 1_000) / 1_000}`;
-  const v = value === null || value === '' ? '' : `,"v":"${base64(writtenOut(value))}"`;
+  const v = value === null || value === '' ? '' : `,"v":"${base64(utf8(writtenOut(value)))}"`;
   return {
     key: `{"ts":${wireTs(ts)},"k":"${base64(apiV2Key(key))}","t":${RAW}}`,
     value: value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT}${v}${ex}}`,

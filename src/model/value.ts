@@ -22,6 +22,14 @@ export function sizeOf(value: string | null | undefined): number {
   return found === null ? value.length : value.length - found[0].length + Number(found[1]);
 }
 
+/** The inverse of {@link writtenOut}. */
+export function shortened(value: string): string {
+  if (value.length <= WHOLE_MAX) return value;
+  let end = value.length;
+  while (value[end - 1] === '.') end--;
+  return padded(value.slice(0, end), value.length);
+}
+
 /** With all its dots, for messages and files. */
 export function writtenOut(value: string): string {
   return value.length > HEAD ? value.replace(LEFT_OUT, (_, dots) => '.'.repeat(Number(dots))) : value;

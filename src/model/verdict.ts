@@ -1,4 +1,5 @@
 import type { ActionStatement } from './actions/index.ts';
+import type { RunState } from './frame.ts';
 import type { Report } from './report.ts';
 import type { SimTime } from './time.ts';
 import type { CaveatStatement } from './words/caveats.ts';
@@ -21,6 +22,13 @@ export interface Caveat {
   /** The first {@link KEYS_NAMED_MAX} keys that it concerns, in key order. */
   readonly keys: readonly string[];
   readonly says: CaveatStatement;
+  /** It is about work under way, and so counts only once the run has ended. */
+  readonly atEnd?: true;
+}
+
+/** Those that count in a run that goes on, or has ended. */
+export function caveatsWhile(state: RunState, caveats: readonly Caveat[]): readonly Caveat[] {
+  return state === 'running' ? caveats.filter(({ atEnd }) => atEnd !== true) : caveats;
 }
 
 /** A command that was carried out. */

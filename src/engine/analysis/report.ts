@@ -1,6 +1,6 @@
 import type { Sketch } from '../../base/sketch.ts';
 import type { Quantiles, Report } from '../../model/report.ts';
-import { caveatLines } from '../../model/verdict.ts';
+import { caveatLines, caveatsWhile } from '../../model/verdict.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
 import type { Analysis } from './analysis.ts';
@@ -21,7 +21,10 @@ export function reportOf(
   const { progress } = watch;
   const comparison = judges.comparison(world.now);
   const { damage, notJudged } = caveatsOf(
-    [...judges.caveats(world.now), ...losses.caveats(judges.basis.choices.command('disaster'))],
+    [
+      ...caveatsWhile(run.state, judges.caveats(world.now)),
+      ...losses.caveats(judges.basis.choices.command('disaster')),
+    ],
     doc,
   );
   const equal = comparison !== null && comparison.missing + comparison.extra + comparison.stale === 0;

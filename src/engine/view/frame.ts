@@ -8,6 +8,7 @@ import { rangesOverlap } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import { minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import { caveatsWhile } from '../../model/verdict.ts';
 import type { World } from '../../sim/world.ts';
 import type { CaptureView } from '../../systems/ticdc/index.ts';
 import type { LedRegion, StoreView } from '../../systems/tikv/index.ts';
@@ -52,7 +53,7 @@ export function frameOf(run: Run): Frame {
         ? null
         : { ...standing.comparison, drained: watch.progress.drained },
     checks: standing?.checks ?? [],
-    caveats: standing?.caveats ?? [],
+    caveats: caveatsWhile(run.state, standing?.caveats ?? []),
     alerts: standing?.alerts ?? [],
     recovery: standing?.recovery ?? null,
     faults: conductor.faults,

@@ -12,6 +12,9 @@ export type TargetEvent =
       partition: number;
       offset: number;
       messages: number;
+      /** The bytes of each message. */
+      messageKeys: readonly string[];
+      messageValues: readonly string[];
       keys: readonly string[];
       tss: readonly Ts[];
     }
@@ -31,6 +34,9 @@ export type TargetEvent =
       process: ProcessId;
       changefeed: ChangefeedId;
       statements: number;
+      /** Who sent them, and each as text. */
+      from: ProcessId;
+      texts: readonly string[];
       keys: readonly string[];
       tss: readonly Ts[];
     }
@@ -42,6 +48,9 @@ export type TargetEvent =
       changefeed: ChangefeedId;
       path: string;
       bytes: number;
+      /** Of a file with the rows of a sink: who put it, and its contents. */
+      from?: ProcessId;
+      body?: string;
       keys: readonly string[];
       tss: readonly Ts[];
     };

@@ -10,6 +10,9 @@ export type CaveatSentences = {
   'damage.left-behind': [count: number, keys: string];
   'damage.skipped': [changefeed: string, changes: number, count: number, keys: string];
   'damage.writes-lost': [writes: number, count: number, keys: string];
+  'damage.never-copied': [changefeed: string, count: number, keys: string];
+  'damage.not-carried': [changefeed: string, changes: number];
+  'unjudged.unfinished': [changefeed: string, changes: number];
   'unjudged.keys': [answers: number, count: number, keys: string];
 };
 
@@ -30,6 +33,12 @@ export const caveatWords: WordsFor<CaveatSentences> = {
     `changefeed ${changefeed} skipped ${counted(changes, 'change')} of ${counted(count, 'key')} (${keys})`,
   'damage.writes-lost': (writes, count, keys) =>
     `${counted(writes, 'acknowledged write')} of ${counted(count, 'key')} given up (${keys})`,
+  'damage.never-copied': (changefeed, count, keys) =>
+    `the database lacks ${counted(count, 'row')} from before changefeed ${changefeed} began (${keys}), so updates of them changed nothing`,
+  'damage.not-carried': (changefeed, changes) =>
+    `changefeed ${changefeed} dropped ${counted(changes, 'change')} of raw keys: its format carries only tables`,
+  'unjudged.unfinished': (changefeed, changes) =>
+    `changefeed ${changefeed} did not get to the last ${counted(changes, 'change')}, so its target was compared only up to its checkpoint`,
   'unjudged.keys': (answers, count, keys) =>
     `linearizability gave up on ${counted(count, 'key')} with too many open operations (${keys}), and left ${counted(answers, 'answer')} unchecked`,
 };

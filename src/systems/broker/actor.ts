@@ -128,6 +128,8 @@ export class BrokerActor implements Actor {
     if (changes.length > 0)
       ctx.trace({
         ...{ kind: 'queue.appended', ...where, offset, messages: records.length },
+        messageKeys: records.map(({ key }) => key),
+        messageValues: records.map(({ value }) => value),
         keys: changes.map(({ key }) => key),
         tss: changes.map(({ ts }) => ts),
       });

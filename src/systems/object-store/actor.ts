@@ -8,6 +8,8 @@ import type { Actor, Context, Message, Work } from '../../sim/actor.ts';
 import type { ObjectMessage, ObjectRequest, ObjectResponse } from './msg.ts';
 
 const HEADER_BYTES = 200;
+/** The trace has the contents of these, for the check that reads them. */
+const SINK_FILE = /\/CDC\d+\.\w+$/;
 
 interface Change extends Work {
   readonly kind: 's3.change';
@@ -69,6 +71,7 @@ export class ObjectStoreActor implements Actor {
       if (request.upToTs !== undefined) this.upTo.set(path, request.upToTs);
       ctx.trace({
         ...{ kind: 'storage.put', process: ctx.self, changefeed, path, bytes: body.length },
+        ...(SINK_FILE.test(path) ? { from, body } : {}),
         keys: changes.map(({ key }) => key),
         tss: changes.map(({ ts }) => ts),
       });

@@ -65,9 +65,11 @@ export class SqlServerActor implements Actor {
     const error = after === null ? 'ErrMySQLDuplicateEntry' : null;
     if (after !== null) {
       this.tables = after;
-      if (statements.length > 0) this.keep(statements.map(({ text }) => text));
+      const texts = statements.map(({ text }) => text);
+      if (texts.length > 0) this.keep(texts);
       ctx.trace({
         ...{ kind: 'sql.committed', process: ctx.self, changefeed, statements: statements.length },
+        ...{ from, texts },
         keys: changes.map(({ key }) => key),
         tss: changes.map(({ ts }) => ts),
       });

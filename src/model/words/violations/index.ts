@@ -10,6 +10,8 @@ import { raftViolations } from './raft.ts';
 import type { RaftViolations } from './raft.ts';
 import { regionViolations } from './regions.ts';
 import type { EpochRules, RegionViolations } from './regions.ts';
+import { targetWords } from './targets.ts';
+import type { TargetSentences, TargetViolations } from './targets.ts';
 import { txnViolations } from './txns.ts';
 import type { TxnViolations } from './txns.ts';
 import { writeViolations } from './writes.ts';
@@ -23,6 +25,7 @@ export type Violations = RaftViolations &
   WriteViolations &
   TxnViolations &
   StreamViolations &
+  TargetViolations &
   CaptureViolations;
 export type ViolationStatement = StatementOf<Violations>;
 
@@ -32,6 +35,7 @@ export type ViolationSentences = Violations &
   FloorSentences &
   SubscriptionStates &
   InsteadSentences &
+  TargetSentences &
   DifferenceSentences;
 
 export const violationWords: WordsFor<ViolationSentences> = {
@@ -40,5 +44,6 @@ export const violationWords: WordsFor<ViolationSentences> = {
   ...writeViolations,
   ...txnViolations,
   ...streamViolations,
+  ...targetWords,
   ...captureViolations,
 };

@@ -44,6 +44,7 @@ export const CHECKS_ZH: Readonly<Record<string, string>> = {
   'gc-safe-point': '仍需要的不被回收',
   'checkpoint-soundness': 'checkpoint 可靠',
   'target-completeness': '队列、文件与数据库得到每个变更',
+  'target-contents': '队列、文件与数据库的内容与上游一致',
   'downstream-equality': '下游相等',
   'lease-disjoint': '租约在别人开始之前结束',
   'write-availability': '没有 PD 时写继续',

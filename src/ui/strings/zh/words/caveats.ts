@@ -11,6 +11,12 @@ export const caveatsZh: WordsFor<CaveatSentences> = {
   'damage.skipped': (changefeed, changes, count, keys) =>
     `changefeed ${changefeed} 跳过了 ${count} 个键（${keys}）的 ${changes} 个变更`,
   'damage.writes-lost': (writes, count, keys) => `放弃了 ${count} 个键（${keys}）的 ${writes} 次已确认的写`,
+  'damage.never-copied': (changefeed, count, keys) =>
+    `数据库缺少 changefeed ${changefeed} 开始之前就存在的 ${count} 行（${keys}），对它们的更新没有效果`,
+  'damage.not-carried': (changefeed, changes) =>
+    `changefeed ${changefeed} 丢弃了 raw 键的 ${changes} 个变更：它的格式只能承载表`,
+  'unjudged.unfinished': (changefeed, changes) =>
+    `changefeed ${changefeed} 没有完成最后 ${changes} 个变更，它的目标只比较到 checkpoint 为止`,
   'unjudged.keys': (answers, count, keys) =>
     `${count} 个键（${keys}）上未决的操作太多，linearizability 放弃了它们，${answers} 个应答未经检查`,
 };

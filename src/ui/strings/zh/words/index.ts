@@ -15,6 +15,7 @@ import { toolsZh } from './tools.ts';
 import { captureZh } from './violations/capture.ts';
 import { raftZh } from './violations/raft.ts';
 import { regionsZh } from './violations/regions.ts';
+import { targetsZh } from './violations/targets.ts';
 import { txnsZh } from './violations/txns.ts';
 import { writesZh } from './violations/writes.ts';
 import { workloadsZh } from './workloads.ts';
@@ -39,6 +40,7 @@ export const engineZh: WordsFor<Sentences> = {
   ...regionsZh,
   ...writesZh,
   ...txnsZh,
+  ...targetsZh,
   ...captureZh,
   ...streamingZh,
 };

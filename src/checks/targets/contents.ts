@@ -1,0 +1,408 @@
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { isRecordKey } from '../../model/record-key.ts';
+import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { keysNamed, someKeys } from '../../model/verdict.ts';
+import type { Cause, Caveat } from '../../model/verdict.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import type { Culprit, Mistake } from '../../model/words/violations/targets.ts';
+import type { Basis } from '../basis.ts';
+import { ChangefeedScopes, scopeHolds } from '../changefeed-scopes.ts';
+import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import { CheckBase } from '../check.ts';
+import { digestOf, History } from './history.ts';
+import { Holdings } from './holdings.ts';
+import type { LastWrite } from './holdings.ts';
+import { readFile, readMessage } from './read-changes.ts';
+import type { Change } from './read-changes.ts';
+import { readStatement } from './read-sql.ts';
+
+const INFO = {
+  id: 'target-contents',
+  title: 'Queues, files and databases hold what upstream wrote',
+  words:
+    'Read back from their bytes, messages and files hold every change up to the checkpoint, each with the type, value and old value that it had upstream. A database that executes the statements has upstream’s rows once the checkpoint has passed them.',
+  source: 'tiflow: cmd/kafka-consumer, cmd/storage-consumer; ticdc#1882',
+  only: 'changefeeds that write to a queue, to object storage or to an SQL database',
+  kinds: [
+    'changefeed.writes-to',
+    'changefeed.overwritten',
+    'changefeed.state-changed',
+    'changefeed.checkpoint',
+    'cdc.subscribed',
+    'span.table-state',
+    'queue.appended',
+    'storage.put',
+    'sql.committed',
+    'fault.began',
+    'fault.healed',
+    'process.crashed',
+    'run.drained',
+  ],
+} as const satisfies CheckInfo;
+
+/** `{root}/{schema}/{table}/{version}/{date}/CDC{number}.{csv or json}` */
+const DATA_FILE = /^(.*)(?:\/[^/]+){4}\/CDC\d+\.\w+$/;
+
+/** A changefeed for as long as it writes to one target. */
+interface Feed {
+  readonly id: ChangefeedId;
+  readonly sink: string;
+  readonly server: ProcessId;
+  /** The server and its topic or prefix: the name of its {@link Holdings}. */
+  readonly place: string;
+  readonly isDatabase: boolean;
+  readonly tablesOnly: boolean;
+  readonly scopes: ChangefeedScopes;
+  checkpoint: Ts;
+  /** Versions up to this one were judged, or are `due`. */
+  seen: number;
+  readonly due: Set<number>;
+  /** How many of its changes lie beyond the checkpoint. */
+  ahead: number;
+  /** Changes of raw keys in its range, which its format cannot carry. */
+  dropped: number;
+  /** By span, the process that replicates it. */
+  readonly holders: Map<string, ProcessId>;
+  /** Rows that are older than the changefeed, and that nobody had copied into the database. */
+  readonly neverCopied: Set<string>;
+}
+
+/** What a server with a lying disk will hold after a crash. */
+interface Durable {
+  readonly fault: string;
+  readonly places: ReadonlyMap<string, Holdings>;
+}
+
+type Say = (says: ViolationStatement, cause?: Cause | null) => void;
+
+class TargetContents extends CheckBase {
+  private history: History;
+  private feeds = new Map<ChangefeedId, Feed>();
+  private places = new Map<string, Holdings>();
+  private lyingDisks = new Map<ProcessId, Durable>();
+  /** By place, what a removed changefeed left unfinished, until another one writes there. */
+  private abandoned = new Map<string, Caveat>();
+  private drained = false;
+
+  constructor(private readonly basis: Basis) {
+    super(INFO, basis.writes);
+    this.history = new History(basis.keys);
+  }
+
+  observe(record: RecordFor<typeof INFO>, report: Report): void {
+    this.basis.writes.observe(record, (write) => {
+      if (write.cluster !== 'upstream' || !this.history.add(write)) return;
+      for (const feed of this.feeds.values()) if (carries(feed, write.key, write.ts)) feed.ahead++;
+    });
+    const { event } = record;
+    const say: Say = (says, cause = null) => report({ ...this.violation(record, 0, 0, says), cause });
+    const feed = 'changefeed' in event ? this.feeds.get(event.changefeed) : undefined;
+    switch (event.kind) {
+      case 'changefeed.writes-to':
+        if (feed?.sink !== event.sink) this.onSink(event);
+        return;
+      case 'cdc.subscribed':
+      case 'changefeed.overwritten':
+        feed?.scopes.observe(event);
+        return;
+      case 'span.table-state':
+        if (event.state === 'Replicating') feed?.holders.set(event.span, record.by);
+        return;
+      case 'changefeed.checkpoint':
+        if (feed === undefined) return;
+        feed.checkpoint = event.checkpoint;
+        this.judge(feed, false, say);
+        return;
+      case 'changefeed.state-changed':
+        if (feed === undefined || (event.state !== 'finished' && event.state !== 'removed')) return;
+        if (event.state === 'finished') this.judge(feed, true, say);
+        else if (feed.ahead > 0) this.abandoned.set(feed.place, this.unfinished(feed));
+        this.feeds.delete(feed.id);
+        return;
+      case 'run.drained':
+        this.drained = true;
+        for (const each of this.feeds.values()) this.judge(each, false, say);
+        return;
+      case 'queue.appended':
+      case 'storage.put':
+      case 'sql.committed':
+        this.onWritten(event, record, say);
+        return;
+      case 'fault.began':
+      case 'fault.healed':
+      case 'process.crashed':
+        this.followDisks(event);
+        return;
+      default:
+    }
+  }
+
+  caveats(): readonly Caveat[] {
+    const { choices } = this.basis;
+    const all = [...this.abandoned.values()];
+    for (const feed of this.feeds.values()) {
+      const { id, ahead, dropped, neverCopied } = feed;
+      const { size } = neverCopied;
+      const keys = keysNamed(neverCopied);
+      const cause = choices.command('updateChangefeed', id) ?? choices.command('createChangefeed', id);
+      const damage = { kind: 'damage', check: this.id, cause } as const;
+      if (size > 0)
+        all.push({
+          ...{ ...damage, id: `${this.id}/never-copied/${id}`, size, unit: 'rows', keys },
+          cause: choices.newest('skip', id)?.cause ?? cause,
+          says: ['damage.never-copied', id, size, someKeys(keys, size)],
+        });
+      if (dropped > 0)
+        all.push({
+          ...{ ...damage, id: `${this.id}/dropped/${id}`, size: dropped, unit: 'changes', keys: [] },
+          says: ['damage.not-carried', id, dropped],
+        });
+      if (ahead > 0) all.push({ ...this.unfinished(feed), atEnd: true });
+    }
+    return all;
+  }
+
+  clone(basis: Basis): TargetContents {
+    const copy = new TargetContents(basis);
+    copy.evaluations = this.evaluations;
+    copy.history = this.history.clone();
+    for (const [id, feed] of this.feeds)
+      copy.feeds.set(id, {
+        ...{ ...feed, scopes: feed.scopes.clone(), due: new Set(feed.due) },
+        ...{ holders: new Map(feed.holders), neverCopied: new Set(feed.neverCopied) },
+      });
+    copy.places = cloned(this.places);
+    copy.lyingDisks = new Map(this.lyingDisks);
+    copy.abandoned = new Map(this.abandoned);
+    copy.drained = this.drained;
+    return copy;
+  }
+
+  private unfinished({ id, place, ahead }: Feed): Caveat {
+    return {
+      ...{ id: `${this.id}/unfinished/${id}/${place}`, kind: 'not-judged', check: this.id, cause: null },
+      ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },
+    };
+  }
+
+  private onSink({ changefeed: id, sink }: EventOf<'changefeed.writes-to'>): void {
+    this.feeds.delete(id);
+    const spec = parseSinkUri(sink);
+    if (!spec.ok || !('server' in spec.value)) return;
+    const target = spec.value;
+    const { server } = target;
+    const place = `${server} ${'topic' in target ? target.topic : 'root' in target ? target.root : ''}`;
+    this.abandoned.delete(place);
+    this.feeds.set(id, {
+      ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
+      ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0 },
+      ...{ due: new Set(), holders: new Map(), neverCopied: new Set() },
+    });
+  }
+
+  private onWritten(
+    event: EventOf<'queue.appended' | 'storage.put' | 'sql.committed'>,
+    { at }: TraceRecord,
+    say: Say,
+  ): void {
+    const { changefeed, process } = event;
+    const readable = <T>(read: () => readonly T[]): readonly T[] => {
+      try {
+        return read();
+      } catch {
+        say(['target-contents.unreadable', changefeed, process]);
+        return [];
+      }
+    };
+    const versionsOf = (holdings: Holdings, read: () => readonly Change[]) =>
+      readable(read).map((change) =>
+        this.take(change, holdings, (mistake) =>
+          say(['target-contents.untrue', changefeed, change.type, change.key, process, mistake]),
+        ),
+      );
+    if (event.kind === 'queue.appended') {
+      const holdings = this.holdingsAt(`${process} ${event.topic}`);
+      for (const [i, value] of event.messageValues.entries())
+        versionsOf(holdings, () => readMessage(event.messageKeys[i] ?? '', value));
+    } else if (event.kind === 'sql.committed') {
+      const place = `${process} `;
+      const { rows } = this.holdingsAt(place);
+      const holders = this.feeds.get(changefeed)?.holders;
+      const late = holders !== undefined && ![...holders.values()].includes(event.from);
+      const culprit: Culprit = late ? ['culprit.former-writer', event.from, at] : ['culprit.none'];
+      for (const { key, value, ifPresent } of readable(() => event.texts.flatMap(readStatement))) {
+        const id = this.basis.keys.idOf(key);
+        if (ifPresent && (rows.get(id)?.value ?? null) === null) continue;
+        rows.set(id, { value, changefeed, culprit });
+        this.judgeAgain(place, this.history.newest(id));
+      }
+    } else {
+      const { path, body, from = '' } = event;
+      const root = DATA_FILE.exec(path)?.[1];
+      if (body === undefined || root === undefined) return;
+      const place = `${process} ${root}`;
+      const holdings = this.holdingsAt(place);
+      const culprit: Culprit = ['culprit.overwritten', from, path, at];
+      for (const version of holdings.files.get(path) ?? []) {
+        holdings.copies.set(version, holdings.copies.get(version) - 1);
+        holdings.overwritten.set(version, { changefeed, culprit });
+        this.judgeAgain(place, version);
+      }
+      holdings.files.set(
+        path,
+        versionsOf(holdings, () => readFile(path, body)),
+      );
+    }
+  }
+
+  /** Counts a change as present, and returns its version. */
+  private take(change: Change, { copies, lastRead }: Holdings, wrong: (mistake: Mistake) => void): number {
+    const { history } = this;
+    const key = this.basis.keys.idOf(change.key);
+    const version = history.find(change, lastRead.get(key));
+    this.evaluations++;
+    if (version === 0) {
+      wrong(['mistake.value']);
+      return 0;
+    }
+    lastRead.set(key, version);
+    copies.set(version, copies.get(version) + 1);
+    const type = history.typeOf(version);
+    if (type !== change.type) wrong(['mistake.type', type]);
+    else if (change.old !== undefined && digestOf(change.old) !== history.digestBefore(version))
+      wrong(['mistake.old-value']);
+    return version;
+  }
+
+  /** Judges the versions that the checkpoint has passed. `finished`: later ones will never come. */
+  private judge(feed: Feed, finished: boolean, say: Say): void {
+    const { history } = this;
+    const { id, checkpoint, due } = feed;
+    const scope = feed.scopes.get(id);
+    if (scope === null) return;
+    while (feed.seen < history.count) due.add(++feed.seen);
+    const { copies, overwritten, rows } = this.holdingsAt(feed.place);
+    const wrong: { readonly key: string; readonly last: LastWrite | undefined }[] = [];
+    feed.ahead = 0;
+    for (const version of due) {
+      const ts = history.get(version, 'ts');
+      const keyId = history.get(version, 'key');
+      const key = this.basis.keys.keyOf(keyId);
+      if (ts > checkpoint) {
+        if (carries(feed, key, ts)) feed.ahead++;
+        continue;
+      }
+      const isRow = isRecordKey(key);
+      const row = rows.get(keyId);
+      if (row !== undefined && !finished && this.mayStillChange(row, feed, ts)) continue;
+      due.delete(version);
+      if (!carries(feed, key, ts)) {
+        if (ts > scope.startTs && scopeHolds(scope, key)) feed.dropped++;
+        continue;
+      }
+      // A database keeps only the newest version, and a scan of raw keys sends no other.
+      const newest = finished ? history.asOf(keyId, checkpoint) : history.newest(keyId);
+      if ((feed.isDatabase || !isRow) && version !== newest) continue;
+      this.evaluations++;
+      if (!feed.isDatabase) {
+        if (copies.get(version) === 0) wrong.push({ key, last: overwritten.get(version) });
+      } else if (digestOf(row?.value ?? null) === history.get(version, 'digest'))
+        feed.neverCopied.delete(key);
+      else if (row === undefined && history.get(history.asOf(keyId, scope.startTs), 'digest') > 0)
+        feed.neverCopied.add(key);
+      else wrong.push({ key, last: row });
+    }
+    const [first] = wrong;
+    if (first === undefined) return;
+    const { key, last } = first;
+    const culprit = last?.culprit ?? ['culprit.none'];
+    say(
+      feed.isDatabase
+        ? ['target-contents.differs', id, feed.server, ...this.compareRows(feed), key, culprit]
+        : ['target-contents.lacks', id, feed.server, wrong.length, checkpoint, key, culprit],
+      this.causeOf(feed, last),
+    );
+  }
+
+  /** The action that is to blame for what a write left, if one is. */
+  private causeOf({ id }: Feed, last: LastWrite | undefined): Cause | null {
+    const { choices } = this.basis;
+    if (last === undefined) return null;
+    if (last.culprit[1]?.startsWith('tool-') === true) return choices.command('recover');
+    return last.changefeed === id ? null : (choices.newest('second-writer', id)?.cause ?? null);
+  }
+
+  /** Another changefeed has yet to catch up on the row. What a former writer left counts at rest: a later update mends it. */
+  private mayStillChange({ changefeed, culprit }: LastWrite, { place }: Feed, ts: number): boolean {
+    const writer = this.feeds.get(changefeed);
+    return (
+      (writer?.place === place && writer.checkpoint < ts) || (culprit[0] !== 'culprit.none' && !this.drained)
+    );
+  }
+
+  /** Of the rows that the changefeed has settled: how many differ, how many there are, and their balances there and upstream. */
+  private compareRows(feed: Feed): [number, number, number, number] {
+    const { history } = this;
+    const { keys } = this.basis;
+    const { rows } = this.holdingsAt(feed.place);
+    const sums: [number, number, number, number] = [0, 0, 0, 0];
+    for (let keyId = 0; keyId < keys.size; keyId++) {
+      const key = keys.keyOf(keyId);
+      const ts = history.get(history.newest(keyId), 'ts');
+      if (ts > feed.checkpoint || !carries(feed, key, ts)) continue;
+      const [there, upstream] = [rows.get(keyId)?.value ?? null, history.row(keyId)];
+      if (there !== upstream) sums[0]++;
+      sums[1]++;
+      sums[2] += balanceOf(there);
+      sums[3] += balanceOf(upstream);
+    }
+    return sums;
+  }
+
+  private judgeAgain(place: string, version: number): void {
+    for (const feed of this.feeds.values()) if (feed.place === place && version > 0) feed.due.add(version);
+  }
+
+  /** A crash takes a server with a lying disk back to what it held when the fault began. */
+  private followDisks(event: EventOf<'fault.began' | 'fault.healed' | 'process.crashed'>): void {
+    if (event.kind === 'fault.began') {
+      if (event.says[0] === 'fault.disk-lies' && !this.lyingDisks.has(event.says[1]))
+        this.lyingDisks.set(event.says[1], { fault: event.id, places: cloned(this.places) });
+    } else if (event.kind === 'fault.healed') {
+      for (const [server, { fault }] of this.lyingDisks)
+        if (fault === event.id) this.lyingDisks.delete(server);
+    } else {
+      const durable = this.lyingDisks.get(event.process)?.places;
+      if (durable === undefined) return;
+      for (const place of this.places.keys())
+        if (place.startsWith(`${event.process} `))
+          this.places.set(place, durable.get(place)?.clone() ?? new Holdings());
+      for (const feed of this.feeds.values())
+        if (feed.server === event.process) Object.assign(feed, { seen: 0, dropped: 0 });
+    }
+  }
+
+  private holdingsAt(place: string): Holdings {
+    const holdings = this.places.get(place) ?? new Holdings();
+    this.places.set(place, holdings);
+    return holdings;
+  }
+}
+
+function carries({ id, scopes, tablesOnly }: Feed, key: string, ts: number): boolean {
+  const scope = scopes.get(id);
+  return scope !== null && ts > scope.startTs && (!tablesOnly || isRecordKey(key)) && scopeHolds(scope, key);
+}
+
+function cloned(places: ReadonlyMap<string, Holdings>): Map<string, Holdings> {
+  return new Map([...places].map(([place, holdings]) => [place, holdings.clone()]));
+}
+
+function balanceOf(value: string | null): number {
+  return Number(/^balance=(-?\d+)/.exec(value ?? '')?.[1] ?? 0);
+}
+
+export const targetContents: CheckSpec = { ...INFO, create: (basis) => new TargetContents(basis) };

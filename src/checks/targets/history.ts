@@ -1,0 +1,95 @@
+import { hash32 } from '../../base/hash.ts';
+import { isRecordKey } from '../../model/record-key.ts';
+import type { Ts } from '../../model/ts.ts';
+import { shortened } from '../../model/value.ts';
+import { ListChunks, NumberChunks } from '../chunks.ts';
+import type { Proposal } from '../effective-writes.ts';
+import type { KeyTable } from '../key-table.ts';
+import type { Change, ChangeType } from './read-changes.ts';
+
+/** What is kept of a version. `before` and `after` are versions of the same key, 0 for none. */
+const FIELDS = { key: 0, ts: 1, digest: 2, before: 3, after: 4 } as const;
+const FIELD_COUNT = 5;
+
+/** 0 stands for no value. */
+export function digestOf(value: string | null, expireS = 0): number {
+  return value === null ? 0 : hash32(value, expireS) + 1;
+}
+
+/** Every version that took effect upstream, numbered from 1 in that order. Values are kept as digests. */
+export class History {
+  count = 0;
+  private fields = new NumberChunks();
+  private newestOfKey = new NumberChunks();
+  /** The newest value of each row, to say how a database differs. */
+  private rows = new ListChunks<string | null>();
+
+  constructor(private readonly keys: KeyTable) {}
+
+  get(version: number, field: keyof typeof FIELDS): number {
+    return this.fields.get(version * FIELD_COUNT + FIELDS[field]);
+  }
+
+  newest(key: number): number {
+    return this.newestOfKey.get(key);
+  }
+
+  row(key: number): string | null {
+    return this.rows.get(key) ?? null;
+  }
+
+  /** The version of a key that a reader sees at `ts`. */
+  asOf(key: number, ts: Ts): number {
+    let version = this.newest(key);
+    while (this.get(version, 'ts') > ts) version = this.get(version, 'before');
+    return version;
+  }
+
+  /** False for a repeat of the key's newest version. */
+  add(write: Proposal): boolean {
+    const { ts, value } = write;
+    const key = this.keys.idOf(write.key);
+    const before = this.newest(key);
+    const digest =
+      write.kind === 'raw.proposed' ? digestOf(value && shortened(value), write.expireS) : digestOf(value);
+    if (ts === this.get(before, 'ts') && digest === this.get(before, 'digest')) return false;
+    const version = ++this.count;
+    for (const [i, field] of [key, ts, digest, before].entries())
+      this.fields.set(version * FIELD_COUNT + i, field);
+    if (before > 0) this.fields.set(before * FIELD_COUNT + FIELDS.after, version);
+    this.newestOfKey.set(key, version);
+    if (write.kind !== 'raw.proposed') this.rows.set(key, value);
+    return true;
+  }
+
+  /** The version with the value and commit ts of a change, 0 for none. It is nearly always the one that follows `last`. */
+  find({ key, value, ts, expireS }: Change, last: number): number {
+    const digest = digestOf(value, expireS);
+    const fits = (version: number) =>
+      this.get(version, 'digest') === digest && (ts === undefined || ts === this.get(version, 'ts'));
+    let version = this.get(last, 'after');
+    if (version > 0 && fits(version)) return version;
+    version = this.newest(this.keys.idOf(key));
+    while (version > 0 && !fits(version)) version = this.get(version, 'before');
+    return version;
+  }
+
+  digestBefore(version: number): number {
+    return this.get(this.get(version, 'before'), 'digest');
+  }
+
+  typeOf(version: number): ChangeType {
+    if (this.get(version, 'digest') === 0) return 'DELETE';
+    if (!isRecordKey(this.keys.keyOf(this.get(version, 'key')))) return 'PUT';
+    return this.digestBefore(version) === 0 ? 'INSERT' : 'UPDATE';
+  }
+
+  clone(): History {
+    const copy = new History(this.keys);
+    copy.count = this.count;
+    copy.fields = this.fields.clone();
+    copy.newestOfKey = this.newestOfKey.clone();
+    copy.rows = this.rows.clone();
+    return copy;
+  }
+}

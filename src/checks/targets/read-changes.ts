@@ -1,0 +1,160 @@
+import { must } from '../../base/assert.ts';
+import { recordKey } from '../../model/record-key.ts';
+import { TABLES } from '../../model/table-row.ts';
+import type { Ts } from '../../model/ts.ts';
+import { shortened } from '../../model/value.ts';
+import { tsOfWire, wireMs } from '../../model/wire-time.ts';
+
+/**
+ * Reads messages and files as a consumer would, from the published formats. Nothing here comes from `src/formats`, which writes them.
+ * Every reader throws on what it cannot read.
+ */
+
+export type ChangeType = 'INSERT' | 'UPDATE' | 'DELETE' | 'PUT';
+
+/** A change as its bytes tell it. A row is written as in the trace: `balance=97 note=…`. */
+export interface Change {
+  readonly type: ChangeType;
+  readonly key: string;
+  /** Null after a delete. */
+  readonly value: string | null;
+  /** Null: there was no row. Absent where the format does not tell. */
+  readonly old?: string | null;
+  /** Absent where the format does not tell. */
+  readonly ts?: Ts;
+  readonly expireS?: number;
+}
+
+/** A row's cells by the names of their columns. */
+export type Cells = Readonly<Record<string, string | number | null | undefined>>;
+
+/** `name`: `bank.accounts`. */
+export function tracedRow(name: string, cells: Cells): { readonly key: string; readonly value: string } {
+  const table = tableNamed(name);
+  const columns = table.columns.flatMap(({ name: column }) => {
+    const cell = cells[column] ?? null;
+    return cell === null ? [] : [`${column}=${shortened(String(cell))}`];
+  });
+  return { key: recordKey(table.id, Number(cells['id'])), value: columns.join(' ') };
+}
+
+/** Only Open Protocol gives its messages a key. */
+export function readMessage(key: string, value: string): readonly Change[] {
+  if (key === '') return readCanalJson(value);
+  const values = framed(value);
+  // The first eight bytes are the version of the protocol.
+  return framed(key.slice(8)).flatMap((each, i) => readOpenEvent(each, values[i] ?? ''));
+}
+
+export function readFile(path: string, body: string): readonly Change[] {
+  const lines = body.split('\r\n').filter((line) => line !== '');
+  return lines.flatMap(path.endsWith('.csv') ? readCsv : readCanalJson);
+}
+
+function readCanalJson(text: string): readonly Change[] {
+  const { database, table, type, data, old, _tidb } = parsed(text) as {
+    database: string;
+    table: string;
+    type: ChangeType | 'TIDB_WATERMARK';
+    data: readonly Cells[];
+    old: readonly Cells[] | null;
+    _tidb?: { commitTs: string };
+  };
+  if (type === 'TIDB_WATERMARK') return [];
+  return data.map((cells, i) => {
+    const before = type === 'DELETE' ? cells : old?.[i];
+    return rowChange(type, `${database}.${table}`, cells, before ?? null, _tidb?.commitTs);
+  });
+}
+
+/** `I`, `U` or `D`, table, schema, perhaps the commit ts, and the columns. An update has no old row. */
+function readCsv(line: string): readonly Change[] {
+  const [letter, table, schema, ...rest] = [...line.matchAll(/"([^"]*(?:""[^"]*)*)"|[^,]+/g)].map(
+    ([plain, quoted]) => quoted?.replaceAll('""', '"') ?? (plain === '\\N' ? null : plain),
+  );
+  const name = `${schema}.${table}`;
+  const columns = ['id', ...tableNamed(name).columns.map((column) => column.name)];
+  const ts = rest.length > columns.length ? rest.shift() : null;
+  const cells = Object.fromEntries(columns.map((column, i) => [column, rest[i]]));
+  const type = must(
+    (['INSERT', 'UPDATE', 'DELETE'] as const).find((each) => each[0] === letter),
+    'type',
+  );
+  return [rowChange(type, name, cells, type === 'DELETE' ? cells : undefined, ts ?? undefined)];
+}
+
+function readOpenEvent(key: string, value: string): readonly Change[] {
+  const { t, ts, scm, tbl, k } = parsed(key) as { t: number } & Record<'ts' | 'scm' | 'tbl' | 'k', string>;
+  // A resolved ts.
+  if (t === 3) return [];
+  // A raw key of TiKV-CDC, behind the four bytes of its keyspace.
+  if (t === 4) {
+    const { op, v = '', ex } = parsed(value) as { op: number; v?: string; ex?: number };
+    return [
+      {
+        ...{ type: op === 1 ? 'PUT' : 'DELETE', key: fromBase64(k).slice(4), ts: tsOf(ts) },
+        value: op === 1 ? shortened(fromBase64(v)) : null,
+        expireS: ex === undefined ? 0 : ex - wireMs(0) / 1_000,
+      },
+    ];
+  }
+  type Columns = Record<string, { v: Cells[string] }>;
+  const { u, p, d } = parsed(value) as Partial<Record<'u' | 'p' | 'd', Columns>>;
+  const cellsOf = (columns: Columns = {}): Cells =>
+    Object.fromEntries(Object.entries(columns).map(([name, { v }]) => [name, v]));
+  const type = u === undefined ? 'DELETE' : p === undefined ? 'INSERT' : 'UPDATE';
+  return [rowChange(type, `${scm}.${tbl}`, cellsOf(u ?? d), type === 'INSERT' ? null : cellsOf(p ?? d), ts)];
+}
+
+function rowChange(
+  type: ChangeType,
+  table: string,
+  cells: Cells,
+  before: Cells | null | undefined,
+  ts: string | undefined,
+): Change {
+  const { key, value } = tracedRow(table, cells);
+  return {
+    ...{ type, key, value: type === 'DELETE' ? null : value },
+    ...(before === undefined ? {} : { old: before === null ? null : tracedRow(table, before).value }),
+    ...(ts === undefined ? {} : { ts: tsOf(ts) }),
+  };
+}
+
+function tableNamed(name: string) {
+  return must(
+    TABLES.find((table) => table.name === name),
+    'table',
+  );
+}
+
+function tsOf(digits: string): Ts {
+  return must(tsOfWire(digits), 'commit ts');
+}
+
+/** A commit ts has more digits than a number holds, so it is read as text. */
+function parsed(json: string): unknown {
+  return JSON.parse(json.replace(/("(?:ts|commitTs)":)(\d{18})/, '$1"$2"'));
+}
+
+/** Each part follows its length in eight bytes. */
+function framed(bytes: string): readonly string[] {
+  const parts: string[] = [];
+  for (let at = 0; at < bytes.length;) {
+    let length = 0;
+    for (const end = at + 8; at < end; at++) length = length * 256 + bytes.charCodeAt(at);
+    parts.push(bytes.slice(at, at + length));
+    at += length;
+  }
+  return parts;
+}
+
+/** Browsers, workers and Node all have it. */
+declare function atob(text: string): string;
+
+/** The bytes are UTF-8. */
+function fromBase64(text: string): string {
+  return atob(text).replaceAll(/[\x80-\xff]+/g, (bytes) =>
+    decodeURIComponent(bytes.replaceAll(/./g, (byte) => `%${byte.charCodeAt(0).toString(16)}`)),
+  );
+}

@@ -1,0 +1,51 @@
+import { must } from '../../base/assert.ts';
+import { tracedRow } from './read-changes.ts';
+import type { Cells } from './read-changes.ts';
+
+/** What a statement does to one row. */
+export interface RowWrite {
+  readonly key: string;
+  /** Null: the row is deleted. */
+  readonly value: string | null;
+  /** An UPDATE changes nothing where the row is missing. */
+  readonly ifPresent: boolean;
+}
+
+const STATEMENT = /^(INSERT|REPLACE|UPDATE|DELETE) (?:INTO |FROM )?`(\w+)`\.`(\w+)` (.*)$/;
+const ESCAPED: Readonly<Record<string, string>> = { 0: '\0', n: '\n', r: '\r', Z: '\u001a' };
+
+/** Reads the text of a statement as a database would, and throws on any other SQL than a sink's. */
+export function readStatement(text: string): readonly RowWrite[] {
+  // Strings become `$0`, `$1`, …, so that nothing in them is taken for SQL.
+  const strings: string[] = [];
+  const shape = text.replaceAll(/'([^'\\]*(?:\\.[^'\\]*)*)'/gs, (_, inner: string) => {
+    strings.push(inner.replaceAll(/\\(.)/gs, (__, letter: string) => ESCAPED[letter] ?? letter));
+    return `$${strings.length - 1}`;
+  });
+  const literal = (word = '') =>
+    word === 'NULL' ? null : word.startsWith('$') ? strings[Number(word.slice(1))] : word;
+  const [, verb, schema, table, rest = ''] = must(STATEMENT.exec(shape), 'statement');
+  const write = (cells: Cells): RowWrite => {
+    const { key, value } = tracedRow(`${schema}.${table}`, cells);
+    return { key, value: verb === 'DELETE' ? null : value, ifPresent: verb === 'UPDATE' };
+  };
+  if (verb === 'INSERT' || verb === 'REPLACE') {
+    const [names = [], ...rows] = groups(rest, /\(([^)]*)\)/g).map((list) => list.split(','));
+    return rows.map((row) =>
+      write(Object.fromEntries(names.map((name, i) => [name.slice(1, -1), literal(row[i])]))),
+    );
+  }
+  const [set = '', where] = rest.split('WHERE');
+  const assignments = [...set.matchAll(/`(\w+)` ?= ?(CASE .*? END|[^, ]+)/g)];
+  return groups(must(where, 'WHERE'), /`id` = (\d+)/g).map((id) => {
+    const cells = assignments.map(([, name = '', value = '']) => {
+      const chosen = value.startsWith('CASE') ? value.split(`= ${id} THEN `)[1]?.split(' ')[0] : value;
+      return [name, literal(chosen)] as const;
+    });
+    return write({ id, ...Object.fromEntries(cells) });
+  });
+}
+
+function groups(text: string, pattern: RegExp): readonly string[] {
+  return [...text.matchAll(pattern)].map(([, group = '']) => group);
+}

@@ -1,0 +1,71 @@
+import type { ChangefeedId, ProcessId } from '../../ids.ts';
+import type { SimTime } from '../../time.ts';
+import { formatMoment } from '../../time.ts';
+import type { Ts } from '../../ts.ts';
+import { formatTs } from '../../ts.ts';
+import type { StatementOf, WordsFor } from '../statement.ts';
+
+/** What is found in the bytes that a queue, a bucket or a database received. */
+export type TargetViolations = {
+  'target-contents.unreadable': [changefeed: ChangefeedId, server: ProcessId];
+  'target-contents.untrue': [
+    changefeed: ChangefeedId,
+    type: string,
+    key: string,
+    server: ProcessId,
+    mistake: Mistake,
+  ];
+  'target-contents.lacks': [
+    changefeed: ChangefeedId,
+    server: ProcessId,
+    changes: number,
+    checkpoint: Ts,
+    key: string,
+    culprit: Culprit,
+  ];
+  'target-contents.differs': [
+    changefeed: ChangefeedId,
+    server: ProcessId,
+    wrong: number,
+    rows: number,
+    balances: number,
+    upstream: number,
+    key: string,
+    culprit: Culprit,
+  ];
+};
+
+type MistakeSentences = {
+  'mistake.value': [];
+  'mistake.type': [type: string];
+  'mistake.old-value': [];
+};
+
+/** Each ends a sentence about a key. */
+type CulpritSentences = {
+  'culprit.none': [];
+  'culprit.former-writer': [process: ProcessId, at: SimTime];
+  'culprit.overwritten': [process: ProcessId, path: string, at: SimTime];
+};
+
+export type Mistake = StatementOf<MistakeSentences>;
+export type Culprit = StatementOf<CulpritSentences>;
+export type TargetSentences = TargetViolations & MistakeSentences & CulpritSentences;
+
+export const targetWords: WordsFor<TargetSentences> = {
+  'target-contents.unreadable': (changefeed, server) =>
+    `Changefeed ${changefeed} wrote something to ${server} that no consumer can read`,
+  'target-contents.untrue': (changefeed, type, key, server, mistake) =>
+    `Changefeed ${changefeed} wrote ${type} ${key} to ${server}, but ${mistake}`,
+  'target-contents.lacks': (changefeed, server, changes, checkpoint, key, culprit) =>
+    `${server} lacks ${changes} of the changes that changefeed ${changefeed} owes up to checkpoint ${formatTs(checkpoint)}, such as one of ${key}${culprit}`,
+  'target-contents.differs': (changefeed, server, wrong, rows, balances, upstream, key, culprit) =>
+    `Changefeed ${changefeed} left ${wrong} of ${rows} rows in ${server} different from upstream: their balances add up to ${balances} there and to ${upstream} upstream. One is ${key}${culprit}`,
+  'mistake.value': 'upstream made no such change',
+  'mistake.type': (type) => `upstream the change was of type ${type}`,
+  'mistake.old-value': 'its old value is not the row that upstream had before',
+  'culprit.none': ': no late or overwriting write explains it',
+  'culprit.former-writer': (process, at) =>
+    `: a statement from ${process} arrived at ${formatMoment(at)}, after another capture had taken over`,
+  'culprit.overwritten': (process, path, at) => `: ${process} overwrote ${path} at ${formatMoment(at)}`,
+};
