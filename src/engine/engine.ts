@@ -43,7 +43,7 @@ import { Journal } from './journal/journal.ts';
 import { ITEMS_BETWEEN, ITEMS_BETWEEN_SPARSE, Keyframes } from './history/keyframes.ts';
 import { ReplayCheck } from './history/replay-check.ts';
 import { PrintLog } from './history/print-log.ts';
-import { whyNothingArrives } from '../scenario/document/sinks.ts';
+import { whySinkIsUnfit } from '../scenario/document/sinks.ts';
 import { futile } from './actions/futile.ts';
 import { impossible } from './actions/index.ts';
 import { withRolesFilled } from './actions/roles.ts';
@@ -284,10 +284,10 @@ class RunEngine implements Engine {
   impossible(given: Action): RefusalStatement | null {
     const { conductor, world } = this.run;
     const action = withRolesFilled(given, world);
-    const empty = whyNothingArrives(action, this.document);
+    const unfit = whySinkIsUnfit(action, world.now, this.document);
     return (
       impossible(action, conductor.situation(this.document, world)) ??
-      (empty === null ? futile(action, world) : ['no.sink', empty])
+      (unfit === null ? futile(action, world) : ['no.sink', unfit])
     );
   }
 

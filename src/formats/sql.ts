@@ -31,20 +31,24 @@ type Options = Pick<
   'tidb' | 'safeMode' | 'batch' | 'txnRowsMax' | 'multiUpdateRowsMax' | 'multiUpdateBytesMax'
 >;
 
-/** What databases must have before a changefeed begins: it carries no schemas (docs.pingcap.com: Replicate Data to MySQL). */
-export function createStatements(): readonly string[] {
+/**
+ * What databases must have before a changefeed begins: it carries no schemas (docs.pingcap.com: Replicate Data to MySQL). Text is
+ * `varchar(255)` as in messages and schema files, unless a workload writes `longText`.
+ */
+export function createStatements(longText = false): readonly string[] {
   const schemas = new Set(TABLES.map(({ name }) => name.split('.')[0] ?? ''));
   return [
     ...[...schemas].map((schema) => `CREATE DATABASE IF NOT EXISTS ${quoted(schema)}`),
-    ...TABLES.map((table) => createTable(table.name, columnsOf(table))),
+    ...TABLES.map((table) =>
+      createTable(table.name, columnsOf(table), longText ? 'longtext' : 'varchar(255)'),
+    ),
   ];
 }
 
-function createTable(name: string, columns: readonly ColumnInfo[]): string {
-  // A note may be as long as any value of the store.
+function createTable(name: string, columns: readonly ColumnInfo[], text: string): string {
   const fields = columns.map(
     (column) =>
-      `${quoted(column.name)} ${column.type === 'int' ? 'bigint' : 'longtext'}${column.key ? ' NOT NULL' : ''}`,
+      `${quoted(column.name)} ${column.type === 'int' ? 'bigint' : text}${column.key ? ' NOT NULL' : ''}`,
   );
   const key = columns.filter((column) => column.key).map((column) => quoted(column.name));
   return `CREATE TABLE IF NOT EXISTS ${quoted(...name.split('.'))} (${fields.join(', ')}, PRIMARY KEY (${key.join(',')}))`;

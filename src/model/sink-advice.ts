@@ -1,4 +1,4 @@
-import { goDurationUs, readParameters } from './sink-parameters.ts';
+import { goBool, goDurationUs, readParameters } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
 import { parseSinkUri } from './sink-uri.ts';
 import type { SinkKind } from './sink-uri.ts';
@@ -17,9 +17,15 @@ export function whyRefused(uri: string): string | null {
   const interval = given.get('flush-interval') ?? '';
   if (spec.value.kind === 's3' && interval !== '' && goDurationUs(interval) === null)
     return `CDC:ErrStorageSinkInvalidConfig: flush-interval: expected a duration such as 5s, got ${JSON.stringify(interval)}`;
-  if (spec.value.kind === 'kafka' && given.get('transaction-atomicity') === 'table')
-    return 'CDC:ErrSinkURIInvalid: table level atomicity is not supported by kafka scheme';
-  return null;
+  const { kind } = spec.value;
+  if (kind !== 'kafka' && kind !== 's3') return null;
+  const atomicity = given.get('transaction-atomicity') || 'none';
+  if (atomicity !== 'none' && (kind === 'kafka' || atomicity !== 'table'))
+    return `CDC:ErrSinkURIInvalid: ${atomicity} level atomicity is not supported by ${kind} scheme`;
+  const extension = given.get('enable-tidb-extension') || 'false';
+  return goBool(extension) === null
+    ? `enable-tidb-extension: expected true or false, got ${JSON.stringify(extension)}`
+    : null;
 }
 
 /** The parameters that act. */
@@ -37,7 +43,22 @@ const READ: Readonly<Record<SinkKind, string>> = {
 export function ignoredParameters(uri: string): string | null {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return null;
-  const read = READ[spec.value.kind].split(' ');
-  const ignored = [...parametersOf(uri).keys()].filter((name) => !read.includes(name));
-  return ignored.length === 0 ? null : `not modelled, and so ignored: ${ignored.join(', ')}`;
+  const target = spec.value;
+  const read = READ[target.kind].split(' ');
+  const idle =
+    target.kind === 'kafka'
+      ? target.protocol === 'canal-json'
+        ? 'max-batch-size'
+        : 'enable-tidb-extension'
+      : target.kind === 'mysql' && !target.tidb
+        ? 'max-multi-update-row-size'
+        : '';
+  const given = [...parametersOf(uri).keys()];
+  const ignored = given.filter((name) => !read.includes(name));
+  if (target.kind === 'kafka' && /^[^/]*\/\/[^/]*,/.test(uri)) ignored.push('every broker but the first');
+  const remarks = [
+    ...(ignored.length === 0 ? [] : [`not modelled, and so ignored: ${ignored.join(', ')}`]),
+    ...(given.includes(idle) ? [`${idle} has no effect with this format`] : []),
+  ];
+  return remarks.length === 0 ? null : remarks.join('; ');
 }

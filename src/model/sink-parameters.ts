@@ -6,11 +6,23 @@ export type Parameters = ReadonlyMap<string, string>;
 
 export const HOST = /^([A-Za-z0-9][A-Za-z0-9.-]*)(?::\d{1,5})?$/;
 
+/** The spellings of Go's `strconv.ParseBool`; null for anything else. */
+export function goBool(text: string): boolean | null {
+  return /^(?:1|t|T|true|True|TRUE)$/.test(text)
+    ? true
+    : /^(?:0|f|F|false|False|FALSE)$/.test(text)
+      ? false
+      : null;
+}
+
 export function readParameters(query: string): Parameters {
   const all = new Map<string, string>();
   for (const pair of query.split('&')) {
     const [name = '', value = ''] = pair.split('=');
-    if (name !== '') all.set(name.toLowerCase(), value);
+    const decoded = value.replaceAll(/%([\da-f]{2})/gi, (_, hex: string) =>
+      String.fromCharCode(Number.parseInt(hex, 16)),
+    );
+    if (name !== '') all.set(name.toLowerCase(), decoded);
   }
   return all;
 }

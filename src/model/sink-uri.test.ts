@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ignoredParameters } from './sink-advice.ts';
+import { ignoredParameters, whyRefused } from './sink-advice.ts';
 import { goDurationUs } from './sink-parameters.ts';
 import { parseSinkUri, writesToTikv } from './sink-uri.ts';
 
@@ -52,6 +52,10 @@ test.each([
   ['s3://b?protocol=csv&flush-interval=1h', { flushIntervalUs: 600_000_000 }],
   ['s3://b?protocol=csv&file-size=1000', { flushIntervalUs: 5_000_000, fileBytesMax: 1_048_576 }],
   ['s3://b?protocol=csv&file-size=1073741824', { fileBytesMax: 536_870_912 }],
+  [
+    'kafka://q/t/?protocol=Canal%2DJSON&enable-tidb-extension=1',
+    { topic: 't', protocol: 'canal-json', extension: true },
+  ],
   ['mysql://db/?write-timeout=1m30s', { writeTimeoutUs: 90_000_000 }],
   ['mysql://root:@127.0.0.1:3306/?safe-mode=1', { safeMode: true }],
   [
@@ -96,6 +100,32 @@ test.each(['file:///tmp/cdc?protocol=csv', 'pulsar://p:6650/t', 'kafka://q/t?pro
     expect(result.ok ? '' : result.error).toMatch(/^Raftide does not model /);
   },
 );
+
+test.each([
+  'kafka://[::1]:9092/t?protocol=canal-json',
+  'kafka://q/a:b?protocol=canal-json',
+  'mysql://my_db/',
+  's3:///p?protocol=csv',
+])('refuses %s in its own words, since TiCDC has no such error for it', (uri) => {
+  const result = parseSinkUri(uri);
+  expect(result.ok ? '' : result.error).toMatch(/^expected /);
+});
+
+test.each([
+  ['kafka://q/t?protocol=canal-json&enable-tidb-extension=yes', 'expected true or false'],
+  ['s3://b?protocol=csv&transaction-atomicity=global', 'global level atomicity is not supported'],
+])('a new action is refused for %s', (uri, words) => {
+  expect(whyRefused(uri)).toContain(words);
+});
+
+test.each([
+  ['kafka://q/t?protocol=canal-json&max-batch-size=4', 'max-batch-size has no effect'],
+  ['kafka://q/t?protocol=open-protocol&enable-tidb-extension=true', 'enable-tidb-extension has no effect'],
+  ['mysql://db/?max-multi-update-row-size=1', 'max-multi-update-row-size has no effect'],
+  ['kafka://a:9092,b:9092/t?protocol=canal-json', 'every broker but the first'],
+])('says what is idle in %s', (uri, words) => {
+  expect(ignoredParameters(uri)).toContain(words);
+});
 
 test('names the parameters that have no effect', () => {
   expect(ignoredParameters('kafka://q/t?protocol=canal-json&partiton-num=1&kafka-version=2.4.0')).toBe(

@@ -2,7 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
 import { SECRET_REFUSED, withoutSecrets } from './secrets.ts';
-import { goDurationUs, HOST, readParameters, wholeOf } from './sink-parameters.ts';
+import { goBool, goDurationUs, HOST, readParameters, wholeOf } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
 import type { ProcessKind } from './servers.ts';
 import { sqlOf } from './sql-target.ts';
@@ -28,6 +28,8 @@ export interface QueueTarget {
   /** Adds `_tidb` to Canal-JSON, and watermarks. */
   readonly extension: boolean;
   readonly partitions: number;
+  /** Without `partition-num` it uses all partitions of a topic that exists. */
+  readonly partitionsGiven: boolean;
   /** Which partition a change of a table goes to: a rule of the changefeed's configuration file there, a parameter here. */
   readonly dispatcher: 'table' | 'index-value' | 'ts';
   readonly messageBytesMax: number;
@@ -147,17 +149,19 @@ function databaseOf({ scheme, host, parameters }: UriParts): Result<SinkSpec> {
 }
 
 function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> {
-  const topic = path.replace(/^\//, '');
+  const topic = path.replaceAll(/^\/+|\/+$/g, '');
   const server = HOST.exec(host.split(',')[0] ?? '')?.[1];
   if (server !== undefined && TAKEN.test(server))
     return fail(`expected a broker such as kafka-1:9092; ${server} is a name of Raftide's own servers`);
   if (server === undefined)
-    return fail(
-      `CDC:ErrKafkaInvalidConfig: expected a broker such as kafka-1:9092, got ${JSON.stringify(host)}`,
-    );
+    return fail(`expected a broker such as kafka-1:9092, got ${JSON.stringify(host)}`);
   if (topic === '') return fail('CDC:ErrKafkaInvalidConfig: no topic is specified in sink-uri');
-  if (!TOPIC.test(topic)) return fail(`CDC:ErrKafkaInvalidTopicName: ${JSON.stringify(topic)}`);
-  const protocol = given.get('protocol')?.replace(/^default$/, 'open-protocol');
+  if (!TOPIC.test(topic))
+    return fail(`expected a topic of letters, digits, ".", "_" and "-", got ${JSON.stringify(topic)}`);
+  const protocol = given
+    .get('protocol')
+    ?.toLowerCase()
+    .replace(/^default$/, 'open-protocol');
   if (OTHER_PROTOCOLS.test(protocol ?? ''))
     return fail(`Raftide does not model protocol=${protocol}; there are canal-json and open-protocol`);
   if (protocol !== 'canal-json' && protocol !== 'open-protocol')
@@ -174,8 +178,9 @@ function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> 
   return ok({
     kind: 'kafka',
     server: /^[a-z]/i.test(server) ? server : `kafka-${server}`,
-    ...{ topic, protocol, dispatcher, extension: given.get('enable-tidb-extension') === 'true' },
+    ...{ topic, protocol, dispatcher, extension: hasExtension(given) },
     partitions: partitions.value,
+    partitionsGiven: given.has('partition-num'),
     messageBytesMax: messageBytesMax.value,
     batchMax: batchMax.value,
   });
@@ -183,8 +188,8 @@ function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> 
 
 function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<SinkSpec> {
   const prefix = path.replace(/\/+$/, '');
-  if (bucket === '') return fail('CDC:ErrStorageSinkInvalidConfig: no bucket is specified in sink-uri');
-  const protocol = given.get('protocol');
+  if (bucket === '') return fail('expected a bucket, as in s3://bucket/prefix');
+  const protocol = given.get('protocol')?.toLowerCase();
   if (protocol !== 'canal-json' && protocol !== 'csv')
     return fail(unknownProtocol(protocol, 'canal-json or csv'));
   // What is out of bounds becomes the nearest bound (tiflow: pkg/sink/cloudstorage/config.go). A saved run may have an interval
@@ -197,10 +202,14 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
     );
   return ok({
     ...{ kind: 's3', server: 's3', root: `${bucket}${prefix}`, protocol },
-    extension: given.get('enable-tidb-extension') === 'true',
+    extension: hasExtension(given),
     flushIntervalUs: Math.min(Math.max(flushIntervalUs, 2 * S), 600 * S),
     fileBytesMax: Math.min(Math.max(Number(fileSize), MIB), 512 * MIB),
   });
+}
+
+function hasExtension(given: Parameters): boolean {
+  return goBool(given.get('enable-tidb-extension') ?? '') === true;
 }
 
 function unknownProtocol(got: string | undefined, known: string): string {

@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
-import { goDurationUs, HOST } from './sink-parameters.ts';
+import { goBool, goDurationUs, HOST } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
 
 /** An SQL database, with the parameters that TiCDC takes (tiflow: pkg/sink/mysql/config.go). */
@@ -43,7 +43,7 @@ export function sqlOf(
     );
   if (named === undefined)
     return fail(
-      `CDC:ErrMySQLInvalidConfig: expected a database server such as ${scheme}-1:${scheme === 'tidb' ? 4000 : 3306}, got ${JSON.stringify(host)}`,
+      `expected a database server such as ${scheme}-1:${scheme === 'tidb' ? 4000 : 3306}, got ${JSON.stringify(host)}`,
     );
   const protocol = given.get('protocol');
   if (protocol !== undefined)
@@ -103,9 +103,8 @@ function countOf(
 function flagOf(given: Parameters, name: string, standard: boolean): Result<boolean> {
   const text = given.get(name);
   if (text === undefined) return ok(standard);
-  // The spellings of Go's strconv.ParseBool.
-  if (/^(?:1|t|T|true|True|TRUE)$/.test(text)) return ok(true);
-  if (/^(?:0|f|F|false|False|FALSE)$/.test(text)) return ok(false);
+  const flag = goBool(text);
+  if (flag !== null) return ok(flag);
   return fail(`CDC:ErrMySQLInvalidConfig: ${name}: expected true or false, got ${JSON.stringify(text)}`);
 }
 

@@ -35,6 +35,39 @@ test.each(['kafka://kafka-1/t?protocol=canal-json', 's3://b/p?protocol=csv', 'my
   },
 );
 
+test('a table format is refused for a range that has raw keys beside a table, also by an update', () => {
+  const both = [
+    'workload=[{"kind":"bank","id":"bank"},{"kind":"counter","id":"raw"}]',
+    'cluster.changefeeds=[]',
+  ];
+  const create = (more: string) => `at=1s createChangefeed changefeed=cf-2 ${more}`;
+  expect(() => variantOf('mq-consumer', [create('sink=mysql://db/')], both)).toThrow('has raw keys too');
+  expect(variantOf('mq-consumer', [create('sink=mysql://db/ startKey=t1_r0')], both).commands).toHaveLength(
+    1,
+  );
+  const update = 'at=2s updateChangefeed changefeed=cf-2 sink=mysql://db/';
+  expect(() => variantOf('mq-consumer', [create('sink=blackhole:// endKey=m'), update])).toThrow('has none');
+});
+
+test('partition-num may not exceed that of the topic, and without it all partitions are used', () => {
+  const sink = (more: string) => `kafka://kafka-1/t?protocol=open-protocol&partition=ts${more}`;
+  const create = (more: string) =>
+    `at=1.5s createChangefeed changefeed=cf_2 startTs=beginning sink="${sink(more)}"`;
+  const set = [`cluster.changefeeds[0].sink=${sink('&partition-num=5')}`, 'workload[0].threads=1'];
+  expect(() => variantOf('mq-consumer', [create('&partition-num=6')], set)).toThrow(
+    'CDC:ErrKafkaInvalidPartitionNum',
+  );
+  const run = new Played(variantOf('mq-consumer', [create('')], set), 3.5);
+  const partitionsOf = (kind: 'queue.appended' | 'queue.watermark') =>
+    new Set(run.all(kind).flatMap(({ changefeed, partition }) => (changefeed === 'cf_2' ? [partition] : [])));
+  expect([partitionsOf('queue.appended').size, partitionsOf('queue.watermark').size, run.violated]).toEqual([
+    5,
+    5,
+    [],
+  ]);
+  expect(run.engine.report().warnings).toEqual([expect.stringContaining('TiCDC would refuse the id cf_2')]);
+});
+
 test('no story has a sink to warn of', () => {
   const stories = libraryList().map(({ id }) => storyOf(id));
   expect(stories.flatMap((doc) => sinkWarnings(doc, doc.commands.length))).toEqual([]);

@@ -26,7 +26,10 @@ export function sqlServerFiles(process: Process): WrittenFile[] {
   const txns = sqlServerActor(process)
     .log.slice(0)
     .flatMap(({ statements }) => ['BEGIN', ...statements, 'COMMIT']);
-  const text = [...createStatements(), ...txns].map((statement) => `${statement};\n`).join('');
+  const longText = txns.some((statement) =>
+    statement.split("'").some((part, i) => i % 2 === 1 && part.length > 255),
+  );
+  const text = [...createStatements(longText), ...txns].map((statement) => `${statement};\n`).join('');
   return [{ path: 'statements.sql', text }];
 }
 

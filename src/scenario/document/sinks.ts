@@ -1,9 +1,10 @@
 import type { Action } from '../../model/command.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import { recordKey } from '../../model/record-key.ts';
+import { isRecordKey, recordKey } from '../../model/record-key.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import { ignoredParameters, whyRefused } from '../../model/sink-advice.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
+import type { SimTime } from '../../model/time.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { ScenarioDoc } from './document.ts';
 
@@ -14,38 +15,29 @@ interface Feed {
   readonly endKey?: string;
 }
 
-/** Why the sink that an action names would get none of its changefeed's data; null if it would, and for any other action. */
-export function whyNothingArrives(action: Action, doc: ScenarioDoc): string | null {
-  return action.do === 'createChangefeed' || action.do === 'updateChangefeed' ? whyEmpty(action, doc) : null;
-}
+/** tiflow: cdc/model/changefeed.go (ValidateChangefeedID) */
+const TICDC_ID = /^[a-z\d]+(?:-[a-z\d]+)*$/i;
 
-/** An update names no range, so only the workloads decide for it. */
-function whyEmpty({ sink = '', startKey = '', endKey = '' }: Feed, doc: ScenarioDoc): string | null {
-  const spec = parseSinkUri(sink);
-  if (!spec.ok || spec.value.kind === 'blackhole' || takesRawKeys(spec.value)) return null;
-  const encoded = (start: string, end: string) => ({
-    startKey: start === '' ? '' : encodeRawKey(start),
-    endKey: end === '' ? '' : encodeRawKey(end),
-  });
-  const table = encoded(recordKey(ACCOUNTS.id, 0), recordKey(ACCOUNTS.id + 1, 0));
-  return doc.workload.some(({ kind }) => kind === 'bank') && rangesOverlap(table, encoded(startKey, endKey))
-    ? null
-    : 'this format carries only tables, and the changefeed has none; raw keys need tikv:// or kafka:// with protocol=open-protocol';
+/** Why the sink that an action names at `at` cannot work; null if it can, and for any other action. */
+export function whySinkIsUnfit(action: Action, at: SimTime, doc: ScenarioDoc): string | null {
+  if (action.do !== 'createChangefeed' && action.do !== 'updateChangefeed') return null;
+  const earlier = feedsOf(
+    doc,
+    doc.commands.filter((command) => command.at <= at),
+  );
+  const feed = withRange(action, earlier);
+  return whyNotCarried(feed, doc) ?? whyTooManyPartitions(feed, earlier);
 }
 
 /** What a reader should know about the sinks of a document and of its first `executed` commands. */
 export function sinkWarnings(doc: ScenarioDoc, executed: number): readonly string[] {
-  const feeds = [
-    ...doc.cluster.changefeeds.map((feed) => ({ ...feed, changefeed: feed.id })),
-    ...doc.commands
-      .slice(0, executed)
-      .filter((command) => command.do === 'createChangefeed' || command.do === 'updateChangefeed'),
-  ];
-  return feeds.flatMap((feed) => {
+  const feeds = feedsOf(doc, doc.commands.slice(0, executed));
+  const ids = new Set(feeds.map(({ changefeed }) => changefeed).filter((id) => !TICDC_ID.test(id)));
+  const ofSinks = feeds.flatMap((feed, i) => {
     if (feed.sink === undefined) return [];
-    const refused = whyRefused(feed.sink);
+    const refused = whyRefused(feed.sink) ?? whyTooManyPartitions(feed, feeds.slice(0, i));
     const remarks = [
-      whyEmpty(feed, doc),
+      whyNotCarried(feed, doc),
       ignoredParameters(feed.sink),
       refused === null ? null : `TiCDC would refuse it: ${refused}`,
     ];
@@ -53,4 +45,62 @@ export function sinkWarnings(doc: ScenarioDoc, executed: number): readonly strin
       remark === null ? [] : [`the sink of ${feed.changefeed}: ${remark}`],
     );
   });
+  return [
+    ...ofSinks,
+    ...[...ids].map(
+      (id) => `TiCDC would refuse the id ${id}: it takes letters and digits, joined by hyphens`,
+    ),
+  ];
+}
+
+/** Each time that a changefeed is created or updated, in order. */
+function feedsOf({ cluster }: ScenarioDoc, commands: readonly Action[]): readonly Feed[] {
+  const feeds: Feed[] = cluster.changefeeds.map((feed) => ({ ...feed, changefeed: feed.id }));
+  for (const command of commands)
+    if (command.do === 'createChangefeed' || command.do === 'updateChangefeed')
+      feeds.push(withRange(command, feeds));
+  return feeds;
+}
+
+/** An update keeps the range that the changefeed has. */
+function withRange(action: Feed & Pick<Action, 'do'>, earlier: readonly Feed[]): Feed {
+  if (action.do !== 'updateChangefeed') return action;
+  const { startKey = '', endKey = '' } =
+    earlier.findLast((feed) => feed.changefeed === action.changefeed) ?? {};
+  return { ...action, startKey, endKey };
+}
+
+function whyNotCarried(
+  { sink = '', startKey = '', endKey = '' }: Feed,
+  { workload }: ScenarioDoc,
+): string | null {
+  const spec = parseSinkUri(sink);
+  if (!spec.ok || spec.value.kind === 'blackhole' || takesRawKeys(spec.value)) return null;
+  const encoded = (start: string, end: string) => ({
+    startKey: start === '' ? '' : encodeRawKey(start),
+    endKey: end === '' ? '' : encodeRawKey(end),
+  });
+  const first = recordKey(ACCOUNTS.id, 0);
+  const table = encoded(first, recordKey(ACCOUNTS.id + 1, 0));
+  const advice = 'raw keys need tikv:// or kafka:// with protocol=open-protocol';
+  if (!workload.some(({ kind }) => kind === 'bank') || !rangesOverlap(table, encoded(startKey, endKey)))
+    return `this format carries only tables, and the changefeed has none; ${advice}`;
+  // All raw keys sort before all tables.
+  return workload.some(({ kind }) => kind !== 'bank') && !isRecordKey(startKey)
+    ? `this format carries only tables, and the changefeed's range has raw keys too; startKey=${first} leaves them out, and ${advice}`
+    : null;
+}
+
+/** The first changefeed that names a topic creates it (tiflow: pkg/sink/kafka/options.go). */
+function whyTooManyPartitions(feed: Feed, earlier: readonly Feed[]): string | null {
+  const [mine, ...others] = [feed, ...earlier].map(({ sink = '' }) => {
+    const spec = parseSinkUri(sink);
+    return spec.ok && spec.value.kind === 'kafka' ? spec.value : null;
+  });
+  if (mine?.partitionsGiven !== true) return null;
+  const { partitions } =
+    others.find((other) => other?.server === mine.server && other.topic === mine.topic) ?? mine;
+  return mine.partitions > partitions
+    ? `CDC:ErrKafkaInvalidPartitionNum: partition-num is ${mine.partitions}, and the topic has ${partitions} partitions`
+    : null;
 }

@@ -8,7 +8,7 @@ import { LIMITS } from './limits.ts';
 import { parseScenario } from './parse.ts';
 import { withRule } from '../rules/index.ts';
 import { setPaths } from './set.ts';
-import { whyNothingArrives } from './sinks.ts';
+import { whySinkIsUnfit } from './sinks.ts';
 import { toSparse } from './sparse.ts';
 
 /** What a variant of a run does differently. Not the seed, nor the length: both see the same arrivals. */
@@ -48,8 +48,8 @@ export function withChanges(start: ScenarioDoc, changes: Changes): Result<Scenar
   for (const text of changes.do) {
     const command = parseTimed(text);
     if (!command.ok) return fail(withoutSecretsInText(`--do ${JSON.stringify(text)}: ${command.error}`));
-    const empty = whyNothingArrives(command.value.action, doc);
-    if (empty !== null) return fail(`--do ${JSON.stringify(text)}: ${empty}`);
+    const unfit = whySinkIsUnfit(command.value.action, command.value.at, doc);
+    if (unfit !== null) return fail(`--do ${JSON.stringify(text)}: ${unfit}`);
     if (doc.commands.length >= LIMITS.commands) return fail(`--do: at most ${LIMITS.commands} commands`);
     doc = { ...doc, commands: inOrder([...doc.commands, { at: command.value.at, ...command.value.action }]) };
   }

@@ -6,7 +6,15 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Actor, Context, Message, Work } from '../../sim/actor.ts';
 import { bytesOf, HEADER_BYTES } from './msg.ts';
-import type { BrokerMessage, Fetch, FetchResponse, PartitionRecords, Produce, QueueRecord } from './msg.ts';
+import type {
+  BrokerMessage,
+  Fetch,
+  FetchResponse,
+  PartitionRecords,
+  Produce,
+  ProduceResponse,
+  QueueRecord,
+} from './msg.ts';
 
 /** Messages of a partition in one answer. */
 const FETCH_MAX = 500;
@@ -64,8 +72,21 @@ export class BrokerActor implements Actor {
     const logs =
       this.topics.get(topic) ?? Array.from({ length: partitions }, () => SharedLog.empty<QueueRecord>());
     this.topics.set(topic, logs);
-    for (const batch of request.batches) this.append(logs, batch, request, ctx);
-    ctx.send(from, { kind: 'mq.produce-response', bytes: HEADER_BYTES, id } as Message);
+    const response: ProduceResponse = { kind: 'mq.produce-response', bytes: HEADER_BYTES, id };
+    const usable = request.partitionsGiven ? Math.min(partitions, logs.length) : logs.length;
+    const records = request.batches[0]?.records ?? [];
+    // A watermark is the same for every partition, so it needs no dividing anew.
+    const isWatermark = records.some(({ watermark }) => watermark > TS_ZERO);
+    if (usable !== partitions && !isWatermark) {
+      const refusal: ProduceResponse = { ...response, partitions: usable };
+      ctx.send(from, refusal);
+      return;
+    }
+    const batches = isWatermark
+      ? Array.from({ length: usable }, (_, partition) => ({ partition, records }))
+      : request.batches;
+    for (const batch of batches) this.append(logs, batch, request, ctx);
+    ctx.send(from, response);
   }
 
   worked(): void {
@@ -112,14 +133,13 @@ export class BrokerActor implements Actor {
     return this.clone();
   }
 
-  /** Into another partition than there is: the last one, as producers do that know an older count. */
   private append(
     logs: Topic,
     { partition, records }: PartitionRecords,
     { changefeed, topic }: Produce,
     ctx: Context,
   ): void {
-    const log = logs[Math.min(partition, logs.length - 1)];
+    const log = logs[partition];
     if (log === undefined) return;
     const where = { process: ctx.self, changefeed, topic, partition };
     const offset = log.length;

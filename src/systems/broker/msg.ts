@@ -37,14 +37,18 @@ export interface Produce extends Message {
   readonly id: number;
   readonly changefeed: ChangefeedId;
   readonly topic: string;
-  /** Of a topic that does not exist yet. */
+  /** How many the sender has divided its messages among; a topic that does not exist yet gets so many. */
   readonly partitions: number;
+  /** The sender wants no more than that, even if the topic has more. */
+  readonly partitionsGiven: boolean;
   readonly batches: readonly PartitionRecords[];
 }
 
 export interface ProduceResponse extends Message {
   readonly kind: 'mq.produce-response';
   readonly id: number;
+  /** Nothing was appended, since the topic has so many partitions. It stands for a producer's request for metadata. */
+  readonly partitions?: number;
 }
 
 /** The messages of a topic from these offsets on, one for each partition. */

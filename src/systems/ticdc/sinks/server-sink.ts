@@ -126,9 +126,14 @@ export abstract class ServerSink implements SpanSink {
     const stepUs = Math.ceil(env.config.ticdc.changefeedBackoffUs / 10);
     this.rebuiltAtUs = ctx.monotonicUs() + stepUs * (5 + ctx.rng('sink-rebuild').below(25));
     this.error = error;
+    this.request = new ServerRequest(this.server);
+    this.takeBack();
+  }
+
+  /** The rows under way wait again. */
+  protected takeBack(): void {
     this.rows = [...this.underWay, ...this.rows];
     this.underWay = [];
-    this.request = new ServerRequest(this.server);
   }
 
   /** The rows under way are at the target for good. */

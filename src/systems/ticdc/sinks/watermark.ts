@@ -69,7 +69,7 @@ function produceWatermark(
       ? { key: '', value: canalWatermark(checkpoint, ctx.wallMs()) }
       : openWatermark(checkpoint);
   const record: QueueRecord = { ...message, changes: [], watermark: checkpoint };
-  const { topic, partitions } = target;
+  const { topic, partitions, partitionsGiven } = target;
   const batches = Array.from({ length: partitions }, (_, partition) => ({ partition, records: [record] }));
   const produce: Produce = {
     ...{
@@ -77,7 +77,7 @@ function produceWatermark(
       bytes: REQUEST_BYTES + partitions * bytesOf(record),
       id: requestNumber(context),
     },
-    ...{ changefeed, topic, partitions, batches },
+    ...{ changefeed, topic, partitions, partitionsGiven, batches },
   };
   ctx.send(target.server, produce);
 }

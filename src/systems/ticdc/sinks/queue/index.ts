@@ -13,7 +13,7 @@ import type { QueueTarget } from '../../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../../model/ts.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import { bytesOf } from '../../../broker/msg.ts';
-import type { Produce, QueueRecord } from '../../../broker/msg.ts';
+import type { Produce, ProduceResponse, QueueRecord } from '../../../broker/msg.ts';
 import type { CdcRow } from '../../../tikv/msg.ts';
 import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
@@ -30,7 +30,7 @@ export class QueueSink extends ServerSink {
   constructor(
     scope: SpanScope,
     startTs: Ts,
-    private readonly target: QueueTarget,
+    private target: QueueTarget,
   ) {
     super(scope, startTs, target.server);
   }
@@ -55,15 +55,30 @@ export class QueueSink extends ServerSink {
         }
       }
     const id = requestNumber(context);
-    const { topic, partitions } = this.target;
+    const { topic, partitions, partitionsGiven } = this.target;
     const { changefeed } = this.scope;
-    const message: Produce = { kind: 'mq.produce', bytes, id, changefeed, topic, partitions, batches };
+    const message: Produce = {
+      kind: 'mq.produce',
+      bytes,
+      id,
+      changefeed,
+      topic,
+      partitions,
+      partitionsGiven,
+      batches,
+    };
     this.request.send(message, context);
     this.traceSent(id, context);
   }
 
-  protected answered(_message: object, context: CaptureContext): void {
-    this.arrived(context);
+  protected answered(message: object, context: CaptureContext): void {
+    const { partitions } = message as ProduceResponse;
+    if (partitions === undefined) {
+      this.arrived(context);
+      return;
+    }
+    this.target = { ...this.target, partitions };
+    this.takeBack();
   }
 
   protected copy(): QueueSink {
