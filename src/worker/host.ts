@@ -9,6 +9,7 @@ import type { Frame, MarkRow } from '../model/frame.ts';
 import type { ExperimentSpec, ExperimentView, FollowedWrite } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
+import type { TraceRecord } from '../model/trace.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import { Drills } from './drills.ts';
@@ -123,7 +124,10 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   }
 
   inspect: EngineDoor['inspect'] = async (ref) => this.engine.details(ref);
-  trace: EngineDoor['trace'] = async (filter) => this.engine.trace(filter);
+  trace: EngineDoor['trace'] = async (filter) => {
+    const found = this.engine.trace(filter);
+    return { ...found, records: found.records.map(withoutBytes) };
+  };
   series: EngineDoor['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineDoor['journal'] = async (from, to) => this.engine.journal(from, to);
   delivered: EngineDoor['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
@@ -162,6 +166,15 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
       differsFrom: this.compared === null ? null : engine.differsFrom(this.compared),
     };
   }
+}
+
+/** The log never shows what a sink wrote, and a file of megabytes would be copied each time that the page asks. */
+function withoutBytes(record: TraceRecord): TraceRecord {
+  const { event } = record;
+  if (event.kind === 'queue.appended')
+    return { ...record, event: { ...event, messageKeys: [], messageValues: [] } };
+  if (event.kind === 'sql.committed') return { ...record, event: { ...event, texts: [] } };
+  return event.kind === 'storage.put' ? { ...record, event: { ...event, body: '' } } : record;
 }
 
 /** Repeats `step` until it returns true, or the budget is spent; says which. */

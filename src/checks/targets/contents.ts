@@ -3,8 +3,6 @@ import { isRecordKey } from '../../model/record-key.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { Ts } from '../../model/ts.ts';
-import { keysNamed, someKeys } from '../../model/verdict.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Culprit, Mistake } from '../../model/words/violations/targets.ts';
@@ -12,6 +10,8 @@ import type { Basis } from '../basis.ts';
 import { ChangefeedScopes, scopeHolds } from '../changefeed-scopes.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
 import { CheckBase } from '../check.ts';
+import { carries, caveatsOf, unfinished } from './feed.ts';
+import type { Feed } from './feed.ts';
 import { digestOf, History } from './history.ts';
 import { Holdings } from './holdings.ts';
 import type { LastWrite } from './holdings.ts';
@@ -45,30 +45,6 @@ const INFO = {
 
 /** `{root}/{schema}/{table}/{version}/{date}/CDC{number}.{csv or json}` */
 const DATA_FILE = /^(.*)(?:\/[^/]+){4}\/CDC\d+\.\w+$/;
-
-/** A changefeed for as long as it writes to one target. */
-interface Feed {
-  readonly id: ChangefeedId;
-  readonly sink: string;
-  readonly server: ProcessId;
-  /** The server and its topic or prefix: the name of its {@link Holdings}. */
-  readonly place: string;
-  readonly isDatabase: boolean;
-  readonly tablesOnly: boolean;
-  readonly scopes: ChangefeedScopes;
-  checkpoint: Ts;
-  /** Versions up to this one were judged, or are `due`. */
-  seen: number;
-  readonly due: Set<number>;
-  /** How many of its changes lie beyond the checkpoint. */
-  ahead: number;
-  /** Changes of raw keys in its range, which its format cannot carry. */
-  dropped: number;
-  /** By span, the process that replicates it. */
-  readonly holders: Map<string, ProcessId>;
-  /** Rows that are older than the changefeed, and that nobody had copied into the database. */
-  readonly neverCopied: Set<string>;
-}
 
 /** What a server with a lying disk will hold after a crash. */
 interface Durable {
@@ -119,7 +95,7 @@ class TargetContents extends CheckBase {
       case 'changefeed.state-changed':
         if (feed === undefined || (event.state !== 'finished' && event.state !== 'removed')) return;
         if (event.state === 'finished') this.judge(feed, true, say);
-        else if (feed.ahead > 0) this.abandoned.set(feed.place, this.unfinished(feed));
+        else if (feed.ahead > 0) this.abandoned.set(feed.place, unfinished(feed, this.id));
         this.feeds.delete(feed.id);
         return;
       case 'run.drained':
@@ -141,28 +117,8 @@ class TargetContents extends CheckBase {
   }
 
   caveats(): readonly Caveat[] {
-    const { choices } = this.basis;
-    const all = [...this.abandoned.values()];
-    for (const feed of this.feeds.values()) {
-      const { id, ahead, dropped, neverCopied } = feed;
-      const { size } = neverCopied;
-      const keys = keysNamed(neverCopied);
-      const cause = choices.command('updateChangefeed', id) ?? choices.command('createChangefeed', id);
-      const damage = { kind: 'damage', check: this.id, cause } as const;
-      if (size > 0)
-        all.push({
-          ...{ ...damage, id: `${this.id}/never-copied/${id}`, size, unit: 'rows', keys },
-          cause: choices.newest('skip', id)?.cause ?? cause,
-          says: ['damage.never-copied', id, size, someKeys(keys, size)],
-        });
-      if (dropped > 0)
-        all.push({
-          ...{ ...damage, id: `${this.id}/dropped/${id}`, size: dropped, unit: 'changes', keys: [] },
-          says: ['damage.not-carried', id, dropped],
-        });
-      if (ahead > 0) all.push({ ...this.unfinished(feed), atEnd: true });
-    }
-    return all;
+    const ofFeeds = [...this.feeds.values()].flatMap((feed) => caveatsOf(feed, this.id, this.basis.choices));
+    return [...this.abandoned.values(), ...ofFeeds];
   }
 
   clone(basis: Basis): TargetContents {
@@ -181,13 +137,6 @@ class TargetContents extends CheckBase {
     return copy;
   }
 
-  private unfinished({ id, place, ahead }: Feed): Caveat {
-    return {
-      ...{ id: `${this.id}/unfinished/${id}/${place}`, kind: 'not-judged', check: this.id, cause: null },
-      ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },
-    };
-  }
-
   private onSink({ changefeed: id, sink }: EventOf<'changefeed.writes-to'>): void {
     this.feeds.delete(id);
     const spec = parseSinkUri(sink);
@@ -198,7 +147,7 @@ class TargetContents extends CheckBase {
     this.abandoned.delete(place);
     this.feeds.set(id, {
       ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
-      ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0 },
+      ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0, shared: null },
       ...{ due: new Set(), holders: new Map(), neverCopied: new Set() },
     });
   }
@@ -319,12 +268,12 @@ class TargetContents extends CheckBase {
     if (first === undefined) return;
     const { key, last } = first;
     const culprit = last?.culprit ?? ['culprit.none'];
-    say(
-      feed.isDatabase
-        ? ['target-contents.differs', id, feed.server, ...this.compareRows(feed), key, culprit]
-        : ['target-contents.lacks', id, feed.server, wrong.length, checkpoint, key, culprit],
-      this.causeOf(feed, last),
-    );
+    const says: ViolationStatement = feed.isDatabase
+      ? ['target-contents.differs', id, feed.server, ...this.compareRows(feed), key, culprit]
+      : ['target-contents.lacks', id, feed.server, wrong.length, checkpoint, key, culprit];
+    const cause = this.causeOf(feed, last);
+    if (cause !== null || (last?.changefeed ?? id) === id) say(says, cause);
+    else feed.shared = { count: (feed.shared?.count ?? 0) + 1, first: feed.shared?.first ?? says };
   }
 
   /** The action that is to blame for what a write left, if one is. */
@@ -390,11 +339,6 @@ class TargetContents extends CheckBase {
     this.places.set(place, holdings);
     return holdings;
   }
-}
-
-function carries({ id, scopes, tablesOnly }: Feed, key: string, ts: number): boolean {
-  const scope = scopes.get(id);
-  return scope !== null && ts > scope.startTs && (!tablesOnly || isRecordKey(key)) && scopeHolds(scope, key);
 }
 
 function cloned(places: ReadonlyMap<string, Holdings>): Map<string, Holdings> {

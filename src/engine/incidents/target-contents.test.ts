@@ -154,6 +154,19 @@ test.each([
   expect(damage.map((each) => `${each.cause}: ${each.words}`)).toEqual([expect.stringMatching(words)]);
 });
 
+test('two changefeeds of a document that overwrite each other’s files do damage, and break no promise', () => {
+  const feeds = [
+    { id: 'low', endKey: 't1_r5', sink: CSV },
+    { id: 'high', startKey: 't1_r5', sink: CSV },
+  ];
+  const { ok, damage } = new Played(
+    bank([], [], [`cluster.changefeeds=${JSON.stringify(feeds)}`]),
+    8,
+  ).engine.report();
+  expect([ok, damage[0]?.cause]).toEqual([true, null]);
+  expect(damage[0]?.words).toContain('overwrote');
+});
+
 test('changes beyond the checkpoint are not judged once the run ends or the changefeed is removed', () => {
   const run = new Played(
     bank([CSV, JSON_FILES], ['at=2s removeChangefeed changefeed=cf-1'], ['untilUs=2900ms']),
