@@ -123,6 +123,21 @@ describe('unsafe recovery', () => {
     expect(changefeeds[0]?.checkpointLagMs).toBeLessThan(2_000);
   });
 
+  it('does not count on a living voter that has destroyed its replica', () => {
+    const run = recovered({
+      seconds: 8,
+      cluster: { regions: [{ voters: [1, 2, 3], leader: 3 }] },
+      script: [
+        ...cutOff('1s', 1, 3),
+        '1.1s removePeer region=1 store=2',
+        ...lose('1.5s', 3),
+        '4s removeFailedStores stores=3',
+      ],
+    });
+    expect(run.all('region.destroyed', 0, 1.5)).toMatchObject([{ store: 2 }]);
+    expect(run.all('raft.forced')).toMatchObject([{ store: 1 }]);
+  });
+
   it('can be done twice, and a store that was given up does not start again', () => {
     const run = recovered({
       seconds: 12,

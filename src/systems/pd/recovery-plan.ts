@@ -32,10 +32,18 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
   const members = (region: Region) =>
     (byRegion.get(region.id) ?? []).filter((peer) => isMember(peer, region));
 
+  // A living voter that has no replica gets one from a leader, but cannot help to elect one.
+  const canElect = (region: Region): boolean => {
+    const replicas = members(region);
+    return replicas.some(({ leads, forced }) => leads && !forced)
+      ? survives(region, failed)
+      : hasQuorum(region, ({ storeId }) => replicas.some(({ store }) => store === storeId));
+  };
+
   const lost = newest
     .all()
     .map(({ region }) => region)
-    .filter((region) => !survives(region, failed));
+    .filter((region) => !canElect(region));
   // A source that got a leader first would write over the PrepareMerge that its target is about to hand it (tikv#12627).
   const targets = lost.filter((region) => members(region).some(({ commitsMerge }) => commitsMerge));
   const leaders = (targets.length > 0 ? targets : lost)
@@ -52,7 +60,7 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
 
   const isObsolete = (peer: Survivor): boolean => {
     const current = newest.byId(peer.region.id)?.region;
-    if (survives(peer.region, failed) || (current !== undefined && isMember(peer, current))) return false;
+    if (canElect(peer.region) || (current !== undefined && isMember(peer, current))) return false;
     // A merge or a snapshot that its store has yet to apply will take it along.
     const heir = newest.find(peer.region.startKey)?.region;
     return (

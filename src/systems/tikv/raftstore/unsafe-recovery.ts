@@ -72,6 +72,16 @@ export function leadByForce(s: Store, peer: Peer, ctx: Context): void {
     return;
   }
   if (hasQuorum(region, ({ storeId }) => !without.includes(storeId))) {
+    // A living store without its replica may have destroyed it in the history that is given up, and would never take it back.
+    const orphan = region.peers.find(
+      ({ storeId, role }) =>
+        role === 'learner' && without.includes(storeId) && !s.failedStores.includes(storeId),
+    );
+    if (orphan !== undefined) {
+      const change = { change: 'remove', peer: orphan.id, store: orphan.storeId } as const;
+      proposeChange(s, peer, changePeersCommand(region.epoch, 'simple', [change]), ctx);
+      return;
+    }
     peer.forcedWithout = EMPTY;
     raft.endForce();
     s.touch(peer, ctx);
