@@ -262,3 +262,22 @@ test('a peer that missed the merge of its Region goes when the target has left i
   expect(run.all('region.merge-committed', 1, 5)).toHaveLength(2);
   expect(run.all('region.destroyed', 7).map(({ region }) => region)).toEqual([2, 1]);
 });
+
+test('a merge waits while a replica is behind the snapshot that another one began with', () => {
+  // Store 4 leads the target, and would have to hand store 2 entries that it never had.
+  const regions = [
+    { voters: [1, 2, 3], leader: 1 },
+    { voters: [1, 2, 4], leader: 4 },
+  ];
+  const run = replay({
+    seconds: 4,
+    cluster: { ...FOUR_STORES, splitKeys: ['m'], regions },
+    script: [
+      '1s fault id=f fault=cut-link from=store-1 to=store-2',
+      '1.1s mergeRegion region=1',
+      '2s heal id=f',
+    ],
+  });
+  expect(run.first('region.merge-prepared').s).toBeGreaterThan(2);
+  expect(run.all('region.merge-committed')).toHaveLength(3);
+});

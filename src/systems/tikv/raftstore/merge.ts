@@ -61,7 +61,9 @@ export function prepareObstacle(s: Store, peer: Peer, target: Region): StepFailu
   const matched = minMatched(peer);
   if (matched < peer.raft.firstIndex - 1) return ['cancel.follower-silent'];
   const gap = peer.raft.lastIndex - matched;
-  if (gap > s.options.config.store.mergeMaxLogGap) return ['cancel.follower-behind', gap];
+  // Any replica may have to put the entries after `matched` into the CommitMerge, and one that began with a snapshot could not.
+  if (gap > s.options.config.store.mergeMaxLogGap || matched < peer.lastSnapshotSent)
+    return ['cancel.follower-behind', gap];
   return null;
 }
 

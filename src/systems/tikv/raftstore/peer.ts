@@ -165,6 +165,8 @@ export class Peer {
   sleepers: readonly PeerId[] = EMPTY;
 
   // Now and then.
+  /** Index of the newest snapshot that it sent: the receiver has no log up to there. */
+  lastSnapshotSent = 0;
   /** The stores that it does without while its leadership is forced (`unsafe-recovery.ts`). */
   forcedWithout: readonly StoreId[] = EMPTY;
   /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
@@ -279,6 +281,7 @@ export class Peer {
     copy.rollbackWishes = sliced(this.rollbackWishes);
     copy.contacts = this.contacts && new Map(this.contacts);
     copy.removed = sliced(this.removed);
+    copy.lastSnapshotSent = this.lastSnapshotSent;
     copy.forcedWithout = this.forcedWithout;
     copy.reportedPending = this.reportedPending;
     copy.reportedWrites = this.reportedWrites;

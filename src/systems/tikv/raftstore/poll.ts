@@ -168,6 +168,7 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
     ctx.trace({ kind: 'raft.transfer-started', region: peer.region.id, store: s.storeId, to });
   }
   if (message.type === 'MsgSnap' && message.snapshot !== null) {
+    peer.lastSnapshotSent = message.snapshot.index;
     (peer.snapshotsSent ??= new Map()).set(message.to, ctx.monotonicUs());
     ctx.trace({
       kind: 'raft.snapshot-sent',
