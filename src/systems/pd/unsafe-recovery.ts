@@ -24,7 +24,8 @@ const PATIENCE = 5;
  * Frozen: each step makes a new one. It is kept in memory only, so a change of PD's leader ends it.
  */
 export interface UnsafeRecovery {
-  /** With those of earlier recoveries. */
+  /** The stores that this recovery gives up, and the same with those of earlier ones. */
+  readonly named: readonly StoreId[];
   readonly failed: readonly StoreId[];
   /** Stores that have to report. */
   readonly living: readonly StoreId[];
@@ -57,7 +58,7 @@ export function beginRecovery(
   }
   const nowUs = ctx.monotonicUs();
   const untilUs = nowUs + PATIENCE * config.operatorTimeoutUs;
-  return { failed, living, round: 1, roundBeganUs: nowUs, reports: new Map(), untilUs };
+  return { named, failed, living, round: 1, roundBeganUs: nowUs, reports: new Map(), untilUs };
 }
 
 /** Null when the time is over. */
@@ -78,8 +79,8 @@ export function onHeard(
   stores: StoreRegistry,
   ctx: Context,
 ): UnsafeRecovery | null {
-  const { failed, living, round, reports } = recovery;
-  if (failed.includes(store)) {
+  const { named, failed, living, round, reports } = recovery;
+  if (named.includes(store)) {
     tell(['recovery.store-alive', store], ctx);
     return null;
   }
