@@ -263,7 +263,7 @@ function isNewer(a: Writer, b: Writer): boolean {
 }
 
 /** Equal for sinks that write to the same place: `tikv`, `mysql mysql-1`, `kafka kafka-1 bank`. */
-function targetOf(sink: string): string {
+export function targetOf(sink: string): string {
   const parsed = parseSinkUri(sink);
   if (!parsed.ok) return sink;
   const spec = parsed.value;

@@ -10,6 +10,7 @@ import type { Cause, Caveat } from '../model/verdict.ts';
 import { keysNamed, someKeys } from '../model/verdict.ts';
 import type { Basis } from './basis.ts';
 import type { Choices } from './choices.ts';
+import { targetOf } from './choices.ts';
 import { NumberChunks } from './chunks.ts';
 import type { KeyTable } from './key-table.ts';
 import type { CheckInfo, CheckSpec, Comparison, RecordFor, Report, TargetComparison } from './check.ts';
@@ -50,7 +51,7 @@ class Debt {
   startTs: Ts | null = null;
   /** An operator has set the start: older subscriptions do not lower it. */
   overwritten = false;
-  /** Where it started before any operator moved its checkpoint. */
+  /** Where it, or its predecessor, started before an operator made it skip. */
   firstStartTs: Ts | null = null;
   /** Changes that it passed over for that reason. */
   skipped: { readonly cause: Cause; readonly changes: number; readonly keys: ReadonlySet<string> } | null =
@@ -78,6 +79,8 @@ class Debt {
 
 class TargetCompleteness extends CheckBase {
   private debts = new Map<ChangefeedId, Debt>();
+  /** By target, what a changefeed left undone when it was removed or pointed elsewhere. A successor that starts later skips it. */
+  private left = new Map<string, Debt>();
   private feeds = new Map<number, ChangefeedId>();
   private readonly writes: EffectiveWrites;
   private readonly keys: KeyTable;
@@ -121,7 +124,7 @@ class TargetCompleteness extends CheckBase {
         return;
       case 'changefeed.state-changed':
         if (event.state !== 'removed') return;
-        this.debts.delete(event.changefeed);
+        this.end(event.changefeed);
         for (const [request, id] of this.feeds) if (id === event.changefeed) this.feeds.delete(request);
         return;
       case 'changefeed.overwritten': {
@@ -158,6 +161,7 @@ class TargetCompleteness extends CheckBase {
     const copy = new TargetCompleteness(basis);
     copy.evaluations = this.evaluations;
     for (const [id, debt] of this.debts) copy.debts.set(id, debt.clone());
+    for (const [target, debt] of this.left) copy.left.set(target, debt.clone());
     copy.feeds = new Map(this.feeds);
     copy.newest = this.newest.clone();
     return copy;
@@ -184,10 +188,27 @@ class TargetCompleteness extends CheckBase {
   private onCreated({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
     // Told again where something else of the changefeed was changed.
     if (this.debts.get(changefeed)?.sink === sink) return;
-    this.debts.delete(changefeed);
+    this.end(changefeed);
     const spec = parseSinkUri(sink);
     if (!spec.ok || !('server' in spec.value)) return;
-    this.debts.set(changefeed, new Debt(sink, !takesRawKeys(spec.value)));
+    const debt = new Debt(sink, !takesRawKeys(spec.value));
+    this.debts.set(changefeed, debt);
+    const before = this.left.get(targetOf(sink));
+    if (before === undefined || before.range === null) return;
+    const { range } = before;
+    this.left.delete(targetOf(sink));
+    debt.owed = before.owed.filter(
+      ({ key }) => rangeContains(range, encodeRawKey(key)) && (!debt.tablesOnly || isRecordKey(key)),
+    );
+    debt.there = before.there;
+    debt.shown = before.shown;
+    debt.firstStartTs = before.firstStartTs ?? before.startTs;
+  }
+
+  private end(changefeed: ChangefeedId): void {
+    const debt = this.debts.get(changefeed);
+    if (debt !== undefined) this.left.set(targetOf(debt.sink), debt);
+    this.debts.delete(changefeed);
   }
 
   /** The range is the hull of everything subscribed, the start the smallest checkpoint asked from. */
@@ -216,8 +237,9 @@ class TargetCompleteness extends CheckBase {
     if (cluster !== 'upstream') return;
     const id = this.keys.idOf(key);
     if (ts >= Math.abs(this.newest.get(id))) this.newest.set(id, value === null ? 0 - ts : ts);
-    for (const debt of this.debts.values())
-      if (!debt.tablesOnly || isRecordKey(key)) debt.owed.push({ key, ts });
+    for (const debts of [this.debts, this.left])
+      for (const debt of debts.values())
+        if (!debt.tablesOnly || isRecordKey(key)) debt.owed.push({ key, ts });
   }
 
   private onArrived({

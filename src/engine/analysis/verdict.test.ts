@@ -32,6 +32,20 @@ describe('damage that the user chose', () => {
     ]);
   });
 
+  it('of a topic that has no changefeed for a while is the changes in between', () => {
+    const skipped = (startTs: string) => {
+      const sink = 'kafka://kafka-1:9092/bank?protocol=canal-json';
+      const again = `2s createChangefeed changefeed=cf-2 startTs=${startTs} sink=${sink}`;
+      const report = scripted('mq-consumer', 3.5, ['1.5s removeChangefeed changefeed=cf-1', again]).report();
+      expect(report.ok).toBe(true);
+      return report.damage.filter(({ check }) => check === 'target-completeness');
+    };
+    expect(skipped('now')).toMatchObject([
+      { unit: 'changes', cause: expect.stringContaining('cf-2') as string },
+    ]);
+    expect(skipped('beginning')).toEqual([]);
+  });
+
   it.each([
     ['dr-syncpoint', 'point-in-time'],
     ['dr-redo', 'redo-coverage'],
