@@ -2,7 +2,7 @@ import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
 import { keysNamed, someKeys } from '../../model/verdict.ts';
-import type { Caveat } from '../../model/verdict.ts';
+import type { Cause, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { scopeHolds } from '../changefeed-scopes.ts';
 import type { ChangefeedScopes } from '../changefeed-scopes.ts';
@@ -56,6 +56,7 @@ export function caveatsOf(feed: Feed, check: string, choices: Choices): readonly
   if (dropped > 0)
     all.push({
       ...{ ...damage, id: `${check}/dropped/${id}`, size: dropped, unit: 'changes', keys: [] },
+      cause: cause ?? newestRawWrite(choices),
       says: ['damage.not-carried', id, dropped],
     });
   if (shared !== null)
@@ -65,6 +66,13 @@ export function caveatsOf(feed: Feed, check: string, choices: Choices): readonly
     });
   if (ahead > 0) all.push({ ...unfinished(feed, check), atEnd: true });
   return all;
+}
+
+function newestRawWrite(choices: Choices): Cause | null {
+  const writes = (['put', 'delete', 'cas', 'batchPut', 'batchDelete'] as const).flatMap(
+    (action) => choices.command(action) ?? [],
+  );
+  return writes.toSorted((a, b) => a.command - b.command).at(-1) ?? null;
 }
 
 export function unfinished({ id, place, ahead }: Feed, check: string): Caveat {
