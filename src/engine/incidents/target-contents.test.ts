@@ -156,7 +156,7 @@ test.each([
 
 test('a put that the document’s changefeed cannot carry is named as the cause', () => {
   const { damage } = new Played(bank([MYSQL], ['at=1s put key=a value=1']), 2.5).engine.report();
-  expect(damage).toMatchObject([{ cause: 'at=1s put key=a value=1', size: 1, unit: 'changes' }]);
+  expect(damage).toMatchObject([{ cause: 'at=1s put key=a value="1"', size: 1, unit: 'changes' }]);
 });
 
 test('two changefeeds of a document that overwrite each other’s files do damage, and break no promise', () => {
