@@ -20,6 +20,7 @@ export interface PlannedFeed extends Precautions {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
+  readonly sink?: string;
   readonly bdrMode?: boolean;
   readonly splitKeys?: readonly string[];
 }
@@ -61,7 +62,7 @@ export class Basis {
     this.txns = from?.txns.clone(this.rows) ?? new EffectiveTxns(this.rows);
     this.logs = from?.logs.clone(this.rows) ?? new PeerLogs(this.rows);
     this.acked = from?.acked.clone() ?? new AckedVersions();
-    this.choices = from?.choices.clone() ?? new Choices();
+    this.choices = from?.choices.clone() ?? new Choices(feeds.flatMap(({ sink }) => sink ?? []));
     this.lost = from?.lost.clone(this) ?? new LostWrites(this);
   }
 

@@ -13,9 +13,10 @@ import type { Cause } from '../model/verdict.ts';
  *
  * - `skip`: a changefeed leaves changes out. Its checkpoint was moved forward, or it starts later than its predecessor ended.
  * - `second-writer`: a changefeed writes keys to a target to which another one writes them too.
+ * - `foreign-feed`: a changefeed is pointed at the target of one of the document's. In a topic its watermarks speak for keys that it may not carry.
  */
 export interface Choice {
-  readonly kind: 'skip' | 'second-writer';
+  readonly kind: 'skip' | 'second-writer' | 'foreign-feed';
   readonly changefeed: ChangefeedId;
   /** See {@link targetOf}. */
   readonly target: string;
@@ -26,6 +27,7 @@ export interface Choice {
 const FORFEITS: readonly { kind: Choice['kind']; target: string; checks: readonly string[] }[] = [
   { kind: 'skip', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'second-writer', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
+  { kind: 'foreign-feed', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   // The one that lags writes old versions over new ones.
   {
     kind: 'second-writer',
@@ -106,6 +108,9 @@ export class Choices {
   private recovery: Cause | null = null;
   private lostHistory: Cause | null = null;
   private splitBrain: Cause | null = null;
+
+  /** `planned`: the sinks of the document's changefeeds. */
+  constructor(private readonly planned: readonly string[] = []) {}
 
   /** Call with each record, before any check sees it. */
   observe({ at, event }: TraceRecord): void {
@@ -205,6 +210,8 @@ export class Choices {
     this.end(changefeed);
     const cause = this.command(known === undefined ? 'createChangefeed' : 'updateChangefeed', changefeed);
     this.set({ changefeed, target, cause, range: null, checkpoint: TS_ZERO });
+    if (this.planned.some((each) => targetOf(each) === target))
+      this.add('foreign-feed', this.writerOf(changefeed), cause);
   }
 
   private onSubscribed({ changefeed, startKey, endKey, checkpointTs }: EventOf<'cdc.subscribed'>): void {

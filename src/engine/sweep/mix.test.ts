@@ -51,6 +51,14 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
     ['0.1s removeChangefeed changefeed=cf-1', '0.1s createChangefeed changefeed=cf-1 startKey=t1_r3'],
     4.5,
   ],
+  'views lack rows when a changefeed of other keys takes their topic over': [
+    'ckpt-whole-way',
+    [
+      '0.1s removeChangefeed changefeed=cf-1',
+      '1s createChangefeed changefeed=cf-2 startKey=t1_r7 sink="kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true"',
+    ],
+    4.5,
+  ],
   'learners that are down take nothing from the quorum of a resolved ts': [
     'fr-three-az-learners',
     [
