@@ -112,3 +112,13 @@ test('a disaster before the first syncpoint is damage, and says why there was no
     },
   });
 });
+
+test('the nemesis leaves enough commands for healing', () => {
+  const script = Array.from(
+    { length: 895 },
+    () => ({ at: 0, do: 'pdScheduler', name: 'balance-leader', state: 'off' }) as const,
+  );
+  const trial = runTrial(storyOf('resolved-ts', { commands: script, untilUs: 200 * S }), { nemesis: true });
+  expect(trial).toMatchObject({ value: { failure: null } });
+  expect(trial.ok && trial.value.commands).toBeLessThan(950);
+});

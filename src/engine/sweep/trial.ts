@@ -181,10 +181,14 @@ function settle(engine: Engine, doc: ScenarioDoc, nemesis: Troublemaker | null):
   }
 }
 
+/** A run takes only so many commands. In a long story trouble ends early, or nothing could be healed. */
+const COMMANDS_FOR_HEALING = 100;
+
 function trouble(engine: Engine, nemesis: Troublemaker): void {
   while (nemesis.nextAt < nemesis.untilUs) {
     engine.advance(nemesis.nextAt);
     if (engine.ended) return;
+    if (engine.doc.commands.length >= LIMITS.commands - COMMANDS_FOR_HEALING) return nemesis.heal(engine);
     nemesis.strike(engine);
   }
   engine.advance(nemesis.untilUs);
