@@ -122,3 +122,9 @@ test('the nemesis leaves enough commands for healing', () => {
   expect(trial).toMatchObject({ value: { failure: null } });
   expect(trial.ok && trial.value.commands).toBeLessThan(950);
 });
+
+test('the nemesis ends soon after a run has drained, however far away its time limit is', () => {
+  const trial = trialOf(storyOf('rawkv-case-1'), true);
+  expect(trial.failure).toBeNull();
+  expect(trial.commands).toBeLessThan(200);
+});

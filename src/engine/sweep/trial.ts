@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
-import { US_PER_MS } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
@@ -184,14 +184,19 @@ function settle(engine: Engine, doc: ScenarioDoc, nemesis: Troublemaker | null):
 /** A run takes only so many commands. In a long story trouble ends early, or nothing could be healed. */
 const COMMANDS_FOR_HEALING = 100;
 
+/** How long trouble goes on in a run that has drained. Some stories allow twenty minutes and need a few seconds. */
+const IDLE_TROUBLE_US = 20 * US_PER_S;
+
 function trouble(engine: Engine, nemesis: Troublemaker): void {
-  while (nemesis.nextAt < nemesis.untilUs) {
+  let endUs = nemesis.untilUs;
+  while (nemesis.nextAt < endUs) {
     engine.advance(nemesis.nextAt);
     if (engine.ended) return;
     if (engine.doc.commands.length >= LIMITS.commands - COMMANDS_FOR_HEALING) return nemesis.heal(engine);
     nemesis.strike(engine);
+    if (engine.drained) endUs = Math.min(endUs, engine.at + IDLE_TROUBLE_US);
   }
-  engine.advance(nemesis.untilUs);
+  engine.advance(endUs);
   if (!engine.ended) nemesis.heal(engine);
 }
 
