@@ -5,7 +5,8 @@ import process from 'node:process';
 import { build } from 'vite';
 import { root } from './sources.mjs';
 
-const ENGINE = path.join(root, 'src/engine/engine.ts');
+/** The engine's entry points. They share their chunks, so that `instanceof` holds between them. */
+const ENTRIES = ['engine', 'core', 'readings'].map((name) => path.join(root, `src/engine/${name}.ts`));
 
 /** Vitest must leave this file to Node. */
 export const BUNDLE = /raftide-engine-/;
@@ -22,8 +23,9 @@ export function bundledEngine() {
   return {
     name: 'raftide-bundled-engine',
     enforce: 'pre',
-    resolveId(source, importer = '') {
-      return path.resolve(path.dirname(importer), source) === ENGINE ? (bundled ??= bundle()) : null;
+    async resolveId(source, importer = '') {
+      if (!ENTRIES.includes(path.resolve(path.dirname(importer), source))) return null;
+      return path.join(await (bundled ??= bundle()), `${path.basename(source, '.ts')}.mjs`);
     },
   };
 }
@@ -37,14 +39,17 @@ async function bundle() {
     logLevel: 'error',
     ssr: { noExternal: true },
     build: {
-      ssr: ENGINE,
+      ssr: true,
       outDir,
       target: 'node20',
       minify: false,
       sourcemap: 'inline',
       copyPublicDir: false,
-      rolldownOptions: { output: { entryFileNames: 'engine.mjs' } },
+      rolldownOptions: {
+        input: ENTRIES,
+        output: { entryFileNames: '[name].mjs', chunkFileNames: 'shared-[hash].mjs' },
+      },
     },
   });
-  return path.join(outDir, 'engine.mjs');
+  return outDir;
 }

@@ -24,6 +24,8 @@ export interface EngineOptions {
   readonly history: boolean;
   /** How many trace records are retained. A replay regenerates older ones. */
   readonly recordsMax?: number;
+  /** Records of these kinds are retained from the beginning of the run, up to 40,000 of them. */
+  readonly keptKinds?: readonly TraceKind[];
   /** The memory budget at which the run stops; 1 GB by default. */
   readonly memoryBytes?: number;
   /** The ids of the checks to run; all of them by default. */

@@ -60,11 +60,14 @@ export interface Frame {
   readonly caveats: readonly Caveat[];
   /** The alerts that the real alert rules would raise now. */
   readonly alerts: readonly AlertRow[];
+  readonly alertGauges: readonly AlertGauge[];
   /** What a disaster has cost so far; null without one. */
   readonly recovery: RecoveryReport | null;
   readonly faults: readonly FaultRow[];
   /** Bytes per second over the last second of simulated time, for each ordered AZ pair with traffic. */
   readonly links: readonly LinkRow[];
+  /** How log entries travel between upstream stores; null before the first one, and with more than twelve stores. */
+  readonly replication: ReplicationRow | null;
 }
 
 /** A run is `ended` at `untilUs` or when drained, `violated` when `stopOnViolation` stopped it, and `full` at its memory budget. */
@@ -291,8 +294,12 @@ export interface TargetRow {
   readonly parts: readonly TargetPart[];
   /** How the target differs from upstream; null before there is anything to compare. */
   readonly difference: Omit<DownstreamRow, 'drained'> | null;
-  /** For a database with a bank's accounts: the sum of their balances, and the constant sum upstream. Otherwise null. */
-  readonly balances: { readonly sum: number; readonly expected: number } | null;
+  /** For a database with a bank's accounts: each balance, their sum, and the constant sum upstream. Otherwise null. */
+  readonly balances: {
+    readonly each: readonly number[];
+    readonly sum: number;
+    readonly expected: number;
+  } | null;
   /** The consumer that rebuilds tables from the topic; null without one. */
   readonly reader: ReaderRow | null;
 }
@@ -358,6 +365,16 @@ export interface AlertRow {
   readonly since: SimTime;
 }
 
+/** How close a rule is to firing, in the series that is closest. */
+export interface AlertGauge extends Pick<AlertRow, 'alert' | 'expr' | 'forS'> {
+  /** Null while the metric has no series. */
+  readonly value: number | null;
+  readonly comparison: '<' | '==' | '>=' | '>';
+  readonly threshold: number;
+  /** For how many seconds the comparison has been true; null while it is false. */
+  readonly heldS: number | null;
+}
+
 export interface FaultRow {
   readonly id: string;
   readonly fault: string;
@@ -377,6 +394,13 @@ export interface LinkRow {
   readonly addUs: number;
   /** The loss rate that faults cause, in parts per million. */
   readonly lossPpm: number;
+}
+
+/** Measured over the last second in which entries were sent, so it keeps its figures when the load ends. */
+export interface ReplicationRow {
+  readonly copies: readonly { readonly from: StoreId; readonly to: StoreId; readonly bytesPerS: number }[];
+  /** The bill for all traffic between zones. */
+  readonly usdPerMonth: number;
 }
 
 /* ---- series ------------------------------------------------------------------------------------------ */

@@ -2,6 +2,7 @@ import type { Endpoint, Remote } from 'comlink';
 import { wrap } from 'comlink';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import type { TraceKind } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { FramePacket, PackedDoor, PackedMarks } from './frame-packet.ts';
@@ -62,10 +63,14 @@ class Client implements EngineClient {
     [this.worker, this.remote] = this.start();
   }
 
-  load(doc: ScenarioDoc, print: RunPrint | null = null): Promise<Result<Loaded>> {
+  load(
+    doc: ScenarioDoc,
+    print: RunPrint | null = null,
+    keptKinds: readonly TraceKind[] = [],
+  ): Promise<Result<Loaded>> {
     return this.asResult(async () => {
       const loaded = await this.call(async (): Promise<Result<Loaded<FramePacket>>> =>
-        this.remote.load(doc, print),
+        this.remote.load(doc, print, keptKinds),
       );
       if (!loaded.ok) return loaded;
       this.doc = doc;

@@ -53,6 +53,7 @@ export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
   checks: byId,
   caveats: byId,
   alerts: byId,
+  alertGauges: ({ alert }) => alert,
   faults: byId,
   links: ({ from, to }) => `${from}>${to}`,
 };
@@ -60,7 +61,12 @@ export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
 export const TABLE_NAMES = Object.keys(TABLES) as readonly TableName[];
 
 /** Small things that are sent whole when something in them changed. */
-export const SINGLE_NAMES = ['etcd', 'downstream', 'recovery'] as const satisfies readonly (keyof Frame)[];
+export const SINGLE_NAMES = [
+  'etcd',
+  'downstream',
+  'recovery',
+  'replication',
+] as const satisfies readonly (keyof Frame)[];
 export type SingleName = (typeof SINGLE_NAMES)[number];
 
 export interface RowsPacket<R> {

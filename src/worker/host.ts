@@ -1,18 +1,18 @@
 import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
-import { createEngine } from '../engine/index.ts';
-import type { Engine } from '../engine/index.ts';
+import { createCore } from '../engine/core.ts';
+import type { EngineCore } from '../engine/core.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame, MarkRow } from '../model/frame.ts';
 import type { ExperimentSpec, ExperimentView, FollowedWrite } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
-import type { TraceRecord } from '../model/trace.ts';
+import type { TraceKind, TraceRecord } from '../model/trace.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
-import { Drills } from './drills.ts';
+import type { Drills } from './drills.ts';
 import { Latest } from './latest.ts';
 import type { Changed, EngineDoor, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
 
@@ -20,6 +20,9 @@ import type { Changed, EngineDoor, Loaded, Met, Moved, Refused, TraceFormat } fr
 const SLICE_ITEMS = 64;
 /** People mostly look around where they land, so keyframes are sparse only while the target is further away than this. */
 const NEAR_US = 5_000_000;
+
+/** Loaded on first use: a story plays without inspections, reports or English. */
+const readings = () => import('../engine/readings.ts');
 
 /** How frames and marks leave the host. */
 export interface Carrier<F, M> {
@@ -29,17 +32,21 @@ export interface Carrier<F, M> {
 
 /** Serves the page's calls to the engine. It enforces their time budgets, because the engine may not read a clock. */
 export class EngineHost<F, M> implements EngineDoor<F, M> {
-  private loaded: Engine | null = null;
+  private loaded: EngineCore | null = null;
   private readonly drills = new Latest<Drills>();
-  private readonly experiments = new Latest<ReturnType<Engine['experiment']>>();
-  private readonly followers = new Latest<ReturnType<Engine['followWrite']>>();
+  private readonly experiments = new Latest<ReturnType<EngineCore['experiment']>>();
+  private readonly followers = new Latest<ReturnType<EngineCore['followWrite']>>();
   /** The fingerprints that came with a link, to which this run is compared. */
   private compared: RunPrint | null = null;
 
   constructor(private readonly carrier: Carrier<F, M>) {}
 
-  async load(doc: ScenarioDoc, print: RunPrint | null = null): Promise<Result<Loaded<F>>> {
-    const built = createEngine(doc, { history: true });
+  async load(
+    doc: ScenarioDoc,
+    print: RunPrint | null = null,
+    keptKinds: readonly TraceKind[] = [],
+  ): Promise<Result<Loaded<F>>> {
+    const built = createCore(doc, { history: true, keptKinds });
     if (!built.ok) return built;
     this.compared = print;
     this.loaded = built.value;
@@ -66,11 +73,12 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   }
 
   async runUntil(condition: RunCondition, budgetMs: number): Promise<Met<F, M>> {
+    const { describe } = await readings();
     const { engine } = this;
     const endMs = performance.now() + budgetMs;
     let met: string | null = null;
     while (met === null && !engine.ended) {
-      ({ met } = engine.runUntil(condition, engine.doc.untilUs, SLICE_ITEMS));
+      ({ met } = engine.advanceUntil(condition, describe, engine.doc.untilUs, SLICE_ITEMS));
       if (performance.now() >= endMs) break;
     }
     return { ...this.moved(), met };
@@ -123,9 +131,10 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     return ok(`${write(recording.value, null).join('\n')}\n`);
   }
 
-  inspect: EngineDoor['inspect'] = async (ref) => this.engine.details(ref);
+  inspect: EngineDoor['inspect'] = async (ref) => (await readings()).details(this.engine, ref);
   trace: EngineDoor['trace'] = async (filter) => {
-    const found = this.engine.trace(filter);
+    const describe = filter.text === '' ? undefined : (await readings()).describe;
+    const found = this.engine.search(filter, describe);
     return { ...found, records: found.records.map(withoutBytes) };
   };
   series: EngineDoor['series'] = async (from, to, points) => this.engine.series(from, to, points);
@@ -134,19 +143,20 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   heat: EngineDoor['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);
   spaceTime: EngineDoor['spaceTime'] = async (from, to) => this.engine.spaceTime(from, to);
-  written: EngineDoor['written'] = async () => this.engine.written();
+  written: EngineDoor['written'] = async () => (await readings()).written(this.engine);
   committed: EngineDoor['committed'] = async (process, since) => this.engine.committed(process, since);
-  prospects: EngineDoor['prospects'] = async () => this.drilling().prospects();
-  rehearse: EngineDoor['rehearse'] = async (at, way) => this.drilling().rehearse(at, way);
-  report: EngineDoor['report'] = async () => this.engine.report();
+  prospects: EngineDoor['prospects'] = async () => (await this.drilling()).prospects();
+  rehearse: EngineDoor['rehearse'] = async (at, way) => (await this.drilling()).rehearse(at, way);
+  report: EngineDoor['report'] = async () => (await readings()).report(this.engine);
   document: EngineDoor['document'] = async () => this.engine.doc;
   print: EngineDoor['print'] = async (until) => this.engine.print(until);
 
-  private get engine(): Engine {
+  private get engine(): EngineCore {
     return must(this.loaded, 'loaded scenario');
   }
 
-  private drilling(): Drills {
+  private async drilling(): Promise<Drills> {
+    const { Drills } = await import('./drills.ts');
     const { doc } = this.engine;
     return this.drills.get(doc, [], () => new Drills(doc, () => this.engine.doc === doc));
   }

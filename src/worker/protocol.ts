@@ -12,6 +12,7 @@ import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
+import type { TraceKind } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
@@ -24,8 +25,15 @@ export type { TraceFilter, TraceWindow, WrittenFile };
  * as differences through the port (`frame-packet.ts`).
  */
 export interface EngineDoor<F = Frame, M = readonly MarkRow[]> {
-  /** Builds the cluster and stands at time 0. `print`: of the run that the sender of a link saw; this one is compared with it. */
-  load(doc: ScenarioDoc, print?: RunPrint | null): Promise<Result<Loaded<F>>>;
+  /**
+   * Builds the cluster and stands at time 0. `print`: of the run that the sender of a link saw; this one is compared with it.
+   * `keptKinds`: see `EngineOptions`.
+   */
+  load(
+    doc: ScenarioDoc,
+    print?: RunPrint | null,
+    keptKinds?: readonly TraceKind[],
+  ): Promise<Result<Loaded<F>>>;
   /**
    * Runs until simulated time `until` or until about `budgetMs` of the worker's time is spent. `seekable` past
    * stays: when the cursor is behind the newest computed moment, this replays and compares.

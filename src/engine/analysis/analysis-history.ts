@@ -145,6 +145,7 @@ export class AnalysisHistory implements Witness {
       ...{ comparison: judges.comparison(sampledAt), targets: judges.targets() },
       caveats: judges.caveats(sampledAt),
       alerts: alerts.firing,
+      alertGauges: alerts.gauges,
       recovery: losses.report(sampledAt, judges.holds('point-in-time')),
     };
     this.findings.noteStanding(length, judges.rows(), standing);

@@ -1,10 +1,8 @@
 import { Basis, WITHOUT_STREAMING } from '../../checks/index.ts';
 import type { Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { describe } from '../../model/describe.ts';
 import type { MarkRow } from '../../model/frame.ts';
 import { hasPrecautions } from '../../model/recovery.ts';
-import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
@@ -46,7 +44,7 @@ export class Analysis {
   readonly streams: StreamStats | null;
   readonly outages: Outages;
   marks: readonly MarkRow[] = [];
-  incidents: Report['incidents'] = [];
+  incidents: readonly { readonly at: SimTime; readonly event: TraceEvent }[] = [];
   /** Records read. */
   length = 0;
   /** Moment of the newest sample. */
@@ -287,7 +285,7 @@ export class Analysis {
 
   private incident(at: SimTime, event: TraceEvent): void {
     if (this.incidents.length >= INCIDENTS_MAX) return;
-    this.incidents = [...this.incidents, { atMs: at / US_PER_MS, words: describe(event) }];
+    this.incidents = [...this.incidents, { at, event }];
   }
 }
 

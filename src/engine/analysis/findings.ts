@@ -1,5 +1,5 @@
 import type { Comparison, TargetComparison, Violation } from '../../checks/index.ts';
-import type { AlertRow, CheckRow } from '../../model/frame.ts';
+import type { AlertGauge, AlertRow, CheckRow } from '../../model/frame.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Caveat } from '../../model/verdict.ts';
@@ -15,6 +15,7 @@ export interface Standing {
   /** The same for what changefeeds write to other systems. */
   readonly targets: readonly TargetComparison[];
   readonly alerts: readonly AlertRow[];
+  readonly alertGauges: readonly AlertGauge[];
   /** What a disaster cost so far, null without one. */
   readonly recovery: RecoveryReport | null;
 }
@@ -24,6 +25,7 @@ const NOTHING: Omit<Standing, 'checks'> = {
   comparison: null,
   targets: [],
   alerts: [],
+  alertGauges: [],
   recovery: null,
 };
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Basis, createChecks } from '../../checks/index.ts';
 import type { TraceRecord } from '../../model/trace.ts';
+import { english } from '../../model/words/index.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
 import { engineOf, storyOf } from '../testing.ts';
 import { Judges } from './judges.ts';
@@ -34,7 +35,9 @@ test.each([
       all.observe(record);
       expect(usual.takeNews()).toEqual(all.takeNews());
     }
-    expect(usual.reports()).toEqual(all.reports());
-    expect(usual.reports().reduce((sum, { evaluations }) => sum + evaluations, 0)).toBeGreaterThan(1_000);
+    expect(usual.reports(english)).toEqual(all.reports(english));
+    expect(usual.reports(english).reduce((sum, { evaluations }) => sum + evaluations, 0)).toBeGreaterThan(
+      1_000,
+    );
   },
 );

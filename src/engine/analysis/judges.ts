@@ -6,8 +6,8 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
-import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
+import type { Vocabulary } from '../../model/words/statement.ts';
 
 /** Violations of one check that are traced and kept; a broken rule can cause one per write. The rest is counted. */
 const VIOLATIONS_KEPT_MAX = 50;
@@ -111,7 +111,7 @@ export class Judges {
   }
 
   /** Of checks that only some runs give anything to judge, those that had something. */
-  reports(): CheckReport[] {
+  reports(words: Vocabulary): CheckReport[] {
     const judged = this.checks.filter(({ only, evaluations }) => only === undefined || evaluations > 0);
     return judged.map(({ id, evaluations }) => {
       const first = this.kept.find((violation) => violation.check === id) ?? null;
@@ -119,7 +119,7 @@ export class Judges {
         id,
         evaluations,
         violations: this.counts[this.checks.findIndex((check) => check.id === id)] ?? 0,
-        first: first === null ? null : { atMs: first.at / US_PER_MS, words: put(first.says, english) },
+        first: first === null ? null : { atMs: first.at / US_PER_MS, words: put(first.says, words) },
       };
     });
   }

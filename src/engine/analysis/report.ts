@@ -1,7 +1,9 @@
 import type { Sketch } from '../../base/sketch.ts';
+import { describe } from '../../model/describe.ts';
 import type { Quantiles, Report } from '../../model/report.ts';
 import { caveatLines, caveatsWhile } from '../../model/verdict.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import { english } from '../../model/words/index.ts';
 import type { World } from '../../sim/world.ts';
 import type { Analysis } from './analysis.ts';
 import type { Run } from '../run/run.ts';
@@ -40,7 +42,7 @@ export function reportOf(
     damage,
     notJudged,
     stoppedBy: STOPPED_BY[run.state],
-    checks: judges.reports(),
+    checks: judges.reports(english),
     workload: workloadOf(world),
     latency: {
       write: quantiles(totals.write),
@@ -67,9 +69,9 @@ export function reportOf(
     replication: replicationOf(doc, world, quantiles(totals.targetLag)),
     operations: progress.operations,
     recovery: losses.report(world.now, judges.holds('point-in-time')),
-    streaming: streams?.report(world) ?? null,
+    streaming: streams?.report(world, english) ?? null,
     drained: progress.drained,
-    incidents,
+    incidents: incidents.map(({ at, event }) => ({ atMs: at / US_PER_MS, words: describe(event) })),
     warnings: [
       ...warningsOf(run, outages.all, judges.basis.choices.isRecovering),
       ...caveatLines({ damage, notJudged }),

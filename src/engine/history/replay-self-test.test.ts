@@ -11,7 +11,15 @@ const KEYFRAMES = 6;
 const SILENT: Witness = {
   observe: () => [],
   sample: () => {},
-  standing: () => ({ checks: [], caveats: [], comparison: null, targets: [], alerts: [], recovery: null }),
+  standing: () => ({
+    checks: [],
+    caveats: [],
+    comparison: null,
+    targets: [],
+    alerts: [],
+    alertGauges: [],
+    recovery: null,
+  }),
 };
 
 function started(): Run {

@@ -1,9 +1,9 @@
 import type { RunCondition } from '../../model/condition.ts';
-import { describe } from '../../model/describe.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Beats } from '../run/beats.ts';
 import { concerns, involves, says } from './trace-store.ts';
+import type { Describe } from './trace-store.ts';
 import type { Lags } from '../run/watch.ts';
 
 /** Recognises the moment that a run is played up to. */
@@ -12,13 +12,15 @@ export class Waiting {
   met: string | null = null;
   private readonly condition: RunCondition;
   private readonly words: string;
+  private readonly describe: Describe;
 
   private readonly beats: Beats;
   /** Captions that had happened when the waiting began. */
   private readonly told: number;
 
   /** `beats`: of the run that is waited for; they have seen a record before this is told of it. */
-  constructor(condition: RunCondition, beats: Beats) {
+  constructor(condition: RunCondition, beats: Beats, describe: Describe) {
+    this.describe = describe;
     this.condition = condition;
     this.beats = beats;
     this.told = beats.happened;
@@ -29,7 +31,7 @@ export class Waiting {
   onRecord(record: TraceRecord): boolean {
     if (this.met !== null || !this.matches(record)) return false;
     this.met =
-      this.condition.on === 'caption' ? this.beats.caption(record.at).caption : describe(record.event);
+      this.condition.on === 'caption' ? this.beats.caption(record.at).caption : this.describe(record.event);
     return true;
   }
 
@@ -65,7 +67,7 @@ export class Waiting {
           event.latencyUs > condition.aboveMs * US_PER_MS
         );
       case 'log':
-        return says(event, this.words);
+        return says(event, this.words, this.describe);
       case 'thing':
         return (
           (condition.region !== null && concerns(event, condition.region)) ||

@@ -1,9 +1,10 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TraceRecord } from '../../model/trace.ts';
-import type { TraceFilter, TraceWindow } from '../api.ts';
+import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { TraceWindow } from '../api.ts';
 import type { Run } from '../run/run.ts';
+import { KeptKinds, TURNING_POINTS } from './kept-kinds.ts';
 import { RECORDS_KEPT_MAX, TraceStore } from './trace-store.ts';
-import { TurningPoints } from './turning-points.ts';
+import type { Search } from './trace-store.ts';
 
 /** Stretches between keyframes that one question about the far past may replay; each costs as much as a seek. */
 const REPLAYS_MAX = 3;
@@ -19,9 +20,14 @@ export class TraceHistory {
   private newest: TraceStore;
   /** Records that the cursor has passed since it went back to a keyframe before those kept. */
   private near: TraceStore | null = null;
-  private readonly turning = new TurningPoints();
+  /** Apart, so that frequent kinds cannot push the turning points out. */
+  private readonly whole: readonly KeptKinds[];
 
-  constructor(private readonly capacity = RECORDS_KEPT_MAX) {
+  constructor(
+    private readonly capacity = RECORDS_KEPT_MAX,
+    keptKinds: readonly TraceKind[] = [],
+  ) {
+    this.whole = [new KeptKinds(TURNING_POINTS), new KeptKinds(keptKinds)];
     this.newest = new TraceStore(capacity);
   }
 
@@ -29,7 +35,7 @@ export class TraceHistory {
   note(record: TraceRecord, isNew: boolean): void {
     if (isNew) {
       this.newest.push(record);
-      this.turning.push(record);
+      for (const kept of this.whole) kept.push(record);
     } else if (this.near?.next === record.n) {
       this.near.push(record);
     }
@@ -42,7 +48,7 @@ export class TraceHistory {
 
   /** Forgets everything from record `length` on. */
   truncate(length: number): void {
-    this.turning.truncate(length);
+    for (const kept of this.whole) kept.truncate(length);
     if (length >= this.newest.oldestKept) {
       this.newest.truncate(length);
     } else {
@@ -57,9 +63,11 @@ export class TraceHistory {
    * are looked through at least where there are so many; `oldestKept` tells from which one on. `runBefore` gives a copy of
    * the run that stands before a record and at or before a moment.
    */
-  window(filter: TraceFilter, endOrdinal: number, runBefore: (n: number, at: SimTime) => Run): TraceWindow {
-    const turning = this.turning.window(filter, endOrdinal);
-    if (turning !== null) return turning;
+  window(filter: Search, endOrdinal: number, runBefore: (n: number, at: SimTime) => Run): TraceWindow {
+    for (const kept of this.whole) {
+      const all = kept.window(filter, endOrdinal);
+      if (all !== null) return all;
+    }
     const { newest, near } = this;
     let found = newest.window(filter, endOrdinal);
     let looked = Math.min(newest.endAt(filter.before), endOrdinal) - newest.oldestKept;

@@ -1,10 +1,14 @@
-import { describe } from '../../model/describe.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { TraceFilter, TraceWindow } from '../api.ts';
 
 /** Records kept as objects for the log: about 2 MB at most. Older ones are made again by a replay where asked for. */
 export const RECORDS_KEPT_MAX = 8_000;
+
+/** An event as a line of English. */
+export type Describe = (event: TraceEvent) => string;
+
+export type Search = TraceFilter & { readonly describe?: Describe | undefined };
 
 /** The newest part of the trace, by ordinal. */
 export class TraceStore {
@@ -55,7 +59,7 @@ export class TraceStore {
   }
 
   /** Matching records before `endOrdinal` at or before the filter's moment; the newest `limit` of them, in order. */
-  window(filter: TraceFilter, endOrdinal: number): TraceWindow {
+  window(filter: Search, endOrdinal: number): TraceWindow {
     const newestFirst: TraceRecord[] = [];
     const kinds = filter.kinds === null ? null : new Set(filter.kinds);
     const text = filter.text.trim().toLowerCase();
@@ -69,7 +73,7 @@ export class TraceStore {
         matched++;
         continue;
       }
-      if (text !== '' && !says(record.event, text)) continue;
+      if (text !== '' && !says(record.event, text, filter.describe)) continue;
       matched++;
       if (newestFirst.length < filter.limit) newestFirst.push(record);
     }
@@ -94,8 +98,8 @@ export class TraceStore {
 }
 
 /** Whether `text`, in small letters, is part of the event's kind or of its line in English. */
-export function says(event: TraceEvent, text: string): boolean {
-  return event.kind.includes(text) || describe(event).toLowerCase().includes(text);
+export function says(event: TraceEvent, text: string, describe?: Describe): boolean {
+  return event.kind.includes(text) || describe?.(event).toLowerCase().includes(text) === true;
 }
 
 export function concerns(event: TraceEvent, region: number): boolean {

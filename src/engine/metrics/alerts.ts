@@ -1,7 +1,7 @@
-import type { AlertRow } from '../../model/frame.ts';
+import type { AlertGauge, AlertRow } from '../../model/frame.ts';
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
-import { ALERT_RULES } from './alert-rules.ts';
+import { ALERT_RULES, holds } from './alert-rules.ts';
 import type { Collector } from './collector.ts';
 import { labelsText } from './families.ts';
 import type { Scrape } from './families.ts';
@@ -22,6 +22,8 @@ export class Alerts {
   private since = new Map<string, number>();
   private scrapes = 0;
   private rows: readonly AlertRow[] = [];
+  /** How close each rule is to firing. */
+  gauges: readonly AlertGauge[] = [];
 
   constructor(private readonly factor: number) {}
 
@@ -50,22 +52,32 @@ export class Alerts {
     copy.since = new Map(this.since);
     copy.scrapes = this.scrapes;
     copy.rows = this.rows;
+    copy.gauges = this.gauges;
     return copy;
   }
 
   private evaluate(now: number, at: SimTime): void {
     const since = new Map<string, number>();
     const rows: AlertRow[] = [];
-    for (const { alert, expr, forS, summary, holds } of ALERT_RULES)
-      for (const labels of holds(this.window)) {
+    this.gauges = ALERT_RULES.map((rule) => {
+      const { alert, expr, forS, summary, comparison, threshold } = rule;
+      const readings = rule.reads(this.window);
+      let longest: { readonly value: number; readonly heldS: number } | null = null;
+      for (const { labels, value } of readings) {
+        if (!holds(rule, value)) continue;
         const series = labelsText(labels);
         const id = `${alert}${series}`;
         const begun = this.since.get(id) ?? now;
         since.set(id, begun);
+        if (longest === null || now - begun > longest.heldS) longest = { value, heldS: now - begun };
         if (now - begun < forS) continue;
         const known = this.rows.find((row) => row.id === id);
         rows.push(known ?? { id, alert, expr, forS, summary, series, since: at });
       }
+      const values = readings.map(({ value }) => value);
+      const nearest = values.length === 0 ? null : (comparison === '<' ? Math.min : Math.max)(...values);
+      return { alert, expr, comparison, threshold, forS, value: nearest, heldS: null, ...longest };
+    });
     this.since = since;
     this.rows = rows;
   }

@@ -1,4 +1,5 @@
-import type { AzId, RegionId } from '../../model/ids.ts';
+import type { ReplicationRow } from '../../model/frame.ts';
+import type { AzId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
@@ -13,7 +14,23 @@ interface Sample {
     readonly messages: number;
   }[];
   readonly regions: ReadonlyMap<RegionId, { readonly writes: number; readonly reads: number }>;
+  readonly copies: readonly Copies[];
 }
+
+/** Bytes that were sent between two samples. */
+interface Sent {
+  readonly copies: readonly Copies[];
+  readonly acrossZones: number;
+}
+
+interface Copies {
+  readonly from: StoreId;
+  readonly to: StoreId;
+  readonly bytes: number;
+}
+
+/** With more stores, nobody could read a picture of all pairs. */
+const PAIRED_STORES_MAX = 12;
 
 /** How often lags and traffic are sampled. */
 export const SAMPLE_US = 100_000;
@@ -22,9 +39,33 @@ const SAMPLES = US_PER_S / SAMPLE_US + 1;
 /** Rates over the last second of simulated time, from totals that are sampled ten times a second. */
 export class Rates {
   private samples: readonly Sample[] = [];
+  /** The newest intervals in which entries were sent. */
+  private busy: readonly Sent[] = [];
 
   sample(world: World): void {
-    this.samples = [...this.samples.slice(-(SAMPLES - 1)), sampleOf(world)];
+    const [before, now] = [this.samples.at(-1), sampleOf(world)];
+    this.samples = [...this.samples.slice(-(SAMPLES - 1)), now];
+    if (before === undefined) return;
+    const copies = now.copies
+      .map((pair) => ({ ...pair, bytes: pair.bytes - bytesOf(before.copies, pair) }))
+      .filter(({ bytes }) => bytes > 0);
+    if (copies.length === 0) return;
+    const acrossZones = bytesAcrossZones(now) - bytesAcrossZones(before);
+    this.busy = [...this.busy.slice(-(SAMPLES - 2)), { copies, acrossZones }];
+  }
+
+  replication(): { readonly copies: ReplicationRow['copies']; readonly acrossZonesPerS: number } | null {
+    const { busy } = this;
+    if (busy.length === 0) return null;
+    const rate = (of: (sent: Sent) => number) =>
+      perSecond(
+        busy.reduce((sum, sent) => sum + of(sent), 0),
+        busy.length * SAMPLE_US,
+      );
+    const copies = (this.samples.at(-1)?.copies ?? [])
+      .map(({ from, to }) => ({ from, to, bytesPerS: rate((sent) => bytesOf(sent.copies, { from, to })) }))
+      .filter(({ bytesPerS }) => bytesPerS > 0);
+    return { copies, acrossZonesPerS: rate(({ acrossZones }) => acrossZones) };
   }
 
   links(): {
@@ -61,6 +102,7 @@ export class Rates {
   clone(): Rates {
     const copy = new Rates();
     copy.samples = this.samples;
+    copy.busy = this.busy;
     return copy;
   }
 
@@ -80,9 +122,16 @@ function perSecond(count: number, us: number): number {
 
 function sampleOf(world: World): Sample {
   const regions = new Map<RegionId, { writes: number; reads: number }>();
+  const copies: Copies[] = [];
+  let upstream = 0;
   for (const process of world.allProcesses()) {
     if (!isStore(process)) continue;
-    for (const { region, writesApplied, readsServed } of storeActor(process).view(world.now).regions) {
+    const actor = storeActor(process);
+    const view = actor.view(world.now);
+    if (process.cluster === 'upstream' && ++upstream <= PAIRED_STORES_MAX)
+      for (const [to, { payload }] of actor.meter.stores)
+        copies.push({ from: view.store.id, to, bytes: payload });
+    for (const { region, writesApplied, readsServed } of view.regions) {
       // Every peer applies the writes; reads are served by whoever leads.
       const known = regions.get(region.id);
       if (known === undefined) regions.set(region.id, { writes: writesApplied, reads: readsServed });
@@ -95,5 +144,13 @@ function sampleOf(world: World): Sample {
   const links = world.traffic
     .byLink()
     .map(({ from, to, bytes, messages }) => ({ from, to, bytes, messages }));
-  return { at: world.now, links, regions };
+  return { at: world.now, links, regions, copies: upstream > PAIRED_STORES_MAX ? [] : copies };
+}
+
+function bytesOf(copies: readonly Copies[], { from, to }: Omit<Copies, 'bytes'>): number {
+  return copies.find((pair) => pair.from === from && pair.to === to)?.bytes ?? 0;
+}
+
+function bytesAcrossZones({ links }: Sample): number {
+  return links.reduce((sum, { from, to, bytes }) => (from === to ? sum : sum + bytes), 0);
 }

@@ -155,7 +155,7 @@ test('a database that commits and cannot say so has the rows already: the change
   ]);
   expect(engine.drained).toBe(true);
   expect(engine.violations).toEqual([]);
-  expect(targetOf(engine).balances).toEqual({ sum: 4_000, expected: 4_000 });
+  expect(targetOf(engine).balances).toMatchObject({ sum: 4_000, expected: 4_000 });
 });
 
 test('a queue that is away makes the changefeed warn, and nothing is lost', () => {

@@ -129,8 +129,12 @@ function balancesIn(server: SqlServerActor, { workload }: ScenarioDoc): TargetRo
   const rows = server.rows(ACCOUNTS.name);
   if (bank === undefined || other !== undefined || rows.length === 0) return null;
   const column = 1 + ACCOUNTS.columns.findIndex(({ name }) => name === 'balance');
-  const sum = rows.reduce((total, { cells }) => total + Number(cells[column]), 0);
-  return { sum, expected: bank.accounts * bank.balance };
+  const each = rows.map(({ cells }) => Number(cells[column]));
+  return {
+    each,
+    sum: each.reduce((total, balance) => total + balance, 0),
+    expected: bank.accounts * bank.balance,
+  };
 }
 
 function readerOf(world: World, broker: ProcessId, topic: string): ReaderRow | null {

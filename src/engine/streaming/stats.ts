@@ -7,8 +7,8 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { physicalMs } from '../../model/ts.ts';
-import { english } from '../../model/words/index.ts';
 import { putChain } from '../../model/words/statement.ts';
+import type { Vocabulary } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { Series } from '../analysis/series.ts';
@@ -98,7 +98,7 @@ export class StreamStats {
     }
   }
 
-  report(world: World): StreamReport[] {
+  report(world: World, words: Vocabulary): StreamReport[] {
     return clustersOf(this.doc, world).map((cluster) => {
       const { id } = cluster.spec;
       const { views, restarts, logKeptBytes, rowsRepeated } = this.clusters.get(id) ?? new ClusterStats();
@@ -111,7 +111,7 @@ export class StreamStats {
           committedEpoch: committed === 0 ? null : committed,
           lagMs: age.count === 0 ? null : { p50: ms(age, 50), p99: ms(age, 99) },
           feedLagMs: age.count === 0 ? null : ms(feedLag, 50),
-          heldBy: heldBy.length === 0 ? null : putChain(heldBy, english),
+          heldBy: heldBy.length === 0 ? null : putChain(heldBy, words),
         };
       });
       return {

@@ -29,6 +29,7 @@ export function frameOf(run: Run): Frame {
   const standing = run.witness?.standing(run) ?? null;
   const stores = storeViews(world);
   const changefeeds = changefeedRows(run);
+  const sent = watch.rates.replication();
   return {
     at: world.now,
     validUntil: run.state === 'running' ? Math.max(world.now, run.nextAt) : doc.untilUs,
@@ -55,6 +56,7 @@ export function frameOf(run: Run): Frame {
     checks: standing?.checks ?? [],
     caveats: caveatsWhile(run.state, standing?.caveats ?? []),
     alerts: standing?.alerts ?? [],
+    alertGauges: standing?.alertGauges ?? [],
     recovery: standing?.recovery ?? null,
     faults: conductor.faults,
     links: watch.rates.links().map((link) => ({
@@ -62,6 +64,8 @@ export function frameOf(run: Run): Frame {
       usdPerMonth: link.from === link.to ? 0 : usdPerMonth(link.bytesPerS, doc),
       ...world.conditions.link('', link.from, '', link.to),
     })),
+    replication:
+      sent === null ? null : { copies: sent.copies, usdPerMonth: usdPerMonth(sent.acrossZonesPerS, doc) },
   };
 }
 

@@ -131,6 +131,8 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
     alerts: [],
     recovery: null,
     faults: [],
+    replication: null,
+    alertGauges: [],
     links: [
       {
         from: 'az-1',

@@ -1,9 +1,10 @@
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { TraceFilter, TraceWindow } from '../api.ts';
+import type { TraceWindow } from '../api.ts';
 import { concerns, involves, says } from './trace-store.ts';
+import type { Search } from './trace-store.ts';
 
 /** What changes the course of a run, and is rare: whoever tells a run asks for all of it, from the beginning on. */
-const TURNING: ReadonlySet<TraceKind> = new Set<TraceKind>([
+export const TURNING_POINTS: readonly TraceKind[] = [
   'check.violated',
   'command.applied',
   'fault.began',
@@ -19,18 +20,23 @@ const TURNING: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'region.merge-committed',
   'region.split-proposed',
   'run.drained',
-]);
+];
 
 /** Of the largest runs the oldest are forgotten: about 10 MB. */
 const KEPT_MAX = 40_000;
 
-/** All turning points of a run up to its newest moment; nothing has to be replayed for them. */
-export class TurningPoints {
+/** All records of some kinds up to the run's newest moment; nothing has to be replayed for them. */
+export class KeptKinds {
+  private readonly kinds: ReadonlySet<TraceKind>;
   private records: TraceRecord[] = [];
   private oldestKept = 0;
 
+  constructor(kinds: readonly TraceKind[]) {
+    this.kinds = new Set(kinds);
+  }
+
   push(record: TraceRecord): void {
-    if (!TURNING.has(record.event.kind)) return;
+    if (!this.kinds.has(record.event.kind)) return;
     this.records.push(record);
     if (this.records.length < KEPT_MAX * 1.25) return;
     this.records = this.records.slice(-KEPT_MAX);
@@ -42,10 +48,10 @@ export class TurningPoints {
     while ((this.records.at(-1)?.n ?? -1) >= length) this.records.pop();
   }
 
-  /** Null when the filter asks for more than turning points. */
-  window(filter: TraceFilter, endOrdinal: number): TraceWindow | null {
+  /** Null when the filter asks for other kinds. */
+  window(filter: Search, endOrdinal: number): TraceWindow | null {
     const kinds = new Set(filter.kinds);
-    if (filter.kinds === null || !filter.kinds.every((kind) => TURNING.has(kind))) return null;
+    if (filter.kinds === null || !filter.kinds.every((kind) => this.kinds.has(kind))) return null;
     const text = filter.text.trim().toLowerCase();
     const found = this.records.filter(
       (record) =>
@@ -54,7 +60,7 @@ export class TurningPoints {
         kinds.has(record.event.kind) &&
         (filter.region === null || concerns(record.event, filter.region)) &&
         (filter.process === null || involves(record, filter.process)) &&
-        (text === '' || says(record.event, text)),
+        (text === '' || says(record.event, text, filter.describe)),
     );
     return {
       records: filter.limit > 0 ? found.slice(-filter.limit) : [],

@@ -1,0 +1,467 @@
+import { AssertionError, must } from '../base/assert.ts';
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import type { Violation } from '../checks/index.ts';
+import type { Action } from '../model/command.ts';
+import type { Committed, Followed } from '../model/committed.ts';
+import type { RunCondition } from '../model/condition.ts';
+import type { Frame, MarkRow, RunState, SeriesWindow } from '../model/frame.ts';
+import type { HeatWindow } from '../model/heat.ts';
+import type { ProcessId, RegionId } from '../model/ids.ts';
+import type { ExperimentSpec } from '../model/experiment.ts';
+import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
+import type { SpaceTime } from '../model/spacetime.ts';
+import type { SimTime } from '../model/time.ts';
+import type { TraceRecord } from '../model/trace.ts';
+import type { RefusalStatement } from '../model/words/refusals.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import { firstDifference, inOrder } from '../scenario/document/commands.ts';
+import type { Advanced, Caption, Engine, EngineOptions, Refusal, TraceFilter, TraceWindow } from './api.ts';
+import { LIMITS } from '../scenario/document/limits.ts';
+import type { RunPrint } from '../scenario/link/run-print.ts';
+import { AnalysisHistory } from './analysis/analysis-history.ts';
+import { committedIn } from './view/committed.ts';
+import { frameOf } from './view/frame.ts';
+import { Experiment } from './experiment/experiment.ts';
+import { WriteFollower } from './experiment/follow-write.ts';
+import { Delivered } from './journal/delivered.ts';
+import { Journal } from './journal/journal.ts';
+import { ITEMS_BETWEEN, ITEMS_BETWEEN_SPARSE, Keyframes } from './history/keyframes.ts';
+import { ReplayCheck } from './history/replay-check.ts';
+import { PrintLog } from './history/print-log.ts';
+import { whySinkIsUnfit } from '../scenario/document/sinks.ts';
+import { futile } from './actions/futile.ts';
+import { impossible } from './actions/index.ts';
+import { withRolesFilled } from './actions/roles.ts';
+import { ReplaySelfTest } from './history/replay-self-test.ts';
+import type { Analysis } from './analysis/analysis.ts';
+import type { Run } from './run/run.ts';
+import { spaceTimeOf } from './view/spacetime.ts';
+import { isRecovering } from './recovery/index.ts';
+import { unequalRegions } from './servers/replicas.ts';
+import type { Scrape } from './metrics/families.ts';
+import { startRun } from './run/start.ts';
+import { TraceHistory } from './history/trace-history.ts';
+import type { Describe } from './history/trace-store.ts';
+import { Waiting } from './history/run-until.ts';
+
+/** Items that one `step` to the next message or tick may take: more means that there is none. */
+const STEP_ITEMS_MAX = 100_000;
+
+interface History {
+  readonly keyframes: Keyframes;
+  readonly replayCheck: ReplayCheck;
+  readonly trace: TraceHistory;
+  readonly selfTest: ReplaySelfTest;
+  readonly journal: Journal;
+  readonly delivered: Delivered;
+}
+
+/** Builds the cluster of a document and stands at time 0. Fails with one line when it cannot be built. */
+export function createCore(doc: ScenarioDoc, options: EngineOptions): Result<EngineCore> {
+  const started = startRun(doc, options.history, options.memoryBytes);
+  return started.ok ? ok(new EngineCore(started.value, options)) : started;
+}
+
+/** Plays, seeks and changes a run. It has no English: `readings.ts` has that, and `engine.ts` joins the two. */
+export class EngineCore implements Omit<
+  Engine,
+  'inspect' | 'details' | 'written' | 'report' | 'trace' | 'runUntil'
+> {
+  private run: Run;
+  private document: ScenarioDoc;
+  private readonly history: History | null;
+  private newestAt: SimTime = 0;
+  private newestHandled = 0;
+  private readonly analysisHistory: AnalysisHistory;
+  private readonly prints = new PrintLog();
+  /** As the document was given. */
+  private readonly givenCommands: readonly ScenarioCommand[];
+  /** What the run is played up to just now. */
+  private waiting: Waiting | null = null;
+  onRecord: ((record: TraceRecord) => void) | null = null;
+
+  constructor(run: Run, options: EngineOptions) {
+    this.document = run.doc;
+    this.givenCommands = run.doc.commands;
+    this.run = run;
+    this.analysisHistory = new AnalysisHistory(run.doc, options.history, options.checks);
+    this.history = options.history
+      ? {
+          keyframes: new Keyframes(run),
+          replayCheck: new ReplayCheck(),
+          trace: new TraceHistory(options.recordsMax, options.keptKinds),
+          selfTest: new ReplaySelfTest(),
+          journal: new Journal(),
+          delivered: new Delivered(),
+        }
+      : null;
+    this.listen();
+  }
+
+  get doc(): ScenarioDoc {
+    return this.document;
+  }
+
+  get at(): SimTime {
+    return this.run.world.now;
+  }
+
+  get newest(): SimTime {
+    return this.newestAt;
+  }
+
+  get keyframeAt(): SimTime {
+    return this.history?.keyframes.momentBefore(this.at) ?? 0;
+  }
+
+  get keyframes(): Engine['keyframes'] {
+    if (this.history === null) return null;
+    const { count, bytesKept } = this.history.keyframes;
+    return { count, bytes: bytesKept };
+  }
+
+  get state(): RunState {
+    return this.run.state;
+  }
+
+  get ended(): boolean {
+    return this.run.state !== 'running';
+  }
+
+  get drained(): boolean {
+    return this.run.watch.progress.drained;
+  }
+
+  get atRest(): boolean {
+    const { conductor, watch, world } = this.run;
+    return conductor.lost ? !isRecovering(conductor.failover, world) : watch.progress.atRest;
+  }
+
+  get unequalRegions(): readonly RegionId[] {
+    return this.run.conductor.lost ? [] : unequalRegions(this.run.world);
+  }
+
+  get memoryBytes(): number {
+    return this.run.watch.memory.bytes;
+  }
+
+  get events(): number {
+    return this.run.world.handled;
+  }
+
+  get traceLength(): number {
+    return this.run.world.traceLength;
+  }
+
+  get fingerprint(): string {
+    return this.run.world.fingerprint.hex();
+  }
+
+  get refusals(): readonly Refusal[] {
+    return this.run.conductor.refusals;
+  }
+
+  get violations(): readonly Violation[] {
+    return this.analysisHistory.violations(this.run);
+  }
+
+  /* ---- moving --------------------------------------------------------------------------------------- */
+
+  advance(goal: SimTime, itemsMax = Infinity, sparse = false): Advanced {
+    // Simulated time is whole; a viewer's cursor may be between two microseconds.
+    const until = Math.floor(goal);
+    let handled = 0;
+    const { history, run } = this;
+    if (until < run.world.now) return { at: this.at, ended: this.ended, handled };
+    if (history === null) {
+      handled = run.advance(until, itemsMax);
+      this.note();
+      return { at: this.at, ended: this.ended, handled };
+    }
+    const spacing = sparse ? ITEMS_BETWEEN_SPARSE : ITEMS_BETWEEN;
+    for (;;) {
+      const portion = Math.min(itemsMax - handled, history.keyframes.itemsLeft(run, spacing));
+      const count = run.advance(until, portion);
+      handled += count;
+      this.note(spacing);
+      if (count < portion || handled >= itemsMax || this.hasMet) break;
+    }
+    return { at: this.at, ended: this.ended, handled };
+  }
+
+  advanceUntil(
+    condition: RunCondition,
+    describe: Describe,
+    until: SimTime,
+    itemsMax = Infinity,
+  ): Advanced & { readonly met: string | null } {
+    const { beats } = this.run.watch;
+    const waiting = new Waiting(condition, beats, describe);
+    this.waiting = waiting;
+    // A caption at a fixed time happens by itself: nothing in the trace tells of it.
+    const timed = condition.on === 'caption' ? beats.nextTimed(this.at) : null;
+    try {
+      const advanced = this.advance(Math.min(until, timed?.at ?? until), itemsMax);
+      const reached = timed !== null && this.at === timed.at;
+      return { ...advanced, met: waiting.met ?? (reached ? beats.caption(this.at).caption : null) };
+    } finally {
+      this.waiting = null;
+    }
+  }
+
+  step(what: 'event' | 'message' | 'tick'): void {
+    for (let i = 0; i < STEP_ITEMS_MAX; i++) {
+      const next = this.run.world.nextAt === this.run.nextAt ? this.run.world.nextItem() : null;
+      const { handled } = this.run.world;
+      if (!this.run.step()) break;
+      if (what === 'event') break;
+      // Items of processes that are down pass by in silence; only what was handled counts.
+      const isIt =
+        what === 'message' ? next?.type === 'deliver' : next?.type === 'timer' && next.timer?.kind === 'tick';
+      if (isIt && this.run.world.handled > handled) break;
+    }
+    this.note();
+  }
+
+  seek(at: SimTime): void {
+    const goal = Math.floor(Math.max(0, Math.min(at, this.document.untilUs)));
+    if (goal < this.at || this.history?.keyframes.hasNearer(this.run, goal) === true) this.restore(goal);
+    this.advance(goal);
+  }
+
+  act(action: Action): Result<null, RefusalStatement> {
+    // A command of a moment comes after everything else of that moment, now as in every replay.
+    this.advance(this.at);
+    if (this.ended) return fail(['no.run-left']);
+    const reason = this.impossible(action);
+    if (reason !== null) return fail(reason);
+    if (this.run.conductor.executed >= LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
+    this.dropFuture();
+    const { run } = this;
+    const { executed } = run.conductor;
+    const { commands } = this.document;
+    const command = { at: this.at, ...action };
+    this.document = {
+      ...this.document,
+      commands: [...commands.slice(0, executed), command, ...commands.slice(executed)],
+    };
+    run.doc = this.document;
+    run.performCommand();
+    this.note();
+    return ok(null);
+  }
+
+  rewrite(commands: readonly ScenarioCommand[]): Result<null, RefusalStatement> {
+    const { document } = this;
+    if (this.history === null) return fail(['no.history']);
+    if (commands.length > LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
+    for (const { at, do: what } of commands)
+      if (!Number.isInteger(at) || at < 0 || at > document.untilUs)
+        return fail(['no.moment', what, at, document.untilUs]);
+    const sorted = inOrder(commands);
+    const from = firstDifference(document.commands, sorted);
+    const { at } = this;
+    this.document = { ...document, commands: sorted };
+    this.run.doc = this.document;
+    if (from > this.newestAt) return ok(null);
+    // Nothing before the first difference changes; all of its own moment is done anew.
+    this.restore(from - 1);
+    if (from > 0) this.advance(from - 1);
+    this.cut();
+    if (at < from) this.seek(at);
+    return ok(null);
+  }
+
+  impossible(given: Action): RefusalStatement | null {
+    const { conductor, world } = this.run;
+    const action = withRolesFilled(given, world);
+    const unfit = whySinkIsUnfit(action, world.now, this.document);
+    return (
+      impossible(action, conductor.situation(this.document, world)) ??
+      (unfit === null ? futile(action, world) : ['no.sink', unfit])
+    );
+  }
+
+  /* ---- looking -------------------------------------------------------------------------------------- */
+
+  frame(): Frame {
+    return frameOf(this.run);
+  }
+
+  marks(): readonly MarkRow[] {
+    return this.analysisHistory.analysis.marks;
+  }
+
+  caption(): Caption {
+    return this.run.watch.beats.caption(this.at);
+  }
+
+  series(from: SimTime, to: SimTime, points: number): SeriesWindow {
+    const { marks, series } = this.analysisHistory.analysis;
+    return {
+      ...series.window(from, to, points),
+      marks: marks.filter((mark) => mark.at >= from && mark.at <= to),
+    };
+  }
+
+  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow {
+    return this.analysisHistory.analysis.heat.window(from, to, columnsMax, bandsMax);
+  }
+
+  /** Without `describe`, a filter's text is looked for only in the kinds of events. */
+  search(filter: TraceFilter, describe?: Describe): TraceWindow {
+    if (this.history === null) return { records: [], matched: 0, oldestKept: this.traceLength };
+    // Of the cursor's own moment, what it has not reached yet is not shown.
+    const end = filter.before <= this.at ? this.traceLength : Infinity;
+    const { keyframes, trace } = this.history;
+    return trace.window({ ...filter, describe }, end, (n, at) =>
+      this.givenUp(keyframes.before(n, at, this.document)),
+    );
+  }
+
+  journal(from: SimTime, to: SimTime): JournalWindow {
+    return this.past.journal.window(from, to);
+  }
+
+  delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[] {
+    return this.history?.delivered.since(after, favourite) ?? [];
+  }
+
+  experiment(spec: ExperimentSpec): Experiment {
+    const first = must(this.document.commands[spec.commands[0] ?? -1], 'first command of an experiment');
+    return new Experiment(this.copyAt(first.at - 1), this.past.journal, spec);
+  }
+
+  followWrite(from: SimTime, region: RegionId): WriteFollower {
+    // The follower covers new ground in slices, so that the run itself does not wait for it.
+    return new WriteFollower(this.copyAt(Math.min(from, this.newestAt)), this.past.journal, from, region);
+  }
+
+  spaceTime(from: SimTime, to: SimTime): SpaceTime {
+    const { history } = this;
+    if (history === null) throw new AssertionError('an engine without history cannot draw the past');
+    const copy = this.givenUp(history.keyframes.nearest(Math.max(0, from - 1), this.document));
+    return spaceTimeOf(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at));
+  }
+
+  committed(process: ProcessId, since: Followed): Committed | null {
+    return committedIn(this.run.world, process, since);
+  }
+
+  scrape(): Scrape {
+    return this.analysisHistory.analysis.collector.scrape(this.run.world);
+  }
+
+  get runAtCursor(): Run {
+    return this.run;
+  }
+
+  analysisAtCursor(): Analysis {
+    const { analysisHistory, history, run } = this;
+    return history === null ? analysisHistory.analysis : analysisHistory.chronicleAt(run, history.keyframes);
+  }
+
+  print(until: SimTime): RunPrint {
+    return this.prints.upTo(until);
+  }
+
+  differsFrom(print: RunPrint): SimTime | null {
+    const until = Math.min(
+      this.document.untilUs,
+      firstDifference(this.givenCommands, this.document.commands),
+    );
+    return this.prints.differsFrom(print, until, this.ended ? this.at : null);
+  }
+
+  /* ---- history -------------------------------------------------------------------------------------- */
+
+  private get past(): History {
+    return must(this.history, 'history of an engine that is asked about the past');
+  }
+
+  /** A copy of the run at a moment, or before its first item for −1. Nobody judges what it does from there. */
+  private copyAt(at: SimTime): Run {
+    const copy = this.past.keyframes.nearest(at, this.document);
+    // Over known ground it repeats the violations that were found, so that its records keep their numbers.
+    if (at >= 0) this.givenUp(copy).advance(Math.min(at, this.newestAt), Infinity);
+    copy.witness = null;
+    if (at > this.newestAt) copy.advance(at, Infinity);
+    return copy;
+  }
+
+  private restore(at: SimTime): void {
+    const { history } = this;
+    if (history === null) throw new AssertionError('an engine without history cannot go back');
+    this.run = history.keyframes.takeBack(this.run, at);
+    history.delivered.clear();
+    history.trace.restored(this.run.world.traceLength);
+    this.listen();
+  }
+
+  /** A copy of the run that goes over known ground once more and is given up. */
+  private givenUp(copy: Run): Run {
+    copy.witness = this.analysisHistory.memory;
+    return copy;
+  }
+
+  /** What the run is played up to has come. */
+  private get hasMet(): boolean {
+    return this.waiting !== null && this.waiting.met !== null;
+  }
+
+  /** After moving: is this new ground? */
+  private note(spacing = ITEMS_BETWEEN): void {
+    const { world } = this.run;
+    if (world.handled < this.newestHandled || world.now < this.newestAt) return;
+    this.newestAt = world.now;
+    this.newestHandled = world.handled;
+    if (this.history === null) return;
+    const { keyframes, replayCheck, selfTest } = this.history;
+    if (keyframes.maybeKeep(this.run, spacing))
+      selfTest.onKept(this.run, keyframes, replayCheck, this.analysisHistory.memory);
+    this.analysisHistory.maybeKeep();
+  }
+
+  /** What was computed beyond the cursor is not the future any more; neither are the commands in it. */
+  private dropFuture(): void {
+    const { history, run } = this;
+    const isPast = run.world.handled < this.newestHandled || run.world.now < this.newestAt;
+    if (!isPast || history === null) return;
+    this.document = { ...this.document, commands: this.document.commands.slice(0, run.conductor.executed) };
+    run.doc = this.document;
+    this.cut();
+  }
+
+  /** The cursor's moment is the newest: what was computed beyond it is forgotten. */
+  private cut(): void {
+    const { history, run } = this;
+    this.prints.truncate(run.sampledAt);
+    if (history === null) return;
+    history.replayCheck.truncate(run.world.traceLength);
+    history.trace.truncate(run.world.traceLength);
+    history.journal.truncate(run.world.traceLength);
+    history.keyframes.truncate(run);
+    this.analysisHistory.cut(run, history.keyframes);
+    this.newestAt = run.world.now;
+    this.newestHandled = run.world.handled;
+  }
+
+  private listen(): void {
+    const { run, history } = this;
+    run.witness = this.analysisHistory;
+    run.listener = (record) => {
+      const isNew = history === null || history.replayCheck.note(record, run.world.fingerprint.short);
+      history?.trace.note(record, isNew);
+      if (isNew) history?.journal.note(record);
+      if (isNew) this.onRecord?.(record);
+      if (this.waiting?.onRecord(record) === true) run.halt();
+    };
+    if (history !== null)
+      run.world.onDelivered = (batch, isDropped) => history.delivered.note(batch, isDropped);
+    run.onSampled = () => {
+      this.prints.note(run.world.now, run.world.fingerprint);
+      if (this.waiting?.onSample(run.watch.lags, run.world.now) === true) run.halt();
+    };
+  }
+}

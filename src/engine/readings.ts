@@ -1,0 +1,23 @@
+import type { EntityRef, Inspection } from '../model/frame.ts';
+import type { Report } from '../model/report.ts';
+import { reportOf } from './analysis/report.ts';
+import type { WrittenFile } from './api.ts';
+import type { EngineCore } from './core.ts';
+import { inspect } from './view/inspect.ts';
+import { writtenIn } from './view/servers.ts';
+
+/** What is read from a run for people: inspections, the report, files, and events in English. A run plays without any of it. */
+
+export { describe } from '../model/describe.ts';
+
+export function details(core: EngineCore, ref: EntityRef): Inspection | null {
+  return inspect(ref, core.runAtCursor);
+}
+
+export function written(core: EngineCore): readonly WrittenFile[] {
+  return writtenIn(core.runAtCursor.world);
+}
+
+export function report(core: EngineCore): Report {
+  return reportOf(core.runAtCursor, core.analysisAtCursor());
+}
