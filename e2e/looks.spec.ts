@@ -41,7 +41,7 @@ test('a link without a look opens in the instruments, as it always did', async (
 
 test('the cluster is drawn after a streaming story, and a reload keeps the look', async ({ page }) => {
   await open(page, '');
-  await chooseStory(page, 'One slow view holds all');
+  await chooseStory(page, 'One slow view holds back all others');
   await chooseStory(page, 'A store dies');
   await expect(page.getByRole('button', { name: /^Region \d, store \d/ })).toHaveCount(18);
   await page.reload();

@@ -6,13 +6,13 @@ test('a story’s captions fall silent once the run is another one, and the page
   page,
 }) => {
   await openAt(page, 'first-light', '9s');
-  await expect(page.locator(caption)).toContainText('Region 2 hands its leadership to store 3');
+  await expect(page.locator(caption)).toContainText('Region 2 transfers its leadership to store 3');
   await seek(page, '5s');
   expect(await act(page, 'kill process=store-3')).toBe('');
   await seek(page, '5.6s');
   await expect(page.locator(caption)).toContainText('You killed store 3.');
   await seek(page, '9s');
-  await expect(page.locator(caption)).not.toContainText('hands its leadership');
+  await expect(page.locator(caption)).not.toContainText('transfers its leadership');
   // The run is at an end of what the story suggests, too.
   await expect(page.getByRole('button', { name: /^Try:/ })).toHaveCount(0);
 });
@@ -20,13 +20,13 @@ test('a story’s captions fall silent once the run is another one, and the page
 test('without a rule the page does not say that all is well', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'half-committed', '9s');
-  await expect(page.locator(caption)).toContainText('The sum is what it was.');
+  await expect(page.locator(caption)).toContainText('The sum has not changed.');
   await page.keyboard.press('b');
   await page.getByRole('button', { name: 'Look around in the broken run' }).click({ timeout: 30_000 });
   await expect(page.locator('[data-view=story]')).toBeVisible();
   await seek(page, '8.5s');
   await expect(page.locator(caption)).toContainText('A promise is broken.');
-  await expect(page.locator(caption)).not.toContainText('The sum is what it was');
+  await expect(page.locator(caption)).not.toContainText('The sum has not changed');
 });
 
 test('what a story is about is drawn large', async ({ page }) => {

@@ -41,7 +41,7 @@ describe('lists', () => {
     const { out } = await cli(['list', '--json']);
     const list = JSON.parse(out) as { id: string; title: string; shows: string }[];
     expect(list.slice(0, 2)).toMatchObject([
-      { id: 'first-light', title: 'First light' },
+      { id: 'first-light', title: 'First light: a tour of the whole system' },
       { id: 'a-store-dies', title: 'A store dies' },
     ]);
     for (const { title, shows } of list) expect([title, shows]).not.toContain('');

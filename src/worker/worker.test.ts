@@ -73,7 +73,7 @@ describe('the door', () => {
     const loaded = await door.load(story());
     expect(loaded).toMatchObject({
       ok: true,
-      value: { title: 'First light', frame: { at: 0, run: 'running' } },
+      value: { title: 'First light: a tour of the whole system', frame: { at: 0, run: 'running' } },
     });
     let moved = await door.advance(2 * S, 10_000);
     expect(moved.frame.at).toBe(2 * S);

@@ -47,7 +47,7 @@ export const aStoreDies = story({
       id: 'calm',
       on: { at: 0 },
       caption:
-        'Three zones, one database. Each zone holds a copy of every Region; the filled one takes its writes.',
+        'Three zones, one database. Each zone holds a replica of every Region; the filled one is the leader and takes the writes.',
     },
     {
       id: 'crash',

@@ -3,10 +3,11 @@ import { at, drill } from './drill.ts';
 /** Raft paper, figure 2: what an answer says must be on disk. */
 export const ackBeforeDisk = drill({
   id: 'ack-before-disk',
-  title: 'Two disks stand still, then the power fails',
+  title: 'Two disks stall, then the power fails',
   shows:
-    'The disks of stores 2 and 3 stand still, so they acknowledge nothing, and nothing is committed. Then all three stores lose power and the first comes back last. Without R-ACK-AFTER-PERSIST the ' +
-    'two followers had said yes to what they never wrote: store 1 told its clients so, and the next leader knows nothing of it.',
+    'The disks of stores 2 and 3 stall, so they acknowledge nothing and nothing commits. Then all three stores lose power, and store 1 restarts last. ' +
+    'Without R-ACK-AFTER-PERSIST the followers acknowledge entries that they never wrote, store 1 reports success to its clients, and the next leader lacks' +
+    ' those writes.',
   commands: [
     { at: at(3), do: 'fault', id: 'disk-2', fault: 'stall-disk', with: { process: 'store-2' } },
     { at: at(3), do: 'fault', id: 'disk-3', fault: 'stall-disk', with: { process: 'store-3' } },
@@ -25,22 +26,23 @@ export const ackBeforeDisk = drill({
     {
       id: 'stalled',
       on: { kind: 'fault.began', nth: 2 },
-      caption: 'Two disks stand still. Appends wait in memory, and so does every client.',
+      caption: 'Two disks stall. The followers cannot persist new entries, so every write waits.',
     },
     {
       id: 'dark',
       on: { kind: 'process.crashed', nth: 3 },
-      caption: 'The power fails. What was not flushed is gone; nobody was told that it was safe.',
+      caption:
+        'The power fails. Entries that were not flushed are lost, but no client was told that they were safe.',
     },
     {
       id: 'elected',
       on: { kind: 'raft.recovered', nth: 2 },
-      caption: 'Stores 2 and 3 are a majority and elect leaders with what their disks hold.',
+      caption: 'Stores 2 and 3 restart. They form a majority and elect leaders from what their disks hold.',
     },
     {
       id: 'last',
       on: { kind: 'raft.recovered', nth: 5 },
-      caption: 'Store 1 is back last. It drops what was never committed.',
+      caption: 'Store 1 restarts last, and drops the entries that were never committed.',
     },
   ],
 });

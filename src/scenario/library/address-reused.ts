@@ -6,7 +6,8 @@ export const addressReused = story({
   id: 'address-reused',
   title: 'A new store at an old address (tiflow#12162)',
   shows:
-    'Store 1 leaves, and its machine comes back as store 5. The capture has had a stream to that address before, and must ask for the new store there. With R-STORE-ID off it keeps asking for store 1, and the lag grows without end.',
+    'Store 1 is removed, and its machine rejoins as store 5. The capture has had a stream to that address before, and must now use the new store id. ' +
+    'Without R-STORE-ID it keeps asking for store 1, and the lag grows for ever.',
   seed: 1,
   cluster: CAPTURED,
   config: BARE_CONFIG,
@@ -23,19 +24,19 @@ export const addressReused = story({
     {
       id: 'leaves',
       on: { at: at(1.5) },
-      caption: 'Store 1 is taken out of service. Store 4 stands in for it.',
+      caption: 'Store 1 is decommissioned, and store 4 replaces it.',
     },
     {
       id: 'joins',
       on: { at: at(3.5) },
       caption:
-        'Its machine is wiped and joins as store 5: a new id at the old address. Store 4 can go again.',
+        'Its machine is wiped and rejoins as store 5, with a new id at the old address. Store 4 is removed again.',
     },
     {
       id: 'leads',
       on: { at: at(6) },
       caption:
-        'Store 5 takes the lead. The capture returns to the address that it knows, and asks for the new id.',
+        'Store 5 becomes the leader. The capture reconnects to the known address, and asks for the new id.',
     },
   ],
   untilUs: at(9),

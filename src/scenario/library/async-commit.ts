@@ -7,11 +7,11 @@ import { RECOVERY_SITE } from './txn-parts.ts';
 /** A commit ts that no provider of timestamps has given out. */
 export const asyncCommit = story({
   id: 'async-commit',
-  title: 'Committed as soon as it is locked',
+  title: 'Async commit: committed once all locks are in place',
   shows:
-    'Transactions commit asynchronously: once all locks stand they are committed, at the largest ts that a lock was told. Each store says one above everything that was read or promised there, and ' +
-    'shows the lock to readers while it is still on its way into the log. For a second the storage layer of store 1 stands still, with locks in it: R-TXN-MAX-TS, R-TXN-MEMORY-LOCK and ' +
-    'R-TXN-TRACK-LOCKS are what keeps readers and the changefeed right meanwhile.',
+    'With async commit, a transaction is committed once all its locks are in place, at the largest min_commit_ts among them. Each store picks that above ' +
+    'every earlier read and resolved ts, and shows a lock to readers before it is in the log. The storage layer of store 1 stalls for a second. ' +
+    'R-TXN-MAX-TS, R-TXN-MEMORY-LOCK and R-TXN-TRACK-LOCKS keep readers and the changefeed correct meanwhile.',
   seed: 3,
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
@@ -43,23 +43,24 @@ export const asyncCommit = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Money moves between ten accounts in two Regions. Nobody asks PD for a commit ts: it follows from the locks.',
+        'Money moves between ten accounts in two Regions. No transaction asks PD for a commit ts: it is computed from the locks.',
     },
     {
       id: 'stalled',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'The storage layer of store 1 stands still. Locks that come now are in its memory and not in its log; readers run into them all the same, and the resolved ts waits.',
+        'The storage layer of store 1 stalls. New locks are only in its memory, but readers still see them, and the resolved ts waits.',
     },
     {
       id: 'healed',
       on: { kind: 'fault.healed', nth: 1 },
-      caption: 'The locks go on into the log and their transactions commit, above every ts that was read at.',
+      caption:
+        'The locks reach the log, and their transactions commit with timestamps above every earlier read.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'The sum was right at every moment, here and on the second cluster.',
+      caption: 'The sum was right at every moment, in both clusters.',
     },
   ],
   rate: 0.1,

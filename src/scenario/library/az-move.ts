@@ -4,9 +4,10 @@ import { at, drill, DRILL_LOAD } from './drill.ts';
 /** Placement by zone (PD location labels): replicas of a Region belong into different zones. */
 export const azMove = drill({
   id: 'az-move',
-  title: 'Replicas move apart, zone by zone',
+  title: 'PD restores zone isolation',
   shows:
-    'An operator has put two replicas of a Region into one zone. PD’s placement checker moves one to the zone that has none, because there it is better isolated; watch the joint state in the inspector.',
+    'An operator puts two replicas of a Region into one zone. PD’s placement checker moves one to the zone that has none. The inspector shows the joint ' +
+    'configuration during the move.',
   config: {
     ...WATCHABLE_CONFIG,
     pd: {
@@ -30,18 +31,17 @@ export const azMove = drill({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'One replica in each zone. Somebody is about to move one by hand.',
+      caption: 'Each zone has one replica. An operator is about to move one by hand.',
     },
     {
       id: 'moved',
       on: { kind: 'pd.operator-finished', nth: 1 },
-      caption: 'Stores 1 and 4 are in one zone: if it fails, so do two of three replicas.',
+      caption: 'Stores 1 and 4 are in the same zone. If it fails, the Region loses its majority.',
     },
     {
       id: 'checked',
       on: { kind: 'pd.operator-created', nth: 2 },
-      caption:
-        'The placement checker is switched on and finds a better place: store 3, in a zone of its own.',
+      caption: 'The placement checker is switched on. It moves a replica to store 3, whose zone has none.',
     },
     {
       id: 'apart',

@@ -4,9 +4,10 @@ import { at, drill, DRILL_LOAD } from './drill.ts';
 /** What PD does with stores that have nothing. */
 export const balance = drill({
   id: 'balance',
-  title: 'New stores fill up',
+  title: 'Scale-out: PD fills new stores',
   shows:
-    'One Region on three of six stores is split again and again. PD moves replicas to the stores that have none, without ever putting two replicas of a Region into one zone. It stops before all is even, and leaves the leaders where they are: what it tolerates is more than six Regions make up.',
+    'One Region on three of six stores is split repeatedly. PD moves replicas to the empty stores, and never puts two replicas of a Region into one zone. ' +
+    'With only six Regions its tolerance is reached early: the stores end up uneven, and no leader moves.',
   config: {
     ...WATCHABLE_CONFIG,
     store: { ...WATCHABLE_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
@@ -35,19 +36,19 @@ export const balance = drill({
     {
       id: 'split',
       on: { kind: 'region.updated', nth: 12 },
-      caption: 'The Region is split; all parts are still where the whole was.',
+      caption: 'The Region is split, and all its parts stay on the same three stores.',
     },
     {
       id: 'moving',
       on: { kind: 'pd.operator-created', nth: 6 },
       caption:
-        'The balance schedulers are switched on. PD moves a replica: a learner first, then a joint state in which old and new voters both count.',
+        'The balance schedulers are switched on. PD moves a replica: it adds a learner, then swaps the voters through joint consensus.',
     },
     {
       id: 'moved',
       on: { kind: 'region.destroyed', nth: 3 },
       caption:
-        'Replicas have left the full stores. PD rests when no two stores differ by more than two Regions; leaders it would move above a difference of ten.',
+        'PD stops once no two stores differ by more than two Regions. It would move leaders only above a difference of ten.',
     },
   ],
 });

@@ -15,9 +15,10 @@ const BANK = {
 
 export const bothDirections = story({
   id: 'both-directions',
-  title: 'Two clusters copy to each other (tiflow#10925)',
+  title: 'Bidirectional replication (tiflow#10925)',
   shows:
-    'Each cluster serves five accounts and copies them to the other. A sink marks what it writes, and stores send no marked row to the other changefeed. With R-BDR-SOURCE off a restarted capture forgets the mark, and old balances come back over new ones.',
+    'Each cluster serves five accounts and replicates them to the other. A sink marks its writes, and stores send no marked row to the reverse changefeed. ' +
+    'Without R-BDR-SOURCE a restarted capture forgets the mark, and old balances come back and overwrite new ones.',
   seed: 1,
   cluster: {
     ...CAPTURED,
@@ -37,18 +38,18 @@ export const bothDirections = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Both clusters take writes, each to five accounts. Each has a capture that copies them to the other.',
+        'Each cluster takes writes to five accounts, and has a capture that replicates them to the other.',
     },
     {
       id: 'marked',
       on: { kind: 'sink.wrote', nth: 1 },
       caption:
-        'Every copy carries a source id. Stores leave such rows out of their streams, so nothing comes back.',
+        'Every replicated row carries a source id. Stores leave such rows out of their streams, so no change loops back.',
     },
     {
       id: 'dies',
       on: { at: at(2.5) },
-      caption: 'The capture of the first cluster dies. The other direction goes on.',
+      caption: 'The capture of the first cluster dies. The other direction continues.',
     },
     {
       id: 'back',

@@ -5,10 +5,10 @@ import { story } from './story.ts';
 /** Everything between apply and the second cluster is slow enough to be overtaken. */
 export const busyFeed = story({
   id: 'busy-feed',
-  title: 'A busy feed',
+  title: 'A changefeed starts under load',
   shows:
-    'Applying, the CDC endpoint and the sink are slow, and a changefeed joins in the middle of the traffic. Each rule between a ' +
-    'write and its copy is needed here: switch one off and see which promise breaks.',
+    'The apply loop, the CDC endpoint and the sink are slow, and a changefeed starts in the middle of the traffic. Every rule between a write and its copy ' +
+    'matters here: switch one off and see which check fails.',
   seed: 3,
   cluster: {
     ...CAPTURED,
@@ -33,26 +33,24 @@ export const busyFeed = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Four clients put and delete. Each write is applied slowly, so at any moment some are under way on every store.',
+        'Four clients put and delete keys. Writes are applied slowly, so every store always has some in flight.',
     },
     {
       id: 'snapshot',
       on: { kind: 'cdc.snapshot-taken', nth: 1 },
       caption:
-        'A changefeed joins. In one step of the log the store takes a snapshot for the scan and begins to watch: what is in the ' +
-        'snapshot is not streamed, what comes later is not scanned.',
+        'A changefeed starts. At one log index, the store takes a snapshot for the scan and begins to stream. Each change is in the snapshot or in the stream, never in neither.',
     },
     {
       id: 'initialized',
       on: { kind: 'cdc.initialized', nth: 1 },
-      caption: 'The scan is through. Only from here on does the store send a resolved ts for this Region.',
+      caption: 'The incremental scan is complete. Only now may the store send a resolved ts for this Region.',
     },
     {
       id: 'resolved',
       on: { kind: 'cdc.resolved', nth: 3 },
       caption:
-        'A resolved ts stays below the oldest write under way on the whole store, a quorum has confirmed the leader, and it ' +
-        'waits in the same queue as the rows that were applied before it.',
+        'A resolved ts stays below the store’s oldest write in flight, needs a quorum to confirm the leader, and queues behind the rows that were applied before it.',
     },
     {
       id: 'drained',

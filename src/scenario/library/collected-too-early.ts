@@ -4,11 +4,12 @@ import { story } from './story.ts';
 
 export const collectedTooEarly = story({
   id: 'collected-too-early',
-  title: 'Deleted, and forgotten before anybody was told',
+  title: 'Garbage collection must wait for a paused changefeed',
   shows:
-    'Old versions are collected when they are older than two seconds: what a newer one has replaced, and deletes together with their mark. A changefeed is paused for longer than that. The owner keeps PD’s safe point below its ' +
-    'checkpoint (R-GC-SAFEPOINT), so its scan finds every delete when it goes on. With the rule off the marks are gone, the scan sees nothing where a key was deleted, and the second cluster keeps it for ever. Set ' +
-    'config.ticdc.gcTtlUs to 2s: then the wait is over before the changefeed goes on, and it fails with ErrGCTTLExceeded.',
+    'Garbage collection removes overwritten versions and delete markers after two seconds, and a changefeed is paused for longer. The owner keeps PD’s GC ' +
+    'safe point below the checkpoint (R-GC-SAFEPOINT), so the scan finds every delete on resuming. Without the rule the markers are gone, and the second ' +
+    'cluster keeps deleted keys for ever. With config.ticdc.gcTtlUs set to 2s, the protection expires first, and the changefeed fails with ' +
+    'ErrGCTTLExceeded.',
   seed: 21,
   cluster: CAPTURED,
   /** Real clusters keep versions for ten minutes; here for two seconds, and everybody asks twice a second. */
@@ -29,22 +30,22 @@ export const collectedTooEarly = story({
       id: 'collected',
       on: { kind: 'gc.collected', nth: 1 },
       caption:
-        'Two seconds have passed: PD lets the stores drop what was replaced or deleted before, as far as the changefeed has come.',
+        'After two seconds, PD lets the stores collect overwritten and deleted versions, up to the changefeed’s checkpoint.',
     },
     {
       id: 'paused',
       on: { at: 3.5 * US_PER_S },
-      caption: 'The changefeed is paused. Its checkpoint stands still, and so must the safe point.',
+      caption: 'The changefeed is paused. Its checkpoint stands still, and so must the GC safe point.',
     },
     {
       id: 'still',
       on: { at: 5 * US_PER_S },
-      caption: 'The last writes are done. Many keys end with a delete.',
+      caption: 'The last writes are done. Many keys end up deleted.',
     },
     {
       id: 'resumed',
       on: { kind: 'cdc.subscribed', nth: 2 },
-      caption: 'The changefeed goes on: its scan looks for all that happened since its checkpoint.',
+      caption: 'The changefeed resumes, and scans for every change since its checkpoint.',
     },
   ],
   untilUs: 12 * US_PER_S,

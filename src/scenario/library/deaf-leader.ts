@@ -8,9 +8,10 @@ const TICK_US = 50 * US_PER_MS;
 /** Raft thesis, 6.2: a leader that no follower hears. */
 export const deafLeader = drill({
   id: 'deaf-leader',
-  title: 'A leader without its quorum steps down',
+  title: 'Check-quorum: an isolated leader steps down',
   shows:
-    'Store 1 is cut off from the other stores but not from its clients. It must notice that no quorum answers and step down, or its clients wait for nothing while another store leads.',
+    'Store 1 is cut off from the other stores but not from its clients. It must notice that no quorum answers and step down. Otherwise its clients would ' +
+    'keep waiting while another store leads.',
   // Elections take half as long as elsewhere, so that what is long after one fits into the story.
   config: {
     ...WATCHABLE_CONFIG,
@@ -20,16 +21,16 @@ export const deafLeader = drill({
   commands: [cutBetween(1.5, 'cut-2', 1, 2), cutBetween(1.5, 'cut-3', 1, 3)],
   untilUs: at(14),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Region 1 is led from store 1.' },
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads Region 1.' },
     {
       id: 'cut',
       on: { at: at(1.5) },
-      caption: 'Store 1 hears from no other store any more. Its writes can no longer be committed.',
+      caption: 'Store 1 can no longer reach the other stores, so it cannot commit its writes.',
     },
     {
       id: 'down',
       on: { kind: 'raft.role-changed', nth: 4, region: 1, process: 'store-1' },
-      caption: 'Store 1 has stepped down and sends its clients away; the others elect a leader.',
+      caption: 'Store 1 has stepped down and redirects its clients. The other two elect a leader.',
     },
   ],
 });

@@ -4,10 +4,10 @@ import { at, drill } from './drill.ts';
 /** Raft thesis, 6.4: a read index is worth something only once a quorum confirmed the leader. */
 export const deposedReader = drill({
   id: 'deposed-reader',
-  title: 'A leader that does not know it is deposed',
+  title: 'A stale read from a deposed leader',
   shows:
-    'Store 1 is cut off from its peers, not from clients, and still believes that it leads (check-quorum is off here, so nothing tells it). Its lease is over, so a read must ask the quorum, which does not answer: the client gets an error. ' +
-    'Without R-READ-QUORUM it gets a value that was overwritten three seconds ago.',
+    'Store 1 is cut off from its peers but not from clients. Check-quorum is off, so it still believes that it leads. Its lease has expired, so a read must' +
+    ' be confirmed by a quorum, and the client gets an error. Without R-READ-QUORUM it gets a value that was overwritten three seconds ago.',
   config: { ...WATCHABLE_CONFIG, raft: { ...WATCHABLE_CONFIG.raft, checkQuorum: false } },
   workload: [],
   commands: [
@@ -24,17 +24,18 @@ export const deposedReader = drill({
     {
       id: 'cut',
       on: { kind: 'fault.began', nth: 2 },
-      caption: 'Store 1 hears nothing of its peers. They will elect another leader.',
+      caption: 'Store 1 is cut off from its peers. They will elect another leader.',
     },
     {
       id: 'written',
       on: { kind: 'client.acked', nth: 2 },
-      caption: 'The new leader has written a. Store 1 knows nothing of that.',
+      caption: 'The new leader has overwritten key a, and store 1 does not know it.',
     },
     {
       id: 'asked',
       on: { at: at(8) },
-      caption: 'A client asks store 1. It asks its peers whether it still leads, and hears nothing.',
+      caption:
+        'A client reads from store 1. Store 1 asks its peers whether it still leads, and gets no answer.',
     },
   ],
 });

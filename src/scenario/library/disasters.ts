@@ -72,31 +72,31 @@ function disasterStory(
 const START = {
   id: 'start',
   on: { at: 0 },
-  caption:
-    'Money moves between ten accounts. Two captures carry the changes to a second cluster, each those of five accounts.',
+  caption: 'Money moves between ten accounts. Two captures replicate five accounts each to a second cluster.',
 } as const;
 
 const POINT = {
   id: 'point',
   on: { kind: 'syncpoint.written', nth: 1 },
   caption:
-    'A syncpoint: the changefeed let nothing later pass until everything up to this moment had arrived. Then it wrote both timestamps into a row downstream.',
+    'A syncpoint: the changefeed held later changes back until all earlier ones had arrived. Then it recorded the timestamps of both clusters downstream.',
 } as const;
 
 const LOGGED = {
   id: 'logged',
   on: { kind: 'redo.durable', nth: 2 },
   caption:
-    'The redo log in the object store has each change up to a moment, and a small file there names it. Up to that moment changes may go downstream, and no further.',
+    'The redo log in the object store is complete up to a timestamp that its meta file records. Only changes up to there may go downstream.',
 } as const;
 
 export const DISASTER_STORIES: readonly ScenarioDoc[] = [
   disasterStory(
     {
       id: 'dr-nothing',
-      title: 'Upstream is lost, and nobody prepared for it',
+      title: 'A disaster without preparation',
       shows:
-        'The upstream cluster is lost for good. The downstream one has most of the transactions that clients were told are committed, but not the newest, and of some only a half. And nothing there says up to which moment it is complete.',
+        'The upstream cluster is lost for good. Downstream has most acknowledged transactions, but lacks the newest and has only half of some. Nothing there ' +
+        'records up to which moment it is consistent.',
       commands: [CUT, DISASTER, MENDED],
       beats: [
         START,
@@ -110,7 +110,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'left',
           on: { at: 7 * US_PER_S },
           caption:
-            'One capture was behind the other, so some transfers are torn: only one of their two accounts has changed. Nothing downstream says which.',
+            'One capture was behind the other, so some transfers are torn: only one of their two accounts has changed. Downstream cannot tell which.',
         },
       ],
     },
@@ -119,10 +119,10 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
   disasterStory(
     {
       id: 'dr-syncpoint',
-      title: 'Pairs of timestamps',
+      title: 'Syncpoints: consistent snapshots downstream',
       shows:
-        'Every two seconds the changefeed holds its newest transactions back until everything older has arrived, and writes a pair of timestamps downstream: at the second one this cluster is exactly what upstream was at the first. ' +
-        'After a disaster these pairs are all that is known for sure.',
+        'Every two seconds the changefeed holds newer transactions back until all older ones have arrived, and writes a pair of timestamps downstream. At the ' +
+        'second timestamp, downstream equals upstream at the first. After a disaster, these are the only states known to be consistent.',
       commands: [CUT, DISASTER, MENDED],
       beats: [
         START,
@@ -130,13 +130,14 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
         {
           id: 'lost',
           on: { at: DISASTER.at },
-          caption: 'The upstream cluster is gone. The last pair says what the downstream one can go back to.',
+          caption:
+            'The upstream cluster is gone. The last syncpoint names a consistent state that downstream can return to.',
         },
         {
           id: 'try',
           on: { at: 7 * US_PER_S },
           caption:
-            'Transactions after the last pair are there in part. Take them back, and it is known what one has.',
+            'Transactions after the last syncpoint are only partly there. Undoing them gives a consistent state.',
           tryNext: 'recover way=undo',
         },
       ],
@@ -146,10 +147,10 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
   disasterStory(
     {
       id: 'dr-undo',
-      title: 'Back to the last syncpoint',
+      title: 'Undo back to the last syncpoint',
       shows:
-        'Upstream is lost, and a tool brings the downstream cluster back to its last syncpoint. It reads that cluster’s own changes since then, with what was there before each, and writes the old values back. ' +
-        'This was proposed for TiCDC (tiflow#2352) and never built.',
+        'Upstream is lost, and a tool returns the downstream cluster to its last syncpoint. It reads that cluster’s own changes since then, with their old ' +
+        'values, and writes those back. This was proposed for TiCDC (tiflow#2352) but never built.',
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'undo' }],
       beats: [
         START,
@@ -158,13 +159,13 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'lost',
           on: { at: DISASTER.at },
           caption:
-            'The upstream cluster is gone. The downstream one has some transactions after the last syncpoint, and lacks others.',
+            'The upstream cluster is gone. Downstream has some transactions after the last syncpoint, and lacks others.',
         },
         {
           id: 'reads',
           on: { kind: 'recovery.began', nth: 1 },
           caption:
-            'The tool has found the last pair. It subscribes to the changes of the downstream cluster since then, as a capture would.',
+            'The tool has found the last syncpoint. It subscribes to the downstream cluster’s changes since then, as a capture would.',
         },
         {
           id: 'writes',
@@ -175,7 +176,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'done',
           on: { kind: 'recovery.ended', nth: 1 },
           caption:
-            'Done: every account holds what it held upstream at the moment of the syncpoint. The transactions that committed after it are lost.',
+            'Every account now has its upstream balance at the syncpoint. The transactions that committed after it are lost.',
         },
       ],
     },
@@ -184,10 +185,10 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
   disasterStory(
     {
       id: 'dr-redo',
-      title: 'Forward to the end of the redo log',
+      title: 'Redo log: roll forward after a disaster',
       shows:
-        'Upstream is lost, but not the redo log: it stands in an object store elsewhere and has changes that the second cluster had no time to write. A tool applies them in the order of their commits. ' +
-        'What is lost is what happened since the log was last written, a second or so.',
+        'Upstream is lost, but its redo log survives in a remote object store, with changes that had not reached the second cluster. A tool applies them in ' +
+        'commit order. Only what happened since the log’s last flush is lost, about a second.',
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'redo' }],
       beats: [
         START,
@@ -196,24 +197,24 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'lost',
           on: { at: DISASTER.at },
           caption:
-            'The upstream cluster is gone. The downstream one has no change that the log lacks, so it need not go back: the way is forward.',
+            'The upstream cluster is gone. Downstream has no change that the log lacks, so recovery can roll forward.',
         },
         {
           id: 'reads',
           on: { kind: 'recovery.began', nth: 1 },
           caption:
-            'The tool has read up to where the log reaches, and from where on the downstream cluster may lack something. It reads the files between.',
+            'The tool reads the log’s checkpoint and resolved ts from the meta file, and then the log files between the two.',
         },
         {
           id: 'writes',
           on: { kind: 'recovery.phase', nth: 2 },
           caption:
-            'The tool writes each row as it was, in the order of the commits, over whatever is there. Some rows have come before; writing them again changes nothing.',
+            'The tool writes each row in commit order, over whatever is there. Some rows had already arrived, and writing them again changes nothing.',
         },
         {
           id: 'done',
           on: { kind: 'recovery.ended', nth: 1 },
-          caption: 'Done: every account holds what it held upstream at the moment that the log names.',
+          caption: 'Every account now has its upstream balance at the log’s resolved ts.',
         },
       ],
     },
@@ -222,10 +223,10 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
   disasterStory(
     {
       id: 'dr-store-outage',
-      title: 'The store of the redo log fails',
+      title: 'The redo log’s object store fails',
       shows:
-        'Each change goes into a redo log in an object store, and only then to the second cluster. While the store is away nothing arrives there, though both clusters and the capture are well. ' +
-        'When it is back, everything follows, and nothing is missing.',
+        'Each change is written to a redo log in an object store before it goes to the second cluster. While that store is down, nothing is replicated, ' +
+        'although both clusters and the captures are healthy. When it is back, replication catches up and nothing is missing.',
       commands: [
         { at: 3 * US_PER_S, do: 'kill', process: REDO_STORE },
         { at: 7 * US_PER_S, do: 'restart', process: REDO_STORE },
@@ -237,17 +238,18 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'away',
           on: { at: 3 * US_PER_S },
           caption:
-            'The object store fails. What is not in the log may not go downstream: the checkpoint stands still, and money goes on moving upstream.',
+            'The object store fails. A change may go downstream only once it is in the log, so the checkpoint stands still while upstream keeps writing.',
         },
         {
           id: 'back',
           on: { at: 7 * US_PER_S },
-          caption: 'The store is back. The capture has kept what it could not write, and writes it now.',
+          caption:
+            'The object store is back. The capture has buffered what it could not write, and writes it now.',
         },
         {
           id: 'equal',
           on: { kind: 'run.drained', nth: 1 },
-          caption: 'Both clusters hold the same again.',
+          caption: 'Both clusters are equal again.',
         },
       ],
     },
@@ -258,7 +260,8 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       id: 'dr-syncpoint-race',
       title: 'The owner dies right after a syncpoint',
       shows:
-        'The owner writes a syncpoint, lets later rows pass, and dies before it stores a later checkpoint. The next owner comes to the same point again, with a timestamp at which the clusters are no longer equal. The first row must stay.',
+        'The owner writes a syncpoint, lets later rows pass, and dies before it saves a later checkpoint. The next owner reaches the same syncpoint again, when' +
+        ' the clusters are no longer equal. It must keep the first record.',
       commands: [OWNER_DIES],
       beats: [
         START,
@@ -267,13 +270,13 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'dies',
           on: { at: OWNER_DIES.at },
           caption:
-            'The owner dies. It has lifted the barrier, so the other capture writes later rows. But the checkpoint in etcd still stands at the syncpoint.',
+            'The owner dies. It had lifted the barrier, so the other capture writes later rows. But the checkpoint in etcd is still at the syncpoint.',
         },
         {
           id: 'again',
           on: { kind: 'syncpoint.repeated', nth: 1 },
           caption:
-            'The new owner comes to the same syncpoint. Its own timestamp would name a state with later rows, so the row that is there stays.',
+            'The new owner reaches the same syncpoint. A new downstream timestamp would include later rows, so it keeps the existing record.',
         },
       ],
     },
@@ -284,7 +287,8 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       id: 'dr-flashback',
       title: 'Flashback to the last syncpoint',
       shows:
-        'Upstream is lost. The stores of the second cluster still have the versions of the last syncpoint, and FLASHBACK CLUSTER makes them the newest again. It reaches the same state as an undo, and no row leaves the stores.',
+        'Upstream is lost. The second cluster still has the MVCC versions of the last syncpoint, and FLASHBACK CLUSTER makes them the newest again. It reaches ' +
+        'the same state as an undo, without moving any row out of the stores.',
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
       beats: [
         START,
@@ -292,19 +296,20 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
         {
           id: 'lost',
           on: { at: DISASTER.at },
-          caption: 'The upstream cluster is gone. The last pair says what the downstream one can go back to.',
+          caption:
+            'The upstream cluster is gone. The last syncpoint names a consistent state that downstream can return to.',
         },
         {
           id: 'closes',
           on: { kind: 'recovery.began', nth: 1 },
           caption:
-            'Garbage collection has not passed the syncpoint. Each Region now refuses readers and writers, and its store writes the old values as new versions.',
+            'Garbage collection has not passed the syncpoint. Each Region now rejects reads and writes, while its store rewrites the old values as new versions.',
         },
         {
           id: 'done',
           on: { kind: 'recovery.served', nth: 1 },
           caption:
-            'The stores have made the versions of the syncpoint the newest again. A client has read all accounts and committed: the service is back.',
+            'The versions of the syncpoint are the newest again. A client has read all accounts and committed, so the service is back.',
         },
       ],
     },
@@ -316,7 +321,8 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       id: 'dr-gc-too-short',
       title: 'Garbage collection has passed the syncpoint',
       shows:
-        'The second cluster keeps old versions for two seconds, as long as the interval between syncpoints. By default both are ten minutes. While people decide what to do, the versions of the last syncpoint are collected, and neither flashback nor undo can go there.',
+        'The second cluster keeps old versions for two seconds, which is also the syncpoint interval. By default both are ten minutes. While the operators ' +
+        'decide what to do, the last syncpoint’s versions are collected, and neither flashback nor undo can return to it.',
       config: { ...CONFIG, pd: { ...CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
       beats: [
@@ -326,7 +332,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'lost',
           on: { at: DISASTER.at },
           caption:
-            'The upstream cluster is gone. Garbage collection downstream goes on: nothing holds it at the last syncpoint.',
+            'The upstream cluster is gone. Garbage collection continues downstream, because nothing holds it at the last syncpoint.',
         },
         {
           id: 'refused',
@@ -344,7 +350,8 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       id: 'dr-switchover',
       title: 'A planned switchover',
       shows:
-        'The drill that operators practise while both clusters are well: stop writes, wait for the checkpoint, reverse the changefeed, and move the application. Nothing is lost. The price is a pause in the service.',
+        'The drill that operators practise while both clusters are healthy: stop writes, wait for the checkpoint, reverse the changefeed, and move the ' +
+        'application. Nothing is lost, at the price of a short outage.',
       commands: [{ at: 3 * US_PER_S, do: 'switchover' }],
       beats: [
         START,
@@ -364,7 +371,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
           id: 'serves',
           on: { kind: 'recovery.served', nth: 1 },
           caption:
-            'Money moves again, now in the second cluster. The first one follows it, and no transaction was lost.',
+            'Money moves again, now in the second cluster. The first one replicates it, and no transaction was lost.',
         },
       ],
     },
@@ -372,9 +379,10 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
   ),
   story({
     id: 'br-restore-then-follow',
-    title: 'Restore a backup, then follow',
+    title: 'Restore a backup, then start a changefeed',
     shows:
-      'A second cluster is set up while clients write raw keys to the first. The backup is no snapshot: it has every change up to its backup ts and some later ones. A changefeed from that timestamp makes the copy equal.',
+      'A second cluster is set up while clients write raw keys to the first. A raw backup is not a snapshot: it has every change up to its backup ts, and ' +
+      'some later ones. A changefeed from that timestamp makes the copy equal.',
     seed: 12,
     untilUs: 10 * US_PER_S,
     cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['h', 'q'], changefeeds: [] },
@@ -407,7 +415,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
         id: 'saved',
         on: { kind: 'backup.ended', nth: 1 },
         caption:
-          'The backup has read each Region at a moment of its own. It is complete up to its backup ts, half a second ago.',
+          'The backup has read each Region at a different moment. It is complete up to its backup ts, half a second ago.',
       },
       {
         id: 'restored',
@@ -418,7 +426,8 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'follows',
         on: { at: 4 * US_PER_S },
-        caption: 'A changefeed starts from the backup ts. It brings every later change, deletions too.',
+        caption:
+          'A changefeed starts from the backup ts. It replicates every later change, including deletes.',
       },
       {
         id: 'equal',

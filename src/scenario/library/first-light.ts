@@ -5,10 +5,10 @@ import { FOUR_ZONES, story } from './story.ts';
 /** The default: a whole system at work, calm enough to follow, with something happening every few seconds. */
 export const firstLight = story({
   id: 'first-light',
-  title: 'First light',
+  title: 'First light: a tour of the whole system',
   shows:
-    'Three zones replicate six Regions while two captures copy every change to a second cluster. Follow a write from the ' +
-    'client to the far side, then split, merge, transfer and kill, and watch the latency chart answer.',
+    'Three zones replicate six Regions while two captures copy every change to a second cluster. The script transfers a leader, splits and merges Regions, ' +
+    'and kills a capture and a store. The latency chart shows what each step costs.',
   seed: 7,
   cluster: {
     azs: FOUR_ZONES,
@@ -48,95 +48,87 @@ export const firstLight = story({
       id: 'welcome',
       on: { at: 0 },
       caption:
-        'Each column is a zone, each card a store, each cell one replica of a Region: a slice of the key space. ' +
-        'The dots are real messages of a running system, slowed down.',
+        'A Region is a range of keys, with one replica in each zone. The moving marks are the real messages of a running system, slowed down.',
     },
     {
       id: 'first-leader',
       // The first elections are over in ten milliseconds; the welcome needs a few seconds of the viewer's time.
       on: { at: 800 * US_PER_MS },
       caption:
-        'Every Region is a Raft group of its own. One replica asks for votes; whoever gets a majority leads and takes the writes.',
+        'Every Region is a Raft group of its own. A replica asks for votes, and with a majority it becomes the leader and takes the writes.',
       tryNext: 'kill process=store-3',
     },
     {
       id: 'first-ack',
       on: { kind: 'client.acked', nth: 60 },
       caption:
-        'Writes are being answered. Each one got a timestamp from its store, went to the other zones, and counted as soon as two of ' +
-        'three disks had it.',
+        'Clients get their answers. The leader stamps each write, replicates it to the other zones, and acknowledges it once two of three disks have it.',
       tryNext: 'put key=g value=hello',
     },
     {
       id: 'captured',
       on: { kind: 'changefeed.checkpoint', nth: 12 },
       caption:
-        'The tide is rising. A Region’s water stands at its resolved ts: no write will come below it. A changefeed is as far as the lowest; ' +
-        'up to its checkpoint, the second cluster has everything. The gap up to now is what a disaster would cost.',
+        'The tide shows each Region’s resolved ts: no older write can still arrive. The second cluster has everything up to the checkpoint. The gap from there ' +
+        'to now is what a disaster would lose.',
     },
     {
       id: 'transfer',
       on: { at: 8 * US_PER_S },
       caption:
-        'Region 2 hands its leadership to store 3. The new leader throws away its cached timestamps before it takes a write: one of ' +
-        'them could be older than a write already acknowledged.',
+        'Region 2 transfers its leadership to store 3. The new leader first discards its cached timestamps, because they may be older than an acknowledged write.',
       tryNext: 'transferLeader region=2 store=1',
     },
     {
       id: 'split',
       on: { at: 16 * US_PER_S },
       caption:
-        'Region 5 is split in the middle of its data. Requests with the old epoch are turned away, the client learns the new ' +
-        'boundaries, and the captures subscribe to both halves.',
+        'Region 5 splits in the middle of its data. The store rejects requests with the old epoch, the client learns the new boundaries, and the captures subscribe to both halves.',
       tryNext: 'splitRegion region=2',
     },
     {
       id: 'capture-down',
       on: { at: 26 * US_PER_S },
       caption:
-        'Capture A is killed. Nobody knows yet: its lease in etcd has to run out first. The checkpoint of its spans stands still while ' +
-        'writes go on, and the lag climbs on the chart.',
+        'Capture A is killed. Nobody notices until its lease in etcd expires. Writes go on while the checkpoint of its spans stands still, so the lag climbs.',
     },
     {
       id: 'capture-gone',
       on: { kind: 'owner.elected', nth: 2 },
       caption:
-        'The lease ran out. Capture B becomes the owner, takes the orphaned spans and starts again from the checkpoint: some changes are ' +
-        'sent twice, none is lost.',
+        'The lease has expired. Capture B becomes the owner and resumes the orphaned spans from the checkpoint: some changes are sent twice, none is lost.',
     },
     {
       id: 'capture-back',
       on: { at: 38 * US_PER_S },
       caption:
-        'Capture A returns with a new identity. To the cluster it is a stranger, so whatever the old one still says is ignored.',
+        'Capture A restarts with a new identity, so the cluster ignores any late message from its former self.',
       tryNext: 'resignOwner',
     },
     {
       id: 'merge',
       on: { at: 48 * US_PER_S },
       caption:
-        'Region 3 is merged into its right neighbour. It stops taking writes, the neighbour waits on every store until the local copy ' +
-        'has caught up, then takes its range over.',
+        'Region 3 is merged into its right neighbour. It stops taking writes. On each store, the neighbour waits until the local replica has caught up, then takes over the range.',
     },
     {
       id: 'merged',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'Done: one Region fewer, and a fresh set of timestamps for the leader that took over, for the same reason as after a transfer.',
+        'The merge is done. The surviving leader fetches fresh timestamps, for the same reason as after a transfer.',
       tryNext: 'splitRegion region=4',
     },
     {
       id: 'store-down',
       on: { at: 56 * US_PER_S },
       caption:
-        'Store 2 crashes and takes its leaders with it. The other two zones still have a majority of everything: they elect new leaders ' +
-        'one or two seconds later. Watch the write latency.',
+        'Store 2 crashes, and its Regions lose their leaders. The other two zones still form a majority and elect new ones within two seconds. Watch the write latency.',
     },
     {
       id: 'store-back',
       on: { at: 62 * US_PER_S },
       caption:
-        'Store 2 is back with what was on its disk and catches up from the leaders. From here on the system is yours: break something.',
+        'Store 2 restarts with what was on its disk, and catches up from the leaders. Now it is your turn: break something.',
       tryNext: 'killAz az=az-3',
     },
   ],

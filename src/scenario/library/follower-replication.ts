@@ -32,10 +32,11 @@ const WRITES = { ...DRILL_LOAD, readPercent: 0, valueBytes: 1_000, thinkUs: 10_0
 export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
   drill({
     id: 'fr-three-az-learners',
-    title: 'One copy per zone',
+    title: 'Follower replication: one copy per zone',
     shows:
-      'Every zone holds a voter and a columnar replica, which is a learner. The leader would send each write to four replicas in other zones, and the provider bills every byte. ' +
-      'Here it sends one copy to each zone, and the voter there passes it on: half the traffic between zones, and the learners get it a fraction of a millisecond later.',
+      'Every zone holds a voter and a columnar replica, which is a learner. Normally the leader sends each write to four replicas in other zones, and the ' +
+      'provider bills every byte. Here it sends one copy to each zone, and the voter there relays it. That halves the cross-zone traffic, and delays the ' +
+      'learners by a fraction of a millisecond.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
     workload: [WRITES],
@@ -44,18 +45,18 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Stores 1, 2 and 3 vote. Stores 4, 5 and 6 hold learners, as columnar replicas are.',
+        caption: 'Stores 1, 2 and 3 hold voters. Stores 4, 5 and 6 hold learners, like columnar replicas.',
       },
       {
         id: 'relayed',
         on: { at: at(1.5) },
         caption:
-          'The leader sends each write once to each other zone. The voter there passes it on to the learner beside it, and each replica answers the leader itself.',
+          'The leader sends each write once to each other zone. The voter there relays it to the learner, and each replica acknowledges directly to the leader.',
       },
       {
         id: 'agent',
         on: { at: at(3) },
-        caption: 'A learner never passes anything on. Try what happens when the voter of its zone dies.',
+        caption: 'A learner never relays. Try what happens when the voter in its zone dies.',
         tryNext: 'kill process=store-2',
       },
     ],
@@ -64,8 +65,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
     id: 'fr-2-2-1',
     title: 'Five voters in three zones',
     shows:
-      'Zones 1 and 2 hold two voters each, zone 3 holds one. With the leader in zone 1 a write crosses zones twice instead of three times. The majority is the leader, its neighbour and the first ' +
-      'replica of another zone that answers, so commits take no longer. With the leader in zone 3 two copies do the work of four.',
+      'Zones 1 and 2 hold two voters each, and zone 3 holds one. With the leader in zone 1, a write crosses zones twice instead of three times. The leader, ' +
+      'its neighbour and the first remote replica form the majority, so commits take no longer. With the leader in zone 3, two copies do the work of four.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [WRITES],
@@ -76,13 +77,12 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
         id: 'relayed',
         on: { at: at(1.5) },
         caption:
-          'Of two replicas in another zone one gets each write, and passes it on. One that is alone in its zone is served by the leader, as ever.',
+          'In a remote zone with two replicas, one receives each write and relays it. A replica that is alone in its zone gets it from the leader.',
       },
       {
         id: 'moved',
         on: { kind: 'raft.transfer-started', nth: 1 },
-        caption:
-          'Leadership moves. Seen from zone 3, where a leader is alone, both other zones have somebody to pass writes on.',
+        caption: 'The leadership moves to zone 3. Now both other zones have a relay.',
       },
     ],
   }),
@@ -90,8 +90,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
     id: 'fr-agent-crash',
     title: 'The relay replica crashes',
     shows:
-      'Store 3 passes the writes of its zone on to store 4, and crashes. What it had in hand for store 4 is lost, and the leader believes that it is on its way. ' +
-      'The next write does not fit there. So the leader learns of the gap, fills it within two round trips, and serves store 4 itself. No write that was answered is lost.',
+      'Store 3 relays its zone’s writes to store 4, and crashes. The entries that it had not forwarded are lost, while the leader believes them in flight. ' +
+      'Store 4 rejects the next append, so the leader fills the gap within two round trips and serves store 4 directly. No acknowledged write is lost.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [{ ...WRITES, threads: 12 }],
@@ -103,13 +103,13 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Store 3 gets the writes for zone 2 and passes them on to store 4.',
+        caption: 'Store 3 receives the writes for zone 2, and relays them to store 4.',
       },
       {
         id: 'crashed',
         on: { kind: 'process.crashed', nth: 1, process: 'store-3' },
         caption:
-          'Store 3 is gone, with what it had for store 4. The broken connection tells the leader at once, who serves store 4 itself from now on.',
+          'Store 3 is gone, with the entries that it had not relayed. The leader sees the broken connection at once, and now serves store 4 directly.',
       },
       {
         id: 'back',
@@ -122,9 +122,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
     id: 'fr-agent-partition',
     title: 'The relay replica is cut off',
     shows:
-      'The line between the leader and store 3 goes silent. Nobody reports that, so the leader goes on giving store 3 the writes for store 4, which is well and gets none of them. ' +
-      'At each heartbeat store 4 is found behind and is caught up, until the leader takes store 3 for lost. So it was proposed; with config.replication.afterMiss=direct ' +
-      'the leader serves store 4 itself after the first gap.',
+      'The link between the leader and store 3 silently drops everything. The leader keeps sending store 3 the writes for store 4, which is healthy but gets ' +
+      'none. Each heartbeat finds store 4 behind and catches it up, until the leader gives up on store 3. That is the proposed design; with ' +
+      'config.replication.afterMiss=direct, the leader serves store 4 directly after the first gap.',
     config: {
       ...BROADCAST,
       replication: { ...BROADCAST.replication, afterMiss: 'again' },
@@ -136,27 +136,28 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Store 3 gets the writes for zone 2 and passes them on to store 4.',
+        caption: 'Store 3 receives the writes for zone 2, and relays them to store 4.',
       },
       {
         id: 'cut',
         on: { at: at(3) },
         caption:
-          'Nothing passes between stores 1 and 3. Store 4 still hears store 1, but its writes were to come from store 3: it falls behind until the next heartbeat.',
+          'The link between stores 1 and 3 is cut. Store 4 still hears from the leader, but its writes come through store 3, so it lags until each heartbeat.',
       },
       {
         id: 'healed',
         on: { at: at(5.5) },
-        caption: 'The line is back, and with it the copy for the whole zone.',
+        caption: 'The link is back, and one copy serves the zone again.',
       },
     ],
   }),
   drill({
     id: 'fr-async-fetch',
-    title: 'A neighbour reads its log from disk',
+    title: 'A relay reads its log from disk',
     shows:
-      'Store 5 was away for two seconds and lacks hundreds of writes. The leader asks store 2, in the same zone, to send them. But store 2 has applied them and keeps them on disk only, so it has to read them first. ' +
-      'TiKV drops what is read for a replica that does not lead. With config.replication.logReads=dropped nothing comes, and at the next heartbeat the leader sends all of it across zones after all.',
+      'Store 5 was down for two seconds and lacks hundreds of entries. The leader asks store 2, in the same zone, to send them. Store 2 has them only on ' +
+      'disk, so it must read them first. TiKV drops such reads on a replica that does not lead. With config.replication.logReads=dropped nothing arrives, and' +
+      ' at the next heartbeat the leader sends it all across zones.',
     config: {
       ...BROADCAST,
       replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: at(0.002) },
@@ -171,27 +172,28 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Store 2 passes the writes of its zone on to store 5, which holds a learner.',
+        caption: 'Store 2 relays its zone’s writes to store 5, which holds a learner.',
       },
       {
         id: 'away',
         on: { kind: 'process.crashed', nth: 1, process: 'store-5' },
-        caption: 'Store 5 is away, and the log goes on.',
+        caption: 'Store 5 is down, and the log keeps growing.',
       },
       {
         id: 'back',
         on: { kind: 'process.started', nth: 2, process: 'store-5' },
         caption:
-          'Store 5 is back. As long as it has a neighbour, what it lacks comes from there and not from the leader: nothing of it crosses zones a second time.',
+          'Store 5 is back. It gets the missing entries from its neighbour instead of the leader, so none crosses zones a second time.',
       },
     ],
   }),
   drill({
     id: 'fr-zone-change',
-    title: 'A replica changes its zone, then only its label',
+    title: 'A replica moves, and a store is mislabelled',
     shows:
-      'A replica moves from zone 2 to zone 3, and the copies for both zones find their new ways. Then somebody labels store 6 as if it were in the zone of the leader. ' +
-      'Stores ask PD for labels only now and then. From then on the leader sends store 6 every write itself: a label decides who passes writes on, but the bill goes by where a machine stands.',
+      'A replica moves from zone 2 to zone 3, and the relays adapt. Then an operator mislabels store 6 as being in the leader’s zone. Once the stores have ' +
+      'refreshed their labels from PD, the leader sends store 6 every write directly. Labels decide who relays, but the bill depends on where a machine ' +
+      'really is.',
     config: BROADCAST,
     cluster: { ...TWO_TWO_ONE, stores: [...TWO_TWO_ONE.stores, { az: 'az-3' }] },
     workload: [{ ...WRITES, endAtUs: at(9) }],
@@ -210,22 +212,23 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
         id: 'moved',
         on: { kind: 'pd.operator-finished', nth: 1 },
         caption:
-          'PD has moved a replica. Where another zone now holds two, one of them passes writes on; where it holds one, the leader serves that.',
+          'PD has moved a replica. A remote zone with two replicas uses a relay, and the leader serves a single one directly.',
       },
       {
         id: 'labelled',
         on: { at: at(5) },
         caption:
-          'PD is told that store 6 is in zone 1. Within a second stores ask PD for labels. A leader in zone 1 then takes store 6 for a neighbour, and sends it every write itself, across zones.',
+          'PD is told that store 6 is in zone 1, and the stores learn that within a second. A leader in zone 1 then treats store 6 as local, and sends it every ' +
+          'write directly, across zones.',
       },
     ],
   }),
   drill({
     id: 'fr-vs-leader',
-    title: 'What one copy per zone costs and saves',
+    title: 'Follower replication halves the cross-zone bill',
     shows:
-      'The layout with columnar replicas again, at a steady load, to be compared with config.replication.mode=leader: the same writes, answered as fast, for half the bytes between zones. ' +
-      'What it costs is freshness: the learners of other zones are one local hop further away.',
+      'Three voters and three learners under a steady load, with and without follower replication (config.replication.mode). Writes are answered as fast, ' +
+      'with half the bytes between zones. The price is freshness: learners in other zones are one local hop further away.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
     workload: [{ ...WRITES, thinkUs: 20_000, endAtUs: at(18) }],
@@ -235,14 +238,13 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption:
-          'To compare it: open “Rules” in all instruments, turn “Writes to other zones” to “leader”, and choose “Compare instead”.',
+        caption: 'Each zone holds a voter and a learner. The provider bills every byte that crosses zones.',
       },
       {
         id: 'links',
         on: { at: at(2) },
         caption:
-          'Each line from the leader’s zone carries every write once. In the variant it carries it twice.',
+          'The leader sends each write to each other zone once, and a follower there relays it. Without relays, it sends it twice.',
       },
       {
         id: 'end',
@@ -253,10 +255,11 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
   }),
   drill({
     id: 'fr-own-ack',
-    title: 'Nobody answers for another',
+    title: 'A relay must not acknowledge for others',
     shows:
-      'Store 3 passes writes on to store 4, but the line between them is cut, and the other followers hear nothing either. A replica may acknowledge only for itself (R-RELAY-OWN-ACK). ' +
-      'If store 3 answered for store 4 as well, the leader would count a majority that does not exist, tell its client so, and the next leader would know nothing of the write.',
+      'Store 3 relays writes to store 4, but their link is cut, and the other followers are unreachable too. A replica may acknowledge only for itself ' +
+      '(R-RELAY-OWN-ACK). If store 3 also acknowledged for store 4, the leader would count a majority that does not exist, and the next leader would lack an ' +
+      'acknowledged write.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [],
@@ -277,22 +280,22 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
       { at: at(6), do: 'restart', process: 'store-3' },
     ],
     beats: [
-      { id: 'start', on: { at: 0 }, caption: 'Five replicas. Store 3 passes writes on to store 4.' },
+      { id: 'start', on: { at: 0 }, caption: 'There are five replicas. Store 3 relays writes to store 4.' },
       {
         id: 'cut',
         on: { at: at(1.5) },
-        caption: 'Of what store 1 writes from here on, only store 3 hears.',
+        caption: 'From now on, the entries of store 1 reach only store 3.',
       },
       {
         id: 'dark',
         on: { at: at(2.25) },
         caption:
-          'Stores 1 and 3 lose power. Two of five had the new value, so nobody was told that it is safe.',
+          'Stores 1 and 3 lose power. Only two of five replicas had the new value, so it was never acknowledged.',
       },
       {
         id: 'asked',
         on: { at: at(5) },
-        caption: 'The other three are a majority. What was answered must still be there.',
+        caption: 'The other three form a majority. Every acknowledged write must still be there.',
       },
     ],
   }),
@@ -300,8 +303,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
     id: 'fr-late-read',
     title: 'Relaying for a deposed leader',
     shows:
-      'Store 5 was away. Store 1 asks its neighbour, store 2, to send what it lacks, and store 2 has to read that from a disk which takes four seconds. Meanwhile store 1 dies, and store 3 is elected. ' +
-      'What store 2 was to pass on in the name of store 1 is void by then (R-RELAY-TERM). Sent all the same, it would make store 5 follow a leader that nobody elected, and could replace entries that the new one counts on.',
+      'Store 5 was down. The leader, store 1, asks store 2 to send it the missing entries, and reading them from disk takes four seconds. Meanwhile store 1 ' +
+      'dies and store 3 is elected, so the request is void (R-RELAY-TERM). If store 2 sent the entries anyway, store 5 would follow a deposed leader and ' +
+      'could overwrite entries that the new one relies on.',
     config: {
       ...BROADCAST,
       // In step with the slow disk: what is being read must still be in the log.
@@ -322,34 +326,34 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Store 2 passes the writes of its zone on to store 5, which holds a learner.',
+        caption: 'Store 2 relays its zone’s writes to store 5, which holds a learner.',
       },
       {
         id: 'back',
         on: { kind: 'process.started', nth: 2, process: 'store-5' },
         caption:
-          'Store 5 is back. The leader asks its neighbour to send what it lacks, and that one begins to read.',
+          'Store 5 is back. The leader asks store 2 to send it the missing entries, and store 2 starts reading them from disk.',
       },
       {
         id: 'dead',
         on: { kind: 'process.crashed', nth: 1, process: 'store-1' },
         caption:
-          'Store 1 is dead. What store 2 still reads at its request, it was to send in the name of store 1.',
+          'Store 1 is dead. Store 2 is still reading entries that it was to send on behalf of store 1.',
       },
       {
         id: 'read',
         on: { at: at(6.5) },
         caption:
-          'Four seconds have passed, and the read is over. If the leader who asked for it was replaced meanwhile, nothing of it is sent.',
+          'After four seconds the read is done. The leader that asked for it has been replaced, so store 2 sends none of it.',
       },
     ],
   }),
   drill({
     id: 'fr-trouble',
-    title: 'Passed on, under trouble',
+    title: 'Follower replication under random faults',
     shows:
-      'Five voters and a learner in three zones, one copy of each write per zone, and logs so short that whoever was away needs a snapshot, which a neighbour sends. ' +
-      'Made for random trouble: swept with --nemesis, stores that pass writes on die, are cut off and get wrong labels, and after it all replicas must hold the same log and the same data.',
+      'Five voters and a learner in three zones, with logs so short that a replica that was down needs a snapshot from its neighbour. Sweep it with ' +
+      '--nemesis: relays die, are cut off and get wrong labels, and in the end all replicas must hold the same log and data.',
     config: {
       ...BROADCAST,
       raft: { ...BROADCAST.raft, logGcCountLimit: 60 },
@@ -374,19 +378,19 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Stores 3, 4 and 6 are in zone 2: one of them gets each write and passes it on. Break something.',
+          'Stores 3, 4 and 6 are in zone 2. One of them receives each write and relays it. Break something.',
         tryNext: 'kill process=store-3',
       },
       {
         id: 'short',
         on: { kind: 'raft.log-compacted', nth: 1 },
-        caption: 'The logs are kept short. A replica that stays away for some seconds will need a snapshot.',
+        caption: 'The logs are kept short. A replica that is down for a few seconds will need a snapshot.',
       },
       {
         id: 'over',
         on: { kind: 'workload.finished', nth: 1 },
         caption:
-          'The load is over. Once everything is healed, all replicas of a Region come to the same log and the same data.',
+          'The load has ended. Once every fault is healed, all replicas of a Region reach the same log and data.',
       },
     ],
   }),

@@ -5,7 +5,8 @@ export const forgottenLease = drill({
   id: 'forgotten-lease',
   title: 'A restarted store forgets a lease',
   shows:
-    'Store 1 leads by lease: while it lasts, its peers elect no other leader. Store 3 restarts and remembers its term and its vote, but not the lease. If it voted at once, store 2 would lead and take writes while store 1 still answers reads. So a store that has restarted votes for no candidate until one election timeout is over.',
+    'While the leader’s lease lasts, its followers elect no other leader. Store 3 restarts and remembers its term and vote, but not the lease. If it voted ' +
+    'at once, store 2 could lead and take writes while store 1 still serves reads. So a restarted store grants no vote for one election timeout.',
   seed: 3,
   cluster: { splitKeys: [] },
   workload: [],
@@ -26,18 +27,18 @@ export const forgottenLease = drill({
       id: 'asks',
       on: { at: at(3.5) },
       caption:
-        'Store 2 cannot reach store 1 and asks store 3 for its vote. Store 3 hears the leader and refuses.',
+        'Store 2 cannot reach store 1, and asks store 3 for its vote. Store 3 still hears from the leader and refuses.',
     },
     {
       id: 'back',
       on: { kind: 'process.started', nth: 2, process: 'store-3' },
       caption:
-        'Store 3 has restarted and cannot reach store 1 either. The lease of store 1 still runs, so store 3 gives no vote yet.',
+        'Store 3 has restarted and cannot reach store 1 either. The leader’s lease may still be valid, so store 3 does not vote yet.',
     },
     {
       id: 'elected',
       on: { at: at(6.5) },
-      caption: 'An election timeout later the lease is over, and there is a new leader.',
+      caption: 'One election timeout later the lease has expired, and a new leader is elected.',
     },
   ],
 });

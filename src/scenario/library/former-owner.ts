@@ -4,10 +4,11 @@ import { story } from './story.ts';
 
 export const formerOwner = story({
   id: 'former-owner',
-  title: 'An order of a former owner',
+  title: 'A late message from a former owner',
   shows:
-    'The owner tells capture B to take a span over, and the message is slow. Before it arrives the owner has resigned, the new one has given B the span itself, and then moved it on to C. Now the old order ' +
-    'comes. It carries the revision of an owner that is none any more and is dropped (R-EPOCH-FILTER); obeyed, it would make B a second writer that begins from an old checkpoint.',
+    'The owner tells capture B to take over a span, and the message is delayed. Meanwhile the owner resigns, and its successor gives the span to B and then' +
+    ' to C. When the old message arrives, it carries an outdated owner revision and is dropped (R-EPOCH-FILTER). Otherwise B would become a second writer, ' +
+    'starting from an old checkpoint.',
   seed: 17,
   cluster: {
     ...CAPTURED,
@@ -43,38 +44,39 @@ export const formerOwner = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Three captures, a span each; capture A owns. B is the last to stand for owner: its line to etcd is slow.',
+        'Three captures replicate one span each, and capture A is the owner. B has a slow link to etcd, so it is last in line to succeed it.',
     },
     {
       id: 'place',
       on: { at: 2 * US_PER_S },
       caption:
-        'The owner has assigned the spans at random. The middle one moves to capture C, if it is not there already.',
+        'The owner assigned the spans at random. The script moves the middle one to capture C, unless it is there already.',
     },
     {
       id: 'move',
       on: { at: 4 * US_PER_S },
-      caption: 'The middle span is to move to capture B.',
+      caption: 'The middle span is moved to capture B.',
     },
     {
       id: 'slow',
       on: { kind: 'fault.began', nth: 2 },
-      caption: 'From here on what capture A says to B takes four seconds: also that it may begin.',
+      caption: 'Messages from capture A to B now take four seconds, including the one that tells B to start.',
     },
     {
       id: 'resign',
       on: { at: 5_200_000 },
-      caption: 'A resigns. C owns now, asks everybody what they have, and promotes B itself.',
+      caption:
+        'A resigns. C becomes the owner, asks each capture what it is replicating, and tells B to start.',
     },
     {
       id: 'on',
       on: { at: 6_700_000 },
-      caption: 'The span moves on, to capture C. B has stopped and forgotten it.',
+      caption: 'The span moves on to capture C. B has stopped and dropped it.',
     },
     {
       id: 'ghost',
       on: { at: 8_700_000 },
-      caption: 'Now the order of the former owner arrives at B.',
+      caption: 'Now the former owner’s message reaches B.',
     },
   ],
   untilUs: 15 * US_PER_S,

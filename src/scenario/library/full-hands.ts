@@ -5,10 +5,11 @@ import { story } from './story.ts';
 /** What a capture has received is not what it has written. */
 export const fullHands = story({
   id: 'full-hands',
-  title: 'A capture that dies with its hands full',
+  title: 'A capture dies with unsent rows',
   shows:
-    'The line from capture B to the second cluster is slow, and changes pile up in its sink. The resolved ts of its span rises, the checkpoint waits for what is flushed (R-CKPT-AFTER-FLUSH). Then B dies, and ' +
-    'capture A must begin at the checkpoint (R-REDISPATCH-FROM-CKPT): whatever lies between it and the resolved ts was in nobody’s hands but B’s.',
+    'The link from capture B to the second cluster is slow, so changes pile up in its sink. The span’s resolved ts advances, but the checkpoint waits for ' +
+    'what is flushed (R-CKPT-AFTER-FLUSH). Then B dies. Capture A must resume from the checkpoint (R-REDISPATCH-FROM-CKPT), because only B had the rows ' +
+    'between there and the resolved ts.',
   seed: 11,
   cluster: {
     ...CAPTURED,
@@ -30,29 +31,29 @@ export const fullHands = story({
     { at: 5 * US_PER_S, do: 'heal', id: 'slow' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Two captures, a span each.' },
+    { id: 'start', on: { at: 0 }, caption: 'Two captures replicate one span each.' },
     {
       id: 'slow',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'The line from capture B to the second cluster is slower by two seconds. B goes on receiving; the checkpoint stands still until its first batch is answered.',
+        'The link from capture B to the second cluster gets two seconds slower. B keeps receiving rows, but the checkpoint waits until they are acknowledged.',
     },
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'Capture B dies, and with it all that it had received and not sent.',
+      caption: 'Capture B dies, and loses every row that it had received but not sent.',
     },
     {
       id: 'gone',
       on: { kind: 'capture.gone', nth: 1 },
       caption:
-        'The dead capture’s lease has expired. Capture A gets the span and subscribes from the checkpoint: some changes are written twice, none is lost.',
+        'The dead capture’s lease has expired. Capture A takes over the span and resumes from the checkpoint: some changes are written twice, none is lost.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Both clusters are equal. Switch one of the two rules off: what B had in its hands is promised too early, or never written.',
+        'Both clusters are equal. Without either of the two rules, the checkpoint passes B’s unsent rows, or they are never written.',
     },
   ],
   untilUs: 10 * US_PER_S,

@@ -2,9 +2,10 @@ import { cutFromPd, healLine, ms, timestampStory } from './timestamps-setup.ts';
 
 export const h10FailedFlush = timestampStory({
   id: 'h10-failed-flush',
-  title: 'A flush that fails',
+  title: 'A failed flush must still clear the cache',
   shows:
-    'Store 2 comes to lead Region 1 while it cannot reach PD, so its flush fails. Everything cached must be thrown away all the same (R-CLEAR-ON-FAILED-FLUSH): writes of all its Regions then fail until PD is back. That costs availability and saves the order.',
+    'Store 2 becomes leader of Region 1 while it cannot reach PD, so its flush fails. It must discard its cache anyway (R-CLEAR-ON-FAILED-FLUSH). Writes to' +
+    ' all its Regions then fail until PD is back, which trades availability for order.',
   untilUs: ms(8_000),
   commands: [
     cutFromPd(2, ms(2_900)),
@@ -19,18 +20,18 @@ export const h10FailedFlush = timestampStory({
     {
       id: 'beat-1',
       on: { at: 0 },
-      caption: 'Store 2 leads Region 2 and has timestamps cached for a second and more.',
+      caption: 'Store 2 leads Region 2, and has more than a second’s worth of timestamps cached.',
     },
     {
       id: 'beat-2',
       on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
-      caption: 'Store 2 is to lead Region 1 as well, and its line to PD is cut.',
+      caption: 'Store 2 is about to lead Region 1 as well, and its link to PD is cut.',
     },
     {
       id: 'beat-3',
       on: { kind: 'ts.flush-failed', nth: 1 },
-      caption: 'The flush fails. The cache is thrown away, and writes of Region 2 find no timestamps either.',
+      caption: 'The flush fails. Store 2 discards its cache, so writes to Region 2 get no timestamps either.',
     },
-    { id: 'beat-4', on: { kind: 'fault.healed', nth: 1 }, caption: 'The line is back.' },
+    { id: 'beat-4', on: { kind: 'fault.healed', nth: 1 }, caption: 'The link is back.' },
   ],
 });

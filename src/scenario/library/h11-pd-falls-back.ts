@@ -4,11 +4,11 @@ import { ms, timestampStory } from './timestamps-setup.ts';
 /** What pd-failover-and-back means for a store. */
 export const h11PdFallsBack = timestampStory({
   id: 'h11-pd-falls-back',
-  title: 'PD grants from the past',
+  title: 'PD’s timestamps go backwards',
   shows:
-    'PD changes its leader and back, and store 2 comes to lead Region 1 just then. It flushes, as it must, and that is only as good as PD: if pd-1 grants before it has read what the other member saved ' +
-    '(R-TSO-SYNC-FIRST off), the fresh batch is older than what store 1 has used. A store notices that PD fell back only if its own last batch was newer; store 2 has none, for it could not reach the other ' +
-    'member. Store 1 does notice, and gets no more timestamps.',
+    'PD fails over and back just as store 2 becomes leader of Region 1. Its flush is only as good as PD. If pd-1 grants timestamps before it reads the ' +
+    'saved bound (R-TSO-SYNC-FIRST off), the fresh batch is older than what store 1 has used. A store notices that only if its own last batch was newer. ' +
+    'Store 2 has no such batch; store 1 does, and accepts no more timestamps.',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [
     {
@@ -45,28 +45,28 @@ export const h11PdFallsBack = timestampStory({
     { at: ms(7_000), do: 'get', key: 'a' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Three members of PD, one leader. Store 1 leads Region 1.' },
+    { id: 'start', on: { at: 0 }, caption: 'PD has three members. Store 1 leads Region 1.' },
     {
       id: 'apart',
       on: { kind: 'pd.elected', nth: 2 },
-      caption: 'pd-2 leads PD. Store 2 cannot reach it: its timestamps grow old.',
+      caption: 'pd-2 leads PD. Store 2 cannot reach it, so its cached timestamps grow stale.',
     },
     {
       id: 'written',
       on: { kind: 'client.answered', nth: 1 },
-      caption: 'The first write of a gets a timestamp that pd-2 has granted.',
+      caption: 'The first write of key a gets a timestamp from pd-2.',
     },
     {
       id: 'back',
       on: { kind: 'pd.elected', nth: 3 },
       caption:
-        'pd-1 leads again, two seconds behind in its memory. It may grant nothing before it has read and raised the saved bound.',
+        'pd-1 leads again, with a timestamp in memory that is two seconds old. It must read and raise the saved bound before it grants any.',
     },
     {
       id: 'flushed',
       on: { kind: 'ts.flushed', nth: 2, process: 'store-2' },
       caption:
-        'Store 2 leads Region 1 and has flushed. What it stamps now must be above the first write of a.',
+        'Store 2 leads Region 1 and has flushed. Its timestamps must now be newer than the first write of key a.',
     },
   ],
 });

@@ -11,9 +11,10 @@ const BURST = Array.from({ length: 12 }, (_, i): ScenarioCommand => ({
 
 export const h12ClearAfterInsert = olderCacheStory({
   id: 'h12-clear-after-insert',
-  title: 'Old timestamps beside new ones',
+  title: 'A flush must replace the cache atomically',
   shows:
-    'Store 2 flushes, but a bug puts the fresh batch in first and throws the old ones away a moment later. Writes in between would be stamped from the old ones; throwing away and putting in must be one step (R-CLEAR-INSERT-ATOMIC).',
+    'Store 2 flushes. A bug could insert the fresh batch first and discard the old ones a moment later, so that writes in between get old timestamps. ' +
+    'Discarding and inserting must be one step (R-CLEAR-INSERT-ATOMIC).',
   then: [
     { at: ms(3_100), do: 'transferLeader', region: 1, store: 2 },
     ...BURST,
@@ -23,7 +24,7 @@ export const h12ClearAfterInsert = olderCacheStory({
     {
       id: 'beat-3',
       on: { kind: 'ts.synced', nth: 3 },
-      caption: 'Store 2 has flushed and takes writes. They must come from the fresh batch.',
+      caption: 'Store 2 has flushed and takes writes. Their timestamps must come from the fresh batch.',
     },
   ],
 });

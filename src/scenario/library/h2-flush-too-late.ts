@@ -5,7 +5,8 @@ export const h2FlushTooLate = olderCacheStory({
   id: 'h2-flush-too-late',
   title: 'A write slips in before the flush',
   shows:
-    'Store 2 leads Region 1 and has asked PD for fresh timestamps, but its line is slow. Until they are there it must refuse writes (R-SYNC-GATE). Without the gate, or with config.causalTs.flushOn=leader, where nobody waits for the flush, a write that comes meanwhile is stamped from the old cache.',
+    'Store 2 leads Region 1 and has asked PD for fresh timestamps over a slow link. It must reject writes until they arrive (R-SYNC-GATE). Without that ' +
+    'rule, or with config.causalTs.flushOn=leader, a write in between is stamped from the old cache.',
   then: [
     {
       at: ms(3_050),
@@ -24,12 +25,12 @@ export const h2FlushTooLate = olderCacheStory({
       id: 'beat-3',
       on: { kind: 'raw.refused', nth: 1 },
       caption:
-        'Store 2 leads, but what it has cached is not to be trusted: MaxTimestampNotSynced. The client tries again.',
+        'Store 2 leads, but its cache is stale, so it answers MaxTimestampNotSynced. The client retries.',
     },
     {
       id: 'beat-4',
       on: { kind: 'ts.synced', nth: 3 },
-      caption: 'Fresh timestamps are there; the gate opens.',
+      caption: 'The fresh timestamps have arrived, and store 2 accepts writes.',
     },
   ],
 });

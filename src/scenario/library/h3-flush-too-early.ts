@@ -16,7 +16,9 @@ export const h3FlushTooEarly = timestampStory({
   id: 'h3-flush-too-early',
   title: 'A flush before the election is won',
   shows:
-    'Store 2 campaigns for Region 1, but its requests for votes are slow. Store 1 still leads and promises with its resolved ts that nothing older will come. A flush made while campaigning is older than that promise: it has to be made after the election. Set config.causalTs.flushOn=candidate to see what TiKV 6.1 did; then only the safe interval of the capture (R-SAFE-INTERVAL) saves the row, because it asks store 2 again from three seconds before the promise.',
+    'Store 2 campaigns for Region 1, but its vote requests are slow. Store 1 still leads and publishes a resolved ts. A flush during the campaign would be ' +
+    'older than that, so it must come after the election. Set config.causalTs.flushOn=candidate to see what TiKV 6.1 did. Then only the capture’s safe ' +
+    'interval (R-SAFE-INTERVAL) saves the row, because it resubscribes from three seconds earlier.',
   config: {
     ...WATCHABLE_CONFIG,
     causalTs: { ...WATCHABLE_CONFIG.causalTs, allocAheadUs: ms(3_000) },
@@ -41,24 +43,24 @@ export const h3FlushTooEarly = timestampStory({
     {
       id: 'beat-1',
       on: { at: 0 },
-      caption: 'Three Regions, one led by each store, and a capture that follows them.',
+      caption: 'Each store leads one of three Regions, and a capture subscribes to all of them.',
     },
     {
       id: 'beat-2',
       on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
-      caption: 'Store 2 is told to campaign. What it sends to the others takes 600 ms.',
+      caption: 'Store 2 is told to campaign. Its messages take 600 ms.',
     },
     {
       id: 'beat-3',
       on: { kind: 'raft.transfer-started', nth: 1, region: 3 },
       caption:
-        'Store 1 comes to lead Region 3 as well and flushes for it: its timestamps are now fresh, and so is its next resolved ts, for Region 1, too.',
+        'Store 1 becomes leader of Region 3 too, and flushes. Its timestamps are now fresh, and so is its next resolved ts for Region 1.',
     },
     {
       id: 'beat-4',
       on: { kind: 'client.acked', nth: 1 },
       caption:
-        'Store 2 has been elected. Its first write must be later than anything store 1 has promised; the capture is late to ask store 2 for it.',
+        'Store 2 is elected. Its first write must be newer than any resolved ts of store 1. The capture subscribes to store 2 only later.',
     },
   ],
 });

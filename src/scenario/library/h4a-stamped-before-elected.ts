@@ -5,7 +5,8 @@ export const h4aStampedBeforeElected = timestampStory({
   id: 'h4a-stamped-before-elected',
   title: 'Stamped by a follower, proposed by a leader',
   shows:
-    'A client sends a write to store 2 before that store leads. It must be turned away (R-SYNC-GATE): in TiKV 6.3 the storage layer stamped it from its old cache without asking who leads, and the raftstore took it once the store had been elected.',
+    'A client sends a write to store 2 before that store leads. It must be rejected (R-SYNC-GATE). In TiKV 6.3 the storage layer stamped it from a stale ' +
+    'cache without checking leadership, and the raftstore accepted it after the election.',
   commands: [
     cutFromPd(2),
     { at: ms(3_000), do: 'put', key: 'a', value: 'v1' },
@@ -28,12 +29,12 @@ export const h4aStampedBeforeElected = timestampStory({
       id: 'beat-3',
       on: { kind: 'command.applied', nth: 4 },
       caption:
-        'A second write of a goes to store 2, which does not lead yet and whose storage worker is busy.',
+        'A second write of key a reaches store 2, which does not lead yet. Its storage worker is busy.',
     },
     {
       id: 'beat-4',
       on: { kind: 'raft.role-changed', nth: 4, region: 1, process: 'store-2' },
-      caption: 'Now store 2 is elected. What it stamped before must not count.',
+      caption: 'Now store 2 is elected. It must not propose anything that it stamped before.',
     },
   ],
 });

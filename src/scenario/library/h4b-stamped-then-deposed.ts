@@ -6,7 +6,8 @@ export const h4bStampedThenDeposed = timestampStory({
   id: 'h4b-stamped-then-deposed',
   title: 'Stamped in one term, proposed in another',
   shows:
-    'A write is stamped on store 1 and gets stuck before it is proposed. Leadership goes to store 2 and back, and store 2 has promised that no older write will follow. The old write must be refused (R-TERM-CHECK): no client would notice it, but the resolved ts was broken.',
+    'A write is stamped on store 1 and stalls before it is proposed. Leadership moves to store 2, which publishes a resolved ts, and back. The old write ' +
+    'must be rejected (R-TERM-CHECK). No client would notice it, but it would land below the resolved ts.',
   cluster: CAPTURED,
   untilUs: ms(7_000),
   commands: [
@@ -24,21 +25,21 @@ export const h4bStampedThenDeposed = timestampStory({
     { at: ms(5_500), do: 'heal', id: 'busy' },
   ],
   beats: [
-    { id: 'beat-1', on: { at: 0 }, caption: 'Three stores, and a capture that follows both Regions.' },
+    { id: 'beat-1', on: { at: 0 }, caption: 'Three stores, and a capture that subscribes to both Regions.' },
     {
       id: 'beat-2',
       on: { kind: 'command.applied', nth: 2 },
-      caption: 'A write of a is stamped on store 1 and waits: the storage worker is busy.',
+      caption: 'Store 1 stamps a write of key a, which then waits for the busy storage worker.',
     },
     {
       id: 'beat-3',
       on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
-      caption: 'Store 2 takes over and promises with its resolved ts that nothing older will come.',
+      caption: 'Store 2 takes over and publishes a resolved ts: no older write may follow.',
     },
     {
       id: 'beat-4',
       on: { kind: 'raft.transfer-started', nth: 2, region: 1 },
-      caption: 'Store 1 leads again, two terms later, and the old write wakes up.',
+      caption: 'Store 1 leads again, two terms later, and the old write resumes.',
     },
   ],
 });

@@ -5,7 +5,8 @@ export const h6MergeOnOneStore = timestampStory({
   id: 'h6-merge-on-one-store',
   title: 'A merge of two Regions that one store leads',
   shows:
-    'The control of the story before: the leader of Region 1 is first moved to store 2, which flushes for that. The merge then needs no flush of its own, and R-FLUSH-MERGE is switched off without harm.',
+    'A control for the merge without a flush. The leadership of Region 1 first moves to store 2, which flushes then. The merge needs no flush of its own, ' +
+    'so R-FLUSH-MERGE is off and nothing breaks.',
   rules: { off: ['R-FLUSH-MERGE'] },
   commands: [
     cutFromPd(2),
@@ -21,17 +22,17 @@ export const h6MergeOnOneStore = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Region 1 ends at m and is led by store 1. Half a second from now store 2 loses its line to PD, and what it has cached grows old.',
+        'Store 1 leads Region 1. Store 2 is about to lose its link to PD, so its cached timestamps will grow stale.',
     },
     {
       id: 'beat-2',
       on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
-      caption: 'Store 2 comes to lead Region 1, and throws its cache away for that.',
+      caption: 'Store 2 becomes leader of Region 1, and flushes its cache.',
     },
     {
       id: 'beat-3',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Both Regions had one leader: nothing here was stamped by anybody else since.',
+      caption: 'Both Regions had the same leader, so no other store has stamped these keys since the flush.',
     },
   ],
 });

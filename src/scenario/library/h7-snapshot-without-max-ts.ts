@@ -2,9 +2,10 @@ import { HLC_CONFIG, cutFromPd, ms, timestampStory } from './timestamps-setup.ts
 
 export const h7SnapshotWithoutMaxTs = timestampStory({
   id: 'h7-snapshot-without-max-ts',
-  title: 'Clocks apart: a snapshot',
+  title: 'Hybrid logical clocks (HLC): a snapshot',
   shows:
-    'Store 4 gets a replica of Region 1 by snapshot and never sees the writes one by one. When it comes to lead, its clock is behind; the snapshot must have told it the largest timestamp (R-RMT-SNAP). Its own clock is no substitute.',
+    'Store 4 gets its replica of Region 1 by snapshot, and never sees the individual writes. When it becomes leader, its clock is behind. The snapshot must' +
+    ' carry the Region’s largest timestamp (R-RMT-SNAP).',
   config: HLC_CONFIG,
   cluster: { stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-2' }] },
   untilUs: ms(6_000),
@@ -21,18 +22,22 @@ export const h7SnapshotWithoutMaxTs = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Four stores with clocks of their own. Half a second from now store 4 loses its line to PD, and its clock stands still.',
+        'Four stores, each with its own clock. Store 4 is about to lose its link to PD, and its clock will stand still.',
     },
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: "The first write of a is acknowledged, with a timestamp from store 1's cache.",
+      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
     },
     {
       id: 'beat-3',
       on: { kind: 'raft.snapshot-applied', nth: 1, process: 'store-4' },
-      caption: 'Store 4 has the data of Region 1, but has not seen a single entry of it.',
+      caption: 'Store 4 has the data of Region 1 from a snapshot, without any of its log entries.',
     },
-    { id: 'beat-4', on: { kind: 'raft.transfer-started', nth: 1, region: 1 }, caption: 'Now it is to lead.' },
+    {
+      id: 'beat-4',
+      on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
+      caption: 'Now the leadership is transferred to store 4.',
+    },
   ],
 });

@@ -5,11 +5,11 @@ import { story } from './story.ts';
 /** A write has its timestamp, and a resolved ts is chosen before it is proposed. */
 export const h8LockAfterTs = story({
   id: 'h8-lock-after-ts',
-  title: 'H8: a write waits with its timestamp',
+  title: 'A memory lock holds the resolved ts back',
   shows:
-    'The storage layer of store 1 stands still for a second, after writes were stamped and before they are proposed. Their key guards ' +
-    'hold the resolved ts below them. Switch R-LOCK-BEFORE-TS off and the lock comes too late; switch R-SECOND-TS off and the ' +
-    'write has the timestamp of its own lock: either way it lands below a resolved ts that was promised.',
+    'The storage layer of store 1 stalls for a second, with writes that are stamped but not proposed. Their memory locks keep the resolved ts below them. ' +
+    'Without R-LOCK-BEFORE-TS the lock comes too late, and without R-SECOND-TS the write shares its lock’s timestamp. Either way it lands below a published' +
+    ' resolved ts.',
   cluster: THREE_STORES,
   config: MATRIX_CONFIG,
   workload: [
@@ -41,25 +41,24 @@ export const h8LockAfterTs = story({
       id: 'calm',
       on: { at: 0 },
       caption:
-        'A put takes a first timestamp and a memory lock with it, then a second timestamp for its data. Only then is it proposed.',
+        'A put takes a memory lock with one timestamp, then stamps its data with a second one. Only then is it proposed.',
     },
     {
       id: 'stalled',
       on: { kind: 'fault.began', nth: 1 },
-      caption:
-        'The worker between stamp and proposal stands still. Writes that come now have a timestamp and are nowhere in the log.',
+      caption: 'The storage worker stalls. New writes have a timestamp, but are not in the log yet.',
     },
     {
       id: 'healed',
       on: { kind: 'fault.healed', nth: 1 },
       caption:
-        'The writes go on, a second after they were stamped. The resolved ts has waited for them at the smallest lock.',
+        'The writes proceed, a second after they were stamped. The resolved ts has waited at the oldest lock.',
       tryNext: 'fault id=again fault=stall-lane process=store-1 lane=storage',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Everything arrived. Now break it, and look again.',
+      caption: 'Every write has arrived. Now break it, and look again.',
     },
   ],
   untilUs: 12 * US_PER_S,

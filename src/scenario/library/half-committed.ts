@@ -6,10 +6,10 @@ import { BETWEEN_TWO_ACCOUNTS, slowToAccount0, twoAccounts } from './txn-parts.t
 /** Percolator §2.2: a client dies when it has said of one key only that its transaction is committed. */
 export const halfCommitted = story({
   id: 'half-committed',
-  title: 'Dead in the middle of the commit',
+  title: 'Two-phase commit: the client dies halfway',
   shows:
-    'A client dies with the commit of its primary on the way. The primary alone decides (R-TXN-PRIMARY-FIRST): no other key was committed before it, so whoever finds the locks may roll all of it back. Switch the ' +
-    'rule off: account 1, whose store is near, is committed at once, account 0 is not, and half a transfer stays.',
+    'A client dies while the commit of its primary is in flight. The primary alone decides (R-TXN-PRIMARY-FIRST): no other key commits before it, so ' +
+    'whoever finds the locks can roll everything back. Without the rule, account 1 commits and account 0 does not, which leaves half a transfer.',
   seed: 2,
   untilUs: 9 * US_PER_S,
   stopWhenDrained: true,
@@ -44,35 +44,35 @@ export const halfCommitted = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Account 0 is in Region 1, account 1 in Region 2. The line from the client to store 1, where Region 1 is led, is slower by 0.6 s.',
+        'Account 0 is in Region 1, and account 1 in Region 2. The client’s link to store 1, which leads Region 1, has 0.6 s of extra delay.',
     },
     {
       id: 'locked',
       on: { kind: 'txn.prewrite-proposed', nth: 2, region: 1 },
       caption:
-        'Both accounts of a transfer are locked now. The client gets a commit ts and sends the commit of the primary, account 0, on its slow way. Account 1 waits for the answer.',
+        'A transfer has locked both accounts. The client gets a commit ts and sends the commit of the primary, account 0, over the slow link. Account 1 waits for the reply.',
     },
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'The line broke with the commit still on it, and now the client is dead, too. Two locks stay.',
+      caption: 'The link breaks with the commit in flight, and then the client dies. Two locks remain.',
     },
     {
       id: 'blocked',
       on: { kind: 'txn.blocked', nth: 1, process: 'client-2' },
       caption:
-        'Another client meets the locks. They have not expired, so it reads the older balances. The transfer can now only commit after that read.',
+        'Another client finds the locks. They have not expired, so it reads the older balances. The transfer could now commit only after that read.',
     },
     {
       id: 'rolled-back',
       on: { kind: 'txn.rollback-proposed', nth: 1 },
       caption:
-        'The locks have expired, and the primary is not committed. It is rolled back, and with it the whole transfer.',
+        'The locks have expired, and the primary is not committed. The reader rolls it back, and the whole transfer with it.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'The sum is what it was. Now break it.',
+      caption: 'The sum has not changed. Now break it.',
     },
   ],
   rate: 0.1,

@@ -2,9 +2,10 @@ import { HLC_CONFIG, lagging, ms, timestampStory } from './timestamps-setup.ts';
 
 export const hlcMerge = timestampStory({
   id: 'hlc-merge',
-  title: 'Clocks apart: a merge',
+  title: 'Hybrid logical clocks (HLC): a merge',
   shows:
-    'Region 1, led by store 1, is merged into Region 2, led by store 2, whose clock is behind. Who absorbs must take the larger of both maxima and lift its clock above it (R-RMT-MERGE).',
+    'Region 1, led by store 1, is merged into Region 2, led by store 2, whose clock is behind. The surviving leader must take the larger of both Regions’ ' +
+    'timestamps and advance its clock past it (R-RMT-MERGE).',
   config: HLC_CONFIG,
   commands: [
     lagging(2),
@@ -18,17 +19,17 @@ export const hlcMerge = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Hybrid logical clocks (HLC): each store has a clock of its own. What PD tells store 2 comes a second and a half late, and so does its clock.',
+        'Each store has its own hybrid logical clock (HLC). Messages from PD reach store 2 a second and a half late, so its clock lags.',
     },
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: "The first write of a is acknowledged, with a timestamp from store 1's cache.",
+      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
     },
     {
       id: 'beat-3',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Store 2 now leads keys that store 1 has stamped with a clock ahead of its own.',
+      caption: 'Store 2 now leads keys that store 1 stamped with a clock that was ahead of its own.',
     },
   ],
 });

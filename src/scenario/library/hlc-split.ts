@@ -2,9 +2,10 @@ import { HLC_CONFIG, cutFromPd, ms, timestampStory } from './timestamps-setup.ts
 
 export const hlcSplit = timestampStory({
   id: 'hlc-split',
-  title: 'Clocks apart: a split',
+  title: 'Hybrid logical clocks (HLC): a split',
   shows:
-    'Region 1 is split, and store 2, whose clock is behind, comes to lead the new half before anything was written in it. The half must have inherited the largest timestamp of the whole (R-RMT-SPLIT).',
+    'Region 1 is split. Store 2, whose clock is behind, becomes leader of the new half before anything is written to it. The half must inherit the largest ' +
+    'timestamp of its parent (R-RMT-SPLIT).',
   config: HLC_CONFIG,
   commands: [
     cutFromPd(2),
@@ -19,22 +20,22 @@ export const hlcSplit = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Hybrid logical clocks (HLC): each store has a clock of its own. Half a second from now store 2 loses its line to PD, and its clock stands still.',
+        'Each store has its own hybrid logical clock (HLC). Store 2 is about to lose its link to PD, and its clock will stand still.',
     },
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: "The first write of a is acknowledged, with a timestamp from store 1's cache.",
+      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
     },
     {
       id: 'beat-3',
       on: { kind: 'region.updated', nth: 7 },
-      caption: 'Region 3 is split off. Its log is new and says nothing of what was written before.',
+      caption: 'Region 3 is split off. Its log is new, and holds none of the earlier writes.',
     },
     {
       id: 'beat-4',
       on: { kind: 'raft.transfer-started', nth: 1, region: 3 },
-      caption: 'Store 2 is to lead it.',
+      caption: 'Its leadership is transferred to store 2.',
     },
   ],
 });

@@ -2,9 +2,10 @@ import { HLC_CONFIG, cutFromPd, ms, timestampStory } from './timestamps-setup.ts
 
 export const hlcTransfer = timestampStory({
   id: 'hlc-transfer',
-  title: 'Clocks apart: a transfer',
+  title: 'Hybrid logical clocks (HLC): a leader transfer',
   shows:
-    'With hybrid logical clocks (HLC), store 2 comes to lead Region 1 with a clock far behind. It must advance the clock past the largest timestamp of the Region (R-RMT-LEADER), which every replica keeps for that.',
+    'Store 2 becomes leader of Region 1 while its hybrid logical clock is far behind. It must advance the clock past the Region’s largest timestamp ' +
+    '(R-RMT-LEADER), which every replica tracks for this purpose.',
   config: HLC_CONFIG,
   commands: [
     cutFromPd(2),
@@ -18,17 +19,18 @@ export const hlcTransfer = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Hybrid logical clocks (HLC): each store has a clock of its own. Half a second from now store 2 loses its line to PD, and its clock stands still.',
+        'Each store has its own hybrid logical clock (HLC). Store 2 is about to lose its link to PD, and its clock will stand still.',
     },
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: "The first write of a is acknowledged, with a timestamp from store 1's cache.",
+      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
     },
     {
       id: 'beat-3',
       on: { kind: 'ts.led', nth: 3 },
-      caption: 'Store 2 leads: it knows the largest timestamp of the Region and sets its clock above it.',
+      caption:
+        'Store 2 is the leader now. It knows the Region’s largest timestamp, and advances its clock past it.',
     },
   ],
 });

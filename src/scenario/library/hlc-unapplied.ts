@@ -2,9 +2,10 @@ import { HLC_CONFIG, cutFromPd, ms, timestampStory } from './timestamps-setup.ts
 
 export const hlcUnapplied = timestampStory({
   id: 'hlc-unapplied',
-  title: 'Clocks apart: elected before it has applied',
+  title: 'Hybrid logical clocks (HLC): unapplied entries',
   shows:
-    'Stores 2 and 3 hold a write of a in their logs and have not applied it when store 1 crashes. Whoever is elected must count what is in its log, not only what it has applied (R-RMT-APPENDED).',
+    'Stores 2 and 3 have a write of key a in their logs, but have not applied it when store 1 crashes. The new leader must count the timestamps in its log,' +
+    ' not only those that it has applied (R-RMT-APPENDED).',
   config: HLC_CONFIG,
   untilUs: ms(8_000),
   commands: [
@@ -35,23 +36,23 @@ export const hlcUnapplied = timestampStory({
     {
       id: 'beat-1',
       on: { at: 0 },
-      caption:
-        'Three stores with clocks of their own. Half a second from now stores 2 and 3 lose their lines to PD.',
+      caption: 'Three stores, each with its own clock. Stores 2 and 3 are about to lose their links to PD.',
     },
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: "The first write of a is acknowledged, with a timestamp from store 1's cache.",
+      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
     },
     {
       id: 'beat-3',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'Store 1 is gone. The others have the write in their logs; their apply workers stand still.',
+      caption:
+        'Store 1 is gone. The others have the write in their logs, but their apply workers are stalled.',
     },
     {
       id: 'beat-4',
       on: { kind: 'ts.led', nth: 3 },
-      caption: 'One of them is elected without having applied it.',
+      caption: 'One of them is elected before it has applied the write.',
     },
   ],
 });

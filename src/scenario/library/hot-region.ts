@@ -4,9 +4,10 @@ import { at, drill, DRILL_LOAD } from './drill.ts';
 /** One store serves everything until the load is parted and spread. */
 export const hotRegion = drill({
   id: 'hot-region',
-  title: 'A hot Region is split by load and spread',
+  title: 'Load-based splitting of a hot Region',
   shows:
-    'All reads and writes go to one Region and so to one store. The store samples the reads and splits the Region where they fall into halves; PD sees hot Regions on one store and hands their leaders to others.',
+    'All reads and writes go to one Region, and so to one store. The store samples the reads and splits the Region at the key that divides them in half. PD' +
+    ' then sees two hot Regions on one store and transfers a leader.',
   config: {
     ...WATCHABLE_CONFIG,
     pd: {
@@ -30,12 +31,13 @@ export const hotRegion = drill({
     {
       id: 'split',
       on: { kind: 'region.split-proposed', nth: 1 },
-      caption: 'Ten busy windows in a row: the store asks for a split at the key that halves the reads.',
+      caption:
+        'After ten busy sampling windows in a row, the store asks for a split at the key that divides the reads in half.',
     },
     {
       id: 'hot',
       on: { kind: 'pd.operator-created', nth: 1 },
-      caption: 'PD sees two hot Regions on one store and hands one of them over.',
+      caption: 'PD sees two hot Regions on one store, and transfers the leader of one.',
     },
     {
       id: 'spread',

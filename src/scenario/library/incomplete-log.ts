@@ -4,10 +4,11 @@ import { lateOrder, ORDER_BEAT } from './late-order.ts';
 /** Raft paper, 5.4.1. */
 export const incompleteLog = drill({
   id: 'incomplete-log',
-  title: 'A candidate that missed something',
+  title: 'A candidate with an incomplete log',
   shows:
-    'Store 1 orders store 3 to take over, on a line that is slow. It gives the transfer up, leads on, and commits a write with store 2 of which store 3 has not heard yet. Then the order arrives, and store 3 ' +
-    'asks for votes. Store 2 refuses a candidate whose log ends before its own (R-VOTE-LOG-CHECK); otherwise store 3 would lead without what a client was told is written.',
+    'Store 1 tells store 3 to take over, but the message is delayed. Store 1 aborts the transfer and commits a write with store 2. Then the message arrives' +
+    ' and store 3 campaigns. Store 2 refuses to vote for a log that is behind its own (R-VOTE-LOG-CHECK). Otherwise store 3 would lead without an ' +
+    'acknowledged write.',
   seed: 8,
   workload: [],
   cluster: { splitKeys: [] },
@@ -27,18 +28,18 @@ export const incompleteLog = drill({
       id: 'written',
       on: { kind: 'client.acked', nth: 2 },
       caption:
-        'Store 1 has given the transfer up and leads on. A write is on stores 1 and 2, a majority: it is committed and acknowledged.',
+        'Store 1 has aborted the transfer and still leads. A write reaches stores 1 and 2, a majority, so it is committed and acknowledged.',
     },
     {
       id: 'asks',
       on: { kind: 'raft.voted', nth: 2, region: 1, process: 'store-3' },
       caption:
-        'The old order has arrived: store 3 asks for votes in a new term. Whoever leads must have everything that was committed, and its log lacks the second write.',
+        'The delayed message arrives, and store 3 campaigns in a new term. A leader must have every committed entry, but its log lacks the second write.',
     },
     {
       id: 'read',
       on: { kind: 'client.acked', nth: 3 },
-      caption: 'Another store was elected. What was acknowledged is still there.',
+      caption: 'Another store wins the election, and the acknowledged write survives.',
     },
   ],
 });

@@ -4,11 +4,11 @@ import { cutBetween, cutWay, slowWay } from './line-faults.ts';
 /** Raft paper, 6: joint consensus. */
 export const jointHalves = drill({
   id: 'joint-halves',
-  title: 'Two memberships at once',
+  title: 'Joint consensus needs both majorities',
   shows:
-    'A replica moves from store 3 to store 4. In between the old members (1, 2, 3) and the new ones (1, 2, 4) both count, and nothing is committed without a majority of each ' +
-    '(R-JOINT-BOTH-HALVES). Stores 2 and 3 do not know yet that the change is committed, and are cut off from 1 and 4. If the new half alone were enough, 1 and 4 would answer ' +
-    'a write while 2 and 3, a majority of the old members, elect a leader that has never heard of it.',
+    'A replica moves from store 3 to store 4. During joint consensus, a commit needs a majority of the old members (1, 2, 3) and of the new ones (1, 2, 4) ' +
+    '(R-JOINT-BOTH-HALVES). Stores 2 and 3 are cut off before they learn that the change is committed. If the new majority were enough, stores 1 and 4 ' +
+    'would acknowledge a write while stores 2 and 3 elect a leader that lacks it.',
   workload: [],
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }],
@@ -34,29 +34,29 @@ export const jointHalves = drill({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'One Region on stores 1, 2 and 3. Store 4 stands in the zone of store 1.',
+      caption: 'One Region on stores 1, 2 and 3. Store 4 is in the same zone as store 1.',
     },
     {
       id: 'moving',
       on: { kind: 'pd.operator-created', nth: 1 },
-      caption: 'PD moves the replica of store 3 to store 4. What store 2 answers store 1 is late.',
+      caption: 'PD moves the replica of store 3 to store 4. The replies of store 2 to store 1 are delayed.',
     },
     {
       id: 'parted',
       on: { kind: 'fault.began', nth: 3 },
       caption:
-        'Store 2 has the change to both memberships in its log, and its answer is on the way. That the change is committed it will not hear: from here on nothing comes from store 1, neither to it nor to store 3.',
+        'Store 2 has appended the joint configuration and replied. It will not learn that the entry is committed: from now on, store 1 reaches neither store 2 nor store 3.',
     },
     {
       id: 'asked',
       on: { at: at(2.5) },
       caption:
-        'Both memberships count now, as stores 1 and 4 know. A write comes to store 1. Stores 1 and 4 are two of the three new members, but store 1 alone is one of the three old ones.',
+        'Stores 1 and 4 are in the joint configuration, and a write arrives. They are a majority of the new members, but store 1 alone is no majority of the old ones.',
     },
     {
       id: 'healed',
       on: { at: at(5) },
-      caption: 'All are together again. What was answered must still be there.',
+      caption: 'The partition heals. Every acknowledged write must still be there.',
     },
   ],
 });

@@ -4,10 +4,11 @@ import { story } from './story.ts';
 
 export const lateFeed = story({
   id: 'late-feed',
-  title: 'A changefeed that joins late',
+  title: 'The incremental scan of a new changefeed',
   shows:
-    'A changefeed joins in the middle of the traffic, and store 1 scans its two Regions one after the other. Each is observed from the very step of the log in which its snapshot was taken (R-SNAPSHOT-ATOMIC), so that nothing falls between the two, ' +
-    'even while the endpoint of the store has fallen behind. What it then has to say goes out in the order in which it came: a resolved ts waits behind the rows that were there before it (R-FIFO-ENDPOINT).',
+    'A changefeed starts in the middle of the traffic, and store 1 scans its two Regions in turn. It streams each from the exact log index of its snapshot ' +
+    '(R-SNAPSHOT-ATOMIC), so no change falls between the two, even while the CDC endpoint is behind. The endpoint keeps its order: a resolved ts waits ' +
+    'behind the rows that came before it (R-FIFO-ENDPOINT).',
   seed: 1,
   cluster: {
     ...CAPTURED,
@@ -31,37 +32,36 @@ export const lateFeed = story({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Four clients put and delete, and nobody captures yet. Store 1 leads Regions 1 and 4.',
+      caption: 'Four clients put and delete keys, with no changefeed yet. Store 1 leads Regions 1 and 4.',
     },
     {
       id: 'snapshots',
       on: { kind: 'cdc.snapshot-taken', nth: 1, process: 'store-1' },
       caption:
-        'A changefeed joins. Store 1 scans one Region at a time. In one step of its log Region 1 is photographed and observed; Region 4 waits, and nobody holds a snapshot of it.',
+        'A changefeed starts. Store 1 scans one Region at a time: it takes a snapshot of Region 1 and streams from the same log index, while Region 4 waits.',
     },
     {
       id: 'behind',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'The endpoint of store 1 stands still. The scan goes on, but what is applied waits in the queue of the endpoint, and so does each resolved ts.',
+        'The CDC endpoint of store 1 stalls. The scan continues, but applied changes and each resolved ts wait in the endpoint’s queue.',
     },
     {
       id: 'turn',
       on: { kind: 'cdc.snapshot-taken', nth: 2, process: 'store-1' },
       caption:
-        'It is the turn of Region 4. The endpoint has not heard of it yet, but whatever is applied from here on already waits in its queue.',
+        'Now it is the turn of Region 4. The endpoint does not know yet, but every change from here on is already queued for it.',
     },
     {
       id: 'healed',
       on: { kind: 'fault.healed', nth: 1 },
-      caption:
-        'The endpoint catches up in the order in which it was told: first the rows, then the resolved ts above them.',
+      caption: 'The endpoint catches up in order: first the rows, then the resolved ts that covers them.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Both clusters are equal. Now switch one of the two rules off: rows are missing that were applied while the endpoint stood still, or they come after their resolved ts.',
+        'Both clusters are equal. Without either of the two rules, rows that were applied during the stall are lost, or arrive after their resolved ts.',
     },
   ],
   untilUs: 9 * US_PER_S,

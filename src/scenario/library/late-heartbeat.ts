@@ -3,9 +3,11 @@ import { at, drill, DRILL_LOAD, release } from './drill.ts';
 /** etcd#20418: a leader is stopped, and an old answer to its heartbeat arrives late. */
 export const lateHeartbeat = drill({
   id: 'late-heartbeat',
-  title: 'An old answer confirms a new read',
+  title: 'A late heartbeat reply must not renew a lease',
   shows:
-    'Store 1 asks the others whether it still leads, before its lease ends. Store 2 answers at once, store 3’s answer is long under way. Store 1 stops; the others elect a leader and write. When it goes on it asks again, and then the old answer arrives. It must not be taken for an answer to the new question: store 1 would have a lease, and a read would find an old value.',
+    'Store 1 asks its followers to renew its lease. Store 2 replies at once, but the reply of store 3 is delayed. Store 1 freezes, and the others elect a ' +
+    'leader and write. When store 1 resumes, it asks again, and the old reply arrives. If it counted for the new request, store 1 would regain its lease ' +
+    'and serve stale reads.',
   cluster: { clients: 2 },
   commands: [
     {
@@ -44,12 +46,12 @@ export const lateHeartbeat = drill({
   ],
   untilUs: at(12),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Region 1 is led from store 1.' },
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads Region 1.' },
     {
       id: 'paused',
       on: { kind: 'process.paused', nth: 1 },
       caption:
-        'Store 2 has confirmed that store 1 leads. Store 3’s answer is still on its way when store 1 stops.',
+        'Store 2 has confirmed that store 1 leads. The reply of store 3 is still in flight when store 1 freezes.',
     },
     {
       id: 'written',
@@ -60,7 +62,7 @@ export const lateHeartbeat = drill({
       id: 'resumed',
       on: { kind: 'process.resumed', nth: 1 },
       caption:
-        'Store 1 goes on and asks for a new lease. The old answer that it gets now belongs to another question.',
+        'Store 1 resumes and asks for a new lease. The reply that arrives now belongs to the earlier request, so it does not count.',
     },
   ],
 });

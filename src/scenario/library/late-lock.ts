@@ -6,10 +6,11 @@ import { BETWEEN_TWO_ACCOUNTS, slowToAccount0, twoAccounts } from './txn-parts.t
 /** A lock that comes when its transaction was rolled back for lack of it (TiKV, actions::check_txn_status). */
 export const lateLock = story({
   id: 'late-lock',
-  title: 'A lock that comes too late',
+  title: 'A prewrite arrives after its rollback',
   shows:
-    'The lock of a primary is so long on its way that somebody finds the other lock, asks for the primary, finds nothing and rolls the transaction back. The rollback leaves a record (R-TXN-ROLLBACK-RECORD): the ' +
-    'late lock is refused. Switch the rule off: it stands, its client commits, and half of the transfer is rolled back.',
+    'The prewrite of a primary is delayed so long that a reader finds the other lock, checks the primary, and rolls the transaction back. The rollback ' +
+    'leaves a record (R-TXN-ROLLBACK-RECORD), so the late prewrite is rejected. Without the rule it succeeds, the client commits, and half of the transfer ' +
+    'is missing.',
   seed: 5,
   untilUs: 9 * US_PER_S,
   stopWhenDrained: true,
@@ -31,36 +32,36 @@ export const lateLock = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Account 0 is in Region 1, account 1 in Region 2. The line from the client to store 1, where Region 1 is led, is slower by 0.9 s, and locks live for half a second only.',
+        'Account 0 is in Region 1, and account 1 in Region 2. The client’s link to store 1 has 0.9 s of extra delay, and locks expire after half a second.',
     },
     {
       id: 'locked',
       on: { kind: 'txn.prewrite-proposed', nth: 2, region: 2 },
       caption:
-        'A transfer locks account 1. The lock of account 0, its primary, is still on its way to store 1.',
+        'A transfer locks account 1. The prewrite of its primary, account 0, is still on its way to store 1.',
     },
     {
       id: 'blocked',
       on: { kind: 'txn.blocked', nth: 1, process: 'client-2' },
       caption:
-        'Another client adds the accounts up and meets the lock. The lock has expired, so the client asks the primary what has become of the transfer.',
+        'Another client sums the accounts and finds the lock. It has expired, so the client checks the transaction’s status at the primary.',
     },
     {
       id: 'rolled-back',
       on: { kind: 'txn.resolved', nth: 1, process: 'client-2' },
       caption:
-        'There is no lock and no commit. The transfer is rolled back, and account 0 keeps a record of it, though it was never locked.',
+        'The primary has neither a lock nor a commit. The transfer is rolled back, and account 0 gets a rollback record although it was never locked.',
     },
     {
       id: 'healed',
       on: { kind: 'fault.healed', nth: 1 },
-      caption: 'The line is fast again. What was sent before is still under way.',
+      caption: 'The link is fast again, but the earlier messages are still in flight.',
     },
     {
       id: 'refused',
       on: { kind: 'txn.refused', nth: 1, region: 1 },
       caption:
-        'Now the lock of account 0 arrives. The record says that its transaction is over: refused, and the client begins anew.',
+        'Now the prewrite of account 0 arrives. The rollback record rejects it, and the client retries the transfer.',
     },
     {
       id: 'drained',

@@ -17,5 +17,5 @@ export const lateOrder: readonly ScenarioCommand[] = [
 export const ORDER_BEAT: Beat = {
   id: 'order',
   on: { kind: 'raft.transfer-started', nth: 1 },
-  caption: 'Store 1 orders store 3 to take over. Their line is slow: the order is long on its way.',
+  caption: 'Store 1 tells store 3 to take over. The link between them is slow, so the message is delayed.',
 };

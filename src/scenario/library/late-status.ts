@@ -4,10 +4,11 @@ import { story } from './story.ts';
 
 export const lateStatus = story({
   id: 'late-status',
-  title: 'A checkpoint that comes too late',
+  title: 'A late checkpoint from a former owner',
   shows:
-    'Capture A owns, and its line to etcd becomes six seconds slow. The checkpoint it has just sent is on the way for longer than its lease lives: capture B becomes owner and moves the checkpoint on. Then the old ' +
-    'write arrives. It names the owner key under which it was made and the status it was made from (R-OWNER-TXN-GUARD); both have changed, so etcd refuses it. Unguarded, the checkpoint goes back.',
+    'Capture A is the owner, and its link to etcd gets six seconds slower. Its lease expires while a checkpoint is in flight, and capture B takes over and ' +
+    'advances the checkpoint. The late write is a transaction on the old owner key and status (R-OWNER-TXN-GUARD). Both have changed, so etcd rejects it. ' +
+    'Without the guard, the checkpoint goes backwards.',
   seed: 12,
   cluster: { ...CAPTURED, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
   config: BARE_CONFIG,
@@ -26,22 +27,22 @@ export const lateStatus = story({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Two captures. A owns, and writes the checkpoint to etcd with every tick.',
+      caption: 'Capture A is the owner, and writes the checkpoint to etcd on every tick.',
     },
     {
       id: 'slow',
       on: { kind: 'fault.began', nth: 1 },
-      caption: 'From here on what A says to etcd takes six seconds: its checkpoint, and that it is alive.',
+      caption: 'Messages from A to etcd now take six seconds, both its checkpoints and its keep-alives.',
     },
     {
       id: 'expired',
       on: { kind: 'etcd.lease-expired', nth: 1 },
-      caption: 'Nobody has kept its lease alive for three seconds: A’s keys are gone.',
+      caption: 'After three seconds without a keep-alive, A’s lease expires and etcd deletes its keys.',
     },
     {
       id: 'elected',
       on: { kind: 'owner.elected', nth: 2 },
-      caption: 'B is the owner now. It takes the span over from the last checkpoint and moves on.',
+      caption: 'B is the owner now. It takes over the span and continues from the last checkpoint.',
     },
     {
       id: 'late',

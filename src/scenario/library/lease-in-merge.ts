@@ -6,7 +6,8 @@ export const leaseInMerge = drill({
   id: 'lease-in-merge',
   title: 'A lease that outlives its Region',
   shows:
-    'Region 1 is merged into Region 2, but its own leader is slow to apply that. A client with an old route keeps reading there by lease while another writes through the merged Region. The leader must give its lease up before it tells anybody that the merge is committed.',
+    'Region 1 is merged into Region 2, but its leader is slow to apply the merge. One client keeps using lease reads on the old Region while another writes' +
+    ' to the merged one. The leader must drop its lease before it tells any follower that the merge is committed.',
   config: {
     ...WATCHABLE_CONFIG,
     // A lease as long as in production, so that it lasts while one watches.
@@ -29,23 +30,24 @@ export const leaseInMerge = drill({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Region 1 is led from store 1. One client reads from it all the time, by lease.',
+      caption: 'Store 1 leads Region 1. One client reads from it continuously, using the leader’s lease.',
     },
     {
       id: 'prepared',
       on: { kind: 'region.merge-prepared', nth: 1 },
       caption:
-        'Stores 2 and 3 know that Region 1 is merging. Its leader knows it too, but has not applied it.',
+        'Stores 2 and 3 know that Region 1 is merging. Its leader has committed PrepareMerge, but not applied it.',
     },
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Region 2 owns the range now. From here on, whatever the old leader answers may be stale.',
+      caption:
+        'Region 2 owns the range now. Any read that the old leader served from here on could be stale.',
     },
     {
       id: 'complete',
       on: { kind: 'region.merge-committed', nth: 3 },
-      caption: 'Store 1 has caught up. Its readers waited and were sent on to Region 2.',
+      caption: 'Store 1 has caught up. It held the reads back, and now redirects them to Region 2.',
     },
   ],
 });

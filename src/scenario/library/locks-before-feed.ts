@@ -7,8 +7,9 @@ export const locksBeforeFeed = story({
   id: 'locks-before-feed',
   title: 'Locks that are older than the changefeed',
   shows:
-    'What a client asks of store 1 takes most of a second to get there, so its locks stand for long and its commit ts are old when they arrive. A changefeed is created meanwhile. Its incremental scan reads the ' +
-    'locks that are there first (R-TXN-SCAN-LOCKS), and later ones are tracked (R-TXN-TRACK-LOCKS): the resolved ts stays below them, and what they will write is known when their commits come.',
+    'The client’s requests take almost a second to reach store 1, so its locks last long and its commit timestamps arrive old. A changefeed is created ' +
+    'meanwhile. Its incremental scan reads existing locks first (R-TXN-SCAN-LOCKS) and tracks later ones (R-TXN-TRACK-LOCKS). So the resolved ts stays ' +
+    'below them, and their values are known when they commit.',
   seed: 9,
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
@@ -26,30 +27,30 @@ export const locksBeforeFeed = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Money moves between two accounts, account 0 in Region 1 and account 1 in Region 2, and nobody captures it. The line from the client to store 1, where Region 1 is led, is slower by 0.9 s.',
+        'Money moves between account 0 in Region 1 and account 1 in Region 2, with no changefeed yet. The client’s link to store 1 has 0.9 s of extra delay.',
     },
     {
       id: 'locked',
       on: { kind: 'txn.prewrite-proposed', nth: 2, region: 2 },
       caption:
-        'A transfer locks account 1. Until it is committed the lock of account 0 has to go the slow way, and then its commit, with a ts that is chosen before it sets out.',
+        'A transfer locks account 1. Before it can commit there, both the prewrite and the commit of account 0 must cross the slow link.',
     },
     {
       id: 'scan',
       on: { kind: 'cdc.subscribed', nth: 1, region: 2 },
       caption:
-        'The changefeed begins while the lock stands. It was made before anybody observed the Region: only the scan can find it. From here on it holds the resolved ts of Region 2 down.',
+        'The changefeed starts while the lock is held. The lock is older than the subscription, so only the scan can find it. It now holds back the resolved ts of Region 2.',
     },
     {
       id: 'committed',
       on: { kind: 'txn.commit-proposed', nth: 2, region: 2 },
       caption:
-        'The commit comes to Region 2, with a ts almost a second old. The resolved ts has waited below the lock, so the promise holds, and the value is known from the scan.',
+        'The commit reaches Region 2 with a timestamp that is almost a second old. The resolved ts has waited below the lock, and the scan has supplied the value.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Each transfer arrived whole.',
+      caption: 'Each transfer arrived atomically.',
     },
   ],
   rate: 0.1,

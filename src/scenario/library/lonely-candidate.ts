@@ -3,9 +3,10 @@ import { at, drill } from './drill.ts';
 /** Raft thesis, 9.6: why a peer asks before it campaigns. */
 export const lonelyCandidate = drill({
   id: 'lonely-candidate',
-  title: 'A store comes back from isolation',
+  title: 'Pre-vote: an isolated store rejoins quietly',
   shows:
-    'Store 3 is cut off for a while and hears of no leader. It asks whether it could win before it raises its term; nobody answers, so nothing happens when it is back.',
+    'Store 3 is cut off and hears from no leader. With pre-vote, it asks whether it could win before it raises its term. Nobody answers, so it disrupts ' +
+    'nothing when it returns.',
   commands: [
     { at: at(1), do: 'fault', id: 'away', fault: 'partition-az', with: { az: 'az-3' } },
     { at: at(10), do: 'heal', id: 'away' },
@@ -16,12 +17,14 @@ export const lonelyCandidate = drill({
     {
       id: 'asks',
       on: { kind: 'raft.role-changed', nth: 5, process: 'store-3' },
-      caption: 'Store 3 is alone. Its peers are pre-candidates: they ask for votes without a new term.',
+      caption:
+        'Store 3 is cut off. Its replicas become pre-candidates: they ask for votes without raising the term.',
     },
     {
       id: 'back',
       on: { at: at(10) },
-      caption: 'Store 3 is back and follows whoever leads, in the term in which it left.',
+      caption:
+        'Store 3 is back. Its term has not changed, so it follows the current leader and causes no election.',
     },
   ],
 });

@@ -4,10 +4,10 @@ import { story } from './story.ts';
 
 export const lostLease = story({
   id: 'lost-lease',
-  title: 'A capture without a lease',
+  title: 'A capture loses its lease',
   shows:
-    'Capture B can no longer reach etcd, but everything else. Its lease runs out there and by its own clock: it must stop all it does before somebody else gets its spans. ' +
-    'With R-SUICIDE off it goes on, and two captures write the same keys.',
+    'Capture B loses its link to etcd, but to nothing else. Once its lease has expired by its own clock, it must stop before another capture gets its ' +
+    'spans. Without R-SUICIDE it continues, and two captures write the same keys.',
   seed: 16,
   cluster: {
     ...CAPTURED,
@@ -27,22 +27,23 @@ export const lostLease = story({
     { at: 9 * US_PER_S, do: 'heal', id: 'no-etcd' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Two captures, a span each.' },
+    { id: 'start', on: { at: 0 }, caption: 'Two captures replicate one span each.' },
     {
       id: 'cut',
       on: { at: 3 * US_PER_S },
-      caption: 'Capture B loses etcd. It still reads the stores and writes the second cluster.',
+      caption:
+        'Capture B loses its link to etcd. It still reads from the stores and writes to the second cluster.',
     },
     {
       id: 'lost',
       on: { kind: 'capture.session-lost', nth: 1 },
       caption:
-        'Nobody has confirmed its lease for a whole TTL: it drops everything and would begin again with a new name.',
+        'Capture B could not renew its lease for a whole TTL, so it drops its spans. It would rejoin under a new identity.',
     },
     {
       id: 'gone',
       on: { kind: 'capture.gone', nth: 1 },
-      caption: 'The owner sees it gone and gives its span to capture A.',
+      caption: 'The owner sees that B is gone, and gives its span to capture A.',
     },
   ],
   untilUs: 13 * US_PER_S,

@@ -9,10 +9,10 @@ const feed = (id: string, sink: string) => ({
 
 export const manyChangefeeds = story({
   id: 'many-changefeeds',
-  title: 'One bank, three targets',
+  title: 'One bank into Kafka, S3 and MySQL',
   shows:
-    'Three changefeeds carry the same bank: into a queue, into files, into an SQL database. The database is away for six seconds. Its changefeed waits for it, the two others ' +
-    'go on, and PD keeps the old versions that the slowest of them still needs. Each has its own checkpoint and its own card.',
+    'Three changefeeds replicate the same bank to a queue, to files and to an SQL database. The database is down for six seconds. Its changefeed waits ' +
+    'while the other two continue, and PD keeps the old versions that the slowest one still needs.',
   seed: 6,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -37,19 +37,18 @@ export const manyChangefeeds = story({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Three changefeeds subscribe to the same Regions, each on a stream of its own.',
+      caption: 'Three changefeeds subscribe to the same Regions, each with its own stream.',
     },
     {
       id: 'away',
       on: { at: 4 * US_PER_S },
-      caption:
-        'The database is away. Only its own changefeed stands still; the page names the one that lags most.',
+      caption: 'The database is down. Only its own changefeed stops; the other two continue.',
     },
     {
       id: 'back',
       on: { at: 10 * US_PER_S },
       caption:
-        'The database is back. The changefeed tries again and again, at longer and longer intervals, and goes on from its checkpoint.',
+        'The database is back. Its changefeed has retried with growing back-off, and resumes from its checkpoint.',
     },
     { id: 'drained', on: { kind: 'run.drained', nth: 1 }, caption: 'All three targets have everything.' },
   ],

@@ -35,8 +35,7 @@ export const large: ScenarioDoc = story({
   id: 'large',
   title: 'A hundred Regions on nine stores',
   shows:
-    'Three hundred replicas in three zones, filled where one leads. Then a whole store is killed: a third of its replicas led, so ' +
-    `a third of its cells light up elsewhere as their followers campaign.`,
+    'Three hundred replicas in three zones. Then a store is killed. It led a third of its Regions, and their followers campaign on the other stores.',
   seed: 3,
   cluster: clusterOf(9, 100),
   config: WATCHABLE_CONFIG,
@@ -64,13 +63,13 @@ export const large: ScenarioDoc = story({
       id: 'killed',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'Store 5 is dead. The Regions that it led have no leader: their other replicas wait for their election timeouts.',
+        'Store 5 is dead. The Regions that it led have no leader until their followers’ election timeouts expire.',
     },
     {
       id: 'back',
       on: { at: 3.2 * US_PER_S },
       caption:
-        'Store 5 is back, as a follower everywhere. It catches up from the leaders; nobody hands leadership back by itself.',
+        'Store 5 is back, as a follower in every Region. It catches up from the leaders, and none of them hands leadership back.',
     },
   ],
   untilUs: 4 * US_PER_S,
@@ -82,8 +81,8 @@ export const huge: ScenarioDoc = story({
   id: 'huge',
   title: 'A thousand Regions on thirty stores',
   shows:
-    'Three thousand replicas, a mark each. Regions that have nothing to do hibernate: their leaders stop sending heartbeats and ' +
-    `their followers stop counting, until a write or a lost store wakes them.`,
+    'Three thousand replicas. Idle Regions hibernate: their leaders stop sending heartbeats and their followers stop their election timers, until a write ' +
+    'or a lost store wakes them.',
   seed: 4,
   cluster: clusterOf(30, 1_000),
   config: { ...WATCHABLE_CONFIG, raft: { ...WATCHABLE_CONFIG.raft, hibernate: true } },
@@ -115,8 +114,7 @@ export const huge: ScenarioDoc = story({
     {
       id: 'asleep',
       on: { kind: 'client.acked', nth: 40 },
-      caption:
-        'Regions without work hibernate, and their heartbeats stop. The stores change colour as their replicas fall asleep.',
+      caption: 'Idle Regions hibernate, and their heartbeats stop.',
     },
   ],
   untilUs: 2.4 * US_PER_S,

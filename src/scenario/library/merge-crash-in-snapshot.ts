@@ -4,9 +4,10 @@ import { at, drill, DRILL_LOAD, hold, release } from './drill.ts';
 /** tikv#7027: a crash while a snapshot replaces the Regions under it. */
 export const mergeCrashInSnapshot = drill({
   id: 'merge-crash-in-snapshot',
-  title: 'A crash while a snapshot makes room for itself',
+  title: 'A crash during the snapshot of a merged Region',
   shows:
-    'Store 3 has a merge still to carry out when a snapshot of the merged Region arrives, and crashes before the snapshot is on disk. The source must still be there afterwards: snapshot and removal are one write.',
+    'Store 3 has not applied a merge when a snapshot of the merged Region arrives, and it crashes before the snapshot is on disk. The source replica must ' +
+    'survive, so saving the snapshot and removing the source are one atomic write.',
   config: { ...WATCHABLE_CONFIG, raft: { ...WATCHABLE_CONFIG.raft, logGcThreshold: 8, logGcCountLimit: 24 } },
   commands: [
     hold(1, 'slow-3', 3, 1),
@@ -30,19 +31,19 @@ export const mergeCrashInSnapshot = drill({
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 2 },
-      caption: 'Stores 1 and 2 have carried the merge out. Store 3 has it in its log, and is cut off.',
+      caption: 'Stores 1 and 2 have applied the merge. Store 3 has it in its log, and is cut off.',
     },
     {
       id: 'snapshot',
       on: { kind: 'raft.snapshot-sent', nth: 1 },
       caption:
-        'The log it needs is gone: a snapshot of the merged Region is on its way. Its disk stands still.',
+        'The log that store 3 needs has been compacted, so the leader sends a snapshot of the merged Region. The disk of store 3 stalls.',
     },
     {
       id: 'recovered',
       on: { kind: 'raft.recovered', nth: 1 },
       caption:
-        'Store 3 crashed before the snapshot was durable. It carries the merge out from its log, with the source that is still there.',
+        'Store 3 crashed before the snapshot was durable. Its source replica is intact, so it applies the merge from its log.',
     },
   ],
 });

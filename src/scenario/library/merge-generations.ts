@@ -3,9 +3,10 @@ import { at, drill, hold, release } from './drill.ts';
 /** tikv#6460: two attempts to merge, and a peer that is still at the first. */
 export const mergeGenerations = drill({
   id: 'merge-generations',
-  title: 'A slow peer and the second attempt to merge',
+  title: 'A slow replica and a retried merge',
   shows:
-    'A merge is rolled back, writes go on, and a second attempt succeeds, while the peer on store 3 still stands at the first. It must not take the first PrepareMerge for the second, or what was written in between is lost there.',
+    'A merge is rolled back, writes resume, and a second attempt succeeds while the replica on store 3 is still at the first. It must not mistake the first' +
+    ' PrepareMerge for the second, or it loses the writes in between.',
   commands: [
     // The target's leader does not see the PrepareMerge, so the first attempt hangs.
     hold(1, 'slow-1', 1, 2),
@@ -26,24 +27,25 @@ export const mergeGenerations = drill({
     {
       id: 'prepared',
       on: { kind: 'region.merge-prepared', nth: 1 },
-      caption: 'First attempt: the source is prepared. The target’s store is slow to apply it.',
+      caption:
+        'In the first attempt, the source applies PrepareMerge. The target’s store is slow to apply it.',
     },
     {
       id: 'rolled-back',
       on: { kind: 'region.merge-rolled-back', nth: 1 },
       caption:
-        'The target was split meanwhile, so a majority rolls the merge back. Writes go on. Store 3 still stands at the first attempt.',
+        'The target was split meanwhile, so a majority rolls the merge back and writes resume. Store 3 is still at the first attempt.',
     },
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'Second attempt: the target absorbs the source, but on store 3 it waits for the peer to catch up with this very merge.',
+        'In the second attempt, the target absorbs the source. On store 3 it waits until the source replica has reached this merge.',
     },
     {
       id: 'complete',
       on: { kind: 'region.merge-committed', nth: 3 },
-      caption: 'Store 3 applied everything up to the second PrepareMerge before it gave its Region away.',
+      caption: 'Store 3 applied everything up to the second PrepareMerge before it handed over the range.',
     },
   ],
 });

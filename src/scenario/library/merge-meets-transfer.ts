@@ -3,9 +3,10 @@ import { at, drill, DRILL_LOAD } from './drill.ts';
 /** Issue 4: what races with splits and merges in the real system. */
 export const mergeMeetsTransfer = drill({
   id: 'merge-meets-transfer',
-  title: 'Splits and a merge, and everything that gets in the way',
+  title: 'Splits, a merge and a transfer collide',
   shows:
-    'Two splits of one Region at once, requests with a stale epoch, a transfer just before a merge, and a store that is dead while the merge is prepared: each is refused, retried or waited for, and nothing is lost.',
+    'Two splits of one Region at once, requests with a stale epoch, a transfer just before a merge, and a store that dies while the merge is prepared. Each' +
+    ' is refused, retried or delayed, and nothing is lost.',
   commands: [
     // An operator's hand is quicker than PD, which would do one thing after the other.
     { at: at(1), do: 'splitRegion', region: 1, key: 'd' },
@@ -22,26 +23,31 @@ export const mergeMeetsTransfer = drill({
   workload: [{ ...DRILL_LOAD, endAtUs: at(8) }],
   untilUs: at(10),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Two Regions and a light load. Much is about to happen at once.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Two Regions and a light load. Several operations are about to collide.',
+    },
     {
       id: 'stale',
       on: { kind: 'client.retried', nth: 1 },
-      caption: 'A client still believes in the old Region: EpochNotMatch, with the new ones in the answer.',
+      caption:
+        'A client still uses the old Region. The store answers EpochNotMatch, and names the new Regions.',
     },
     {
       id: 'transfer',
       on: { kind: 'raft.transfer-started', nth: 1 },
-      caption: 'A Region changes its leader while somebody wants to merge it: one after the other.',
+      caption: 'A merge is requested while the Region is changing its leader. They run one after the other.',
     },
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'Store 3 is dead. A merge needs every peer to hold the log: it waits or is given up.',
+      caption: 'Store 3 is dead. A merge needs every replica to have the log, so it waits or is cancelled.',
     },
     {
       id: 'back',
       on: { kind: 'raft.recovered', nth: 1 },
-      caption: 'Store 3 is back and has caught up; the merge can go on.',
+      caption: 'Store 3 has restarted and caught up, so the merge can proceed.',
     },
   ],
 });

@@ -5,13 +5,12 @@ import { story } from './story.ts';
 /** Conjectured from the code (tikv: components/resolved_ts/src/advance.rs); no issue is known. */
 export const mergeResolvedTs = story({
   id: 'merge-resolved-ts',
-  title: 'Conjecture: a merge that outruns its source',
+  title: 'Conjecture: a resolved ts for a merged-away Region',
   shows:
-    'A hazard that was found by reading the real store’s code and has no issue number. The leader of Region 1 commits PrepareMerge and is slow ' +
-    'to apply it; meanwhile Region 2 has absorbed the range and takes a write. Our model confirms it: with R-RTS-HONOUR-DISCARD off, as in the ' +
-    'real code, store 1 still finds a quorum for Region 1 and publishes a resolved ts above that write, and a changefeed that ends at the old ' +
-    'boundary loses the row. With the rule on, as here, nothing is published once PrepareMerge is committed. A changefeed over both Regions ' +
-    'loses nothing either way: the merged Region is subscribed only when both ranges are free, and from the older of their two checkpoints, which Region 2 has kept back.',
+    'A hazard that was found by reading TiKV’s code; it has no issue number. The leader of Region 1 commits PrepareMerge but applies it slowly, while ' +
+    'Region 2 absorbs the range and takes a write. With R-RTS-HONOUR-DISCARD off, as in the real code, store 1 still finds a quorum and publishes a ' +
+    'resolved ts above that write. A changefeed that ends at the old boundary then loses the row. With the rule on, nothing is published after PrepareMerge' +
+    ' commits. A changefeed over both Regions loses nothing either way, because it resubscribes from the older of their two checkpoints.',
   seed: 5,
   cluster: {
     ...CAPTURED,
@@ -50,13 +49,13 @@ export const mergeResolvedTs = story({
     {
       id: 'stalled',
       on: { at: 2 * US_PER_S },
-      caption: 'Stores 1 and 3 stop applying what Region 1 commits. Its log goes on growing everywhere.',
+      caption: 'Stores 1 and 3 stop applying Region 1. Its log keeps growing on all stores.',
     },
     {
       id: 'prepared',
       on: { kind: 'region.merge-prepared', nth: 1 },
       caption:
-        'PrepareMerge is committed; only store 2 has applied it. That is where the leader of Region 2 is, and it needs no more.',
+        'PrepareMerge is committed, and only store 2 has applied it. That is enough, because store 2 leads Region 2.',
     },
     {
       id: 'committed',
@@ -68,13 +67,13 @@ export const mergeResolvedTs = story({
       id: 'write',
       on: { at: 4 * US_PER_S },
       caption:
-        'A put to the old range of Region 1 goes to Region 2. Store 1 may publish nothing for Region 1 any more, though store 3 would still agree that it leads.',
+        'A put to the former range of Region 1 goes to Region 2. Store 1 must not publish another resolved ts for Region 1, although store 3 would still confirm it as leader.',
     },
     {
       id: 'healed',
       on: { at: 6 * US_PER_S },
       caption:
-        'Store 1 applies the merge and ends the subscription. The capture asks again and finds the row in Region 2.',
+        'Store 1 applies the merge and ends the subscription. The capture resubscribes and finds the row in Region 2.',
     },
   ],
   untilUs: 10 * US_PER_S,

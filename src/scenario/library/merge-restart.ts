@@ -5,7 +5,8 @@ export const mergeRestart = drill({
   id: 'merge-restart',
   title: 'A restart in the middle of a merge',
   shows:
-    'The source has announced its end when the power fails; two of its three stores come back. They must remember that they are merging and turn writes away: what is written after the PrepareMerge belongs to nobody.',
+    'The power fails after the source Region has applied PrepareMerge, and two of its three stores restart. They must remember the merge and keep rejecting' +
+    ' writes, because anything written after PrepareMerge would be lost.',
   commands: [
     hold(1, 'slow-1', 1, 2),
     { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
@@ -25,17 +26,18 @@ export const mergeRestart = drill({
       id: 'prepared',
       on: { kind: 'region.merge-prepared', nth: 2 },
       caption:
-        'The source is prepared on stores 2 and 3. Store 1, which leads the target, is slow to apply it.',
+        'Stores 2 and 3 have applied PrepareMerge. Store 1, which leads the target, is slow to apply it.',
     },
     {
       id: 'back',
       on: { kind: 'raft.recovered', nth: 1, process: 'store-3' },
-      caption: 'All stores crashed, two are back. Their Region is still merging: writes are turned away.',
+      caption:
+        'All stores crashed, and two have restarted. The source Region is still merging, so it rejects writes.',
     },
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'A new leader of the target carries the merge out; writes go on in the merged Region.',
+      caption: 'The target’s new leader commits the merge, and writes resume in the merged Region.',
     },
   ],
 });

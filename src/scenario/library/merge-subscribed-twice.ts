@@ -5,32 +5,32 @@ import { story } from './story.ts';
 /** What the range lock of a client is for. */
 export const mergeSubscribedTwice = story({
   id: 'merge-subscribed-twice',
-  title: 'One Region, asked for twice',
+  title: 'A merged Region must be subscribed only once',
   shows:
-    'Region 1 is merged into Region 2 and both of their subscriptions end. Each leads the capture to the merged Region, so it would ask for it twice. A range that is subscribed is locked, and the second ' +
-    'asks for nothing (R-RANGE-LOCK). Without the lock a second scan, slow and from a snapshot of before, tells old values of keys whose newer ones the first subscription has long told.',
+    'Region 1 is merged into Region 2, which ends both subscriptions. Each retry leads the capture to the merged Region. A range lock lets only one of them' +
+    ' subscribe (R-RANGE-LOCK). Without it, a second, slower scan sends old values for keys whose newer values have already been sent.',
   seed: 4,
   cluster: { ...CAPTURED, splitKeys: ['m'] },
   config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, scanBytesPerS: 8_000 } },
   workload: [traffic({ endAtUs: 8 * US_PER_S, keys: 24, deletePercent: 0 })],
   commands: [{ at: 2_500 * US_PER_MS, do: 'mergeRegion', region: 1, target: 2 }],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Two Regions, each subscribed by the capture.' },
+    { id: 'start', on: { at: 0 }, caption: 'The capture subscribes to two Regions.' },
     {
       id: 'merged',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Region 2 takes the keys of Region 1 over. Its own subscription ends with EpochNotMatch.',
+      caption: 'Region 2 takes over the keys of Region 1. Its own subscription ends with EpochNotMatch.',
     },
     {
       id: 'once',
       on: { kind: 'cdc.subscribed', nth: 3 },
       caption:
-        'When both ranges are free, the merged Region is subscribed: once, from the older of the two checkpoints.',
+        'Once both ranges are unlocked, the capture subscribes to the merged Region once, from the older of the two checkpoints.',
     },
     {
       id: 'scanned',
       on: { kind: 'cdc.initialized', nth: 3 },
-      caption: 'The scan is through, and the resolved ts goes on.',
+      caption: 'The scan is complete, and the resolved ts advances again.',
     },
   ],
   untilUs: 14 * US_PER_S,

@@ -5,10 +5,10 @@ import { story } from './story.ts';
 /** tikv#7356. */
 export const mergedAway = story({
   id: 'merged-away',
-  title: 'Subscribed to a Region that is merged away',
+  title: 'A subscription to a Region that is merged away',
   shows:
-    'Between PrepareMerge and CommitMerge a capture subscribes to the Region that is about to vanish. When it does, the store must say so; a subscriber ' +
-    'that is never told waits for ever, and the checkpoint with it. Watch what holds the changefeed.',
+    'Between PrepareMerge and CommitMerge, a capture subscribes to the Region that is about to disappear. The store must tell it when that happens. ' +
+    'Otherwise the capture waits for ever, and the checkpoint with it.',
   seed: 9,
   cluster: { ...CAPTURED, splitKeys: ['m'] },
   config: { ...BARE_CONFIG, store: { ...BARE_CONFIG.store, regionHeartbeatUs: 300 * US_PER_MS } },
@@ -42,13 +42,13 @@ export const mergedAway = story({
       id: 'prepared',
       on: { kind: 'region.merge-prepared', nth: 1 },
       caption:
-        'PrepareMerge ends the subscription of Region 1 with EpochNotMatch. The capture asks PD and subscribes to it again.',
+        'PrepareMerge ends the subscription to Region 1 with EpochNotMatch. The capture asks PD for the route and subscribes again.',
     },
     {
       id: 'gone',
       on: { kind: 'region.destroyed', nth: 1, region: 1, process: 'store-1' },
       caption:
-        'The merge is through and Region 1 is gone from this store. Its subscriber hears RegionNotFound and looks for the range elsewhere.',
+        'The merge is done, and Region 1 is gone from this store. The capture gets RegionNotFound and looks up the range again.',
     },
   ],
   untilUs: 12 * US_PER_S,

@@ -6,9 +6,9 @@ export const mqConsumer = story({
   id: 'mq-consumer',
   title: 'Kafka sink: duplicates after a crash',
   shows:
-    'Every transfer of a bank goes into a topic of three partitions, spread by primary key, and a reader rebuilds the accounts from it. Then the capture that ' +
-    'writes is killed. The next one begins at the checkpoint, so the topic gets some messages twice: at least once is what a changefeed promises. ' +
-    'The reader drops what a watermark has covered.',
+    'A changefeed writes a bank’s transfers to a Kafka topic with three partitions, dispatched by primary key, and a consumer rebuilds the accounts. Then ' +
+    'the writing capture is killed. The next one resumes from the checkpoint, so some messages arrive twice: delivery is at least once. The consumer ' +
+    'recognises duplicates by key and commit timestamp.',
   seed: 5,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
@@ -27,25 +27,25 @@ export const mqConsumer = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Ten accounts, four threads that move money. The changefeed writes each change as a message in Canal-JSON; click the queue to read them.',
+        'Four threads move money between ten accounts. The changefeed writes each change to Kafka as Canal-JSON; click kafka-1 to read the messages.',
     },
     {
       id: 'watermark',
       on: { kind: 'queue.watermark', nth: 1 },
       caption:
-        'A watermark in every partition: all changes up to its timestamp have been sent at least once. A reader may rely on that.',
+        'Each partition gets a watermark: every change up to its timestamp has been sent at least once.',
     },
     {
       id: 'killed',
       on: { at: 4 * US_PER_S },
       caption:
-        'The capture that writes is killed. What it had sent since the last checkpoint is in the topic already.',
+        'The writing capture is killed. What it sent after the last checkpoint is already in the topic.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'The other capture began at the checkpoint and sent those changes again. The reader has each account in its newest version.',
+        'The other capture resumed from the checkpoint and sent those changes again. The consumer skips the duplicates.',
     },
   ],
 });

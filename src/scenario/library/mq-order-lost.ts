@@ -4,11 +4,11 @@ import { story } from './story.ts';
 
 export const mqOrderLost = story({
   id: 'mq-order-lost',
-  title: 'Order lost between partitions',
+  title: 'Kafka sink: no order across partitions',
   shows:
-    'The same bank, but changes are spread over the partitions by their commit timestamp. That fills all partitions evenly, and two changes of one account land in ' +
-    'different ones. Each partition is in order; nothing orders them against each other. A reader that applies what it reads goes back to older balances. ' +
-    'Spread by primary key (partition=index-value), this cannot happen.',
+    'This changefeed dispatches by commit timestamp. That fills all partitions evenly, but changes of one account land in different ones. Kafka orders ' +
+    'messages only within a partition, so a consumer that applies what it reads goes back to older balances. Dispatching by primary key ' +
+    '(partition=index-value) prevents this.',
   seed: 5,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
@@ -22,19 +22,19 @@ export const mqOrderLost = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Changes are spread over three partitions by commit timestamp, and a reader rebuilds the accounts.',
+        'Changes are dispatched to three partitions by commit timestamp, and a consumer rebuilds the accounts.',
     },
     {
       id: 'appended',
       on: { kind: 'queue.appended', nth: 4 },
       caption:
-        'The reader takes one partition after the other. What it finds in the next one may be older than what it has just applied.',
+        'The consumer reads one partition after another. The next one may hold an older version than it has just applied.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Nothing was lost, and still the reader went back to older versions: the queue’s card counts how often.',
+        'Nothing was lost, but the consumer often went back to an older version. The magenta tiles are the changes of one account.',
     },
   ],
 });

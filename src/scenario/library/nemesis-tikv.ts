@@ -10,11 +10,11 @@ const LOAD_US = 30 * US_PER_S;
 /** Four stores for three replicas: there is always somewhere to move to. Splits, merges and moves are the nemesis's to add. */
 export const nemesisTikv = story({
   id: 'nemesis-tikv',
-  title: 'Under trouble',
+  title: 'Random faults in TiKV and change capture',
   shows:
-    'Raw operations and transactions on four stores, made for random trouble: sweep it with --nemesis, and each seed splits, merges, ' +
-    'moves, kills, cuts and stalls something else for thirty seconds, then heals, and must come to rest with both clusters equal and ' +
-    'no money lost. The second cluster refuses a capture that lost its lease (R-FENCE). TiKV-CDC has no such rule, and would lose to some of these seeds.',
+    'Raw operations and transactions on four stores. Sweep it with --nemesis: for thirty seconds each seed splits, merges, moves, kills, cuts and stalls at' +
+    ' random, and then heals. In the end both clusters must be equal, with no money lost. The second cluster rejects a capture that lost its lease ' +
+    '(R-FENCE). TiKV-CDC has no such rule, and would fail on some seeds.',
   cluster: {
     azs: FOUR_ZONES,
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3' }],
@@ -60,19 +60,20 @@ export const nemesisTikv = story({
       id: 'calm',
       on: { at: 0 },
       caption:
-        'Four threads put, get and delete; three move money between accounts. Nothing is wrong yet: break something, and heal it.',
+        'Four threads put, get and delete keys, and three move money between accounts. Nothing is wrong yet: break something, and heal it.',
       tryNext: 'kill process=store-2',
     },
     {
       id: 'flowing',
       on: { kind: 'client.acked', nth: 100 },
-      caption: 'A hundred operations are answered. Split a Region, or move a replica to the fourth store.',
+      caption:
+        'A hundred operations have been answered. Split a Region, or move a replica to the fourth store.',
       tryNext: 'splitRegion region=2',
     },
     {
       id: 'finished',
       on: { kind: 'workload.finished', nth: 1 },
-      caption: 'The load is over. Whatever was broken, every change must now arrive on the far side.',
+      caption: 'The load has ended. Whatever was broken, every change must now reach the second cluster.',
     },
   ],
   untilUs: 60 * US_PER_S,

@@ -6,11 +6,11 @@ import { RECOVERY_SITE } from './txn-parts.ts';
 
 export const oldObservation = story({
   id: 'old-observation',
-  title: 'Changes of an earlier observation',
+  title: 'Stale events from an earlier subscription',
   shows:
-    'The endpoint of store 1 is behind with its queue. Meanwhile its capture gives up the subscription and subscribes again; what is applied goes on into the queue under the old observe id, behind both. So the new ' +
-    'observation meets changes of the old one, and the last of them are locks whose commits fall between the two and are observed by nobody. They are dropped (R-OBSERVE-ID): the new snapshot knows better. Taken for news, they ' +
-    'would stand in the tracker for good, and hold the resolved ts of the Region below transactions that are long over.',
+    'The CDC endpoint of store 1 falls behind. Meanwhile the capture unsubscribes and subscribes again, and events with the old observe id queue up behind ' +
+    'both. The last of them are locks whose commits nobody observes. The endpoint drops them (R-OBSERVE-ID), because the new snapshot is authoritative. ' +
+    'Otherwise it would track those locks for ever, and the Region’s resolved ts would never advance.',
   seed: 3,
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
@@ -51,37 +51,37 @@ export const oldObservation = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Two threads put raw keys. Later sixteen others will move money between 240 accounts: all in one Region.',
+        'Two threads put raw keys. Later, sixteen others will move money between 240 accounts in the same Region.',
     },
     {
       id: 'behind',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'The endpoint of store 1 stands still. What is applied waits in its queue, with the observe id under which it was observed.',
+        'The CDC endpoint of store 1 stalls. Applied changes wait in its queue, tagged with the current observe id.',
     },
     {
       id: 'paused',
       on: { at: 3_200 * US_PER_MS },
       caption:
-        'The changefeed is paused, and resumed: the end of a subscription and a new one wait in the same queue.',
+        'The changefeed is paused and resumed. The end of the old subscription and the new one wait in the same queue.',
     },
     {
       id: 'together',
       on: { kind: 'txn.begun', nth: 2 },
       caption:
-        'The accounts are open, and sixteen transfers begin at once. Their locks will be applied together; their commits cannot follow sooner than a quorum answers.',
+        'Sixteen transfers begin at once. Their locks are applied together, and their commits follow one round of replication later.',
     },
     {
       id: 'subscribed',
       on: { kind: 'cdc.subscribed', nth: 2 },
       caption:
-        'In between the endpoint catches up. The new subscription asks the quorum for a read index; until that is applied, nobody observes the Region.',
+        'Between the two, the endpoint catches up. The new subscription waits for a read index, and until then nobody observes the Region.',
     },
     {
       id: 'snapshot',
       on: { kind: 'cdc.snapshot-taken', nth: 2 },
       caption:
-        'The new subscription takes its snapshot. The locks of the old observation have been dropped; those that still stand are found by the scan.',
+        'The new subscription takes its snapshot. The endpoint has dropped the old subscription’s locks, and the scan finds those that still exist.',
     },
     { id: 'drained', on: { kind: 'run.drained', nth: 1 }, caption: 'Every transaction has arrived.' },
   ],

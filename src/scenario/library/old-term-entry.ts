@@ -16,11 +16,11 @@ const WRITES: readonly ScenarioCommand[] = ['a', 'b', 'c', 'd', 'e', 'f'].map((k
 /** Raft paper, 5.4.2 and figure 8. */
 export const oldTermEntry = drill({
   id: 'old-term-entry',
-  title: 'An entry of an earlier term',
+  title: 'Raft’s Figure 8: an entry from an earlier term',
   shows:
-    'Figure 8 of the Raft paper, on three stores. Store 1 leads again and brings entries of its former term to store 2: that makes a majority. But store 3 has led in between and holds a newer entry at ' +
-    'the same place: it can still win and overwrite them. So a leader counts copies only of entries of its own term, and the others are committed with them (R-COMMIT-OWN-TERM). Messages carry one entry ' +
-    'each here, and one is on its way at a time.',
+    'Figure 8 of the Raft paper, on three stores. Store 1 leads again and replicates entries of its former term to store 2, which makes a majority. But ' +
+    'store 3 holds a newer entry at the same index, and can still win and overwrite them. So a leader commits only entries of its own term by counting ' +
+    'replicas (R-COMMIT-OWN-TERM). Here each message carries one entry, and only one is in flight at a time.',
   config: {
     ...WATCHABLE_CONFIG,
     raft: { ...WATCHABLE_CONFIG.raft, maxSizePerMsgBytes: 64, maxInflightMsgs: 1 },
@@ -57,30 +57,31 @@ export const oldTermEntry = drill({
       id: 'alone',
       on: { kind: 'fault.began', nth: 3 },
       caption:
-        'Store 1 has given the transfer up and leads on. Six writes come to it, but it is cut off from store 2. Only its own log holds them.',
+        'Store 1 has aborted the transfer and still leads. It takes six writes while it is cut off from store 2, so only its own log has them.',
     },
     {
       id: 'another',
       on: { kind: 'raft.persisted', nth: 3, region: 1, process: 'store-3' },
       caption:
-        'The old order made store 3 campaign, and store 2 elected it. It begins its term with an entry of its own, at the same place as the first of the six. Before it reaches store 2, the line between them is cut.',
+        'The delayed message makes store 3 campaign, and store 2 elects it. Store 3 appends an entry at the index of the first of the six writes, but is cut ' +
+        'off before it can replicate it.',
     },
     {
       id: 'back',
       on: { kind: 'raft.role-changed', nth: 7, region: 1, process: 'store-1' },
       caption:
-        'Store 1 leads again, in a third term, and brings its old entries to store 2, one after the other. Two of three have them, but they may not count as committed yet.',
+        'Store 1 leads again, in a third term, and sends its old entries to store 2. Two of three stores have them now, but they must not count as committed yet.',
     },
     {
       id: 'gone',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'Store 1 fails before the first entry of its new term has arrived anywhere.',
+      caption: 'Store 1 fails before the first entry of its new term has reached any follower.',
     },
     {
       id: 'overwritten',
       on: { kind: 'raft.committed', nth: 3, region: 1, process: 'store-3' },
       caption:
-        'Store 3 won: its last entry has the higher term. The old entries of store 1 are gone from store 2, and nobody was told that they were written.',
+        'Store 3 wins, because its last entry has the higher term. It overwrites the old entries on store 2. No client was told that they were committed.',
     },
   ],
 });

@@ -5,10 +5,10 @@ import { story } from './story.ts';
 /** migration#194. */
 export const oneBatchTwice = story({
   id: 'one-batch-twice',
-  title: 'One batch names a key twice',
+  title: 'A batch writes the same key twice',
   shows:
-    'All pairs of a batch share one timestamp, so a key that a batch names twice has two values at one moment; the store keeps the later one. The capture gets both, and the timestamp ' +
-    'does not say which came first: the sorter must let equal timestamps out in the order they came (R-STABLE-TIE). A heap without it swaps them, and the second cluster keeps the wrong one.',
+    'All pairs of a batch share one timestamp. If a batch names a key twice, the store keeps the later value. The capture receives both, so its sorter must' +
+    ' keep equal timestamps in arrival order (R-STABLE-TIE). An unstable heap swaps them, and the second cluster keeps the wrong value.',
   cluster: CAPTURED,
   config: BARE_CONFIG,
   workload: [traffic({ thinkUs: 200 * US_PER_MS, endAtUs: 4 * US_PER_S })],
@@ -18,21 +18,22 @@ export const oneBatchTwice = story({
     { at: 4 * US_PER_S, do: 'get', key: 'a' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'One Region, and a capture that follows it.' },
+    { id: 'start', on: { at: 0 }, caption: 'One Region, and a capture that subscribes to it.' },
     {
       id: 'once',
       on: { at: 2 * US_PER_S },
-      caption: 'A batch of three keys: one request, one entry in the log, one timestamp.',
+      caption: 'A batch of three keys is one request, one log entry and one timestamp.',
     },
     {
       id: 'twice',
       on: { at: 3 * US_PER_S },
-      caption: 'This batch writes a two times. Upstream the second value stays.',
+      caption: 'This batch writes key a twice. Upstream keeps the second value.',
     },
     {
       id: 'sent',
       on: { at: 3_500 * US_PER_MS },
-      caption: 'The capture has both values of a with one timestamp, and writes them in the order they came.',
+      caption:
+        'The capture has both values of key a with the same timestamp, and writes them in arrival order.',
     },
   ],
   untilUs: 7 * US_PER_S,

@@ -4,11 +4,10 @@ import { story } from './story.ts';
 
 export const oneLockHoldsAll = story({
   id: 'one-lock-holds-all',
-  title: 'One write holds every Region',
+  title: 'One write holds back every Region of a store',
   shows:
-    'The memory lock of a write counts for the whole store. Region 4 loses its leader on store 1 with one write proposed and not applied there, and its peer ' +
-    'on store 1 applies nothing: the lock stays, and the resolved ts of Region 1, which has nothing to do with it, stands still. Look at what holds Region 1. ' +
-    'This is how the real store behaves.',
+    'A write’s memory lock holds back the resolved ts of the whole store. Store 1 proposes a write to Region 4, stops applying that Region, and loses its ' +
+    'leadership. The lock remains, so the resolved ts of the unrelated Region 1 stands still. Real TiKV behaves the same way.',
   seed: 12,
   cluster: { ...CAPTURED, splitKeys: ['g', 'm', 's'] },
   config: BARE_CONFIG,
@@ -31,18 +30,18 @@ export const oneLockHoldsAll = story({
       id: 'stuck',
       on: { kind: 'raw.proposed', nth: 1 },
       caption:
-        'A put to Region 4 is stamped, locked and proposed. It commits, but store 1 does not apply it: the lock stays.',
+        'A put to Region 4 is stamped, locked and proposed. It commits, but store 1 does not apply it, so the lock remains.',
     },
     {
       id: 'transferred',
       on: { kind: 'raft.transfer-started', nth: 1 },
       caption:
-        'Store 2 takes Region 4 over. The lock is still in the memory of store 1, and Region 1 there is held by it.',
+        'Store 2 takes over Region 4. The lock is still in the memory of store 1, where it holds back Region 1.',
     },
     {
       id: 'healed',
       on: { at: 8 * US_PER_S },
-      caption: 'Store 1 applies again, the lock goes, and every Region on it moves on at once.',
+      caption: 'Store 1 applies the write and releases the lock. All its Regions advance at once.',
     },
   ],
   untilUs: 10 * US_PER_S,

@@ -7,8 +7,8 @@ export const ownerSwitch = story({
   id: 'owner-switch',
   title: 'A new owner in the middle of a move',
   shows:
-    'A span moves from capture C to B. C has stopped, but its last writes are still on a slow line to the second cluster. Then the owner resigns, and the new one asks everybody what they have: ' +
-    'C is stopping, B is prepared, nobody leads the span. It must wait until C is done; promoting B at once lets old writes of C land behind it.',
+    'A span moves from capture C to B. C has been told to stop, but its last writes are still on a slow link. Then the owner resigns, and its successor ' +
+    'finds C stopping and B prepared. It must wait until C is done. If it promoted B at once, old writes from C would land on top of newer ones.',
   seed: 17,
   cluster: {
     ...CAPTURED,
@@ -31,24 +31,27 @@ export const ownerSwitch = story({
     { at: 7 * US_PER_S, do: 'heal', id: 'slow' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Three captures, a span each; capture A owns.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Three captures replicate one span each. Capture A is the owner.',
+    },
     {
       id: 'place',
       on: { at: 2 * US_PER_S },
       caption:
-        'The owner has assigned the spans at random. The middle one moves to capture C, if it is not there already.',
+        'The owner assigned the spans at random. The script moves the middle one to capture C, unless it is there already.',
     },
     {
       id: 'slow',
       on: { at: 4 * US_PER_S },
-      caption:
-        'The line from capture C to the second cluster is two seconds slower. What C sends is on the way for that long.',
+      caption: 'The link from capture C to the second cluster gets two seconds slower.',
     },
     {
       id: 'move',
       on: { at: 4_300 * US_PER_MS },
       caption:
-        'The middle span is to move to capture B. B prepares, C is told to stop, and waits for its last writes.',
+        'The middle span is moved to capture B. B prepares, while C is told to stop and waits for its last writes.',
     },
     {
       id: 'resign',
@@ -58,7 +61,8 @@ export const ownerSwitch = story({
     {
       id: 'landed',
       on: { at: 7_100 * US_PER_MS },
-      caption: 'The last writes of C have landed and it has reported Stopped: only then was B promoted.',
+      caption:
+        'The last writes of C have landed, and it has reported Stopped. Only then did the owner let B write.',
     },
   ],
   untilUs: 13 * US_PER_S,

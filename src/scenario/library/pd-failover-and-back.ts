@@ -6,9 +6,10 @@ const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 2
 /** pd#4885. */
 export const pdFailoverAndBack = timestampStory({
   id: 'pd-failover-and-back',
-  title: 'PD changes its leader, and back',
+  title: 'PD fails over, and back',
   shows:
-    'PD has three members. Its leader resigns, another one grants timestamps for two seconds, then the first is elected again. It must have forgotten what it had in memory (R-TSO-CLEAR) and may grant only after it has read and raised the bound that the other one saved (R-TSO-SYNC-FIRST).',
+    'PD has three members. Its leader resigns, another member grants timestamps for two seconds, and then the first is elected again. It must clear its old' +
+    ' state (R-TSO-CLEAR), and must read and raise the saved upper bound before it grants anything (R-TSO-SYNC-FIRST).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   untilUs: ms(7_000),
@@ -28,18 +29,18 @@ export const pdFailoverAndBack = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Three members of PD, one leader: it holds a lease in etcd, and saves there how far it may grant.',
+        'PD has three members. Its leader holds a lease in etcd, and saves an upper bound for the timestamps that it may grant.',
     },
-    { id: 'beat-2', on: { kind: 'pd.stepped-down', nth: 1 }, caption: 'pd-1 gives leadership up.' },
+    { id: 'beat-2', on: { kind: 'pd.stepped-down', nth: 1 }, caption: 'pd-1 resigns.' },
     {
       id: 'beat-3',
       on: { kind: 'pd.elected', nth: 2 },
-      caption: 'Another member is elected. It begins above everything pd-1 may have granted.',
+      caption: 'Another member is elected. It starts above the bound that pd-1 saved.',
     },
     {
       id: 'beat-4',
       on: { kind: 'pd.elected', nth: 3 },
-      caption: 'pd-1 leads again. What it remembers is two seconds old.',
+      caption: 'pd-1 leads again. The timestamp in its memory is two seconds old.',
     },
   ],
 });

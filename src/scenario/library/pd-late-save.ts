@@ -7,9 +7,10 @@ const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 2
 /** pd#9171. */
 export const pdLateSave = timestampStory({
   id: 'pd-late-save',
-  title: 'A bound saved by a leader of the past',
+  title: 'A late save from a former PD leader',
   shows:
-    "The line from PD's leader to etcd is so slow that its lease runs out while a saved bound is still on the way. When it arrives, another member leads and has saved a higher one. The save must be refused, because the leader key is no longer that of its sender (R-TSO-SAVE-GUARDED).",
+    'The link from PD’s leader to etcd is so slow that its lease expires while it is saving an upper bound. By the time the save arrives, another member ' +
+    'leads and has saved a higher one. etcd must reject it, because the sender no longer holds the leader key (R-TSO-SAVE-GUARDED).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   config: {
@@ -32,18 +33,18 @@ export const pdLateSave = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Three members of PD. The window of timestamps is one second here, so it is saved every second.',
+        'PD has three members. Its timestamp window is one second here, so the leader saves a new bound every second.',
     },
     {
       id: 'beat-2',
       on: { kind: 'fault.began', nth: 1 },
-      caption: 'What pd-1 sends to etcd now takes three and a half seconds, its keep-alives included.',
+      caption: 'Messages from pd-1 to etcd now take three and a half seconds, including its keep-alives.',
     },
     {
       id: 'beat-3',
       on: { kind: 'pd.elected', nth: 2 },
       caption:
-        'The lease of pd-1 has expired, and another member leads. The bound that pd-1 sent is still on its way.',
+        'The lease of pd-1 has expired, and another member leads. The bound that pd-1 sent is still in flight.',
     },
   ],
 });

@@ -6,9 +6,10 @@ const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 2
 /** Two members grant timestamps at once. */
 export const pdLeaderPaused = timestampStory({
   id: 'pd-leader-paused',
-  title: 'A PD leader that slept',
+  title: 'A PD leader is paused past its lease',
   shows:
-    'The leader of PD is stopped for longer than its lease, and another member is elected. When it goes on, it first finds the requests that came while it slept; it must look at its lease before it answers them (R-TSO-POSTCHECK).',
+    'PD’s leader is paused for longer than its lease, and another member is elected. When it resumes, it finds the requests that arrived meanwhile. It must' +
+    ' check its lease before it answers them (R-TSO-POSTCHECK).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   untilUs: ms(8_000),
@@ -21,17 +22,17 @@ export const pdLeaderPaused = timestampStory({
     {
       id: 'beat-2',
       on: { kind: 'process.paused', nth: 1 },
-      caption: 'pd-1 stops. Requests pile up, and its lease runs out.',
+      caption: 'pd-1 is paused. Requests pile up, and its lease expires.',
     },
     {
       id: 'beat-3',
       on: { kind: 'pd.elected', nth: 2 },
-      caption: 'Another member is elected; the stores find it when their calls have waited long enough.',
+      caption: 'Another member is elected. The stores find it once their calls have timed out.',
     },
     {
       id: 'beat-4',
       on: { kind: 'process.resumed', nth: 1 },
-      caption: 'pd-1 goes on and believes for a moment that it still leads.',
+      caption: 'pd-1 resumes, and for a moment believes that it still leads.',
     },
   ],
 });

@@ -5,7 +5,7 @@ export const rawkvCase1 = matrixCase({
   id: 'rawkv-case-1',
   title: 'RawKV case 1: the pipeline',
   shows:
-    'One store, one capture, one recovery store. Every key is put twice; in the end the second cluster must hold the second value of each.',
+    'One store, one capture, and a second cluster of one store. Every key is put twice, and in the end the second cluster must hold the second value of each.',
   cluster: SINGLE_STORE,
   beats: [
     {
@@ -16,13 +16,12 @@ export const rawkvCase1 = matrixCase({
     {
       id: 'initialized',
       on: { kind: 'cdc.initialized', nth: 1 },
-      caption:
-        'The capture has read what was there when it subscribed. From here on it sees each write as it is applied.',
+      caption: 'The capture has scanned the existing data. From now on it sees each write as it is applied.',
     },
     {
       id: 'finished',
       on: { kind: 'workload.finished', nth: 1 },
-      caption: 'All puts are answered. The run goes on until the checkpoint has passed this moment.',
+      caption: 'All puts are acknowledged. The run continues until the checkpoint has passed this moment.',
     },
     {
       id: 'drained',

@@ -6,17 +6,17 @@ export const rawkvCase2After = matrixCase({
   id: 'rawkv-case-2-after',
   title: 'RawKV case 2: changefeed after the puts',
   shows:
-    'The changefeed is created when every key already holds v + 1. No change will come: the incremental scan has to find everything, in its newest version.',
+    'The changefeed is created when every key already holds v + 1. No change follows, so the incremental scan must find the newest version of every key.',
   cluster: {
     ...SINGLE_STORE,
     changefeeds: [{ ...MATRIX_CHANGEFEED, after: 'workload', atUs: 100 * US_PER_MS }],
   },
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Every thread puts v, then v + 1. Nobody captures anything yet.' },
+    { id: 'start', on: { at: 0 }, caption: 'Every thread puts v, then v + 1. There is no changefeed yet.' },
     {
       id: 'created',
       on: { kind: 'cdc.subscribed', nth: 1 },
-      caption: 'All writes are over. The changefeed starts and has only the scan to learn from.',
+      caption: 'All writes are done. The changefeed starts, and depends on its scan alone.',
     },
     {
       id: 'drained',

@@ -6,7 +6,7 @@ export const rawkvCase2Between = matrixCase({
   id: 'rawkv-case-2-between',
   title: 'RawKV case 2: changefeed between the puts',
   shows:
-    'The changefeed is created after every key has its first value and before the second: v is found by the incremental scan, v + 1 comes as a change.',
+    'The changefeed is created after every key has its first value, and before the second. The incremental scan finds v, and v + 1 arrives as a change.',
   cluster: {
     ...SINGLE_STORE,
     changefeeds: [{ ...MATRIX_CHANGEFEED, after: 'first-puts', atUs: 100 * US_PER_MS }],
@@ -16,18 +16,17 @@ export const rawkvCase2Between = matrixCase({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Every thread puts v to each of its keys. Nobody captures anything yet.',
+      caption: 'Every thread puts v to each of its keys. There is no changefeed yet.',
     },
     {
       id: 'created',
       on: { kind: 'cdc.subscribed', nth: 1 },
-      caption:
-        'All keys hold v. Now the changefeed starts and scans what is there, while the threads are about to put v + 1.',
+      caption: 'All keys hold v. The changefeed starts and scans them, just before the threads put v + 1.',
     },
     {
       id: 'initialized',
       on: { kind: 'cdc.initialized', nth: 1 },
-      caption: 'The scan is over. A resolved ts may only be published from now on.',
+      caption: 'The scan is complete. Only now may the store publish a resolved ts.',
     },
     {
       id: 'drained',

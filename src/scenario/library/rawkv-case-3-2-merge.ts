@@ -6,7 +6,8 @@ export const rawkvCase32Merge = matrixCase({
   id: 'rawkv-case-3-2-merge',
   title: 'RawKV case 3.2: merges under load',
   shows:
-    'Neighbouring Regions are merged while every key is put twice, and split again so that there is always something to merge. The leader that takes over must not reuse old timestamps.',
+    'Neighbouring Regions are merged while every key is put twice, and split again so that there is always something to merge. The surviving leader must ' +
+    'not use stale timestamps.',
   cluster: { ...THREE_STORES, splitKeys: EIGHT_REGIONS },
   // Long enough for several merges at the size one watches.
   workload: [{ ...MATRIX_WORKLOAD, keys: 40 }],
@@ -24,13 +25,13 @@ export const rawkvCase32Merge = matrixCase({
     {
       id: 'prepared',
       on: { kind: 'region.merge-prepared', nth: 1 },
-      caption: 'The source stops taking writes and tells its neighbour up to where its log goes.',
+      caption: 'The source stops taking writes, and tells its neighbour where its log ends.',
     },
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'The neighbour has taken the range over. Its leader flushes its timestamps: the source may have been written with newer ones.',
+        'The neighbour has taken over the range. Its leader flushes its cached timestamps, because the source may have used newer ones.',
     },
     {
       id: 'drained',

@@ -19,14 +19,14 @@ export const rawkvCase33Transfer = matrixCase({
       id: 'first-transfer',
       on: { kind: 'raft.transfer-started', nth: 1 },
       caption:
-        'The old leader tells the chosen follower to campaign at once. In between, writes are turned away and retried.',
+        'The old leader tells the chosen follower to campaign at once. Meanwhile, writes are rejected and retried.',
     },
     {
       id: 'synced',
       // Nine Regions, one of them downstream, have theirs from their first election.
       on: { kind: 'ts.synced', nth: 10 },
       caption:
-        'The new leader has a fresh batch of timestamps and opens the gate. Without this, the second put of a key could get the older timestamp.',
+        'The new leader has fetched fresh timestamps and accepts writes. Otherwise a key’s second put could get the older timestamp.',
     },
     {
       id: 'drained',

@@ -5,7 +5,8 @@ export const readAcrossSplit = drill({
   id: 'read-across-split',
   title: 'A read that waits while its Region is split',
   shows:
-    'Region 1 is split, and its left part moves away from store 1, which is slow to apply all that. A read that still came to store 1 waits for the apply index; when it is its turn, the key is not there any more. The store must look at the Region again.',
+    'Region 1 is split, and its left half moves away from store 1, which applies slowly. A read on store 1 waits for the apply index. By then the key has ' +
+    'left the Region, so the store must check the Region’s epoch again.',
   commands: [
     { at: at(0.8), do: 'put', key: 'b', value: 'written before' },
     hold(2, 'slow-1', 1, 1),
@@ -22,17 +23,17 @@ export const readAcrossSplit = drill({
       id: 'split',
       on: { kind: 'region.updated', nth: 7 },
       caption:
-        'Stores 2 and 3 have applied the split; store 1 has not, and still takes itself for the owner.',
+        'Stores 2 and 3 have applied the split. Store 1 has not, and believes that it still serves the whole range.',
     },
     {
       id: 'left',
       on: { kind: 'pd.operator-finished', nth: 2 },
-      caption: 'The left part has left store 1. Whoever reads there with an old route has to wait.',
+      caption: 'The left half has moved away from store 1. A read with the old route has to wait there.',
     },
     {
       id: 'answer',
       on: { kind: 'client.acked', nth: 2 },
-      caption: 'Store 1 caught up, saw that the Region changed and sent the reader on.',
+      caption: 'Store 1 has caught up. It sees that the Region has changed, and redirects the client.',
     },
   ],
 });

@@ -16,9 +16,10 @@ function stallDisk(when: number, store: number): ScenarioCommand {
 /** tikv#6340, etcd#7332: what a new leader does not know yet. */
 export const readBeforeOwnTerm = drill({
   id: 'read-before-own-term',
-  title: 'A read before the new leader knows what is committed',
+  title: 'A new leader must commit before it serves reads',
   shows:
-    'Store 1 commits a write with store 3, tells the client, and hands leadership to store 3 before it has told it that the write is committed. Store 3 has it in its log and leads at once, but knows only an older commit index. Reads must wait until an entry of its own term is committed (R-READ-OWN-TERM).',
+    'Store 1 commits a write with store 3, answers the client, and transfers leadership before store 3 learns of the commit. Store 3 has the entry but only' +
+    ' an older commit index. Its reads must wait until an entry of its own term is committed (R-READ-OWN-TERM).',
   workload: [],
   cluster: { splitKeys: [] },
   commands: [
@@ -45,31 +46,31 @@ export const readBeforeOwnTerm = drill({
       id: 'late',
       on: { kind: 'fault.began', nth: 2 },
       caption:
-        'What store 1 says is late at the others. It is asked to hand over to store 3, and a write comes to it meanwhile.',
+        'Messages from store 1 are delayed. It starts a leader transfer to store 3, and a write arrives meanwhile.',
     },
     {
       id: 'written',
       on: { kind: 'client.acked', nth: 3 },
       caption:
-        'Store 3 has the write and says so: it is committed, and the client has its answer. What store 1 tells store 3 next is that it may lead, not that the write is committed.',
+        'Store 3 acknowledges the write, so it is committed and the client is answered. The next message tells store 3 to take over, but not that the write is committed.',
     },
     {
       id: 'elected',
       on: { kind: 'raft.role-changed', nth: 4, region: 1, process: 'store-3' },
       caption:
-        'Store 3 leads. The first entry of its term is under way to stores 1 and 2, whose disks are about to hang.',
+        'Store 3 leads. It sends the first entry of its term to stores 1 and 2, whose disks are about to stall.',
     },
     {
       id: 'read',
       on: { at: at(2.8) },
       caption:
-        'A read comes to the new leader. The others confirm that it leads; but what was committed before, it knows only when its own entry is.',
+        'A read reaches the new leader. A quorum confirms that it leads, but it cannot know the commit index until its own entry is committed.',
     },
     {
       id: 'known',
       on: { kind: 'client.acked', nth: 4 },
       caption:
-        'The disks go on, the entry is committed, and with it the write before it: now the read is answered.',
+        'The disks recover. The new entry commits, and the earlier write with it. Now the read is answered.',
     },
   ],
 });

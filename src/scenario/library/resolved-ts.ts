@@ -7,8 +7,7 @@ export const resolvedTs = story({
   id: 'resolved-ts',
   title: 'What a resolved ts is',
   shows:
-    'Three Regions, one changefeed, one thing at a time: why a Region cannot simply say that it is complete up to now, what its resolved ts promises ' +
-    'instead, and why one slow Region holds back all others. Look at the tide.',
+    'Why a Region cannot claim to be complete up to now, what its resolved ts promises instead, and why one slow Region holds back the whole changefeed.',
   seed: 5,
   cluster: { ...CAPTURED, splitKeys: ['h', 'q'] },
   config: BARE_CONFIG,
@@ -32,50 +31,47 @@ export const resolvedTs = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Three Regions share the keys, and the tide has a column for each. Its height is time: the upper edge is now, what stands lower is older.',
+        'Three Regions share the keys, and the tide has a column for each. Depth is age: the upper edge is now, and everything below it is older.',
     },
     {
       id: 'stamped',
       on: { at: 1_500 * US_PER_MS },
       caption:
-        'A write first gets its timestamp, then it is replicated and applied. In between it is in flight: a dot on the tide, with a timestamp ' +
-        'that is already past, and no row yet.',
+        'A write gets its timestamp before it is replicated and applied. Until then it is in flight: its timestamp is already in the past, but its row does not exist yet.',
     },
     {
       id: 'resolved',
       on: { at: 2_700 * US_PER_MS },
       caption:
-        'So a Region cannot say that it is complete up to now. Its resolved ts says how far it is: below every write in flight. That is the ' +
-        'surface of its water; no write will ever come below it.',
+        'So a Region cannot claim to be complete up to now. It publishes a resolved ts below every write in flight: the surface of its water. No write will ever land below it.',
     },
     {
       id: 'feed',
       on: { at: 3_900 * US_PER_MS },
       caption:
-        'A changefeed is no further than its lowest Region: that is its resolved ts. The rows below go to the second cluster in the order of ' +
-        'their timestamps; when they are there, the checkpoint follows.',
+        'A changefeed’s resolved ts is that of its lowest Region. It sends the rows below that to the second cluster in timestamp order. When they have ' +
+        'arrived, the checkpoint follows.',
     },
     {
       id: 'held',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'Now store 2 stops applying Region 2. Its writes stay in flight and its water stands still. Regions 1 and 3 rise on, but the line of ' +
-        'the changefeed stays with the lowest.',
+        'Now store 2 stops applying Region 2. Its writes stay in flight, so its resolved ts stands still. Regions 1 and 3 move on, but the changefeed stays with the lowest.',
     },
     {
       id: 'waiting',
       on: { at: 7 * US_PER_S },
       caption:
-        'Rows of the other Regions wait in the sorter: without the missing ones, the second cluster would get a state that never was. ' +
-        'The lag grows: Region 2 is holding the changefeed back.',
+        'Rows of the other Regions wait in the sorter: sending them would give the second cluster a state that never existed. The lag grows: Region 2 is ' +
+        'holding the changefeed back.',
       tryNext: 'heal id=slow-apply',
     },
     {
       id: 'healed',
       on: { kind: 'fault.healed', nth: 1 },
       caption:
-        'Store 2 applies again. Its water rises, and all that waited flows off in order. Resolved ts: what is complete. Checkpoint: what has ' +
-        'arrived. The gap up to now: what a disaster would cost.',
+        'Store 2 applies again, and the waiting rows leave in order. The resolved ts marks what is complete, and the checkpoint what has arrived. The gap up to' +
+        ' now is what a disaster would lose.',
       tryNext: 'kill process=store-2',
     },
   ],

@@ -5,10 +5,11 @@ import { story } from './story.ts';
 /** tikv#12156. */
 export const rtsBeforeInit = story({
   id: 'rts-before-init',
-  title: 'A resolved ts before the scan is through',
+  title: 'No resolved ts before the scan is complete',
   shows:
-    'A changefeed starts behind data that is already there, and its scan is slow. A resolved ts says that nothing older will come, but the scan has not told the old rows yet: none may be sent before ' +
-    'INITIALIZED (R-NO-RTS-BEFORE-INIT). Otherwise the checkpoint runs ahead of the scan, and when the capture fails, the next one starts behind rows that nobody has ever seen.',
+    'A changefeed starts before existing data, and its scan is slow. A resolved ts promises that no older row will follow, so none may be sent before ' +
+    'INITIALIZED (R-NO-RTS-BEFORE-INIT). Otherwise the checkpoint overtakes the scan, and after a capture failure the next one skips rows that were never ' +
+    'sent.',
   seed: 3,
   cluster: {
     ...CAPTURED,
@@ -19,21 +20,22 @@ export const rtsBeforeInit = story({
   workload: [traffic({ endAtUs: 1_500 * US_PER_MS, thinkUs: 60 * US_PER_MS })],
   commands: [{ at: 2_900 * US_PER_MS, do: 'kill', process: 'capture-a' }],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Writes, and nobody who captures them.' },
+    { id: 'start', on: { at: 0 }, caption: 'Clients write, with no changefeed yet.' },
     {
       id: 'subscribed',
       on: { kind: 'cdc.subscribed', nth: 1 },
-      caption: 'A changefeed from the very beginning. Its scan tells the rows that are there, slowly.',
+      caption: 'A changefeed starts from the very beginning. Its scan slowly sends the existing rows.',
     },
     {
       id: 'killed',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'The capture fails in the middle of the scan. Where will the next one begin?',
+      caption: 'The capture fails in the middle of the scan. Where will the next one start?',
     },
     {
       id: 'initialized',
       on: { kind: 'cdc.initialized', nth: 1 },
-      caption: 'Capture B has scanned from the beginning again. From here on the resolved ts counts.',
+      caption:
+        'Capture B has scanned everything again from the beginning. Only now does the resolved ts count.',
     },
   ],
   untilUs: 14 * US_PER_S,

@@ -7,8 +7,8 @@ export const scanMeetsSplit = story({
   id: 'scan-meets-split',
   title: 'A split in the middle of a scan',
   shows:
-    'A changefeed starts late and its scan is slow. Before it is through, the Region is split: the subscription ends with EpochNotMatch, and the ' +
-    'scan must end with it. Nothing may follow an error, or the capture could take an old scan for a new one.',
+    'A changefeed starts late, and its scan is slow. The Region is split before the scan ends. The subscription ends with EpochNotMatch, and the scan must ' +
+    'stop too. If any event followed the error, the capture could mistake the old scan for a new one.',
   seed: 8,
   cluster: {
     ...CAPTURED,
@@ -22,17 +22,17 @@ export const scanMeetsSplit = story({
   ],
   commands: [{ at: 3_600 * US_PER_MS, do: 'splitRegion', region: 1, key: 'm' }],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Writes, and nobody who captures them yet.' },
+    { id: 'start', on: { at: 0 }, caption: 'Clients write, with no changefeed yet.' },
     {
       id: 'subscribed',
       on: { kind: 'cdc.subscribed', nth: 1 },
-      caption: 'The changefeed subscribes; the scan begins.',
+      caption: 'The changefeed subscribes, and its incremental scan begins.',
     },
     {
       id: 'error',
       on: { kind: 'cdc.error', nth: 1 },
       caption:
-        'The split ends the subscription in the order of the log: what came before it is sent, then EpochNotMatch, then nothing.',
+        'The split ends the subscription in log order: the store sends the earlier changes, then EpochNotMatch, and nothing after that.',
     },
     {
       id: 'again',

@@ -5,10 +5,10 @@ import { story } from './story.ts';
 /** tikv#15567. */
 export const silentStore = story({
   id: 'silent-store',
-  title: 'One silent store',
+  title: 'One silent store does not delay the resolved ts',
   shows:
-    'Store 3 stands still. It answers no CheckLeader, but two of three stores are a quorum, so a round ends as soon as they have answered. ' +
-    'Older stores waited for everybody, and one dead store delayed the resolved ts of all Regions by the time-out of 5 seconds.',
+    'Store 3 freezes and does not answer CheckLeader. Two of three stores are a quorum, so each round ends as soon as they have answered. Older TiKV ' +
+    'versions waited for every store, and one dead store delayed every resolved ts by the 5-second timeout.',
   seed: 6,
   cluster: CAPTURED,
   config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, checkLeaderTimeoutUs: 5 * US_PER_S } },
@@ -19,12 +19,12 @@ export const silentStore = story({
     {
       id: 'silent',
       on: { at: 2 * US_PER_S },
-      caption: 'Store 3 stops. Writes go on with the other two; the resolved ts does, too.',
+      caption: 'Store 3 freezes. The other two are a quorum, so writes and the resolved ts keep advancing.',
     },
     {
       id: 'later',
       on: { at: 8 * US_PER_S },
-      caption: 'Six seconds later nobody has missed it. Region and changefeed are as fresh as before.',
+      caption: 'Six seconds later, the Region and the changefeed are as fresh as before.',
     },
   ],
   untilUs: 13 * US_PER_S,

@@ -5,11 +5,11 @@ import { story } from './story.ts';
 /** tikv#10135: the memory quota of event feeds. */
 export const slowCapture = story({
   id: 'slow-capture',
-  title: 'A capture that takes nothing in',
+  title: 'A frozen capture fills the stores’ quota',
   shows:
-    'The capture stands still for two seconds while writes go on. What it does not take in waits in the memory of the stores, under a small quota. When the ' +
-    'quota is spent, the store gives the Region up with Congested and forgets what waited; the capture subscribes again and ' +
-    'scans what it missed. Nothing is lost, and memory stays bounded.',
+    'The capture freezes for two seconds while writes continue. Its events wait in the stores’ memory, under a small quota. When that is used up, the store' +
+    ' ends the subscription with Congested and drops the events. The capture resubscribes and scans what it missed. Nothing is lost, and memory stays ' +
+    'bounded.',
   seed: 10,
   cluster: CAPTURED,
   config: {
@@ -24,21 +24,23 @@ export const slowCapture = story({
     { at: 4 * US_PER_S, do: 'resume', process: 'capture-a' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'The capture follows the writes.' },
+    { id: 'start', on: { at: 0 }, caption: 'The capture replicates the writes.' },
     {
       id: 'paused',
       on: { at: 2 * US_PER_S },
-      caption: 'The capture freezes. Its window closes, and the store keeps for it what it cannot send.',
+      caption:
+        'The capture freezes. Its flow-control window closes, and the store buffers what it cannot send.',
     },
     {
       id: 'congested',
       on: { kind: 'cdc.error', nth: 1 },
-      caption: 'The quota is spent: Congested. What was applied cannot be refused, so the subscription is.',
+      caption:
+        'The quota is used up. The store cannot refuse applied writes, so it ends the subscription with Congested.',
     },
     {
       id: 'back',
       on: { at: 4 * US_PER_S },
-      caption: 'The capture wakes up, hears of it, and subscribes again from its resolved ts.',
+      caption: 'The capture resumes, receives the error, and resubscribes from its resolved ts.',
     },
   ],
   untilUs: 10 * US_PER_S,

@@ -4,9 +4,10 @@ import { at, drill, DRILL_LOAD } from './drill.ts';
 /** tikv#17939: a disk that hangs, and what PD does about it. */
 export const slowDiskEvicted = drill({
   id: 'slow-disk-evicted',
-  title: 'A disk hangs and PD takes its leaders away',
+  title: 'PD evicts leaders from a slow store',
   shows:
-    'The disk of store 1 hangs, and its leader takes part in nothing that needs it. The store gives itself a slow score; at 100 PD moves its leaders to other stores, and sends none back before it has been quick for long.',
+    'The disk of store 1 hangs, so its leaders cannot persist anything. The store raises its own slow score. At 100, PD moves its leaders to other stores, ' +
+    'and moves none back until the store has been healthy for a long time.',
   config: {
     ...WATCHABLE_CONFIG,
     pd: { ...WATCHABLE_CONFIG.pd, schedulers: ['evict-slow-store', 'joint-state-checker'] },
@@ -33,7 +34,7 @@ export const slowDiskEvicted = drill({
     {
       id: 'healed',
       on: { kind: 'fault.healed', nth: 1 },
-      caption: 'The disk works again. PD waits before it trusts the store: half an hour in production.',
+      caption: 'The disk works again. PD waits before it moves leaders back: 30 minutes in production.',
       tryNext: 'transferLeader region=1 store=1',
     },
   ],

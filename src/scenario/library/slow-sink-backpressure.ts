@@ -5,10 +5,10 @@ import { story } from './story.ts';
 /** tiflow#4055: where rows wait when a target is slow, and why none of them may wait for a resolved ts. */
 export const slowSinkBackpressure = story({
   id: 'slow-sink-backpressure',
-  title: 'A slow queue, all the way back',
+  title: 'Backpressure from a slow Kafka',
   shows:
-    'A queue becomes slow. Rows wait in the sink of the capture until its quota is full, then in the sorter, then in the memory of the stores, each in its turn. Every part ' +
-    'stays within its quota: in the end a store gives Regions up with Congested, and the captures scan them again later. That quota is one for all, so the second changefeed falls behind as well.',
+    'Kafka becomes slow. Rows fill the capture’s sink, then its sorter, then the stores’ memory, each up to its quota. In the end a store drops its ' +
+    'subscriptions with Congested, and the captures scan again later. That quota is shared, so the second changefeed falls behind too.',
   seed: 10,
   cluster: {
     ...CAPTURED,
@@ -34,11 +34,11 @@ export const slowSinkBackpressure = story({
     { at: 7 * US_PER_S, do: 'heal', id: 'slow' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Two changefeeds follow the writes, one into a queue.' },
+    { id: 'start', on: { at: 0 }, caption: 'Two changefeeds replicate the writes, one of them to Kafka.' },
     {
       id: 'slow',
       on: { at: 2 * US_PER_S },
-      caption: 'The disk of the queue becomes slow: each batch takes a second and a half.',
+      caption: 'The broker’s disk becomes slow: each batch takes a second and a half.',
     },
     {
       id: 'sink',
@@ -49,23 +49,23 @@ export const slowSinkBackpressure = story({
       id: 'store',
       on: { kind: 'cdc.sink-memory', nth: 4 },
       caption:
-        'The sorter is full as well: the capture takes nothing more in for this changefeed, and the stores keep what they cannot send.',
+        'The sorter is full too. The capture stops receiving for this changefeed, and the stores buffer what they cannot send.',
     },
     {
       id: 'congested',
       on: { kind: 'cdc.error', nth: 1 },
       caption:
-        'The quota of a store is spent, too: Congested. It gives the Region up for everybody who had subscribed, the second changefeed as well, and they scan it again.',
+        'A store’s quota is used up. It ends every subscription to the Region with Congested, the second changefeed’s too, and they must scan again.',
     },
     {
       id: 'healed',
       on: { at: 7 * US_PER_S },
-      caption: 'The queue is fast again, and takes what has come together.',
+      caption: 'Kafka is fast again, and takes the backlog.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Nothing was lost, and each part stopped taking rows in at its quota.',
+      caption: 'Nothing was lost, and every buffer stayed within its quota.',
     },
   ],
   untilUs: 20 * US_PER_S,

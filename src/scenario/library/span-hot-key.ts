@@ -8,10 +8,10 @@ const SPLIT_KEYS = [...'cegikmoqsuwy', 't1_r0', 't1_r40', 't1_r80', 't1_r120'];
 
 export const spanHotKey = story({
   id: 'span-hot-key',
-  title: 'A hot range, and who captures it',
+  title: 'Splitting spans to spread a hot range',
   shows:
-    'Nearly all writes go to three of seventeen Regions. As one span, the whole key space is on one capture. Divided by the number of Regions, two captures still have most of ' +
-    'the work; divided by written keys, the hot Regions are apart and all three share it. Where one Region alone is too much, a person names a key.',
+    'Nearly all writes go to three of seventeen Regions. As one span, the whole key space is on one capture. Split by Region count, two captures still do ' +
+    'most of the work. Split by written keys, all three share it. If a single Region is too hot, an operator can name a split key.',
   seed: 4,
   cluster: {
     ...CAPTURED,
@@ -40,27 +40,31 @@ export const spanHotKey = story({
     { at: 12 * US_PER_S, do: 'splitSpans', changefeed: 'cf-1', key: 't1_r60' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'One span, so one capture does everything. The two others wait.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'There is one span, so one capture does all the work. The other two are idle.',
+    },
     {
       id: 'regions',
       on: { at: 4 * US_PER_S },
       caption:
-        'Divided by the number of Regions: three spans for each capture. The hot Regions are neighbours, and two of them stay together.',
+        'Split by Region count, each capture gets three spans. But the hot Regions are neighbours, and two of them stay together.',
     },
     {
       id: 'writes',
       on: { at: 8 * US_PER_S },
-      caption: 'Divided by written keys: the cold Regions share a few spans, each hot one has its own.',
+      caption: 'Split by written keys, the cold Regions share a few spans, and each hot one has its own.',
     },
     {
       id: 'by-hand',
       on: { at: 12 * US_PER_S },
-      caption: 'No span is smaller than a Region by itself. A person may divide one at any key.',
+      caption: 'Automatic splitting never divides a Region. An operator can split a span at any key.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Each time the changefeed went on from its checkpoint: nothing is missing.',
+      caption: 'After each split the changefeed resumed from its checkpoint, so nothing is missing.',
     },
   ],
   untilUs: 25 * US_PER_S,

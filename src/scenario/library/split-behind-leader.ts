@@ -6,9 +6,8 @@ export const splitBehindLeader = story({
   id: 'split-behind-leader',
   title: 'The leader misses its own split',
   shows:
-    'Region 1 is split while its leader cannot apply anything. The followers apply the split, elect a leader of the new Region among ' +
-    'themselves and take a write there, while the old leader still speaks for the whole range. CheckLeader compares the epoch, so ' +
-    'nobody agrees with it until it has applied the split.',
+    'Region 1 is split while its leader cannot apply. The followers apply the split, elect a leader for the new Region and take a write there, while the ' +
+    'old leader still claims the whole range. CheckLeader compares epochs, so no follower confirms the old leader until it has applied the split.',
   seed: 0,
   cluster: CAPTURED,
   config: BARE_CONFIG,
@@ -34,19 +33,20 @@ export const splitBehindLeader = story({
     {
       id: 'stalled',
       on: { at: 2 * US_PER_S },
-      caption: 'Store 1 stops applying. It still leads, appends and commits: nobody can tell from outside.',
+      caption:
+        'Store 1 stops applying. It still leads, appends and commits, so it looks healthy from outside.',
     },
     {
       id: 'split',
       on: { kind: 'region.updated', nth: 5 },
       caption:
-        'The split is committed. Stores 2 and 3 apply it and have two Regions now; store 1 has one, with the old boundaries and the old epoch.',
+        'The split is committed. Stores 2 and 3 apply it and have two Regions. Store 1 still has one, with the old range and epoch.',
     },
     {
       id: 'write',
       on: { at: 6 * US_PER_S },
       caption:
-        'A put to the left half goes to the new leader. If store 1 had called a later timestamp resolved for the whole range, this row would be lost.',
+        'A put to the left half goes to the new leader. If store 1 had published a later resolved ts for the whole range, this row would be lost.',
     },
     {
       id: 'healed',

@@ -4,10 +4,11 @@ import { story } from './story.ts';
 
 export const sqlSink = story({
   id: 'sql-sink',
-  title: 'A bank in an SQL database',
+  title: 'MySQL sink: a wrong sum during replay',
   shows:
-    'Every transfer of a bank arrives in an SQL database, each as one transaction, so the sum of all balances is right there, too. Then the capture that writes ' +
-    'is killed. The next one begins at the checkpoint and writes older balances over newer ones: until it has passed what its predecessor had written, the sum is off.',
+    'Each transfer of a bank reaches an SQL database as one transaction, so the sum of all balances is right there too. Then the writing capture is killed.' +
+    ' The next one resumes from the checkpoint and writes older balances over newer ones. The sum is wrong until it has passed its predecessor’s last ' +
+    'write.',
   seed: 9,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
@@ -29,31 +30,30 @@ export const sqlSink = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Forty accounts, four threads that move money. Each transfer arrives whole in the database; click it to read the statements, and the rows that they led to.',
+        'Four threads move money between forty accounts. Each transfer reaches the database as one transaction; click mysql-1 to read the statements.',
     },
     {
       id: 'slow',
       on: { at: 4 * US_PER_S },
       caption:
-        'The database’s disk becomes slow. It writes on sixteen connections, and transfers with an account in common wait for each other.',
+        'The database’s disk becomes slow. The sink uses sixteen connections, and transfers that share an account wait for each other.',
     },
     {
       id: 'killed',
       on: { at: 6 * US_PER_S },
-      caption:
-        'The capture that writes is killed. The database stands at a moment that the checkpoint has yet to reach.',
+      caption: 'The writing capture is killed. The database is already ahead of the checkpoint.',
     },
     {
       id: 'again',
       on: { kind: 'owner.elected', nth: 2 },
       caption:
-        'The dead capture’s lease has expired, and the other capture begins at the checkpoint. It writes old balances over new ones, account by account: look at the sum.',
+        'The dead capture’s lease has expired, and the other capture resumes from the checkpoint. It writes old balances over new ones: watch the sum.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Everything from before the restart has been passed: the sum is right, and stays right. A reader cannot tell that the data was inconsistent.',
+        'The replay has caught up, so the sum is right again. A reader cannot tell that the data was inconsistent.',
     },
   ],
 });

@@ -5,11 +5,11 @@ import { story } from './story.ts';
 /** tikv#7390. */
 export const staleLeader = story({
   id: 'stale-leader',
-  title: 'A leader that was left behind',
+  title: 'A stale leader must not publish a resolved ts',
   shows:
-    'Store 1 is cut off from the other stores and from the clients, but still hears PD and its capture. The others elect a new ' +
-    'leader and write on; store 1 gets fresh timestamps and would call them resolved. It must ask first who still follows it: ' +
-    'watch the resolved ts of Region 1 on store 1 stand still. CheckQuorum is off, so the old leader never notices by itself.',
+    'Store 1 is cut off from the other stores and the clients, but still reaches PD and its capture. The others elect a new leader and keep writing. Store ' +
+    '1 gets fresh timestamps, but must confirm its leadership with a quorum before it publishes one as resolved. Check-quorum is off, so it never steps ' +
+    'down by itself.',
   seed: 2,
   cluster: CAPTURED,
   config: {
@@ -45,7 +45,11 @@ export const staleLeader = story({
     { at: 8_500 * US_PER_MS, do: 'heal', id: 'no-clients' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads the Region; a capture reads its changes there.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Store 1 leads the Region, and streams its changes to a capture.',
+    },
     {
       id: 'cut',
       on: { at: 2_300 * US_PER_MS },
@@ -55,13 +59,12 @@ export const staleLeader = story({
       id: 'elected',
       on: { kind: 'raft.role-changed', nth: 11, region: 1 },
       caption:
-        'The others wait for a heartbeat in vain and vote. Store 1 believes in itself, but each round it asks for a quorum and gets ' +
-        'no answer: it publishes nothing.',
+        'The others miss their heartbeats and elect a leader. Store 1 still believes that it leads, but no quorum confirms it, so it publishes no resolved ts.',
     },
     {
       id: 'healed',
       on: { at: 8_500 * US_PER_MS },
-      caption: 'The links are back. Store 1 learns of the new term and tells its subscriber NotLeader.',
+      caption: 'The links are back. Store 1 learns of the new term, and sends the capture NotLeader.',
     },
   ],
   untilUs: 12 * US_PER_S,

@@ -1,13 +1,17 @@
-import { US_PER_S } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { bankInto, QUEUE_CONFIG, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
+/** The second file is written at 5.15 s, and the checkpoint follows it at 5.4 s. */
+const KILLED_US = 5_250 * US_PER_MS;
+
 export const storageSink = story({
   id: 'storage-sink',
-  title: 'Files in object storage',
+  title: 'S3 sink: files in object storage',
   shows:
-    'A changefeed writes a bank into object storage: a file every two seconds, beside it the table’s definition, an index with the newest file’s name, and how far ' +
-    'everything is written. The capture that writes is killed. The next one reads the index and goes on with the next number, so that no file is overwritten.',
+    'A changefeed writes a bank to object storage: a data file every two seconds, the table’s schema, an index that names the newest file, and the ' +
+    'checkpoint. The writing capture is killed just after a flush. The next one reads the index and continues with the next number, so no file is ' +
+    'overwritten.',
   seed: 9,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
@@ -16,7 +20,7 @@ export const storageSink = story({
   workload: [{ ...TRANSFERS, endAtUs: 10 * US_PER_S }],
   commands: [
     { at: 3 * US_PER_S, do: 'drainCapture', process: 'capture-b' },
-    { at: 6 * US_PER_S, do: 'kill', process: 'capture-a' },
+    { at: KILLED_US, do: 'kill', process: 'capture-a' },
     { at: 9 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],
   beats: [
@@ -24,24 +28,23 @@ export const storageSink = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Changes wait in the sink for two seconds and become one file of CSV. The checkpoint waits with them: it stands before the first change that is in no file.',
+        'The sink buffers changes for two seconds, then writes them as one CSV file. The checkpoint waits before the first change that is not in a file.',
     },
     {
       id: 'file',
       on: { kind: 'storage.put', nth: 4 },
-      caption:
-        'The sink writes the schema, then the index, then the data. Click the object store to read them.',
+      caption: 'The sink writes the schema, then the index, then the data. Click s3 to read the files.',
     },
     {
       id: 'killed',
-      on: { at: 6 * US_PER_S },
-      caption: 'The capture that writes is killed.',
+      on: { at: KILLED_US },
+      caption: 'The writing capture is killed just after a file, before the checkpoint has moved.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'The other capture asked the index for the newest file and wrote the next ones. Some changes are in two files: consumers must skip the duplicates.',
+        'The other capture read the index and continued with the next file. Some changes are in two files: consumers must skip the duplicates.',
     },
   ],
 });

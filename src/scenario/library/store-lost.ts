@@ -6,7 +6,8 @@ export const storeLost = drill({
   id: 'store-lost',
   title: 'A store is lost and PD repairs the cluster',
   shows:
-    'Store 3 dies and stays dead. The others elect leaders at once; after max-store-down-time (here 4 s, in production half an hour) PD gives each of its Regions a replica on another store, through a learner and a joint state.',
+    'Store 3 dies for good. The other stores elect new leaders. After max-store-down-time (4 s here, 30 minutes in production), PD rebuilds each lost ' +
+    'replica on another store, first as a learner and then through joint consensus.',
   config: {
     ...WATCHABLE_CONFIG,
     pd: {
@@ -32,18 +33,19 @@ export const storeLost = drill({
     {
       id: 'crashed',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'Store 3 is gone. Regions it led elect somebody else; PD waits whether it comes back.',
+      caption:
+        'Store 3 is gone. The Regions that it led elect new leaders, while PD waits for it to come back.',
     },
     {
       id: 'operator',
       on: { kind: 'pd.operator-created', nth: 1 },
       caption:
-        'Store 3 counts as down now: PD moves its replicas to the other store of the zone, all at once, since they are small.',
+        'PD now considers store 3 down, and rebuilds its replicas on the other store in that zone. They are small, so all move at once.',
     },
     {
       id: 'repaired',
       on: { kind: 'pd.operator-finished', nth: 1 },
-      caption: 'The first Region has three living replicas again.',
+      caption: 'The first Region has three live replicas again.',
     },
   ],
 });

@@ -5,7 +5,8 @@ export const storeReplaced = drill({
   id: 'store-replaced',
   title: 'A store is replaced while clients write',
   shows:
-    'A new store joins in the zone of store 2, which is then taken out of service. PD moves every replica before it lets the old store go: no Region ever has fewer than three, and no write fails.',
+    'A new store joins the zone of store 2, which is then decommissioned. PD moves every replica before it removes the old store, so no Region ever has ' +
+    'fewer than three and no write fails.',
   cluster: { splitKeys: ['g', 'm', 't'] },
   commands: [
     { at: at(1.5), do: 'addStore', az: 'az-2' },
@@ -17,20 +18,19 @@ export const storeReplaced = drill({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Three stores, three replicas of each Region: none of the stores could go now.',
+      caption: 'Three stores hold three replicas of each Region, so none of them can be removed yet.',
     },
     { id: 'joined', on: { at: at(1.5) }, caption: 'Store 4 joins. It is empty.' },
     {
       id: 'offline',
       on: { kind: 'pd.store-state', nth: 1 },
       caption:
-        'Store 2 is Offline: it still serves, and PD moves its replicas to store 4. Leaders go first, to a voter that stays.',
+        'Store 2 is Offline: it still serves while PD moves its replicas to store 4. PD first transfers its leaders to voters that stay.',
     },
     {
       id: 'tombstone',
       on: { kind: 'pd.store-state', nth: 2 },
-      caption:
-        'No Region has a replica there any more: it is Tombstone, and its machine may be switched off.',
+      caption: 'Store 2 has no replicas left. It becomes Tombstone, and its machine may be switched off.',
       tryNext: 'kill process=store-2',
     },
   ],

@@ -26,9 +26,10 @@ function sideBySide(views: readonly ViewSpec[], changes: Partial<StreamingSpec> 
 export const STREAMING_STORIES: readonly ScenarioDoc[] = [
   streamingStory([stream([accounts, levels, rich, total])], {
     id: 'ckpt-whole-way',
-    title: 'From a write to an answer',
+    title: 'From a write to a materialized view',
     shows:
-      'A client moves money in TiKV. The changefeed writes each transfer to a topic, materialized views follow the topic, a barrier cuts a checkpoint, and a query reads it. The position in the topic commits with the rows, so the total is 1000 at every epoch.',
+      'A client moves money in TiKV. A changefeed writes each transfer to a topic, materialized views consume it, a barrier starts a checkpoint, and a query ' +
+      'reads the result. The topic offset commits together with the rows, so the total is 1000 at every epoch.',
     untilUs: s(25),
     cluster: { stores: DEFAULT_CLUSTER.stores, replicas: 3 },
     commands: [sql(7.5, 'SELECT * FROM total'), sql(9.5, 'FLUSH'), sql(9.5, 'SELECT * FROM rich')],
@@ -43,19 +44,19 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'rows',
         on: { at: s(1.5) },
         caption:
-          'Once a second a watermark says how far the topic is complete. Then “accounts” takes whole transfers, and passes them on.',
+          'Once a second, a watermark marks how far the topic is complete. The table “accounts” then takes in whole transfers and passes them on.',
       },
       {
         id: 'barrier',
         on: { at: s(3.5) },
         caption:
-          'Once a second meta sends a barrier through all views. Each uploads what has changed, and one commit publishes them together.',
+          'Once a second, the meta node sends a barrier through all views. Each uploads its changes, and one commit publishes them together.',
       },
       {
         id: 'age',
         on: { at: s(5.5) },
         caption:
-          'Each card says how old the data are that a query would read now. It falls with every commit.',
+          'Each card shows the age of the data that a query would read now. It drops with every commit.',
       },
       {
         id: 'answer',
@@ -66,15 +67,16 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'flush',
         on: { at: s(9.6) },
         caption:
-          'FLUSH cuts a checkpoint at once and waits for it. The next query sees all that the views had taken in.',
+          'FLUSH starts a checkpoint at once and waits for it. The next query sees everything that the views had consumed.',
       },
     ],
   }),
   streamingStory([stream([accounts, levels, rich, total, alike])], {
     id: 'ckpt-slow-view',
-    title: 'One slow view holds all',
+    title: 'One slow view holds back all others',
     shows:
-      'Five views of one database commit together. The join “alike” becomes slow, and barriers queue in front of it. The other four pass each barrier at once and still cannot publish. Each late view names who holds it.',
+      'Five views of one database commit together. The join view “alike” becomes slow, and barriers queue in front of it. The other four pass each barrier at' +
+      ' once, but still cannot publish. Each late view names what holds it back.',
     untilUs: s(18),
     commands: [
       { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
@@ -85,7 +87,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Five views of one database are published together. Each card says how old the data are that a query would read.',
+          'Five views of one database are published together. Each card shows the age of the data that a query would read.',
       },
       {
         id: 'slow',
@@ -96,13 +98,13 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'all',
         on: { at: s(7) },
         caption:
-          '“rich” does not read “alike”, and is just as old: nothing is published before the slowest view is ready.',
+          'The view “rich” does not read “alike”, but is just as stale: nothing is published until the slowest view is ready.',
         tryNext: 'sql text="ALTER SYSTEM SET scope = view"',
       },
       {
         id: 'quick',
         on: { at: s(12) },
-        caption: '“alike” is quick again. It works off its queue, and all five catch up together.',
+        caption: 'The join is fast again. It drains its queue, and all five views catch up together.',
       },
     ],
   }),
@@ -110,7 +112,8 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     id: 'ckpt-global-vs-partial',
     title: 'Global and partial checkpoints',
     shows:
-      'Two streaming clusters read the same topic and have the same views. One commits all views together, the other each by itself. The same view becomes slow in both. Partial checkpoints keep the others fresh, and pay with a log.',
+      'Two streaming clusters read the same topic and have the same views. One commits all views together, and the other each view separately. The same view ' +
+      'becomes slow in both. Partial checkpoints keep the other views fresh, at the price of a log.',
     untilUs: s(20),
     commands: [
       { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
@@ -120,25 +123,27 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Two clusters, one feed. The first publishes all views together, the second each by itself.',
+        caption:
+          'Two clusters read one feed. The first publishes all views together, and the second each view separately.',
       },
-      { id: 'slow', on: { at: s(3) }, caption: 'In both clusters “alike” becomes slow.' },
+      { id: 'slow', on: { at: s(3) }, caption: 'In both clusters, the join view “alike” becomes slow.' },
       {
         id: 'apart',
         on: { at: s(6.5) },
-        caption: 'With a global checkpoint every view grows old. With partial checkpoints only “alike” does.',
+        caption:
+          'With a global checkpoint, every view becomes stale. With partial checkpoints, only the join does.',
       },
       {
         id: 'price',
         on: { at: s(10.5) },
         caption:
-          'The price is a log: “accounts” and “levels” keep their changes until “alike” has read them.',
+          'The price is a log: the join’s inputs, “accounts” and “levels”, keep their changes until it has read them.',
         tryNext: 'sql text="ALTER SYSTEM SET max_lag_epochs = 3" stream=partial',
       },
       {
         id: 'quick',
         on: { at: s(14) },
-        caption: '“alike” is quick again. It catches up, and the logs are truncated.',
+        caption: 'The join is fast again. It catches up, and the logs are truncated.',
       },
     ],
   }),
@@ -146,7 +151,8 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     id: 'ckpt-view-fails',
     title: 'A view fails',
     shows:
-      'What commits together restarts together. First the actor of “levels” fails, then its compute node stays down for three seconds. With a global checkpoint all views go back to their last commit; with partial checkpoints only “levels” does. Queries go on in both.',
+      'Views that commit together also restart together. First the actor of the view “levels” fails, and then its compute node is down for three seconds. ' +
+      'With a global checkpoint all views roll back to their last commit; with partial checkpoints only “levels” does. Queries continue in both.',
     untilUs: s(25),
     commands: [
       { at: s(3.25), do: 'failActor', view: 'levels' },
@@ -160,7 +166,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Two clusters, one feed. What is published together also restarts together.',
+        caption: 'Two clusters read one feed. Views that are published together also restart together.',
       },
       {
         id: 'actor',
@@ -172,21 +178,22 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'node',
         on: { at: s(5.5) },
         caption:
-          'Now its compute node dies. In the second cluster “accounts” goes on, and “total” waits. Queries still read the last commit.',
+          'Now its compute node dies. In the second cluster “accounts” continues, and “total” waits. Queries still read the last commit.',
       },
       {
         id: 'back',
         on: { at: s(8.5) },
         caption:
-          'The node is back. After its back-off meta opens the views at their committed epoch, and they read on from there.',
+          'The node is back. After a back-off, the meta node restores the views at their committed epoch, and they continue from there.',
       },
     ],
   }),
   streamingStory([stream([accounts, levels, auditAccounts, auditRich])], {
     id: 'ckpt-two-databases',
-    title: 'Two databases',
+    title: 'Failure isolation between two databases',
     shows:
-      'Each database has checkpoints of its own, as in RisingWave. A compute node with a view of “bank” dies, and “audit” goes on. Then isolation is switched off, and the same failure stops both.',
+      'Each database has its own checkpoints, as in RisingWave. A compute node with a view of the database “bank” dies, and “audit” continues. Then isolation' +
+      ' is switched off, and the same failure stops both.',
     untilUs: s(25),
     commands: [
       { at: s(3.5), do: 'kill', process: 'mv-compute-2' },
@@ -200,32 +207,34 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Two databases, “bank” and “audit”, read one feed. Each has barriers and checkpoints of its own.',
+          'Two databases, “bank” and “audit”, read one feed. Each has its own barriers and checkpoints.',
       },
       {
         id: 'kill',
         on: { at: s(3.5) },
-        caption: 'The compute node of “levels” dies. All of “bank” restarts; “audit” goes on.',
+        caption:
+          'The compute node of the view “levels” dies. All of “bank” restarts, while “audit” continues.',
       },
       {
         id: 'back',
         on: { at: s(5.5) },
-        caption: 'The node is back. “bank” reads on from its committed position in the feed.',
+        caption: 'The node is back. “bank” resumes from its committed offset in the feed.',
       },
       {
         id: 'off',
         on: { at: s(9.5) },
         caption:
-          'Isolation is off, and the same node dies. Now “audit” stops too, although it has nothing there.',
+          'Isolation is off, and the same node dies. Now “audit” stops too, although none of its views runs there.',
       },
       { id: 'again', on: { at: s(11.5) }, caption: 'The node is back, and both databases catch up.' },
     ],
   }),
   streamingStory([stream([accounts, levels, rich])], {
     id: 'ckpt-backfill',
-    title: 'A new view beside the old ones',
+    title: 'Backfilling a new view',
     shows:
-      'A view is created while the others run. It reads a snapshot, then the log, in a graph of its own, so it holds nobody back. It is too slow ever to catch up, and says so. Once it is quicker it joins its database.',
+      'A view is created while the others run. It backfills from a snapshot and then from the log, with its own checkpoints, so it holds no other view back. ' +
+      'At first it is too slow ever to catch up, and reports that. Once it is faster, it joins its database.',
     untilUs: s(25),
     commands: [
       sql(2.5, `CREATE MATERIALIZED VIEW alike WITH (node = 2, row_cost = '130ms') AS ${alike.sql}`),
@@ -234,34 +243,33 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       sql(15, 'DROP MATERIALIZED VIEW levels'),
     ],
     beats: [
-      { id: 'start', on: { at: 0 }, caption: 'Three views follow the feed.' },
+      { id: 'start', on: { at: 0 }, caption: 'Three views consume the feed.' },
       {
         id: 'create',
         on: { at: s(2.5) },
         caption:
-          'A slow join is created. It reads a snapshot of “accounts” and “levels”, and commits its progress by itself.',
+          'A slow join is created. It backfills from a snapshot of “accounts” and “levels”, and commits its progress separately.',
       },
       {
         id: 'log',
         on: { at: s(6.2) },
-        caption:
-          'Next it reads what has been committed since, from the log. The other views are as fresh as before.',
+        caption: 'Next it reads the later commits from the log. The other views are as fresh as before.',
       },
       {
         id: 'never',
         on: { at: s(10.5) },
         caption:
-          'A second of changes takes it more than a second. It will never catch up, and SHOW JOBS says so.',
+          'It needs more than a second for each second of changes. It will never catch up, and SHOW JOBS says so.',
       },
       {
         id: 'joined',
         on: { kind: 'stream.created', nth: 1 },
-        caption: 'The new view was made quicker, has caught up, and is now published with the others.',
+        caption: 'The new view has been made faster. It has caught up, and is now published with the others.',
       },
       {
         id: 'drop',
         on: { at: s(15) },
-        caption: '“levels” cannot be dropped any more: the answer names the view that depends on it.',
+        caption: 'The view “levels” can no longer be dropped: the error names the view that depends on it.',
       },
     ],
   }),
@@ -269,7 +277,8 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     id: 'ckpt-upload-fails',
     title: 'An upload fails, then a commit',
     shows:
-      'A checkpoint counts only when every upload and the commit have succeeded. A failed upload restarts the databases on its compute node; a failed commit restarts all. The position in the feed goes back with the rows, so nothing is lost or counted twice.',
+      'A checkpoint counts only when every upload and the commit have succeeded. A failed upload restarts the databases on its compute node, and a failed ' +
+      'commit restarts all. The feed offset rolls back with the rows, so nothing is lost or counted twice.',
     untilUs: s(25),
     commands: [
       { at: s(3.9), do: 'failUpload', process: 'mv-compute-2' },
@@ -281,13 +290,13 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'At each barrier the compute nodes upload what has changed. Then meta commits it in one write.',
+          'At each barrier the compute nodes upload their changes. Then the meta node commits them in one write.',
       },
       {
         id: 'upload',
         on: { kind: 'stream.restarting', nth: 1 },
         caption:
-          'An upload of “levels” fails. What “accounts” has uploaded does not count either: “bank” restarts from its last commit.',
+          'An upload of the view “levels” fails. The upload of “accounts” is discarded too, and the database “bank” restarts from its last commit.',
       },
       {
         id: 'commit',
@@ -297,15 +306,16 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'answer',
         on: { kind: 'stream.answered', nth: 1 },
-        caption: 'The total is still 1000. The position in the feed went back together with the rows.',
+        caption: 'The total is still 1000, because the feed offset was rolled back together with the rows.',
       },
     ],
   }),
   streamingStory([stream([accounts, levels, total], { scope: 'view' })], {
     id: 'ckpt-query-epoch',
-    title: 'Which moment did I read?',
+    title: 'Which epoch does a query read?',
     shows:
-      'With partial checkpoints each view has an epoch of its own, so a query must choose. The same join of a fresh and a late view is asked under several policies: consistent and old, fresh and wrong, or after a wait. Each answer says which epoch it read, and why.',
+      'With partial checkpoints each view has its own epoch, so a query must choose one. The same join of a fresh and a stale view runs under several ' +
+      'policies: consistent but old, fresh but wrong, or after a wait. Each result names the epoch that it read, and why.',
     untilUs: s(25),
     commands: [
       { at: s(2), do: 'slowView', view: 'levels', rowUs: 2 * SLOW_US },
@@ -327,7 +337,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Each view is published by itself. Soon “levels” becomes slow, and their epochs drift apart.',
+          'Each view is published separately. Soon the view “levels” becomes slow, and the epochs drift apart.',
       },
       { id: 'fresh', on: { at: s(5.6) }, caption: 'A query of “accounts” alone reads its newest epoch.' },
       {
@@ -340,7 +350,7 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'latest',
         on: { at: s(9.6) },
         caption:
-          'The policy “latest” joins the newest epoch of each view. That is no moment that ever was, and the sum is not 1000.',
+          'The policy “latest” joins the newest epoch of each view. That state never existed, and the sum is not 1000.',
       },
       {
         id: 'global',
@@ -351,20 +361,21 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
         id: 'monotone',
         on: { at: s(13.6) },
         caption:
-          'A monotone session never goes back. Its join waits until “levels” has the epoch that the session has already seen.',
+          'A monotonic session never goes back. Its join waits until “levels” reaches the epoch that the session has already seen.',
       },
       {
         id: 'pinned',
         on: { at: s(17.6) },
-        caption: 'A pinned session reads one epoch again and again, as long as storage keeps it.',
+        caption: 'A pinned session keeps reading the same epoch, for as long as storage retains it.',
       },
     ],
   }),
   streamingStory([stream([accounts, levels, auditTotal], { retentionUs: s(3) })], {
     id: 'ckpt-retention',
-    title: 'The log is gone',
+    title: 'A view outlasts the retention of its log',
     shows:
-      'A view of “audit” reads the log of a view of “bank”. “bank” does not wait for another database: it keeps that log for three seconds. The reader is away for longer. It keeps its old rows, says why, and must be created again.',
+      'A view in the database “audit” reads the log of a view in “bank”. “bank” does not wait for other databases, and keeps that log for three seconds. The ' +
+      'reader is down for longer. It keeps its old rows, reports why, and must be created again.',
     untilUs: s(25),
     commands: [
       { at: s(3.5), do: 'kill', process: 'mv-compute-3' },
@@ -382,17 +393,18 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       {
         id: 'away',
         on: { at: s(3.5) },
-        caption: 'The compute node of “audit.total” dies. “bank” goes on, and the log of “levels” grows.',
+        caption: 'The compute node of “audit.total” dies. “bank” continues, and the log of “levels” grows.',
       },
       {
         id: 'lost',
         on: { kind: 'stream.log-lost', nth: 1 },
-        caption: 'Meta truncates changes that “audit.total” has not read.',
+        caption: 'The meta node truncates changes that “audit.total” has not read.',
       },
       {
         id: 'back',
         on: { at: s(8) },
-        caption: 'The node is back, but the view cannot bridge the gap. It keeps its old rows and says why.',
+        caption:
+          'The node is back, but the view cannot bridge the gap. It keeps its old rows and reports why.',
       },
       {
         id: 'again',
@@ -416,7 +428,8 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       id: 'nemesis-streaming',
       title: 'Random faults under four checkpoint scopes',
       shows:
-        'A streaming cluster of each scope on one feed, made for random trouble. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
+        'Four streaming clusters, one for each checkpoint scope, read one feed. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and' +
+        ' fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
       untilUs: s(16),
       cluster: { captures: [{ az: 'az-3' }] },
       workload: [{ ...SLOW_TRANSFERS, accounts: 5, thinkUs: 300 * US_PER_MS }],
@@ -425,15 +438,15 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
           id: 'start',
           on: { at: 0 },
           caption:
-            'The same views under all four scopes. A line runs around the views that are published together.',
+            'The same views under all four scopes. A frame encloses the views that are published together.',
         },
         {
           id: 'slow',
           on: { at: s(4) },
-          caption: 'Nothing is wrong yet. Slow a view, and see who else grows old.',
+          caption: 'Nothing is wrong yet. Slow a view, and see which others become stale.',
           tryNext: 'slowView view=alike rowUs=200ms',
         },
-        { id: 'fail', on: { at: s(10) }, caption: 'Fail an actor, and see who else restarts.' },
+        { id: 'fail', on: { at: s(10) }, caption: 'Fail an actor, and see which other views restart.' },
       ],
     },
   ),

@@ -6,11 +6,11 @@ import { RECOVERY_SITE } from './txn-parts.ts';
 
 export const stuckLock = story({
   id: 'stuck-lock',
-  title: 'A lock that nobody reads',
+  title: 'A capture resolves an abandoned lock',
   shows:
-    'A client that waits for a commit ts dies while its locks stand, and nobody ever reads those keys again. The lock holds the resolved ts of its Region, and with it the whole changefeed, also for those who write ' +
-    'other keys. The capture’s watchdog (R-RESOLVE-STUCK-LOCKS) looks at the locks of a Region that stands still, asks each primary, leaves live transactions alone and rolls the dead ' +
-    'one back. Switch the rule off: the water never rises again.',
+    'A client dies while it holds locks, and nobody reads those keys again. The locks hold back their Region’s resolved ts, and with it the whole ' +
+    'changefeed. The capture (R-RESOLVE-STUCK-LOCKS) scans the locks of a stalled Region, checks each primary, and rolls back only expired transactions. ' +
+    'Without the rule, the resolved ts never advances again.',
   seed: 4,
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
@@ -47,30 +47,31 @@ export const stuckLock = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'One client puts raw keys, another moves money between eight accounts. Region 2 holds the accounts and half of the raw keys. The line from the second client to PD is slower by 0.4 s: whoever has his locks waits that long for a commit ts.',
+        'One client puts raw keys, and another moves money between eight accounts in Region 2. The second client’s link to PD is slow, so its locks wait 0.4 s ' +
+        'longer for a commit ts.',
     },
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'The second client dies and leaves locks behind. Nobody else uses the accounts: nobody will run into these locks.',
+        'The second client dies and leaves locks behind. Nobody else uses the accounts, so nobody will run into them.',
     },
     {
       id: 'looked',
       on: { kind: 'puller.locks-scanned', nth: 1 },
       caption:
-        'The resolved ts of Region 2 has stood still for two seconds (4 s in TiCDC). The capture lists the locks there. They have not expired, so it leaves them alone.',
+        'The resolved ts of Region 2 has stood still for two seconds (4 s in TiCDC), so the capture scans its locks. They have not expired, and it leaves them alone.',
     },
     {
       id: 'resolved',
       on: { kind: 'puller.lock-resolved', nth: 1 },
       caption:
-        'The capture lists the locks again. Now the primary may be rolled back, and every lock of the dead transaction goes: the water rises.',
+        'The capture scans the locks again. Now the primary has expired, so it rolls the dead transaction back, and the resolved ts advances.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Every raw write has arrived, and of the dead client’s transfers none is half done.',
+      caption: 'Every raw write has arrived, and none of the dead client’s transfers is half done.',
     },
   ],
   rate: 0.2,

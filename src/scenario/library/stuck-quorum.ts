@@ -5,11 +5,11 @@ import { story } from './story.ts';
 /** tikv#19768, open. */
 export const stuckQuorum = story({
   id: 'stuck-quorum',
-  title: 'Writes commit, the resolved ts stands still',
+  title: 'Writes commit, but the resolved ts is stuck',
   shows:
-    'An open problem of the real store. Region 1 gets a fourth replica while store 2 cannot apply: it stays at the old epoch. Store 3 answers no CheckLeader. ' +
-    'Every write still commits on three of four, but only stores 1 and 4 confirm the leader, and the resolved ts is stuck. Nothing looks broken except the ' +
-    'lag. Handing the leadership to store 3 heals it.',
+    'An open problem in real TiKV. Region 1 gets a fourth replica while store 2 cannot apply, and so stays at the old epoch. Store 3 does not answer ' +
+    'CheckLeader. Writes still commit on three of four replicas, but only stores 1 and 4 confirm the leader, so the resolved ts is stuck. Only the lag ' +
+    'shows it. Transferring the leadership to store 3 fixes it.',
   seed: 11,
   cluster: { ...CAPTURED, stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }] },
   config: BARE_CONFIG,
@@ -37,19 +37,20 @@ export const stuckQuorum = story({
     {
       id: 'stalled',
       on: { at: 2 * US_PER_S },
-      caption: 'Store 2 appends but does not apply, and the CheckLeader worker of store 3 stands still.',
+      caption:
+        'Store 2 appends entries but does not apply them, and the CheckLeader worker of store 3 stalls.',
     },
     {
       id: 'joined',
       on: { kind: 'pd.operator-finished', nth: 1 },
       caption:
-        'Store 4 is a member now, and three of four are needed. Writes have them. The resolved ts does not: store 2 has the old epoch, and store 3 does not answer.',
+        'Store 4 joins, so a quorum is three of four. Writes reach one. The resolved ts does not: store 2 has the old epoch, and store 3 does not answer.',
     },
     {
       id: 'transferred',
       on: { at: 8 * US_PER_S },
       caption:
-        'Store 3 takes over. It needs no answer from itself: with stores 1 and 4 it has three, and the tide rises again.',
+        'Store 3 takes over. It counts itself, so with stores 1 and 4 it has a quorum, and the resolved ts advances again.',
     },
   ],
   untilUs: 12 * US_PER_S,

@@ -66,12 +66,12 @@ export const OLDER_CACHE_BEATS: readonly Beat[] = [
     id: 'beat-1',
     on: { at: 0 },
     caption:
-      'Region 1 ends at m and is led by store 1. Half a second from now store 2 loses its line to PD, and what it has cached grows old.',
+      'Store 1 leads Region 1. Store 2 is about to lose its link to PD, so its cached timestamps will grow stale.',
   },
   {
     id: 'beat-2',
     on: { kind: 'client.acked', nth: 1 },
-    caption: "The first write of a is acknowledged, with a timestamp from store 1's cache.",
+    caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
   },
 ];
 

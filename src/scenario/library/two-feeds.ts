@@ -7,8 +7,8 @@ export const twoFeeds = story({
   id: 'two-feeds',
   title: 'Two changefeeds on one Region',
   shows:
-    'Two changefeeds subscribe to the same Region and scan slowly. The second one is paused before its scan is through. The store must go on observing the Region for ' +
-    'the first; an older store stopped for everybody, and the first changefeed lost all that followed while its resolved ts rose as if nothing had happened.',
+    'Two changefeeds subscribe to the same Region and scan slowly. The second is paused before its scan ends, and the store must keep observing the Region ' +
+    'for the first. Older TiKV versions stopped for both: the first changefeed lost every later change while its resolved ts kept advancing.',
   seed: 15,
   cluster: {
     ...CAPTURED,
@@ -21,21 +21,21 @@ export const twoFeeds = story({
   workload: [traffic({ endAtUs: 6 * US_PER_S })],
   commands: [{ at: 3_400 * US_PER_MS, do: 'pauseChangefeed', changefeed: 'cf-2' }],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Writes to one Region, before anybody captures them.' },
+    { id: 'start', on: { at: 0 }, caption: 'Clients write to one Region, with no changefeed yet.' },
     {
       id: 'both',
       on: { kind: 'cdc.subscribed', nth: 2 },
-      caption: 'Two changefeeds subscribe; their scans share the speed limit of the store.',
+      caption: 'Two changefeeds subscribe. Their scans share the store’s speed limit.',
     },
     {
       id: 'paused',
       on: { kind: 'cdc.unsubscribed', nth: 1 },
-      caption: 'The second one leaves in the middle of its scan. The first must not notice.',
+      caption: 'The second changefeed is paused in the middle of its scan. That must not affect the first.',
     },
     {
       id: 'initialized',
       on: { kind: 'cdc.initialized', nth: 1 },
-      caption: 'The scan of the first is through; from now on it streams.',
+      caption: 'The first changefeed has finished its scan, and now streams changes.',
     },
   ],
   untilUs: 9 * US_PER_S,

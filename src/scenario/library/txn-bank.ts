@@ -7,10 +7,10 @@ import { RECOVERY_SITE } from './txn-parts.ts';
 /** Money moves between records of one table while its Regions split and change leaders. */
 export const txnBank = story({
   id: 'txn-bank',
-  title: 'The bank',
+  title: 'Percolator transactions: a bank',
   shows:
-    'Six threads move money between ten accounts that lie in three Regions, each time in a transaction, while the Regions split and their leaders ' +
-    'move. Whoever adds all accounts up, as of any moment, gets 1000; and so does the second cluster.',
+    'Six threads transfer money between ten accounts in three Regions, while the Regions split and their leaders move. Whoever adds all accounts up in one ' +
+    'snapshot gets 1000, in both clusters.',
   seed: 12,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
@@ -37,30 +37,30 @@ export const txnBank = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Ten accounts with 100 each, as records of one table. Three Regions hold them, so most transfers touch two Regions.',
+        'Ten accounts hold 100 each, as rows of one table. They span three Regions, so most transfers touch two.',
     },
     {
       id: 'lock',
       on: { kind: 'txn.prewrite-proposed', nth: 11 },
       caption:
-        'A transfer locks both accounts before it gets a commit timestamp. The first of them is its primary: whether that one is committed decides for both.',
+        'A transfer locks both accounts before it gets a commit timestamp. The first lock is the primary: its commit decides for both.',
     },
     {
       id: 'conflict',
       on: { kind: 'txn.aborted', nth: 1 },
       caption:
-        'Two transfers met at one account: WriteConflict. The later one rolls back, takes a new timestamp and reads again what the other has made of it.',
+        'Two transfers touch the same account: WriteConflict. The later one rolls back, takes a new timestamp, and reads the new balance.',
     },
     {
       id: 'split',
       on: { kind: 'region.split-proposed', nth: 1 },
-      caption: 'A Region splits: its locks go with its keys, and the capture subscribes to both halves.',
+      caption: 'A Region splits. Its locks move with their keys, and the capture subscribes to both halves.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'All transfers are carried over, each with one commit downstream. Both clusters hold the same accounts.',
+        'Every transfer has been applied downstream as one transaction. Both clusters hold the same accounts.',
     },
   ],
 });

@@ -7,10 +7,10 @@ import { RECOVERY_SITE } from './txn-parts.ts';
 /** A client dies between its locks and its commit. */
 export const txnLockHoldsResolvedTs = story({
   id: 'txn-lock-holds-resolved-ts',
-  title: 'A lock without an owner',
+  title: 'A dead client’s lock holds the resolved ts',
   shows:
-    'The client loses its line to store 1 and dies while its transactions hold locks. Their Regions’ resolved ts stays below the oldest lock, named as what holds the water down, until somebody who needs the ' +
-    'keys finds that the lock’s time is over and rolls it back.',
+    'The client loses its link to store 1 and dies while its transactions hold locks. The resolved ts of their Regions stays below the oldest lock, until ' +
+    'another transaction finds that lock expired and rolls it back.',
   seed: 4,
   untilUs: 25 * US_PER_S,
   stopWhenDrained: true,
@@ -47,30 +47,30 @@ export const txnLockHoldsResolvedTs = story({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Eight threads move money between eight accounts in two Regions. Watch the resolved ts of both on the tide.',
+        'Eight threads move money between eight accounts in two Regions. Watch both resolved ts in the tide.',
     },
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'The client dies. Its locks stay: the stores cannot know whether it will come back with a commit ts. From here on the resolved ts of their Regions stands still.',
+        'The client dies. Its locks remain, because the stores cannot know whether it will still commit. The resolved ts of their Regions stands still.',
     },
     {
       id: 'back',
       on: { kind: 'fault.healed', nth: 1 },
       caption:
-        'The client is back and runs into its own old locks. They expire after three seconds: before that, nobody may touch them.',
+        'The client restarts and runs into its own old locks. Nobody may remove them until they expire after three seconds.',
     },
     {
       id: 'resolved',
       on: { at: 7_500 * US_PER_MS },
       caption:
-        'A lock has expired: its primary is rolled back, and with that the whole transaction. The water rises again.',
+        'A lock has expired. Its primary is rolled back, and the whole transaction with it. The resolved ts advances again.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'No money is lost, and none of the dead client’s half-made transfers is visible anywhere.',
+      caption: 'No money is lost, and none of the dead client’s unfinished transfers is visible.',
     },
   ],
 });

@@ -3,10 +3,10 @@ import { at, drill } from './drill.ts';
 /** Raft paper, figure 2: term and vote are persistent state. */
 export const voteBeforeDisk = drill({
   id: 'vote-before-disk',
-  title: 'A vote that the disk never saw',
+  title: 'A vote must be persisted before it is sent',
   shows:
-    'Store 1 fails and store 2 asks store 3 for its vote, whose disk stands still: it decides, and says nothing until the decision is durable. Then store 3 loses power and forgets it. ' +
-    'Without R-VOTE-AFTER-PERSIST it had said yes to store 2 and says yes to store 1 in the same term: two leaders.',
+    'Store 1 fails, and store 2 asks store 3 for its vote. The disk of store 3 stalls, so the vote is not persisted and not sent. Then store 3 loses power ' +
+    'and forgets it. Without R-VOTE-AFTER-PERSIST it votes for store 2 and later for store 1 in the same term, which gives two leaders.',
   commands: [
     { at: at(3), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-3' } },
     { at: at(3.2), do: 'kill', process: 'store-1' },
@@ -24,18 +24,18 @@ export const voteBeforeDisk = drill({
       id: 'killed',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'Store 1 fails while the disk of store 3 stands still. Store 2 campaigns and has only its own vote.',
+        'Store 1 fails while the disk of store 3 is stalled. Store 2 campaigns, but gets only its own vote.',
     },
     {
       id: 'forgot',
       on: { kind: 'process.crashed', nth: 2 },
-      caption: 'Store 3 loses power with its vote in memory; store 2 is cut off.',
+      caption: 'Store 3 loses power before its vote is on disk. Store 2 is cut off.',
     },
     {
       id: 'back',
       on: { kind: 'raft.recovered', nth: 1 },
-      caption: 'Stores 1 and 3 are back and elect a leader, in a term in which nobody else leads.',
+      caption: 'Stores 1 and 3 restart and elect a leader. No other store leads in that term.',
     },
-    { id: 'healed', on: { kind: 'fault.healed', nth: 2 }, caption: 'Store 2 is back too and follows.' },
+    { id: 'healed', on: { kind: 'fault.healed', nth: 2 }, caption: 'Store 2 rejoins as a follower.' },
   ],
 });

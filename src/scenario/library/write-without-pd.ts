@@ -5,10 +5,10 @@ import { at, drill, DRILL_LOAD } from './drill.ts';
 /** tikv#12970. */
 export const writeWithoutPd = drill({
   id: 'write-without-pd',
-  title: 'Writing while PD is away',
+  title: 'Writes survive a short PD outage',
   shows:
-    'PD is gone for less than half a second in the middle of many writes. Each store has timestamps cached for a second ahead, in several batches, so nobody notices. ' +
-    'Without R-BATCH-LIST it has what one renewal brought: that is used up at once, and writes fail: TsoBatchUsedUp.',
+    'PD is down for less than half a second under heavy writes. Each store caches a second’s worth of timestamps in several batches, so no client notices. ' +
+    'Without R-BATCH-LIST it keeps only the last batch, which runs out at once, and writes fail with TsoBatchUsedUp.',
   config: {
     ...WATCHABLE_CONFIG,
     causalTs: { ...WATCHABLE_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
@@ -36,12 +36,13 @@ export const writeWithoutPd = drill({
     {
       id: 'busy',
       on: { at: at(1.1) },
-      caption: 'Sixteen threads write. Batches grow with use: what a second needs is kept cached.',
+      caption:
+        'Sixteen threads write. The batches grow with demand, until each store caches what it needs for a second.',
     },
     {
       id: 'gone',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'PD is gone. Stores go on writing with what they have.',
+      caption: 'PD is down. The stores keep writing with their cached timestamps.',
     },
     { id: 'back', on: { at: at(2.1) }, caption: 'PD is back before the cache is empty.' },
   ],

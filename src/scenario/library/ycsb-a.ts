@@ -8,9 +8,8 @@ export const ycsbA = story({
   id: 'ycsb-a',
   title: 'YCSB A: half reads, half updates',
   shows:
-    'Sixteen threads read and update 500 records of 1 KB, a few of them far more often than all others, while a capture carries ' +
-    'every update to the second cluster. The report says operations per second, how long writes and reads took, what a write ' +
-    'cost before it was proposed, and how long a change took to arrive.',
+    'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture copies every update to the second cluster. The report gives ' +
+    'throughput, read and write latency, the time before a write is proposed, and the replication lag.',
   cluster: { ...THREE_STORES, splitKeys: ['user3', 'user5', 'user7'], changefeeds: [MATRIX_CHANGEFEED] },
   config: MATRIX_CONFIG,
   workload: [
@@ -25,18 +24,17 @@ export const ycsbA = story({
     },
   ],
   beats: [
-    { id: 'load', on: { at: 0 }, caption: 'First every record is written once.' },
+    { id: 'load', on: { at: 0 }, caption: 'The load phase writes every record once.' },
     {
       id: 'mix',
       on: { kind: 'client.acked', nth: 520 },
       caption:
-        'Now half of all operations are reads and half are updates. One record in five hundred gets four operations of a hundred: ' +
-        'watch its Region.',
+        'Now half of the operations are reads and half are updates. The hottest of the 500 records gets 4 % of them: watch its Region.',
     },
     {
       id: 'finished',
       on: { kind: 'workload.finished', nth: 1 },
-      caption: 'The last operation was answered. The capture still carries what is on its way.',
+      caption: 'The last operation has been answered. The capture is still sending the remaining changes.',
     },
     {
       id: 'drained',

@@ -5,11 +5,12 @@ import { story } from './story.ts';
 /** tiflow#9440. */
 export const zombieWriter = story({
   id: 'zombie-writer',
-  title: 'A capture that wakes up too late',
+  title: 'Fencing a zombie capture',
   shows:
-    'Capture A stands still for longer than its lease, with sorted rows in its memory. Its span goes to capture B, which passes them by. Then A wakes up and ' +
-    'writes what it had in hand before it learns that it is nobody any more: old values over new ones. TiKV-CDC has no rule against this; the owner in TiCDC waits longer before it gives the span away. Here the recovery ' +
-    'cluster refuses whoever comes with an older token; switch R-FENCE off to see the damage, or set config.ticdc.fence to leaseWait for the other remedy.',
+    'Capture A freezes for longer than its lease, with sorted rows in memory. Its span moves to capture B, which writes newer values. Then A resumes and ' +
+    'writes its old rows before it learns that its lease has expired. TiKV-CDC has no protection against this, and TiCDC’s owner waits longer before it ' +
+    'reassigns a span. Here the second cluster rejects an outdated fencing token. Switch R-FENCE off to see the damage, or set config.ticdc.fence to ' +
+    'leaseWait for the other remedy.',
   seed: 14,
   cluster: { ...CAPTURED, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
   // Many rows are sorted at once, and leave in many batches: when the capture stops, most of them are in its hands.
@@ -21,12 +22,12 @@ export const zombieWriter = story({
     { at: 8_500 * US_PER_MS, do: 'resume', process: 'capture-a' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Capture A has the span and writes it; capture B stands by.' },
+    { id: 'start', on: { at: 0 }, caption: 'Capture A replicates the span, and capture B is idle.' },
     {
       id: 'paused',
       on: { at: 2_415 * US_PER_MS },
       caption:
-        'Capture A stands still, with rows sorted and not yet sent. Nobody knows; the checkpoint waits.',
+        'Capture A freezes with rows that are sorted but not sent. Nobody notices yet, and the checkpoint waits.',
     },
     {
       id: 'gone',
@@ -37,7 +38,8 @@ export const zombieWriter = story({
     {
       id: 'awake',
       on: { at: 8_500 * US_PER_MS },
-      caption: 'Capture A goes on where it stood. What it sends now is old; only a fence keeps it out.',
+      caption:
+        'Capture A resumes and sends its stale rows. Only the fencing token keeps them out of the second cluster.',
     },
   ],
   untilUs: 14 * US_PER_S,

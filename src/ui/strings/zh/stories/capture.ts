@@ -17,7 +17,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'late-status': {
-    title: '到得太迟的 checkpoint',
+    title: '前任 owner 迟到的 checkpoint',
     shows:
       'capture A 是 owner，它到 etcd 的线路变慢六秒。它刚发出的 checkpoint 在途中比租约活得更久：capture B 成为 owner 并推进 checkpoint。然后旧的写到达。它写明当时的 owner 键与它所依据的状态（R-OWNER-TXN-GUARD）；两者都已改变，于是 etcd 拒绝它。没有这道防护，checkpoint 就会后退。',
     beats: {
@@ -29,7 +29,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'collected-too-early': {
-    title: '删除之后，未告知任何人就被忘记',
+    title: 'GC 必须等待暂停的 changefeed',
     shows:
       '旧版本超过两秒就被回收：被更新者替换的，以及删除连同其标记。changefeed 暂停得更久。owner 使 PD 的安全点低于它的 checkpoint（R-GC-SAFEPOINT），所以它继续时扫描找到每个删除。关掉这条规则，标记就没有了，扫描在键被删除之处什么也看不到，第二个集群永远保留它。把 config.ticdc.gcTtlUs 设为 2s：等待在 changefeed 继续之前就结束，它以 ErrGCTTLExceeded 失败。',
     beats: {
@@ -52,7 +52,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'both-directions': {
-    title: '两个集群互相复制（tiflow#10925）',
+    title: '双向复制（tiflow#10925）',
     shows:
       '每个集群服务五个账户，并把它们复制给对方。sink 给写入做标记，store 不把带标记的行发给另一个 changefeed。关闭 R-BDR-SOURCE 时，重启的 capture 忘了标记，旧余额回流并覆盖新余额。',
     beats: {
@@ -64,7 +64,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'lost-lease': {
-    title: '没有租约的 capture',
+    title: 'capture 失去租约',
     shows:
       'capture B 连不上 etcd，但别的都连得上。租约在那里和按它自己的时钟都到期：在别人得到它的 span 之前，它必须停下一切。关掉 R-SUICIDE 它就继续，两个 capture 写同样的键。',
     beats: {
@@ -75,7 +75,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'full-hands': {
-    title: '满手而死的 capture',
+    title: 'capture 带着未发出的行宕机',
     shows:
       '从 capture B 到第二个集群的线路慢，变更堆积在它的 sink 里。其 span 的 resolved ts 上涨，checkpoint 等待已刷写的部分（R-CKPT-AFTER-FLUSH）。随后 B 死去，capture A 必须从 checkpoint 开始（R-REDISPATCH-FROM-CKPT）：它与 resolved ts 之间的内容只在 B 手里。',
     beats: {
@@ -87,7 +87,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'late-feed': {
-    title: '晚加入的 changefeed',
+    title: '新 changefeed 的增量扫描',
     shows:
       '一个 changefeed 在流量中间加入，store 1 逐个扫描它的两个 Region。每个 Region 正是从取快照的那一步日志起被观察（R-SNAPSHOT-ATOMIC），因此两者之间什么都不会漏掉，即使 store 的 endpoint 已经落后。它随后要说的按先后发出：resolved ts 排在先到的行之后（R-FIFO-ENDPOINT）。',
     beats: {
@@ -114,7 +114,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'zombie-writer': {
-    title: '醒得太晚的 capture',
+    title: '用 fencing 挡住僵尸 capture',
     shows:
       'capture A 停得比租约更久，内存里有排好序的行。它的 span 交给 capture B，后者越过它们。然后 A 醒来，在得知自己已不是谁之前写出手里的内容：旧值盖过新值。TiKV-CDC 没有防止它的规则；TiCDC 的 owner 会多等一段时间才交出 span。这里第二个集群拒绝带较旧令牌者；关掉 R-FENCE 看损害，或设 config.ticdc.fence 为 leaseWait 用另一种办法。',
     beats: {
@@ -148,7 +148,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'slow-capture': {
-    title: '什么也不接收的 capture',
+    title: '冻结的 capture 占满 store 的配额',
     shows:
       'capture 停住两秒，写继续。它不接收的在 store 的内存中等待，配额很小。配额用尽时 store 以 Congested 放弃该 Region 并忘掉等待的内容；capture 重新订阅并扫描错过的。没有丢失，内存有界。',
     beats: {
@@ -169,7 +169,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'merge-subscribed-twice': {
-    title: '同一个 Region 订阅两次',
+    title: '合并后的 Region 只能订阅一次',
     shows:
       'Region 1 并入 Region 2，两者的订阅都结束。每个都把 capture 引向合并后的 Region，于是它会要两次。已订阅的范围被锁住，第二次什么也不要（R-RANGE-LOCK）。没有锁，第二次扫描又慢、快照又旧，会说出一些键的旧值，而较新的值第一个订阅早已说过。',
     beats: {
@@ -180,7 +180,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'rts-before-init': {
-    title: '扫描未完就有 resolved ts',
+    title: '扫描完成之前不发 resolved ts',
     shows:
       'changefeed 在已有数据之后开始，扫描很慢。resolved ts 表示不会再有更旧的，但扫描还没说出旧行：INITIALIZED 之前不得发送（R-NO-RTS-BEFORE-INIT）。否则 checkpoint 跑在扫描前面，capture 失效时，下一个从没有人见过的行之后开始。',
     beats: {
@@ -191,7 +191,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'former-owner': {
-    title: '前任 owner 的命令',
+    title: '前任 owner 迟到的消息',
     shows:
       'owner 叫 capture B 接管一个 span，消息很慢。到达之前 owner 已辞任，新 owner 自己把 span 给了 B，然后又移到 C。现在旧命令来了。它带着已不再是 owner 者的 revision，被丢弃（R-EPOCH-FILTER）；若服从，B 就成为从旧 checkpoint 开始的第二个写者。',
     beats: {
@@ -227,7 +227,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'silent-store': {
-    title: '一个沉默的 store',
+    title: '一个沉默的 store 不会拖慢 resolved ts',
     shows:
       'store 3 停住。它不答 CheckLeader，但三个 store 中两个就是多数派，所以一轮在它们答复后就结束。旧的 store 等所有人，一个死 store 把所有 Region 的 resolved ts 拖慢 5 秒超时。',
     beats: {
@@ -263,7 +263,7 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
     },
   },
   'stale-leader': {
-    title: '被落下的 leader',
+    title: '过期的 leader 不得发布 resolved ts',
     shows:
       'store 1 与其他 store 和客户端切断，但仍听得到 PD 与它的 capture。其他人选出新 leader 并继续写；store 1 取得新时间戳，会宣布它们已 resolved。它必须先问谁仍跟随它：请看 store 1 上 Region 1 的 resolved ts 停住。CheckQuorum 关闭，所以旧 leader 自己从不发觉。',
     beats: {

@@ -9,7 +9,7 @@ const LOGGED =
 
 export const DISASTERS: Readonly<Record<string, StoryWords>> = {
   'dr-nothing': {
-    title: '失去上游，而没有人做过准备',
+    title: '毫无准备的灾难',
     shows:
       '上游集群永久失去。下游有客户端被告知已提交的大部分事务，但没有最新的，有些只有一半；那里也没有任何东西说明它完整到哪一刻。',
     beats: {
@@ -19,7 +19,7 @@ export const DISASTERS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'dr-syncpoint': {
-    title: '成对的时间戳',
+    title: 'Syncpoint：下游的一致性快照',
     shows:
       '每两秒，changefeed 扣住最新的事务，直到更早的全部到达，然后在下游写下一对时间戳：在第二个时刻，这个集群恰好等于上游在第一个时刻的样子。灾难之后，只有这些对是确知的。',
     beats: {
@@ -30,7 +30,7 @@ export const DISASTERS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'dr-undo': {
-    title: '回到最后一个 syncpoint',
+    title: 'Undo：回到最后一个 syncpoint',
     shows:
       '失去上游，一个工具把下游集群带回它最后的 syncpoint。它读取该集群自己此后的变更，连同每次变更之前的值，再把旧值写回。这曾为 TiCDC 提出（tiflow#2352），从未实现。',
     beats: {
@@ -43,7 +43,7 @@ export const DISASTERS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'dr-redo': {
-    title: '前进到 redo log 的末尾',
+    title: 'Redo log：灾难之后向前恢复',
     shows:
       '失去上游，但没有失去 redo log：它在别处的对象存储里，有第二个集群还没来得及写下的变更。一个工具按提交顺序应用它们。丢失的只是日志上次写下之后发生的，大约一秒。',
     beats: {

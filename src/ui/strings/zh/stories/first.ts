@@ -13,7 +13,7 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
     },
   },
   'first-light': {
-    title: '第一缕光',
+    title: '第一缕光：整个系统的导览',
     shows:
       '三个可用区复制六个 Region，两个 capture 把每个变更复制到第二个集群。跟随一次写从客户端到远端，然后分裂、合并、转移、杀死，看延迟图如何回应。',
     beats: {
@@ -68,7 +68,7 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
     },
   },
   'busy-feed': {
-    title: '繁忙的 changefeed',
+    title: '负载之下启动 changefeed',
     shows:
       'apply、CDC endpoint 与 sink 都慢，一个 changefeed 在流量中间加入。写与其副本之间的每条规则在这里都需要：关掉一条，看哪个承诺破裂。',
     beats: {

@@ -16,7 +16,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'slow-disk-evicted': {
-    title: '磁盘卡住，PD 移走它的 leader',
+    title: 'PD 把 leader 迁出慢 store',
     shows:
       'store 1 的磁盘卡住，它的 leader 参与不了任何需要磁盘的事。store 给自己打慢分；到 100 时 PD 把它的 leader 移到别的 store，等它快了很久之后才送回。',
     beats: {
@@ -49,7 +49,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   balance: {
-    title: '新 store 逐渐填满',
+    title: '扩容：PD 填充新 store',
     shows:
       '六个 store 中三个上的一个 Region 一再分裂。PD 把副本移到没有的 store，但从不把一个 Region 的两个副本放进同一可用区。它在完全均匀之前就停下，leader 留在原处：它容忍的差距比六个 Region 能造成的还大。',
     beats: {
@@ -61,7 +61,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'hot-region': {
-    title: '热点 Region 按负载分裂并分散',
+    title: '按负载分裂热点 Region',
     shows:
       '所有读写都到一个 Region，也就是一个 store。store 对读采样，在读分成两半处分裂 Region；PD 看到一个 store 上的热点 Region，把 leader 交给别的 store。',
     beats: {
@@ -72,7 +72,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'az-move': {
-    title: '副本逐区分开',
+    title: 'PD 恢复可用区隔离',
     shows:
       '运维把一个 Region 的两个副本放进了一个可用区。PD 的放置检查器把一个移到没有副本的可用区，那里隔离更好；请在检视中看联合状态。',
     beats: {
@@ -83,7 +83,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'merge-generations': {
-    title: '慢 peer 与第二次合并尝试',
+    title: '慢副本与重试的合并',
     shows:
       '合并被回滚，写继续，第二次尝试成功，而 store 3 上的 peer 还停在第一次。它不能把第一个 PrepareMerge 当成第二个，否则其间写的内容在那里丢失。',
     beats: {
@@ -95,7 +95,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'merge-rollback-minority': {
-    title: '单个 store 不得收回合并',
+    title: '回滚合并需要多数派',
     shows:
       '合并在一个 store 上已执行，在其他 store 上尚待 apply。然后 target 失去了 source 的 leader 所在 store 上的 peer：从那里看 target 像消失了。一家之言不得回滚合并。',
     beats: {
@@ -117,7 +117,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'merge-crash-in-snapshot': {
-    title: '快照腾位置时崩溃',
+    title: '合并后 Region 的 snapshot 期间崩溃',
     shows:
       'store 3 还有一个合并要执行时，合并后 Region 的快照到来，而它在快照落盘之前崩溃。之后 source 必须仍在：快照与移除是一次写。',
     beats: {
@@ -128,7 +128,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'deaf-leader': {
-    title: '没有多数派的 leader 退位',
+    title: 'Check-quorum：被隔离的 leader 主动下台',
     shows:
       'store 1 与其他 store 切断，但与客户端没有。它必须发觉没有多数派答复并退位，否则客户端白等，而另一个 store 在领导。',
     beats: {
@@ -160,7 +160,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'lonely-candidate': {
-    title: '一个 store 从隔离中回来',
+    title: 'Pre-vote：被隔离的 store 安静地回归',
     shows:
       'store 3 被切断一阵，听不到 leader。它提高任期之前先问自己能否获胜；没有人答复，所以它回来时什么也没发生。',
     beats: {
@@ -181,7 +181,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'merge-meets-transfer': {
-    title: '分裂、合并，以及一切干扰',
+    title: '分裂、合并与转移相撞',
     shows:
       '一个 Region 同时两次分裂，带过旧 epoch 的请求，合并前的转移，准备合并时死去的 store：每件都被拒绝、重试或等待，没有丢失。',
     beats: {
@@ -193,7 +193,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'old-term-entry': {
-    title: '先前任期的条目',
+    title: 'Raft 论文图 8：较早任期的条目',
     shows:
       'Raft 论文的图 8，三个 store 上。store 1 再次领导，把先前任期的条目带给 store 2：这就是多数派。但其间 store 3 领导过，在同一位置有更新的条目：它仍可能当选并覆盖它们。所以 leader 只对自己任期的条目计数，其余随之提交（R-COMMIT-OWN-TERM）。这里每条消息只带一个条目，同时只有一条在途中。',
     beats: {
@@ -210,7 +210,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'joint-halves': {
-    title: '同时有两种成员组成',
+    title: 'Joint consensus 需要两个多数派',
     shows:
       '一个副本从 store 3 移到 store 4。其间旧成员（1、2、3）与新成员（1、2、4）都算数，没有两边各自的多数派就什么也不提交（R-JOINT-BOTH-HALVES）。store 2 与 3 还不知道变更已提交，并与 1、4 切断。若只要新的一边，1 和 4 就会答复一个写，而旧成员的多数派 2 和 3 选出从未听说过它的 leader。',
     beats: {
@@ -236,7 +236,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'incomplete-log': {
-    title: '错过了内容的 candidate',
+    title: '日志不完整的候选者',
     shows:
       'store 1 命令 store 3 接管，线路却很慢。它放弃移交，继续领导，并与 store 2 提交了一个 store 3 还没听说的写。然后命令到达，store 3 请求投票。store 2 拒绝日志比自己短的 candidate（R-VOTE-LOG-CHECK）；否则 store 3 会在缺少已答复客户端的内容时领导。',
     beats: {
@@ -248,7 +248,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'read-before-own-term': {
-    title: '新 leader 尚不知何者已提交时的读',
+    title: '新 leader 必须先提交再提供读',
     shows:
       'store 1 与 store 3 提交一次写，告诉客户端，在告诉 store 3 它已提交之前把领导权交给了它。store 3 的日志里有它，并立即领导，但只知道较旧的 commit 索引。读必须等到自己任期的一条提交（R-READ-OWN-TERM）。',
     beats: {
@@ -262,7 +262,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'late-heartbeat': {
-    title: '旧的答复确认了新的读',
+    title: '迟到的心跳回复不得续租',
     shows:
       'store 1 在租约到期之前问其他人它是否仍领导。store 2 立即答复，store 3 的答复久在途中。store 1 停住；其他人选出 leader 并写。它继续时再次询问，然后旧的答复到来。它不得当作对新问题的答复：否则 store 1 会有租约，读会得到旧值。',
     beats: {
@@ -273,7 +273,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'vote-before-disk': {
-    title: '磁盘从未见过的一票',
+    title: '投票必须先持久化再发出',
     shows:
       'store 1 失效，store 2 请 store 3 投票，而后者的磁盘停住：它作了决定，在决定持久之前什么也不说。然后 store 3 断电，忘了它。没有 R-VOTE-AFTER-PERSIST，它就对 store 2 说了是，又在同一任期对 store 1 说是：两个 leader。',
     beats: {
@@ -285,7 +285,7 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'deposed-reader': {
-    title: '不知道自己已下台的 leader',
+    title: '已被取代的 leader 返回过期数据',
     shows:
       'store 1 与 peer 切断，但与客户端没有，仍以为自己在领导（这里 check-quorum 关闭，没有什么告诉它）。它的租约已过，所以读必须问多数派，而没有答复：客户端得到错误。没有 R-READ-QUORUM，客户端得到三秒前已被覆盖的值。',
     beats: {

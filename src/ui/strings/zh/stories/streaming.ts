@@ -2,7 +2,7 @@ import type { StoryWords } from './words.ts';
 
 export const STREAMING: Readonly<Record<string, StoryWords>> = {
   'ckpt-whole-way': {
-    title: '从一次写入到一个答案',
+    title: '从一次写入到物化视图',
     shows:
       '客户端在 TiKV 中转账。changefeed 把每笔转账写入 topic，物化视图跟随 topic，barrier 切出 checkpoint，查询再读取它。topic 中的位置与行一起提交，所以每个 epoch 的总额都是 1000。',
     beats: {
@@ -49,7 +49,7 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
     },
   },
   'ckpt-two-databases': {
-    title: '两个数据库',
+    title: '两个数据库之间的故障隔离',
     shows:
       '每个数据库有自己的 checkpoint，RisingWave 即是如此。承载 bank 视图的计算节点宕机，audit 照常运行。随后关闭隔离，同样的故障让两者都停下。',
     beats: {
@@ -61,7 +61,7 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
     },
   },
   'ckpt-backfill': {
-    title: '旧视图旁的新视图',
+    title: '回填一个新视图',
     shows:
       '其他视图运行时创建一个新视图。它在自己的图里先读快照、再读日志，因此不拖累任何人。它慢得永远追不上，并如实相告。变快之后，它并入所在的数据库。',
     beats: {
@@ -85,7 +85,7 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
     },
   },
   'ckpt-query-epoch': {
-    title: '我读到的是哪一刻？',
+    title: '查询读的是哪个 epoch？',
     shows:
       '有了部分 checkpoint，每个视图有自己的 epoch，查询必须做出选择。对一新一旧两个视图的同一个 join，用几种策略来问：一致但陈旧，新鲜但错误，或者先等待。每个答案都说明读了哪个 epoch 以及原因。',
     beats: {

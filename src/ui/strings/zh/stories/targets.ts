@@ -13,17 +13,17 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'mq-order-lost': {
-    title: '分区之间丢失的顺序',
+    title: 'Kafka sink：分区之间没有顺序',
     shows:
       '同一家银行，但变更按 commit 时间戳分布到各分区。这样各分区填得均匀，而同一账户的两个变更会落在不同分区。每个分区内部有序；分区之间没有顺序。读到什么就应用什么的读者会退回到更旧的余额。按主键分布（partition=index-value）就不会发生。',
     beats: {
       start: '变更按 commit 时间戳分布到三个分区，一个读者重建账户。',
       appended: '读者逐个分区读取。在下一个分区里找到的，可能比刚应用的更旧。',
-      drained: '什么都没有丢失，但读者还是退回过旧版本：队列的卡片记录了次数。',
+      drained: '什么都没有丢失，但读者还是退回过旧版本：洋红色方块是同一个账户的变更。',
     },
   },
   'sql-sink': {
-    title: 'SQL 数据库中的银行',
+    title: 'MySQL sink：重放期间总额出错',
     shows:
       '银行的每次转账都作为一个事务到达 SQL 数据库，所以那里的余额之和也总是对的。随后负责写入的 capture 被杀死。下一个从 checkpoint 开始，用旧余额覆盖新余额：在它越过前一个所写的内容之前，总和是错的。',
     beats: {
@@ -35,7 +35,7 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'many-changefeeds': {
-    title: '一家银行，三个目标',
+    title: '同一家银行写入 Kafka、S3 和 MySQL',
     shows:
       '三个 changefeed 搬运同一家银行：进入队列、文件与 SQL 数据库。数据库离开六秒。它的 changefeed 等待它，另外两个继续，PD 保留其中最慢者仍需要的旧版本。每个都有自己的 checkpoint 与卡片。',
     beats: {
@@ -46,7 +46,7 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'slow-sink-backpressure': {
-    title: '慢队列，一路传回',
+    title: '慢 Kafka 造成的背压',
     shows:
       '一个队列变慢。行先在 capture 的 sink 中等待，直到其配额用完，然后在 sorter 中，再然后在 store 的内存中，依次如此。每一部分都不超过自己的配额：最后 store 以 Congested 放弃 Region，capture 之后重新扫描它们。这个配额由所有人共用，所以第二个 changefeed 也落后了。',
     beats: {
@@ -61,7 +61,7 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'span-hot-key': {
-    title: '热点范围，以及由谁捕获',
+    title: '拆分 span 以分散热点范围',
     shows:
       '几乎所有写入都落在十七个 Region 中的三个。作为一个 span，整个键空间都在一个 capture 上。按 Region 数量划分，两个 capture 仍承担大部分工作；按写入的键划分，热点 Region 被分开，三个共同分担。若一个 Region 本身就过热，由人指定一个键。',
     beats: {
@@ -89,14 +89,14 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'storage-sink': {
-    title: '对象存储中的文件',
+    title: 'S3 sink：对象存储中的文件',
     shows:
       'changefeed 把银行写入对象存储：每两秒一个文件，旁边是表的定义、记录最新文件名的索引，以及写到了哪里。负责写入的 capture 被杀死。下一个读取索引，从下一个编号继续，所以没有文件被覆盖。',
     beats: {
       start:
         '变更在 sink 中等待两秒，变成一个 CSV 文件。checkpoint 一起等待：它停在第一个还不在任何文件中的变更之前。',
-      file: 'sink 先写 schema，再写索引，最后写数据。点击对象存储即可阅读。',
-      killed: '负责写入的 capture 被杀死。',
+      file: 'sink 先写 schema，再写索引，最后写数据。点击 s3 即可阅读。',
+      killed: '负责写入的 capture 刚写完一个文件就被杀死，checkpoint 还没来得及前进。',
       drained:
         '另一个 capture 向索引询问最新的文件，并写入后续文件。有些变更在两个文件里：消费者必须跳过重复的变更。',
     },

@@ -8,7 +8,7 @@ const APART =
 
 export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
   'h1-transfer-without-flush': {
-    title: 'leader 移到时间戳更旧的 store',
+    title: '新 leader 必须刷新缓存的时间戳',
     shows:
       'store 2 接管 Region 1，而它缓存的时间戳比 store 1 用过的更旧。它必须先丢弃（R-FLUSH-LEADER）；否则 a 的第二次写得到更小的时间戳，读仍找到第一次的。',
     beats: {
@@ -85,7 +85,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'hlc-transfer': {
-    title: '时钟不一：转移',
+    title: '混合逻辑时钟（HLC）：leader 转移',
     shows:
       '使用混合逻辑时钟（HLC）时，时钟落后很多的 store 2 来领导 Region 1。它必须把时钟提到该 Region 最大时间戳之上（R-RMT-LEADER），每个副本都为此记着它。',
     beats: {
@@ -95,7 +95,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'hlc-split': {
-    title: '时钟不一：分裂',
+    title: '混合逻辑时钟（HLC）：分裂',
     shows:
       'Region 1 分裂，时钟落后的 store 2 在新的一半写入任何东西之前来领导它。这一半必须继承整体的最大时间戳（R-RMT-SPLIT）。',
     beats: {
@@ -106,7 +106,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'hlc-merge': {
-    title: '时钟不一：合并',
+    title: '混合逻辑时钟（HLC）：合并',
     shows:
       '由 store 1 领导的 Region 1 并入由时钟落后的 store 2 领导的 Region 2。吸收者必须取两个最大值中较大者，并把时钟提到其上（R-RMT-MERGE）。',
     beats: {
@@ -117,7 +117,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'h7-snapshot-without-max-ts': {
-    title: '时钟不一：快照',
+    title: '混合逻辑时钟（HLC）：snapshot',
     shows:
       'store 4 由快照得到 Region 1 的副本，从未逐个看到写。它来领导时时钟落后；快照必须告诉它最大时间戳（R-RMT-SNAP）。它自己的时钟不能代替。',
     beats: {
@@ -128,7 +128,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'hlc-unapplied': {
-    title: '时钟不一：apply 之前当选',
+    title: '混合逻辑时钟（HLC）：尚未 apply 的条目',
     shows:
       'store 1 崩溃时，store 2 与 3 的日志里有 a 的一次写，但还没 apply。不论谁当选，都必须计入日志中的内容，不只是已 apply 的（R-RMT-APPENDED）。',
     beats: {
@@ -139,7 +139,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'h10-failed-flush': {
-    title: '失败的 flush',
+    title: '刷新失败也必须清空缓存',
     shows:
       'store 2 来领导 Region 1 时连不上 PD，flush 失败。缓存仍必须全部丢弃（R-CLEAR-ON-FAILED-FLUSH）：它所有 Region 的写都失败，直到 PD 回来。以可用性换取次序。',
     beats: {
@@ -150,7 +150,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'h11-pd-falls-back': {
-    title: 'PD 发放过去的时间戳',
+    title: 'PD 的时间戳回退',
     shows:
       'PD 换了 leader 又换回来，正在此时 store 2 来领导 Region 1。它照规矩 flush，但这只能与 PD 一样可靠：若 pd-1 没读另一成员保存的上界就发放（关掉 R-TSO-SYNC-FIRST），新的一批比 store 1 用过的更旧。store 只有在自己上一批更新时才能发觉 PD 后退；store 2 没有，因为它连不上另一成员。store 1 发觉了，不再得到时间戳。',
     beats: {
@@ -162,7 +162,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'h12-clear-after-insert': {
-    title: '旧时间戳与新时间戳并存',
+    title: '刷新必须原子地替换缓存',
     shows:
       'store 2 做 flush，但一个缺陷先放入新的一批，片刻之后才丢弃旧的。其间的写会从旧的打时间戳；丢弃与放入必须是一步（R-CLEAR-INSERT-ATOMIC）。',
     beats: {
@@ -183,7 +183,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'pd-leader-paused': {
-    title: '睡过头的 PD leader',
+    title: 'PD leader 暂停到租约过期之后',
     shows:
       'PD 的 leader 停得比租约更久，另一个成员当选。它继续时首先看到睡着时到来的请求；答复之前必须看自己的租约（R-TSO-POSTCHECK）。',
     beats: {
@@ -194,7 +194,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'pd-late-save': {
-    title: '由过去的 leader 保存的上限',
+    title: '前任 PD leader 迟到的保存',
     shows:
       'PD leader 到 etcd 的线路极慢，保存的上限还在途中租约就到期了。它到达时另一个成员在领导，并保存了更高的。必须拒绝该保存，因为 leader key 不再属于发送者（R-TSO-SAVE-GUARDED）。',
     beats: {
@@ -204,7 +204,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'h8-lock-after-ts': {
-    title: 'H8：带着时间戳等待的写',
+    title: 'memory lock 挡住 resolved ts',
     shows:
       'store 1 的存储层停住一秒，在写打了时间戳之后、提议之前。它们的 key guard 把 resolved ts 压在其下。关掉 R-LOCK-BEFORE-TS，锁来得太晚；关掉 R-SECOND-TS，写的时间戳就是自己锁的：两者都落在已承诺的 resolved ts 之下。',
     beats: {
@@ -215,7 +215,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'h9-cas-order': {
-    title: 'H9：两个人持有的锁',
+    title: 'Compare-and-swap：一把锁，两个持有者',
     shows:
       '八个线程用 cas 争一把锁，store 的调度器很忙：一次交换要等 0.3 ms 才有线程。它在键的 latch 之内取时间戳，所以时间戳跟随生效次序。关掉 R-TS-IN-LATCH：先打了时间戳、在去 latch 途中被超过的交换以更小的时间戳成功，它的值从未被看到，第二个线程拿到锁。',
     beats: {
@@ -225,7 +225,7 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
     },
   },
   'write-without-pd': {
-    title: 'PD 不在时写',
+    title: 'PD 短暂中断时写入照常',
     shows:
       '在许多写的中间，PD 消失不到半秒。每个 store 缓存了一秒的时间戳，分几批，所以没有人察觉。没有 R-BATCH-LIST，它只有一次续期带来的：立即用完，写失败：TsoBatchUsedUp。',
     beats: {

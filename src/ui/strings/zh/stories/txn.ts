@@ -2,7 +2,7 @@ import type { StoryWords } from './words.ts';
 
 export const TXN: Readonly<Record<string, StoryWords>> = {
   'txn-bank': {
-    title: '银行',
+    title: 'Percolator 事务：一家银行',
     shows:
       '六个线程在分布于三个 Region 的十个账户间转账，每次一个事务，其间 Region 分裂、leader 移动。任何人在任何时刻把所有账户相加都得 1000；第二个集群也是。',
     beats: {
@@ -14,7 +14,7 @@ export const TXN: Readonly<Record<string, StoryWords>> = {
     },
   },
   'old-observation': {
-    title: '先前一次观察的变更',
+    title: '早先订阅留下的过期事件',
     shows:
       'store 1 的 endpoint 的队列落后了。其间它的 capture 放弃订阅又重新订阅；apply 的内容仍以旧的 observe id 进入队列，排在两者之后。于是新的观察遇到旧观察的变更，其中最后的是一些锁，它们的提交落在两次观察之间，没有人观察到。这些变更被丢弃（R-OBSERVE-ID）：新快照更清楚。若当作新消息，它们就永远留在跟踪器里，把 Region 的 resolved ts 压在早已结束的事务之下。',
     beats: {
@@ -30,7 +30,7 @@ export const TXN: Readonly<Record<string, StoryWords>> = {
     },
   },
   'half-committed': {
-    title: '死在提交中间',
+    title: '两阶段提交：客户端中途宕机',
     shows:
       '客户端死时，primary 的 commit 还在路上。只有 primary 作决定（R-TXN-PRIMARY-FIRST）：在它之前没有别的键被提交，所以谁发现这些锁都可以全部回滚。关掉这条规则：store 在近处的账户 1 立即提交，账户 0 没有，留下半次转账。',
     beats: {
@@ -45,7 +45,7 @@ export const TXN: Readonly<Record<string, StoryWords>> = {
     },
   },
   'late-lock': {
-    title: '来得太晚的锁',
+    title: 'prewrite 在回滚之后才到达',
     shows:
       'primary 的锁在路上太久，以至有人发现另一个锁，询问 primary，什么也没找到，便回滚了该事务。回滚留下记录（R-TXN-ROLLBACK-RECORD）：迟到的锁被拒绝。关掉这条规则：锁立住，客户端提交，而转账的一半已被回滚。',
     beats: {
@@ -60,7 +60,7 @@ export const TXN: Readonly<Record<string, StoryWords>> = {
     },
   },
   'txn-lock-holds-resolved-ts': {
-    title: '没有主人的锁',
+    title: '宕机客户端的锁挡住 resolved ts',
     shows:
       '客户端先失去到 store 1 的连线，随后在事务持锁时死去。这些 Region 的 resolved ts 停在最旧的锁之下，它被指名为压住水面者，直到需要这些键的人发现锁的时间已过并回滚它。',
     beats: {
@@ -72,7 +72,7 @@ export const TXN: Readonly<Record<string, StoryWords>> = {
     },
   },
   'stuck-lock': {
-    title: '没有人读的锁',
+    title: 'capture 清理被遗弃的锁',
     shows:
       '等待 commit ts 的客户端在持锁时死去，此后再没有人读那些键。锁压住其 Region 的 resolved ts，随之压住整个 changefeed，连写其他键的人也受影响。capture 的看门狗（R-RESOLVE-STUCK-LOCKS）查看停住的 Region 中的锁，逐一询问 primary，不碰活着的事务，回滚死去的事务。关掉这条规则：水面再也不涨。',
     beats: {
@@ -86,7 +86,7 @@ export const TXN: Readonly<Record<string, StoryWords>> = {
     },
   },
   'async-commit': {
-    title: '锁上即提交',
+    title: 'Async commit：所有锁就位即提交',
     shows:
       '事务异步提交：所有锁都立住时就已提交，commit ts 是各锁得知的最大 ts。每个 store 给出的高于那里读过或承诺过的一切，并在锁还在进日志的途中就给读者看。store 1 的存储层带着锁停住一秒：其间 R-TXN-MAX-TS、R-TXN-MEMORY-LOCK 与 R-TXN-TRACK-LOCKS 使读者与 changefeed 保持正确。',
     beats: {

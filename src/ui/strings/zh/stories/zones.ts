@@ -4,7 +4,7 @@ const STORE_3 = 'store 3 收下可用区 2 的写入，再转发给 store 4。';
 
 export const ZONES: Readonly<Record<string, StoryWords>> = {
   'fr-three-az-learners': {
-    title: '每个可用区一份',
+    title: 'Follower replication：每个可用区一份',
     shows:
       '每个可用区有一个 voter 和一个列存副本，后者是 learner。leader 本要把每次写入发给其他可用区的四个副本，而云厂商按字节收费。这里它给每个可用区只发一份，由那里的 voter 转发：可用区之间的流量减半，learner 晚零点几毫秒收到。',
     beats: {
@@ -46,7 +46,7 @@ export const ZONES: Readonly<Record<string, StoryWords>> = {
     },
   },
   'fr-async-fetch': {
-    title: '邻居从磁盘读日志',
+    title: '转发者从磁盘读取日志',
     shows:
       'store 5 离开了两秒，缺少几百次写入。leader 请同一可用区的 store 2 发送它们。但 store 2 已 apply，只在磁盘上保留，得先读出来。TiKV 会丢弃为不领导的副本读出的内容。用 config.replication.logReads=dropped 就什么也不来，下一次心跳时 leader 还是把全部内容跨可用区发送。',
     beats: {
@@ -68,12 +68,12 @@ export const ZONES: Readonly<Record<string, StoryWords>> = {
     },
   },
   'fr-vs-leader': {
-    title: '每个可用区一份，花费与节省',
+    title: 'Follower replication 让跨可用区账单减半',
     shows:
-      '又是带列存副本的布局，负载平稳，用来与 config.replication.mode=leader 对比：同样的写入，答复同样快，可用区之间的字节减半。代价是新鲜度：其他可用区的 learner 远了一跳本地网络。',
+      '三个 voter 和三个 learner，负载平稳，对比有无 follower replication（config.replication.mode）：同样的写入，答复同样快，可用区之间的字节减半。代价是新鲜度：其他可用区的 learner 远了一跳本地网络。',
     beats: {
-      start: '要对比：打开“规则”，把“发往其他可用区的写入”转到“leader”，再选“改为比较”。',
-      links: '从 leader 所在可用区出发的每条线路只运送每次写入一次。在变体中是两次。',
+      start: '每个可用区有一个 voter 和一个 learner。云厂商对跨可用区的每个字节计费。',
+      links: 'leader 把每次写入向其他每个可用区只发一次，由那里的 follower 转发。没有转发者时要发两次。',
       end: '吞吐量和延迟不变，跨可用区流量约减半。',
     },
   },
@@ -89,7 +89,7 @@ export const ZONES: Readonly<Record<string, StoryWords>> = {
     },
   },
   'fr-trouble': {
-    title: '转发，在混乱之中',
+    title: '随机故障下的 follower replication',
     shows:
       '三个可用区中有五个 voter 和一个 learner，每个可用区只发一份写入；日志很短，离开过的副本需要快照，由邻居发送。专为随机故障而设：用 --nemesis 扫描时，转发写入的 store 会死去、被切断、贴上错误的标签，而结束之后所有副本必须持有相同的日志和相同的数据。',
     beats: {
@@ -99,7 +99,7 @@ export const ZONES: Readonly<Record<string, StoryWords>> = {
     },
   },
   'fr-own-ack': {
-    title: '谁也不替别人答复',
+    title: '转发者不得替别人确认',
     shows:
       'store 3 把写入转发给 store 4，但它们之间的线路被切断，其他 follower 也收不到。副本只能为自己确认（R-RELAY-OWN-ACK）。如果 store 3 也替 store 4 答复，leader 就会数出并不存在的多数派，告诉客户端已完成，而下一任 leader 对这次写入一无所知。',
     beats: {
