@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import process from 'node:process';
 import { test as base } from '@playwright/test';
-import { GROUPS, groupOf } from '../src/scenario/library/groups.ts';
+import { GROUPS, groupOf } from '../src/scenario/library/catalogue.ts';
 import { goldens } from './goldens.ts';
 import { expect, open, test } from './helpers.ts';
 import { BROWSERS } from './other-browsers.ts';

@@ -4,8 +4,6 @@ import { libraryDoc } from './scenario/library/index.ts';
 import { RULES } from './scenario/rules/index.ts';
 import { runBoth } from './ui/breaking/run-both.ts';
 import type { Both } from './ui/breaking/run-both.ts';
-import { accountsAt } from './ui/subject/accounts.ts';
-import { logAt } from './ui/subject/log.ts';
 import { breaking as english } from './ui/strings/en/breaking.ts';
 import { breaking as chinese } from './ui/strings/zh/page/breaking.ts';
 import { EngineHost } from './worker/host.ts';
@@ -19,14 +17,15 @@ const shown = RULES.filter(({ story, guards }) => story !== '' && guards.length 
 
 /** What the pictures and operations say, compared with what the check counted by itself. */
 function expectTrue({ damage, subject, rows, broken }: Both): void {
-  const { says, at } = damage;
+  const { says } = damage;
+  const picture = broken.at(-1);
   const last = rows.findLast((row) => row.broken !== null)?.broken?.what;
   if (says[0] === 'bank-sum.other-sum') {
     expect(last).toMatchObject({ is: 'sum', sum: says[4] });
-    expect(accountsAt(broken, at).sum).toBe(says[4]);
+    expect(picture).toMatchObject({ is: 'accounts', sum: says[4] });
   } else if (says[0] === 'state-machine-safety.other-command') {
-    const [, region, store, line, term, other, otherTerm] = says;
-    const { rows: logs } = logAt(broken, region, at, line);
+    const [, , store, line, term, other, otherTerm] = says;
+    const logs = picture?.is === 'log' ? picture.rows : [];
     const termOf = (id: number) => logs.find((log) => log.store === id)?.terms.get(line);
     expect([termOf(store), termOf(other)]).toEqual([term, otherTerm]);
   } else if (says[0] === 'linearizability.read' || says[0] === 'read-your-writes.older') {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { createEngine } from './engine/index.ts';
 import type { Action } from './model/command.ts';
-import { groupOf } from './scenario/library/groups.ts';
+import { groupOf, GROUPS } from './scenario/library/catalogue.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { refTo } from './ui/refs.ts';
 import { isReady } from './ui/offers/offer.ts';
@@ -18,7 +18,7 @@ const followed = new Set<string>();
 const kindOf = (action: Action): string => (action.do === 'fault' ? action.fault : action.do);
 
 /** The story of each group that has the fewest Regions and still something to do. */
-const STORIES = [...new Set(libraryList().map(({ id }) => groupOf(id)))].map((group) => {
+const STORIES = GROUPS.map((group) => {
   const docs = libraryList().flatMap((entry) =>
     groupOf(entry.id) === group ? [must(libraryDoc(entry.id), entry.id)] : [],
   );

@@ -13,6 +13,8 @@ export interface Opened {
   readonly view: LinkView;
   /** Plays although it opens at a moment. */
   readonly play?: boolean;
+  /** The chapter of the course that it is; 0: the list of chapters is shown over it. */
+  readonly chapter?: number;
   /** Parts of the link that were left out. */
   readonly ignored: readonly string[];
   readonly origin: LinkOrigin;
@@ -25,9 +27,27 @@ export async function readAddress(href: string): Promise<Result<Opened>> {
   const hash = href.indexOf('#');
   const rest = hash < 0 ? '' : href.slice(hash);
   if (rest === '' || rest === '#' || rest === '#/') return { ok: true, value: defaultRun() };
+  const course = /^#\/course(?:\/([^?]*))?(?:\?|$)/.exec(rest);
+  if (course !== null) return readChapter(course[1] ?? '');
   // Only an address that says something needs the codec and the library.
   const { decodeLink } = await import('../scenario/link/codec.ts');
   return decodeLink(rest);
+}
+
+async function readChapter(text: string): Promise<Result<Opened>> {
+  const behind = defaultRun();
+  if (text === '') return ok({ ...behind, view: { ...behind.view, look: 'story' }, play: false, chapter: 0 });
+  const [{ CHAPTERS }, { libraryDoc }] = await Promise.all([
+    import('../ui/course/chapters.ts'),
+    import('../scenario/library/index.ts'),
+  ]);
+  const doc = libraryDoc(CHAPTERS[Number(text) - 1]?.story ?? '');
+  if (doc === null) return fail(`link: expected a chapter from 1 to ${CHAPTERS.length} after #/course/`);
+  return ok({
+    ...fresh(doc),
+    view: { ...NO_VIEW, at: stagingOf(doc.id).opensAt, look: 'story' },
+    chapter: Number(text),
+  });
 }
 
 export function defaultRun(): Opened {

@@ -1,5 +1,6 @@
 import { createRoot } from 'react-dom/client';
 import { must } from '../base/assert.ts';
+import { ok } from '../base/result.ts';
 import { AppShell } from '../ui/app-shell.tsx';
 import { copyText } from '../ui/clipboard.ts';
 import { Controller } from '../ui/state/controller.ts';
@@ -52,7 +53,9 @@ const page: Page = {
   openStory: (id) => void openStory(id),
   link: () => makeLink(door, store, base),
   async copyLink() {
-    const link = await page.link();
+    const { chapter, commands, doc } = store.getState();
+    const isUntouched = chapter !== null && JSON.stringify(commands) === JSON.stringify(doc?.commands);
+    const link = isUntouched ? ok(`${base}#/course/${chapter}`) : await page.link();
     if (!link.ok) {
       controller.toast('problem', link.error);
       return;
@@ -106,12 +109,20 @@ function rememberAddress(link: string): void {
 async function open(run: Opened): Promise<void> {
   // A link with a moment shows that moment; a story begins to play.
   const play = run.view.at === null || run.play === true;
+  store.setState({
+    chapter: null,
+    holdAt: null,
+    ...(run.chapter === undefined ? {} : { breaking: null, dialog: null }),
+  });
   const loaded = await controller.load(run.doc, { ...run.view, play }, run.origin);
   if (!loaded.ok) {
     // A crash is said by itself.
     if (store.getState().crash === null) store.setState({ banner: tell(loaded.error) });
     return;
   }
+  // A chapter starts its story itself, once it holds the playhead at its question.
+  if (run.chapter !== undefined)
+    store.setState(run.chapter === 0 ? { dialog: 'stories' } : { chapter: run.chapter });
   const { versus } = run.view;
   if (versus !== undefined) store.setState({ compared: versus, dialog: 'compare' });
   document.title = say.app.pageTitle(tellStory(run.doc.id, store.getState().title));

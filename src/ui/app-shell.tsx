@@ -17,6 +17,7 @@ const Palette = late(async () => (await import('./views/actions/palette.tsx')).P
 // A first visit opens a story, which needs none of these.
 const Instruments = late(async () => (await import('./views/shell/instruments.tsx')).Instruments);
 const BreakView = late(async () => (await import('./views/breaking/break-view.tsx')).BreakView);
+const Chapter = lazy(async () => ({ default: (await import('./views/course/chapter.tsx')).Chapter }));
 const Embedded = lazy(async () => ({ default: (await import('./views/shell/embedded.tsx')).Embedded }));
 
 const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
@@ -45,11 +46,12 @@ export function AppShell({ page }: { page: Page }) {
 /** Built anew when the language changes: no view keeps words of its own. */
 function Everything() {
   const page = usePage();
-  const { language, embed, look, breaking } = useUi((state) => ({
+  const { language, embed, look, breaking, chapter } = useUi((state) => ({
     language: state.language,
     embed: state.embed,
     look: state.look,
     breaking: state.breaking,
+    chapter: state.chapter,
   }));
   if (embed !== null) {
     return (
@@ -68,7 +70,13 @@ function Everything() {
   return (
     <Fragment key={language}>
       <div className="flex h-full min-h-0 flex-col">
-        {breaking !== null ? (
+        {chapter !== null && look === 'story' ? (
+          <Guard page={page}>
+            <Suspense fallback={<StoryHeader />}>
+              <Chapter key={chapter} number={chapter} notes={notes} />
+            </Suspense>
+          </Guard>
+        ) : breaking !== null ? (
           <Guard page={page}>
             <Suspense fallback={<StoryHeader />}>
               <BreakView key={breaking} rule={breaking} />

@@ -112,3 +112,8 @@ export function lettersOf(text: string): number {
 export function sentenceCase(words: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
+
+/** A timestamp inside a sentence, where a line must not break it. */
+export function unbrokenTs(ts: Ts): string {
+  return shortTs(ts).replaceAll(/\s/g, '\u202f');
+}

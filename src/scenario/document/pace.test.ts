@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from './defaults.ts';
-import { libraryDoc, libraryList } from '../library/index.ts';
-import { thumbnailAt } from '../library/thumbnail.ts';
+import { libraryList } from '../library/index.ts';
 import { paceOf } from './pace.ts';
 
 test('the real settings depart from nothing', () => {
@@ -19,16 +18,4 @@ test('a story’s clocks are compared with the real ones, one by one', () => {
 
 test('no story says in words what the badge says', () => {
   for (const { id, shows } of libraryList()) expect(shows, id).not.toContain('ten times faster');
-});
-
-test('a thumbnail’s moment lies inside its run, behind the first thing that happens', () => {
-  for (const { id } of libraryList()) {
-    const doc = libraryDoc(id);
-    if (doc === null) throw new Error(id);
-    const at = thumbnailAt(doc);
-    expect(at, id).toBeGreaterThan(0);
-    expect(at, id).toBeLessThanOrEqual(doc.untilUs);
-  }
-  const light = libraryDoc('first-light');
-  expect(light === null ? 0 : thumbnailAt(light)).toBe(8_120_000);
 });

@@ -62,8 +62,10 @@ export function damageOf(records: readonly TraceRecord[], guards: readonly strin
   return best;
 }
 
-/** What is drawn large beside it; null: the events speak for themselves. */
-export function subjectOf({ says }: Damage): Subject | null {
+export type Damaged = Extract<Subject, { is: 'key' | 'log' | 'copy' }> | { readonly is: 'accounts' };
+
+/** What was damaged; null: the events speak for themselves. */
+export function subjectOf({ says }: Damage): Damaged | null {
   switch (says[0]) {
     case 'linearizability.read':
     case 'linearizability.swapped':

@@ -1,30 +1,35 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { setPaths } from '../../scenario/document/set.ts';
 import { withRule } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { EngineDoor, TraceFilter } from '../../worker/protocol.ts';
-import { kindsFor, recordsOf } from '../subject/subject.ts';
+import { kindsToKeep, subjectFor } from '../subject/for-story.ts';
+import { kindsFor } from '../subject/kinds.ts';
+import { pictureOf } from '../subject/picture.ts';
+import type { Picture } from '../subject/picture.ts';
+import { recordsFor, recordsOf } from '../subject/subject.ts';
 import type { Subject } from '../subject/subject.ts';
 import { damageOf, isSettled, subjectOf } from './damage.ts';
-import type { Damage } from './damage.ts';
+import type { Damage, Damaged } from './damage.ts';
 import { rowsOf } from './steps.ts';
 import type { Row } from './steps.ts';
 import { witnessesOf } from './witnesses.ts';
 
-type RunEngine = Pick<EngineDoor, 'load' | 'advance' | 'trace'> & { close(): void };
+type RunEngine = Pick<EngineDoor, 'load' | 'advance' | 'seek' | 'trace'> & { close(): void };
 
 /** One story with a rule and without it, up to the damage. */
 export interface Both {
   readonly damage: Damage;
-  readonly subject: Subject | null;
+  readonly subject: Damaged | null;
   readonly rows: readonly Row[];
-  /** Records that the subject is drawn from. */
-  readonly safe: readonly TraceRecord[];
-  readonly broken: readonly TraceRecord[];
+  /** When the view begins to play: a little before the runs part. */
+  readonly from: SimTime;
+  /** The picture of each run, at even steps from `from` to the damage. */
+  readonly safe: readonly Picture[];
+  readonly broken: readonly Picture[];
   /** The run without the rule, to look around in. */
   readonly doc: ScenarioDoc;
   /** What is wrong with the rule, too; null: nothing. */
@@ -35,6 +40,9 @@ export interface Both {
 export const GRACE_US = 150_000;
 const STEP_US = 500_000;
 const BUDGET_MS = 200;
+const PICTURES = 16;
+/** The pictures of these subjects show any damage of their stories. */
+const SHOWS_DAMAGE: ReadonlySet<Subject['is']> = new Set(['clocks', 'spans', 'sink', 'relay']);
 
 /** The document with the rule and without it; settings that only belong to a fault of the real system come with both. */
 export function docsOf(
@@ -67,7 +75,7 @@ export async function runBoth(
       [without, docs.value.broken],
       [with_, docs.value.safe],
     ] as const) {
-      const loaded = await engine.load(each);
+      const loaded = await engine.load(each, null, kindsToKeep(each));
       if (!loaded.ok) return loaded;
     }
     const damage = await findDamage(without, docs.value.broken, rule, progress);
@@ -88,12 +96,21 @@ export async function runBoth(
       recordsOf(asks(without), damage.at, kinds, region),
     ]);
     const wrong = await recordsOf(asks(with_), damage.at, ['check.violated'], null);
+    const rows = rowsOf(damage, subject, safe, broken);
+    const first = rows[0]?.broken?.at ?? damage.at;
+    const from = Math.floor(Math.max(0, first - (damage.at - first) * 0.15 - 50_000));
+    const drawn = drawnFor(subjectFor(doc), subject);
+    const [safePictures, brokenPictures] = await Promise.all([
+      picturesOf(with_, drawn, from, damage.at, damage.at + GRACE_US),
+      picturesOf(without, drawn, from, damage.at, damage.at),
+    ]);
     return ok({
       damage,
       subject,
-      rows: rowsOf(damage, subject, safe, broken),
-      safe,
-      broken,
+      rows,
+      from,
+      safe: safePictures,
+      broken: brokenPictures,
       doc: docs.value.broken,
       alsoBroken: damageOf(wrong, rule.guards),
     });
@@ -105,6 +122,29 @@ export async function runBoth(
 }
 
 const asks = (engine: RunEngine) => (filter: TraceFilter) => engine.trace(filter);
+
+function drawnFor(story: Subject, damaged: Damaged | null): Subject {
+  if (story.is === 'clocks' && damaged?.is === 'key') return { is: 'clocks', key: damaged.key };
+  return SHOWS_DAMAGE.has(story.is) ? story : (damaged ?? story);
+}
+
+/** The last picture is taken at `last` instead of `to`. */
+async function picturesOf(
+  engine: RunEngine,
+  subject: Subject,
+  from: SimTime,
+  to: SimTime,
+  last: SimTime,
+): Promise<Picture[]> {
+  const records = await recordsFor(subject, last, asks(engine));
+  const pictures: Picture[] = [];
+  for (let step = 0; step <= PICTURES; step++) {
+    const at = step === PICTURES ? last : Math.floor(from + ((to - from) * step) / PICTURES);
+    const { frame } = await engine.seek(at, BUDGET_MS);
+    pictures.push(pictureOf(subject, frame, records));
+  }
+  return pictures;
+}
 
 async function findDamage(
   engine: RunEngine,

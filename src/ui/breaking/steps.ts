@@ -3,8 +3,7 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { accountsAt } from '../subject/accounts.ts';
 import { keyAt } from '../subject/key.ts';
-import type { Subject } from '../subject/subject.ts';
-import type { Damage } from './damage.ts';
+import type { Damage, Damaged } from './damage.ts';
 import { witnessesOf } from './witnesses.ts';
 
 /** One of the operations that no order explains, as a run had it. */
@@ -32,7 +31,7 @@ export interface Row {
 type Records = readonly TraceRecord[];
 
 /** What matters of both runs, side by side, oldest first. */
-export function rowsOf(damage: Damage, subject: Subject | null, safe: Records, broken: Records): Row[] {
+export function rowsOf(damage: Damage, subject: Damaged | null, safe: Records, broken: Records): Row[] {
   const { at } = damage;
   const end = safe.at(-1)?.at ?? at;
   const pairs =

@@ -98,7 +98,11 @@ export function layoutStage(
   const gap = hasChangefeed || hasSubject ? (isStacked ? 10 : px(28, 22)) : 0;
   const free = h - (isStacked ? chartH + 10 : 0) - top - footH - gap;
   const lineCount = groups.reduce((sum, { lines }) => sum + lines.length, 0);
-  const wantedH = hasSubject ? Math.max(free * 0.44, lineCount * 16) : hasChangefeed ? free * 0.61 : free;
+  const wantedH = hasSubject
+    ? Math.min(free * 0.4, lineCount * px(isCrowded ? 21 : 34, isCrowded ? 16 : 22) + 8)
+    : hasChangefeed
+      ? free * 0.61
+      : free;
   const zonesH = Math.min(wantedH, free * (gap === 0 ? 1 : 0.7), lineCount * px(gap === 0 ? 190 : 130, 70));
   const bands = bandsOf(groups, rect(0, top, stageW, zonesH), px(4, 3), px(gap === 0 ? 48 : 32, 22));
 

@@ -33,6 +33,10 @@ class FakeEngine implements SpareEngine {
     return { frame, newest: this.at, keyframeAt: 0, marks: [], caption: '', tryNext: '', differsFrom: null };
   }
 
+  seek(at: number): ReturnType<SpareEngine['seek']> {
+    return this.advance(at);
+  }
+
   async trace(): ReturnType<SpareEngine['trace']> {
     return { records: [], matched: 0, oldestKept: 0 };
   }

@@ -11,6 +11,7 @@ import type { Changed, EngineDoor, Moved, Refused } from '../../worker/protocol.
 import { processOf, regionOf } from '../refs.ts';
 import { playOn, rateAt, SLOW_MOTION_RATE } from '../story/pace.ts';
 import { say, tell } from '../strings/index.ts';
+import { kindsToKeep } from '../subject/for-story.ts';
 import type { Telling } from './authoring.ts';
 import { PAGE_HOST } from './page-host.ts';
 import type { Host } from './page-host.ts';
@@ -96,7 +97,7 @@ export class Controller {
     this.playOnceThere = view.play ?? false;
     this.session++;
     this.questions.begin();
-    const loaded = await this.turns.take(() => this.door.load(doc, origin.print));
+    const loaded = await this.turns.take(() => this.door.load(doc, origin.print, kindsToKeep(doc)));
     if (loaded === null) return fail(say.errors.engineStopped);
     if (!loaded.ok) return loaded;
     const to = view.at === null ? null : Math.min(view.at, loaded.value.untilUs);

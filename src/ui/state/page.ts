@@ -12,7 +12,7 @@ import { resolveTheme, storeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
 import type { UiState, UiStore } from './store.ts';
 
-export type SpareEngine = Pick<EngineDoor, 'load' | 'advance' | 'series' | 'report' | 'trace'> & {
+export type SpareEngine = Pick<EngineDoor, 'load' | 'advance' | 'seek' | 'series' | 'report' | 'trace'> & {
   close(): void;
 };
 

@@ -1,7 +1,7 @@
 import type { EntityRef, Inspection } from '../../model/frame.ts';
 import type { EngineDoor, TraceFilter } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../refs.ts';
-import { subjectFor } from '../subject/for-story.ts';
+import { hasPicture, subjectFor } from '../subject/for-story.ts';
 import { say } from '../strings/index.ts';
 import type { UiStore } from './store.ts';
 import type { ViewId } from './views.ts';
@@ -130,7 +130,7 @@ export class Questions {
   private async querySubject(session: number): Promise<void> {
     const { look, doc, shownAt } = this.store.getState();
     const subject = look === 'story' && doc !== null ? subjectFor(doc) : null;
-    if (subject === null) return;
+    if (subject === null || !hasPicture(subject)) return;
     const { recordsFor } = await import('../subject/subject.ts');
     const records = await recordsFor(subject, Math.ceil(shownAt), (filter) => this.door.trace(filter));
     if (session === this.session) this.store.setState({ subject: records });

@@ -140,9 +140,12 @@ export interface UiState {
   readonly clicked: Action | null;
   readonly journal: JournalWindow | null;
   readonly delivered: readonly RaftMessageRow[];
-  /** Where the run plays more slowly than `rate`, and whether the visitor has skipped that for this episode. */
+  /** Where the run plays slower or faster than `rate`, and whether the visitor has skipped that for this episode. */
   readonly pace: readonly Stretch[];
   readonly skipped: boolean;
+  /** The chapter of the course that is open, from 1; null: none. It holds the playhead where it asks its question. */
+  readonly chapter: number | null;
+  readonly holdAt: SimTime | null;
   /** The Region that was selected last. The verbs keep it while a store or a capture is selected. */
   readonly lastRegion: RegionRow | null;
   /** The changefeed that the stage shows; null: the first. */
@@ -244,6 +247,8 @@ export const INITIAL: UiState = {
   original: null,
   subject: [],
   breaking: null,
+  chapter: null,
+  holdAt: null,
   ...UNTOLD,
   heat: null,
   heatBy: 'writes',

@@ -8,6 +8,7 @@ import type { Episode } from '../story/episode.ts';
 import { narrate } from '../story/narrate.ts';
 import { slowMotionOf, STEP_US } from '../story/pace.ts';
 import type { Stretch } from '../story/pace.ts';
+import { progressOf, quietStretchOf } from '../story/quiet.ts';
 import { tracedFrom } from '../story/script.ts';
 import { stagingOf } from '../story/staging.ts';
 import { chosenRegion } from '../story/verbs.ts';
@@ -23,6 +24,8 @@ const AHEAD_STEPS = 2.5;
 const AHEAD_MIN_US = 400_000;
 /** The tide shows no write that is older. */
 const TIDE_MAX_US = 30_000_000;
+
+const PACED = ['look', 'rate', 'skipped', 'holdAt'] as const satisfies readonly (keyof UiState)[];
 
 /** Keeps what the story view tells and draws in step with the playhead: the episode, its experiment, the journal, and the pace. */
 export class StoryFeed {
@@ -46,8 +49,7 @@ export class StoryFeed {
     store.subscribe((state, before) => {
       if (state.original !== before.original || state.commands !== before.commands) this.refresh();
       else if (state.cursor !== before.cursor) this.track();
-      else if (state.look !== before.look || state.rate !== before.rate || state.skipped !== before.skipped)
-        this.setPace();
+      else if (PACED.some((field) => state[field] !== before[field])) this.setPace();
     });
   }
 
@@ -101,7 +103,11 @@ export class StoryFeed {
       this.hasFollowed = false;
     }
     const episode = episodeAt(this.episodes, cursor);
-    if (!isNew && episode?.spec.commands.join() === known?.spec.commands.join()) return;
+    if (!isNew && episode?.spec.commands.join() === known?.spec.commands.join()) {
+      // Each caption and each command of a script ends a quiet stretch.
+      if (this.store.getState().tracedFrom === Infinity) this.setPace();
+      return;
+    }
     this.store.setState({
       tracedFrom: tracedFrom(original, doc, commands),
       episode,
@@ -176,7 +182,9 @@ export class StoryFeed {
   }
 
   private setPace(): void {
-    const pace = this.paceOf(this.store.getState());
+    const { holdAt } = this.store.getState();
+    const hold = holdAt === null ? [] : [{ from: holdAt, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+    const pace = [...hold, ...this.paceOf(this.store.getState())];
     if (JSON.stringify(pace) !== JSON.stringify(this.store.getState().pace)) this.store.setState({ pace });
   }
 
@@ -196,6 +204,8 @@ export class StoryFeed {
     } = state;
     // A visitor who speeds the run up wants no slow motion.
     if (look !== 'story' || doc === null || rate > doc.rate || reducedMotion || breaking !== null) return [];
+    if (state.tracedFrom === Infinity)
+      return skipped ? [] : quietStretchOf(doc, progressOf(doc, state.marks, cursor));
     // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
     const next = this.episodes.find(({ from }) => from > cursor)?.from;
     const stop = next === undefined ? [] : [{ from: next, to: next, rate }];

@@ -7,7 +7,7 @@ export const STEP_US = 900_000;
 /** Below this speed a message between two zones flies long enough to be followed by eye. */
 export const SLOW_MOTION_RATE = 0.01;
 
-/** A stretch of simulated time that plays no faster than `rate`. At 0 the playhead waits at its beginning. */
+/** A stretch of simulated time with a speed of its own. Where several overlap, the slowest counts. At 0 the playhead waits. */
 export interface Stretch {
   readonly from: SimTime;
   readonly to: SimTime;
@@ -25,10 +25,8 @@ export function slowMotionOf(from: SimTime, steps: readonly Step[], rate: number
 }
 
 export function rateAt(stretches: readonly Stretch[], at: SimTime, rate: number): number {
-  return stretches.reduce(
-    (least, each) => (each.from <= at && at < each.to ? Math.min(least, each.rate) : least),
-    rate,
-  );
+  const own = stretches.filter(({ from, to }) => from <= at && at < to).map((each) => each.rate);
+  return own.length === 0 ? rate : Math.min(...own);
 }
 
 /** Where the playhead is after `viewerUs`. It stops at the edge of a stretch, so that a long frame skips no step. */

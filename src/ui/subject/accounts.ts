@@ -1,18 +1,7 @@
 import type { ClusterName } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-
-export const ACCOUNT_KINDS: readonly TraceKind[] = [
-  'txn.prewrite-proposed',
-  'txn.commit-proposed',
-  'txn.rollback-proposed',
-  'txn.read',
-  'command.applied',
-  'recovery.reversed',
-  'syncpoint.written',
-  'redo.durable',
-];
 
 export interface AccountRow {
   readonly key: string;

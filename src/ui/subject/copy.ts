@@ -1,14 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-
-export const COPY_KINDS: readonly TraceKind[] = [
-  'raw.proposed',
-  'txn.commit-proposed',
-  'sink.wrote',
-  'changefeed.checkpoint',
-];
 
 /** One key in both clusters, and what was promised about it. */
 export interface CopyPicture {

@@ -1,54 +1,48 @@
+import type { TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { SUBJECTS } from '../../scenario/library/subjects.ts';
+import type { SubjectId } from '../../scenario/library/subjects.ts';
+import { CLIENT_KINDS, kindsFor } from './kinds.ts';
 import type { Subject } from './subject.ts';
 
-/** Stories about lines of a Raft log. */
-const LOGS: ReadonlySet<string> = new Set([
-  'ack-before-disk',
-  'fr-own-ack',
-  'incomplete-log',
-  'joint-halves',
-  'old-term-entry',
-]);
 /** Stories about where the load is: leaders show what they are asked. */
-const HEATED: ReadonlySet<string> = new Set(['balance', 'fr-vs-leader', 'hot-region', 'ycsb-a']);
-/** Stories about resolved timestamps whose captions seldom name them. */
-const TIDES: ReadonlySet<string> = new Set([
-  'h3-flush-too-early',
-  'h4b-stamped-then-deposed',
-  'h8-lock-after-ts',
-  'merge-resolved-ts',
-  'one-lock-holds-all',
-  'resolved-ts',
-  'split-behind-leader',
-  'stale-leader',
-]);
-/** Stories about what has arrived in the second cluster. */
-const COPIES = /^(rawkv-case-[12]|br-|both-directions|two-feeds|collected-too-early|old-observation)/;
+const HEATED: ReadonlySet<string> = new Set(['balance', 'hot-region', 'ycsb-a']);
 
-/** A subject that is drawn from the present frame, without records. */
-export type Present = 'tide' | 'sinks' | 'traffic';
-
-export function presentFor({ id, title, beats, cluster }: ScenarioDoc): Present | null {
-  if (id.startsWith('fr-') && !LOGS.has(id)) return 'traffic';
-  if (TIDES.has(id)) return 'tide';
-  if (COPIES.test(id) || cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink)))
-    return 'sinks';
-  const ofTide = [title, ...beats.map(({ caption }) => caption)].filter((words) =>
-    /resolved ts|\btide\b|water\b/.test(words),
-  );
-  return cluster.captures.length > 0 && ofTide.length * 3 >= Math.max(1, beats.length) ? 'tide' : null;
+/** What a document is about: what the library says of its story, or else what its contents suggest. */
+export function subjectFor(doc: ScenarioDoc): Subject {
+  const is = SUBJECTS.get(doc.id) ?? guessed(doc);
+  if (is === 'log') return { is, region: 1, line: null };
+  if (is === 'clocks') return { is, key: keyOf(doc) };
+  // The lock workload's first key.
+  return is === 'key' ? { is, key: keyOf(doc) ?? 'aa-t000k0000' } : { is };
 }
 
-/** What takes the map's place in the story view; null: the cluster itself is the subject. */
-export function subjectFor(doc: ScenarioDoc): Subject | null {
-  const { id, workload, commands, cluster } = doc;
-  if (cluster.streaming !== undefined || presentFor(doc) !== null) return null;
-  if (LOGS.has(id)) return { is: 'log', region: 1, line: null };
-  if (workload.length > 0 && workload.every(({ kind }) => kind === 'bank')) return { is: 'accounts' };
-  if (id === 'h9-cas-order') return { is: 'key', key: 'aa-t000k0000' };
+/** The stage draws the cluster and the tide itself, and views have a board of their own. */
+export function hasPicture({ is }: Subject): boolean {
+  return is !== 'cluster' && is !== 'tide' && is !== 'views';
+}
+
+/** The records that the engine must keep from the beginning on. Accounts are too busy for that; recent transactions tell their balances. */
+export function kindsToKeep(doc: ScenarioDoc): readonly TraceKind[] {
+  const subject = subjectFor(doc);
+  const own = subject.is === 'accounts' ? [] : kindsFor(subject);
+  // A counter workload's result compares every read with the last write.
+  return doc.workload.some(({ kind }) => kind === 'counter') ? [...own, ...CLIENT_KINDS] : own;
+}
+
+function guessed(doc: ScenarioDoc): SubjectId {
+  const { workload, cluster, config } = doc;
+  if (cluster.streaming !== undefined) return 'views';
+  if (config.replication.mode !== 'leader') return 'relay';
+  if (cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink))) return 'sink';
+  if (workload.length > 0 && workload.every(({ kind }) => kind === 'bank')) return 'accounts';
+  return keyOf(doc) === null ? 'cluster' : 'key';
+}
+
+/** The key of the script's first put or get. */
+function keyOf({ commands }: ScenarioDoc): string | null {
   const asked = commands.find((command) => command.do === 'put' || command.do === 'get');
-  if (asked === undefined || !('key' in asked)) return null;
-  return { is: 'key', key: String(asked.key) };
+  return asked === undefined || !('key' in asked) ? null : String(asked.key);
 }
 
 export function isHeated({ id }: ScenarioDoc): boolean {

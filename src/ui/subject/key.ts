@@ -1,9 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-
-/** What a key's picture is made of: what clients asked and were answered. */
-export const KEY_KINDS: readonly TraceKind[] = ['client.invoked', 'client.acked'];
 
 /** A write that its client was told of. `value` null: a delete. */
 export interface Version {

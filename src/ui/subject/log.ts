@@ -1,17 +1,6 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-
-export const LOG_KINDS: readonly TraceKind[] = [
-  'raft.appended',
-  'raft.applied',
-  'raft.recovered',
-  'raft.snapshot-applied',
-  'raft.role-changed',
-  'raw.proposed',
-  'process.crashed',
-  'process.started',
-];
+import type { TraceRecord } from '../../model/trace.ts';
 
 export interface LogRow {
   readonly store: StoreId;

@@ -1,36 +1,24 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { SubjectId } from '../../scenario/library/subjects.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
-import { ACCOUNT_KINDS } from './accounts.ts';
-import { COPY_KINDS } from './copy.ts';
-import { KEY_KINDS } from './key.ts';
-import { LOG_KINDS } from './log.ts';
+import { kindsFor } from './kinds.ts';
 
-/** What a story is about, when it is not the cluster as a whole: drawn large. */
+/** A subject, with what its picture must be told. `copy` is one key in both clusters: only damage has that subject. */
 export type Subject =
+  | { readonly is: Exclude<SubjectId, 'key' | 'clocks' | 'log'> }
   | { readonly is: 'key'; readonly key: string }
-  | { readonly is: 'accounts' }
+  | { readonly is: 'copy'; readonly key: string }
+  /** `key`: the one whose versions are shown; null: any. */
+  | { readonly is: 'clocks'; readonly key: string | null }
   /** `line`: the entry that matters. */
-  | { readonly is: 'log'; readonly region: RegionId; readonly line: number | null }
-  | { readonly is: 'copy'; readonly key: string };
+  | { readonly is: 'log'; readonly region: RegionId; readonly line: number | null };
 
-const KINDS: Readonly<Record<Subject['is'], readonly TraceKind[]>> = {
-  key: KEY_KINDS,
-  accounts: ACCOUNT_KINDS,
-  log: LOG_KINDS,
-  copy: COPY_KINDS,
-};
-
-/** The records that a subject's picture is made of. */
-export function kindsFor({ is }: Subject): readonly TraceKind[] {
-  return KINDS[is];
-}
-
-/** As many as the engine keeps: more would have to be computed again. */
+/** Each question copies its records from the worker, so there is a limit. */
 const RECORDS = 8_000;
 
-type Ask = (filter: TraceFilter) => Promise<TraceWindow>;
+export type Ask = (filter: TraceFilter) => Promise<TraceWindow>;
 
 export function recordsFor(subject: Subject, before: SimTime, ask: Ask): Promise<readonly TraceRecord[]> {
   return recordsOf(ask, before, kindsFor(subject), subject.is === 'log' ? subject.region : null);

@@ -4,12 +4,15 @@ import { breaking } from './breaking.ts';
 import { captures } from './captures.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
+import { course } from './course.ts';
 import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
 import type { Strings } from './index.ts';
 import { inspect } from './inspect.ts';
 import { panels } from './panels.ts';
+import { pictures } from './pictures.ts';
 import { recovery } from './recovery.ts';
+import { result } from './result.ts';
 import { stories } from './stories.ts';
 import { streams } from './streams.ts';
 
@@ -27,6 +30,9 @@ export const enLater = {
   ...breaking,
   ...streams,
   ...recovery,
+  ...pictures,
+  ...result,
+  ...course,
 } as const;
 
 export type AllStrings = Strings & Said<typeof enLater>;

@@ -1,16 +1,17 @@
 /** The gallery, and telling a run as a story. */
 export const stories = {
   stories: {
-    length: (captions: number) => `${captions} ${captions === 1 ? 'caption' : 'captions'}`,
     title: 'Stories',
-    intro: 'Each is a whole run: the same seed gives the same events, to the last message.',
-    current: 'on the page now',
+    current: 'open',
     search: 'Find a story',
-    shelves: 'Kind of story',
+    topics: 'Topic',
     all: 'All',
     found: (count: number) => `${count} ${count === 1 ? 'story' : 'stories'}`,
     none: 'No story has all of these words.',
-    without: (rule: string) => `without ${rule}`,
+    examples: 'Kafka, HLC, 2PC, split brain …',
+    levels: { beginner: 'Beginner', intermediate: 'Intermediate', advanced: 'Advanced' },
+    duration: (seconds: number) =>
+      seconds < 88 ? `${Math.max(5, Math.round(seconds / 5) * 5)} s` : `${Math.round(seconds / 30) / 2} min`,
     groups: {
       first: 'First steps',
       rawkv: 'RawKV matrix',
@@ -18,28 +19,31 @@ export const stories = {
       zones: 'Across zones',
       timestamps: 'Timestamps',
       capture: 'Capture',
+      sinks: 'Sinks',
       streaming: 'Streaming',
       disaster: 'Disaster recovery',
       txn: 'Transactions',
       trouble: 'Under stress',
       scale: 'At scale',
-      more: 'More',
     },
     about: {
-      first: 'The whole system at work, calm enough to follow a single write to the far side.',
-      rawkv: 'The test plan of capturing RawKV: one store, three stores, and Regions that move meanwhile.',
-      regions: 'Splits, merges, elections, leases and repair, when they go well and when they do not.',
-      zones: 'What replicas in several zones cost, and a design that sends each write once per zone.',
-      timestamps: 'Where a write gets its time from, and what breaks when a newer write gets a smaller one.',
+      first: 'The whole system at work, slow enough to follow a single write into the second cluster.',
+      rawkv:
+        'The test plan for RawKV change capture: one store, three stores, and Regions that move meanwhile.',
+      regions: 'Elections, leases, splits, merges and repair, with and without failures.',
+      zones:
+        'What replicas in several zones cost, and how follower replication sends each write once per zone.',
+      timestamps: 'Where a write gets its timestamp, and what breaks when a later write gets a smaller one.',
       capture:
-        'From a store’s change log to the second cluster: captures, their owner, and what holds a checkpoint.',
-      streaming: 'Materialized views behind the changefeed. When one is slow or fails, who else suffers?',
+        'From a store’s change log to the second cluster: captures, their owner, and what holds a checkpoint back.',
+      sinks: 'What arrives in Kafka, S3 and MySQL, and what their readers must expect.',
+      streaming:
+        'Materialized views behind a changefeed. When one is slow or fails, which others are affected?',
       disaster:
-        'Upstream is lost for good: what is left downstream, and how to get back to a state that is known.',
-      txn: 'Percolator on the same Regions: locks, primaries, and changes that arrive whole.',
-      trouble: 'Everything at once, and it must still come to rest with both clusters equal.',
-      scale: 'What a hundred stores and a thousand Regions look like, and what they cost.',
-      more: 'Not sorted yet.',
+        'Upstream is lost for good: what is left downstream, and how to return to a consistent state.',
+      txn: 'Percolator transactions: locks, primary keys, and changes that arrive atomically.',
+      trouble: 'Random faults, after which every copy must still equal upstream.',
+      scale: 'What thirty stores and a thousand Regions look like, and what they cost.',
     },
   },
   author: {

@@ -37,6 +37,8 @@ export const story = {
 
     opening: (zones: number) => `${Some(zones, 'zone')}, one database.`,
     follow: 'Follow [[|one write]] down to the second cluster.',
+    back: 'Back to the previous sentence',
+    forward: 'Next sentence',
     yourTurn: 'Your turn: split a Region, move a leader, kill a capture.',
 
     did: (isMine: boolean, deeds: readonly string[]) => `${isMine ? 'You' : 'The script'} ${list(deeds)}.`,

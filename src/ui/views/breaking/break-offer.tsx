@@ -15,6 +15,7 @@ export function BreakOffer() {
       type="button"
       className={isOver ? 'btn btn-ink' : 'btn'}
       title="B"
+      data-break-offer=""
       onClick={() => store.setState({ breaking: rule })}
     >
       {say.breaking.offer}

@@ -12,6 +12,7 @@ import { piecesOf } from '../../story/markup.ts';
 import { tell, tellRule, tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { StoryHeader } from '../story/story-header.tsx';
+import { unitStyle, useVenue } from '../story/use-venue.ts';
 import { SubjectPicture } from '../subject/subject-picture.tsx';
 import { Fork } from './fork.tsx';
 import { explained, Steps } from './steps-list.tsx';
@@ -22,14 +23,22 @@ const PLAYS_MS = 5_000;
 
 type State = { readonly share: number } | { readonly both: Both | null } | { readonly error: string };
 
+interface BreakProps {
+  readonly rule: string;
+  /** A chapter has its own header, and its own way on in place of the next rule. */
+  readonly header?: ReactNode;
+  readonly onward?: ReactNode;
+}
+
 /** A rule's story with the rule and without it, side by side, stopped at the damage. */
-export function BreakView({ rule: id }: { rule: string }) {
+export function BreakView({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
   const rule = ruleById(id);
   const state = useBoth(rule);
   const both = 'both' in state ? state.both : null;
   const { at, again } = usePlayed(both);
   const title = useUi((all) => all.title);
+  const venue = useVenue();
   if (rule === null) return null;
   const leave = () => page.store.setState({ breaking: null });
   const lookAround = async () => {
@@ -49,8 +58,13 @@ export function BreakView({ rule: id }: { rule: string }) {
           : say.breaking.damage(both.damage.says);
   return (
     <>
-      <StoryHeader title={tellStory(rule.story, libraryDoc(rule.story)?.title ?? title)} />
-      <main className="story breaking" data-view="breaking" aria-label={say.breaking.view}>
+      {header ?? <StoryHeader title={tellStory(rule.story, libraryDoc(rule.story)?.title ?? title)} />}
+      <main
+        className="story breaking"
+        style={unitStyle(venue)}
+        data-view="breaking"
+        aria-label={say.breaking.view}
+      >
         <p className="story-caption chart-voice" data-caption="" aria-live="polite">
           <span>
             {piecesOf(words).map((piece, index) =>
@@ -89,16 +103,25 @@ export function BreakView({ rule: id }: { rule: string }) {
             <button type="button" className="btn" disabled={both === null} onClick={again}>
               {say.breaking.again}
             </button>
-            <button type="button" className="btn" disabled={both === null} onClick={() => void lookAround()}>
-              {say.breaking.lookAround}
-            </button>
-            <button
-              type="button"
-              className="btn btn-ink"
-              onClick={() => page.store.setState({ breaking: ruleAfter(rule).id })}
-            >
-              {say.breaking.next}
-            </button>
+            {onward ?? (
+              <>
+                <button
+                  type="button"
+                  className="btn"
+                  disabled={both === null}
+                  onClick={() => void lookAround()}
+                >
+                  {say.breaking.lookAround}
+                </button>
+                <button
+                  type="button"
+                  className="btn btn-ink"
+                  onClick={() => page.store.setState({ breaking: ruleAfter(rule).id })}
+                >
+                  {say.breaking.next}
+                </button>
+              </>
+            )}
           </span>
         </footer>
       </main>
@@ -110,6 +133,8 @@ function Side({ side, both, at }: { side: 'safe' | 'broken'; both: Both; at: Sim
   const isSafe = side === 'safe';
   const holds = isSafe && both.alsoBroken === null;
   const until = isSafe && at >= both.damage.at ? at + GRACE_US : at;
+  const share = (at - both.from) / Math.max(1, both.damage.at - both.from);
+  const picture = both[side][Math.floor(share * (both[side].length - 1))];
   return (
     <section
       className="breaking-side"
@@ -120,12 +145,8 @@ function Side({ side, both, at }: { side: 'safe' | 'broken'; both: Both; at: Sim
         <i aria-hidden="true">{holds ? <Check /> : <X />}</i>
         {!isSafe ? say.breaking.without : holds ? say.breaking.withRule : say.breaking.alsoBroken}
       </h2>
-      {both.subject !== null && (
-        <div className="subject-frame">
-          <SubjectPicture subject={both.subject} records={both[side]} at={until} />
-        </div>
-      )}
-      <Steps rows={both.rows} side={side} at={until} alone={both.subject === null} />
+      {picture !== undefined && <SubjectPicture picture={picture} />}
+      <Steps rows={both.rows} side={side} at={until} />
     </section>
   );
 }
@@ -139,7 +160,9 @@ function useBoth(rule: RuleSpec | null): State {
     let isWanted = true;
     page.controller.pause();
     const compute = async () => {
-      const here = page.store.getState().doc?.id === rule.story ? await page.door.document() : null;
+      const { doc: open, chapter } = page.store.getState();
+      // A chapter's reader has changed the run before, and is still owed the damage.
+      const here = open?.id === rule.story && chapter === null ? await page.door.document() : null;
       const doc = here ?? libraryDoc(rule.story);
       if (doc === null || !isWanted) return;
       const done = await runBoth(page.startSpareEngine, rule, doc, (share) => {
@@ -176,7 +199,5 @@ function usePlayed(both: Both | null): { at: SimTime; again: () => void } {
   };
   if (both === null) return { at: 0, again };
   const end = both.damage.at;
-  const first = both.rows[0]?.broken?.at ?? end;
-  const begin = Math.max(0, first - (end - first) * 0.15 - 50_000);
-  return { at: reduced || part >= 1 ? end : begin + (end - begin) * part, again };
+  return { at: reduced || part >= 1 ? end : both.from + (end - both.from) * part, again };
 }

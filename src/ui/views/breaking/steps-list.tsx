@@ -9,20 +9,9 @@ import { short } from '../subject/short.ts';
 const seconds = (at: SimTime): string => `${(at / 1e6).toFixed(2)} s`;
 
 /** The two or three operations that matter, as one of the runs had them; what is the same in both is pale. */
-export function Steps({
-  rows,
-  side,
-  at,
-  alone,
-}: {
-  rows: readonly Row[];
-  side: 'safe' | 'broken';
-  at: SimTime;
-  /** There is no picture above them. */
-  alone: boolean;
-}) {
+export function Steps({ rows, side, at }: { rows: readonly Row[]; side: 'safe' | 'broken'; at: SimTime }) {
   return (
-    <ol className="breaking-steps" data-alone={alone || undefined}>
+    <ol className="breaking-steps">
       {rows.map((row, index) => {
         const step = row[side];
         const other = row.broken ?? row.safe;

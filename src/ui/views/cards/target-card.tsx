@@ -53,7 +53,7 @@ export function TargetCard({
 }
 
 /** The most important first. */
-export function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
+function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
   const { balances, difference, parts, reader } = row;
   const newest = parts.reduce((ts, { upToTs }) => (upToTs > ts ? upToTs : ts), TS_ZERO);
   const lines: ReactElement[] = [];

@@ -1,41 +1,39 @@
 import { Search } from 'lucide-react';
-import { useEffect, useMemo, useState } from 'react';
-import { libraryDoc, libraryList } from '../../../scenario/library/index.ts';
-import { GROUPS, groupOf } from '../../../scenario/library/groups.ts';
-import type { GroupId } from '../../../scenario/library/groups.ts';
+import { useMemo, useState } from 'react';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { CATALOGUE, GROUPS, groupOf, keywordsOf } from '../../../scenario/library/catalogue.ts';
+import type { GroupId } from '../../../scenario/library/catalogue.ts';
+import { libraryDoc } from '../../../scenario/library/index.ts';
+import { search } from '../../gallery/search.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import type { Page } from '../../state/page.ts';
-import { Thumbnails } from '../../state/thumbnails.ts';
 import { tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
+import { Chapters } from '../course/chapters.tsx';
 import { Sheet } from '../widgets/dialog.tsx';
-import { Thumbnail } from './thumbnail.tsx';
+import { RECORDINGS, Thumbnail } from './thumbnail.tsx';
 
-/** Pictures last as long as the page: the gallery is opened again and again. */
-let pictures: Thumbnails | null = null;
+const STORIES: readonly ScenarioDoc[] = CATALOGUE.flatMap(({ id }) => libraryDoc(id) ?? []);
+const KEYWORDS_SHOWN = 3;
 
-function picturesOf(page: Page): Thumbnails {
-  pictures ??= new Thumbnails(page.startSpareEngine, libraryDoc);
-  return pictures;
-}
-
-const STORIES: readonly ScenarioDoc[] = libraryList().flatMap(({ id }) => libraryDoc(id) ?? []);
-
-/** The gallery: every story of the library with a small picture of its own cluster. */
+/** The course, and below it the catalogue: every story of the library, to be searched and filtered by topic. */
 export function StoriesDialog() {
   const page = usePage();
-  const [shelf, setShelf] = useState<GroupId | null>(null);
-  const [sought, setSought] = useState('');
-  const thumbnails = picturesOf(page);
-  useEffect(() => () => thumbnails.close(), [thumbnails]);
+  const [topic, setTopic] = useState<GroupId | null>(null);
+  const [query, setQuery] = useState('');
   const close = () => page.store.setState({ dialog: null });
-  const shelves = useMemo(() => shelvesOf(sought, shelf), [sought, shelf]);
-  const found = shelves.reduce((sum, { stories }) => sum + stories.length, 0);
+  const found = useMemo(
+    () =>
+      search(
+        STORIES.filter(({ id }) => topic === null || groupOf(id) === topic),
+        query,
+      ),
+    [query, topic],
+  );
   return (
-    <Sheet title={say.stories.title} intro={say.stories.intro} width="gallery" onClose={close}>
-      <div className="sticky top-0 z-10 -mx-6 mb-4 flex flex-wrap items-center gap-x-4 gap-y-2 border-b border-hairline bg-panel px-6 pb-3">
-        <label className="relative w-[240px] max-w-full max-[599px]:w-full">
+    <Sheet title={say.stories.title} width="gallery" onClose={close}>
+      <Chapters />
+      <div className="sticky top-0 z-10 -mx-6 mt-6 mb-4 flex flex-wrap items-center gap-x-4 gap-y-2 border-b border-hairline bg-panel px-6 py-3">
+        <label className="relative w-[260px] max-w-full max-[599px]:w-full">
           <span className="sr-only">{say.stories.search}</span>
           <Search
             size={14}
@@ -44,55 +42,61 @@ export function StoriesDialog() {
           />
           <input
             type="search"
-            value={sought}
-            placeholder={say.stories.search}
-            onChange={(event) => setSought(event.target.value)}
+            value={query}
+            placeholder={say.stories.examples}
+            onChange={({ target }) => setQuery(target.value)}
             className="field w-full pl-[28px] text-xs"
             spellCheck={false}
             autoComplete="off"
           />
         </label>
         <fieldset className="flex min-w-0 flex-1 flex-wrap gap-1 max-[599px]:-mx-6 max-[599px]:basis-full max-[599px]:flex-nowrap max-[599px]:overflow-x-auto max-[599px]:px-6">
-          <legend className="sr-only">{say.stories.shelves}</legend>
-          <ShelfButton words={say.stories.all} on={shelf === null} onClick={() => setShelf(null)} />
-          {GROUPS.filter((id) => STORIES.some((story) => groupOf(story.id) === id)).map((id) => (
-            <ShelfButton
+          <legend className="sr-only">{say.stories.topics}</legend>
+          <TopicButton words={say.stories.all} on={topic === null} onClick={() => setTopic(null)} />
+          {GROUPS.map((id) => (
+            <TopicButton
               key={id}
               words={say.stories.groups[id]}
-              on={shelf === id}
-              onClick={() => setShelf(shelf === id ? null : id)}
+              on={topic === id}
+              onClick={() => setTopic(topic === id ? null : id)}
             />
           ))}
         </fieldset>
-        <output className="num text-2xs text-ink-3 max-[599px]:sr-only">{say.stories.found(found)}</output>
+        <output className="num text-2xs text-ink-3 max-[599px]:sr-only">
+          {say.stories.found(found.length)}
+        </output>
       </div>
-      {found === 0 && <p className="py-10 text-center text-sm text-ink-2">{say.stories.none}</p>}
-      {shelves.map(({ id, stories }) => (
-        <section key={id} aria-labelledby={`shelf-${id}`} className="mb-8 last:mb-0">
-          <h3 id={`shelf-${id}`} className="text-sm font-semibold">
-            {say.stories.groups[id]}
-          </h3>
-          <p className="mb-3 text-2xs text-ink-2">{say.stories.about[id]}</p>
-          <ul className="grid grid-cols-1 gap-4 min-[600px]:grid-cols-2 min-[940px]:grid-cols-3">
-            {stories.map((story) => (
-              <Card
-                key={story.id}
-                story={story}
-                thumbnails={thumbnails}
-                open={() => {
-                  close();
-                  page.openStory(story.id);
-                }}
-              />
-            ))}
-          </ul>
-        </section>
-      ))}
+      {/* Always a screen high, so that the search box stays in place while the list shrinks. */}
+      <div className="min-h-[62vh]">
+        {found.length === 0 && <p className="py-10 text-center text-sm text-ink-2">{say.stories.none}</p>}
+        {GROUPS.filter((id) => found.some((story) => groupOf(story.id) === id)).map((id) => (
+          <section key={id} aria-labelledby={`topic-${id}`} className="mb-8 last:mb-0">
+            <h3 id={`topic-${id}`} className="text-sm font-semibold">
+              {say.stories.groups[id]}
+            </h3>
+            <p className="mb-3 text-2xs text-ink-2">{say.stories.about[id]}</p>
+            <ul className="grid grid-cols-1 gap-3 min-[600px]:grid-cols-3 min-[940px]:grid-cols-4 min-[1140px]:grid-cols-5">
+              {found
+                .filter((story) => groupOf(story.id) === id)
+                .map((story) => (
+                  <Card
+                    key={story.id}
+                    story={story}
+                    open={() => {
+                      close();
+                      page.openStory(story.id);
+                    }}
+                  />
+                ))}
+            </ul>
+          </section>
+        ))}
+      </div>
     </Sheet>
   );
 }
 
-function ShelfButton({ words, on, onClick }: { words: string; on: boolean; onClick: () => void }) {
+function TopicButton({ words, on, onClick }: { words: string; on: boolean; onClick: () => void }) {
   return (
     <button
       type="button"
@@ -105,68 +109,33 @@ function ShelfButton({ words, on, onClick }: { words: string; on: boolean; onCli
   );
 }
 
-function Card({ story, thumbnails, open }: { story: ScenarioDoc; thumbnails: Thumbnails; open: () => void }) {
-  const here = useUi((state) => state.doc?.id === story.id);
-  const { off } = story.rules;
+function Card({ story, open }: { story: ScenarioDoc; open: () => void }) {
+  const { id, title, shows } = story;
+  const isOpen = useUi((state) => state.doc?.id === id);
+  const level = CATALOGUE.find((listing) => listing.id === id)?.level ?? 'beginner';
   return (
     <li>
       <button
         type="button"
-        aria-current={here}
-        aria-describedby={`story-${story.id}`}
+        aria-current={isOpen}
+        title={`${tellStory(id, shows)} (${id})`}
         onClick={open}
-        className={`flex h-full w-full flex-col overflow-hidden rounded-xl border text-left hover:border-ink-3 ${here ? 'border-accent' : 'border-line'}`}
+        className={`flex h-full w-full overflow-hidden rounded-xl border text-left hover:border-ink-3 min-[600px]:flex-col ${isOpen ? 'border-accent' : 'border-line'}`}
       >
-        <Thumbnail id={story.id} thumbnails={thumbnails} />
-        <span className="flex w-full flex-1 flex-col gap-1 border-t border-hairline px-4 pt-3 pb-3">
-          <span className="flex w-full items-baseline gap-2">
-            <span className="text-sm leading-[18px] font-semibold">{tellStory(story.id, story.title)}</span>
-            {here && (
-              <span className="ml-auto shrink-0 text-2xs font-semibold text-ink">{say.stories.current}</span>
-            )}
+        <span className="w-full shrink-0 max-[599px]:w-[44%]">
+          <Thumbnail id={id} />
+        </span>
+        <span className="flex w-full min-w-0 flex-1 flex-col gap-1 px-3 py-2">
+          <span className="text-xs leading-[17px] font-semibold">{tellStory(id, title)}</span>
+          <span className="truncate text-2xs text-ink-2">
+            {keywordsOf(story).slice(0, KEYWORDS_SHOWN).join(', ')}
           </span>
-          <span
-            id={`story-${story.id}`}
-            className="line-clamp-4 text-xs text-ink-2"
-            title={tellStory(story.id, story.shows)}
-          >
-            {tellStory(story.id, story.shows)}
-          </span>
-          <span className="mt-auto flex w-full flex-wrap items-center gap-x-3 gap-y-1 pt-2 text-2xs text-ink-2">
-            <span className="num mr-auto">{story.id}</span>
-            {off.length > 0 && (
-              <span title={off.join(', ')}>
-                {off.length === 1 ? say.stories.without(off[0] ?? '') : say.header.rulesOff(off.length)}
-              </span>
-            )}
-            <span>{say.stories.length(story.beats.length)}</span>
+          <span className="mt-auto text-2xs text-ink-2">
+            {say.stories.levels[level]} · {say.stories.duration(RECORDINGS[id]?.seconds ?? 0)}
+            {isOpen && <b> · {say.stories.current}</b>}
           </span>
         </span>
       </button>
     </li>
   );
-}
-
-interface Shelf {
-  readonly id: GroupId;
-  readonly stories: readonly ScenarioDoc[];
-}
-
-/** Stories that have every word sought somewhere in what is said of them, by shelf. */
-function shelvesOf(sought: string, only: GroupId | null): readonly Shelf[] {
-  const words = sought
-    .toLowerCase()
-    .split(/\s+/)
-    .filter((word) => word !== '');
-  return GROUPS.filter((id) => only === null || id === only)
-    .map((id) => ({
-      id,
-      stories: STORIES.filter((story) => {
-        if (groupOf(story.id) !== id) return false;
-        const said =
-          `${story.title} ${story.shows} ${tellStory(story.id, story.title)} ${tellStory(story.id, story.shows)} ${story.id} ${say.stories.groups[id]} ${story.rules.off.join(' ')} ${story.beats.map(({ caption }) => `${caption} ${tellStory(story.id, caption)}`).join(' ')}`.toLowerCase();
-        return words.every((word) => said.includes(word));
-      }),
-    }))
-    .filter(({ stories }) => stories.length > 0);
 }

@@ -14,7 +14,7 @@ import type { UiState } from '../../state/store.ts';
 import type { Narrative } from '../../story/narrate.ts';
 import type { Verb } from '../../story/verbs.ts';
 import { say, tellStory } from '../../strings/index.ts';
-import { presentFor, speaksOfPd, subjectFor } from '../../subject/for-story.ts';
+import { hasPicture, speaksOfPd, subjectFor } from '../../subject/for-story.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
 import { late } from '../late.ts';
 import { Layer, useSize } from '../widgets/layer.tsx';
@@ -28,8 +28,7 @@ import { TopRows } from './top-rows.tsx';
 import { ZoneRows } from './zone-rows.tsx';
 import './stage.css';
 
-const SubjectPicture = late(async () => (await import('../subject/subject-picture.tsx')).SubjectPicture);
-const PresentPicture = late(async () => (await import('../subject/present-picture.tsx')).PresentPicture);
+const StageSubject = late(async () => (await import('../subject/stage-subject.tsx')).StageSubject);
 
 interface StageProps {
   readonly state: UiState;
@@ -70,9 +69,7 @@ function Cluster({
   const { controller } = usePage();
   const { state, narrative, venue, chosen } = props;
   const subject = useMemo(() => subjectFor(doc), [doc]);
-  const present = useMemo(() => presentFor(doc), [doc]);
   const firstKeys = useMemo(() => doc.cluster.splitKeys.map(encodeRawKey).sort(), [doc]);
-  const picture = present === 'tide' ? null : present;
   const isPdTroubled = frame.processes.some(
     ({ kind, cluster, health }) => kind === 'pd' && cluster === 'upstream' && health !== 'up',
   );
@@ -81,9 +78,10 @@ function Cluster({
     hasChangefeed:
       doc.cluster.changefeeds.length > 0 ||
       state.commands.some((command) => command.do === 'createChangefeed'),
-    captures: frame.captures.length,
+    // These pictures draw the captures themselves.
+    captures: subject.is === 'spans' || subject.is === 'sink' ? 0 : frame.captures.length,
     hasPd: speaksOfPd(doc) || (isPdTroubled && frame.recovery === null),
-    hasSubject: subject !== null || picture !== null,
+    hasSubject: hasPicture(subject),
     openZone: state.openZone,
   });
   const history = { firstKeys, splitKeys: state.journal?.splitKeys ?? [] };
@@ -118,12 +116,13 @@ function Cluster({
       <ZoneRows {...rows} />
       <CaptureRows {...rows} />
       {layout.subject !== null && (
-        <div className="subject-frame stage-subject" style={place(layout.subject)}>
+        <div
+          className="stage-subject"
+          style={place(layout.subject)}
+          data-playing={state.playing || undefined}
+        >
           <Suspense fallback={null}>
-            {subject !== null && (
-              <SubjectPicture subject={subject} records={state.subject} at={state.shownAt} />
-            )}
-            {picture !== null && <PresentPicture subject={picture} frame={frame} />}
+            <StageSubject subject={subject} frame={frame} records={state.subject} />
           </Suspense>
         </div>
       )}

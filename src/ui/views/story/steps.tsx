@@ -1,3 +1,5 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { useRef } from 'react';
 import { brief, count } from '../../format.ts';
 import { usePage } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
@@ -5,6 +7,7 @@ import type { Step } from '../../story/evidence.ts';
 import { plainOf } from '../../story/markup.ts';
 import { writtenCaptions } from '../../story/narrate.ts';
 import type { Narrative } from '../../story/narrate.ts';
+import { goToCaption } from '../../story/next-caption.ts';
 import { say } from '../../strings/index.ts';
 
 const CAPTIONS_MAX = 9;
@@ -65,6 +68,40 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
       ))}
       <p aria-hidden="true">{current !== undefined && labelOf(current)}</p>
     </nav>
+  );
+}
+
+/** From sentence to sentence, as the arrow keys do. A run that was playing plays on from there. */
+export function BackAndNext() {
+  const { controller, store } = usePage();
+  // A search for the next sentence takes several seeks, so a second click waits for it.
+  const going = useRef(Promise.resolve());
+  const go = (by: 1 | -1) => {
+    going.current = going.current.then(async () => {
+      const { playing } = store.getState();
+      await goToCaption(controller, by);
+      if (playing) controller.play();
+    });
+  };
+  return (
+    <span className="story-turn">
+      <button
+        type="button"
+        aria-label={say.story.back}
+        title={`${say.story.back} (←)`}
+        onClick={() => go(-1)}
+      >
+        <ChevronLeft aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        aria-label={say.story.forward}
+        title={`${say.story.forward} (→)`}
+        onClick={() => go(1)}
+      >
+        <ChevronRight aria-hidden="true" />
+      </button>
+    </span>
   );
 }
 

@@ -1,25 +1,30 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
-import type { CSSProperties } from 'react';
 import type { EntityRef } from '../../../model/frame.ts';
 import { lettersOf } from '../../format.ts';
 import { usePage } from '../../state/context.ts';
+import type { UiState } from '../../state/store.ts';
 import { isChanging } from '../../state/take-verb.ts';
 import { caveatTitle } from '../../state/verdict.ts';
 import { piecesOf, plainOf } from '../../story/markup.ts';
 import { goToCaption } from '../../story/next-caption.ts';
+import { isOver, progressOf } from '../../story/quiet.ts';
+import { holdsUntil } from '../../story/script.ts';
 import { chosenRegion, verbsOf } from '../../story/verbs.ts';
 import type { VerbId } from '../../story/verbs.ts';
 import { say, tell } from '../../strings/index.ts';
 import { late } from '../late.ts';
 import { Stage } from '../stage/stage.tsx';
-import { Steps } from './steps.tsx';
+import { BackAndNext, Steps } from './steps.tsx';
 import { Transport } from './transport.tsx';
 import { useNarrative, useShown } from './use-narrative.ts';
-import { useVenue } from './use-venue.ts';
+import { unitStyle, useVenue } from './use-venue.ts';
 import { Verbs } from './verbs.tsx';
 import './story.css';
 
 const DetailsDrawer = late(async () => (await import('./details-drawer.tsx')).DetailsDrawer);
+
+const Ending = late(async () => (await import('./ending.tsx')).Ending);
+const Termed = late(async () => (await import('./termed.tsx')).Termed);
 
 const StreamsBoard = lazy(async () => ({
   default: (await import('../streams/streams-board.tsx')).StreamsBoard,
@@ -49,11 +54,10 @@ export function StoryView() {
   const caveat = frame?.caveats.find(({ kind }) => kind === 'damage') ?? frame?.caveats[0];
   const pieces = piecesOf(narrative.words);
   const lit = new Set<EntityRef>(pieces.flatMap(({ refs }) => refs));
-  const unit: CSSProperties & { '--u': string } = { '--u': `${venue.unit}px` };
   return (
     <main
       className="story"
-      style={unit}
+      style={unitStyle(venue)}
       data-view="story"
       data-talk={venue.isTalk || undefined}
       data-still={venue.isStill || undefined}
@@ -66,14 +70,21 @@ export function StoryView() {
         aria-live="polite"
       >
         <span>
-          {state.phase === 'loading'
-            ? say.app.loading
-            : pieces.map(({ words, marked }, index) =>
+          {state.phase === 'loading' ? (
+            say.app.loading
+          ) : (
+            <Suspense
+              fallback={pieces.map(({ words, marked }, index) =>
                 marked ? <mark key={`${index}/${words}`}>{words}</mark> : words,
               )}
+            >
+              <Termed pieces={pieces} />
+            </Suspense>
+          )}
         </span>
       </p>
       <div className="story-under">
+        <BackAndNext />
         <Steps state={state} narrative={narrative} />
         {faults !== '' && (
           <em className="story-fault truncate" title={faults}>
@@ -100,6 +111,9 @@ export function StoryView() {
           <StreamsBoard />
         </Suspense>
       )}
+      <Suspense fallback={null}>
+        {doc !== null && hasEnded(state) && <Ending key={doc.id} doc={doc} />}
+      </Suspense>
       <footer className="story-foot">
         <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
         <Transport state={state} narrative={narrative} />
@@ -107,6 +121,20 @@ export function StoryView() {
       <Suspense fallback={null}>{state.drawerOpen && <DetailsDrawer />}</Suspense>
     </main>
   );
+}
+
+/** The story has been told to its end, as it was written. An embed and a chapter have endings of their own. */
+function hasEnded(state: UiState): boolean {
+  const { doc, original, commands, frame, marks, cursor, embed, chapter, journey } = state;
+  if (doc === null || original === null || frame === null || doc.beats.length === 0) return false;
+  if (
+    embed !== null ||
+    chapter !== null ||
+    journey !== null ||
+    holdsUntil(original, doc, commands) < Infinity
+  )
+    return false;
+  return frame.run !== 'running' || isOver(doc, progressOf(doc, marks, cursor), cursor);
 }
 
 /** Elsewhere the arrow keys move by hundredths of the run; here they go from sentence to sentence. */

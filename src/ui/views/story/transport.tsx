@@ -20,8 +20,9 @@ export function Transport({ state, narrative }: { state: UiState; narrative: Nar
   const { controller, store } = usePage();
   const { playing, cursor, rate, pace, episode, reducedMotion, frame, embed } = state;
   const words = say.story.transport;
-  const slow = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);
-  const now = rateAt(slow, cursor, rate);
+  const paced = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);
+  const slow = paced.filter((stretch) => stretch.rate < rate);
+  const now = rateAt(paced, cursor, rate);
   const next = narrative.steps.find(({ at }) => at !== null && at > cursor)?.at ?? null;
   const replay = async (at: number) => {
     await controller.seek(at);

@@ -30,6 +30,7 @@ export function useShown(): UiState {
     state.drawerOpen,
     state.rate,
     state.skipped,
+    state.chapter,
     state.reducedMotion,
   ]);
   return useMemo(() => ({ ...store.getState(), changes }), [store, changes]);

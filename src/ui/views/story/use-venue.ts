@@ -1,4 +1,5 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
+import type { CSSProperties } from 'react';
 import { isFullScreen } from '../../full-screen.ts';
 import { PHONE_PX } from '../../stage/layout.ts';
 
@@ -47,4 +48,9 @@ export function useVenue(): Venue {
     };
   }, [isTalk]);
   return { isTalk, isStill, isPhone, unit: isPhone ? 0.8 : Math.max(0.66, scale) * (isTalk ? TALK : 1) };
+}
+
+/** `story.css` sizes everything by `--u`. */
+export function unitStyle({ unit }: Venue): CSSProperties & { '--u': string } {
+  return { '--u': `${unit}px` };
 }

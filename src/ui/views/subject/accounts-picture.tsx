@@ -3,7 +3,7 @@ import { Fragment } from 'react';
 import { physicalMs } from '../../../model/ts.ts';
 import { age } from '../../format.ts';
 import { accountNumber } from '../../subject/accounts.ts';
-import type { AccountsPicture as Picture, RecoveryPoints } from '../../subject/accounts.ts';
+import type { PictureOf } from '../../subject/picture.ts';
 import { say } from '../../strings/later.ts';
 
 const CARDS_MAX = 4;
@@ -11,15 +11,9 @@ const CARDS_MAX = 4;
 const FIGURES_MAX = 14;
 
 /** Accounts and their sum; many of them as bars. `right`: the sum that it should be, null where nobody knows. */
-export function AccountsPicture({
-  picture: { accounts, sum, cluster },
-  right,
-  points: { syncpoint, redo } = {},
-}: {
-  picture: Picture;
-  right: number | null;
-  points?: RecoveryPoints;
-}) {
+export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> }) {
+  const { accounts, sum, cluster, right } = picture;
+  const { syncpoint, redo } = picture.points;
   const isWrong = right !== null && sum !== right && accounts.length > 0;
   // Nobody has opened them yet.
   if (accounts.length === 0) return null;

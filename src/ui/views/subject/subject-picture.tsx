@@ -1,49 +1,71 @@
-import { useMemo } from 'react';
-import type { SimTime } from '../../../model/time.ts';
-import type { TraceRecord } from '../../../model/trace.ts';
-import { accountsAt, pointsAt } from '../../subject/accounts.ts';
-import { copyAt } from '../../subject/copy.ts';
-import { keyAt } from '../../subject/key.ts';
-import { logAt } from '../../subject/log.ts';
-import type { Subject } from '../../subject/subject.ts';
+import { useRef } from 'react';
+import type { ReactNode } from 'react';
+import type { Picture } from '../../subject/picture.ts';
+import { useSize } from '../widgets/layer.tsx';
 import { AccountsPicture } from './accounts-picture.tsx';
+import { AlertsPicture } from './alerts-picture.tsx';
+import { ClocksPicture } from './clocks-picture.tsx';
+import { CopiesPicture } from './copies-picture.tsx';
 import { CopyPicture } from './copy-picture.tsx';
+import { sheetOf } from './drawing.tsx';
+import type { Sheet } from './drawing.tsx';
 import { KeyPicture } from './key-picture.tsx';
 import { LogPicture } from './log-picture.tsx';
+import { ClusterOutline, TideOutline, ViewsOutline } from './outline-pictures.tsx';
+import { RelayPicture } from './relay-picture.tsx';
+import { SinkPicture } from './sink-picture.tsx';
+import { SpansPicture } from './spans-picture.tsx';
+import './drawing.css';
 import './subject.css';
 
-/** What a story is about, drawn large, as it stood at a moment. */
-export function SubjectPicture({
-  subject,
-  records,
-  at,
+/** What a story is about: on the stage, in each half of Now break it, and as a thumbnail. It fills its parent. */
+export function SubjectPicture({ picture, hasLabels = true }: { picture: Picture; hasLabels?: boolean }) {
+  return <Sized hasLabels={hasLabels}>{(sheet) => drawn(picture, sheet)}</Sized>;
+}
+
+export function Sized({
+  hasLabels = true,
+  children,
 }: {
-  subject: Subject;
-  records: readonly TraceRecord[];
-  at: SimTime;
+  hasLabels?: boolean;
+  children: (sheet: Sheet) => ReactNode;
 }) {
-  // Between two records nothing in it changes.
-  const upTo = records.findLast((record) => record.at <= at)?.at ?? 0;
-  return useMemo(() => {
-    switch (subject.is) {
-      case 'key':
-        return <KeyPicture picture={keyAt(records, subject.key, upTo)} />;
-      case 'accounts': {
-        const picture = accountsAt(records, upTo);
-        return (
-          <AccountsPicture
-            picture={picture}
-            right={picture.reads[0]?.sum ?? null}
-            points={pointsAt(records, upTo)}
-          />
-        );
-      }
-      case 'log':
-        return (
-          <LogPicture picture={logAt(records, subject.region, upTo, subject.line)} line={subject.line} />
-        );
-      case 'copy':
-        return <CopyPicture picture={copyAt(records, subject.key, upTo)} />;
-    }
-  }, [subject, records, upTo]);
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  return (
+    <div ref={box} className="subject-frame">
+      {size.w > 0 && size.h > 0 && children(sheetOf(size, hasLabels))}
+    </div>
+  );
+}
+
+function drawn(picture: Picture, sheet: Sheet): ReactNode {
+  switch (picture.is) {
+    case 'key':
+      return <KeyPicture picture={picture} />;
+    case 'accounts':
+      return <AccountsPicture picture={picture} />;
+    case 'log':
+      return <LogPicture picture={picture} line={picture.line} />;
+    case 'copy':
+      return <CopyPicture picture={picture} />;
+    case 'clocks':
+      return <ClocksPicture picture={picture} sheet={sheet} />;
+    case 'sink':
+      return <SinkPicture picture={picture} sheet={sheet} />;
+    case 'spans':
+      return <SpansPicture picture={picture} sheet={sheet} />;
+    case 'relay':
+      return <RelayPicture picture={picture} sheet={sheet} />;
+    case 'alerts':
+      return <AlertsPicture gauges={picture.gauges} sheet={sheet} />;
+    case 'copies':
+      return <CopiesPicture keys={picture.keys} sheet={sheet} />;
+    case 'cluster':
+      return <ClusterOutline picture={picture} sheet={sheet} />;
+    case 'tide':
+      return <TideOutline picture={picture} sheet={sheet} />;
+    case 'views':
+      return <ViewsOutline picture={picture} sheet={sheet} />;
+  }
 }

@@ -4,12 +4,15 @@ import { breaking } from './breaking.ts';
 import { captures } from './captures.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
+import { course } from './course.ts';
 import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
 import { inspect } from './inspect.ts';
 import { map } from './map.ts';
 import { panels } from './panels.ts';
+import { pictures } from './pictures.ts';
 import { recovery } from './recovery.ts';
+import { result } from './result.ts';
 import { share } from './share.ts';
 import { shell } from './shell.ts';
 import { stories } from './stories.ts';
@@ -36,4 +39,7 @@ export const zh: AllStrings = {
   ...breaking,
   ...streams,
   ...recovery,
+  ...pictures,
+  ...result,
+  ...course,
 };

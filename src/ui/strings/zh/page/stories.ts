@@ -3,16 +3,19 @@ import type { Said } from '../../said.ts';
 
 export const stories: Said<typeof english> = {
   stories: {
-    length: (captions) => `${captions} 条解说`,
     title: '故事',
-    intro: '每个故事都是一次完整的运行：同一个种子得到同样的事件，直到最后一条消息。',
     current: '正在页面上',
     search: '查找故事',
-    shelves: '故事的种类',
+    topics: '主题',
     all: '全部',
     found: (count) => `${count} 个故事`,
     none: '没有故事包含所有这些词。',
-    without: (rule) => `关闭了 ${rule}`,
+    examples: 'Kafka、HLC、2PC、split brain …',
+    levels: { beginner: '入门', intermediate: '进阶', advanced: '高级' },
+    duration: (seconds) =>
+      seconds < 88
+        ? `${Math.max(5, Math.round(seconds / 5) * 5)} 秒`
+        : `${Math.round(seconds / 30) / 2} 分钟`,
     groups: {
       first: '入门',
       rawkv: 'RawKV 测试矩阵',
@@ -25,7 +28,7 @@ export const stories: Said<typeof english> = {
       txn: '事务',
       trouble: '压力之下',
       scale: '规模',
-      more: '更多',
+      sinks: '下游 sink',
     },
     about: {
       first: '整个系统在工作，足够从容，可以跟随一次写入直到远端。',
@@ -39,7 +42,7 @@ export const stories: Said<typeof english> = {
       txn: '同样的 Region 上的 Percolator：锁、primary，以及完整到达的变更。',
       trouble: '一切同时发生，最终仍须平静下来，两个集群相等。',
       scale: '一百个 store、一千个 Region 是什么样子，又要付出什么。',
-      more: '尚未分类。',
+      sinks: '到达 Kafka、S3 和 MySQL 的内容，以及读取方要做好的准备。',
     },
   },
   author: {

@@ -22,6 +22,8 @@ export const story: Said<typeof english> = {
 
     opening: (zones) => `${COUNTS[zones] ?? `${zones} `}个可用区，一个数据库。`,
     follow: '跟随[[|一次写入]]，直到第二个集群。',
+    back: '回到上一句',
+    forward: '下一句',
     yourTurn: '轮到你了：分裂 Region、转移 leader，或杀死 capture。',
 
     did: (isMine, deeds) => `${isMine ? '你' : '脚本'}${deeds.join('，')}。`,

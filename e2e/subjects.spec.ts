@@ -1,0 +1,92 @@
+import type { Locator, Page } from '@playwright/test';
+import { axeOn } from './axe.ts';
+import { expect, frameOf, open, seek, test, until, upstream } from './helpers.ts';
+
+const openStory = (page: Page, story: string, at: string) => open(page, `#/${story}?t=${at}&look=story`);
+
+async function dragBy(page: Page, from: { x: number; y: number }, x: number, y: number): Promise<void> {
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(from.x + x, from.y + y, { steps: 4 });
+  await page.mouse.up();
+}
+
+async function boxOf(locator: Locator) {
+  await expect(locator).toBeVisible();
+  const { x = 0, y = 0, width = 0, height = 0 } = (await locator.boundingBox()) ?? {};
+  return { x, y, width, height, middle: { x: x + width / 2, y: y + height / 2 } };
+}
+
+async function expectSound(page: Page): Promise<void> {
+  const { violations } = await axeOn(page).analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+}
+
+test('the sink counts what the consumer counts, also after the crash is dragged', async ({ page }) => {
+  await openStory(page, 'mq-consumer', '9s');
+  const twice = async () => (await frameOf(page)).targets[0]?.reader?.repeated;
+  const before = await twice();
+  expect(before).toBeGreaterThan(0);
+  await expect(page.getByRole('figure', { name: `${before} rows arrived twice` })).toBeVisible();
+  await expect(page.getByRole('complementary', { name: 'Result' })).toContainText(
+    `${before} of them duplicates`,
+  );
+  await expectSound(page);
+  const slider = page.getByRole('slider', { name: 'When: kill capture-a' });
+  const { x, width, middle } = await boxOf(slider);
+  const share = Number(await slider.inputValue()) / Number(await slider.getAttribute('max'));
+  await dragBy(page, { x: x + 12 + share * (width - 24), y: middle.y }, -width * 0.032, 0);
+  await expect.poll(twice).not.toBe(before);
+  await seek(page, '9s');
+  await expect(page.getByRole('figure', { name: `${await twice()} rows arrived twice` })).toBeVisible();
+});
+
+test('a span is dragged to another capture, which takes it over', async ({ page }) => {
+  await openStory(page, 'full-hands', '1.8s');
+  const holders = (frame: Awaited<ReturnType<typeof frameOf>>) =>
+    new Set(frame.changefeeds[0]?.spans.map(({ primary }) => primary)).size;
+  expect(holders(await frameOf(page))).toBe(2);
+  const handles = page.getByRole('button', { name: /^Move the span/ });
+  const [first, second] = [await boxOf(handles.first()), await boxOf(handles.last())];
+  await expectSound(page);
+  await dragBy(page, first.middle, 0, second.y - first.y);
+  await expect(page.locator('[data-caption]')).toContainText('You ');
+  await page.evaluate(() => window.raftide.pause());
+  await until(page, 'one capture has both spans', (frame) => holders(frame) === 1, 4, 0.5);
+});
+
+test('both ways of replication follow when the leader is moved by keyboard', async ({ page }) => {
+  await openStory(page, 'fr-2-2-1', '2s');
+  const maps = page.getByRole('figure', { name: /paid cop/ });
+  const copies = () => maps.evaluateAll((all) => all.map((map) => map.ariaLabel?.split(' ')[0]).join());
+  await expect.poll(copies).toBe('3,2');
+  await page.getByRole('button', { name: 'Move the leader to another voter' }).press('Enter');
+  await page.getByRole('button', { name: 'Make store 5 the leader' }).press('Enter');
+  await expect(page.locator('[data-caption]')).toContainText('You ');
+  await page.evaluate(() => window.raftide.pause());
+  await seek(page, '3.8s');
+  expect(upstream(await frameOf(page))[0]?.leader).toBe(5);
+  await expect.poll(copies).toBe('4,2');
+});
+
+test('a story skips its quiet stretch, steps back and on, and ends with its result', async ({ page }) => {
+  await open(page, '#/hlc-transfer?look=story');
+  // At its own speed the first write would come after 30 s.
+  await expect(page.locator('[data-caption]')).toContainText('first write', { timeout: 22_000 });
+  await page.evaluate(() => window.raftide.pause());
+  await seek(page, '3.02s');
+  await page.getByRole('button', { name: 'Next sentence' }).click();
+  await expect(page.locator('[data-caption]')).toContainText('is the leader now');
+  await page.getByRole('button', { name: 'Back to the previous sentence' }).click();
+  await expect(page.locator('[data-caption]')).toContainText('first write');
+  await seek(page, '4.5s');
+  await page.locator('[data-caption] [data-term]').first().click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.keyboard.press('Escape');
+  const result = page.getByRole('complementary', { name: 'Result' });
+  await expect(result).toContainText(/were stamped 2\s998\s·\s0 and then 2\s998\s·\s1; all \d+ checks/);
+  await result.getByRole('button', { name: /^Next: / }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('short PD outage');
+  await page.goto('./#/a-store-dies?t=10s&look=story');
+  await expect(page.getByRole('link', { name: 'Begin the course' })).toBeVisible();
+});

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { must } from './base/assert.ts';
+import { createEngine } from './engine/index.ts';
+import { US_PER_S } from './model/time.ts';
+import type { ScenarioDoc } from './scenario/document/document.ts';
+import { libraryDoc, libraryList } from './scenario/library/index.ts';
+import { resultOf } from './ui/story/result.ts';
+import { kindsToKeep } from './ui/subject/for-story.ts';
+
+const stories = libraryList().map(({ id }) => id);
+
+test.each(stories.filter((id) => id.startsWith('rawkv-case-')))(
+  '%s ends with how many keys hold v + 1',
+  async (id) => {
+    const doc = must(libraryDoc(id), 'a story');
+    const [load] = doc.workload;
+    const keys = load?.kind === 'counter' ? load.threads * load.keys : 0;
+    expect(await resultAtEnd(doc)).toMatch(
+      `${keys} of ${keys} keys hold v + 1, and ${keys} have the same value`,
+    );
+  },
+);
+
+test('a result tells of the keys that a broken rule has cost', async () => {
+  const doc = must(libraryDoc('rawkv-case-3-3-transfer'), 'a story');
+  const result = await resultAtEnd({
+    ...doc,
+    stopOnViolation: false,
+    untilUs: 6 * US_PER_S,
+    rules: { off: ['R-FLUSH-LEADER'] },
+  });
+  const [holding, keys] = result.match(/\d+/g)?.map(Number) ?? [];
+  expect(holding, result).toBeLessThan(keys ?? 0);
+  expect(result).toMatch(/violated\.$/);
+});
+
+function resultAtEnd(doc: ScenarioDoc): Promise<string> {
+  const built = createEngine(doc, { history: true, keptKinds: kindsToKeep(doc) });
+  if (!built.ok) throw new Error(built.error);
+  built.value.advance(doc.untilUs);
+  return resultOf(doc, built.value.frame(), (filter) => Promise.resolve(built.value.trace(filter)));
+}

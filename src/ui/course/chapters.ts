@@ -1,0 +1,103 @@
+import type { Action } from '../../model/command.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
+
+export type ChapterId =
+  'write' | 'leader' | 'split' | 'clock' | 'resolved' | 'capture' | 'sink' | 'disaster' | 'zones' | 'views';
+
+/** Watch a story up to a question, predict, do something in the same story, and break a rule in the rule's own. */
+export interface Chapter {
+  readonly id: ChapterId;
+  readonly story: string;
+  /** The story waits for the reader's guess here, and has shown the answer by `answeredAt`. */
+  readonly askedAt: SimTime;
+  readonly answeredAt: SimTime;
+  /** The reader's task begins at this moment. A button does it for whoever does not find the way: it acts, or moves a command of the script. */
+  readonly taskAt: SimTime;
+  readonly task: { readonly act: readonly Action[] } | { readonly move: Action['do']; readonly to: SimTime };
+  readonly rule: string;
+}
+
+const ms = (count: number): SimTime => count * US_PER_MS;
+
+export const CHAPTERS: readonly Chapter[] = [
+  {
+    id: 'write',
+    story: 'ack-before-disk',
+    ...{ askedAt: ms(2_990), answeredAt: ms(3_390), taskAt: ms(3_350) },
+    task: { act: [{ do: 'heal', id: 'disk-2' }] },
+    rule: 'R-ACK-AFTER-PERSIST',
+  },
+  {
+    id: 'leader',
+    story: 'a-store-dies',
+    ...{ askedAt: ms(3_740), answeredAt: ms(5_600), taskAt: ms(5_600) },
+    task: { act: [{ do: 'kill', process: 'store-2' }] },
+    rule: 'R-VOTE-LOG-CHECK',
+  },
+  {
+    id: 'split',
+    story: 'hot-region',
+    ...{ askedAt: ms(1_000), answeredAt: ms(3_500), taskAt: ms(3_500) },
+    task: { act: [{ do: 'splitRegion', region: 1 }] },
+    rule: 'R-READ-EPOCH-RECHECK',
+  },
+  {
+    id: 'clock',
+    story: 'hlc-transfer',
+    ...{ askedAt: ms(3_040), answeredAt: ms(3_600), taskAt: ms(3_600) },
+    task: { move: 'fault', to: ms(2_000) },
+    rule: 'R-RMT-LEADER',
+  },
+  {
+    id: 'resolved',
+    story: 'resolved-ts',
+    ...{ askedAt: ms(4_990), answeredAt: ms(7_200), taskAt: ms(7_200) },
+    task: {
+      act: [
+        {
+          do: 'fault',
+          id: 'second',
+          fault: 'stall-lane',
+          with: { process: 'store-3', lane: 'apply', region: 3 },
+        },
+      ],
+    },
+    rule: 'R-LOCK-BEFORE-TS',
+  },
+  {
+    id: 'capture',
+    story: 'full-hands',
+    ...{ askedAt: ms(3_490), answeredAt: ms(7_400), taskAt: ms(1_900) },
+    task: { act: [{ do: 'moveSpan', changefeed: 'cf-1', key: '', to: 'capture-b' }] },
+    rule: 'R-REDISPATCH-FROM-CKPT',
+  },
+  {
+    id: 'sink',
+    story: 'mq-consumer',
+    ...{ askedAt: ms(3_990), answeredAt: ms(7_700), taskAt: ms(7_700) },
+    task: { move: 'kill', to: ms(3_700) },
+    rule: 'R-TXN-SINK-WHOLE',
+  },
+  {
+    id: 'disaster',
+    story: 'dr-undo',
+    ...{ askedAt: ms(5_890), answeredAt: ms(7_000), taskAt: ms(7_000) },
+    task: { move: 'disaster', to: ms(4_500) },
+    rule: 'R-REDO-FIRST',
+  },
+  {
+    id: 'zones',
+    story: 'fr-vs-leader',
+    ...{ askedAt: ms(450), answeredAt: ms(2_500), taskAt: ms(2_500) },
+    task: { act: [{ do: 'kill', process: 'store-2' }] },
+    rule: 'R-RELAY-OWN-ACK',
+  },
+  {
+    id: 'views',
+    story: 'ckpt-global-vs-partial',
+    ...{ askedAt: ms(2_990), answeredAt: ms(8_000), taskAt: ms(8_000) },
+    task: { act: [{ do: 'sql', text: 'ALTER SYSTEM SET scope = view', stream: 'global' }] },
+    rule: 'R-STREAM-ALIGN',
+  },
+];

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { playOn } from './pace.ts';
+import { isOver, progressOf, quietStretchOf, watchingUs } from './quiet.ts';
+
+const S = 1_000_000;
+const doc = {
+  ...must(libraryDoc('hlc-transfer'), 'a story'),
+  rate: 0.1,
+  untilUs: 60 * S,
+  commands: [{ at: 20 * S, do: 'resignPd' as const }],
+  beats: [0, 40].map((seconds) => ({ id: `at-${seconds}`, on: { at: seconds * S }, caption: 'Short.' })),
+};
+
+test('the playhead hurries between what is told, and slows down before each', () => {
+  const reached = new Map<number, number>();
+  let [now, viewerUs] = [0, 0];
+  while (!isOver(doc, progressOf(doc, [], now), now)) {
+    now = playOn(quietStretchOf(doc, progressOf(doc, [], now)), now, 10_000, doc.rate);
+    viewerUs += 10_000;
+    for (const moment of [20, 40])
+      if (now >= moment * S && !reached.has(moment)) reached.set(moment, viewerUs / S);
+  }
+  // Three seconds to read and three until the command; two to watch it and three until the caption; three to read that.
+  expect([reached.get(20), reached.get(40), viewerUs / S].map((seconds) => Math.round(seconds ?? 0))).toEqual(
+    [6, 11, 14],
+  );
+  expect(watchingUs(doc, [], doc.untilUs) / S).toBeCloseTo(viewerUs / S, 0);
+});
+
+test('a run that ends by itself is not over before, and one that awaits an event hurries less', () => {
+  const draining = { ...doc, stopWhenDrained: true };
+  expect(isOver(draining, progressOf(draining, [], 50 * S), 50 * S)).toBe(false);
+  const waiting = {
+    ...doc,
+    beats: [{ id: 'led', on: { kind: 'ts.led' as const, nth: 1 }, caption: 'Led.' }],
+  };
+  expect(quietStretchOf(waiting, progressOf(waiting, [], S))[0]?.rate).toBeCloseTo(1.6);
+});

@@ -1,0 +1,74 @@
+import type { MarkRow } from '../../model/frame.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { lettersOf } from '../format.ts';
+import { writtenCaptions } from './narrate.ts';
+import type { Stretch } from './pace.ts';
+
+/** All of these are the viewer's time, in µs. */
+const READ_MIN_US = 3 * US_PER_S;
+const READ_LETTER_US = 50_000;
+/** A command is watched at the story's own speed, from a little before it. */
+const BEFORE_US = 500_000;
+const AFTER_US = 2 * US_PER_S;
+/** What lies between takes at most this long. */
+const QUIET_US = 2.5 * US_PER_S;
+/** A caption that an event brings cannot be foreseen. At this many times the story's speed, the playhead still stops close behind it. */
+const BLIND_SPEED_MAX = 16;
+
+/** Where a story's own script stands. */
+export interface Progress {
+  /** The newest caption has been read by then, and the newest command watched. */
+  readonly seenAt: SimTime;
+  /** The next command or timed caption; null if there is none. */
+  readonly nextAt: SimTime | null;
+  readonly awaitsEvent: boolean;
+}
+
+export function progressOf(doc: ScenarioDoc, marks: readonly MarkRow[], now: SimTime): Progress {
+  const captions = writtenCaptions(doc, marks, now, Infinity);
+  const { at = 0, words = '' } = captions.at(-1) ?? {};
+  const readUs = Math.max(READ_MIN_US, lettersOf(words) * READ_LETTER_US);
+  const done = doc.commands.findLast((command) => command.at <= now)?.at ?? 0;
+  const timed = doc.beats.flatMap(({ on }) => ('at' in on ? [on.at] : []));
+  const ahead = [...timed, ...doc.commands.map((command) => command.at)].filter((moment) => moment > now);
+  return {
+    seenAt: Math.max(at + readUs * doc.rate, done + AFTER_US * doc.rate),
+    nextAt: ahead.length === 0 ? null : Math.min(...ahead),
+    awaitsEvent: captions.length + timed.filter((moment) => moment > now).length < doc.beats.length,
+  };
+}
+
+/** Everything has been told and done. A run that ends by itself has its result only then. */
+export function isOver(doc: ScenarioDoc, { seenAt, nextAt, awaitsEvent }: Progress, now: SimTime): boolean {
+  return !doc.stopWhenDrained && nextAt === null && !awaitsEvent && now >= seenAt;
+}
+
+/** Fast-forward from the end of what is being told to the next thing that the script does or says. */
+export function quietStretchOf(doc: ScenarioDoc, progress: Progress): Stretch[] {
+  const { seenAt: from, nextAt, awaitsEvent } = progress;
+  if (isOver(doc, progress, from)) return [];
+  const to = nextAt === null ? doc.untilUs : nextAt - BEFORE_US * doc.rate;
+  const needed = (to - from) / QUIET_US;
+  const rate = awaitsEvent || nextAt === null ? Math.min(needed, BLIND_SPEED_MAX * doc.rate) : needed;
+  // A whole multiple of the story's speed reads well on the speed control.
+  return rate > doc.rate ? [{ from, to, rate: Math.ceil(rate / doc.rate) * doc.rate }] : [];
+}
+
+/** How long a story takes to watch, in µs, given the marks of its whole run. */
+export function watchingUs(doc: ScenarioDoc, marks: readonly MarkRow[], endAt: SimTime): number {
+  const moments = [...marks.map(({ at }) => at), endAt];
+  let viewerUs = 0;
+  for (let now = 0; now < endAt;) {
+    const progress = progressOf(doc, marks, now);
+    if (isOver(doc, progress, now)) break;
+    const [quiet] = quietStretchOf(doc, progress);
+    const edges = [...moments, progress.seenAt, progress.nextAt ?? endAt, quiet?.to ?? endAt];
+    const next = Math.min(...edges.filter((edge) => edge > now));
+    viewerUs +=
+      (next - now) / (quiet !== undefined && now >= quiet.from && now < quiet.to ? quiet.rate : doc.rate);
+    now = next;
+  }
+  return viewerUs;
+}

@@ -1,0 +1,93 @@
+const some = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
+
+/** The labels in the pictures of subjects. */
+export const pictures = {
+  pictures: {
+    cluster: 'Stores and their replicas',
+    views: 'The age of each view',
+    script: 'The script: drag a step to another moment',
+    when: (command: string) => `When: ${command}`,
+    clocks: {
+      name: 'Clocks and versions in timestamp order',
+      past: 'the key’s past',
+      granted: 'already granted',
+      unused: 'unused',
+      leader: 'leader',
+      jumped: 'jumped ahead',
+      behind: (age: string) => `, ${age} behind`,
+      key: (key: string) => `Key ${key}`,
+      stampedLater: 'written later, stamped later',
+      stampedEarlier: 'written later, stamped earlier',
+      read: (key: string, value: string) => `get ${key} → ${value}`,
+    },
+    sink: {
+      name: (twice: number) => `What the sink has written; ${some(twice, 'row')} arrived twice`,
+      kinds: { broker: 'Kafka', 'object-store': 'S3', 'sql-server': 'SQL' },
+      partition: (number: number, isWide: boolean) => (isWide ? `Partition ${number}` : `P${number}`),
+      rows: (rows: string) => `${rows} ${rows === '1' ? 'row' : 'rows'}`,
+      waiting: (rows: string) => `${rows} waiting`,
+      twice: 'sent twice',
+      outOfOrder: 'out of order',
+      accounts: 'Accounts',
+      sum: 'in total',
+      offBy: (amount: string) => `off by ${amount}`,
+      legend: {
+        broker: 'Tile: a change, with its account. Bar: a watermark.',
+        'object-store': 'Sheet: a data file. Magenta stripes: rows sent twice.',
+        'sql-server': 'Tile: a transaction. Magenta: applied twice.',
+        several: 'What each target has received, and how far it lags.',
+      },
+    },
+    spans: {
+      name: 'Which capture writes which span',
+      target: 'Target',
+      holdings: {
+        prepares: 'prepares',
+        writes: 'writes',
+        stops: 'still writes',
+        frozen: 'frozen',
+        orphan: 'no writer',
+      },
+      twoWriters: 'two writers',
+      move: (range: string) => `Move the span ${range}`,
+      to: (capture: string) => `Move it to ${capture}`,
+    },
+    relay: {
+      name: (paid: number, usd: string) => `${some(paid, 'paid copy', 'paid copies')}, $${usd} a month`,
+      direct: 'The leader sends every copy',
+      relayed: 'Relayed within each zone',
+      against: (other: string, usd: string) => `${other}: $${usd}. Here:`,
+      roles: {
+        leader: 'leader',
+        relay: 'relay',
+        follower: 'follower',
+        learner: 'learner',
+        empty: 'no replica',
+      },
+      paid: (copies: number) => some(copies, 'paid copy', 'paid copies'),
+      aMonth: 'a month',
+      move: 'Move the leader to another voter',
+      to: (store: number) => `Make store ${store} the leader`,
+    },
+    alerts: {
+      name: 'Alert rules, their metrics and thresholds',
+      reading: (value: string, condition: string) => `${value}, fires at ${condition}`,
+      silent: 'silent',
+      pending: (heldS: number, forS: number) => `${heldS} of ${forS} s`,
+      firing: 'firing',
+    },
+    copies: {
+      upstream: 'Upstream',
+      keys: (keys: string) => `${keys} keys`,
+      compared: (equal: number, stale: number, missing: number, extra: number) =>
+        [
+          `${equal} equal`,
+          stale > 0 && `${stale} older`,
+          missing > 0 && `${missing} missing`,
+          extra > 0 && `${extra} extra`,
+        ]
+          .filter((part) => part !== false)
+          .join(', '),
+    },
+  },
+} as const;

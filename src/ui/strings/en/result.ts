@@ -1,0 +1,50 @@
+import { sentenceCase, tenths } from '../../format.ts';
+
+const plural = (count: number | string, word: string) =>
+  `${count} ${word}${String(count) === '1' ? '' : 's'}`;
+
+/** The sentence that ends a story, in clauses. */
+export const result = {
+  result: {
+    title: 'Result',
+    next: (title: string) => `Next: ${title}`,
+    sentence: (figures: string, verdict: string) => `${sentenceCase(figures)}; ${verdict}.`,
+    and: (first: string, second: string) => `${first}, and ${second}`,
+    held: (checks: number) => `all ${checks} checks that apply held`,
+    withCaveat: 'no check was violated, but see the warning above',
+    violated: (checks: number) => `${plural(checks, 'check')} ${checks === 1 ? 'was' : 'were'} violated`,
+    requests: (us: number, acknowledged: string, failed: number) =>
+      `in ${tenths(us)}, clients got answers to ${plural(acknowledged, 'request')}${failed === 0 ? '' : ` (${failed} more failed or timed out)`}`,
+    regions: (led: number, all: number) =>
+      led < all
+        ? `${led} of ${all} Regions have a leader`
+        : all === 1
+          ? 'one Region remains, with a leader'
+          : `all ${all} Regions have a leader`,
+    copied: (keys: string) => `both clusters hold the same ${keys === '1' ? 'key' : `${keys} keys`}`,
+    behind: (us: number) => `the changefeed is ${tenths(us)} behind`,
+    stamped: (key: string, ts: string) => `the only acknowledged write to ${key} was stamped ${ts}`,
+    counter: (holding: number, keys: number, copied: number) =>
+      `${holding} of ${keys} keys hold v + 1, and ${copied} have the same value in the second cluster`,
+    clocks: (key: string, former: string, last: string) =>
+      `the last two writes to ${key} were stamped ${former} and then ${last}`,
+    sink: (targets: number, rows: string, twice: string) =>
+      `${targets === 1 ? 'the target' : `the ${targets} targets`} received ${rows} rows, ${twice === '0' ? 'none' : twice} of them duplicates`,
+    backwards: (times: string) =>
+      `the consumer read an older version after a newer one ${plural(times, 'time')}`,
+    sum: (sum: string, expected: string | null) =>
+      `the accounts add up to ${sum}${expected === null || expected === sum ? '' : ` instead of ${expected}`}`,
+    lost: (lost: number, torn: number) =>
+      `${lost === 0 ? 'no transaction' : plural(lost, 'transaction')} ${lost > 1 ? 'are' : 'is'} lost${torn === 0 ? '' : `, ${torn} arrived in part`}`,
+    relay: (copies: number, usd: string) =>
+      `${copies === 1 ? '1 copy of the log crosses' : `${copies} copies of the log cross`} zones, at a rate of $${usd} a month`,
+    views: (views: number, newestUs: number, oldestUs: number) =>
+      tenths(newestUs) === tenths(oldestUs)
+        ? `the ${views} views are ${tenths(oldestUs)} old`
+        : `the ${views} views are between ${tenths(newestUs)} and ${tenths(oldestUs)} old`,
+    key: (key: string, value: string | null, us: number) =>
+      `the last read of ${key}, at ${tenths(us)}, returned ${value === null ? 'nothing' : `“${value}”`}`,
+    log: (stores: number, entry: number) =>
+      `all ${stores} running replicas have applied the log up to entry ${entry}`,
+  },
+} as const;

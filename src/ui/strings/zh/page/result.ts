@@ -1,0 +1,36 @@
+import { tenths } from '../../../format.ts';
+import type { result as english } from '../../en/result.ts';
+import type { Said } from '../../said.ts';
+
+export const result: Said<typeof english> = {
+  result: {
+    title: '结果',
+    next: (title) => `下一个：${title}`,
+    sentence: (figures, verdict) => `${figures}；${verdict}。`,
+    and: (first, second) => `${first}，${second}`,
+    held: (checks) => `适用的 ${checks} 项检查全部成立`,
+    withCaveat: '没有检查被违反，但请看上方的警告',
+    violated: (checks) => `${checks} 项检查被违反`,
+    requests: (us, acknowledged, failed) =>
+      `${tenths(us)} 内客户端有 ${acknowledged} 个请求得到应答${failed === 0 ? '' : `（另有 ${failed} 个失败或超时）`}`,
+    regions: (led, all) => `${all} 个 Region 中有 ${led} 个有 leader`,
+    copied: (keys) => `两个集群的 ${keys} 个键完全一致`,
+    behind: (us) => `changefeed 落后 ${tenths(us)}`,
+    stamped: (key, ts) => `对 ${key} 唯一得到确认的写入，时间戳是 ${ts}`,
+    counter: (holding, keys, copied) =>
+      `${keys} 个键中有 ${holding} 个的值是 v + 1，${copied} 个在第二个集群里的值相同`,
+    clocks: (key, former, last) => `对 ${key} 的最后两次写入，时间戳先是 ${former}，后是 ${last}`,
+    sink: (targets, rows, twice) =>
+      `${targets === 1 ? '' : `${targets} 个`}目标收到 ${rows} 行，其中 ${twice} 行重复`,
+    backwards: (times) => `消费者有 ${times} 次在新版本之后读到旧版本`,
+    sum: (sum, expected) =>
+      `账户总额为 ${sum}${expected === null || expected === sum ? '' : `，而不是 ${expected}`}`,
+    lost: (lost, torn) => `丢失 ${lost} 个事务${torn === 0 ? '' : `，${torn} 个只到达一部分`}`,
+    relay: (copies, usd) => `${copies} 份日志拷贝跨可用区，折合每月 $${usd}`,
+    views: (views, newestUs, oldestUs) =>
+      `${views} 个视图的数据年龄在 ${tenths(newestUs)} 到 ${tenths(oldestUs)} 之间`,
+    key: (key, value, us) =>
+      `最后一次读 ${key} 在 ${tenths(us)}，得到${value === null ? '空值' : `“${value}”`}`,
+    log: (stores, entry) => `${stores} 个运行中的副本都已 apply 到日志第 ${entry} 条`,
+  },
+};

@@ -1,0 +1,102 @@
+import type { Frame, ProcessHealth } from '../../model/frame.ts';
+import type { ProcessId, StoreId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import { composeTs, LOGICAL_PER_TICK, maxTs, TS_ZERO } from '../../model/ts.ts';
+import { upstreamRegions } from '../scene/lookup.ts';
+import { keyAt } from './key.ts';
+
+const STORES_MAX = 5;
+const VERSIONS_MAX = 3;
+/** A clock that moves by less than this has only ticked. */
+const JUMP_MIN = 500 * LOGICAL_PER_TICK;
+
+/** Whoever hands out timestamps: a member of PD, or a store. */
+export interface Clock {
+  readonly process: ProcessId;
+  readonly health: ProcessHealth;
+  /** It stamps the key's writes, or it is PD's leader. */
+  readonly leads: boolean;
+  readonly ts: Ts;
+  /** It would hand out a timestamp that lies in the past. */
+  readonly isBehind: boolean;
+  /** Where it stood before it last jumped ahead, on becoming leader or after a merge. */
+  readonly jumpedFrom: Ts | null;
+  /** For PD: the saved bound below which it may grant timestamps. */
+  readonly boundTs: Ts | null;
+}
+
+export interface ClocksPicture {
+  readonly clocks: readonly Clock[];
+  /** Null: the picture is about PD's grants, not about one key. */
+  readonly key: string | null;
+  /** Timestamps up to here are used: by the key's versions, or by PD's grants. */
+  readonly pastTs: Ts;
+  /** In the order in which they were written. */
+  readonly versions: readonly { readonly value: string | null; readonly ts: Ts }[];
+  /** What a read after the last write returned. */
+  readonly read: { readonly value: string | null } | null;
+}
+
+export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: string | null): ClocksPicture {
+  const story = key === null ? null : keyAt(records, key, frame.at);
+  const written = story?.versions.toSorted((a, b) => a.at - b.at) ?? [];
+  const { granted, jumps } = grantsIn(records, frame);
+  const pastTs = key === null ? granted : written.reduce((most, { ts }) => maxTs(most, ts), TS_ZERO);
+  const encoded = encodeRawKey(key ?? '');
+  const leader = upstreamRegions(frame.regions).findLast(({ startKey }) => startKey <= encoded)?.leader;
+  const members = frame.pd.filter(({ cluster }) => cluster === 'upstream');
+  const pd = members
+    .filter(() => key === null || members.length > 1)
+    .map(({ process, leader: leads, tso, savedMs }) => ({
+      process,
+      health: frame.processes.find(({ id }) => id === process)?.health ?? 'up',
+      leads,
+      ts: tso,
+      isBehind: leads && tso !== TS_ZERO && tso < granted,
+      jumpedFrom: null,
+      boundTs: leads && savedMs > 0 ? composeTs(savedMs, 0) : null,
+    }));
+  const stores = frame.stores
+    .filter(({ cluster }) => cluster === 'upstream')
+    .slice(0, STORES_MAX)
+    .map(({ id, process, health, clockTs }) => ({
+      process,
+      health,
+      leads: key !== null && id === leader,
+      ts: clockTs,
+      isBehind: key !== null && clockTs < pastTs - JUMP_MIN,
+      jumpedFrom: jumps.get(id) ?? null,
+      boundTs: null,
+    }));
+  const read = story?.reads.at(-1);
+  return {
+    clocks: [...pd, ...stores],
+    key,
+    pastTs,
+    versions: written.slice(-VERSIONS_MAX).map(({ value, ts }) => ({ value, ts })),
+    read: read === undefined || read.since < (written.at(-1)?.at ?? 0) ? null : { value: read.value },
+  };
+}
+
+/** PD's largest grant, and for each store the place from which its clock last jumped. */
+function grantsIn(records: readonly TraceRecord[], frame: Frame): { granted: Ts; jumps: Map<StoreId, Ts> } {
+  const grants = new Map<ProcessId, readonly [before: Ts, newest: Ts]>();
+  const jumps = new Map<StoreId, Ts>();
+  let granted = TS_ZERO;
+  for (const { at, event } of records) {
+    if (at > frame.at) break;
+    if (event.kind === 'tso.granted' && event.cluster === 'upstream') {
+      granted = maxTs(granted, event.last);
+      grants.set(event.to, [grants.get(event.to)?.[1] ?? event.last, event.last]);
+    }
+    if (event.kind !== 'ts.led' && event.kind !== 'ts.flushed') continue;
+    const process = frame.stores.find(({ id }) => id === event.store)?.process ?? '';
+    const [before, newest] = grants.get(process) ?? [TS_ZERO, TS_ZERO];
+    // A flush is itself the newest grant.
+    const [from, to] = event.kind === 'ts.led' ? [newest, event.clock] : [before, event.ts];
+    if (from !== TS_ZERO && to - from > JUMP_MIN) jumps.set(event.store, from);
+  }
+  return { granted, jumps };
+}

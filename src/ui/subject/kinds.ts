@@ -1,0 +1,37 @@
+import type { TraceKind } from '../../model/trace.ts';
+import type { Subject } from './subject.ts';
+
+export const CLIENT_KINDS: readonly TraceKind[] = ['client.invoked', 'client.acked'];
+const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.led', 'ts.flushed'];
+
+const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
+  key: CLIENT_KINDS,
+  clocks: [...CLIENT_KINDS, ...GRANT_KINDS],
+  sink: ['queue.appended', 'queue.watermark', 'storage.put', 'sql.committed'],
+  copy: ['raw.proposed', 'txn.commit-proposed', 'sink.wrote', 'changefeed.checkpoint'],
+  accounts: [
+    'txn.prewrite-proposed',
+    'txn.commit-proposed',
+    'txn.rollback-proposed',
+    'txn.read',
+    'command.applied',
+    'recovery.reversed',
+    'syncpoint.written',
+    'redo.durable',
+  ],
+  log: [
+    'raft.appended',
+    'raft.applied',
+    'raft.recovered',
+    'raft.snapshot-applied',
+    'raft.role-changed',
+    'raw.proposed',
+    'process.crashed',
+    'process.started',
+  ],
+};
+
+/** The records that a subject's picture needs besides the frame. */
+export function kindsFor(subject: Subject): readonly TraceKind[] {
+  return subject.is === 'clocks' && subject.key === null ? GRANT_KINDS : (KINDS[subject.is] ?? []);
+}

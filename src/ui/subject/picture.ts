@@ -1,0 +1,61 @@
+import type { Frame } from '../../model/frame.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { accountsAt, pointsAt } from './accounts.ts';
+import { clocksAt } from './clocks.ts';
+import { copyAt } from './copy.ts';
+import { keyAt } from './key.ts';
+import { logAt } from './log.ts';
+import { clusterAt, tideAt, viewsAt } from './outlines.ts';
+import { relayAt } from './relay.ts';
+import { sinkAt } from './sink.ts';
+import { spansAt } from './spans.ts';
+import type { Subject } from './subject.ts';
+
+/** Everything that the picture of a subject shows at one moment, as plain data. */
+export type Picture = ReturnType<typeof pictureOf>;
+export type PictureOf<Is extends Picture['is']> = Extract<Picture, { is: Is }>;
+
+/** A key's picture shows its newest versions only. */
+const VERSIONS_MAX = 8;
+
+/** `records` are those of `kindsFor(subject)`. They may reach beyond the frame. */
+export function pictureOf(subject: Subject, frame: Frame, records: readonly TraceRecord[]) {
+  const { at } = frame;
+  switch (subject.is) {
+    case 'key': {
+      const { key, versions, reads } = keyAt(records, subject.key, at);
+      const read = reads.at(-1);
+      const got = versions.findLast(({ value }) => value === read?.value);
+      const kept = versions.filter((each, i) => each === got || i >= versions.length - VERSIONS_MAX);
+      return { is: subject.is, key, versions: kept, reads: reads.slice(-1) };
+    }
+    case 'accounts': {
+      // Between two records nothing changes, and a reader's answer stands until the next one.
+      const upTo = records.findLast((record) => record.at <= at)?.at ?? 0;
+      const { reads, ...accounts } = accountsAt(records, upTo);
+      return { is: subject.is, ...accounts, right: reads[0]?.sum ?? null, points: pointsAt(records, upTo) };
+    }
+    case 'log':
+      return { is: subject.is, ...logAt(records, subject.region, at, subject.line), line: subject.line };
+    case 'copy':
+      return { is: subject.is, ...copyAt(records, subject.key, at) };
+    case 'clocks':
+      return { is: subject.is, ...clocksAt(frame, records, subject.key) };
+    case 'sink':
+      return { is: subject.is, ...sinkAt(frame, records) };
+    case 'spans':
+      return { is: subject.is, ...spansAt(frame) };
+    case 'relay':
+      return { is: subject.is, ...relayAt(frame) };
+    case 'alerts':
+      return { is: subject.is, gauges: frame.alertGauges };
+    case 'copies':
+      return { is: subject.is, keys: frame.downstream };
+    case 'cluster':
+      return { is: subject.is, ...clusterAt(frame) };
+    case 'tide':
+      return { is: subject.is, ...tideAt(frame) };
+    case 'views':
+      return { is: subject.is, ...viewsAt(frame) };
+  }
+}

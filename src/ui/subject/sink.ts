@@ -1,0 +1,130 @@
+import type { Frame, ProcessHealth, TargetRow } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
+import { accountNumber } from './accounts.ts';
+
+/** So many tiles are kept on either side of a tape's cut. */
+const SIDE_MAX = 18;
+const TAPES_MAX = 4;
+/** Duplicates that arrive within this time of each other belong to one replay. */
+const REPLAY_US = 1_500_000;
+
+/** A change in a partition, a data file, a transaction, or a watermark. */
+export interface Tile {
+  /** `original`: it arrives again later. `repeat`: all or some of its rows have arrived before. */
+  readonly is: 'new' | 'original' | 'repeat' | 'watermark';
+  /** The key of a change; '' for the others. */
+  readonly key: string;
+  readonly rows: number;
+  readonly repeated: number;
+}
+
+/** What arrived in one partition, bucket or database. It is cut where the newest replay began, or else at its end. */
+export interface Tape {
+  readonly partition: number | null;
+  readonly before: readonly Tile[];
+  readonly after: readonly Tile[];
+  /** All rows on the tape, and those among them that came twice. */
+  readonly rows: number;
+  readonly repeated: number;
+}
+
+export interface SinkTarget extends Pick<TargetRow, 'process' | 'kind' | 'health' | 'balances'> {
+  readonly tapes: readonly Tape[];
+  readonly lagUs: number | null;
+  /** How often the topic's consumer met an older version of a key after a newer one. */
+  readonly backwards: number;
+}
+
+export interface SinkPicture {
+  /** `waiting`: rows in the sorter and in the sink. */
+  readonly senders: readonly {
+    readonly process: ProcessId;
+    readonly health: ProcessHealth;
+    readonly sends: boolean;
+    readonly waiting: number;
+  }[];
+  readonly targets: readonly SinkTarget[];
+}
+
+export function sinkAt(frame: Frame, records: readonly TraceRecord[]): SinkPicture {
+  return {
+    senders: frame.captures.map(({ process, health, spans, sorterDepth, sinkInFlight }) => ({
+      process,
+      health,
+      sends: health === 'up' && spans.some(({ tableState }) => tableState === 'Replicating'),
+      waiting: health === 'down' ? 0 : sorterDepth + sinkInFlight,
+    })),
+    targets: frame.targets.slice(0, TAPES_MAX).map((target) => {
+      const { changefeed, process, kind, health, balances, reader, parts } = target;
+      const own = records.filter(
+        ({ at, event }) => at <= frame.at && 'changefeed' in event && event.changefeed === changefeed,
+      );
+      const isSplit = kind === 'broker' && frame.targets.length === 1;
+      const partitions = isSplit ? parts.slice(0, TAPES_MAX).map((_, index) => index) : [];
+      return {
+        ...{ process, kind, health, balances },
+        tapes: tapesOf(own, partitions.length === 0 ? [null] : partitions),
+        lagUs: frame.changefeeds.find(({ id }) => id === changefeed)?.checkpointLagUs ?? null,
+        backwards: reader?.backwards ?? 0,
+      };
+    }),
+  };
+}
+
+type Placed = { -readonly [Field in keyof Tile]: Tile[Field] } & { at: number; partition: number | null };
+
+function tapesOf(records: readonly TraceRecord[], partitions: readonly (number | null)[]): Tape[] {
+  const firsts = new Map<string, Placed>();
+  const tiles: Placed[] = [];
+  let replayAt = Infinity;
+  let lastRepeatAt = -Infinity;
+  for (const { at, event } of records) {
+    const partition = 'partition' in event && partitions[0] !== null ? event.partition : null;
+    const blank = { at, partition, key: '', rows: 0, repeated: 0 };
+    if (event.kind === 'queue.watermark') {
+      // Watermarks of an idle topic would push its changes out of sight.
+      const last = tiles.findLast((tile) => tile.partition === partition);
+      if (partition !== null && last?.is !== 'watermark') tiles.push({ ...blank, is: 'watermark' });
+    }
+    for (const changes of groupsOf(event)) {
+      const key = event.kind === 'queue.appended' ? accountNumber(changes[0]?.[0] ?? '') : '';
+      const tile: Placed = { ...blank, is: 'new', key, rows: changes.length };
+      for (const change of changes) {
+        const first = firsts.get(change.join());
+        if (first === undefined) firsts.set(change.join(), tile);
+        else if (first !== tile) {
+          tile.is = 'repeat';
+          tile.repeated++;
+          if (first.is === 'new') first.is = 'original';
+        }
+      }
+      tiles.push(tile);
+      if (tile.is !== 'repeat') continue;
+      if (at - lastRepeatAt > REPLAY_US) replayAt = at;
+      lastRepeatAt = at;
+    }
+  }
+  return partitions.map((partition) => {
+    const own = tiles.filter((tile) => tile.partition === partition);
+    const shown = (part: readonly Placed[]) =>
+      part.map(({ is, key, rows, repeated }) => ({ is, key, rows, repeated }));
+    const before = own.filter(({ at }) => at < replayAt);
+    return {
+      partition,
+      before: shown(before.slice(replayAt === Infinity ? -2 * SIDE_MAX : -SIDE_MAX)),
+      after: shown(own.slice(before.length, before.length + SIDE_MAX)),
+      rows: own.reduce((sum, { rows }) => sum + rows, 0),
+      repeated: own.reduce((sum, { repeated }) => sum + repeated, 0),
+    };
+  });
+}
+
+/** The changes that an event carries, as key and timestamp, grouped into tiles. Schema and index files carry none. */
+function groupsOf(event: TraceEvent): (readonly [string, number])[][] {
+  if (event.kind !== 'queue.appended' && event.kind !== 'storage.put' && event.kind !== 'sql.committed')
+    return [];
+  const changes = event.keys.map((key, index) => [key, event.tss[index] ?? 0] as const);
+  if (event.kind === 'queue.appended') return changes.map((change) => [change]);
+  return changes.length === 0 ? [] : [changes];
+}

@@ -1,0 +1,50 @@
+import type { Frame } from '../../../model/frame.ts';
+import { actAlone } from '../../state/act-alone.ts';
+import { usePage } from '../../state/context.ts';
+import { say } from '../../strings/later.ts';
+import type { SpansPicture as Picture } from '../../subject/spans.ts';
+import { CaptureHandles } from './capture-handles.tsx';
+import { DragHandle } from './drag-handle.tsx';
+import { layoutSpans, SpansPicture } from './spans-picture.tsx';
+import { Sized } from './subject-picture.tsx';
+
+/** The spans in place of the stage's lanes: a capture can be chosen, and a span dragged to another capture. */
+export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame }) {
+  const { controller } = usePage();
+  const { changefeed, captures, columns } = picture;
+  const words = say.story.stage;
+  return (
+    <Sized>
+      {(sheet) => {
+        const { lane, cell } = layoutSpans(picture, sheet);
+        return (
+          <>
+            <SpansPicture picture={picture} sheet={sheet} />
+            <CaptureHandles
+              frame={frame}
+              boxOf={(row) => ({ ...lane(row), x: -4, w: lane(row).x })}
+              mendOf={(row) => ({ ...lane(row), x: lane(row).x + 6 })}
+            />
+            {columns.map(({ span, startWords, endWords, holdings }, column) => {
+              const from = holdings.indexOf('writes');
+              const key = startWords === '−∞' ? '' : startWords;
+              const destinations = captures.flatMap(({ process: to, health }, row) =>
+                row === from || health === 'down'
+                  ? []
+                  : {
+                      box: cell(row, column),
+                      name: say.pictures.spans.to(say.story.process(to)),
+                      take: () => void actAlone(controller, { do: 'moveSpan', changefeed, key, to }),
+                    },
+              );
+              const name = say.pictures.spans.move(words.range(startWords, endWords));
+              return (
+                from >= 0 && <DragHandle key={span} box={cell(from, column)} {...{ name, destinations }} />
+              );
+            })}
+          </>
+        );
+      }}
+    </Sized>
+  );
+}
