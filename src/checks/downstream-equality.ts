@@ -5,7 +5,7 @@ import type { SimTime } from '../model/time.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { Ts } from '../model/ts.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
-import type { Caveat } from '../model/verdict.ts';
+import type { Cause, Caveat } from '../model/verdict.ts';
 import { keysNamed, someKeys } from '../model/verdict.ts';
 import type { Difference } from '../model/words/violations/capture.ts';
 import { ChangefeedScopes, scopeHolds, wholeSpace } from './changefeed-scopes.ts';
@@ -25,7 +25,7 @@ const INFO = {
   words:
     'Once writes have stopped and the checkpoint has passed them, the second cluster holds the same keys and values as upstream. Keys whose changes an operator skipped are reported as damage.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
-  kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained', 'backup.restored'],
+  kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained', 'backup.began', 'backup.restored'],
 } as const satisfies CheckInfo;
 
 interface Early extends MortalVersion {
@@ -115,6 +115,9 @@ export class DownstreamEquality extends CheckBase {
   private firstUpstreamTs = Infinity;
   private recoveryWritten = false;
   private restored = false;
+  /** The backup with the latest timestamp, and the keys written below it after it began: its safe interval was too short for them. */
+  private backup: { readonly ts: Ts; readonly cause: Cause } | null = null;
+  private tooLate: ReadonlyMap<number, Cause> = new Map();
   private changes = 0;
   private hasExpiries = false;
   /** The earliest start of any changefeed so far. */
@@ -137,6 +140,7 @@ export class DownstreamEquality extends CheckBase {
       this.firstStartTs = Math.min(this.firstStartTs, event.checkpointTs);
     if (kind === 'raw.proposed') this.mortal.onProposed(event);
     if (kind === 'recovery.reversed') this.onReversed();
+    if (kind === 'backup.began') this.onBackup(event.backupTs);
     if (kind === 'backup.restored') this.onRestored(event, record, report);
     if (kind === 'run.drained') this.onDrained(record, report);
   }
@@ -176,6 +180,8 @@ export class DownstreamEquality extends CheckBase {
     copy.recoveryWritten = this.recoveryWritten;
     copy.changes = this.changes;
     copy.restored = this.restored;
+    copy.backup = this.backup;
+    copy.tooLate = this.tooLate;
     copy.hasExpiries = this.hasExpiries;
     copy.firstStartTs = this.firstStartTs;
     copy.cached = this.cached;
@@ -189,6 +195,8 @@ export class DownstreamEquality extends CheckBase {
     if (expireS !== undefined) this.hasExpiries = true;
     if (write.cluster === this.scopes.source) {
       this.upstream.write(key, write.ts, write.value, expireS);
+      if (this.backup !== null && write.ts <= this.backup.ts)
+        this.tooLate = new Map(this.tooLate).set(key, this.backup.cause);
       if (write.ts < this.firstUpstreamTs) this.firstUpstreamTs = write.ts;
     } else {
       this.recoveryWritten = true;
@@ -231,6 +239,11 @@ export class DownstreamEquality extends CheckBase {
     [this.counts.missing, this.counts.extra] = [this.counts.extra, this.counts.missing];
   }
 
+  private onBackup(ts: Ts): void {
+    const cause = this.choices.command('backup');
+    if (cause !== null && ts > (this.backup?.ts ?? 0)) this.backup = { ts, cause };
+  }
+
   /** What has not changed since the backup ts, no changefeed from there will bring. */
   private onRestored(event: EventOf<'backup.restored'>, record: TraceRecord, report: Report): void {
     this.restored = true;
@@ -241,8 +254,15 @@ export class DownstreamEquality extends CheckBase {
         continue;
       if (!rangeContains(event, encodeRawKey(name))) continue;
       this.evaluations++;
-      if (this.status(key) !== 'equal')
-        report(this.violation(record, 0, 0, ['downstream-equality.not-restored', event.backupTs, name, ts]));
+      if (this.status(key) === 'equal') continue;
+      const violation = this.violation(record, 0, 0, [
+        'downstream-equality.not-restored',
+        event.backupTs,
+        name,
+        ts,
+      ]);
+      const cause = this.tooLate.get(key);
+      report(cause === undefined ? violation : { ...violation, cause });
     }
   }
 
@@ -258,7 +278,16 @@ export class DownstreamEquality extends CheckBase {
     const wrong = missing + stale + extra;
     if (wrong === 0) return;
     const counts = [wrong, keys + extra, missing, stale, extra] as const;
-    report(this.violation(record, 0, 0, ['downstream-equality.differs', ...counts, this.example()]));
+    const violation = this.violation(record, 0, 0, [
+      'downstream-equality.differs',
+      ...counts,
+      this.example(),
+    ]);
+    const lacking = [...this.tooLate].filter(
+      ([key]) => this.inScope(key) && !['none', 'equal'].includes(this.status(key)),
+    );
+    const cause = this.restored && lacking.length === wrong ? lacking[0]?.[1] : undefined;
+    report(cause === undefined ? violation : { ...violation, cause });
   }
 
   /** The first key, in key order, that differs. */

@@ -84,3 +84,19 @@ test('a backup keeps its rate limit, and holds garbage collection for its gcttl'
   run.type('createChangefeed changefeed=cf-1 startTs=backup');
   expect(run.all('changefeed.state-changed').at(-1)?.reason[0]).toBe('feed.start-collected');
 });
+
+test('a write that a short safe interval misses is damage from the backup', () => {
+  const backup = 'at=1.5s backup storage=s3://b/1 safeInterval=1000';
+  const script = [
+    backup,
+    'at=1.6s put key=late value=1',
+    'at=2s restore storage=s3://b/1',
+    'at=2.5s createChangefeed changefeed=cf-1 startTs=backup',
+  ];
+  const run = new Played(variantOf('br-restore-then-follow', script, ['workload[0].endAtUs=1s']), 7);
+  expect(run.engine.report()).toMatchObject({
+    ok: true,
+    drained: true,
+    damage: [{ check: 'downstream-equality', cause: backup, size: 1 }],
+  });
+});
