@@ -199,6 +199,7 @@ describe('resolved timestamps move on', () => {
     const alive = (beats: number): TraceBuilder => {
       const history = feed().region(1, 1, 'bootstrap', ['', 'm'], 1).region(2, 1, 'bootstrap', ['m', ''], 1);
       history
+        .leader(2, 1, 5)
         .add({
           kind: 'txn.prewrite-proposed',
           ...{ ...lock, index: 6, key: 'b', startTs: 5 as Ts, op: 'put', value: 'v', primary: 'x' },

@@ -1,5 +1,7 @@
 import { InFlight } from '../base/in-flight.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
+import { encodeRawKey } from '../model/key.ts';
+import { rangeContains } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
 import type { SimTime } from '../model/time.ts';
 import { US_PER_S } from '../model/time.ts';
@@ -15,7 +17,7 @@ const INFO = {
   id: 'resolved-ts-progress',
   title: 'Resolved timestamps move on',
   words:
-    'While a Region’s leader stays, commits writes and gets timestamps, no write is in flight for long, no lock of a transaction stands in it and no fault is active, the resolved ts of every subscription rises at least every 4.5 seconds; a lock whose time is over does not stand for longer than captures need to notice it; and a subscription of a Region that is gone is ended.',
+    'While a Region’s leader stays, commits writes and gets timestamps, no write is in flight for long, no lock of a transaction stands in it and no fault is active, the resolved ts of every subscription rises at least every 4.5 seconds; a lock whose time is over does not stand for longer than captures need to notice it, if the Region of its primary has a leader; and a subscription of a Region that is gone is ended.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#15567',
   kinds: [
     'raft.applied',
@@ -62,6 +64,8 @@ class ResolvedTsProgress extends CheckBase {
   private calmSince: SimTime = 0;
   private storeCalmSince = new Map<StoreId, SimTime>();
   private readonly leaders: ByRegion<{ readonly store: StoreId; readonly since: SimTime }>;
+  private down: readonly (StoreId | null)[] = [];
+  private newestRegion: RegionId = 0;
   private grantedAt = new Map<StoreId, SimTime>();
   /** Writes proposed on a store that it has not applied: by store, then by entry, oldest first. */
   private inFlight = new Map<StoreId, InFlight<number, SimTime>>();
@@ -94,9 +98,14 @@ class ResolvedTsProgress extends CheckBase {
       case 'process.started':
       case 'process.crashed':
       case 'process.paused':
-      case 'process.resumed':
+      case 'process.resumed': {
         this.calmSince = at;
+        const store = storeOf(event.process);
+        const others = this.down.filter((each) => each !== store);
+        this.down =
+          event.kind === 'process.crashed' || event.kind === 'process.paused' ? [...others, store] : others;
         return;
+      }
       case 'tso.granted': {
         const store = storeOf(event.to);
         if (store !== null) this.grantedAt.set(store, at);
@@ -104,8 +113,10 @@ class ResolvedTsProgress extends CheckBase {
       }
       case 'raft.role-changed':
         if (event.role === 'leader') this.leaders.set(event.region, { store: event.store, since: at });
+        else this.depose(event);
         return;
       case 'region.updated': {
+        this.newestRegion = Math.max(this.newestRegion, event.region);
         const leader = this.leaders.get(event.region);
         if (leader !== undefined) this.leaders.set(event.region, { ...leader, since: at });
         if (event.version >= (this.ranges.get(event.region)?.version ?? 0)) {
@@ -119,6 +130,7 @@ class ResolvedTsProgress extends CheckBase {
           if (each.store === event.store && each.region === event.region) this.orphans.set(name, at);
         return;
       case 'raft.recovered':
+        this.depose(event);
         for (const [name, each] of [...this.subscriptions]) if (each.store === event.store) this.end(name);
         this.inFlight.delete(event.store);
         return;
@@ -162,6 +174,8 @@ class ResolvedTsProgress extends CheckBase {
     copy.evaluations = this.evaluations;
     copy.subscriptions = new Map(this.subscriptions);
     copy.faults = this.faults;
+    copy.down = this.down;
+    copy.newestRegion = this.newestRegion;
     copy.calmSince = this.calmSince;
     copy.storeCalmSince = new Map(this.storeCalmSince);
     copy.grantedAt = new Map(this.grantedAt);
@@ -250,9 +264,28 @@ class ResolvedTsProgress extends CheckBase {
     const name = `${lock.startTs} ${lock.key}`;
     if (this.reported.has(name)) return;
     if (!this.isCalm(store, Math.max(since, lock.until), at, this.basis.watchdogUs)) return;
+    // Only the Region of its primary can say what becomes of it.
+    if (at - this.ledSince(lock.primary) <= this.basis.watchdogUs) return;
     this.reported.add(name);
     const held = [region, lock.startTs, lock.key, store, at - lock.until] as const;
     report(this.violation(record, region, store, ['resolved-ts-progress.dead-lock', ...held]));
+  }
+
+  private depose({ region, store }: { readonly region: RegionId; readonly store: StoreId }): void {
+    if (this.leaders.get(region)?.store === store) this.leaders.delete(region);
+  }
+
+  /** Since when the Region of a key has had its leader; Infinity without one. */
+  private ledSince(key: string): SimTime {
+    const encoded = encodeRawKey(key);
+    let [holder, version] = [0, -1];
+    for (let region = 1; region <= this.newestRegion; region++) {
+      const range = this.ranges.get(region);
+      if (range !== undefined && range.version > version && rangeContains(range, encoded))
+        [holder, version] = [region, range.version];
+    }
+    const leader = this.leaders.get(holder);
+    return leader === undefined || this.down.includes(leader.store) ? Infinity : leader.since;
   }
 
   /** Nothing has disturbed the store for longer than the bound, counted from `since` on. */

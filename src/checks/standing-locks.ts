@@ -9,6 +9,7 @@ import type { EffectiveTxns } from './effective-txns.ts';
 
 export interface StandingLock {
   readonly key: string;
+  readonly primary: string;
   readonly startTs: Ts;
   readonly since: SimTime;
   /** Then its time is over: as its primary has it, whose client may have said since that it is alive. */
@@ -28,9 +29,9 @@ export class StandingLocks {
       else if (step.kind !== 'txn.prewrite-proposed') {
         if (this.locks.get(key)?.startTs === startTs) this.locks.delete(key);
       } else if (this.locks.get(key)?.startTs !== startTs) {
-        const { ttlMs } = step;
+        const { ttlMs, primary } = step;
         const until = applied.at + ttlMs * US_PER_MS;
-        this.locks.set(key, { key, startTs, since: applied.at, until, ttlMs });
+        this.locks.set(key, { key, primary, startTs, since: applied.at, until, ttlMs });
       }
     });
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ACTION_KINDS } from '../../model/actions/index.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { variantOf } from '../recovery/testing.ts';
+import { Played, variantOf } from '../recovery/testing.ts';
 import { engineOf, storyOf } from '../testing.ts';
 import { lightened, Mix } from './mix.ts';
 import { runTrial } from './trial.ts';
@@ -86,4 +86,18 @@ test('views whose changefeed was removed stand still with a warning', () => {
   const engine = engineOf(variantOf('ckpt-whole-way', ['at=0.2s removeChangefeed changefeed=cf-1']), false);
   engine.advance(US_PER_S / 2);
   expect(engine.report().warnings).toEqual([expect.stringContaining('the views of mv get nothing more')]);
+});
+
+test('nobody can resolve a lock while the Region of its primary has no majority', () => {
+  const script = [
+    'at=0.4s removePeer region=1 store=3',
+    'at=1.02s kill process=store-1',
+    'at=7.5s splitRegion region=2',
+  ];
+  const busy = ['endAtUs=2s', 'thinkUs=3ms', 'accounts=10', 'startAtUs=0.8s'].map(
+    (each) => `workload[0].${each}`,
+  );
+  const run = new Played(variantOf('sql-sink', script, busy), 8);
+  expect(run.all('puller.locks-scanned').at(-1)?.locks).toBeGreaterThan(0);
+  expect(run.violated).toEqual([]);
 });
