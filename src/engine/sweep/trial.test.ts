@@ -118,7 +118,9 @@ test('the nemesis leaves enough commands for healing', () => {
     { length: 895 },
     () => ({ at: 0, do: 'pdScheduler', name: 'balance-leader', state: 'off' }) as const,
   );
-  const trial = runTrial(storyOf('resolved-ts', { commands: script, untilUs: 200 * S }), { nemesis: true });
+  const trial = runTrial(storyOf('resolved-ts', { commands: script, workload: [], untilUs: 200 * S }), {
+    nemesis: true,
+  });
   expect(trial).toMatchObject({ value: { failure: null } });
   expect(trial.ok && trial.value.commands).toBeLessThan(950);
 });
