@@ -79,6 +79,7 @@ test('a story skips its quiet stretch, steps back and on, and ends with its resu
   await expect(page.locator('[data-caption]')).toContainText('is the leader now');
   await page.getByRole('button', { name: 'Back to the previous sentence' }).click();
   await expect(page.locator('[data-caption]')).toContainText('first write');
+  await expect.poll(async () => (await frameOf(page)).at).toBeLessThan(3_020_000);
   await seek(page, '4.5s');
   await page.locator('[data-caption] [data-term]').first().click();
   await expect(page.getByRole('dialog')).toBeVisible();
