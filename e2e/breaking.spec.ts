@@ -60,7 +60,7 @@ for (const [name, width, height] of [
     await open(page, '#/old-term-entry');
     await pause(page);
     await page.keyboard.press('b');
-    await expect(page.locator(caption)).toContainText('disagree about line 8', { timeout: 30_000 });
+    await expect(page.locator(caption)).toContainText('disagree about entry 8', { timeout: 30_000 });
     const overflow = await page.evaluate(() => {
       const box = (element: Element) => element.getBoundingClientRect();
       const parts = [

@@ -82,7 +82,7 @@ test.describe('by keyboard alone', () => {
     // Acting in the past keeps the former future, to be gone back to.
     await seek(page, here.at / 1e6 - 1);
     await typeIntoPalette(page, 'put key=m value=other');
-    const former = page.getByRole('button', { name: /^Go back to the former future/ }).first();
+    const former = page.getByRole('button', { name: /^Switch to the other branch/ }).first();
     await tabTo(page, former);
     await page.keyboard.press('Enter');
     await idle(page);

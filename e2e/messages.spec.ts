@@ -61,7 +61,7 @@ test('a message is delayed from the inspector, and repeated through the palette'
   await page.evaluate(() => window.raftide.idle());
   expect(await dueAt()).toBe(before + 20_000);
   const { flightsTotal } = await frameOf(page);
-  await typeIntoPalette(page, 'Let it come twice');
+  await typeIntoPalette(page, 'Deliver it twice');
   expect((await frameOf(page)).flightsTotal).toBe(flightsTotal + 1);
 });
 
@@ -70,5 +70,5 @@ test('what has arrived stays in the inspector with the reason why nothing can be
   await seek(page, (await frameOf(page)).at / 1e6 + 1);
   const drop = page.locator('[data-view="details"]').getByRole('button', { name: /^Drop this message/ });
   await expect(drop).toHaveAttribute('aria-disabled', 'true');
-  await expect(drop).toContainText('it is not on its way any more');
+  await expect(drop).toContainText('it is no longer in flight');
 });

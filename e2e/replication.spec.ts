@@ -32,7 +32,7 @@ test('who passes writes on is marked, and the lines between zones are as wide as
     };
   });
   await openAt(page, 'fr-vs-leader', '4s');
-  await expect(thing(page, /^Region 1, follower on store 2, passes on$/)).toBeAttached();
+  await expect(thing(page, /^Region 1, follower on store 2, relay$/)).toBeAttached();
   await expect(thing(page, /^Region 1, learner on store 5$/)).toBeAttached();
   const shared = await linesOf(page);
 

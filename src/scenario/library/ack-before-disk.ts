@@ -6,8 +6,8 @@ export const ackBeforeDisk = drill({
   title: 'Two disks stall, then the power fails',
   shows:
     'The disks of stores 2 and 3 stall, so they acknowledge nothing and nothing commits. Then all three stores lose power, and store 1 restarts last. ' +
-    'Without R-ACK-AFTER-PERSIST the followers acknowledge entries that they never wrote, store 1 reports success to its clients, and the next leader lacks' +
-    ' those writes.',
+    'Without R-ACK-AFTER-PERSIST the followers acknowledge entries that they never wrote, store 1 reports success to its clients, and the next leader lacks ' +
+    'those writes.',
   commands: [
     { at: at(3), do: 'fault', id: 'disk-2', fault: 'stall-disk', with: { process: 'store-2' } },
     { at: at(3), do: 'fault', id: 'disk-3', fault: 'stall-disk', with: { process: 'store-3' } },

@@ -260,8 +260,8 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       id: 'dr-syncpoint-race',
       title: 'The owner dies right after a syncpoint',
       shows:
-        'The owner writes a syncpoint, lets later rows pass, and dies before it saves a later checkpoint. The next owner reaches the same syncpoint again, when' +
-        ' the clusters are no longer equal. It must keep the first record.',
+        'The owner writes a syncpoint, lets later rows pass, and dies before it saves a later checkpoint. The next owner reaches the same syncpoint again, when ' +
+        'the clusters are no longer equal. It must keep the first record.',
       commands: [OWNER_DIES],
       beats: [
         START,

@@ -156,8 +156,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
     title: 'A relay reads its log from disk',
     shows:
       'Store 5 was down for two seconds and lacks hundreds of entries. The leader asks store 2, in the same zone, to send them. Store 2 has them only on ' +
-      'disk, so it must read them first. TiKV drops such reads on a replica that does not lead. With config.replication.logReads=dropped nothing arrives, and' +
-      ' at the next heartbeat the leader sends it all across zones.',
+      'disk, so it must read them first. TiKV drops such reads on a replica that does not lead. With config.replication.logReads=dropped nothing arrives, and ' +
+      'at the next heartbeat the leader sends it all across zones.',
     config: {
       ...BROADCAST,
       replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: at(0.002) },

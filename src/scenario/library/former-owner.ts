@@ -6,8 +6,8 @@ export const formerOwner = story({
   id: 'former-owner',
   title: 'A late message from a former owner',
   shows:
-    'The owner tells capture B to take over a span, and the message is delayed. Meanwhile the owner resigns, and its successor gives the span to B and then' +
-    ' to C. When the old message arrives, it carries an outdated owner revision and is dropped (R-EPOCH-FILTER). Otherwise B would become a second writer, ' +
+    'The owner tells capture B to take over a span, and the message is delayed. Meanwhile the owner resigns, and its successor gives the span to B and then ' +
+    'to C. When the old message arrives, it carries an outdated owner revision and is dropped (R-EPOCH-FILTER). Otherwise B would become a second writer, ' +
     'starting from an old checkpoint.',
   seed: 17,
   cluster: {

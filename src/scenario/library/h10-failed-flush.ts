@@ -4,8 +4,8 @@ export const h10FailedFlush = timestampStory({
   id: 'h10-failed-flush',
   title: 'A failed flush must still clear the cache',
   shows:
-    'Store 2 becomes leader of Region 1 while it cannot reach PD, so its flush fails. It must discard its cache anyway (R-CLEAR-ON-FAILED-FLUSH). Writes to' +
-    ' all its Regions then fail until PD is back, which trades availability for order.',
+    'Store 2 becomes leader of Region 1 while it cannot reach PD, so its flush fails. It must discard its cache anyway (R-CLEAR-ON-FAILED-FLUSH). Writes to ' +
+    'all its Regions then fail until PD is back, which trades availability for order.',
   untilUs: ms(8_000),
   commands: [
     cutFromPd(2, ms(2_900)),

@@ -4,8 +4,8 @@ export const h7SnapshotWithoutMaxTs = timestampStory({
   id: 'h7-snapshot-without-max-ts',
   title: 'Hybrid logical clocks (HLC): a snapshot',
   shows:
-    'Store 4 gets its replica of Region 1 by snapshot, and never sees the individual writes. When it becomes leader, its clock is behind. The snapshot must' +
-    ' carry the Region’s largest timestamp (R-RMT-SNAP).',
+    'Store 4 gets its replica of Region 1 by snapshot, and never sees the individual writes. When it becomes leader, its clock is behind. The snapshot must ' +
+    'carry the Region’s largest timestamp (R-RMT-SNAP).',
   config: HLC_CONFIG,
   cluster: { stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-2' }] },
   untilUs: ms(6_000),

@@ -8,8 +8,8 @@ export const h8LockAfterTs = story({
   title: 'A memory lock holds the resolved ts back',
   shows:
     'The storage layer of store 1 stalls for a second, with writes that are stamped but not proposed. Their memory locks keep the resolved ts below them. ' +
-    'Without R-LOCK-BEFORE-TS the lock comes too late, and without R-SECOND-TS the write shares its lock’s timestamp. Either way it lands below a published' +
-    ' resolved ts.',
+    'Without R-LOCK-BEFORE-TS the lock comes too late, and without R-SECOND-TS the write shares its lock’s timestamp. Either way it lands below a published ' +
+    'resolved ts.',
   cluster: THREE_STORES,
   config: MATRIX_CONFIG,
   workload: [

@@ -4,8 +4,8 @@ export const hlcUnapplied = timestampStory({
   id: 'hlc-unapplied',
   title: 'Hybrid logical clocks (HLC): unapplied entries',
   shows:
-    'Stores 2 and 3 have a write of key a in their logs, but have not applied it when store 1 crashes. The new leader must count the timestamps in its log,' +
-    ' not only those that it has applied (R-RMT-APPENDED).',
+    'Stores 2 and 3 have a write of key a in their logs, but have not applied it when store 1 crashes. The new leader must count the timestamps in its log, ' +
+    'not only those that it has applied (R-RMT-APPENDED).',
   config: HLC_CONFIG,
   untilUs: ms(8_000),
   commands: [

@@ -6,8 +6,8 @@ export const hotRegion = drill({
   id: 'hot-region',
   title: 'Load-based splitting of a hot Region',
   shows:
-    'All reads and writes go to one Region, and so to one store. The store samples the reads and splits the Region at the key that divides them in half. PD' +
-    ' then sees two hot Regions on one store and transfers a leader.',
+    'All reads and writes go to one Region, and so to one store. The store samples the reads and splits the Region at the key that divides them in half. PD ' +
+    'then sees two hot Regions on one store and transfers a leader.',
   config: {
     ...WATCHABLE_CONFIG,
     pd: {

@@ -6,8 +6,8 @@ export const incompleteLog = drill({
   id: 'incomplete-log',
   title: 'A candidate with an incomplete log',
   shows:
-    'Store 1 tells store 3 to take over, but the message is delayed. Store 1 aborts the transfer and commits a write with store 2. Then the message arrives' +
-    ' and store 3 campaigns. Store 2 refuses to vote for a log that is behind its own (R-VOTE-LOG-CHECK). Otherwise store 3 would lead without an ' +
+    'Store 1 tells store 3 to take over, but the message is delayed. Store 1 aborts the transfer and commits a write with store 2. Then the message arrives ' +
+    'and store 3 campaigns. Store 2 refuses to vote for a log that is behind its own (R-VOTE-LOG-CHECK). Otherwise store 3 would lead without an ' +
     'acknowledged write.',
   seed: 8,
   workload: [],

@@ -6,8 +6,8 @@ export const leaseInMerge = drill({
   id: 'lease-in-merge',
   title: 'A lease that outlives its Region',
   shows:
-    'Region 1 is merged into Region 2, but its leader is slow to apply the merge. One client keeps using lease reads on the old Region while another writes' +
-    ' to the merged one. The leader must drop its lease before it tells any follower that the merge is committed.',
+    'Region 1 is merged into Region 2, but its leader is slow to apply the merge. One client keeps using lease reads on the old Region while another writes ' +
+    'to the merged one. The leader must drop its lease before it tells any follower that the merge is committed.',
   config: {
     ...WATCHABLE_CONFIG,
     // A lease as long as in production, so that it lasts while one watches.

@@ -5,8 +5,8 @@ export const mergeGenerations = drill({
   id: 'merge-generations',
   title: 'A slow replica and a retried merge',
   shows:
-    'A merge is rolled back, writes resume, and a second attempt succeeds while the replica on store 3 is still at the first. It must not mistake the first' +
-    ' PrepareMerge for the second, or it loses the writes in between.',
+    'A merge is rolled back, writes resume, and a second attempt succeeds while the replica on store 3 is still at the first. It must not mistake the first ' +
+    'PrepareMerge for the second, or it loses the writes in between.',
   commands: [
     // The target's leader does not see the PrepareMerge, so the first attempt hangs.
     hold(1, 'slow-1', 1, 2),

@@ -5,8 +5,8 @@ export const mergeMeetsTransfer = drill({
   id: 'merge-meets-transfer',
   title: 'Splits, a merge and a transfer collide',
   shows:
-    'Two splits of one Region at once, requests with a stale epoch, a transfer just before a merge, and a store that dies while the merge is prepared. Each' +
-    ' is refused, retried or delayed, and nothing is lost.',
+    'Two splits of one Region at once, requests with a stale epoch, a transfer just before a merge, and a merge while a store is dead. Some of these ' +
+    'are refused or retried, and nothing is lost.',
   commands: [
     // An operator's hand is quicker than PD, which would do one thing after the other.
     { at: at(1), do: 'splitRegion', region: 1, key: 'd' },
@@ -42,12 +42,13 @@ export const mergeMeetsTransfer = drill({
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'Store 3 is dead. A merge needs every replica to have the log, so it waits or is cancelled.',
+      caption:
+        'Store 3 is dead, but the merge proceeds: its replica lags by so few entries that CommitMerge can carry them.',
     },
     {
       id: 'back',
       on: { kind: 'raft.recovered', nth: 1 },
-      caption: 'Store 3 has restarted and caught up, so the merge can proceed.',
+      caption: 'Store 3 restarts, and applies the merge from the log.',
     },
   ],
 });

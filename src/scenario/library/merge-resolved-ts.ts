@@ -9,8 +9,8 @@ export const mergeResolvedTs = story({
   shows:
     'A hazard that was found by reading TiKV’s code; it has no issue number. The leader of Region 1 commits PrepareMerge but applies it slowly, while ' +
     'Region 2 absorbs the range and takes a write. With R-RTS-HONOUR-DISCARD off, as in the real code, store 1 still finds a quorum and publishes a ' +
-    'resolved ts above that write. A changefeed that ends at the old boundary then loses the row. With the rule on, nothing is published after PrepareMerge' +
-    ' commits. A changefeed over both Regions loses nothing either way, because it resubscribes from the older of their two checkpoints.',
+    'resolved ts above that write. A changefeed that ends at the old boundary then loses the row. With the rule on, nothing is published after PrepareMerge ' +
+    'commits. A changefeed over both Regions loses nothing either way, because it resubscribes from the older of their two checkpoints.',
   seed: 5,
   cluster: {
     ...CAPTURED,

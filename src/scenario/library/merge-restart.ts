@@ -5,8 +5,8 @@ export const mergeRestart = drill({
   id: 'merge-restart',
   title: 'A restart in the middle of a merge',
   shows:
-    'The power fails after the source Region has applied PrepareMerge, and two of its three stores restart. They must remember the merge and keep rejecting' +
-    ' writes, because anything written after PrepareMerge would be lost.',
+    'The power fails after the source Region has applied PrepareMerge, and two of its three stores restart. They must remember the merge and keep rejecting ' +
+    'writes, because anything written after PrepareMerge would be lost.',
   commands: [
     hold(1, 'slow-1', 1, 2),
     { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },

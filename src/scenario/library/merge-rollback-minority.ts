@@ -5,8 +5,8 @@ export const mergeRollbackMinority = drill({
   id: 'merge-rollback-minority',
   title: 'A merge rollback needs a majority',
   shows:
-    'One store has applied a merge, and the others have not. Then the target’s replica is removed from the store that leads the source, so the target seems' +
-    ' gone from there. One store’s view must not roll the merge back.',
+    'One store has applied a merge, and the others have not. Then the target’s replica is removed from the store that leads the source, so the target seems ' +
+    'gone from there. One store’s view must not roll the merge back.',
   commands: [
     // The target on stores 2 and 3 has the CommitMerge in its log and does not apply it.
     hold(1, 'slow-2', 2, 1),

@@ -7,8 +7,8 @@ export const mergeSubscribedTwice = story({
   id: 'merge-subscribed-twice',
   title: 'A merged Region must be subscribed only once',
   shows:
-    'Region 1 is merged into Region 2, which ends both subscriptions. Each retry leads the capture to the merged Region. A range lock lets only one of them' +
-    ' subscribe (R-RANGE-LOCK). Without it, a second, slower scan sends old values for keys whose newer values have already been sent.',
+    'Region 1 is merged into Region 2, which ends both subscriptions. Each retry leads the capture to the merged Region. A range lock lets only one of them ' +
+    'subscribe (R-RANGE-LOCK). Without it, a second, slower scan sends old values for keys whose newer values have already been sent.',
   seed: 4,
   cluster: { ...CAPTURED, splitKeys: ['m'] },
   config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, scanBytesPerS: 8_000 } },

@@ -8,8 +8,8 @@ export const pdFailoverAndBack = timestampStory({
   id: 'pd-failover-and-back',
   title: 'PD fails over, and back',
   shows:
-    'PD has three members. Its leader resigns, another member grants timestamps for two seconds, and then the first is elected again. It must clear its old' +
-    ' state (R-TSO-CLEAR), and must read and raise the saved upper bound before it grants anything (R-TSO-SYNC-FIRST).',
+    'PD has three members. Its leader resigns, another member grants timestamps for two seconds, and then the first is elected again. It must clear its old ' +
+    'state (R-TSO-CLEAR), and must read and raise the saved upper bound before it grants anything (R-TSO-SYNC-FIRST).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   untilUs: ms(7_000),

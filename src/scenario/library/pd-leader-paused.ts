@@ -8,8 +8,8 @@ export const pdLeaderPaused = timestampStory({
   id: 'pd-leader-paused',
   title: 'A PD leader is paused past its lease',
   shows:
-    'PD’s leader is paused for longer than its lease, and another member is elected. When it resumes, it finds the requests that arrived meanwhile. It must' +
-    ' check its lease before it answers them (R-TSO-POSTCHECK).',
+    'PD’s leader is paused for longer than its lease, and another member is elected. When it resumes, it finds the requests that arrived meanwhile. It must ' +
+    'check its lease before it answers them (R-TSO-POSTCHECK).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   untilUs: ms(8_000),

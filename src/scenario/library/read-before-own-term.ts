@@ -18,8 +18,8 @@ export const readBeforeOwnTerm = drill({
   id: 'read-before-own-term',
   title: 'A new leader must commit before it serves reads',
   shows:
-    'Store 1 commits a write with store 3, answers the client, and transfers leadership before store 3 learns of the commit. Store 3 has the entry but only' +
-    ' an older commit index. Its reads must wait until an entry of its own term is committed (R-READ-OWN-TERM).',
+    'Store 1 commits a write with store 3, answers the client, and transfers leadership before store 3 learns of the commit. Store 3 has the entry but only ' +
+    'an older commit index. Its reads must wait until an entry of its own term is committed (R-READ-OWN-TERM).',
   workload: [],
   cluster: { splitKeys: [] },
   commands: [

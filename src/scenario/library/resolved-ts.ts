@@ -70,8 +70,8 @@ export const resolvedTs = story({
       id: 'healed',
       on: { kind: 'fault.healed', nth: 1 },
       caption:
-        'Store 2 applies again, and the waiting rows leave in order. The resolved ts marks what is complete, and the checkpoint what has arrived. The gap up to' +
-        ' now is what a disaster would lose.',
+        'Store 2 applies again, and the waiting rows leave in order. The resolved ts marks what is complete, and the checkpoint what has arrived. The gap up to ' +
+        'now is what a disaster would lose.',
       tryNext: 'kill process=store-2',
     },
   ],

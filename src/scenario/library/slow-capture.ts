@@ -7,8 +7,8 @@ export const slowCapture = story({
   id: 'slow-capture',
   title: 'A frozen capture fills the stores’ quota',
   shows:
-    'The capture freezes for two seconds while writes continue. Its events wait in the stores’ memory, under a small quota. When that is used up, the store' +
-    ' ends the subscription with Congested and drops the events. The capture resubscribes and scans what it missed. Nothing is lost, and memory stays ' +
+    'The capture freezes for two seconds while writes continue. Its events wait in the stores’ memory, under a small quota. When that is used up, the store ' +
+    'ends the subscription with Congested and drops the events. The capture resubscribes and scans what it missed. Nothing is lost, and memory stays ' +
     'bounded.',
   seed: 10,
   cluster: CAPTURED,

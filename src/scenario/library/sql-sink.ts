@@ -6,8 +6,8 @@ export const sqlSink = story({
   id: 'sql-sink',
   title: 'MySQL sink: a wrong sum during replay',
   shows:
-    'Each transfer of a bank reaches an SQL database as one transaction, so the sum of all balances is right there too. Then the writing capture is killed.' +
-    ' The next one resumes from the checkpoint and writes older balances over newer ones. The sum is wrong until it has passed its predecessor’s last ' +
+    'Each transfer of a bank reaches an SQL database as one transaction, so the sum of all balances is right there too. Then the writing capture is killed. ' +
+    'The next one resumes from the checkpoint and writes older balances over newer ones. The sum is wrong until it has passed its predecessor’s last ' +
     'write.',
   seed: 9,
   untilUs: 30 * US_PER_S,

@@ -75,8 +75,8 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     id: 'ckpt-slow-view',
     title: 'One slow view holds back all others',
     shows:
-      'Five views of one database commit together. The join view “alike” becomes slow, and barriers queue in front of it. The other four pass each barrier at' +
-      ' once, but still cannot publish. Each late view names what holds it back.',
+      'Five views of one database commit together. The join view “alike” becomes slow, and barriers queue in front of it. The other four pass each barrier at ' +
+      'once, but still cannot publish. Each late view names what holds it back.',
     untilUs: s(18),
     commands: [
       { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
@@ -192,8 +192,8 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
     id: 'ckpt-two-databases',
     title: 'Failure isolation between two databases',
     shows:
-      'Each database has its own checkpoints, as in RisingWave. A compute node with a view of the database “bank” dies, and “audit” continues. Then isolation' +
-      ' is switched off, and the same failure stops both.',
+      'Each database has its own checkpoints, as in RisingWave. A compute node with a view of the database “bank” dies, and “audit” continues. Then isolation ' +
+      'is switched off, and the same failure stops both.',
     untilUs: s(25),
     commands: [
       { at: s(3.5), do: 'kill', process: 'mv-compute-2' },
@@ -428,8 +428,8 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       id: 'nemesis-streaming',
       title: 'Random faults under four checkpoint scopes',
       shows:
-        'Four streaming clusters, one for each checkpoint scope, read one feed. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and' +
-        ' fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
+        'Four streaming clusters, one for each checkpoint scope, read one feed. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and ' +
+        'fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
       untilUs: s(16),
       cluster: { captures: [{ az: 'az-3' }] },
       workload: [{ ...SLOW_TRANSFERS, accounts: 5, thinkUs: 300 * US_PER_MS }],

@@ -139,11 +139,11 @@ describe('messages', () => {
 
   it('say why not: arrived, lost, on a stream, or its sender gone', () => {
     const why = (offers: ReturnType<typeof offered>) => [...new Set(offers.map((offer) => offer.impossible))];
-    expect(why(offered({}, 'message:9'))).toEqual(['it is not on its way any more']);
+    expect(why(offered({}, 'message:9'))).toEqual(['it is no longer in flight']);
     expect(why(offered({ doomed: true }))).toEqual(['it will not arrive anyway']);
     expect(why(offered({ family: 'client' }))).toEqual([
       '',
-      'its stream delivers each message once; only raft messages can come twice',
+      'its stream delivers each message once; only Raft messages can be duplicated',
     ]);
     const processes = frame.processes.map((row) =>
       row.id === 'store-1' ? { ...row, health: 'down' as const } : row,

@@ -12,6 +12,9 @@ const VERSIONS_MAX = 3;
 /** A clock that moves by less than this has only ticked. */
 const JUMP_MIN = 500 * LOGICAL_PER_TICK;
 
+/** A healthy store's cached timestamps are about a second old, and that is harmless while it does not lead. */
+const CACHED_MAX = 1_500 * LOGICAL_PER_TICK;
+
 /** Whoever hands out timestamps: a member of PD, or a store. */
 export interface Clock {
   readonly process: ProcessId;
@@ -66,7 +69,7 @@ export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: str
       health,
       leads: key !== null && id === leader,
       ts: clockTs,
-      isBehind: key !== null && clockTs < pastTs - JUMP_MIN,
+      isBehind: key !== null && clockTs < pastTs - (id === leader ? 0 : CACHED_MAX),
       jumpedFrom: jumps.get(id) ?? null,
       boundTs: null,
     }));
@@ -82,21 +85,30 @@ export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: str
 
 /** PD's largest grant, and for each store the place from which its clock last jumped. */
 function grantsIn(records: readonly TraceRecord[], frame: Frame): { granted: Ts; jumps: Map<StoreId, Ts> } {
-  const grants = new Map<ProcessId, readonly [before: Ts, newest: Ts]>();
+  // A cache is used oldest first, so after a gap in its grants a store still stands before that gap until it flushes.
+  const grants = new Map<ProcessId, { readonly newest: Ts; readonly oldest: Ts; readonly gapEnd: Ts }>();
   const jumps = new Map<StoreId, Ts>();
   let granted = TS_ZERO;
   for (const { at, event } of records) {
     if (at > frame.at) break;
     if (event.kind === 'tso.granted' && event.cluster === 'upstream') {
-      granted = maxTs(granted, event.last);
-      grants.set(event.to, [grants.get(event.to)?.[1] ?? event.last, event.last]);
+      const { last } = event;
+      const known = grants.get(event.to) ?? { newest: last, oldest: last, gapEnd: last };
+      granted = maxTs(granted, last);
+      if (last - known.newest > JUMP_MIN)
+        grants.set(event.to, { newest: last, oldest: known.newest, gapEnd: last });
+      else
+        grants.set(event.to, {
+          ...known,
+          newest: last,
+          oldest: last - known.gapEnd > JUMP_MIN ? last : known.oldest,
+        });
     }
     if (event.kind !== 'ts.led' && event.kind !== 'ts.flushed') continue;
-    const process = frame.stores.find(({ id }) => id === event.store)?.process ?? '';
-    const [before, newest] = grants.get(process) ?? [TS_ZERO, TS_ZERO];
-    // A flush is itself the newest grant.
-    const [from, to] = event.kind === 'ts.led' ? [newest, event.clock] : [before, event.ts];
-    if (from !== TS_ZERO && to - from > JUMP_MIN) jumps.set(event.store, from);
+    const known = grants.get(frame.stores.find(({ id }) => id === event.store)?.process ?? '');
+    if (known === undefined) continue;
+    const [from, to] = event.kind === 'ts.led' ? [known.newest, event.clock] : [known.oldest, event.ts];
+    if (to - from > JUMP_MIN) jumps.set(event.store, from);
   }
   return { granted, jumps };
 }

@@ -8,23 +8,23 @@ export const breaking = {
     offer: 'Now break it',
     view: 'With the rule and without it',
     noRule:
-      'This story is about no single rule. The gallery has those that are: look under timestamps, Regions and capture.',
+      'This story is not about a single rule. For those that are, look in the gallery under Timestamps, Regions or Capture.',
     /** What went wrong, for somebody who sees it for the first time. */
     damage: (says: ViolationStatement): string => {
       switch (says[0]) {
         case 'linearizability.read':
           return `Without the rule, [[|a newer write is lost]]: a read of ${says[1]} still finds ${value(says[3])}.`;
         case 'read-your-writes.older':
-          return `Without the rule, [[|a read is out of date]]: it finds ${value(says[3])} and not ${value(says[4])}.`;
+          return `Without the rule, [[|a read is stale]]: it finds ${value(says[3])} and not ${value(says[4])}.`;
         case 'linearizability.swapped':
         case 'linearizability.not-swapped':
           return 'Without the rule, [[|two clients win]] where only one can.';
         case 'bank-sum.other-sum':
           return `Without the rule, [[|money ${says[4] > says[7] ? 'appears' : 'vanishes'}]]: ${says[4]} where there were ${says[7]}.`;
         case 'state-machine-safety.other-command':
-          return `Without the rule, [[|stores ${says[5]} and ${says[2]} disagree]] about line ${says[3]} of their log.`;
+          return `Without the rule, [[|stores ${says[5]} and ${says[2]} disagree]] about entry ${says[3]} of their log.`;
         case 'checkpoint-soundness.lacks':
-          return 'Without the rule, [[|a change is missing]] in the second cluster, which was said to have it.';
+          return 'Without the rule, [[|a change is missing]] in the second cluster, although the checkpoint covers it.';
         case 'point-in-time.differs':
           return 'Without the rule, a syncpoint names [[|a state that upstream never had]].';
         case 'store-id.outdated':
@@ -34,7 +34,7 @@ export const breaking = {
         case 'redo-coverage.outrun':
           return 'Without the rule, the second cluster is [[|ahead of the redo log]], which could not make it consistent now.';
         case 'downstream-equality.differs':
-          return 'Without the rule, the second cluster ends up [[|with other data]].';
+          return 'Without the rule, the second cluster ends up [[|with different data]].';
         case 'causality.earlier':
           return `Without the rule, [[|a newer write of ${says[1]} counts as older]]: nobody will read it.`;
         case 'tso-monotonic.granted-again':
@@ -48,16 +48,16 @@ export const breaking = {
           return 'Without the rule, [[|writes fail]] as soon as PD is gone.';
         case 'resolved-ts-safety.late-write':
         case 'resolved-ts-safety.sent':
-          return 'Without the rule, a store says “complete up to here”, and [[|an earlier write follows]].';
+          return 'Without the rule, a store publishes a resolved ts, and [[|an older write follows]].';
         case 'resolved-ts-safety.published':
         case 'resolved-ts-safety.initialized':
-          return 'Without the rule, a store says “complete up to here” [[|before it has looked]].';
+          return 'Without the rule, a store publishes a resolved ts [[|before its scan is complete]].';
         case 'resolved-ts-quorum.no-majority':
           return 'Without the rule, a store answers for a Region that [[|it may no longer lead]].';
         case 'resolved-ts-progress.stands-still':
         case 'resolved-ts-progress.never-told':
         case 'resolved-ts-progress.dead-lock':
-          return `Without the rule, [[|the copying of Region ${says[1]} stands still]].`;
+          return `Without the rule, [[|the replication of Region ${says[1]} stands still]].`;
         case 'snapshot-cut.out-of-order':
           return 'Without the rule, a store sends its changes [[|in the wrong order]].';
         case 'snapshot-cut.not-sent':
@@ -73,7 +73,7 @@ export const breaking = {
         case 'owner-writes.went-back':
           return 'Without the rule, [[|a former owner overwrites]] what its successor has stored.';
         case 'gc-safe-point.collected':
-          return 'Without the rule, [[|versions are thrown away]] that are still needed.';
+          return 'Without the rule, [[|garbage collection removes versions]] that are still needed.';
         case 'txn-atomicity.carried-in-part':
           return 'Without the rule, the second cluster shows [[|half a transaction]].';
         case 'txn-atomicity.half':
@@ -84,12 +84,12 @@ export const breaking = {
         case 'election-safety.other-leader':
           return `Without the rule, Region ${says[1]} has [[|two leaders in one term]].`;
         case 'merge-completeness.late-write':
-          return `Without the rule, Region ${says[1]} takes a write [[|after its end]].`;
+          return `Without the rule, Region ${says[1]} takes a write [[|after PrepareMerge]].`;
         case 'merge-completeness.source-gone':
         case 'merge-completeness.source-behind':
           return `Without the rule, a merge [[|leaves writes behind]] on store ${says[1]}.`;
         case 'merge-rollback.both':
-          return `Without the rule, store ${says[4]} [[|takes a merge back]] that store ${says[3]} has carried out.`;
+          return `Without the rule, store ${says[4]} [[|rolls back a merge]] that store ${says[3]} has applied.`;
         case 'stream-content.differs':
           return `Without the rule, ${says[2]} publishes [[|rows that TiKV never had]] at that position.`;
         case 'stream-alignment.took':
@@ -102,9 +102,9 @@ export const breaking = {
         case 'stream-created-below.ahead':
           return `Without the rule, ${says[2]} is [[|ahead of the view that it reads]].`;
         case 'stream-log-kept.truncated':
-          return `Without the rule, [[|changes are thrown away]] that ${says[4]} has not read.`;
+          return `Without the rule, [[|changes are truncated]] that ${says[4]} has not read.`;
         case 'leader-calm.lonely':
-          return `Without the rule, store ${says[2]} is alone and [[|calls one election after the other]].`;
+          return `Without the rule, store ${says[2]} is alone and [[|starts one election after another]].`;
         case 'leader-calm.still-leads':
           return `Without the rule, store ${says[2]} [[|believes that it still leads]], and its clients wait.`;
         default:
@@ -123,19 +123,19 @@ export const breaking = {
     lostWrite: (written: string | null, read: string | null) =>
       `${value(written)} was acknowledged before the read began, and the read returned ${value(read)}.`,
     money: 'money only moves between the accounts, so their sum cannot change.',
-    twoVersions: 'the same line of the same log has been carried out in two versions.',
+    twoVersions: 'two stores have applied different entries at the same log index.',
     wrote: (key: string, text: string | null) =>
       text === null ? `delete ${key}` : `write ${key} = ${value(text)}`,
     stamped: (ts: string) => `stamped ${ts}`,
     read: (key: string) => `read ${key}`,
     addsUp: (client: string) => `${client} adds all accounts up`,
-    carriedOut: (store: number, line: number) => `Store ${store} carries out line ${line}`,
+    carriedOut: (store: number, line: number) => `Store ${store} applies entry ${line}`,
     ofTerm: (term: number) => `term ${term}`,
     nothing: 'nothing',
     notHere: 'does not happen here',
     upstreamWrites: (key: string) => `${key} is written`,
     secondGets: (key: string) => `The second cluster gets ${key}`,
-    saidComplete: 'The second cluster is said to be complete',
+    saidComplete: 'The checkpoint says that the second cluster is complete',
     upTo: (ts: string) => `up to ${ts}`,
     agree: (seconds: string) => `these steps agree until ${seconds} s`,
     holds: 'the promise holds',
@@ -146,14 +146,14 @@ export const breaking = {
     next: 'Next rule',
     back: 'Back to the story',
     account: (number: string) => `Account ${number}`,
-    together: 'Together',
+    together: 'Total',
     inSecond: 'Second cluster',
     waitsFor: (change: string) => `locked: ${change}`,
-    line: 'line',
+    line: 'index',
     down: 'down',
-    leads: 'leads',
-    done: 'carried out',
-    written: 'only written',
+    leads: 'leader',
+    done: 'applied',
+    written: 'not applied yet',
     here: 'First cluster',
     there: 'Second cluster',
     version: (ts: string) => `version of ${ts}`,

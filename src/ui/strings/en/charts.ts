@@ -22,8 +22,7 @@ export const charts = {
   seriesLong: {
     'write-p50': 'Write duration, median',
     'write-p99': 'Write duration, 99th percentile',
-    'pre-propose-p99':
-      'Of a write, the time before it was proposed: lock, timestamps, encoding; 99th percentile',
+    'pre-propose-p99': 'Time before a write is proposed: lock, timestamps, encoding; 99th percentile',
     'cdc-p50': 'Upstream write to downstream write, median',
     'cdc-p99': 'Upstream write to downstream write, 99th percentile',
     'resolved-ts-lag': 'Changefeed resolved ts lag',

@@ -4,7 +4,7 @@ export const compare = {
     open: 'Compare with another run …',
     title: 'Compare',
     intro:
-      'The same arrivals twice: this run as it is, and a variant that differs in what you say. Only their difference can explain a different outcome.',
+      'The same arrivals twice: this run as it is, and a variant that you choose. Any difference in the outcome comes from that choice.',
     sides: { a: 'this run', b: 'variant' },
     what: 'What the variant does differently',
     kinds: {
@@ -37,8 +37,8 @@ export const compare = {
     until: 'Up to',
     run: 'Compare',
     stop: 'Stop',
-    nothing: 'Say what the variant does differently, then compare.',
-    same: 'A variant that differs in nothing is the same run.',
+    nothing: 'Choose how the variant differs, then compare.',
+    same: 'The variant does not differ from this run.',
     working: (percent: number) => `Running both: ${percent} %`,
     holds: 'all checks hold',
     violates: (ids: string) => `violates ${ids}`,
@@ -55,7 +55,7 @@ export const compare = {
       events: 'events handled',
       simMs: 'simulated, ms',
       ok: 'all checks hold',
-      drained: 'everything done and carried over',
+      drained: 'load finished and fully replicated',
       latency: '',
       write: 'write',
       read: 'read',

@@ -37,7 +37,7 @@ export const diagrams = {
     waiting: 'Asking the engine …',
     cut: 'More happened than one diagram holds: it ends early.',
     took: (words: string) => `${words} on the way`,
-    dropped: 'died on the way',
+    dropped: 'lost in flight',
     message: (label: string, from: string, to: string) => `${label}, ${from} → ${to}`,
     work: { timer: 'timer', disk: 'written to disk', work: 'worked off', other: '' },
   },

@@ -9,7 +9,7 @@ export const map = {
     families: 'Messages to show',
     family: (name: string, count: number) =>
       `${count} ${name} ${count === 1 ? 'message' : 'messages'} in flight; a click hides or shows them`,
-    noMessages: 'Nothing is on its way at this moment.',
+    noMessages: 'No message is in flight.',
     gone: 'This is no longer there.',
     notShown: (count: number) => `${count} more not drawn`,
     raftLog: 'raft log',
@@ -93,6 +93,6 @@ export const map = {
     'syncing-ts': 'ts sync',
     hibernated: 'asleep',
     transferring: 'transfer',
-    relaying: 'passes on',
+    relaying: 'relay',
   },
 } as const;

@@ -59,7 +59,7 @@ export const panels = {
   },
   checks: {
     times: (count: string) => `${count} times`,
-    intro: 'Oracles that fold over everything that happens. They share no code with what they judge.',
+    intro: 'Checks that read every event of the run. They share no code with the servers that they judge.',
     evaluations: 'evaluations',
     never: 'not evaluated yet',
     violated: (count: string) => `violated ${count} ×`,

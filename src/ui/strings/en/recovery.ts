@@ -6,7 +6,7 @@ export const recovery = {
     ifLost: (moment: string) => `If upstream is lost at ${moment}`,
     drag: 'Drag the disaster along the run. The lines show how much of the newest data each way loses (RPO).',
     moment: 'Moment of the disaster',
-    watermarks: 'How far changes have come by then',
+    watermarks: 'How far the changes have got by then',
     upstream: 'committed upstream',
     marks: {
       pulled: 'pulled by captures',
@@ -24,7 +24,7 @@ export const recovery = {
       switchover: 'Switchover',
     },
     does: {
-      nothing: 'The second cluster stays as the disaster left it. Nothing there says which moment that is.',
+      nothing: 'The second cluster stays as the disaster left it. It matches no known moment of upstream.',
       undo: 'Back to the last syncpoint, by the change log of the second cluster. This command was proposed for TiCDC and never built.',
       flashback: 'Back to the last syncpoint, by the old versions in the stores.',
       redo: 'Forward to the end of the redo log.',

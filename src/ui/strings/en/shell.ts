@@ -8,7 +8,7 @@ export const shell = {
     home: 'Raftide, all stories',
     version: '0.1.0',
     loading: 'Building the cluster …',
-    working: 'Going over the run again …',
+    working: 'Replaying the run …',
   },
   header: {
     inspect: 'Your cluster',

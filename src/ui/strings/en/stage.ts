@@ -72,7 +72,7 @@ export const stage = {
           : `${from} to ${to}`,
     span: {
       copies: (range: string) => `copies ${range}`,
-      waits: (range: string) => `${range} waits`,
+      waits: (range: string) => `waiting: ${range}`,
       prepares: (range: string) => `scans ${range}`,
       stops: (range: string) => `stops ${range}`,
       tookOver: (range: string) => `took over ${range}`,
@@ -89,7 +89,7 @@ export const stage = {
     noChangefeed: 'no changefeed',
     lost: (us: number) => `${brief(us)} lost`,
     lostMeans: (lost: number, torn: number) =>
-      `: ${lost} transaction${lost === 1 ? '' : 's'} missing${torn === 0 ? '' : `, ${torn} there in part`}`,
+      `: ${lost} transaction${lost === 1 ? '' : 's'} missing${torn === 0 ? '' : `, ${torn} incomplete`}`,
   },
   chart: {
     latency: 'Write latency',
@@ -109,7 +109,7 @@ export const stage = {
       isMine
         ? `without your ${clicks === 1 ? 'click' : `${clicks} clicks`}`
         : isDeath
-          ? 'had it lived'
+          ? 'without the crash'
           : 'without it',
     timeline: 'Timeline',
     described: (moment: string, medianUs: number | null) =>

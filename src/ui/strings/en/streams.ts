@@ -31,7 +31,7 @@ export const streams = {
     ready: (count: number) => `${count} ${count === 1 ? 'barrier' : 'barriers'} passed; `,
     log: (kB: string, readers: string) => `keeps ${kB} kB of log for ${readers}`,
     cost: (time: string) => `${time} a row`,
-    age: (view: string) => `How old the data are that a query of ${view} would read`,
+    age: (view: string) => `The age of the data that a query of ${view} would read`,
     query: 'query it',
     slow: 'slow it down',
     quick: 'speed it up',

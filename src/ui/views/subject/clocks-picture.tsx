@@ -133,7 +133,7 @@ function ClockRow({ clock, sheet: { em }, x, y, rowH, pastTs }: RowProps) {
       )}
       {isShown && (
         <g transform={`translate(${x(ts)} 0)`} className="drawing-moves">
-          <Dial x={0} y={y} r={r} ts={ts} tone={health === 'paused' ? 'plain' : tone} />
+          <Dial x={0} y={y} r={r} ts={ts} tone={tone} />
           <Text
             x={r + 0.4 * em}
             y={boundTs === null ? y : y - 0.3 * em}

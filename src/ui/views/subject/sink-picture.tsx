@@ -7,9 +7,9 @@ import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet, Tone } from './drawing.tsx';
 
 /** A capture's bar is full with this many rows. */
-const BACKLOG_FULL = 600;
+const BACKLOG_FULL = 300;
 /** More rows than this wait only when something is wrong. */
-const BACKLOG_HIGH = 150;
+const BACKLOG_HIGH = 120;
 const STRIPES_MAX = 7;
 
 /** The tapes' extent, and the captures' boxes above them. */

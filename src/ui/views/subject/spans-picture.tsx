@@ -1,4 +1,4 @@
-import { tenths } from '../../format.ts';
+import { lettersOf, tenths } from '../../format.ts';
 import { rect } from '../../scene/geometry.ts';
 import type { Rect } from '../../scene/geometry.ts';
 import { say } from '../../strings/later.ts';
@@ -59,16 +59,17 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
       </Text>
       {columns.map(({ span, startWords, endWords, holdings, lagUs }, column) => {
         const writers = holdings.flatMap((holding, row) => (canWrite(holding) ? [row] : []));
-        const isShared = writers.length > 1;
+        const isShared = writers.filter((row) => captures[row]?.health === 'up').length > 1;
+        const range = say.story.stage.range(startWords, endWords);
         const head = cell(0, column);
         const middle = head.x + head.w / 2;
         const [first = 0, last = first] = [writers[0], writers.at(-1)];
         const isLate = (lagUs ?? 0) > LATE_US;
         return (
           <g key={span}>
-            {head.w > 4.5 * em && (
+            {head.w > 0.58 * em * lettersOf(range) && (
               <Text x={middle} y={0.7 * em} align="middle">
-                {say.story.stage.range(startWords, endWords)}
+                {range}
               </Text>
             )}
             {isShared && (

@@ -183,13 +183,13 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
   'merge-meets-transfer': {
     title: '分裂、合并与转移相撞',
     shows:
-      '一个 Region 同时两次分裂，带过旧 epoch 的请求，合并前的转移，准备合并时死去的 store：每件都被拒绝、重试或等待，没有丢失。',
+      '一个 Region 同时两次分裂，带过旧 epoch 的请求，合并前的转移，一个 store 宕机时的合并：有的被拒绝或重试，没有任何丢失。',
     beats: {
       start: '两个 Region，轻负载。许多事即将同时发生。',
       stale: '客户端仍相信旧 Region：EpochNotMatch，答复中带新的。',
       transfer: '有人要合并一个 Region 时它换了 leader：一件接一件。',
-      dead: 'store 3 死了。合并要求每个 peer 都有日志：等待或放弃。',
-      back: 'store 3 回来并追上；合并可以继续。',
+      dead: 'store 3 宕机了，但合并照常进行：它的副本落后的条目很少，CommitMerge 可以把它们带上。',
+      back: 'store 3 重启，并从日志中 apply 这次合并。',
     },
   },
   'old-term-entry': {
