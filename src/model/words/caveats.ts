@@ -20,11 +20,12 @@ export type CaveatStatement = StatementOf<CaveatSentences>;
 
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
+const lacking = (lost: number, torn: number) =>
+  `downstream lacks ${counted(lost, 'acknowledged transaction')}${torn > 0 ? `, and parts of ${torn} more` : ''}`;
+
 export const caveatWords: WordsFor<CaveatSentences> = {
-  'damage.disaster': (lost, torn) =>
-    `downstream lacks ${counted(lost, 'acknowledged transaction')}, and parts of ${torn} more`,
-  'damage.unrecovered': (lost, torn, why) =>
-    `downstream lacks ${counted(lost, 'acknowledged transaction')}, and parts of ${torn} more; the recovery gave up: ${why}`,
+  'damage.disaster': (lost, torn) => lacking(lost, torn),
+  'damage.unrecovered': (lost, torn, why) => `${lacking(lost, torn)}; the recovery gave up: ${why}`,
   'damage.findings': (check, count, first) =>
     `${check} no longer holds (${counted(count, 'finding')}): ${first}`,
   'damage.left-behind': (count, keys) =>
