@@ -40,3 +40,22 @@ test('turning points are known from the beginning, however long the run and wher
   const after = asked(engine.value, 12e6, KINDS).filter(({ at }) => at >= 5e6);
   expect(after.map(({ event }) => event)).toEqual([{ kind: 'process.crashed', process: 'store-1' }]);
 });
+
+test('other kinds are known from the beginning only when they were asked for', () => {
+  const doc = must(libraryDoc('hlc-transfer'), 'the story');
+  const acknowledged = (keptKinds: readonly TraceKind[]) => {
+    const engine = createEngine(doc, { history: true, recordsMax: 20, keptKinds });
+    if (!engine.ok) throw new Error(engine.error);
+    engine.value.advance(5e6);
+    return engine.value.trace({
+      before: 5e6,
+      limit: 10,
+      kinds: ['client.acked'],
+      region: null,
+      process: null,
+      text: '',
+    }).records.length;
+  };
+  expect(acknowledged([])).toBeLessThan(3);
+  expect(acknowledged(['client.acked'])).toBe(3);
+});

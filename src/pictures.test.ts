@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { must } from './base/assert.ts';
+import { createEngine } from './engine/index.ts';
+import type { ScenarioDoc } from './scenario/document/document.ts';
+import { libraryDoc } from './scenario/library/index.ts';
+import { kindsToKeep, subjectFor } from './ui/subject/for-story.ts';
+import { pictureOf } from './ui/subject/picture.ts';
+import type { Picture, PictureOf } from './ui/subject/picture.ts';
+import { canWrite } from './ui/subject/spans.ts';
+import { recordsFor } from './ui/subject/subject.ts';
+
+/** Each picture is compared with what the engine counts in another way. */
+async function pictured<Is extends Picture['is']>(
+  is: Is,
+  story: string,
+  seconds: number,
+  change: Partial<ScenarioDoc> = {},
+) {
+  const doc = { ...must(libraryDoc(story), story), stopOnViolation: false, ...change };
+  const built = createEngine(doc, { history: true, keptKinds: kindsToKeep(doc) });
+  if (!built.ok) throw new Error(built.error);
+  const engine = built.value;
+  engine.advance(seconds * 1e6);
+  const subject = subjectFor(doc);
+  const records = await recordsFor(subject, engine.at, (filter) => Promise.resolve(engine.trace(filter)));
+  const picture = pictureOf(subject, engine.frame(), records);
+  expect(picture.is).toBe(is);
+  return { picture: picture as PictureOf<Is>, engine };
+}
+
+test('a new leader jumps out of the past, and without its rule it stays there', async () => {
+  const leaderOf = async (off: readonly string[]) =>
+    (await pictured('clocks', 'hlc-transfer', 3.2, { rules: { off } })).picture.clocks.find(
+      ({ leads }) => leads,
+    );
+  expect(await leaderOf([])).toMatchObject({
+    process: 'store-2',
+    isBehind: false,
+    jumpedFrom: expect.any(Number),
+  });
+  expect(await leaderOf(['R-RMT-LEADER'])).toMatchObject({
+    process: 'store-2',
+    isBehind: true,
+    jumpedFrom: null,
+  });
+});
+
+test('the duplicates in the files are the lines that they have in common', async () => {
+  const { picture, engine } = await pictured('sink', 'storage-sink', 12);
+  const lines = engine
+    .written()
+    .filter(({ path }) => path.endsWith('.csv'))
+    .flatMap(({ text }) => text.trim().split(/\r?\n/));
+  const [tape] = picture.targets[0]?.tapes ?? [];
+  expect(tape?.rows).toBe(lines.length);
+  expect(tape?.repeated).toBeGreaterThan(0);
+  expect(tape?.repeated).toBe(lines.length - new Set(lines).size);
+});
+
+test('a span has two writers only without its rule', async () => {
+  const writers = async (off: readonly string[]) =>
+    (await pictured('spans', 'owner-switch', 6, { rules: { off } })).picture.columns.map(
+      ({ holdings }) => holdings.filter(canWrite).length,
+    );
+  expect(await writers([])).toEqual([1, 1, 1]);
+  expect(await writers(['R-WAIT-UNDETERMINED'])).toEqual([1, 2, 1]);
+});
+
+test('the ribbons that are paid for carry the bill, and keep it when the load has ended', async () => {
+  const { picture, engine } = await pictured('relay', 'fr-three-az-learners', 2);
+  const paid = picture.copies.filter(({ isPaid }) => isPaid);
+  expect(picture.copies.map(({ from, to }) => `${from}>${to}`).sort()).toEqual([
+    '1>2',
+    '1>3',
+    '1>4',
+    '2>5',
+    '3>6',
+  ]);
+  expect(paid.map(({ to }) => to).sort()).toEqual([2, 3]);
+  const billed = () => engine.frame().links.reduce((sum, { usdPerMonth }) => sum + usdPerMonth, 0);
+  expect(picture.usdPerMonth).toBeCloseTo(billed(), 0);
+  engine.advance(8e6);
+  expect(engine.frame().replication?.usdPerMonth).toBeGreaterThan(10 * billed());
+});
+
+test('the gauges that have waited long enough are the alerts that fire', async () => {
+  const { picture, engine } = await pictured('alerts', 'alerts-fire', 24.5);
+  const full = picture.gauges.filter(({ heldS, forS }) => heldS !== null && heldS >= forS);
+  expect(full).not.toEqual([]);
+  expect(full.map(({ alert }) => alert)).toEqual([
+    ...new Set(engine.frame().alerts.map(({ alert }) => alert)),
+  ]);
+});
