@@ -137,3 +137,14 @@ test('damage that the user chose is a warning in run and sweep, and no failure',
   const json: unknown = JSON.parse((await run([...many, '--json'])).out);
   expect(json).toMatchObject({ ok: true, damage: [{ seed: 1, cause: skip, unit: 'keys' }], notJudged: [] });
 });
+
+test('a sweep names the steps of the script that its seeds could not carry out', async () => {
+  const step = 'at=0.1s splitRegion region=999';
+  const many = ['sweep', 'first-light', '--until', '200ms', '--do', step, '--seeds', '1..2', '--jobs', '1'];
+  expect(await run(many)).toMatchObject({
+    code: 0,
+    out: `note: the step "${step}" was not possible (2 seeds, first 1)\n2 seeds, 0 failures\n`,
+  });
+  const json: unknown = JSON.parse((await run([...many, '--json'])).out);
+  expect(json).toMatchObject({ refused: [1, 2].map((seed) => ({ seed, command: step })) });
+});

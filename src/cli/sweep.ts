@@ -39,6 +39,12 @@ interface Line {
 
 type Warned = Pick<Trial, 'seed' | 'damage' | 'notJudged'>;
 
+/** A step of the script that a seed could not carry out. */
+interface Refused {
+  readonly seed: number;
+  readonly command: string;
+}
+
 /** Seeds whose warnings the text spells out. `--json` has all. */
 const WARNED_SHOWN_MAX = 10;
 
@@ -75,6 +81,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
   const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), tasks.length, 'seeds');
   const failed: SweepAnswer[] = [];
   const warned: Warned[] = [];
+  const refused: Refused[] = [];
   let done = 0;
   let events = 0;
   const deeds = new Map<string, number>();
@@ -94,6 +101,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
     if (answer.value.failure !== null) failed.push(answer);
     const { seed, damage, notJudged } = answer.value;
     if (damage.length + notJudged.length > 0) warned.push({ seed, damage, notJudged });
+    refused.push(...answer.value.refused.map((command) => ({ seed, command })));
     counter.show(done, failed.length);
     return true;
   });
@@ -104,7 +112,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
   for (const answer of failed) if (answer.ok) lines.push(await lineOf(answer.value, base));
   if (args.has('--json')) {
     await io.out(
-      `${JSON.stringify({ scenario: doc.id, seeds: done, events, nemesis: args.has('--nemesis'), mix: args.has('--mix'), ok: lines.length === 0, failures: lines, damage: bySeed(warned, 'damage'), notJudged: bySeed(warned, 'notJudged'), deeds: Object.fromEntries(deeds), agents: Object.fromEntries(agents), paths: Object.fromEntries(paths) })}\n`,
+      `${JSON.stringify({ scenario: doc.id, seeds: done, events, nemesis: args.has('--nemesis'), mix: args.has('--mix'), ok: lines.length === 0, failures: lines, damage: bySeed(warned, 'damage'), notJudged: bySeed(warned, 'notJudged'), refused, deeds: Object.fromEntries(deeds), agents: Object.fromEntries(agents), paths: Object.fromEntries(paths) })}\n`,
     );
   } else {
     const text = lines.map(
@@ -119,7 +127,7 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
         ? [often, [...paths], [...agents]].map(countsLine).join('')
         : countsLine([...paths]);
     await io.out(
-      `${text.join('')}${warningLines(warned)}${counts}${done} ${done === 1 ? 'seed' : 'seeds'}, ${lines.length} ${lines.length === 1 ? 'failure' : 'failures'}${warningCounts(warned)}\n`,
+      `${text.join('')}${warningLines(warned)}${refusedLines(refused)}${counts}${done} ${done === 1 ? 'seed' : 'seeds'}, ${lines.length} ${lines.length === 1 ? 'failure' : 'failures'}${warningCounts(warned)}\n`,
     );
   }
   return ok(lines.length === 0 ? 0 : 1);
@@ -135,6 +143,17 @@ function warningLines(warned: readonly Warned[]): string {
     .flatMap((trial) => caveatLines(trial).map((line) => `seed ${trial.seed}: warning: ${line}\n`));
   const more = warned.length - WARNED_SHOWN_MAX;
   return lines.join('') + (more > 0 ? `… and ${more} more with warnings; --json lists them\n` : '');
+}
+
+/** A seed that skipped a step may be clean only because it never came to what the story is about. */
+function refusedLines(refused: readonly Refused[]): string {
+  return [...new Set(refused.map(({ command }) => command))]
+    .map((step) => {
+      const seeds = [...new Set(refused.filter(({ command }) => command === step).map(({ seed }) => seed))];
+      const which = seeds.length === 1 ? `seed ${seeds[0]}` : `${seeds.length} seeds, first ${seeds[0]}`;
+      return `note: the step "${step}" was not possible (${which})\n`;
+    })
+    .join('');
 }
 
 function warningCounts(warned: readonly Warned[]): string {
