@@ -41,7 +41,14 @@ export default defineConfig({
     rolldownOptions: {
       // Our getters have no side effects. Saying so drops the schemas that share a file with code the engine uses.
       treeshake: { propertyReadSideEffects: false },
-      output: { codeSplitting: { groups: [{ name: 'worker', tags: ['$initial'] }] } },
+      // WebKit evaluates a worker's entry module a second time when a later chunk imports it, so the entry must export nothing.
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'engine', tags: ['$initial'], test: (id) => !id.endsWith('/src/worker/worker.ts') },
+          ],
+        },
+      },
     },
   },
   preview: { strictPort: true },

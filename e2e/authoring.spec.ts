@@ -93,6 +93,6 @@ test('a moment outside of the run is refused in one line', async ({ page }) => {
   const sheet = page.getByRole('dialog', { name: 'Tell this run' });
   await sheet.getByLabel('Moment of caption 1').fill('soon');
   await sheet.getByRole('button', { name: 'Apply' }).click();
-  await expect(sheet.getByRole('alert')).toContainText('soon is no moment');
+  await expect(sheet.getByRole('alert')).toContainText('soon is not a moment');
   await expect(page.getByRole('dialog')).toHaveCount(1);
 });

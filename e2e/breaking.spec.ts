@@ -15,8 +15,8 @@ test('a rule’s story ends with the same run without the rule, stopped at the d
   );
   const safe = page.getByRole('region', { name: 'With the rule' });
   const broken = page.getByRole('region', { name: 'Without it' });
-  await expect(broken.getByRole('figure')).toHaveAccessibleName('Together: 203', { timeout: 15_000 });
-  await expect(safe.getByRole('figure')).toHaveAccessibleName('Together: 200');
+  await expect(broken.getByRole('figure')).toHaveAccessibleName('Total: 203', { timeout: 15_000 });
+  await expect(safe.getByRole('figure')).toHaveAccessibleName('Total: 200');
   await expect(broken.getByRole('listitem').last()).toContainText('203');
 
   await page.getByRole('button', { name: 'Look around in the broken run' }).click();

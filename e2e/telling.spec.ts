@@ -32,7 +32,7 @@ test('without a rule the page does not say that all is well', async ({ page }) =
 test('what a story is about is drawn large', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'half-committed', '4.1s');
-  await expect(page.getByRole('figure', { name: 'Together: 200' })).toBeVisible();
+  await expect(page.getByRole('figure', { name: 'Total: 200' })).toBeVisible();
   await openAt(page, 'h1-transfer-without-flush', '3.6s');
   await expect(page.locator('.subject-key [data-read]')).toContainText('v2');
   await openAt(page, 'old-term-entry', '9.4s');

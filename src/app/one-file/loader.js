@@ -9,18 +9,22 @@ void (async () => {
   const { entry, worker, page, engine, run } = await new Response(stream).json();
   const blob = (code) => URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
 
-  const { [worker]: main, ...others } = engine;
-  const further =
-    `const __f=${JSON.stringify(others)},__m={${JSON.stringify(worker)}:import.meta.url};` +
-    'const __u=(n)=>__m[n]??=URL.createObjectURL(new Blob([__f[n].replace(/(["\'`])\\.\\/([\\w.-]+\\.js)\\1/g,' +
-    "(_,q,d)=>q+__u(d)+q)],{type:'text/javascript'}));";
-  const module =
-    further +
-    main.replace(/import\((["'`])\.\/([\w.-]+\.js)\1\)/g, (_, quote, name) => `import(__u('${name}'))`);
+  /** Runs in the worker, so it uses nothing from here. A dynamic import gets its blob only when it is made, because it may lead in a circle. */
+  const linker = (modules) => {
+    const urls = {};
+    const link = (code) =>
+      code.replace(/(import\()?(["'`])\.\/([\w.-]+\.js)\2/g, (_, dynamic, quote, name) =>
+        dynamic === undefined ? quote + urlOf(name) + quote : `import(raftideModule('${name}')`,
+      );
+    const urlOf = (name) =>
+      (urls[name] ??= URL.createObjectURL(new Blob([link(modules[name])], { type: 'text/javascript' })));
+    return urlOf;
+  };
   // From a file no worker starts as a module, but it may load one that it has made itself. What it is told before is told again.
   globalThis.raftideWorker = blob(
-    `const early=[],keep=(event)=>early.push(event);addEventListener('message',keep);` +
-      `import(URL.createObjectURL(new Blob([${JSON.stringify(module)}],{type:'text/javascript'}))).then(()=>{removeEventListener('message',keep);` +
+    `self.raftideModule=(${linker})(${JSON.stringify(engine)});` +
+      `const early=[],keep=(event)=>early.push(event);addEventListener('message',keep);` +
+      `import(raftideModule('${worker}')).then(()=>{removeEventListener('message',keep);` +
       `for(const {data,ports} of early)dispatchEvent(new MessageEvent('message',{data,ports:[...ports]}))})`,
   );
 

@@ -20,7 +20,11 @@ export async function oneFile(link: string, title: string): Promise<Blob> {
   const entry = /src="\.\/assets\/([\w.-]+\.js)"/.exec(html)?.[1] ?? '';
   const worker = /["'`](worker-[\w-]+\.js)["'`]/.exec(texts.get(entry) ?? '')?.[1] ?? '';
   const engine = modulesOf(worker, texts);
-  const page = [...texts].filter(([name]) => name.endsWith('.js') && engine[name] === undefined);
+  // The bundler's own helpers are in a module that both use.
+  const isShared = (name: string) => texts.get(entry)?.includes(`./${name}`) === true;
+  const page = [...texts].filter(
+    ([name]) => name.endsWith('.js') && (engine[name] === undefined || isShared(name)),
+  );
   const files = {
     entry,
     worker,
