@@ -30,7 +30,7 @@ test('each of ten questions is answered from a pasted text, and answers lead to 
   await press(page, 'Try an example');
   await paste(page, slowTableLine(600, 2));
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(1);
-  await expect(page.getByRole('button', { name: 'A slow queue, all the way back' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Backpressure from a slow Kafka' })).toBeVisible();
   await paste(page, QUESTIONS.at(-1)?.[1] ?? '');
   await page.getByRole('region', { name: 'Who holds barriers back' }).getByRole('button').click();
   await expect(page).toHaveURL(/#\/ckpt-slow-view\?look=\w+$/);

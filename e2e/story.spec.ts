@@ -170,7 +170,7 @@ test('dragging the timeline seeks, and a step seeks to its moment', async ({ pag
 test('with reduced motion, Next takes the place of slow motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openFirst(page, '4.5s');
-  await button(page, 'Next').click();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(page.locator('[aria-current=step]')).toContainText('store 1 times out');
   await expect(page.getByRole('combobox', { name: 'Speed' }).locator(':checked')).toHaveText('¼ speed');
 });

@@ -44,7 +44,7 @@ test('a run that would take too much memory stops, says so, and leaves the page 
   const workload = [{ kind: 'bank', id: 'w', threads: 1_000, accounts: 1_000, sumPercent: 100 }];
   await page.evaluate((doc) => window.raftide.load(doc), { v: 1, id: 'large', workload });
   await seek(page, '10s');
-  await expect(page.getByText('it holds all the memory that a run may have')).toBeVisible();
+  await expect(page.getByText('it has reached its memory limit')).toBeVisible();
 });
 
 test('window.raftide has its calls, and what it loads stands in the title and the address', async ({

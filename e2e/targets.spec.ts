@@ -5,7 +5,7 @@ import { expect, openAt, test } from './helpers.ts';
 test('what was written can be taken along, and each changefeed has its card', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));
   await openAt(page, 'many-changefeeds', '4s');
-  await page.getByRole('button', { name: '→ kafka-1' }).click();
+  await page.getByRole('button', { name: /^kafka-1: / }).click();
   for (const id of ['cf-queue', 'cf-files', 'cf-sql']) await expect(page.getByText(id).first()).toBeVisible();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download the output (ZIP)' }).click();

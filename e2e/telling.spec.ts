@@ -34,7 +34,7 @@ test('what a story is about is drawn large', async ({ page }) => {
   await openAt(page, 'half-committed', '4.1s');
   await expect(page.getByRole('figure', { name: 'Total: 200' })).toBeVisible();
   await openAt(page, 'h1-transfer-without-flush', '3.6s');
-  await expect(page.locator('.subject-key [data-read]')).toContainText('v2');
+  await expect(page.locator('.stage-subject')).toContainText('get a → v2');
   await openAt(page, 'old-term-entry', '9.4s');
   await expect(page.locator('.subject-log tbody tr')).toHaveCount(3);
   await openAt(page, 'lease-in-merge', '2.5s');
@@ -44,8 +44,8 @@ test('what a story is about is drawn large', async ({ page }) => {
 });
 
 for (const [story, at, shown] of [
-  ['mq-consumer', '2s', /kafka-1.*messages/],
-  ['fr-2-2-1', '1.5s', /Zone 1 → Zone 2.*B\/s/],
+  ['mq-consumer', '2s', /Partition 0\d+ rows/],
+  ['fr-2-2-1', '1.5s', /Store 3relay.*2 paid copies/],
 ] as const)
   test(`the story view of ${story} shows what its captions speak of`, async ({ page }) => {
     await page.addInitScript(() => localStorage.setItem('raftide.look', 'story'));

@@ -6,8 +6,8 @@ import type { Source } from './svg.ts';
 /** How a view leaves the page as a picture. */
 export type PictureFormat = 'png' | 'svg';
 
-/** Buttons that also say something: the latency chart's legend, a story's steps, and which timestamps and changefeed its stage shows. */
-const LABELS = '[data-ref], [data-view=latency] *, .story-steps *, .stage .switch, .stage .switch *';
+/** Buttons that also say something: terms, the latency chart's legend, a story's steps, and which timestamps and changefeed its stage shows. */
+const LABELS = '[data-ref], .term, [data-view=latency] *, .story-steps *, .stage .switch, .stage .switch *';
 /** What belongs to handling a view and not to what it shows. */
 const CONTROLS = `:is(button, [role=tablist], fieldset, .story-foot):not(${LABELS})`;
 
