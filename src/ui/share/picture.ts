@@ -1,6 +1,6 @@
 import type { toCanvas } from 'html-to-image';
 import { must } from '../../base/assert.ts';
-import { SOURCE_FONT, SOURCE_H, svgOf } from './svg.ts';
+import { SOURCE_FONT, SOURCE_H, stampPaint, svgOf } from './svg.ts';
 import type { Source } from './svg.ts';
 
 /** How a view leaves the page as a picture. */
@@ -49,6 +49,7 @@ export async function imageOf(
   const { toSvg } = await import('html-to-image');
   const { backgroundColor } = getComputedStyle(document.body);
   const image = new Image();
+  stampPaint(view);
   image.src = (await toSvg(view, { backgroundColor, ...options })).replaceAll(UNWRITABLE, '%20');
   await image.decode();
   return image;

@@ -5,7 +5,15 @@ const SVG = 'http://www.w3.org/2000/svg';
 const FONT = ['font-family', 'font-size', 'font-style', 'font-weight', 'letter-spacing'];
 const COLOURS = ['fill', 'stroke', 'stop-color'];
 const STROKE = ['stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin', 'stroke-opacity'];
-const PAINT = [...STROKE, 'fill-opacity', 'opacity', 'paint-order', 'text-anchor', 'visibility'];
+const PAINT = [
+  ...STROKE,
+  'fill-opacity',
+  'opacity',
+  'paint-order',
+  'text-anchor',
+  'dominant-baseline',
+  'visibility',
+];
 
 /** The line below a picture that says which run and moment it shows. */
 export interface Source {
@@ -138,6 +146,12 @@ function painted(element: Element): Element {
   for (const child of element.childNodes)
     copy.append(child instanceof Element ? painted(child) : child.cloneNode());
   return copy;
+}
+
+/** Writes the paint of each shape in a subject's picture into its attributes, for a copier that loses the style sheet. On the page, the sheet still wins. */
+export function stampPaint(view: HTMLElement): void {
+  for (const shape of view.querySelectorAll('.drawing :is(rect, path, circle, polygon, text)'))
+    set(shape, valuesOf(['fill', 'stroke', ...STROKE, 'dominant-baseline'], getComputedStyle(shape)));
 }
 
 function valuesOf(names: readonly string[], style: CSSStyleDeclaration): Record<string, string> {
