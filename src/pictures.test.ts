@@ -76,7 +76,7 @@ test('the ribbons that are paid for carry the bill, and keep it when the load ha
     '2>5',
     '3>6',
   ]);
-  expect(paid.map(({ to }) => to).sort()).toEqual([2, 3]);
+  expect(paid.map(({ to }) => to).sort((a, b) => a - b)).toEqual([2, 3]);
   const billed = () => engine.frame().links.reduce((sum, { usdPerMonth }) => sum + usdPerMonth, 0);
   expect(picture.usdPerMonth).toBeCloseTo(billed(), 0);
   engine.advance(8e6);

@@ -53,8 +53,9 @@ const page: Page = {
   openStory: (id) => void openStory(id),
   link: () => makeLink(door, store, base),
   async copyLink() {
-    const { chapter, commands, doc } = store.getState();
-    const isUntouched = chapter !== null && JSON.stringify(commands) === JSON.stringify(doc?.commands);
+    const { chapter, commands, doc, look } = store.getState();
+    const isUntouched =
+      chapter !== null && look === 'story' && JSON.stringify(commands) === JSON.stringify(doc?.commands);
     const link = isUntouched ? ok(`${base}#/course/${chapter}`) : await page.link();
     if (!link.ok) {
       controller.toast('problem', link.error);

@@ -22,7 +22,7 @@ void (async () => {
   };
   // From a file no worker starts as a module, but it may load one that it has made itself. What it is told before is told again.
   globalThis.raftideWorker = blob(
-    `self.raftideModule=(${linker})(${JSON.stringify(engine)});` +
+    `self.raftideModule=(${linker.toString()})(${JSON.stringify(engine)});` +
       `const early=[],keep=(event)=>early.push(event);addEventListener('message',keep);` +
       `import(raftideModule('${worker}')).then(()=>{removeEventListener('message',keep);` +
       `for(const {data,ports} of early)dispatchEvent(new MessageEvent('message',{data,ports:[...ports]}))})`,
