@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Rng } from '../base/rng.ts';
+import { describe as lineOf } from '../model/describe.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -32,7 +33,7 @@ describe('the replayCheck', () => {
     for (const n of [4_999, 5_007]) expect(replayCheck.note(record(n), n * 7)).toBe(false);
     expect(replayCheck.note(record(5_000), 1)).toBe(false);
     expect(() => replayCheck.note(record(5_007), 1)).toThrow(
-      /record 5007 or one shortly before it, at 0\.050 s \(process\.crashed: store-0/,
+      /record 5007 or one shortly before it, at 0\.050 s \(process\.crashed: .*"store-0"/,
     );
     expect(() => replayCheck.note(record(10_001), 1)).toThrow(/record 10001 follows record 9999/);
     replayCheck.truncate(100);
@@ -62,7 +63,7 @@ describe('the trace store', () => {
     expect(store.window({ ...ALL, process: 'store-2', kinds: ['process.crashed'] }, Infinity).matched).toBe(
       20,
     );
-    expect(store.window({ ...ALL, text: 'STORE-2' }, Infinity).matched).toBe(20);
+    expect(store.window({ ...ALL, text: 'STORE-2', describe: lineOf }, Infinity).matched).toBe(20);
     expect(store.window({ ...ALL, kinds: ['run.drained'] }, Infinity).matched).toBe(0);
     expect(store.window({ ...ALL, region: 1 }, Infinity).matched).toBe(0);
   });

@@ -41,7 +41,7 @@ export const GRACE_US = 150_000;
 const STEP_US = 500_000;
 const BUDGET_MS = 200;
 const PICTURES = 16;
-/** The pictures of these subjects show any damage of their stories. */
+/** The pictures of these subjects show most damage of their stories. */
 const SHOWS_DAMAGE: ReadonlySet<Subject['is']> = new Set(['clocks', 'spans', 'sink', 'relay']);
 
 /** The document with the rule and without it; settings that only belong to a fault of the real system come with both. */
@@ -125,6 +125,8 @@ const asks = (engine: RunEngine) => (filter: TraceFilter) => engine.trace(filter
 
 function drawnFor(story: Subject, damaged: Damaged | null): Subject {
   if (story.is === 'clocks' && damaged?.is === 'key') return { is: 'clocks', key: damaged.key };
+  // A missing change is in no lane and on no tape.
+  if (damaged?.is === 'copy') return damaged;
   return SHOWS_DAMAGE.has(story.is) ? story : (damaged ?? story);
 }
 
