@@ -73,7 +73,7 @@ async function expectToWork(name, from) {
     'nodenext',
     'mine.ts',
   );
-  expect(run(folder, process.execPath, 'mine.js')).toMatch(/^\d+ .*lead.*\nevery check held\n$/);
+  expect(run(folder, process.execPath, 'mine.js')).toMatch(/^\d+ .*lead.*\nno promise was broken\n$/);
 
   const server = spawn(process.execPath, ['node_modules/raftide/scripts/bin.mjs'], {
     cwd: folder,
