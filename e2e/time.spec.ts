@@ -144,7 +144,7 @@ test('runs until a leader changes, a lag is above a bound, the log says somethin
   expect(await page.evaluate(() => window.raftide.runUntil('soon'))).toMatchObject({ ok: false });
 });
 
-test('steps: one event, one message, one tick, the next thing of the selection', async ({ page }) => {
+test('steps: one event, one message, one tick, the selection’s next event', async ({ page }) => {
   await openQuiet(page);
   await seek(page, '2s');
   let { at } = await momentOf(page);
@@ -158,7 +158,7 @@ test('steps: one event, one message, one tick, the next thing of the selection',
   await page.evaluate(() => window.raftide.select('region:2'));
   const before = await frameOf(page);
   await page.getByRole('button', { name: 'More steps' }).click();
-  await page.getByRole('menuitem', { name: /next thing of the selection/ }).click();
+  await page.getByRole('menuitem', { name: /selection’s next event/ }).click();
   const after = await frameOf(page);
   expect(after.traceLength).toBeGreaterThan(before.traceLength);
 });
