@@ -56,7 +56,7 @@ export const pictures = {
       name: (paid: number, usd: string) => `${some(paid, 'paid copy', 'paid copies')}, $${usd} a month`,
       direct: 'The leader sends every copy',
       relayed: 'Relayed within each zone',
-      against: (other: string, usd: string) => `${other}: $${usd}. Here:`,
+      against: (title: string, usd: string) => `${title} (otherwise $${usd})`,
       roles: {
         leader: 'leader',
         relay: 'relay',

@@ -43,7 +43,7 @@ export function RelayStage({ picture }: { picture: Picture }) {
           <>
             <RelayPicture
               {...{ picture, sheet }}
-              title={isPhone && other !== null ? words.against(otherTitle, usd(other.usdPerMonth)) : title}
+              title={isPhone && other !== null ? words.against(title, usd(other.usdPerMonth)) : title}
               against={other?.usdPerMonth ?? 0}
             />
             {box !== undefined && <DragHandle {...{ box, destinations }} name={words.move} />}

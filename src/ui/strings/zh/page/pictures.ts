@@ -56,7 +56,7 @@ export const pictures: Said<typeof english> = {
       name: (paid, usd) => `${paid} 份计费拷贝，每月 $${usd}`,
       direct: 'leader 发送每一份',
       relayed: '在可用区内转发',
-      against: (other, usd) => `${other}：$${usd}。这里：`,
+      against: (title, usd) => `${title}（否则为 $${usd}）`,
       roles: { leader: 'leader', relay: '转发者', follower: 'follower', learner: 'learner', empty: '无副本' },
       paid: (copies) => `${copies} 份计费拷贝`,
       aMonth: '每月',
