@@ -15,7 +15,7 @@ import { tideAt } from '../subject/outlines.ts';
 import { recordsOf } from '../subject/subject.ts';
 import type { Chapter, ChapterId } from './chapters.ts';
 
-/** What really happens: the options that are right, and a sentence with the run's figures. Each is computed, so it stays true in a changed run. */
+/** What really happens: the options that are right, and a sentence with the run's figures. It is computed for the story's own script. */
 export interface Answer {
   readonly right: readonly string[];
   readonly words: string;

@@ -147,7 +147,7 @@ export const course = {
           : `It was split at key ${key}, which has ${percent} % of the reads on its left.`,
       noWrite: 'The second write was not acknowledged.',
       clock: (former: string, later: string) =>
-        `v1 has timestamp ${former} and v2 has ${later}: a new leader first moves its clock past every write of its Region.`,
+        `v1 has timestamp ${former}, and v2 has ${later}. A new leader must stamp above every earlier write of its Region.`,
       resolved: (stuck: number, regions: number, us: number) =>
         `${stuck} of ${regions} Regions is stuck, and the whole checkpoint is ${tenths(us)} behind: it cannot pass the lowest resolved ts.`,
       capture: (start: string, resolved: string) =>

@@ -121,7 +121,7 @@ export const course: Said<typeof english> = {
         key === null ? '这个 Region 没有分裂。' : `它在键 ${key} 处分裂，左边有 ${percent} % 的读请求。`,
       noWrite: '第二次写入没有得到确认。',
       clock: (former, later) =>
-        `v1 的时间戳是 ${former}，v2 的是 ${later}：新 leader 先把时钟拨到本 Region 所有写入之后。`,
+        `v1 的时间戳是 ${former}，v2 的是 ${later}。新 leader 打的时间戳必须晚于本 Region 之前的所有写入。`,
       resolved: (stuck, regions, us) =>
         `${regions} 个 Region 中有 ${stuck} 个卡住，整个 checkpoint 落后 ${tenths(us)}：它不能超过最低的 resolved ts。`,
       capture: (start, resolved) =>
