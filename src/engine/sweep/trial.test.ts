@@ -46,6 +46,14 @@ describe('a trial under the nemesis', () => {
     expect(trial).toMatchObject({ ok: true, value: { failure: null } });
   });
 
+  test('that passed keeps its document on request, which replays it', () => {
+    const trial = runTrial(storyOf('nemesis-tikv', { untilUs: 6 * S }), { nemesis: true, keepDoc: true });
+    if (!trial.ok) throw new Error(trial.error);
+    const doc = must(trial.value.doc, 'its document');
+    expect(trial.value.failure).toBeNull();
+    expect(engineAt(doc, doc.untilUs).fingerprint).toBe(trial.value.fingerprint);
+  });
+
   test('a failure replays from its document, and shrinks to what it takes', () => {
     // Fails early: each attempt to shrink it is a short run.
     let seed = 1;

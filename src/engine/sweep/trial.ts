@@ -34,7 +34,7 @@ const UNSETTLED: readonly string[] = ['not-drained', 'replicas-differ'];
 export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
   readonly seed: number;
   readonly failure: Failure | null;
-  /** With every command that chance has added; replays the trial. Null when nothing failed. */
+  /** With every command that chance has added; replays the trial. Null when nothing failed, unless `keepDoc` asks for it. */
   readonly doc: ScenarioDoc | null;
   /** For the link to the failure. */
   readonly print: RunPrint;
@@ -58,6 +58,8 @@ export interface TrialOptions {
   readonly mix?: boolean;
   /** Ids of the checks that judge; all when absent. */
   readonly checks?: readonly string[] | undefined;
+  /** `Trial.doc` is there also when nothing failed. It then ends where the trial did. */
+  readonly keepDoc?: boolean;
 }
 
 /**
@@ -110,14 +112,14 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
     notJudged,
     // As it was given, so that a library story keeps its short link.
     doc:
-      failure === null
+      failure === null && options.keepDoc !== true
         ? null
         : {
             ...doc,
             workload: judged.workload,
             commands: played.commands,
-            untilUs: judged.untilUs,
-            stopWhenDrained: UNSETTLED.includes(failure.id),
+            untilUs: failure === null ? engine.at : judged.untilUs,
+            stopWhenDrained: failure !== null && UNSETTLED.includes(failure.id),
           },
     print: engine.print(failure?.at ?? 0),
     events: engine.events,
