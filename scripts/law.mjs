@@ -26,6 +26,7 @@ const FAULTS = 'src/faults/';
 const CHECKS = 'src/checks/';
 const SCENARIO = 'src/scenario/';
 const DUMP = 'src/dump/';
+const HUNT = 'src/hunt/';
 const SYSTEMS = 'src/systems/';
 const ENGINE = 'src/engine/';
 const WORKER = 'src/worker/';
@@ -54,6 +55,8 @@ const listed = [
   { path: SCENARIO, may: [BASE, MODEL], packages: ['valibot'], pure: true },
   // Facts about real clusters share no code with the simulated PD, so a test can hold one against the other.
   { path: DUMP, may: [BASE, MODEL, SCENARIO], pure: true },
+  // The search decides what to run and runs nothing, so that the page can steer it without loading the engine.
+  { path: HUNT, may: [BASE, MODEL, SCENARIO], pure: true },
 
   // One folder per simulated server, and two libraries: `timestamps/` is shared by PD and TiKV, `tikv-client/` by
   // everybody who reads and writes a TiKV cluster.
@@ -82,13 +85,17 @@ const listed = [
   // Benches that tests of several servers share; an oracle may judge them.
   { path: 'src/systems/testing/', may: [BASE, MODEL, SIM, RAFT, SYSTEMS, CHECKS], pure: true },
 
-  { path: ENGINE, may: [BASE, MODEL, FORMATS, SIM, RAFT, SYSTEMS, FAULTS, CHECKS, SCENARIO], pure: true },
+  {
+    path: ENGINE,
+    may: [BASE, MODEL, FORMATS, SIM, RAFT, SYSTEMS, FAULTS, CHECKS, SCENARIO, HUNT],
+    pure: true,
+  },
   // SQLite beside a run: never a part of it.
   { path: 'src/database/', may: [BASE, MODEL, FORMATS], packages: ['comlink', 'sql.js'] },
-  { path: WORKER, may: [BASE, MODEL, SCENARIO, ENGINE], packages: ['comlink'] },
+  { path: WORKER, may: [BASE, MODEL, SCENARIO, HUNT, ENGINE], packages: ['comlink'] },
   {
     path: UI,
-    may: [BASE, MODEL, FAULTS, SCENARIO, DUMP, 'src/worker/protocol.ts', 'src/database/client.ts'],
+    may: [BASE, MODEL, FAULTS, SCENARIO, DUMP, HUNT, 'src/worker/protocol.ts', 'src/database/client.ts'],
     packages: [
       'cmdk',
       'd3-array',
@@ -109,10 +116,15 @@ const listed = [
   },
   {
     path: 'src/app/',
-    may: [BASE, MODEL, SCENARIO, WORKER, UI, 'src/database/'],
+    may: [BASE, MODEL, SCENARIO, HUNT, WORKER, UI, 'src/database/'],
     packages: ['react', 'react-dom'],
   },
-  { path: 'src/package/', may: [BASE, MODEL, CHECKS, ENGINE, SCENARIO], packages: ['valibot'], pure: true },
+  {
+    path: 'src/package/',
+    may: [BASE, MODEL, CHECKS, ENGINE, SCENARIO, HUNT],
+    packages: ['valibot'],
+    pure: true,
+  },
   {
     path: 'src/cli/',
     may: [
@@ -121,6 +133,7 @@ const listed = [
       ENGINE,
       SCENARIO,
       DUMP,
+      HUNT,
       FAULTS,
       CHECKS,
       'src/raft/script/',

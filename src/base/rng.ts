@@ -3,6 +3,8 @@ import { assert } from './assert.ts';
 /** Words that tell all of a stream; the last one counts its draws. */
 export const RNG_WORDS = 4;
 
+const REROLL_DRAWS_MAX = 1_024;
+
 /**
  * A small deterministic random stream (sfc32: four 32-bit words, integer arithmetic only, so Node and
  * every browser agree). Streams are forked by name, not by order of creation: a part that is added to the
@@ -73,6 +75,11 @@ export class Rng {
   between(low: number, high: number): number {
     assert(low <= high, `between(${low}, ${high})`);
     return low + this.below(high - low + 1);
+  }
+
+  /** Skips a number of draws that depends on `salt`. The stream stays on its sequence, so a keyframe still only counts draws. */
+  reroll(salt: number): void {
+    for (let left = this.fork(`reroll/${salt}`).between(1, REROLL_DRAWS_MAX); left > 0; left--) this.next();
   }
 
   /** Writes down where it stands: {@link RNG_WORDS} words from `at` on. */

@@ -1,7 +1,8 @@
 /** The engine's entry point. */
 export { createEngine } from './engine.ts';
 export type * from './api.ts';
-export { shrink, type Shrunk } from './sweep/shrink.ts';
+export { doHuntJob } from './hunt/job.ts';
+export { shrink, type Shrunk } from './hunt/shrink.ts';
 export { violatedIn } from './sweep/exhibit.ts';
 export { runTrial, type Failure, type Trial, type TrialOptions } from './sweep/trial.ts';
 export { atOnce, Drill } from './drill/drill.ts';

@@ -52,6 +52,7 @@ type Shown =
   | 'pendingConfIndex'
   | 'electionElapsed'
   | 'randomizedElectionTimeout'
+  | 'rng'
   | 'hardState'
   | 'committedInTerm';
 

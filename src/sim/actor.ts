@@ -49,6 +49,8 @@ export interface Actor {
   clone(): Actor;
   /** What a new process finds on this one's disk. Called at restart. */
   afterCrash(): Actor;
+  /** Random streams that it holds itself, beside those of {@link Context.rng}. A reroll changes them. */
+  streams?(): Iterable<Rng>;
 }
 
 /** The one way out. Valid only during the call it was passed to. */

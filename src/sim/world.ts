@@ -48,7 +48,7 @@ export class World {
   traffic = new Traffic();
   fingerprint = new Fingerprint();
   traceLength = 0;
-  private readonly root: Rng;
+  private root: Rng;
   private readonly queue: TimedHeap<Item>;
   private readonly processes = new Map<ProcessId, Process>();
   private nextSeq = 1;
@@ -167,6 +167,7 @@ export class World {
 
   clone(): World {
     const copy = new World(this.config, this.queue.clone());
+    copy.root = this.root.clone();
     copy.now = this.now;
     copy.handled = this.handled;
     copy.conditions = this.conditions.clone();
@@ -437,6 +438,16 @@ export class World {
       process.streams.set(name, stream);
     }
     return stream;
+  }
+
+  /** Changes every later random draw, also those of streams that are forked later. What has been drawn stays. */
+  reroll(salt: number): void {
+    this.root.reroll(salt);
+    for (const { streams, out, actor, durable } of this.processes.values()) {
+      const network = [...out.values()].map(({ rng }) => rng);
+      const own = [...(actor.streams?.() ?? []), ...(durable?.streams?.() ?? [])];
+      for (const stream of [...streams.values(), ...network, ...own]) stream.reroll(salt);
+    }
   }
 
   trace(by: ProcessId, event: TraceEvent): void {

@@ -50,6 +50,7 @@ export const FAULT_HANDLERS = {
       world.healFault(id);
     },
   },
+  reroll: { whyNot: () => null, perform: ({ salt }, { world }) => world.reroll(salt) },
 } satisfies Partial<Handlers>;
 
 /** The action must have been validated. */

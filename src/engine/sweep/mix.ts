@@ -38,6 +38,8 @@ const GROUPS = [
   CHANGEFEED_ACTIONS,
   DISASTER_ACTIONS,
 ].map((group) => ACTION_KINDS.filter((kind) => kind in group));
+/** A reroll is nothing that an operator can do. */
+const OPERATIONS = ACTION_KINDS.filter((kind) => kind !== 'reroll');
 const SINGLE_KINDS = 8;
 
 /** After these little else can be done, so only one in so many draws of them counts. */
@@ -84,7 +86,7 @@ export class Mix implements Troublemaker {
     this.nextAt = rng.below(2 * this.electionUs);
     this.kinds = [
       ...GROUPS.filter(() => rng.below(5) < 2).flat(),
-      ...ACTION_KINDS.filter(() => rng.below(ACTION_KINDS.length) < SINGLE_KINDS),
+      ...OPERATIONS.filter(() => rng.below(OPERATIONS.length) < SINGLE_KINDS),
       ...ACTION_KINDS.filter((kind) => kind in STREAM_ACTIONS && doc.cluster.streaming !== undefined),
       'fault',
     ];

@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { createEngine } from '../index.ts';
 import { engineAt, storyOf } from '../testing.ts';
-import { shrink } from './shrink.ts';
+import { shrink } from '../hunt/shrink.ts';
 import { runTrial } from './trial.ts';
 
 const S = 1_000_000;

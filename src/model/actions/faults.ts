@@ -1,10 +1,11 @@
 import type { FaultStatement } from '../words/faults.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, param } from './declaration.ts';
+import { action, param, rangeParam } from './declaration.ts';
 
 const SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
+const SALT_MAX = 1_000_000;
 
-/** Faults of the catalogue in `src/faults/`, begun and ended. */
+/** Faults of the catalogue in `src/faults/`, begun and ended, and a change of luck. */
 export const FAULT_ACTIONS = {
   fault: action({
     words: 'Begin a fault of the catalogue; it lasts until it is healed.',
@@ -24,17 +25,26 @@ export const FAULT_ACTIONS = {
     example: 'heal id=f1',
     source: SOURCE,
   }),
+  reroll: action({
+    words: 'Change every later random draw: latencies, timeouts, and what clients do.',
+    params: { salt: rangeParam('number', 1, SALT_MAX, 'each number gives another future') },
+    says: ({ salt }) => ['do.reroll', salt],
+    example: 'reroll salt=1',
+    source: 'antithesis.com/docs/debugging/causality_analysis',
+  }),
 };
 
 export type FaultActionSentences = {
   /** Before it is known what it strikes. */
   'do.begin-fault-of-kind': [id: string, kind: string];
   'do.heal-fault': [id: string];
+  'do.reroll': [salt: number];
   'do.begin-fault': [id: string, fault: FaultStatement];
 };
 
 export const faultActionWords: WordsFor<FaultActionSentences> = {
   'do.begin-fault-of-kind': (id, kind) => `begin fault ${id}: ${kind}`,
+  'do.reroll': (salt) => `change the random draws from here on (future ${salt})`,
   'do.heal-fault': (id) => `heal fault ${id}`,
   'do.begin-fault': (id, fault) => `begin fault ${id}: ${fault}`,
 };

@@ -103,6 +103,8 @@ export class EtcdMember {
   private readonly options: EtcdMemberOptions;
   private readonly id: PeerId;
   private readonly settings: Settings;
+  /** The stream of each life's raft node is forked from this. */
+  private rng: Rng;
   private node: RawNode;
   private state: EtcdState;
   private applied = 0;
@@ -124,6 +126,7 @@ export class EtcdMember {
 
   constructor(options: EtcdMemberOptions) {
     this.options = options;
+    this.rng = options.rng.clone();
     this.id = options.members.indexOf(options.process) + 1;
     this.settings = resolveConfig({
       heartbeatTick: 1,
@@ -230,8 +233,13 @@ export class EtcdMember {
     this.goOn(ctx);
   }
 
+  streams(): Iterable<Rng> {
+    return [this.rng, this.node.rng];
+  }
+
   clone(): EtcdMember {
     const copy = new EtcdMember(this.options);
+    copy.rng = this.rng.clone();
     copy.node = this.node.clone();
     copy.state = this.state.clone();
     copy.applied = this.applied;
@@ -251,6 +259,7 @@ export class EtcdMember {
   /** Term, vote and log are on the disk. */
   afterCrash(): EtcdMember {
     const next = new EtcdMember(this.options);
+    next.rng = this.rng.clone();
     next.starts = this.starts;
     next.lastAsk = this.lastAsk;
     next.node = next.nodeOn(this.node.storage.clone());
@@ -441,7 +450,7 @@ export class EtcdMember {
   }
 
   private nodeOn(storage: MemoryStorage): RawNode {
-    const rng = this.options.rng.fork(`raft/${this.starts}`);
+    const rng = this.rng.fork(`raft/${this.starts}`);
     return startNode({ id: this.id, rng, storage, settings: this.settings });
   }
 }

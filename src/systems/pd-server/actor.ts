@@ -1,3 +1,4 @@
+import type { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import { PassingContext } from '../../sim/passing-context.ts';
@@ -93,6 +94,10 @@ export class PdServer implements Actor {
       this.etcd.disconnected(peer, etcd);
       this.pd.disconnected(peer, pd);
     });
+  }
+
+  streams(): Iterable<Rng> {
+    return this.etcd.streams();
   }
 
   clone(): PdServer {

@@ -1,3 +1,4 @@
+import type { Rng } from '../../base/rng.ts';
 import { needsZones } from '../../model/config.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { Actor, Context, Message, Misdirected, Timer, Work } from '../../sim/actor.ts';
@@ -401,6 +402,10 @@ export class StoreActor implements Actor {
   /** To look at. */
   get engine(): Store['engine'] {
     return this.s.engine;
+  }
+
+  streams(): Iterable<Rng> {
+    return [this.s.rng, ...[...this.s.peers.values()].map((peer) => peer.raft.rng)];
   }
 
   clone(): StoreActor {

@@ -191,6 +191,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     },
   },
   heal: { deed: (_, { words }) => deeds().endedFault(markNames(words)), steps: whatFollows },
+  reroll: { ...CHOSEN, steps: () => [] },
   dropMessage: CHOSEN,
   delayMessage: CHOSEN,
   duplicateMessage: CHOSEN,

@@ -189,6 +189,8 @@ export const INIT_TERM = 5;
 export class Store {
   readonly options: StoreOptions;
   readonly rules: StoreRules;
+  /** The streams of its raft nodes are forked from this. */
+  rng: Rng;
   engine: KvEngine;
   /** By Region. */
   peers = new IdMap<Peer>();
@@ -263,6 +265,7 @@ export class Store {
     private readonly raftSettings: Settings = raftSettingsOf(options),
   ) {
     this.options = options;
+    this.rng = options.rng.clone();
     this.engine = KvEngine.over(options.strings);
     this.pd = new PdMembers(options.pdMembers ?? [options.pd]);
     this.timestamps = new StoreTimestamps(options.config, options.rules, this.pd);
@@ -325,7 +328,7 @@ export class Store {
   makeRaft(region: RegionId, id: PeerId, storage: MemoryStorage, applied: number): RawNode {
     return startNode({
       id,
-      rng: this.options.rng.fork(`raft/${region}/${id}/${this.incarnation}`),
+      rng: this.rng.fork(`raft/${region}/${id}/${this.incarnation}`),
       storage,
       applied,
       settings: this.raftSettings,
@@ -352,6 +355,7 @@ export class Store {
   /** Without observers: the actor attaches its own. */
   clone(): Store {
     const copy = new Store(this.options, this.raftSettings);
+    copy.rng = this.rng.clone();
     copy.engine = this.engine.clone();
     for (const peer of this.peers.values()) copy.peers.set(peer.region.id, peer.clone());
     for (const [id, tombstone] of this.tombstones) copy.tombstones.set(id, tombstone);
@@ -387,6 +391,7 @@ export class Store {
   /** What a new process finds: durable raft state, the engine with its apply positions, tombstones. */
   afterCrash(): Store {
     const next = new Store(this.options, this.raftSettings);
+    next.rng = this.rng.clone();
     next.incarnation = this.incarnation + 1;
     // Ids of requests to PD must not be taken for those of the former process.
     next.nextId = this.nextId + 1_000_000;

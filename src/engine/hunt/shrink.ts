@@ -1,0 +1,29 @@
+import { Shrinker } from '../../hunt/shrink.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Failure } from '../sweep/trial.ts';
+import { doHuntJob } from './job.ts';
+
+export interface Shrunk {
+  readonly doc: ScenarioDoc;
+  readonly failure: Failure;
+  readonly tries: number;
+}
+
+/** Shrinks the failure of a trial on this thread, as a hunt does with its workers. */
+export function shrink(doc: ScenarioDoc, failure: Failure, checks?: readonly string[]): Shrunk {
+  const judged = { goal: { on: 'violation' }, checks, control: null } as const;
+  const first = doHuntJob({ ...judged, doc, nemesis: false });
+  if (!first.ok || first.value.finding?.check !== failure.id) return { doc, failure, tries: 1 };
+  const shrinker = new Shrinker({ ...first.value, finding: first.value.finding }, judged);
+  for (const jobs of shrinker.steps())
+    for (const [i, job] of jobs.entries()) {
+      const answer = doHuntJob(job);
+      if (answer.ok && !shrinker.hear(answer.value, i)) break;
+    }
+  const { finding, tries } = shrinker.best;
+  return {
+    doc: shrinker.best.doc,
+    failure: { id: finding.check, words: finding.words, at: finding.at },
+    tries,
+  };
+}

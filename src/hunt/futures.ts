@@ -1,0 +1,108 @@
+import type { SimTime } from '../model/time.ts';
+import { US_PER_MS } from '../model/time.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import type { HuntJob } from './job.ts';
+import type { Runner } from './runner.ts';
+import type { Branching, Failing, Futures, Later } from './state.ts';
+
+export const FUTURES_PER_MOMENT = 12;
+const MOMENTS = 12;
+/** Of more commands than this, only the last have moments of their own. */
+const COMMANDS_MAX = 5;
+const RESOLUTION_US = 10 * US_PER_MS;
+
+/** The run of `doc` up to and including `at`, and with other random draws from there. `future` counts from 0. */
+export function futureDoc(doc: ScenarioDoc, at: SimTime, later: Later, future: number): ScenarioDoc {
+  return {
+    ...doc,
+    commands: [
+      ...doc.commands.filter((command) => command.at <= at),
+      { at, do: 'reroll', salt: future + 1 },
+      ...(later === 'kept' ? doc.commands.filter((command) => command.at > at) : []),
+    ],
+  };
+}
+
+/** The start, the failure, just before and just after each command, and then the middles of the widest gaps. */
+export function momentsOf({ doc, finding }: Failing): readonly SimTime[] {
+  const given = [...new Set(doc.commands.map(({ at }) => at))].slice(-COMMANDS_MAX);
+  const around = given.flatMap((at) => [Math.max(0, at - 1), at]);
+  const moments = [...new Set([0, ...around, finding.seenAt])].sort((a, b) => a - b);
+  while (moments.length < MOMENTS) {
+    const gaps = moments.slice(1).map((at, i) => at - (moments[i] ?? 0));
+    const widest = gaps.indexOf(Math.max(...gaps));
+    const between = middleOf(moments[widest] ?? 0, moments[widest + 1] ?? 0);
+    if (between === null) break;
+    moments.splice(widest + 1, 0, between);
+  }
+  return moments;
+}
+
+/** A round moment about halfway; null when there is none between the two. */
+function middleOf(from: SimTime, to: SimTime): SimTime | null {
+  const middle = Math.round((from + to) / 2 / RESOLUTION_US) * RESOLUTION_US;
+  return middle > from && middle < to ? middle : null;
+}
+
+/** Runs the futures of a failing run, and reports the curves as they grow: first without the later commands, then with them. */
+export async function exploreFutures(
+  run: Failing,
+  judged: Pick<HuntJob, 'goal' | 'checks'>,
+  runner: Runner,
+  onFutures: (futures: Futures) => void,
+): Promise<void> {
+  const { doc } = run;
+  let futures: Futures = { dropped: [], kept: [], inevitable: null };
+  const update = (change: Partial<Futures>) => onFutures((futures = { ...futures, ...change }));
+  const add = (later: Later, branching: Branching) =>
+    update({ [later]: [...futures[later], branching].sort((a, b) => a.at - b.at) });
+  const jobsAt = (at: SimTime, later: Later): HuntJob[] =>
+    Array.from({ length: FUTURES_PER_MOMENT }, (_, future) => ({
+      ...judged,
+      doc: futureDoc(doc, at, later, future),
+      nemesis: false,
+      control: null,
+    }));
+  const curve = (moments: readonly SimTime[], later: Later) => {
+    const fails: boolean[] = [];
+    return runner.each(
+      moments.flatMap((at) => jobsAt(at, later)),
+      ({ finding }, i) => {
+        fails.push(finding !== null);
+        if (fails.length === FUTURES_PER_MOMENT)
+          add(later, { at: moments[Math.floor(i / FUTURES_PER_MOMENT)] ?? 0, fails: fails.splice(0) });
+        return true;
+      },
+    );
+  };
+
+  update({});
+  const moments = momentsOf(run);
+  await curve(moments, 'dropped');
+  if (runner.halted) return;
+
+  const lastEscape = futures.dropped.findLastIndex(({ fails }) => fails.includes(false));
+  let doomed = moments[lastEscape + 1];
+  if (doomed !== undefined) {
+    let open = moments[lastEscape] ?? doomed;
+    for (let at = middleOf(open, doomed); at !== null; at = middleOf(open, doomed)) {
+      let failed = 0;
+      await runner.each(jobsAt(at, 'dropped'), ({ finding }) => finding !== null && ++failed > 0);
+      if (runner.halted) return;
+      if (failed === FUTURES_PER_MOMENT) doomed = at;
+      else open = at;
+    }
+    if (!moments.includes(doomed))
+      add('dropped', { at: doomed, fails: Array.from({ length: FUTURES_PER_MOMENT }, () => true) });
+    const command = doc.commands.findLast(({ at }) => at === doomed) ?? null;
+    update({ inevitable: { at: doomed, command } });
+  }
+
+  // After the last command the two curves are the same runs.
+  const lastCommandAt = doc.commands.at(-1)?.at ?? 0;
+  update({ kept: futures.dropped.filter(({ at }) => at >= lastCommandAt) });
+  await curve(
+    moments.filter((at) => at < lastCommandAt),
+    'kept',
+  );
+}

@@ -1,0 +1,117 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import { exploreFutures } from './futures.ts';
+import type { Counts, HuntJob, Played, RunJobs, StopFlag } from './job.ts';
+import { NOT_AT_REST } from './job.ts';
+import { Runner } from './runner.ts';
+import { Shrinker } from './shrink.ts';
+import type { Dot, Find, HuntPlan, HuntState } from './state.ts';
+import { Trials } from './trials.ts';
+
+/** Trials that are handed out at once. */
+const ROUND = 24;
+
+/**
+ * Searches for a run that fails, shrinks it, and tries its futures. `onState` hears of every step; the last state is also the result.
+ * Fails with one line when the plan names no rule of ours, or its cluster cannot be built.
+ */
+export async function hunt(
+  plan: HuntPlan,
+  runJobs: RunJobs,
+  onState: (state: HuntState) => void,
+  stop: StopFlag = { aborted: false },
+): Promise<Result<HuntState>> {
+  const trials = Trials.of(plan);
+  if (!trials.ok) return trials;
+  const runner = new Runner(runJobs, stop);
+  let state = startOf(plan);
+  const update = (change: Partial<HuntState>) => onState((state = { ...state, ...change }));
+  const searching = () => state.find === null && state.tried.events < plan.budget && !runner.halted;
+
+  update({});
+  let last: HuntJob | undefined;
+  while (searching()) {
+    const from = state.next;
+    const jobs = Array.from({ length: ROUND }, (_, i) => trials.value.job(from + i));
+    await runner.each(jobs, (played, i) => {
+      last = jobs[i];
+      update(afterTrial(state, played, plan));
+      return searching();
+    });
+  }
+
+  const { find } = state;
+  if (find !== null && last !== undefined) {
+    const { goal, checks, control } = last;
+    const shrinker = new Shrinker(find, { goal, checks, control });
+    update({ phase: 'shrinking', shrunk: shrinker.best });
+    for (const jobs of shrinker.steps()) {
+      await runner.each(jobs, (played, i) => {
+        const more = shrinker.hear(played, i);
+        update({ shrunk: shrinker.best });
+        return more;
+      });
+      if (runner.halted) break;
+    }
+    if (plan.futures && !runner.halted)
+      await exploreFutures(shrinker.best, { goal, checks }, runner, (futures) =>
+        update({ phase: 'futures', futures }),
+      );
+  }
+  if (runner.problem !== null) return fail(runner.problem);
+  update({ phase: 'done', stopped: runner.halted });
+  return ok(state);
+}
+
+/** The state before the first trial. */
+export function startOf(plan: HuntPlan): HuntState {
+  return {
+    phase: 'hunting',
+    stopped: false,
+    dots: [],
+    next: plan.from,
+    tried: { runs: 0, events: 0, deeds: {}, paths: {} },
+    find: null,
+    unrelated: [],
+    shrunk: null,
+    futures: null,
+  };
+}
+
+function afterTrial(state: HuntState, played: Played, plan: HuntPlan): Partial<HuntState> {
+  const { tried, next: trial, unrelated } = state;
+  const { doc, finding, print } = played;
+  const outcome = outcomeOf(played);
+  const counted = {
+    dots: [...state.dots, { trial, base: doc.id, outcome, doc, finding }],
+    next: trial + 1,
+    tried: {
+      runs: tried.runs + 1,
+      // A run without events still takes its turn, so that every budget runs out.
+      events: tried.events + Math.max(1, played.events),
+      deeds: sum(tried.deeds, played.deeds),
+      paths: sum(tried.paths, played.paths),
+    },
+  };
+  if (finding === null || outcome === 'not-at-rest') return counted;
+  const control = outcome === 'unrelated' ? 'fails' : plan.off.length > 0 ? 'clean' : 'none';
+  const find: Find = { trial, base: doc.id, doc, finding, print, control };
+  if (outcome === 'failed') {
+    const kept = doc.commands.map((_, i) => i);
+    return { ...counted, find, shrunk: { doc, finding, print, kept, tries: 0, events: 0 } };
+  }
+  const known = unrelated.some((each) => each.finding.check === finding.check);
+  return known ? counted : { ...counted, unrelated: [...unrelated, find] };
+}
+
+function outcomeOf({ finding, control }: Played): Dot['outcome'] {
+  if (finding === null) return 'clean';
+  if (finding.check === NOT_AT_REST) return 'not-at-rest';
+  return control === null ? 'failed' : 'unrelated';
+}
+
+function sum(a: Counts, b: Counts): Counts {
+  const sums = { ...a };
+  for (const [name, count] of Object.entries(b)) sums[name] = (sums[name] ?? 0) + count;
+  return sums;
+}

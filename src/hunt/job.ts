@@ -1,0 +1,76 @@
+import type { Result } from '../base/result.ts';
+import type { RunCondition } from '../model/condition.ts';
+import type { RuleSet } from '../model/config.ts';
+import type { SimTime } from '../model/time.ts';
+import type { ViolationStatement } from '../model/words/violations/index.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import type { RunPrint } from '../scenario/link/run-print.ts';
+
+/** One run for `doHuntJob` in `engine/hunt/`. Jobs and answers are plain data, so that they can be sent to a worker. */
+export interface HuntJob {
+  readonly doc: ScenarioDoc;
+  readonly goal: RunCondition;
+  /** The nemesis adds its faults to the script. */
+  readonly nemesis: boolean;
+  /** With the nemesis: at this share of its commands, the faults that stand are held for `us` longer. */
+  readonly hold?: { readonly percent: number; readonly us: SimTime } | undefined;
+  /** Ids of the checks that judge; all when absent. */
+  readonly checks?: readonly string[] | undefined;
+  /** A run that fails is repeated with these rules. */
+  readonly control: RuleSet | null;
+}
+
+/** The `check` of a finding that is a condition, and no violation. */
+export const GOAL_MET = 'goal';
+/** The `check` of a run that was healed and did not come to rest. */
+export const NOT_AT_REST = 'not-drained';
+
+/** How a run failed. */
+export interface Finding {
+  /** Id of a check, `goal`, `not-drained`, `replicas-differ` or `assertion`. */
+  readonly check: string;
+  /** The violation; null where no check reported it. */
+  readonly says: ViolationStatement | null;
+  /** In English. */
+  readonly words: string;
+  readonly at: SimTime;
+  /** When it was noticed: some checks see a violation only later. */
+  readonly seenAt: SimTime;
+}
+
+export type Counts = Readonly<Record<string, number>>;
+
+export interface Played {
+  /** Replays the run without the nemesis. After a failure it has no further command, and ends 2 s later. */
+  readonly doc: ScenarioDoc;
+  readonly finding: Finding | null;
+  /** How the control failed; null when it was clean, or not run. */
+  readonly control: Finding | null;
+  /** For the link to the failure. */
+  readonly print: RunPrint;
+  /** Of every run that the job took. */
+  readonly events: number;
+  /** Indexes of the commands that were not possible. */
+  readonly refused: readonly number[];
+  /** How often each action was carried out and each fault began. */
+  readonly deeds: Counts;
+  /** How often each rare event happened, such as a merge or a snapshot. */
+  readonly paths: Counts;
+}
+
+/** A failure means that the cluster cannot be built. */
+export type HuntAnswer = Result<Played>;
+
+/**
+ * Does jobs, lower indexes first, and reports each answer with the index of its job, in any order. Once `onAnswer` has returned
+ * false it starts no other job, and may drop those under way. Resolving with answers missing stops the hunt.
+ */
+export type RunJobs = (
+  jobs: readonly HuntJob[],
+  onAnswer: (answer: HuntAnswer, index: number) => boolean,
+) => Promise<void>;
+
+/** An `AbortSignal` will do. */
+export interface StopFlag {
+  readonly aborted: boolean;
+}

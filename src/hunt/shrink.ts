@@ -1,0 +1,186 @@
+import { must } from '../base/assert.ts';
+import { US_PER_MS } from '../model/time.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import type { HuntJob, Played } from './job.ts';
+import type { Failing, Shrunk } from './state.ts';
+
+/** Each candidate is a whole run. These bound the work for a failure that needs many commands, or a large cluster. */
+const TRIES_MAX = 240;
+const EVENTS_MAX = 1_000_000;
+/** So many candidates are handed out at once; the first that still fails is taken. */
+const AT_ONCE = 8;
+const ROUNDINGS_US = [500 * US_PER_MS, 100 * US_PER_MS, 10 * US_PER_MS];
+
+interface Candidate {
+  readonly doc: ScenarioDoc;
+  readonly kept: readonly number[];
+}
+
+/** Yields jobs. Its driver shows their answers to `hear`, in order, until that returns false. */
+type Steps<T> = Generator<readonly HuntJob[], T, void>;
+
+/**
+ * Makes a failing run smaller for as long as the same check fails and the control stays clean. It runs nothing itself, so that the
+ * hunt can drive it with workers, and a sweep on its own thread.
+ */
+export class Shrinker {
+  best: Shrunk;
+  private refused: readonly number[] = [];
+  private offered: readonly Candidate[] = [];
+  private taken = -1;
+
+  constructor(
+    found: Failing,
+    private readonly judged: Pick<HuntJob, 'goal' | 'checks' | 'control'>,
+  ) {
+    const { doc, finding, print } = found;
+    this.best = { doc, finding, print, kept: doc.commands.map((_, i) => i), tries: 0, events: 0 };
+  }
+
+  *steps(): Steps<void> {
+    yield* this.first([this.keeping(() => false), this.best]);
+    yield* this.dropRefused();
+    yield* this.dropInChunks();
+    yield* this.dropSingly();
+    const before = this.best.doc;
+    yield* this.lighten();
+    yield* this.roundTimes();
+    if (this.best.doc !== before) yield* this.dropSingly();
+    yield* this.dropRefused();
+  }
+
+  hear({ doc, finding, control, print, events, refused }: Played, index: number): boolean {
+    const { best } = this;
+    const spent = { tries: best.tries + 1, events: best.events + events };
+    if (finding?.check !== best.finding.check || control !== null) {
+      this.best = { ...best, ...spent };
+      return !this.exhausted;
+    }
+    // The answer lacks the commands that came after the failure.
+    const kept = must(this.offered[index], 'the candidate of an answer').kept.slice(0, doc.commands.length);
+    this.best = { doc, finding, print, kept, ...spent };
+    this.refused = refused;
+    this.taken = index;
+    return false;
+  }
+
+  private get exhausted(): boolean {
+    return this.best.tries >= TRIES_MAX || this.best.events >= EVENTS_MAX;
+  }
+
+  /** Takes the first candidate that still fails, and returns its index; −1 when none does. */
+  private *first(candidates: readonly Candidate[]): Steps<number> {
+    for (let from = 0; from < candidates.length && !this.exhausted; from += AT_ONCE) {
+      this.offered = candidates.slice(from, from + AT_ONCE);
+      this.taken = -1;
+      yield this.offered.map(({ doc }) => ({ ...this.judged, doc, nemesis: false }));
+      if (this.taken >= 0) return from + this.taken;
+    }
+    return -1;
+  }
+
+  /** Goes once through a list of candidates that is made anew after each success. */
+  private *pass(candidates: () => readonly Candidate[]): Steps<boolean> {
+    for (let from = 0, any = false; ; any = true) {
+      const taken = yield* this.first(candidates().slice(from));
+      if (taken < 0) return any;
+      from += taken;
+    }
+  }
+
+  private keeping(keep: (index: number) => boolean): Candidate {
+    const { doc, kept } = this.best;
+    return {
+      doc: { ...doc, commands: doc.commands.filter((_, i) => keep(i)) },
+      kept: kept.filter((_, i) => keep(i)),
+    };
+  }
+
+  private without(indexes: readonly number[]): Candidate {
+    return this.keeping((i) => !indexes.includes(i));
+  }
+
+  private changed(change: Partial<ScenarioDoc>): Candidate {
+    return { doc: { ...this.best.doc, ...change }, kept: this.best.kept };
+  }
+
+  /** A command that has become impossible does nothing, and would puzzle whoever replays the run. */
+  private *dropRefused(): Steps<void> {
+    if (this.refused.length > 0) yield* this.first([this.without(this.refused)]);
+  }
+
+  /** Halves, then quarters, down to one unit at a time. */
+  private *dropInChunks(): Steps<void> {
+    const units = () => unitsOf(this.best.doc.commands);
+    for (let size = units().length; size > 1;) {
+      size = Math.ceil(Math.min(size, units().length) / 2);
+      yield* this.pass(() => chunksOf(units(), size).map((chunk) => this.without(chunk.flat())));
+    }
+  }
+
+  /** A run that must come to rest keeps its healing: without it, it fails for no interesting reason. */
+  private *dropSingly(): Steps<void> {
+    const parts = () => {
+      const { commands, stopWhenDrained } = this.best.doc;
+      const units = unitsOf(commands);
+      if (stopWhenDrained) return units;
+      return units.flatMap((unit) => (unit.length > 1 ? [unit, ...unit.slice(1).map((i) => [i])] : [unit]));
+    };
+    while (yield* this.pass(() => parts().map((part) => this.without(part))));
+  }
+
+  private *lighten(): Steps<void> {
+    yield* this.pass(() => {
+      const { workload, churn } = this.best.doc;
+      const fewerThreads = workload.flatMap((spec, i) =>
+        'threads' in spec && spec.threads > 1
+          ? [workload.with(i, { ...spec, threads: Math.ceil(spec.threads / 2) })]
+          : [],
+      );
+      return [
+        ...churn.map((_, i) => this.changed({ churn: churn.toSpliced(i, 1) })),
+        ...workload.map((_, i) => this.changed({ workload: workload.toSpliced(i, 1) })),
+        ...fewerThreads.map((lighter) => this.changed({ workload: lighter })),
+      ];
+    });
+  }
+
+  private *roundTimes(): Steps<void> {
+    const { commands, untilUs } = this.best.doc;
+    const candidates: Candidate[] = [];
+    for (const unit of ROUNDINGS_US) {
+      if (commands.every(({ at }) => at % unit === 0)) break;
+      const round = (at: number) => Math.min(untilUs, Math.round(at / unit) * unit);
+      candidates.push(this.changed({ commands: commands.map((each) => ({ ...each, at: round(each.at) })) }));
+    }
+    yield* this.first(candidates);
+  }
+}
+
+function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
+  return all.flatMap((_, i) => (i % size === 0 ? [all.slice(i, i + size)] : []));
+}
+
+/** Indexes of the commands that belong together: a fault and its end, a crash and its restart. */
+export function unitsOf(commands: readonly ScenarioCommand[]): readonly (readonly number[])[] {
+  const units: number[][] = [];
+  const open = new Map<string, number[]>();
+  for (const [i, command] of commands.entries()) {
+    const subject =
+      command.do === 'fault' || command.do === 'heal'
+        ? `fault ${command.id}`
+        : 'process' in command
+          ? `process ${command.process}`
+          : '';
+    const known = open.get(subject);
+    if (known !== undefined) {
+      known.push(i);
+    } else {
+      const unit = [i];
+      units.push(unit);
+      if (subject !== '') open.set(subject, unit);
+    }
+    if (command.do === 'restart' || command.do === 'resume' || command.do === 'heal') open.delete(subject);
+  }
+  return units;
+}
