@@ -5,7 +5,14 @@ import { checkParams, numberOf, numberParam, offsetParam, processParam, textOf }
 const params = [
   processParam('process', 'whose wall clock'),
   offsetParam('offsetUs', 'how far it is ahead (negative: behind)', 1_000_000),
-  numberParam('driftPpm', 'how much it gains per million', 0, -100_000, 100_000),
+  numberParam(
+    'driftPpm',
+    'how much it gains per million',
+    0,
+    -100_000,
+    100_000,
+    [-100_000, -1_000, 0, 1_000, 100_000],
+  ),
 ];
 
 export const clockSkew: FaultKind = {

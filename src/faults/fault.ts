@@ -46,6 +46,8 @@ export interface FaultParam {
   /** For numbers, inclusive. */
   readonly min: number;
   readonly max: number;
+  /** For numbers, what the nemesis draws from: the values that matter, or the Regions that exist. */
+  readonly drawn?: readonly number[] | 'region';
 }
 
 /** Longest extra delay and largest clock error: an hour, as long as a run can be. */
@@ -82,8 +84,9 @@ export function numberParam(
   standard: number,
   min: number,
   max: number,
+  drawn: NonNullable<FaultParam['drawn']>,
 ): FaultParam {
-  return { ...base, name, type: 'number', words, standard, min, max };
+  return { ...base, name, type: 'number', words, standard, min, max, drawn };
 }
 
 export function choiceParam(

@@ -3,7 +3,17 @@ import { checkParams, numberOf, numberParam } from './fault.ts';
 import { linkParams, endsOf, onLink } from './link.ts';
 
 /** One message in a hundred: with TCP beneath, loss for good shows as a reset of the connection. */
-const params = [...linkParams(), numberParam('lossPpm', 'lost messages per million', 10_000, 1, 1_000_000)];
+const params = [
+  ...linkParams(),
+  numberParam(
+    'lossPpm',
+    'lost messages per million',
+    10_000,
+    1,
+    1_000_000,
+    [10_000, 50_000, 200_000, 500_000],
+  ),
+];
 
 export const lossyLink: FaultKind = {
   id: 'lossy-link',

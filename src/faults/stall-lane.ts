@@ -8,7 +8,7 @@ const LANES = ['apply', 'cdc', 'scan', 'check-leader', 'storage', 'snapshot', 'l
 const params = [
   processParam('process', 'a store'),
   choiceParam('lane', 'which worker', LANES, 'apply'),
-  numberParam('region', 'only the work of this Region; 0 for all', 0, 0, 1_000_000_000),
+  numberParam('region', 'only the work of this Region; 0 for all', 0, 0, 1_000_000_000, 'region'),
 ];
 
 export const stallLane: FaultKind = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
-import { Nemesis } from '../sweep/nemesis.ts';
+import { Nemesis } from '../sweep/nemesis/index.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
 test('clusters in trouble look the same when the run goes back to them', () => {

@@ -17,9 +17,12 @@ import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Engine } from '../api.ts';
-import { drawFault, putRight } from './nemesis.ts';
-import type { Troublemaker } from './nemesis.ts';
-import { streamTrouble } from './stream-trouble.ts';
+import { completeAim } from './nemesis/aim.ts';
+import { electionUsOf } from './nemesis/chance.ts';
+import { drawFault } from './nemesis/faults.ts';
+import { putRight } from './nemesis/healing.ts';
+import type { Troublemaker } from './nemesis/index.ts';
+import { streamTrouble } from './nemesis/streams.ts';
 
 /** In election timeouts, so that a mix fits the clocks of any story. */
 const MIX_ELECTIONS = 5;
@@ -80,7 +83,7 @@ export class Mix implements Troublemaker {
   constructor(doc: ScenarioDoc) {
     const rng = Rng.fromSeed(doc.seed).fork(`mix/${doc.id}`);
     this.rng = rng;
-    this.electionUs = doc.config.raft.electionTicks * doc.config.raft.tickUs;
+    this.electionUs = electionUsOf(doc);
     this.untilUs = MIX_ELECTIONS * this.electionUs;
     this.healedByUs = Math.min(LIMITS.untilUs, this.untilUs + HEALING_ELECTIONS * this.electionUs);
     this.nextAt = rng.below(2 * this.electionUs);
@@ -114,8 +117,11 @@ export class Mix implements Troublemaker {
 
   /** Null where the drawn values make no action. */
   draw(kind: ActionKind, frame: Frame): Action | null {
-    const { rng } = this;
-    if (kind === 'fault') return drawFault(this.one(FAULTS), `m${rng.below(4)}`, frame, rng);
+    const { rng, electionUs } = this;
+    if (kind === 'fault') {
+      const aim = completeAim({}, frame, rng);
+      return drawFault(this.one(FAULTS), `m${rng.below(4)}`, { frame, aim, electionUs, rng });
+    }
     if (kind === 'sql') return streamTrouble(frame, rng).find((action) => action.do === 'sql') ?? null;
     const words = Object.entries<Param>(DECLARATIONS[kind].params)
       .filter(([, { optional }]) => !optional || rng.below(3) === 0)

@@ -14,8 +14,9 @@ import { createEngine } from '../engine.ts';
 import type { Tally } from './agents.ts';
 import { agentTally } from './agents.ts';
 import { lightened, Mix } from './mix.ts';
-import { endOfTrouble, Nemesis } from './nemesis.ts';
-import type { Troublemaker } from './nemesis.ts';
+import { Nemesis } from './nemesis/index.ts';
+import type { Troublemaker } from './nemesis/index.ts';
+import { endOfTrouble } from './nemesis/swarm.ts';
 import { RarePaths } from './rare-paths.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 
@@ -34,12 +35,14 @@ const UNSETTLED: readonly string[] = ['not-drained', 'replicas-differ'];
 export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
   readonly seed: number;
   readonly failure: Failure | null;
-  /** With every command that chance has added; replays the trial. Null when nothing failed, unless `keepDoc` asks for it. */
+  /** With every command, load and setting that chance has drawn; replays the trial. Null when nothing failed, unless `keepDoc` asks for it. */
   readonly doc: ScenarioDoc | null;
   /** For the link to the failure. */
   readonly print: RunPrint;
   readonly events: number;
   readonly commands: number;
+  /** What the nemesis drew for this seed: its kinds of trouble first, then what it aimed at, the load and the settings. */
+  readonly swarm: readonly string[];
   /** How often each operation was carried out and each fault began: chance may never draw what a sweep is to prove. */
   readonly deeds: Readonly<Record<string, number>>;
   /** Under the nemesis, where replicas pass entries on: what became of those; else empty. */
@@ -54,6 +57,8 @@ export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
 export interface TrialOptions {
   /** Random faults and operations in the first half of the run; the second half is for healing and draining. */
   readonly nemesis: boolean;
+  /** The nemesis leaves the document's settings and load alone, except that the load ends with the trouble. */
+  readonly asGiven?: boolean;
   /** Random actions of any kind take the place of the script. They may leave a cluster that never comes to rest. */
   readonly mix?: boolean;
   /** Ids of the checks that judge; all when absent. */
@@ -67,8 +72,9 @@ export interface TrialOptions {
  * it must also come to rest: every write answered, every change arrived, and the same log and data in all replicas of a Region.
  * After a disaster only the recovery has to end.
  */
-export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial> {
-  const nemesis = options.nemesis ? new Nemesis(doc) : null;
+export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Trial> {
+  const nemesis = options.nemesis ? new Nemesis(given, options.asGiven) : null;
+  const doc = nemesis?.doc ?? given;
   const mix = options.mix === true ? new Mix(doc) : null;
   const chance = mix ?? nemesis;
   const mustRest = mix === null && (doc.stopWhenDrained || nemesis !== null);
@@ -92,7 +98,10 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
   if (!built.ok) return built;
   const engine = built.value;
   const paths = new RarePaths(doc, options.nemesis);
-  engine.onRecord = ({ event }) => paths.observe(event);
+  engine.onRecord = (record) => {
+    paths.observe(record.event);
+    nemesis?.observe(record);
+  };
   let failure: Failure | null = null;
   try {
     if (chance !== null) trouble(engine, chance);
@@ -124,6 +133,7 @@ export function runTrial(doc: ScenarioDoc, options: TrialOptions): Result<Trial>
     print: engine.print(failure?.at ?? 0),
     events: engine.events,
     commands: played.commands.length,
+    swarm: nemesis?.names ?? [],
     deeds: deedsOf(played.commands),
     agents:
       nemesis === null || doc.config.replication.mode === 'leader'
@@ -147,7 +157,7 @@ function deedsOf(commands: ScenarioDoc['commands']): Readonly<Record<string, num
 /** A load without an end could never drain. */
 function endingBy(spec: WorkloadSpec, endUs: SimTime): WorkloadSpec {
   if (!('endAtUs' in spec) || (spec.endAtUs !== 0 && spec.endAtUs <= endUs)) return spec;
-  return { ...spec, endAtUs: endUs };
+  return { ...spec, endAtUs: Math.max(endUs, spec.startAtUs) };
 }
 
 /** Short against any story, long against the looking. */
@@ -191,15 +201,17 @@ const IDLE_TROUBLE_US = 20 * US_PER_S;
 
 function trouble(engine: Engine, nemesis: Troublemaker): void {
   let endUs = nemesis.untilUs;
-  while (nemesis.nextAt < endUs) {
-    engine.advance(nemesis.nextAt);
+  for (;;) {
+    const goal = () => Math.min(nemesis.nextAt, endUs);
+    while (nemesis.isWatching === true && !engine.ended && engine.at < goal()) engine.advance(goal(), 1);
+    engine.advance(goal());
     if (engine.ended) return;
+    if (nemesis.nextAt >= endUs) break;
     if (engine.doc.commands.length >= LIMITS.commands - COMMANDS_FOR_HEALING) return nemesis.heal(engine);
     nemesis.strike(engine);
     if (engine.drained) endUs = Math.min(endUs, engine.at + IDLE_TROUBLE_US);
   }
-  engine.advance(endUs);
-  if (!engine.ended) nemesis.heal(engine);
+  nemesis.heal(engine);
 }
 
 function verdict(engine: Engine, mustRest: boolean): Failure | null {

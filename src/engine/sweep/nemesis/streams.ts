@@ -1,10 +1,10 @@
-import { must } from '../../base/assert.ts';
-import type { Rng } from '../../base/rng.ts';
-import type { Action } from '../../model/command.ts';
-import type { StreamRow } from '../../model/streaming/rows.ts';
-import { DEFAULT_VIEW, POLICIES, SCOPES } from '../../model/streaming/spec.ts';
-import { US_PER_MS } from '../../model/time.ts';
-import type { Frame } from '../../model/frame.ts';
+import { must } from '../../../base/assert.ts';
+import type { Rng } from '../../../base/rng.ts';
+import type { Action } from '../../../model/command.ts';
+import type { StreamRow } from '../../../model/streaming/rows.ts';
+import { DEFAULT_VIEW, POLICIES, SCOPES } from '../../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import type { Frame } from '../../../model/frame.ts';
 
 /** A view that takes longer for a row is sped up when trouble ends. */
 const HEALTHY_ROW_US = US_PER_MS;

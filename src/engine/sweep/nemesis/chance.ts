@@ -1,0 +1,39 @@
+import type { Rng } from '../../../base/rng.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+
+/** Undefined when there is none. */
+export function oneOf<T>(all: readonly [T, ...T[]], rng: Rng): T;
+export function oneOf<T>(all: readonly T[], rng: Rng): T | undefined;
+export function oneOf<T>(all: readonly T[], rng: Rng): T | undefined {
+  return all[rng.below(Math.max(1, all.length))];
+}
+
+/** Weights are whole numbers. */
+export function byWeight<T>(all: readonly T[], weight: (each: T) => number, rng: Rng): T | undefined {
+  const total = all.reduce((sum, each) => sum + weight(each), 0);
+  let left = rng.below(Math.max(1, total));
+  return all.find((each) => (left -= weight(each)) < 0);
+}
+
+/** Up to `count` different ones. */
+export function severalOf<T>(all: readonly T[], count: number, weight: (each: T) => number, rng: Rng): T[] {
+  const drawn: T[] = [];
+  while (drawn.length < count) {
+    const next = byWeight(all, (each) => (drawn.includes(each) ? 0 : weight(each)), rng);
+    if (next === undefined) break;
+    drawn.push(next);
+  }
+  return drawn;
+}
+
+/** Whole milliseconds up to `longestUs`. Each of `octaves` powers of two is as likely, since a race can be of any length. */
+export function duration(longestUs: number, octaves: number, rng: Rng): number {
+  const top = Math.max(1, Math.floor(longestUs / US_PER_MS / (1 << rng.below(octaves))));
+  return rng.between(Math.ceil(top / 2), top) * US_PER_MS;
+}
+
+/** The unit of the nemesis's times, so that they fit the clocks of any story. */
+export function electionUsOf({ config: { raft } }: ScenarioDoc): number {
+  return raft.electionTicks * raft.tickUs;
+}

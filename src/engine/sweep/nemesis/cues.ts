@@ -1,0 +1,101 @@
+import { storeProcess } from '../../../engine/servers/stores.ts';
+import type { ProcessId } from '../../../model/ids.ts';
+import { REDO_STORE } from '../../../model/recovery.ts';
+import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
+import type { EventOf, TraceKind, TraceRecord } from '../../../model/trace.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import type { Aim } from './aim.ts';
+
+/** Something under way that is worth disturbing, as the trace shows it. */
+export interface Cue {
+  readonly name: string;
+  readonly kind: TraceKind;
+  /** Who takes part besides the process that traced it; null for a record that is no such moment. */
+  readonly aim: (record: TraceRecord) => Partial<Aim> | null;
+  /** The trouble that brings it about, where a calm run lacks it. */
+  readonly needs: string | undefined;
+}
+
+function cue<K extends TraceKind>(
+  name: string,
+  kind: K,
+  aim: (event: EventOf<K>) => Partial<Aim> | null,
+  needs?: string,
+): Cue {
+  return { name, kind, needs, aim: ({ event }) => aim(event as EventOf<K>) };
+}
+
+const inRegion = ({ region }: { region: number }): Partial<Aim> => ({ region });
+const between = ({ region, to }: { region: number; to: number }): Partial<Aim> => ({
+  region,
+  other: storeProcess(to),
+});
+const upstream = ({ region, cluster }: { region: number; cluster: string }) =>
+  cluster === 'upstream' ? { region } : null;
+const towards = (other: ProcessId | undefined): Partial<Aim> => (other === undefined ? {} : { other });
+
+/** Those that a run of this document can show. */
+export function cuesOf({ cluster, workload }: ScenarioDoc): readonly Cue[] {
+  const { changefeeds, replicas, pd, streaming } = cluster;
+  const targetOf = (changefeed: string): ProcessId | undefined => {
+    const sink = changefeeds.find(({ id }) => id === changefeed)?.sink;
+    const parsed = sink === undefined ? null : parseSinkUri(sink);
+    return parsed?.ok === true ? serverOf(parsed.value)?.id : undefined;
+  };
+  const when = (isThere: boolean, ...cues: Cue[]) => (isThere ? cues : []);
+  return [
+    cue('split', 'region.split-proposed', inRegion, 'split'),
+    cue('merge', 'region.merge-prepared', inRegion, 'merge'),
+    ...when(
+      replicas > 1,
+      cue('transfer', 'raft.transfer-started', between, 'transfer'),
+      cue('vote', 'raft.voted', inRegion, 'crash'),
+      cue(
+        'new leader',
+        'raft.role-changed',
+        (event) => (event.role === 'leader' ? inRegion(event) : null),
+        'transfer',
+      ),
+      cue('snapshot', 'raft.snapshot-sent', between, 'replicas'),
+      cue(
+        'membership change',
+        'region.updated',
+        (event) => (event.reason === 'conf-change' ? upstream(event) : null),
+        'replicas',
+      ),
+    ),
+    ...when(
+      workload.some(({ kind }) => kind !== 'bank'),
+      cue('write', 'raw.proposed', upstream),
+    ),
+    ...when(
+      workload.some(({ kind }) => kind === 'bank'),
+      cue('prewrite', 'txn.prewrite-proposed', upstream),
+      cue('commit', 'txn.commit-proposed', upstream),
+    ),
+    ...when(
+      pd.otherAzs.length > 0,
+      cue('PD election', 'pd.elected', () => ({}), 'pd'),
+    ),
+    ...when(
+      changefeeds.length > 0,
+      cue('scan', 'cdc.snapshot-taken', inRegion, 'changefeed'),
+      cue('span move', 'span.state-changed', () => ({}), 'changefeed'),
+      cue('sink flush', 'sink.sent', ({ changefeed }) => towards(targetOf(changefeed))),
+    ),
+    ...when(
+      changefeeds.some(({ redo }) => redo !== undefined),
+      cue('redo flush', 'storage.put', ({ process, from }) =>
+        process === REDO_STORE ? towards(from) : null,
+      ),
+    ),
+    ...when(
+      changefeeds.some(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined),
+      cue('syncpoint', 'syncpoint.written', () => ({})),
+    ),
+    ...when(
+      streaming !== undefined,
+      cue('stream checkpoint', 'stream.committing', () => ({})),
+    ),
+  ];
+}

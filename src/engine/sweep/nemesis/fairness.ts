@@ -1,0 +1,42 @@
+import type { Action } from '../../../model/command.ts';
+import type { Frame } from '../../../model/frame.ts';
+import type { RegionId, StoreId } from '../../../model/ids.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { upstreamStores } from './aim.ts';
+
+/** Upstream stores, with those that have left: there is always one to come. */
+const STORES_MAX = 9;
+
+/** Whether the real system is meant to outlive `action`, once everything is healed. */
+export function isFair(action: Action, frame: Frame, doc: ScenarioDoc): boolean {
+  if (action.do === 'addStore') return upstreamStores(frame).length < STORES_MAX;
+  if (action.do === 'loseDisk') return isSpare(action.store, frame);
+  // A leader lets one go as long as a lost one might come back: that ends a Region for good, in a real cluster too.
+  if (action.do === 'removePeer') {
+    const lost = frame.stores.filter((row) => row.diskLost).map((row) => row.id);
+    return !holds(action.region, lost, frame);
+  }
+  if (action.do !== 'kill' && action.do !== 'pause') return true;
+  const kind = frame.processes.find(({ id }) => id === action.process)?.kind;
+  // A writer that wakes up after its lease has run out does harm in the real system too (tiflow#9440).
+  if (action.do === 'pause' && kind === 'capture') return doc.rules.on?.includes('R-FENCE') === true;
+  return kind !== 'client';
+}
+
+function holds(region: RegionId, stores: readonly StoreId[], frame: Frame): boolean {
+  const row = frame.regions.find(({ id }) => id === region);
+  return row?.stores.some((store) => stores.includes(store)) ?? false;
+}
+
+/** Without the store each Region still has two replicas for good: what is acknowledged is not lost, and a majority comes back. */
+function isSpare(store: StoreId, frame: Frame): boolean {
+  if (frame.pd.some(({ operators }) => operators.length > 0)) return false;
+  const lost = frame.stores.filter((row) => row.diskLost).map((row) => row.id);
+  const touched = frame.peers.filter((peer) => peer.store === store).map((peer) => peer.region);
+  return touched.every((region) => {
+    // A store that was away may still have a replica that the Region has given up.
+    const own = frame.peers.filter((peer) => peer.region === region && holds(region, [peer.store], frame));
+    const voters = own.filter((peer) => peer.member === 'voter');
+    return own.length === 3 && voters.length === 3 && !own.some((peer) => lost.includes(peer.store));
+  });
+}

@@ -1,0 +1,39 @@
+import type { FaultKind, FaultParam } from '../../../faults/index.ts';
+import type { ActionOf } from '../../../model/command.ts';
+import type { Scene } from './aim.ts';
+import { duration, oneOf } from './chance.ts';
+
+/** A delay or a clock error is between a few milliseconds and this many election timeouts. */
+const ELECTIONS_MAX = 4;
+const OCTAVES = 10;
+
+/** A fault of the catalogue on what the scene aims at. */
+export function drawFault(kind: FaultKind, id: string, scene: Scene): ActionOf['fault'] {
+  const pairs = kind.params.map((param) => [param.name, valueOf(param, scene)] as const);
+  return { do: 'fault', id, fault: kind.id, with: Object.fromEntries(pairs) };
+}
+
+function valueOf(param: FaultParam, { frame, aim, electionUs, rng }: Scene): string | number {
+  const zoneOf = (process: string): string => frame.processes.find(({ id }) => id === process)?.az ?? '';
+  switch (param.type) {
+    case 'az':
+      return zoneOf(aim.process);
+    case 'process':
+      return aim.process;
+    case 'endpoint': {
+      const process = param.name === 'from' ? aim.process : aim.other;
+      return rng.chance(1, 4) ? `az:${zoneOf(process)}` : process;
+    }
+    case 'choice':
+      return oneOf(param.choices, rng) ?? '';
+    case 'duration':
+      return Math.min(param.max, duration(ELECTIONS_MAX * electionUs, OCTAVES, rng));
+    case 'offset':
+      return (
+        oneOf([-1, 1], rng) * Math.min(param.max, duration(ELECTIONS_MAX * electionUs, OCTAVES / 2, rng))
+      );
+    case 'number':
+      if (param.drawn === 'region') return oneOf([0, aim.region], rng);
+      return oneOf(param.drawn ?? [], rng) ?? param.min;
+  }
+}

@@ -1,0 +1,43 @@
+import type { Action } from '../../../model/command.ts';
+import type { Frame } from '../../../model/frame.ts';
+import type { Engine } from '../../api.ts';
+import { streamHealing } from './streams.ts';
+
+/** What ends an action that lasts; null for one that happens once. */
+export function undoing(action: Action): Action | null {
+  if (action.do === 'fault') return { do: 'heal', id: action.id };
+  if (action.do === 'kill') return { do: 'restart', process: action.process };
+  if (action.do === 'pause') return { do: 'resume', process: action.process };
+  if (action.do === 'killAz') return { do: 'restartAz', az: action.az };
+  if (action.do === 'evictLeader') return { ...action, state: 'off' };
+  if (action.do === 'pauseChangefeed') return { do: 'resumeChangefeed', changefeed: action.changefeed };
+  return null;
+}
+
+/** Ends every fault, brings every process back and resumes every changefeed. */
+export function putRight(engine: Engine): void {
+  const frame = engine.frame();
+  for (const action of healing(frame)) engine.act(action);
+  for (const { id: changefeed, state } of frame.changefeeds)
+    if (state === 'stopped') engine.act({ do: 'resumeChangefeed', changefeed });
+}
+
+/** What ends every fault and brings everybody back. */
+function healing(frame: Frame): readonly Action[] {
+  const heals = frame.faults.map((fault): Action => ({ do: 'heal', id: fault.id }));
+  const back = frame.processes
+    .filter(
+      (row) =>
+        row.health !== 'up' && !frame.stores.some((store) => store.process === row.id && store.diskLost),
+    )
+    .map((row): Action => ({ do: row.health === 'down' ? 'restart' : 'resume', process: row.id }));
+  const stores = frame.stores.filter((row) => row.service === 'Up' && row.cluster === 'upstream');
+  // A store without its disk is given up, and whoever may not lead may again.
+  const gone = stores
+    .filter((row) => row.diskLost)
+    .map((row): Action => ({ do: 'deleteStore', store: row.id }));
+  const leading = stores
+    .filter((row) => row.evicted)
+    .map((row): Action => ({ do: 'evictLeader', store: row.id, state: 'off' }));
+  return [...heals, ...back, ...gone, ...leading, ...frame.streams.flatMap(streamHealing)];
+}

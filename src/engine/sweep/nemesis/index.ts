@@ -1,0 +1,206 @@
+import { Rng } from '../../../base/rng.ts';
+import type { Action } from '../../../model/command.ts';
+import type { Frame } from '../../../model/frame.ts';
+import type { SimTime } from '../../../model/time.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import type { TraceRecord } from '../../../model/trace.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import type { Engine } from '../../api.ts';
+import { deedToAgent } from '../agents.ts';
+import type { Aim } from './aim.ts';
+import { completeAim, upstreamRegions } from './aim.ts';
+import { byWeight, duration, electionUsOf, oneOf } from './chance.ts';
+import { isFair } from './fairness.ts';
+import { putRight, undoing } from './healing.ts';
+import { drawLoad } from './load.ts';
+import { drawSettings } from './settings.ts';
+import { streamTrouble } from './streams.ts';
+import type { Swarm } from './swarm.ts';
+import { drawSwarm, FROM_US } from './swarm.ts';
+import type { Move, Trouble } from './troubles.ts';
+
+/** Draws until something possible comes up. */
+const DRAWS_MAX = 6;
+/** A move lasts up to so many election timeouts, and down to a hundredth of that. */
+const LASTS_ELECTIONS = 4;
+const LASTS_OCTAVES = 6;
+/** The longest pause between moves against streaming clusters. */
+const STREAM_GAP_US = 900 * US_PER_MS;
+
+/** Acts on a run by chance until `untilUs`, and then lets it heal. */
+export interface Troublemaker {
+  readonly untilUs: SimTime;
+  readonly nextAt: SimTime;
+  /** It waits for a trace record, so the next queue item may bring `nextAt` forward. */
+  readonly isWatching?: boolean;
+  /** One move at the cursor. */
+  strike(engine: Engine): void;
+  heal(engine: Engine): void;
+}
+
+interface Task {
+  readonly at: SimTime;
+  readonly run: (engine: Engine) => void;
+}
+
+/**
+ * Faults and operations at random moments, and at moments that the trace shows to be delicate. It knows no rule and no check. What it
+ * does is carried out through the engine and so becomes timed commands of the document: a link replays everything.
+ */
+export class Nemesis implements Troublemaker {
+  /** The document with the load and settings that this seed has drawn. */
+  readonly doc: ScenarioDoc;
+  /** What this seed has drawn: kinds of trouble first, then cues, load and settings. */
+  readonly names: readonly string[];
+  /** What it has done to stores while they passed entries on. */
+  readonly toAgents: string[] = [];
+  private readonly rng: Rng;
+  private readonly swarm: Swarm;
+  private readonly electionUs: number;
+  /** Ascending by time. */
+  private readonly agenda: Task[] = [];
+  /** The cues that it waits for. One that has come rests for a while, or a frequent one would take every move. */
+  private watched: Swarm['cues'] = [];
+  private focus: Aim | null = null;
+  private lasting = 0;
+  private faults = 0;
+
+  /** With `asGiven` it leaves the document's load and settings alone. */
+  constructor(given: ScenarioDoc, asGiven = false) {
+    const rng = Rng.fromSeed(given.seed).fork(`nemesis/${given.id}`);
+    const swarm = drawSwarm(given, rng.fork('swarm'));
+    const load = asGiven ? null : drawLoad(given, swarm.untilUs, rng.fork('load'));
+    const settings = asGiven ? null : drawSettings(given.config, rng.fork('settings'));
+    this.doc = {
+      ...given,
+      workload: load?.workload ?? given.workload,
+      config: settings?.config ?? given.config,
+    };
+    this.names = [
+      ...swarm.troubles.map(({ name }) => name),
+      ...swarm.cues.map(({ name }) => `at ${name}`),
+      ...(swarm.isFocused ? ['one Region'] : []),
+      ...(load?.names ?? []),
+      ...(settings?.names ?? []),
+    ];
+    this.rng = rng;
+    this.swarm = swarm;
+    this.electionUs = electionUsOf(given);
+    this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine, this.focused(engine.frame())));
+    if (given.cluster.streaming !== undefined)
+      this.repeat(STREAM_GAP_US, (engine) => {
+        for (const action of streamTrouble(engine.frame(), rng)) engine.act(action);
+      });
+    this.plan(FROM_US, () => (this.watched = swarm.cues));
+  }
+
+  get untilUs(): SimTime {
+    return this.swarm.untilUs;
+  }
+
+  get nextAt(): SimTime {
+    return this.agenda[0]?.at ?? Infinity;
+  }
+
+  get isWatching(): boolean {
+    return this.watched.length > 0;
+  }
+
+  strike(engine: Engine): void {
+    this.agenda.shift()?.run(engine);
+  }
+
+  heal(engine: Engine): void {
+    this.watched = [];
+    putRight(engine);
+  }
+
+  /** Call with each record. */
+  observe(record: TraceRecord): void {
+    const cue = this.watched.find(({ kind }) => kind === record.event.kind);
+    const seen = cue?.aim(record) ?? null;
+    if (cue === undefined || seen === null) return;
+    const { rng, swarm } = this;
+    // Either of the two that take part may be the victim.
+    const aim =
+      seen.other !== undefined && rng.chance(1, 2)
+        ? { ...seen, process: seen.other, other: record.by }
+        : { ...seen, process: record.by };
+    this.watched = this.watched.filter((each) => each !== cue);
+    // At once, or a message or a disk write later.
+    const at = record.at + oneOf([0, 0, rng.below(US_PER_MS), duration(this.electionUs / 32, 4, rng)], rng);
+    this.plan(at, (engine) => this.trouble(engine, aim, 1));
+    this.plan(at + duration(4 * swarm.gapUs, 2, rng), () => (this.watched = [...this.watched, cue]));
+  }
+
+  private plan(at: SimTime, run: Task['run']): void {
+    this.agenda.splice(this.agenda.findLastIndex((task) => task.at <= at) + 1, 0, { at, run });
+  }
+
+  private repeat(longestGapUs: number, run: Task['run'], after = FROM_US): void {
+    const at = after + this.rng.between(1, Math.ceil(longestGapUs / US_PER_MS)) * US_PER_MS;
+    this.plan(at, (engine) => {
+      run(engine);
+      this.repeat(longestGapUs, run, at);
+    });
+  }
+
+  /** A focused seed stays with its Region for as long as that exists and is in use. */
+  private focused(frame: Frame): Partial<Aim> {
+    if (!this.swarm.isFocused) return {};
+    const row = upstreamRegions(frame).find(({ id }) => id === this.focus?.region);
+    if (this.focus === null || row === undefined || row.writeQps + row.readQps === 0)
+      this.focus = completeAim({}, frame, this.rng);
+    return this.rng.chance(1, 2) ? this.focus : { region: this.focus.region };
+  }
+
+  /** One of the seed's troubles. An aimed one may exceed the limit of lasting moves by `extra`: its moment does not come again. */
+  private trouble(engine: Engine, given: Partial<Aim>, extra = 0): void {
+    const { rng, swarm } = this;
+    const frame = engine.frame();
+    const isFull = this.lasting >= swarm.atOnce + extra;
+    const kinds = swarm.troubles.filter(({ isOperation }) => !isFull || isOperation === true);
+    for (let draw = 0; draw < DRAWS_MAX; draw++) {
+      const kind = byWeight(kinds, ({ weight }) => weight, rng);
+      if (kind === undefined) return;
+      const aim = completeAim(given, frame, rng);
+      const lastsUs = this.play(engine, kind.move, frame, aim);
+      if (lastsUs !== null) return this.followUp(kind, aim, engine.at, lastsUs);
+    }
+  }
+
+  private followUp({ meanwhile }: Trouble, aim: Aim, now: SimTime, lastsUs: number): void {
+    const { rng } = this;
+    const soon = () => now + duration(lastsUs, 4, rng);
+    // Most failures take two or three things in one place.
+    if (rng.chance(1, 4)) this.plan(soon(), (engine) => this.trouble(engine, aim, 1));
+    if (meanwhile === undefined) return;
+    for (let left = rng.between(1, 3); left > 0; left--)
+      this.plan(soon(), (engine) => {
+        const frame = engine.frame();
+        for (let draw = 0; draw < DRAWS_MAX; draw++)
+          if (this.play(engine, meanwhile, frame, aim) !== null) return;
+      });
+  }
+
+  /** Carries a move out and plans its end. Returns how long it lasts, or null when none of it was possible. */
+  private play(engine: Engine, move: Move, frame: Frame, aim: Aim): number | null {
+    const { rng, electionUs } = this;
+    const done = move({ frame, aim, electionUs, rng })
+      .map((action): Action => (action.do === 'fault' ? { ...action, id: `n${++this.faults}` } : action))
+      .filter((action) => isFair(action, frame, this.doc) && engine.act(action).ok);
+    if (done.length === 0) return null;
+    this.toAgents.push(...new Set(done.flatMap((action) => deedToAgent(action, frame) ?? [])));
+    const longestUs = Math.min(LASTS_ELECTIONS * electionUs, this.untilUs - FROM_US);
+    const lastsUs = duration(longestUs, LASTS_OCTAVES, rng);
+    const ends = done.flatMap((action) => undoing(action) ?? []);
+    if (ends.length > 0) {
+      this.lasting++;
+      this.plan(engine.at + lastsUs, (later) => {
+        this.lasting--;
+        for (const action of ends) later.act(action);
+      });
+    }
+    return lastsUs;
+  }
+}

@@ -1,0 +1,88 @@
+import type { Rng } from '../../../base/rng.ts';
+import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
+import { LIMITS } from '../../../scenario/document/limits.ts';
+import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/document.ts';
+import { oneOf } from './chance.ts';
+
+/** Operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
+const RAW_OPERATIONS = [150, 300, 600] as const;
+const TRANSACTIONS = [80, 160, 320] as const;
+/** One seed in so many keeps the document's own load. */
+const AS_GIVEN_ONE_IN = 8;
+const SHARED = 'shared-keys';
+
+/** The document's workloads with other threads, keys and pace, for a trial whose load lasts `lengthUs`. */
+export function drawLoad(
+  doc: ScenarioDoc,
+  lengthUs: number,
+  rng: Rng,
+): { workload: readonly WorkloadSpec[]; names: string[] } {
+  const given = doc.workload;
+  // The cost of views grows with every row, and their trouble does not depend on the load.
+  if (doc.cluster.streaming !== undefined || rng.chance(1, AS_GIVEN_ONE_IN))
+    return { workload: given, names: [] };
+  const names: string[] = [];
+  const thinkUs = (threads: number, operations: number) =>
+    Math.ceil((threads * lengthUs) / operations / US_PER_MS) * US_PER_MS;
+  const [banks, raw] = [
+    given.filter(({ kind }) => kind === 'bank'),
+    given.filter(({ kind }) => kind === 'mixed'),
+  ];
+  const alone =
+    banks.length > 0 && raw.length > 0 && doc.commands.length === 0
+      ? oneOf(['bank', 'mixed', null], rng)
+      : null;
+  if (alone !== null) names.push(alone === 'bank' ? 'transactions only' : 'raw keys only');
+
+  const workload = given.flatMap((spec): WorkloadSpec[] => {
+    if (spec.kind !== 'bank' && spec.kind !== 'mixed') return [spec];
+    if (alone !== null && spec.kind !== alone) return [];
+    const threads = oneOf([2, 4, 8, 16], rng);
+    if (spec.kind === 'mixed') {
+      const keys = oneOf([spec.keys, threads, 4 * threads], rng);
+      return [{ ...spec, threads, keys, thinkUs: thinkUs(threads, oneOf(RAW_OPERATIONS, rng)) }];
+    }
+    const asyncCommit = spec.asyncCommit || rng.chance(1, 4);
+    if (asyncCommit) names.push('async commit');
+    return [
+      {
+        ...spec,
+        threads,
+        asyncCommit,
+        // More of them would reach into the accounts of another bank.
+        accounts: banks.length > 1 ? spec.accounts : oneOf([spec.accounts, spec.accounts, 4, 40], rng),
+        thinkUs: thinkUs(threads, oneOf(TRANSACTIONS, rng)),
+        keepAlive: spec.keepAlive || rng.chance(1, 4),
+        // A long value does not fit into its lock.
+        noteBytes: oneOf([spec.noteBytes, spec.noteBytes, 300], rng),
+      },
+    ];
+  });
+
+  const first = workload.find(({ kind }) => kind === 'mixed');
+  const hasRoom =
+    workload.length < LIMITS.workloads &&
+    !given.some(({ id, kind }) => id === SHARED || kind === 'ycsb' || kind === 'locks');
+  if (first !== undefined && hasRoom && rng.chance(2, 3)) {
+    // Each key of a mixed workload has one thread, so nothing there is concurrent on a key.
+    const common = { id: SHARED, threads: oneOf([3, 6], rng), startAtUs: first.startAtUs, endAtUs: 0 };
+    const operations = oneOf(RAW_OPERATIONS, rng);
+    const isCas = rng.chance(1, 4);
+    names.push(isCas ? 'compare-and-swap' : 'shared keys');
+    workload.push(
+      isCas
+        ? {
+            ...common,
+            kind: 'locks',
+            locks: oneOf([1, 3], rng),
+            thinkUs: thinkUs(common.threads, operations),
+          }
+        : {
+            ...{ ...common, kind: 'ycsb', mix: oneOf(['a', 'a', 'b'], rng), records: oneOf([2, 4, 12], rng) },
+            ...{ fields: 1, fieldBytes: 32, operations: 0, arrivals: 'random' },
+            targetOpsPerS: Math.ceil((operations * US_PER_S) / lengthUs),
+          },
+    );
+  }
+  return { workload, names: [...new Set(names)] };
+}

@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { Rng } from '../../../base/rng.ts';
+import { FAULTS } from '../../../faults/index.ts';
+import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { parseScenario } from '../../../scenario/document/parse.ts';
+import { engineOf, storyOf } from '../../testing.ts';
+import { runTrial } from '../trial.ts';
+import { completeAim } from './aim.ts';
+import { drawFault } from './faults.ts';
+import { Nemesis } from './index.ts';
+
+const drawn = (doc: ScenarioDoc, count: number, asGiven = false) =>
+  Array.from({ length: count }, (_, seed) => new Nemesis({ ...doc, seed }, asGiven));
+
+test('the parameters of faults are valid, name Regions that exist, and span what matters', () => {
+  const engine = engineOf(storyOf('nemesis-tikv'), false);
+  engine.advance(US_PER_S / 2);
+  const [frame, rng] = [engine.frame(), Rng.fromSeed(1)];
+  const values = (id: string, name: string) =>
+    Array.from({ length: 200 }, () => {
+      const kind = must(
+        FAULTS.find((each) => each.id === id),
+        id,
+      );
+      const fault = drawFault(kind, 'f', {
+        frame,
+        rng,
+        aim: completeAim({}, frame, rng),
+        electionUs: US_PER_S,
+      });
+      expect(kind.check(fault.with).ok).toBe(true);
+      return Number(fault.with[name]);
+    });
+  const regions = frame.regions.filter(({ cluster }) => cluster === 'upstream').map(({ id }) => id);
+  const stalled = values('stall-lane', 'region');
+  expect(stalled.filter((id) => !regions.includes(id))).toEqual(stalled.filter((id) => id === 0));
+  expect(new Set(stalled).size).toBeGreaterThan(3);
+  expect(Math.min(...values('lossy-link', 'lossPpm'))).toBeGreaterThanOrEqual(10_000);
+  expect(new Set(values('clock-skew', 'driftPpm').map(Math.sign))).toEqual(new Set([-1, 0, 1]));
+  const delays = values('slow-link', 'addUs');
+  expect(Math.min(...delays)).toBeLessThan(10 * US_PER_MS);
+  expect(Math.max(...delays)).toBeGreaterThan(3 * US_PER_S);
+});
+
+test.each(['nemesis-tikv', 'both-directions', 'fr-trouble'])(
+  '%s: seeds differ in load and settings, and each is a valid document',
+  (id) => {
+    const all = drawn(storyOf(id), 40);
+    for (const { doc } of all) expect(parseScenario(doc)).toEqual({ ok: true, value: doc });
+    for (const part of ['workload', 'config'] as const)
+      expect(new Set(all.map(({ doc }) => JSON.stringify(doc[part]))).size).toBeGreaterThan(20);
+  },
+);
+
+test('a setting that the document has chosen stays, and on request everything does', () => {
+  const story = storyOf('nemesis-tikv');
+  const chosen = {
+    ...story,
+    config: { ...story.config, raft: { ...story.config.raft, logGcCountLimit: 77 } },
+  };
+  const limits = (doc: ScenarioDoc) =>
+    new Set(drawn(doc, 40).map((each) => each.doc.config.raft.logGcCountLimit));
+  expect(limits(story).size).toBeGreaterThan(2);
+  expect(limits(chosen)).toEqual(new Set([77]));
+  for (const { doc } of drawn(story, 10, true)) expect({ ...doc, seed: story.seed }).toEqual(story);
+});
+
+test('most trouble is short, and none goes beyond half of the run', () => {
+  const ends = (untilUs: number) =>
+    drawn(storyOf('nemesis-tikv', { untilUs }), 60).map((each) => each.untilUs);
+  expect(Math.max(...ends(6 * US_PER_S))).toBe(3 * US_PER_S);
+  expect(Math.max(...ends(60 * US_PER_S))).toBeGreaterThan(20 * US_PER_S);
+  expect(ends(60 * US_PER_S).filter((end) => end < 7 * US_PER_S).length).toBeGreaterThan(35);
+});
+
+test('it strikes in the very moment of a transfer, and the document replays that', () => {
+  const story = storyOf('nemesis-tikv', { untilUs: 6 * US_PER_S });
+  const aimed = drawn(story, 200).filter(({ names }) => names.includes('at transfer'));
+  const hits = ({ doc: { seed } }: Nemesis): boolean => {
+    const trial = runTrial({ ...story, seed }, { nemesis: true, keepDoc: true });
+    if (!trial.ok) throw new Error(trial.error);
+    const doc = must(trial.value.doc, 'its document');
+    const [engine, moments] = [engineOf(doc, false), new Set<number>()];
+    engine.onRecord = ({ at, event }) => {
+      if (event.kind === 'raft.transfer-started') moments.add(at);
+    };
+    engine.advance(doc.untilUs);
+    expect(engine.fingerprint).toBe(trial.value.fingerprint);
+    return doc.commands.some(({ at }) => moments.has(at));
+  };
+  expect(aimed.slice(0, 5).some(hits)).toBe(true);
+});

@@ -1,0 +1,106 @@
+import type { Action } from '../../../model/command.ts';
+import { PD_SCHEDULERS } from '../../../model/settings/pd.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import type { Scene } from './aim.ts';
+import { aimedRegion, aimedStore, upstreamRegions, upstreamStores } from './aim.ts';
+import { oneOf } from './chance.ts';
+
+/* What operators do. Each function lists what could be done in a scene, and the nemesis takes one of those that are possible. */
+
+export function transfers(scene: Scene): readonly Action[] {
+  const row = aimedRegion(scene);
+  if (row === undefined) return [];
+  return row.stores
+    .filter((store) => store !== row.leader)
+    .map((store) => ({ do: 'transferLeader', region: row.id, store }));
+}
+
+export function splits({ aim: { region } }: Scene): readonly Action[] {
+  return [{ do: 'splitRegion', region }];
+}
+
+/** With either neighbour, in either direction. Where their replicas are on different stores, one is moved first, as PD would. */
+export function merges({ frame, aim: { region } }: Scene): readonly Action[] {
+  const all = upstreamRegions(frame);
+  const at = all.findIndex(({ id }) => id === region);
+  const own = all[at];
+  if (own === undefined) return [];
+  return [all[at - 1], all[at + 1]].flatMap((next): Action[] => {
+    if (next === undefined) return [];
+    const from = next.stores.find((store) => !own.stores.includes(store));
+    const to = own.stores.find((store) => !next.stores.includes(store));
+    return [
+      { do: 'mergeRegion', region, target: next.id },
+      { do: 'mergeRegion', region: next.id, target: region },
+      ...(from === undefined || to === undefined
+        ? []
+        : [{ do: 'movePeer', region: next.id, from, to } as const]),
+    ];
+  });
+}
+
+export function replicaChanges(scene: Scene): readonly Action[] {
+  const row = aimedRegion(scene);
+  if (row === undefined) return [];
+  const { id: region, stores } = row;
+  const from = oneOf(stores, scene.rng) ?? 0;
+  const free = upstreamStores(scene.frame).filter(({ id }) => !stores.includes(id));
+  return [
+    { do: 'removePeer', region, store: from },
+    ...free.flatMap(({ id: to }): Action[] => [
+      { do: 'addPeer', region, store: to },
+      { do: 'movePeer', region, from, to },
+      { do: 'movePeer', region, from: row.leader, to },
+    ]),
+  ];
+}
+
+export function pdOrders(scene: Scene): readonly Action[] {
+  const { frame, aim, electionUs, rng } = scene;
+  const store = aimedStore(scene)?.id ?? 0;
+  // Without this checker a Region would stay in a joint configuration for good.
+  const name =
+    oneOf(
+      PD_SCHEDULERS.filter((each) => each !== 'joint-state-checker'),
+      rng,
+    ) ?? 'balance-leader';
+  const value = `${Math.ceil((electionUs * oneOf([1, 2, 4], rng)) / US_PER_MS)}ms`;
+  return [
+    { do: 'resignPd' },
+    { do: 'removeOperator', region: aim.region },
+    { do: 'evictLeader', store },
+    { do: 'labelStore', store, zone: oneOf(upstreamStores(frame), rng)?.az ?? '' },
+    { do: 'pdScheduler', name, state: oneOf(['on', 'on', 'off'], rng) },
+    { do: 'pdConfig', name: oneOf(['max-store-down-time', 'split-merge-interval'], rng), value },
+  ];
+}
+
+export function storeChanges(scene: Scene): readonly Action[] {
+  const row = aimedStore(scene);
+  if (row?.cluster !== 'upstream') return [];
+  // A new store gets the machine of one that has left, where there is one.
+  const left = scene.frame.stores.find(({ service, diskLost }) => service === 'Tombstone' && !diskLost);
+  return [
+    left === undefined ? { do: 'addStore', az: row.az } : { do: 'addStore', az: left.az, addressOf: left.id },
+    { do: 'deleteStore', store: row.id },
+    { do: 'cancelDeleteStore', store: row.id },
+    { do: 'loseDisk', store: row.id },
+    { do: 'rollingRestart' },
+  ];
+}
+
+/** No second changefeed: it would be a second writer of the same keys. */
+export function changefeedOrders({ frame, rng }: Scene): readonly Action[] {
+  const feed = oneOf(frame.changefeeds, rng);
+  const capture = oneOf(frame.captures, rng)?.process;
+  if (feed === undefined || capture === undefined) return [];
+  const { id: changefeed, spans } = feed;
+  const span = rng.below(Math.max(1, spans.length));
+  return [
+    { do: 'pauseChangefeed', changefeed },
+    { do: 'splitSpans', changefeed },
+    { do: 'moveSpan', changefeed, key: span === 0 ? '' : (spans[span]?.startWords ?? ''), to: capture },
+    { do: 'drainCapture', process: capture },
+    { do: 'resignOwner' },
+  ];
+}

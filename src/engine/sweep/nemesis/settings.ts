@@ -1,0 +1,63 @@
+import type { Rng } from '../../../base/rng.ts';
+import type { SystemConfig } from '../../../model/config.ts';
+import { SETTINGS } from '../../../model/settings/index.ts';
+import type { Setting } from '../../../model/settings/setting.ts';
+import { US_PER_MS } from '../../../model/time.ts';
+import { oneOf } from './chance.ts';
+
+type Choices = {
+  readonly [G in keyof SystemConfig]?: {
+    readonly [N in keyof SystemConfig[G]]?: readonly SystemConfig[G][N][];
+  };
+};
+
+/** A seed takes each variation in one of so many cases. */
+const ONE_IN = 3;
+
+/** What an operator could set or a machine could be like, without giving up any guarantee. Each widens a window or opens a rare path. */
+function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Choices>> {
+  const { max } = SETTINGS.client.rpcTimeoutUs.kind as { max: number };
+  return {
+    'short logs': { raft: { logGcCountLimit: [4, 10, 30], logGcThreshold: [1, 10] } },
+    'patient clients': {
+      client: { rpcTimeoutUs: [4, 8].map((times) => Math.min(max, client.rpcTimeoutUs * times)) },
+    },
+    'small batches': {
+      raft: { maxSizePerMsgBytes: [128, 1_024], maxInflightMsgs: [2, 8, 256] },
+      ticdc: { sinkBatchEntries: [2, 16], sinkWorkers: [1, 2, 8] },
+    },
+    'slow scans and snapshots': {
+      cdc: { scanBytesPerS: [200_000, 1_000_000], scanConcurrency: [1, 2, 6] },
+      store: { snapshotBytesPerS: [200_000, 1_000_000] },
+    },
+    'slow disks': {
+      disk: { fsyncUs: [2, 5, 10].map((ms) => ms * US_PER_MS) },
+      raft: { maxApplyUnpersisted: [0, 1_024] },
+    },
+    'distant zones': { net: { crossAzUs: [2, 5, 10].map((ms) => ms * US_PER_MS), jitterUs: [50, 1_000] } },
+    'frequent resolved ts': {
+      cdc: { minTsIntervalUs: [2, 4].map((times) => Math.ceil(cdc.minTsIntervalUs / times)) },
+    },
+    hibernation: { raft: { hibernate: [true] } },
+  };
+}
+
+/** A setting that the document has chosen stays: it may be what the story or the sweep is about. */
+export function drawSettings(given: SystemConfig, rng: Rng): { config: SystemConfig; names: string[] } {
+  type Groups<T> = Record<string, Readonly<Record<string, T>> | undefined>;
+  const config = { ...given } as Groups<unknown>;
+  const names: string[] = [];
+  for (const [variation, choices] of Object.entries(variationsOf(given))) {
+    if (!rng.chance(1, ONE_IN)) continue;
+    for (const [group, settings] of Object.entries(choices as Groups<readonly unknown[]>)) {
+      for (const [name, values] of Object.entries(settings ?? {})) {
+        const [now, drawn] = [config[group]?.[name], oneOf(values, rng)];
+        const setting = (SETTINGS as Groups<Setting<unknown>>)[group]?.[name];
+        if (drawn === now || (now !== setting?.real && now !== setting?.watchable)) continue;
+        config[group] = { ...config[group], [name]: drawn };
+        if (!names.includes(variation)) names.push(variation);
+      }
+    }
+  }
+  return { config: config as SystemConfig, names };
+}

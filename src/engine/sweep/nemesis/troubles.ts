@@ -1,0 +1,213 @@
+import { FAULTS } from '../../../faults/index.ts';
+import type { Action } from '../../../model/command.ts';
+import { storeProcess } from '../../../engine/servers/stores.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import type { Scene } from './aim.ts';
+import { aimedRegion, aimedStore } from './aim.ts';
+import { duration, oneOf } from './chance.ts';
+import { drawFault } from './faults.ts';
+import {
+  changefeedOrders,
+  merges,
+  pdOrders,
+  replicaChanges,
+  splits,
+  storeChanges,
+  transfers,
+} from './operations.ts';
+
+/** Actions of one instant, which also end together. The nemesis names the faults among them. */
+export type Move = (scene: Scene) => readonly Action[];
+
+/** A kind of trouble. Each seed takes a few. */
+export interface Trouble {
+  readonly name: string;
+  /** How likely a seed is to take it. */
+  readonly weight: number;
+  readonly move: Move;
+  /** Done to the same Region, a few times, while the move lasts. */
+  readonly meanwhile?: Move;
+  /** What an operator does, as opposed to a failure. */
+  readonly isOperation?: true;
+}
+
+const anyOf =
+  (...lists: readonly ((scene: Scene) => readonly Action[])[]): Move =>
+  (scene) => {
+    const action = oneOf(oneOf(lists, scene.rng)?.(scene) ?? [], scene.rng);
+    return action === undefined ? [] : [action];
+  };
+
+const either =
+  (...moves: readonly Move[]): Move =>
+  (scene) =>
+    oneOf(moves, scene.rng)?.(scene) ?? [];
+
+const fault = (kind: string, given: Readonly<Record<string, string | number>>): Action => ({
+  do: 'fault',
+  id: '',
+  fault: kind,
+  with: given,
+});
+
+const replicasOf = (scene: Scene) => (aimedRegion(scene)?.stores ?? []).map(storeProcess);
+
+/** Long enough for a few requests to meet, and mostly too short for a timeout. */
+const lag = ({ electionUs, rng }: Scene): number => duration(electionUs / 2, 5, rng);
+
+const crash: Move = ({ aim: { process } }) => [{ do: 'kill', process }];
+
+/** The links of a store to the other replicas, in one direction or both. Its clients still reach it. */
+function peerLinks(
+  scene: Scene,
+  kind: string,
+  more: Readonly<Record<string, number>> = {},
+): readonly Action[] {
+  const own = aimedStore(scene)?.process ?? '';
+  const way = oneOf(['in', 'out', 'both'], scene.rng);
+  return replicasOf(scene)
+    .filter((peer) => peer !== own)
+    .map((peer) => {
+      const [from, to] = way === 'in' ? [peer, own] : [own, peer];
+      return fault(kind, { from, to, ways: way === 'both' ? 'both' : 'one', ...more });
+    });
+}
+
+const isolate: Move = (scene) => peerLinks(scene, 'cut-link');
+const slowPeers: Move = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(scene) });
+
+const slowClients: Move = (scene) => {
+  const from = oneOf(scene.frame.workloads, scene.rng)?.process;
+  const to = aimedStore(scene)?.process ?? '';
+  return from === undefined ? [] : [fault('slow-link', { from, to, addUs: lag(scene) })];
+};
+
+const stallStore =
+  (...lanes: readonly [string, ...string[]]): Move =>
+  (scene) => [
+    fault('stall-lane', { process: aimedStore(scene)?.process ?? '', lane: oneOf(lanes, scene.rng) }),
+  ];
+
+const stallScans: Move = (scene) =>
+  replicasOf(scene).map((process) => fault('stall-lane', { process, lane: 'scan' }));
+
+const stallDisks: Move = (scene) =>
+  replicasOf(scene)
+    .filter(() => scene.rng.chance(2, 3))
+    .map((process) => fault('stall-disk', { process }));
+
+const powerCut: Move = (scene) => {
+  const az = aimedStore(scene)?.az ?? '';
+  return scene.rng.chance(1, 3)
+    ? [{ do: 'killAz', az }]
+    : replicasOf(scene).map((process) => ({ do: 'kill', process }));
+};
+
+/** Whatever a changefeed writes to. */
+const slowTarget: Move = (scene) => {
+  const { frame, rng } = scene;
+  const targets = frame.processes.filter(({ kind, cluster }) =>
+    kind === 'store' ? cluster !== 'upstream' : ['broker', 'object-store', 'sql-server'].includes(kind),
+  );
+  const process = oneOf(targets, rng)?.id;
+  if (process === undefined) return [];
+  return [
+    oneOf(
+      [
+        fault('stall-disk', { process }),
+        fault('slow-disk', { process, addUs: lag(scene) }),
+        { do: 'kill', process },
+      ],
+      rng,
+    ),
+  ];
+};
+
+const crashCapture: Move = ({ frame, rng }) => {
+  const process = oneOf(
+    frame.captures.filter(({ spans }) => spans.length > 0),
+    rng,
+  )?.process;
+  return process === undefined ? [] : [{ do: 'kill', process }];
+};
+
+/** The engine refuses what the transport cannot do, such as repeating a message of a stream. */
+const tamper: Move = ({ frame, aim, electionUs, rng }) => {
+  const near = frame.flights.filter(({ from, to }) => from === aim.process || to === aim.process);
+  const flight = oneOf(near.length > 0 ? near : frame.flights, rng);
+  if (flight === undefined) return [];
+  const [message, byUs] = [Math.floor(flight.id), duration(4 * electionUs, 8, rng)];
+  return [
+    oneOf<Action>(
+      [
+        { do: 'dropMessage', message },
+        { do: 'delayMessage', message, byUs },
+        { do: 'duplicateMessage', message, byUs },
+      ],
+      rng,
+    ),
+  ];
+};
+
+/** Those that can matter in this document. A new kind of fault takes part without an edit here. */
+export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
+  const operation = (name: string, weight: number, list: Move): Trouble => ({
+    name,
+    weight,
+    move: anyOf(list),
+    isOperation: true,
+  });
+  const regionChange = anyOf(splits, merges, transfers);
+  const replicated: readonly Trouble[] = [
+    operation('transfer', 4, transfers),
+    operation('replicas', 2, replicaChanges),
+    { name: 'isolate', weight: 4, move: isolate },
+    { name: 'slow peers + transfer', weight: 3, move: slowPeers, meanwhile: anyOf(transfers) },
+    {
+      name: 'lagging replica + Region change',
+      weight: 3,
+      move: either(crash, isolate),
+      meanwhile: anyOf(splits, merges, replicaChanges),
+    },
+  ];
+  const captured: readonly Trouble[] = [
+    operation('changefeed', 3, changefeedOrders),
+    {
+      name: 'stalled scan + resubscribe',
+      weight: 3,
+      move: stallScans,
+      meanwhile: anyOf(splits, transfers, transfers, changefeedOrders),
+    },
+    {
+      name: 'slow target + capture change',
+      weight: 3,
+      move: slowTarget,
+      meanwhile: either(crashCapture, anyOf(changefeedOrders)),
+    },
+  ];
+  return [
+    operation('split', 3, splits),
+    operation('merge', 3, merges),
+    operation('pd', 2, pdOrders),
+    operation('stores', 2, storeChanges),
+    { name: 'crash', weight: 4, move: crash },
+    { name: 'pause', weight: 2, move: ({ aim: { process } }) => [{ do: 'pause', process }] },
+    { name: 'power cut', weight: 1, move: powerCut },
+    { name: 'messages', weight: 2, move: tamper },
+    { name: 'slow clients', weight: 2, move: slowClients },
+    {
+      name: 'slow store + Region change',
+      weight: 4,
+      move: either(slowPeers, stallStore('apply', 'apply', 'storage', 'cdc')),
+      meanwhile: regionChange,
+    },
+    { name: 'stalled disks + crash', weight: 1, move: stallDisks, meanwhile: either(crash, powerCut) },
+    ...FAULTS.filter(({ breaksPromises }) => breaksPromises !== true).map((kind): Trouble => ({
+      name: kind.id,
+      weight: 1,
+      move: (scene) => [drawFault(kind, '', scene)],
+    })),
+    ...(cluster.replicas > 1 ? replicated : []),
+    ...(cluster.changefeeds.length > 0 ? captured : []),
+  ];
+}
