@@ -1,4 +1,4 @@
-import type { TicdcConfig } from '../model/config.ts';
+import type { SystemConfig } from '../model/config.ts';
 import type { ChangefeedId } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { Precautions } from '../model/recovery.ts';
@@ -52,6 +52,8 @@ export class Basis {
     watchdogUs = WATCHDOG_US,
     hasPoints = true,
     readonly feeds: readonly PlannedFeed[] = [],
+    /** Raft's shortest election timeout; 0 where it is not known. */
+    readonly electionUs = 0,
     from?: Basis,
   ) {
     this.watchdogUs = watchdogUs;
@@ -67,13 +69,10 @@ export class Basis {
   }
 
   /** For a run with these settings. */
-  static of(
-    { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs }: TicdcConfig,
-    hasPoints: boolean,
-    feeds: readonly PlannedFeed[] = [],
-  ): Basis {
+  static of({ ticdc, raft }: SystemConfig, hasPoints: boolean, feeds: readonly PlannedFeed[] = []): Basis {
+    const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
-    return new Basis(watchdogUs, hasPoints, feeds);
+    return new Basis(watchdogUs, hasPoints, feeds, raft.electionTicks * raft.tickUs);
   }
 
   /** Changefeeds run in both directions. */
@@ -82,6 +81,6 @@ export class Basis {
   }
 
   clone(): Basis {
-    return new Basis(this.watchdogUs, this.hasPoints, this.feeds, this);
+    return new Basis(this.watchdogUs, this.hasPoints, this.feeds, this.electionUs, this);
   }
 }

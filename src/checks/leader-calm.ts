@@ -59,8 +59,11 @@ class LeaderCalm extends CheckBase {
   private replaced = new Map<RegionId, Replaced>();
   private stopped = new Set<ProcessId>();
 
-  constructor({ rows }: Basis) {
+  private readonly electionUs: number;
+
+  constructor({ rows, electionUs }: Basis) {
     super(INFO);
+    this.electionUs = electionUs;
     this.leaders = rows.byRegion(INFO.id, (leader) => ({ ...leader }));
   }
 
@@ -120,7 +123,8 @@ class LeaderCalm extends CheckBase {
     if (role === 'leader') {
       this.lonely.delete(region);
       if (old !== undefined && old.store !== store && !this.stopped.has(`store-${old.store}`)) {
-        const tookUs = record.at - old.heardAt;
+        // A transfer takes no time at all, but an old leader that hears nothing of it still needs its timeout.
+        const tookUs = Math.max(this.electionUs, record.at - old.heardAt);
         const deadline = record.at + OVERLAP_FACTOR * tookUs;
         this.replaced.set(region, { region, store: old.store, by: store, deadline });
       }

@@ -74,7 +74,7 @@ export class Analysis {
     const wanted = checks ?? (hasStreams ? undefined : WITHOUT_STREAMING);
     this.judges =
       from?.judges.clone() ??
-      Judges.of(Basis.of(doc.config.ticdc, hasPoints(doc), doc.cluster.changefeeds), wanted);
+      Judges.of(Basis.of(doc.config, hasPoints(doc), doc.cluster.changefeeds), wanted);
     this.beats = from?.beats.clone() ?? new Beats(doc.beats);
     this.series = from?.series.clone() ?? new Series();
     this.heat = from?.heat.clone() ?? new Heat();

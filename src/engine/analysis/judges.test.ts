@@ -23,9 +23,9 @@ test.each([
     engine.onRecord = (record) => records.push(record);
     engine.advance(8 * S);
 
-    const { ticdc } = engine.doc.config;
-    const usual = Judges.of(Basis.of(ticdc, true));
-    const basis = Basis.of(ticdc, true);
+    const { config } = engine.doc;
+    const usual = Judges.of(Basis.of(config, true));
+    const basis = Basis.of(config, true);
     const curious = createChecks(undefined, basis).map((check) =>
       Object.assign(check, { kinds: TRACE_KINDS }),
     );

@@ -181,13 +181,12 @@ function endOfScript({ commands, untilUs }: ScenarioDoc): SimTime {
 
 /** Runs until everything is at rest, or to the end. What the story's own script breaks or pauses is put right too. */
 function settle(engine: Engine, doc: ScenarioDoc, nemesis: Troublemaker | null): void {
-  // A slow view may still be created by a statement that had to wait.
-  const scripted = doc.commands.length > 0 || doc.cluster.streaming !== undefined;
   // A run is at rest between a disaster and the recovery that the script has for it.
   const disaster = doc.commands.some((command) => command.do === 'disaster');
   if (nemesis !== null || doc.workload.length === 0 || disaster) engine.advance(endOfScript(doc));
   while (!engine.ended) {
-    if (scripted) nemesis?.heal(engine);
+    // Again and again: an order that had to wait may still pause a changefeed or create a slow view.
+    nemesis?.heal(engine);
     engine.advance(engine.at + LOOK_EVERY_US);
     if (engine.atRest && engine.unequalRegions.length === 0) return;
   }
