@@ -34,7 +34,7 @@ export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: b
   for (const { id, changefeed } of doc.cluster.streaming ?? [])
     if (!conductor.changefeeds.has(changefeed))
       warnings.push(`changefeed ${changefeed} was removed, and the views of ${id} get nothing more from it`);
-  if (run.state === 'ended' && doc.stopWhenDrained && !watch.progress.atRest)
+  if (run.state === 'ended' && doc.stopWhenDrained && !run.atRest)
     warnings.push('the run did not come to rest before its end');
   if (run.state === 'full')
     warnings.push(

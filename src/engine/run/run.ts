@@ -4,6 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
+import { isRecovering } from '../recovery/index.ts';
 import { Conductor } from './conductor.ts';
 import type { Standing } from '../analysis/findings.ts';
 import { SAMPLE_US } from './rates.ts';
@@ -122,6 +123,12 @@ export class Run {
     );
     this.state = state;
     this.nextSampleAt = nextSampleAt;
+  }
+
+  /** After a disaster only the recovery has to end. */
+  get atRest(): boolean {
+    const { conductor, watch, world } = this;
+    return conductor.lost ? !isRecovering(conductor.failover, world) : watch.progress.atRest;
   }
 
   /** A run of copies of these parts. */

@@ -99,6 +99,13 @@ test('the document of a run that does not come to rest says so when it is run', 
   );
 });
 
+test('after a disaster a run is at rest once its recovery has ended', () => {
+  const warningsAt = (untilUs: number) =>
+    engineAt(storyOf('dr-redo', { stopWhenDrained: true, untilUs }), untilUs).report().warnings;
+  expect(warningsAt(storyOf('dr-redo').untilUs)).not.toContain('the run did not come to rest before its end');
+  expect(warningsAt(5 * S)).toContain('the run did not come to rest before its end');
+});
+
 test.each(['dr-redo', 'dr-undo'])('%s: a sweep waits for the recovery, not for the lost cluster', (id) => {
   const { failure, paths } = trialOf({ ...must(libraryDoc(id), id), seed: 770_001 }, true);
   expect(failure).toBeNull();
