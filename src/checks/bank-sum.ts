@@ -1,4 +1,6 @@
 import type { ProcessId } from '../model/ids.ts';
+import { parseRecordKey } from '../model/record-key.ts';
+import { ACCOUNTS } from '../model/table-row.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
@@ -44,6 +46,7 @@ class BankSum extends CheckBase {
   }
 
   private onRead(event: EventOf<'txn.read'>, record: TraceRecord, report: Report): void {
+    if ((parseRecordKey(event.keys[0] ?? '')?.table ?? ACCOUNTS.id) !== ACCOUNTS.id) return;
     // Only who reads everything there is can tell; a transfer reads two.
     if (event.keys.length < this.most) return;
     this.most = event.keys.length;

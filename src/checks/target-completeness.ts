@@ -1,6 +1,6 @@
 import type { ChangefeedId } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
-import { isRecordKey } from '../model/record-key.ts';
+import { isRowKey } from '../model/record-key.ts';
 import { rangeContains } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
 import { parseSinkUri, takesRawKeys } from '../model/sink-uri.ts';
@@ -176,7 +176,7 @@ class TargetCompleteness extends CheckBase {
         const key = this.keys.keyOf(id);
         const newest = this.newest.get(id);
         const there = shown.get(id);
-        if (newest === 0 || (tablesOnly && !isRecordKey(key))) continue;
+        if (newest === 0 || (tablesOnly && !isRowKey(key))) continue;
         if (Math.abs(newest) <= startTs && !scanned.has(key)) continue;
         if (!rangeContains(range, encodeRawKey(key))) continue;
         if (newest < 0) counts.extra += there > 0 && there < -newest ? 1 : 0;
@@ -198,7 +198,7 @@ class TargetCompleteness extends CheckBase {
     const { range } = before;
     this.left.delete(targetOf(sink));
     debt.owed = before.owed.filter(
-      ({ key }) => rangeContains(range, encodeRawKey(key)) && (!debt.tablesOnly || isRecordKey(key)),
+      ({ key }) => rangeContains(range, encodeRawKey(key)) && (!debt.tablesOnly || isRowKey(key)),
     );
     debt.there = before.there;
     debt.shown = before.shown;
@@ -238,8 +238,7 @@ class TargetCompleteness extends CheckBase {
     const id = this.keys.idOf(key);
     if (ts >= Math.abs(this.newest.get(id))) this.newest.set(id, value === null ? 0 - ts : ts);
     for (const debts of [this.debts, this.left])
-      for (const debt of debts.values())
-        if (!debt.tablesOnly || isRecordKey(key)) debt.owed.push({ key, ts });
+      for (const debt of debts.values()) if (!debt.tablesOnly || isRowKey(key)) debt.owed.push({ key, ts });
   }
 
   private onArrived({

@@ -26,6 +26,14 @@ export function parseRecordKey(userKey: string): { readonly table: number; reado
   return found === null ? null : { table: Number(found[1]), handle: Number(found[2]) };
 }
 
+/** Where the workload `append` keeps its lists. It has no schema, so formats for tables leave it out like raw keys. */
+export const LIST_TABLE = 2;
+
+/** Whether a user key names a row with columns. */
+export function isRowKey(userKey: string): boolean {
+  return isRecordKey(userKey) && !userKey.startsWith(`t${LIST_TABLE}_`);
+}
+
 /** The table of pairs of timestamps (TiCDC: tidb_cdc.syncpoint_v1). It is of the capture cluster and not of its users. */
 const SYNCPOINT_TABLE = 999;
 const FEEDS = 100_000;

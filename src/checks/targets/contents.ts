@@ -1,5 +1,5 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { isRecordKey } from '../../model/record-key.ts';
+import { isRowKey } from '../../model/record-key.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -244,7 +244,7 @@ class TargetContents extends CheckBase {
         if (carries(feed, key, ts)) feed.ahead++;
         continue;
       }
-      const isRow = isRecordKey(key);
+      const isRow = isRowKey(key);
       const row = rows.get(keyId);
       if (row !== undefined && !finished && this.mayStillChange(row, feed, ts)) continue;
       due.delete(version);

@@ -1,5 +1,5 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { isRecordKey } from '../../model/record-key.ts';
+import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
 import { keysNamed, someKeys } from '../../model/verdict.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
@@ -36,7 +36,7 @@ export interface Feed {
 
 export function carries({ id, scopes, tablesOnly }: Feed, key: string, ts: number): boolean {
   const scope = scopes.get(id);
-  return scope !== null && ts > scope.startTs && (!tablesOnly || isRecordKey(key)) && scopeHolds(scope, key);
+  return scope !== null && ts > scope.startTs && (!tablesOnly || isRowKey(key)) && scopeHolds(scope, key);
 }
 
 /** What its target lacks by the user's choice, and what is not judged if the run ends now. */

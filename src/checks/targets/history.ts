@@ -1,5 +1,5 @@
 import { hash32 } from '../../base/hash.ts';
-import { isRecordKey } from '../../model/record-key.ts';
+import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
 import { shortened } from '../../model/value.ts';
 import { ListChunks, NumberChunks } from '../chunks.ts';
@@ -80,7 +80,7 @@ export class History {
 
   typeOf(version: number): ChangeType {
     if (this.get(version, 'digest') === 0) return 'DELETE';
-    if (!isRecordKey(this.keys.keyOf(this.get(version, 'key')))) return 'PUT';
+    if (!isRowKey(this.keys.keyOf(this.get(version, 'key')))) return 'PUT';
     return this.digestBefore(version) === 0 ? 'INSERT' : 'UPDATE';
   }
 

@@ -310,7 +310,7 @@ function hasPoints({ cluster, workload }: ScenarioDoc): boolean {
 
 /** Without a workload there are only the keys that people type, which are raw. */
 function hasRawKeys({ workload }: ScenarioDoc): boolean {
-  return workload.length === 0 || workload.some(({ kind }) => kind !== 'bank');
+  return workload.length === 0 || workload.some(({ kind }) => kind !== 'bank' && kind !== 'append');
 }
 
 /** Commands are named c1, c2, … in the order of the document. */

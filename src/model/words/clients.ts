@@ -69,8 +69,9 @@ type RowSentences = {
   'row.key': [key: string];
 };
 
-/** What a transaction of the bank is to do. */
+/** What a transaction of a workload is to do. */
 export type PurposeSentences = {
+  'append.steps': [reads: number, appends: number];
   'bank.open': [];
   'bank.probe': [];
   'bank.add-up': [];
@@ -150,6 +151,8 @@ export const clientWords: WordsFor<ClientSentences> = {
   'row.pair': (key, value) => `${key}: ${JSON.stringify(value)}`,
   'row.key': (key) => key,
 
+  'append.steps': (reads, appends) =>
+    `do ${counted(reads, 'read')} and ${counted(appends, 'append')} on lists`,
   'bank.probe': 'read all accounts and write one back unchanged',
   'bank.open': 'open the accounts',
   'bank.add-up': 'add all accounts up',

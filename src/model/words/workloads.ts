@@ -2,6 +2,7 @@ import type { StatementOf, WordsFor } from './statement.ts';
 
 /** What a workload does; shares are in percent. */
 export type WorkloadSentences = {
+  'workload.append': [threads: number, lists: number];
   'workload.bank': [threads: number, accounts: number, transfers: number, sums: number];
   /** `readBack` is 1 where each value is read, too. */
   'workload.counter': [threads: number, keys: number, readBack: number];
@@ -16,6 +17,8 @@ export type YcsbMix = 'a' | 'b' | 'c' | 'd' | 'f';
 export type WorkloadStatement = StatementOf<WorkloadSentences>;
 
 export const workloadWords: WordsFor<WorkloadSentences> = {
+  'workload.append': (threads, lists) =>
+    `${threads} threads read and append to ${lists} lists in transactions`,
   'workload.bank': (threads, accounts, transfers, sums) =>
     `${threads} threads over ${accounts} accounts: ${transfers} % transfer, ${sums} % add all up`,
   'workload.counter': (threads, keys, readBack) =>

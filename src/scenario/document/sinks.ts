@@ -86,7 +86,7 @@ function whyNotCarried(
   if (!workload.some(({ kind }) => kind === 'bank') || !rangesOverlap(table, encoded(startKey, endKey)))
     return `this format carries only tables, and the changefeed has none; ${advice}`;
   // All raw keys sort before all tables.
-  return workload.some(({ kind }) => kind !== 'bank') && !isRecordKey(startKey)
+  return workload.some(({ kind }) => kind !== 'bank' && kind !== 'append') && !isRecordKey(startKey)
     ? `this format carries only tables, and the changefeed's range has raw keys too; startKey=${first} leaves them out, and ${advice}`
     : null;
 }

@@ -1,4 +1,6 @@
 import * as v from 'valibot';
+import { appendSchema, DEFAULT_APPEND } from './append.ts';
+import type { AppendWorkload } from './append.ts';
 import { bankProblem, bankSchema, DEFAULT_BANK } from './bank.ts';
 import type { BankWorkload } from './bank.ts';
 import { counterSchema, DEFAULT_COUNTER } from './counter.ts';
@@ -11,11 +13,18 @@ import { DEFAULT_RANGES, rangesProblem, rangesSchema } from './ranges.ts';
 import type { RangesWorkload } from './ranges.ts';
 import { DEFAULT_YCSB, ycsbProblem, ycsbSchema } from './ycsb.ts';
 import type { YcsbWorkload } from './ycsb.ts';
+import { endProblem } from './parts.ts';
 import type { Problem } from './parts.ts';
 
 /** The kinds of workload a document may name: one file each, a line in each list here. What they do is the client's. */
 export type WorkloadSpec =
-  CounterWorkload | LocksWorkload | MixedWorkload | YcsbWorkload | BankWorkload | RangesWorkload;
+  | CounterWorkload
+  | LocksWorkload
+  | MixedWorkload
+  | YcsbWorkload
+  | BankWorkload
+  | RangesWorkload
+  | AppendWorkload;
 
 export const workloadSchema = v.variant('kind', [
   counterSchema,
@@ -24,6 +33,7 @@ export const workloadSchema = v.variant('kind', [
   ycsbSchema,
   bankSchema,
   rangesSchema,
+  appendSchema,
 ]);
 
 /** What else has to be known of a kind; each spec goes only to the row of its own kind. */
@@ -37,6 +47,8 @@ interface KindRow {
 
 function row(spec: WorkloadSpec): KindRow {
   switch (spec.kind) {
+    case 'append':
+      return { defaults: DEFAULT_APPEND, keys: spec.lists, problem: endProblem(spec) };
     case 'counter':
       return { defaults: DEFAULT_COUNTER, keys: spec.threads * spec.keys, problem: null };
     case 'locks':

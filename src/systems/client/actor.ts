@@ -105,6 +105,15 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return { issued, acked, failed, unknown, inFlight: this.busy };
   }
 
+  /** The number that its next request will have. */
+  get comingRequest(): number {
+    return this.nextRequest;
+  }
+
+  busyThreads(): { readonly slot: Slot; readonly workload: string | null }[] {
+    return this.slots.busy().map((slot) => ({ slot, workload: this.workloads[slot.owner]?.id ?? null }));
+  }
+
   /** How long those waited that were given up, and those that still wait. */
   unanswered(monotonicUs: number): Sketch {
     const waits = this.givenUp.clone();

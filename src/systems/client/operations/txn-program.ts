@@ -20,10 +20,24 @@ export type Program =
   /** Creates the accounts that are read, unless they are there. */
   | { readonly type: 'open'; readonly balance: number; readonly note: string }
   /** From the first account that is read to the second. */
-  | { readonly type: 'transfer'; readonly amount: number; readonly note: string };
+  | { readonly type: 'transfer'; readonly amount: number; readonly note: string }
+  /** Reads and appends, in this order. A list is its elements with spaces between them. */
+  | {
+      readonly type: 'append';
+      readonly steps: readonly { readonly key: string; readonly appends: boolean }[];
+    };
+
+/** What a step appends: no other step of the run has the same. */
+export function elementOf(request: number, step: number): number {
+  return request * 10 + step;
+}
 
 /** What to write, given what was read; nothing when there is nothing to do. */
-export function mutationsOf(spec: TxnSpec, values: readonly (string | null)[]): readonly Mutation[] {
+export function mutationsOf(
+  spec: TxnSpec,
+  values: readonly (string | null)[],
+  request: number,
+): readonly Mutation[] {
   const { program, reads } = spec;
   switch (program.type) {
     case 'read':
@@ -36,6 +50,16 @@ export function mutationsOf(spec: TxnSpec, values: readonly (string | null)[]): 
       const row = encodeRow(ACCOUNTS, [program.balance, program.note]);
       return reads.filter((_key, i) => values[i] === null).map((key) => ({ op: 'insert', key, value: row }));
     }
+    case 'append':
+      return reads
+        .flatMap((key, i): Mutation[] => {
+          const added = program.steps.flatMap((step, at) =>
+            step.appends && step.key === key ? [elementOf(request, at)] : [],
+          );
+          const value = `${values[i] ?? ''} ${added.join(' ')}`.trim();
+          return added.length === 0 ? [] : [{ op: 'put', key, value }];
+        })
+        .sort((a, b) => (encodeRawKey(a.key) < encodeRawKey(b.key) ? -1 : 1));
     case 'transfer': {
       const [from, to] = reads.map((key, i) => balanceOf(key, values[i] ?? null));
       if (from === null || from === undefined || to === null || to === undefined) return [];

@@ -39,7 +39,7 @@ class WorkloadTxn implements TxnHost {
   }
 
   writesOf(slot: Slot, values: readonly (string | null)[]): readonly TxnWrite[] {
-    return mutationsOf(specOf(slot), values);
+    return mutationsOf(specOf(slot), values, slot.request);
   }
 
   call(slot: Slot, spec: CallSpec, ctx: Context): void {

@@ -1,4 +1,6 @@
 import type { Workload, WorkloadPlace } from '../workload.ts';
+import { AppendWorkload } from './append.ts';
+import type { AppendSpec } from './append.ts';
 import { BankWorkload } from './bank.ts';
 import type { BankSpec } from './bank.ts';
 import { CounterWorkload } from './counter.ts';
@@ -15,11 +17,14 @@ import type { YcsbSpec } from './ycsb.ts';
 export type { BankSpec, CounterSpec, LocksSpec, MixedSpec, YcsbSpec };
 
 /** The same shapes as a scenario document's workloads. */
-export type WorkloadSpec = CounterSpec | LocksSpec | MixedSpec | YcsbSpec | BankSpec | RangesSpec;
+export type WorkloadSpec =
+  CounterSpec | LocksSpec | MixedSpec | YcsbSpec | BankSpec | RangesSpec | AppendSpec;
 
 /** Every kind of workload there is: one file, one line here. */
 export function makeWorkload(spec: WorkloadSpec, place: WorkloadPlace): Workload {
   switch (spec.kind) {
+    case 'append':
+      return new AppendWorkload(spec, place);
     case 'bank':
       return new BankWorkload(spec, place);
     case 'counter':

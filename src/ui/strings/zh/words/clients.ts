@@ -60,6 +60,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'row.pair': (key, value) => `${key}：${JSON.stringify(value)}`,
   'row.key': (key) => key,
 
+  'append.steps': (reads, appends) => `对列表读取 ${reads} 次、追加 ${appends} 次`,
   'bank.probe': '读取所有账户，并原样写回一个',
   'bank.open': '开设账户',
   'bank.add-up': '求所有账户的总和',

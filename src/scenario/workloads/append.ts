@@ -1,0 +1,55 @@
+import * as v from 'valibot';
+import { US_PER_MS } from '../../model/time.ts';
+import { flag, name, or, percent, section, time, whole } from '../document/schema-parts.ts';
+import { threads } from './parts.ts';
+
+/** Transactions that read lists and append to them, from which Elle infers the order of versions (docs/sweeps.md#client-histories). */
+export interface AppendWorkload {
+  readonly kind: 'append';
+  readonly id: string;
+  readonly threads: number;
+  /** Lists in use at a time: the records `t2_r0`, `t2_r1000000`, and so on. */
+  readonly lists: number;
+  /** Most reads and appends in one transaction. */
+  readonly steps: number;
+  readonly appendPercent: number;
+  /** After so many transactions each list gives way to the record after it, which keeps reads short. */
+  readonly rotateAfter: number;
+  readonly startAtUs: number;
+  /** Stops issuing here, 0: never. */
+  readonly endAtUs: number;
+  /** Mean pause of a thread after each transaction. */
+  readonly thinkUs: number;
+  /** Short by default: two transactions that each hold a lock which the other wants wait for this long. */
+  readonly lockTtlMs: number;
+  readonly asyncCommit: boolean;
+}
+
+export const DEFAULT_APPEND = {
+  threads: 4,
+  lists: 5,
+  steps: 4,
+  appendPercent: 50,
+  rotateAfter: 50,
+  startAtUs: 0,
+  endAtUs: 0,
+  thinkUs: 20 * US_PER_MS,
+  lockTtlMs: 100,
+  asyncCommit: false,
+} as const;
+
+export const appendSchema = section({
+  kind: v.literal('append'),
+  id: name,
+  threads: or(threads, DEFAULT_APPEND.threads),
+  lists: or(whole(1, 1_000), DEFAULT_APPEND.lists),
+  // An element ends with the digit of its step.
+  steps: or(whole(1, 10), DEFAULT_APPEND.steps),
+  appendPercent: or(percent, DEFAULT_APPEND.appendPercent),
+  rotateAfter: or(whole(10, 1_000), DEFAULT_APPEND.rotateAfter),
+  startAtUs: or(time(), DEFAULT_APPEND.startAtUs),
+  endAtUs: or(time(), DEFAULT_APPEND.endAtUs),
+  thinkUs: or(time(), DEFAULT_APPEND.thinkUs),
+  lockTtlMs: or(whole(1, 120_000), DEFAULT_APPEND.lockTtlMs),
+  asyncCommit: or(flag, DEFAULT_APPEND.asyncCommit),
+});

@@ -1,0 +1,69 @@
+import type { Rng } from '../../../base/rng.ts';
+import { LIST_TABLE, recordKey } from '../../../model/record-key.ts';
+import type { WorkloadStatement } from '../../../model/words/workloads.ts';
+import { exponential } from '../../../sim/draw.ts';
+import type { TxnSpec } from '../operations/txn-program.ts';
+import { DONE, Workload } from '../workload.ts';
+import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+
+/** Jepsen's list-append test: each transaction reads some lists and appends to some. All such workloads share their lists. */
+export interface AppendSpec extends WorkloadBase {
+  readonly kind: 'append';
+  readonly lists: number;
+  readonly steps: number;
+  readonly appendPercent: number;
+  readonly rotateAfter: number;
+  /** 0: never. */
+  readonly endAtUs: number;
+  readonly thinkUs: number;
+  readonly lockTtlMs: number;
+  readonly asyncCommit: boolean;
+}
+
+/** Lists lie far apart, so that Regions which part them also part their successors. */
+const SPACING = 1_000_000;
+
+export class AppendWorkload extends Workload {
+  readonly total = 0;
+  private readonly spec: AppendSpec;
+
+  constructor(spec: AppendSpec, place: WorkloadPlace) {
+    super(spec, place);
+    this.spec = spec;
+  }
+
+  get says(): WorkloadStatement {
+    return ['workload.append', this.threads, this.spec.lists];
+  }
+
+  next(_thread: number, _made: number, nowUs: number, rng: () => Rng): Move {
+    const { spec } = this;
+    if (this.stopped || (spec.endAtUs > 0 && nowUs >= spec.endAtUs)) return DONE;
+    const chance = rng();
+    const rotations = Math.floor(this.issued / spec.rotateAfter);
+    const steps = Array.from({ length: 1 + chance.below(spec.steps) }, () => ({
+      key: recordKey(LIST_TABLE, chance.below(spec.lists) * SPACING + rotations),
+      appends: chance.below(100) < spec.appendPercent,
+    }));
+    const appends = steps.filter((step) => step.appends).length;
+    const op: TxnSpec = {
+      op: 'txn',
+      purpose: ['append.steps', steps.length - appends, appends],
+      // An append reads its list too.
+      reads: [...new Set(steps.map(({ key }) => key))],
+      program: { type: 'append', steps },
+      lockTtlMs: spec.lockTtlMs,
+      asyncCommit: spec.asyncCommit,
+      keepAlive: false,
+    };
+    return { type: 'op', op };
+  }
+
+  nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
+    return this.spec.thinkUs === 0 ? nowUs : nowUs + exponential(rng(), this.spec.thinkUs);
+  }
+
+  protected fresh(place: WorkloadPlace): Workload {
+    return new AppendWorkload(this.spec, place);
+  }
+}
