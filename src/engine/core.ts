@@ -37,7 +37,6 @@ import { ReplaySelfTest } from './history/replay-self-test.ts';
 import type { Analysis } from './analysis/analysis.ts';
 import type { Run } from './run/run.ts';
 import { spaceTimeOf } from './view/spacetime.ts';
-import { isRecovering } from './recovery/index.ts';
 import { unequalRegions } from './servers/replicas.ts';
 import type { Scrape } from './metrics/families.ts';
 import { startRun } from './run/start.ts';
@@ -66,7 +65,7 @@ export function createCore(doc: ScenarioDoc, options: EngineOptions): Result<Eng
 /** Plays, seeks and changes a run. It has no English: `readings.ts` has that, and `engine.ts` joins the two. */
 export class EngineCore implements Omit<
   Engine,
-  'inspect' | 'details' | 'written' | 'report' | 'trace' | 'runUntil'
+  'inspect' | 'details' | 'written' | 'report' | 'trace' | 'runUntil' | 'clientHistory'
 > {
   private run: Run;
   private document: ScenarioDoc;
@@ -134,8 +133,7 @@ export class EngineCore implements Omit<
   }
 
   get atRest(): boolean {
-    const { conductor, watch, world } = this.run;
-    return conductor.lost ? !isRecovering(conductor.failover, world) : watch.progress.atRest;
+    return this.run.atRest;
   }
 
   get unequalRegions(): readonly RegionId[] {

@@ -8,6 +8,7 @@ import { wordedInspection } from '../model/words/worded-inspection.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Engine, EngineOptions, TraceFilter } from './api.ts';
 import { EngineCore } from './core.ts';
+import { ClientHistory } from './export/client-history.ts';
 import { describe, details, report, written } from './readings.ts';
 import { startRun } from './run/start.ts';
 
@@ -30,6 +31,10 @@ class WholeEngine extends EngineCore implements Engine {
 
   written(): ReturnType<Engine['written']> {
     return written(this);
+  }
+
+  clientHistory(): ClientHistory {
+    return new ClientHistory(this.runAtCursor.world);
   }
 
   report(): ReturnType<Engine['report']> {

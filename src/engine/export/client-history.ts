@@ -1,0 +1,187 @@
+import { must } from '../../base/assert.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { parseRecordKey } from '../../model/record-key.ts';
+import { readableValue } from '../../model/table-row.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Failure } from '../../model/words/clients.ts';
+import type { World } from '../../sim/world.ts';
+import type { ClientActor, SingleSpec } from '../../systems/client/index.ts';
+import type { TxnSpec } from '../../systems/client/operations/txn-program.ts';
+import { elementOf, mutationsOf } from '../../systems/client/operations/txn-program.ts';
+import type { Slot } from '../../systems/client/slot.ts';
+import { workOf } from '../../systems/tikv-client/txn/send.ts';
+import { clients } from '../servers/clients.ts';
+import type { Edn, Ending, Moment, Operation } from './jepsen.ts';
+import { jepsen, keyword } from './jepsen.ts';
+
+/** A thread of a client, while it carries out a request. */
+interface Carrier {
+  readonly slot: Slot;
+  readonly who: Operation['who'];
+}
+
+interface Open extends Carrier {
+  operation: Operation;
+  /** The request that carries it: its own, or that of its batch. */
+  readonly carrier: number;
+  /** What a transaction has read and will write in its latest attempt. */
+  steps?: Edn;
+}
+
+const FUNCTIONS = { get: 'read', put: 'write', delete: 'write', cas: 'cas' } as const;
+
+/**
+ * What clients asked and were answered, for checkers that know nothing of the servers. The trace names no thread, and has a
+ * transaction only once it has its start ts. So at each record this also looks at what the clients have begun.
+ */
+export class ClientHistory {
+  private readonly operations: Operation[] = [];
+  private readonly open = new Map<number, Open>();
+  /** The latest request of each thread, by client and by the thread's place there. */
+  private readonly threads = new Map<ProcessId, Map<number, number>>();
+  private readonly carriers = new Map<number, Carrier>();
+  /** Of each client: the first request that has not been looked at. */
+  private readonly unseen = new Map<ProcessId, number>();
+  private order = 0;
+  private lastAt: SimTime = 0;
+
+  constructor(private readonly world: World) {}
+
+  /** Must be called with every record, as it is traced. */
+  observe({ at, event }: TraceRecord): void {
+    for (const client of clients(this.world)) this.look(client);
+    this.lastAt = at;
+    switch (event.kind) {
+      case 'client.invoked':
+        return this.onInvoked(event);
+      case 'client.retried':
+        return this.onRetried(event);
+      case 'client.acked':
+        return this.onAcked(event);
+      case 'txn.begun':
+        // A transaction that the client tries again is still one operation.
+        must(this.open.get(event.request), 'a transaction').operation.ending = null;
+        return;
+      case 'txn.read':
+        return this.onRead(event);
+      case 'txn.committed':
+        return this.end(event.request, { type: 'ok', value: this.open.get(event.request)?.steps });
+      case 'client.failed':
+      case 'txn.aborted':
+        return this.end(event.request, { type: 'fail', error: errorOf(event.error) });
+      case 'client.unknown':
+      case 'txn.unknown':
+        return this.end(event.request, { type: 'info', error: errorOf(event.error) });
+      default:
+        return;
+    }
+  }
+
+  /** The history so far, as Jepsen writes it. */
+  lines(): string[] {
+    return jepsen(this.operations, { order: this.order, at: this.lastAt });
+  }
+
+  private now(): Moment {
+    return { order: this.order++, at: this.lastAt };
+  }
+
+  /** What is found here began after the last record, so its invoke is in its exact place, and its time is never late. */
+  private look(client: ClientActor): void {
+    const from = this.unseen.get(client.process) ?? 0;
+    if (from === client.comingRequest) return;
+    this.unseen.set(client.process, client.comingRequest);
+    const latest = this.threads.get(client.process) ?? new Map<number, number>();
+    this.threads.set(client.process, latest);
+    for (const { slot, workload } of client.busyThreads()) {
+      if (slot.request < from) continue;
+      const before = latest.get(slot.index) ?? 0;
+      this.carriers.delete(before);
+      this.open.delete(before);
+      latest.set(slot.index, slot.request);
+      const carrier = { slot, who: { client: client.process, thread: slot.index, workload } };
+      this.carriers.set(slot.request, carrier);
+      if (slot.spec.op === 'txn')
+        this.begin(slot.request, slot.request, 'txn', stepsOf(slot.spec as TxnSpec, slot.request, null));
+    }
+  }
+
+  private begin(request: number, carrier: number, f: Operation['f'], value: Edn): void {
+    const { slot, who } = must(this.carriers.get(carrier), 'the thread of a request');
+    const { ttlS } = slot.spec as SingleSpec;
+    const operation = { who, f, value, ttlS, invoked: this.now(), ending: null };
+    this.operations.push(operation);
+    this.open.set(request, { slot, who, carrier, operation });
+  }
+
+  private end(request: number, ending: Omit<Ending, keyof Moment>): void {
+    const { operation } = must(this.open.get(request), 'an open operation');
+    operation.ending = { ...ending, ...this.now() };
+    if (operation.f !== 'txn') this.open.delete(request);
+  }
+
+  private onInvoked({ request, batch, op, key, value, expected }: EventOf<'client.invoked'>): void {
+    this.begin(request, batch ?? request, FUNCTIONS[op], [
+      key,
+      op === 'cas' ? [expected ?? null, value] : value,
+    ]);
+  }
+
+  /** A lost attempt may still be carried out, besides the next one. */
+  private onRetried({ request, error }: EventOf<'client.retried'>): void {
+    if (error[0] !== 'failure.timed-out' && error[0] !== 'failure.connection-lost') return;
+    for (const open of this.open.values()) {
+      const { operation: lost, slot } = open;
+      if (open.carrier !== request || lost.f === 'read' || lost.f === 'txn') continue;
+      lost.ending = { type: 'info', error: errorOf(error), ...this.now() };
+      // Of a batch only one call was lost, and another may have written this key already.
+      const invoked = 'items' in slot.spec ? lost.invoked : this.now();
+      open.operation = { ...lost, invoked, ending: null };
+      this.operations.push(open.operation);
+    }
+  }
+
+  private onAcked({ request, op, key, value, ts }: EventOf<'client.acked'>): void {
+    if (op === 'cas' && ts === TS_ZERO)
+      this.end(request, { type: 'fail', error: [keyword('mismatch'), value] });
+    else this.end(request, { type: 'ok', value: op === 'get' ? [key, value] : undefined });
+  }
+
+  private onRead({ request }: EventOf<'txn.read'>): void {
+    const open = must(this.open.get(request), 'a transaction');
+    const spec = open.slot.spec as TxnSpec;
+    const { values } = workOf(open.slot);
+    const writes = mutationsOf(spec, values, request);
+    // What the bank writes follows from what it reads.
+    const sets = spec.program.type === 'append' ? [] : writes;
+    const tail = sets.map(({ key, value }) => [keyword('w'), key, readableValue(key, value)]);
+    open.operation.value = [...stepsOf(spec, request, null), ...tail];
+    open.steps = [...stepsOf(spec, request, values), ...tail];
+    if (writes.length === 0) this.end(request, { type: 'ok', value: open.steps });
+  }
+}
+
+/** Elle's micro-operations, with what the reads found once `values` are known. A read sees the transaction's own appends. */
+function stepsOf(
+  { program, reads }: TxnSpec,
+  request: number,
+  values: readonly (string | null)[] | null,
+): Edn[] {
+  if (program.type !== 'append')
+    return reads.map((key, i) => [keyword('r'), key, readableValue(key, values?.[i] ?? null)]);
+  const lists = new Map(reads.map((key, i) => [key, values?.[i]?.split(' ').map(Number) ?? null]));
+  return program.steps.map(({ key, appends }, i) => {
+    const { handle } = must(parseRecordKey(key), 'the record of a list');
+    const list = lists.get(key) ?? null;
+    if (!appends) return [keyword('r'), handle, values === null ? null : list];
+    lists.set(key, [...(list ?? []), elementOf(request, i)]);
+    return [keyword('append'), handle, elementOf(request, i)];
+  });
+}
+
+/** `:timed-out`, or the name that the real system has for it, such as `:WriteConflict`. */
+function errorOf(error: Failure): Edn {
+  return keyword(error[0] === 'failure.error' ? error[1] : error[0].slice('failure.'.length));
+}
