@@ -40,6 +40,17 @@ jobs:
         run: |
           apt-get update -q
           apt-get install -qy --no-install-recommends chromium chromium-headless-shell fonts-liberation ${{ matrix.programs }}
+      # The tests with Slurm and Kubernetes need namespaces, which this container may not make, so they are skipped here.
+      - name: Install actionlint
+        if: matrix.script == 'test:long'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: programs
+          create-args: -c conda-forge actionlint=1.7
+          init-shell: none
+          micromamba-root-path: /opt/micromamba
+      - if: matrix.script == 'test:long'
+        run: echo /opt/micromamba/envs/programs/bin >> "$GITHUB_PATH"
       # Firefox refuses to run as root in the home folder of another user.
       - run: HOME=/root npm run ${{ matrix.script }}
         working-directory: raftide

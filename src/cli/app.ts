@@ -27,7 +27,7 @@ import type { Parts } from './parts.ts';
 import { printOf } from './print.ts';
 import { RAFT_FUZZ_FLAGS, raftFuzz } from './raft-fuzz.ts';
 import { reportText } from './report-text.ts';
-import { DEFAULT_BASE, loadSource, readMoment, SCENARIO_FLAGS } from './source.ts';
+import { DEFAULT_BASE, loadRun, loadSource, ONE_RUN_FLAGS, readMoment } from './source.ts';
 import { sweep, SWEEP_FLAGS } from './sweep.ts';
 import { traceCommand } from './trace.ts';
 
@@ -47,7 +47,7 @@ interface Command {
 
 const JSON_FLAG: FlagSpec = { '--json': 'switch' };
 const RUN_FLAGS: FlagSpec = {
-  ...SCENARIO_FLAGS,
+  ...ONE_RUN_FLAGS,
   ...JSON_FLAG,
   '--checks': 'value',
   '--sink-out': 'value',
@@ -63,22 +63,28 @@ const TABLE: Readonly<Record<string, Command>> = {
   checks: { flags: JSON_FLAG, words: [0, 0], run: printChecks },
   faults: { flags: JSON_FLAG, words: [0, 0], run: printFaults },
   actions: { flags: JSON_FLAG, words: [0, 0], run: printActions },
-  show: { flags: { ...SCENARIO_FLAGS, ...JSON_FLAG, '--full': 'switch' }, words: [1, 1], run: show },
+  show: { flags: { ...ONE_RUN_FLAGS, ...JSON_FLAG, '--full': 'switch' }, words: [1, 1], run: show },
   run: { flags: RUN_FLAGS, words: [1, 1], run },
   open: { flags: RUN_FLAGS, words: [1, 1], run: open },
   trace: {
-    flags: { ...SCENARIO_FLAGS, '--kinds': 'value', '--format': 'value', '--progress': 'switch' },
+    flags: {
+      ...ONE_RUN_FLAGS,
+      '--kinds': 'value',
+      '--checks': 'value',
+      '--format': 'value',
+      '--progress': 'switch',
+    },
     words: [1, 1],
     run: traceCommand,
   },
   url: {
-    flags: { ...SCENARIO_FLAGS, '--at': 'value', '--sel': 'value', '--look': 'value', '--base': 'value' },
+    flags: { ...ONE_RUN_FLAGS, '--at': 'value', '--sel': 'value', '--look': 'value', '--base': 'value' },
     words: [1, 1],
     run: url,
   },
   'raft-interaction': { flags: { '--rewrite': 'switch' }, words: [1, 10_000], run: raftInteraction },
   compare: { flags: COMPARE_FLAGS, words: [1, 1], run: compare },
-  sweep: { flags: SWEEP_FLAGS, words: [1, 1], run: sweep },
+  sweep: { flags: SWEEP_FLAGS, words: [1, Infinity], run: sweep },
   exhibit: { flags: EXHIBIT_FLAGS, words: [0, 1_000], run: exhibit },
   inspect: { flags: INSPECT_FLAGS, words: [1, 10_000], run: inspectCommand },
   import: { flags: IMPORT_FLAGS, words: [1, 1], run: importCommand },
@@ -145,7 +151,7 @@ async function dispatch(argv: readonly string[], io: Io, parts: Parts): Promise<
 }
 
 async function show(args: Args, io: Io): Promise<Result<number>> {
-  const source = await loadSource(args.positional[0] ?? '', args, io);
+  const source = await loadRun(args, io);
   if (!source.ok) return source;
   const { doc } = source.value;
   await io.out(`${JSON.stringify(args.has('--full') ? plain(doc) : toSparse(doc), null, 2)}\n`);
@@ -153,11 +159,11 @@ async function show(args: Args, io: Io): Promise<Result<number>> {
 }
 
 async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
-  const source = await loadSource(args.positional[0] ?? '', args, io);
-  if (!source.ok) return source;
   const checks = readChecks(args.value('--checks'), parts.checks);
   if (!checks.ok) return checks;
-  const { doc, origin, ignored } = source.value;
+  const source = await loadRun(args, io, checks.value);
+  if (!source.ok) return source;
+  const { doc, origin, ignored, trial } = source.value;
   if (ignored.length > 0) io.err(`note: the link has parts that cannot be read: ${ignored.join(', ')}\n`);
   const folder = args.value('--sink-out');
   const unusable = await prepareOut(folder, io);
@@ -170,6 +176,7 @@ async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     progress: io.errIsTerminal || args.has('--progress'),
     checks: checks.value,
     origin,
+    trial,
     ...(metrics === null ? {} : { eachSecond: metrics.read }),
     atEnd: async (engine) => {
       unwritten.push(await writeOut(folder, engine, io), (await metrics?.write()) ?? null);
@@ -193,7 +200,7 @@ function open(args: Args, io: Io, parts: Parts): Promise<Result<number>> | Resul
 }
 
 async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
-  const source = await loadSource(args.positional[0] ?? '', args, io);
+  const source = await loadRun(args, io);
   if (!source.ok) return source;
   const at = readMoment('--at', args);
   if (!at.ok) return at;

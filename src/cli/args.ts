@@ -53,3 +53,12 @@ export function readArgs(argv: readonly string[], flags: FlagSpec): Result<Args>
     all: (flag) => given.get(flag) ?? [],
   });
 }
+
+/** Those of `flags` that were given, as words of a command line again. */
+export function flagWords(args: Args, flags: readonly string[]): string[] {
+  return flags
+    .filter((flag) => args.has(flag))
+    .flatMap((flag) =>
+      args.value(flag) === null ? [flag] : args.all(flag).flatMap((value) => [flag, value]),
+    );
+}

@@ -450,7 +450,7 @@ describe('bad input gets one line on stderr, exit code 2, and nothing else', () 
     [['trace', 'first-light', '--kinds', 'raft.exploded'], '--kinds: no trace event "raft.exploded"'],
     [
       ['trace', 'first-light', '--format', 'xml'],
-      '--format: expected text, jsonl, perfetto, shiviz, got "xml"',
+      '--format: expected text, jsonl, perfetto, shiviz, jepsen, got "xml"',
     ],
     [['url', 'first-light', '--at', 'x'], '--at: expected a duration such as 60s'],
     [['url', 'first-light', '--sel', '?'], '--sel: expected something like region:3, got "?"'],

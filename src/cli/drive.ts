@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Report } from '../model/report.ts';
-import { formatMoment, US_PER_S } from '../model/time.ts';
+import { formatMoment, US_PER_MS, US_PER_S } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { english } from '../model/words/index.ts';
 import { put } from '../model/words/statement.ts';
@@ -11,6 +11,7 @@ import type { LinkOrigin } from '../scenario/link/view.ts';
 import type { Io } from './io.ts';
 import type { HeadlessEngine, Parts } from './parts.ts';
 import { ProgressLine } from './progress-line.ts';
+import type { Source } from './source.ts';
 import { askedFor } from './source.ts';
 
 /** Queue items between two looks at the clock: a few tens of milliseconds of work. */
@@ -22,6 +23,10 @@ export interface DriveOptions {
   readonly checks?: readonly string[] | undefined;
   /** Of the link that the run is from: whether its sender saw another run is said. */
   readonly origin?: LinkOrigin;
+  /** Of a run under the nemesis. As in a sweep, any step may be impossible, and a run that does not come to rest fails. */
+  readonly trial?: Source['trial'];
+  /** With the engine at its start. */
+  readonly atStart?: (engine: HeadlessEngine) => void;
   /** Called for each record. */
   readonly onRecord?: (record: TraceRecord) => void;
   /** After each simulated second. */
@@ -46,7 +51,8 @@ export async function drive(
   if (!built.ok) return built;
   const engine = built.value;
   if (options.onRecord !== undefined) engine.onRecord = options.onRecord;
-  const asked = askedFor(doc);
+  options.atStart?.(engine);
+  const asked = options.trial === undefined ? askedFor(doc) : new Set<string>();
   const progress = new ProgressLine(io, options.progress);
   const startedMs = io.now();
   let refused = 0;
@@ -81,7 +87,13 @@ export async function drive(
     io.err(
       'note: this link was made with an earlier version: the run may differ from the one its sender saw\n',
     );
-  return ok({ ...engine.report(), wallMs: Math.round(io.now() - startedMs) });
+  const report = { ...engine.report(), wallMs: Math.round(io.now() - startedMs) };
+  const failure = options.trial?.failure ?? null;
+  if (failure === null || !report.ok) return ok(report);
+  // No check tells that a run never came to rest, or that its replicas differ.
+  const first = { atMs: failure.at / US_PER_MS, words: failure.words };
+  const unsettled = { id: failure.id, evaluations: 1, violations: 1, first };
+  return ok({ ...report, ok: false, checks: [...report.checks, unsettled] });
 }
 
 function progressText(atUs: number, untilUs: number, seconds: number): string {

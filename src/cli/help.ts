@@ -19,7 +19,7 @@ export const COMMANDS: readonly CommandHelp[] = [
   { name: 'list', usage: 'list [--json]', words: 'the stories of the library' },
   {
     name: 'show',
-    usage: `show <scenario> [--full] ${OVERRIDES}`,
+    usage: `show <scenario> [--full] ${OVERRIDES} [--nemesis]`,
     words: 'a scenario document as JSON; --full writes the defaults too',
   },
   { name: 'rules', usage: 'rules [--json]', words: 'the protocol rules that can be switched' },
@@ -28,18 +28,19 @@ export const COMMANDS: readonly CommandHelp[] = [
   { name: 'actions', usage: 'actions [--json]', words: 'what can be done' },
   {
     name: 'run',
-    usage: `run <scenario> ${OVERRIDES} [--checks ID,…] [--sink-out DIR] [--metrics FILE] [--serve-metrics PORT] [--json] [--progress]`,
+    usage: `run <scenario> ${OVERRIDES} [--nemesis] [--checks ID,…] [--sink-out DIR] [--metrics FILE] [--serve-metrics PORT] [--json] [--progress]`,
     words:
-      'runs to the end and prints a report; --checks judges by these alone; --sink-out keeps what changefeeds wrote to queues, object storage and databases; --metrics keeps what Prometheus would read, and --serve-metrics lets it, on this machine only',
+      'runs to the end and prints a report; --nemesis plays this seed as a sweep does; --checks judges by these alone; --sink-out keeps what changefeeds wrote to queues, object storage and databases; --metrics keeps what Prometheus would read, and --serve-metrics lets it, on this machine only',
   },
   {
     name: 'trace',
-    usage: `trace <scenario> ${OVERRIDES} [--kinds raft.*,client.acked] [--format text|jsonl|perfetto|shiviz] [--progress]`,
-    words: 'runs to the end and prints what happened; perfetto and shiviz are files for those tools',
+    usage: `trace <scenario> ${OVERRIDES} [--nemesis] [--checks ID,…] [--kinds raft.*,client.acked] [--format text|jsonl|perfetto|shiviz|jepsen] [--progress]`,
+    words:
+      'runs to the end and prints what happened; perfetto and shiviz are files for those tools, and jepsen is the history of the clients for Porcupine, Knossos and Elle',
   },
   {
     name: 'url',
-    usage: `url <scenario> ${OVERRIDES} [--at 12.5s] [--sel region:3] [--look story|instruments] [--base ADDRESS]`,
+    usage: `url <scenario> ${OVERRIDES} [--nemesis] [--at 12.5s] [--sel region:3] [--look story|instruments] [--base ADDRESS]`,
     words: 'the link that shows this run',
   },
   {
@@ -59,9 +60,9 @@ export const COMMANDS: readonly CommandHelp[] = [
   },
   {
     name: 'sweep',
-    usage: `sweep <scenario> --seeds 0..999 [--nemesis | --mix] [--checks ID,…] [--shard i/n] [--jobs J] [--shrink] [--json] ${OVERRIDES}`,
+    usage: `sweep <scenario> --seeds 0..999 [--nemesis | --mix] [--checks ID,…] [--shard i/n] [--jobs J] [--shrink] [--json] [--shards N --print slurm|kubernetes|github [--image NAME]] ${OVERRIDES}  |  sweep merge <file>… [--json]`,
     words:
-      'many seeds, each failure as a link; --nemesis adds random faults and operations, then heals; --mix replaces the script with any actions in any order; --shrink makes a failure small',
+      'many seeds, each failure as a link; --nemesis adds random faults and operations, then heals; --mix replaces the script with any actions in any order; --shrink makes a failure small; --print writes a job of N shards for that scheduler instead; merge adds up the --json reports of all shards',
   },
   {
     name: 'exhibit',

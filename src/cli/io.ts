@@ -24,6 +24,13 @@ export interface Io {
   /** Wall clock in ms, for measuring. */
   readonly now: () => number;
   sleep(ms: number): Promise<void>;
+  /** The words that started this program, for commands that it prints; `raftide` when absent. */
+  readonly program?: readonly string[];
+  /**
+   * Until the returned function is called, Ctrl-C and SIGTERM do not end the process. They call `listener` with the exit code
+   * that shells give them. Absent where the command does not own the process.
+   */
+  readonly onInterrupt?: (listener: (code: number) => void) => () => void;
 }
 
 /** Standard output cannot be written, as on a full disk. It ends the command with one line. */

@@ -9,59 +9,70 @@ const MARK = 'raftide job';
 type Reply = { readonly answer: AnswerOf<Task> } | { readonly error: string };
 
 /**
- * Does tasks on up to `jobs` threads, each the program at `program` again; one job is done on this thread. `onAnswer` hears of
- * each in the order of the tasks, so that what is printed does not depend on who was faster. False from it ends the work.
+ * Does tasks on up to `jobs` threads, each the program at `program` again. A task is taken from `tasks` only when a thread is
+ * free. `onAnswer` hears of each in the order of the tasks, so that what is printed does not depend on who was faster. False
+ * from it ends the work, and so does `stop`; tasks under way are then dropped.
  */
 export async function runTasks<T extends Task>(
   program: URL,
-  tasks: readonly T[],
+  tasks: Iterable<T>,
   jobs: number,
-  onAnswer: (answer: AnswerOf<T>) => boolean,
+  onAnswer: (answer: AnswerOf<T>) => boolean | Promise<boolean>,
+  stop?: AbortSignal,
 ): Promise<void> {
-  if (jobs <= 1 || tasks.length <= 1) {
+  const alone = jobs <= 1 || (Array.isArray(tasks) && tasks.length <= 1);
+  // A busy thread would notice `stop` only after its task, which can take minutes.
+  if (alone && stop === undefined) {
     for (const task of tasks) {
-      if (!onAnswer(doTask(task))) return;
-      // Signals and writers get their turn.
+      if (!(await onAnswer(doTask<T>(task)))) return;
+      // Writers get their turn.
       await new Promise((resolve) => setImmediate(resolve));
     }
     return;
   }
-  const answers: (AnswerOf<T> | undefined)[] = Array.from({ length: tasks.length });
-  let next = 0;
-  let heard = 0;
-  let ended = false;
-  const work = (worker: Worker) =>
-    new Promise<void>((resolve, reject) => {
-      let doing = -1;
-      const give = () => {
-        if (ended || next >= tasks.length) {
-          resolve();
-          return;
-        }
-        doing = next++;
-        worker.postMessage(tasks[doing]);
-      };
-      worker.on('error', reject);
-      worker.on('message', (reply: Reply) => {
-        if ('error' in reply) {
-          reject(new Error(reply.error));
-          return;
-        }
-        answers[doing] = reply.answer as AnswerOf<T>;
-        for (let answer = answers[heard]; answer !== undefined && !ended; answer = answers[heard]) {
-          answers[heard++] = undefined;
-          ended = !onAnswer(answer);
-        }
-        give();
-      });
-      give();
+  const waiting = tasks[Symbol.iterator]();
+  const replies = new Map<number, Reply>();
+  const workers: Worker[] = [];
+  let given = 0;
+  let wake = (): void => undefined;
+  const start = (first: T) => {
+    const worker = new Worker(program, { workerData: MARK });
+    let doing = 0;
+    const give = (task: T) => {
+      doing = given++;
+      worker.postMessage(task);
+    };
+    worker.on('error', (error) => {
+      replies.set(doing, replies.get(doing) ?? { error: error.stack ?? error.message });
+      wake();
     });
-  const workers = Array.from(
-    { length: Math.min(jobs, tasks.length) },
-    () => new Worker(program, { workerData: MARK }),
-  );
+    worker.on('message', (reply: Reply) => {
+      replies.set(doing, reply);
+      const next = waiting.next();
+      if (next.done !== true) give(next.value);
+      wake();
+    });
+    give(first);
+    workers.push(worker);
+  };
+  stop?.addEventListener('abort', () => wake());
   try {
-    await Promise.all(workers.map(work));
+    while (workers.length < jobs) {
+      const next = waiting.next();
+      if (next.done === true) break;
+      start(next.value);
+    }
+    for (let heard = 0; ;) {
+      if (heard === given || stop?.aborted === true) return;
+      const reply = replies.get(heard);
+      if (reply === undefined) {
+        await new Promise<void>((resolve) => (wake = resolve));
+        continue;
+      }
+      replies.delete(heard++);
+      if ('error' in reply) throw new Error(reply.error);
+      if (!(await onAnswer(reply.answer as AnswerOf<T>))) return;
+    }
   } finally {
     await Promise.all(workers.map((worker) => worker.terminate()));
   }

@@ -11,7 +11,7 @@ import { describeRecord } from './describe.ts';
 import type { Io } from './io.ts';
 import { inFreshThread, runTasks, serveTasks } from './jobs.ts';
 import { tuneCollector } from './memory.ts';
-import { nodeIo } from './node-io.ts';
+import { processIo } from './node-io.ts';
 import type { Parts } from './parts.ts';
 
 /** The composition root of the headless runner: the real engine, checks, files and clock. */
@@ -25,14 +25,14 @@ const PARTS: Parts = {
     return { ...report, differences: report.differences.map(formatDifference) };
   },
   cpus: availableParallelism(),
-  runTasks: (tasks, jobs, onAnswer) => runTasks(new URL(import.meta.url), tasks, jobs, onAnswer),
+  runTasks: (tasks, jobs, onAnswer, stop) => runTasks(new URL(import.meta.url), tasks, jobs, onAnswer, stop),
   inFreshThread: (task) => inFreshThread(new URL(import.meta.url), task),
   benchSeek,
   describe: describeRecord,
 };
 
 /** Does what `args` says and answers the exit code; prints to this process unless `io` says otherwise. */
-export function main(args: readonly string[], io: Io = nodeIo()): Promise<number> {
+export function main(args: readonly string[], io: Io = processIo()): Promise<number> {
   tuneCollector();
   return runCli(args, io, PARTS);
 }

@@ -1,5 +1,5 @@
 import { access, appendFile, constants, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import type { Writable } from 'node:stream';
@@ -22,6 +22,26 @@ const WRITE_PROBLEMS: Readonly<Record<string, string>> = {
   EACCES: 'may not be written',
   ENOSPC: 'no space is left on the device',
 };
+
+/** For a command that owns this process, and so its signals. */
+export function processIo(): Io {
+  return { ...nodeIo(), program: programWords(), onInterrupt };
+}
+
+function programWords(): readonly string[] {
+  const { npm_command: command, npm_lifecycle_event: script } = process.env;
+  const file = process.argv[1] ?? '';
+  if (basename(file) === 'raftide') return command === 'exec' ? ['npx', 'raftide'] : ['raftide'];
+  return script === 'raftide' ? ['npm', 'run', '-s', 'raftide', '--'] : ['node', file];
+}
+
+function onInterrupt(listener: (code: number) => void): () => void {
+  const onInt = () => listener(130);
+  const onTerm = () => listener(143);
+  // Not `once`: npm passes on a Ctrl-C that the terminal has sent to this process too.
+  process.on('SIGINT', onInt).on('SIGTERM', onTerm);
+  return () => void process.off('SIGINT', onInt).off('SIGTERM', onTerm);
+}
 
 /** The streams, files and clock of this process. */
 export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = process.stderr): Io {

@@ -18,6 +18,7 @@ export type HeadlessEngine = Pick<
   | 'print'
   | 'differsFrom'
   | 'written'
+  | 'clientHistory'
   | 'scrape'
 >;
 
@@ -59,11 +60,12 @@ export interface Parts {
   inFreshThread<T extends Task>(task: T): Promise<AnswerOf<T>>;
   /** Threads that the machine runs at once. */
   readonly cpus: number;
-  /** Does tasks on up to `jobs` threads; `onAnswer` hears of them in order, and ends the work with false. */
+  /** Does tasks on up to `jobs` threads; `onAnswer` hears of them in order, and ends the work with false, as `stop` does. */
   runTasks<T extends Task>(
-    tasks: readonly T[],
+    tasks: Iterable<T>,
     jobs: number,
-    onAnswer: (answer: AnswerOf<T>) => boolean,
+    onAnswer: (answer: AnswerOf<T>) => boolean | Promise<boolean>,
+    stop?: AbortSignal,
   ): Promise<void>;
   /** What going back costs, on a run of so many simulated seconds; `note` is told how far it is. */
   benchSeek(

@@ -1,5 +1,8 @@
+import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import type { Trial } from '../engine/index.ts';
+import { runTrial } from '../engine/index.ts';
 import { findFault } from '../faults/index.ts';
 import type { SimTime } from '../model/time.ts';
 import { parseDuration } from '../model/time.ts';
@@ -32,6 +35,9 @@ export const SCENARIO_FLAGS: FlagSpec = {
   '--do': 'many',
 };
 
+/** Flags of the commands that show one run, which may be a seed of `sweep --nemesis`. */
+export const ONE_RUN_FLAGS: FlagSpec = { ...SCENARIO_FLAGS, '--nemesis': 'switch' };
+
 export interface Source {
   readonly doc: ScenarioDoc;
   readonly view: LinkView;
@@ -40,6 +46,8 @@ export interface Source {
   /** Parts of a link that were left out. */
   readonly ignored: readonly string[];
   readonly droppedSecrets?: readonly string[] | undefined;
+  /** With `--nemesis`: what a sweep says of this seed. */
+  readonly trial?: Pick<Trial, 'failure'>;
 }
 
 const NO_LINK = { view: NO_VIEW, origin: NO_ORIGIN, ignored: [] };
@@ -61,6 +69,19 @@ export async function loadSource(word: string, args: Args, io: Io): Promise<Resu
   if (faulty !== null) return fail(faulty);
   const origin = CHANGING_FLAGS.some((flag) => args.has(flag)) ? NO_ORIGIN : found.value.origin;
   return ok({ ...found.value, doc: doc.value, origin });
+}
+
+/** The scenario of the command line. With `--nemesis` it has all the steps that a sweep adds for its seed, and ends where that does. */
+export async function loadRun(args: Args, io: Io, checks?: readonly string[]): Promise<Result<Source>> {
+  const source = await loadSource(args.positional[0] ?? '', args, io);
+  if (!source.ok || !args.has('--nemesis')) return source;
+  const trial = runTrial(source.value.doc, { nemesis: true, checks, keepDoc: true });
+  if (!trial.ok) return trial;
+  const { failure } = trial.value;
+  const played = must(trial.value.doc, 'the document of a trial');
+  const doc = { ...played, stopOnViolation: true, stopWhenDrained: false };
+  const view = { ...source.value.view, at: failure?.at ?? source.value.view.at };
+  return ok({ ...source.value, doc, view, origin: NO_ORIGIN, trial: { failure } });
 }
 
 async function find(word: string, io: Io): Promise<Result<Source>> {

@@ -1,18 +1,28 @@
+import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Trial } from '../engine/index.ts';
-import { formatMoment } from '../model/time.ts';
-import { caveatLines } from '../model/verdict.ts';
+import { withoutSecretsInText } from '../model/secrets.ts';
+import { US_PER_MS } from '../model/time.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
 import type { Args, FlagSpec } from './args.ts';
+import { flagWords } from './args.ts';
 import { Counter } from './counter.ts';
 import type { Io } from './io.ts';
 import { readChecks } from './judged-by.ts';
 import type { Parts } from './parts.ts';
+import type { Seeds } from './seeds.ts';
 import { readJobs, readSeeds } from './seeds.ts';
+import { shellLine } from './shell.ts';
 import { DEFAULT_BASE, loadSource, SCENARIO_FLAGS } from './source.ts';
-import type { SweepAnswer, SweepTask } from './tasks.ts';
+import { merge } from './sweep-merge.ts';
+import { printJob } from './sweep-print.ts';
+import type { Coverage, FailedSeed, Findings, Shard } from './sweep-report.ts';
+import { failureText, firstSeed, seedCount, summaryText, Totals, WHOLE } from './sweep-report.ts';
+import type { SweepTask } from './tasks.ts';
+import { digestOf, version } from './version.ts';
 
 export const SWEEP_FLAGS: FlagSpec = {
   ...SCENARIO_FLAGS,
@@ -26,30 +36,41 @@ export const SWEEP_FLAGS: FlagSpec = {
   '--base': 'value',
   '--json': 'switch',
   '--progress': 'switch',
+  '--shards': 'value',
+  '--print': 'value',
+  '--image': 'value',
 };
 
-interface Line {
-  readonly seed: number;
-  readonly failure: string;
-  readonly words: string;
-  readonly atMs: number;
-  readonly commands: readonly string[];
-  readonly link: string;
+/** A sweep as its command line asks for it. */
+export interface SweepPlan extends Seeds, Pick<Coverage, 'shard' | 'options' | 'document'> {
+  readonly doc: ScenarioDoc;
+  readonly jobs: number;
 }
-
-type Warned = Pick<Trial, 'seed' | 'damage' | 'notJudged'>;
-
-/** A step of the script that a seed could not carry out. */
-interface Refused {
-  readonly seed: number;
-  readonly command: string;
-}
-
-/** Seeds whose warnings the text spells out. `--json` has all. */
-const WARNED_SHOWN_MAX = 10;
 
 /** One scenario with many seeds; each failure becomes a link that replays it. */
 export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+  const [first, ...rest] = args.positional;
+  if (first === 'merge') {
+    const flag = Object.keys(SWEEP_FLAGS).find((each) => each !== '--json' && args.has(each));
+    if (flag !== undefined) return fail(`sweep merge: no flag ${flag} here; there is only --json`);
+    return merge(rest, args.has('--json'), io);
+  }
+  if (rest.length > 0) return fail(`sweep: too much: ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
+  const printing = ['--print', '--shards', '--image'].some((flag) => args.has(flag));
+  // A scheduler spreads shards of one thread best.
+  const plan = await readPlan(args, io, parts, printing ? 1 : parts.cpus);
+  if (!plan.ok) return plan;
+  if (printing) return printJob(plan.value, args, io);
+  const stop = new AbortController();
+  const release = io.onInterrupt?.((code) => stop.abort(code));
+  try {
+    return await runSweep(plan.value, args, io, parts, release === undefined ? undefined : stop.signal);
+  } finally {
+    release?.();
+  }
+}
+
+async function readPlan(args: Args, io: Io, parts: Parts, threads: number): Promise<Result<SweepPlan>> {
   const text = args.value('--seeds');
   if (text === null) return fail('sweep: --seeds is missing; expected a range such as 0..999');
   if (args.value('--seed') !== null) return fail('sweep: --seed is for one run; here it is --seeds 0..999');
@@ -58,137 +79,110 @@ export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<nu
   if (!seeds.ok) return seeds;
   const shard = readShard(args.value('--shard'));
   if (!shard.ok) return shard;
-  const jobs = readJobs(args.value('--jobs'), parts.cpus);
+  const jobs = readJobs(args.value('--jobs'), threads);
   if (!jobs.ok) return jobs;
   const checks = readChecks(args.value('--checks'), parts.checks);
   if (!checks.ok) return checks;
   const source = await loadSource(args.positional[0] ?? '', args, io);
   if (!source.ok) return source;
   const { doc } = source.value;
+  const options = {
+    checks: checks.value?.toSorted() ?? null,
+    shrink: args.has('--shrink'),
+    base: (args.value('--base') ?? DEFAULT_BASE).replace(/#.*$/s, ''),
+  };
+  const document = digestOf(JSON.stringify({ ...doc, seed: 0 }, withSortedFields));
+  return ok({ ...seeds.value, shard: shard.value, options, document, doc, jobs: jobs.value });
+}
 
-  const tasks: SweepTask[] = [];
-  for (let seed = seeds.value.from; seed <= seeds.value.to; seed++) {
-    if (seed % shard.value.of !== shard.value.index) continue;
-    tasks.push({
-      kind: 'sweep',
-      doc: { ...doc, seed },
-      nemesis: args.has('--nemesis'),
-      mix: args.has('--mix'),
-      checks: checks.value,
-      shrink: args.has('--shrink'),
-    });
+/** A story, its file and its link have the same fields in different orders. */
+function withSortedFields(_name: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+async function runSweep(
+  plan: SweepPlan,
+  args: Args,
+  io: Io,
+  parts: Parts,
+  stop: AbortSignal | undefined,
+): Promise<Result<number>> {
+  const { doc, from, to, shard, options, document } = plan;
+  const [nemesis, mix, json] = [args.has('--nemesis'), args.has('--mix'), args.has('--json')];
+  // Now, since a long sweep may outlive the file of its build.
+  const build = version();
+  const first = firstSeed(from, shard);
+  const count = seedCount(plan, shard);
+  if (count === 0)
+    io.err(`note: shard ${shard.index}/${shard.of} is empty: no seed of ${from}..${to} belongs to it\n`);
+  function* tasks(): Generator<SweepTask> {
+    const how = { nemesis, mix, checks: options.checks ?? undefined, shrink: options.shrink };
+    for (let seed = first; seed <= to; seed += shard.of)
+      yield { kind: 'sweep', doc: { ...doc, seed }, ...how };
   }
-  const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), tasks.length, 'seeds');
-  const failed: SweepAnswer[] = [];
-  const warned: Warned[] = [];
-  const refused: Refused[] = [];
-  let done = 0;
-  let events = 0;
-  const deeds = new Map<string, number>();
-  const agents = new Map<string, number>();
-  const paths = new Map<string, number>();
+  const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), count, 'seeds');
+  const totals = new Totals();
   let problem: string | null = null;
-  await parts.runTasks(tasks, jobs.value, (answer) => {
+  const onAnswer = async (answer: Result<Trial>) => {
     if (!answer.ok) {
       problem = answer.error;
       return false;
     }
-    done++;
-    events += answer.value.events;
-    addUp(deeds, answer.value.deeds);
-    addUp(agents, answer.value.agents);
-    addUp(paths, answer.value.paths);
-    if (answer.value.failure !== null) failed.push(answer);
-    const { seed, damage, notJudged } = answer.value;
-    if (damage.length + notJudged.length > 0) warned.push({ seed, damage, notJudged });
-    refused.push(...answer.value.refused.map((command) => ({ seed, command })));
-    counter.show(done, failed.length);
-    return true;
-  });
+    const findings = await findingsOf(answer.value, options.base);
+    totals.add(findings);
+    for (const failed of findings.failures) {
+      counter.clear();
+      if (json) io.err(failureText(failed, options.shrink));
+      else await io.out(failureText(failed, options.shrink));
+    }
+    counter.show(totals.seeds, totals.failures.length);
+    return !io.outIsClosed();
+  };
+  await parts.runTasks(tasks(), plan.jobs, onAnswer, stop);
   counter.clear();
   if (problem !== null) return fail(problem);
-  const base = (args.value('--base') ?? DEFAULT_BASE).replace(/#.*$/s, '');
-  const lines: Line[] = [];
-  for (const answer of failed) if (answer.ok) lines.push(await lineOf(answer.value, base));
-  if (args.has('--json')) {
-    await io.out(
-      `${JSON.stringify({ scenario: doc.id, seeds: done, events, nemesis: args.has('--nemesis'), mix: args.has('--mix'), ok: lines.length === 0, failures: lines, damage: bySeed(warned, 'damage'), notJudged: bySeed(warned, 'notJudged'), refused, deeds: Object.fromEntries(deeds), agents: Object.fromEntries(agents), paths: Object.fromEntries(paths) })}\n`,
-    );
-  } else {
-    const text = lines.map(
-      ({ seed, failure, words, atMs, commands, link }) =>
-        `seed ${seed}: ${failure} at ${formatMoment(atMs * 1_000)}: ${words}\n` +
-        (args.has('--shrink') ? commands.map((command) => `    ${command}\n`).join('') : '') +
-        `    ${link}\n`,
-    );
-    const often = [...deeds].sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1));
-    const counts =
-      args.has('--nemesis') || args.has('--mix')
-        ? [often, [...paths], [...agents]].map(countsLine).join('')
-        : countsLine([...paths]);
-    await io.out(
-      `${text.join('')}${warningLines(warned)}${refusedLines(refused)}${counts}${done} ${done === 1 ? 'seed' : 'seeds'}, ${lines.length} ${lines.length === 1 ? 'failure' : 'failures'}${warningCounts(warned)}\n`,
-    );
-  }
-  return ok(lines.length === 0 ? 0 : 1);
+  const complete = totals.seeds === count;
+  const next = complete ? null : first + totals.seeds * shard.of;
+  const coverage = { from, to, shard, empty: count === 0, complete, next, options, document, version: build };
+  const report = totals.report({ scenario: doc.id, nemesis, mix, coverage });
+  await io.out(json ? `${JSON.stringify(report)}\n` : summaryText(report));
+  if (complete || stop?.aborted !== true) return ok(report.ok ? 0 : 1);
+  const flags = Object.keys(SWEEP_FLAGS).filter((flag) => flag !== '--seeds');
+  const words = ['sweep', ...args.positional, '--seeds', `${next}..${to}`, ...flagWords(args, flags)];
+  const again = shellLine([...(io.program ?? ['raftide']), ...words.map(withoutSecretsInText)]);
+  io.err(`interrupted after ${totals.seeds} of ${count} seeds; go on with:\n    ${again}\n`);
+  return ok(Number(stop.reason));
 }
 
-function bySeed(warned: readonly Warned[], field: 'damage' | 'notJudged'): object[] {
-  return warned.flatMap((trial) => trial[field].map((caveat) => ({ seed: trial.seed, ...caveat })));
-}
-
-function warningLines(warned: readonly Warned[]): string {
-  const lines = warned
-    .slice(0, WARNED_SHOWN_MAX)
-    .flatMap((trial) => caveatLines(trial).map((line) => `seed ${trial.seed}: warning: ${line}\n`));
-  const more = warned.length - WARNED_SHOWN_MAX;
-  return lines.join('') + (more > 0 ? `… and ${more} more with warnings; --json lists them\n` : '');
-}
-
-/** A seed that skipped a step may be clean only because it never came to what the story is about. */
-function refusedLines(refused: readonly Refused[]): string {
-  return [...new Set(refused.map(({ command }) => command))]
-    .map((step) => {
-      const seeds = [...new Set(refused.filter(({ command }) => command === step).map(({ seed }) => seed))];
-      const which = seeds.length === 1 ? `seed ${seeds[0]}` : `${seeds.length} seeds, first ${seeds[0]}`;
-      return `note: the step "${step}" was not possible (${which})\n`;
-    })
-    .join('');
-}
-
-function warningCounts(warned: readonly Warned[]): string {
-  const damaged = warned.filter(({ damage }) => damage.length > 0).length;
-  const unjudged = warned.filter(({ notJudged }) => notJudged.length > 0).length;
-  return (
-    (damaged > 0 ? `, ${damaged} with damage` : '') + (unjudged > 0 ? `, ${unjudged} not fully judged` : '')
-  );
-}
-
-function addUp(sums: Map<string, number>, counts: Readonly<Record<string, number>>): void {
-  for (const [name, count] of Object.entries(counts)) sums.set(name, (sums.get(name) ?? 0) + count);
-}
-
-function countsLine(counts: readonly (readonly [string, number])[]): string {
-  return counts.length === 0 ? '' : `${counts.map(([name, count]) => `${name} ${count}`).join(', ')}\n`;
-}
-
-async function lineOf(trial: Extract<SweepAnswer, { ok: true }>['value'], base: string): Promise<Line> {
-  const { seed, failure, doc, print } = trial;
-  if (failure === null || doc === null) throw new Error('a trial that did not fail has no line');
-  const link = await encodeLink(doc, { at: failure.at, selection: null }, print);
+async function findingsOf(trial: Trial, base: string): Promise<Findings> {
+  const { seed, events, deeds, agents, paths } = trial;
   return {
-    seed,
+    ...{ seeds: 1, events, deeds, agents, paths },
+    failures: trial.failure === null ? [] : [await failedSeed(trial, base)],
+    damage: trial.damage.map((caveat) => ({ seed, ...caveat })),
+    notJudged: trial.notJudged.map((caveat) => ({ seed, ...caveat })),
+    refused: trial.refused.map((command) => ({ seed, command })),
+  };
+}
+
+async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
+  const failure = must(trial.failure, 'the failure of a trial');
+  const doc = must(trial.doc, 'the document of a trial that failed');
+  const link = await encodeLink(doc, { at: failure.at, selection: null }, trial.print);
+  return {
+    seed: trial.seed,
     failure: failure.id,
     words: failure.words,
-    atMs: failure.at / 1_000,
+    atMs: failure.at / US_PER_MS,
     commands: doc.commands.map(({ at, ...action }) => formatTimed({ at, action })),
     // Too much for one address: the document is printed by `sweep --json`'s commands.
     link: link.ok ? `${base}${link.value}` : link.error,
   };
 }
 
-function readShard(text: string | null): Result<{ readonly index: number; readonly of: number }> {
-  if (text === null) return ok({ index: 0, of: 1 });
+function readShard(text: string | null): Result<Shard> {
+  if (text === null) return ok(WHOLE);
   const match = /^(\d{1,15})\/(\d{1,15})$/.exec(text);
   const index = Number(match?.[1]);
   const of = Number(match?.[2]);

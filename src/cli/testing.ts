@@ -72,6 +72,10 @@ class FakeEngine implements HeadlessEngine {
     return [];
   }
 
+  clientHistory(): never {
+    throw new Error('it has no clients');
+  }
+
   scrape() {
     return { at: this.at, samples: [] };
   }
@@ -148,6 +152,8 @@ export async function cli(
     script?: ConstructorParameters<typeof FakeEngine>[1];
     build?: string;
     real?: boolean;
+    /** Ctrl-C comes when so many tasks are done. */
+    interruptAfter?: number;
   } = {},
 ): Promise<Outcome> {
   let out = '';
@@ -155,7 +161,12 @@ export async function cli(
   let clock = 0;
   const docs: ScenarioDoc[] = [];
   const written: Record<string, string> = {};
+  let interrupt = (): void => undefined;
   const io: Io = {
+    onInterrupt: (listener) => {
+      interrupt = () => listener(130);
+      return () => undefined;
+    },
     out: (text) => void (out += text),
     err: (text) => void (err += text),
     redraw: () => undefined,
@@ -198,9 +209,12 @@ export async function cli(
       return Promise.resolve(figure as AnswerOf<T>);
     },
     cpus: 1,
-    runTasks: (tasks, _jobs, onAnswer) => {
-      for (const task of tasks) if (!onAnswer(doTask(task))) break;
-      return Promise.resolve();
+    runTasks: async (tasks, _jobs, onAnswer, stop) => {
+      let done = 0;
+      for (const task of tasks) {
+        if (done++ === options.interruptAfter) interrupt();
+        if (stop?.aborted === true || !(await onAnswer(doTask(task)))) break;
+      }
     },
     benchSeek: (_now, seconds) => Promise.resolve(ok([{ name: 'seek: p99', value: seconds, unit: 'ms' }])),
     describe: describeRecord,

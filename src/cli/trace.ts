@@ -6,29 +6,40 @@ import { didYouMean } from '../scenario/nearest.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { TRACE_KINDS } from '../scenario/document/trace-kinds.ts';
 import type { Args } from './args.ts';
+import type { DriveOptions } from './drive.ts';
 import { drive } from './drive.ts';
 import type { Io } from './io.ts';
+import { readChecks } from './judged-by.ts';
 import type { Parts } from './parts.ts';
 import { jsonOf, perfetto, record, shiviz, SHIVIZ_REGEX } from '../engine/export/index.ts';
-import { loadSource } from './source.ts';
+import type { Source } from './source.ts';
+import { loadRun } from './source.ts';
 
 /** Characters gathered before they are written: large enough to be fast, small enough to stay in memory. */
 const CHUNK_CHARS = 65_536;
 const CHUNK_LINES = 500;
 
-/** `text` and `jsonl` are written while the run goes on; pictures need to know what caused what first. */
-const FORMATS = ['text', 'jsonl', 'perfetto', 'shiviz'];
+/** `text` and `jsonl` are written while the run goes on; the others need the whole run first. */
+const FORMATS = ['text', 'jsonl', 'perfetto', 'shiviz', 'jepsen'];
 
 /** Prints the trace, one record a line. Nothing is printed but the trace, so that other programs can read it. */
 export async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const format = args.value('--format') ?? 'text';
   if (!FORMATS.includes(format))
     return fail(`--format: expected ${FORMATS.join(', ')}, got ${JSON.stringify(format)}`);
+  if (format === 'jepsen' && args.has('--kinds')) return fail('--kinds: does not go with --format jepsen');
   const kinds = readKinds(args.value('--kinds'));
   if (!kinds.ok) return kinds;
-  const source = await loadSource(args.positional[0] ?? '', args, io);
+  const checks = readChecks(args.value('--checks'), parts.checks);
+  if (!checks.ok) return checks;
+  const source = await loadRun(args, io, checks.value);
   if (!source.ok) return source;
-  if (format === 'perfetto' || format === 'shiviz') return picture(format, source.value.doc, kinds.value, io);
+  if (format === 'perfetto' || format === 'shiviz') {
+    if (checks.value !== undefined) return fail(`--checks: does not go with --format ${format}`);
+    return picture(format, source.value, kinds.value, io);
+  }
+  const how = { progress: args.has('--progress'), checks: checks.value, trial: source.value.trial };
+  if (format === 'jepsen') return clientHistory(source.value.doc, how, io, parts);
   let pending: string[] = [];
   let chars = 0;
   const flush = async () => {
@@ -39,7 +50,7 @@ export async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Re
     await io.out(text);
   };
   const report = await drive(source.value.doc, parts, io, {
-    progress: args.has('--progress'),
+    ...how,
     onRecord: (each) => {
       if (kinds.value !== null && !kinds.value.has(each.event.kind)) return;
       const line = format === 'jsonl' ? `${jsonOf(each)}\n` : textLine(each, parts);
@@ -55,20 +66,43 @@ export async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Re
   return report.ok ? ok(report.value.ok ? 0 : 1) : report;
 }
 
+async function clientHistory(
+  doc: ScenarioDoc,
+  how: DriveOptions,
+  io: Io,
+  parts: Parts,
+): Promise<Result<number>> {
+  let lines = (): readonly string[] => [];
+  const report = await drive(doc, parts, io, {
+    ...how,
+    atStart: (engine) => {
+      const history = engine.clientHistory();
+      engine.onRecord = (each) => history.observe(each);
+      lines = () => history.lines();
+    },
+  });
+  if (!report.ok) return report;
+  await writeLines(lines(), io);
+  return ok(report.value.ok ? 0 : 1);
+}
+
+async function writeLines(lines: readonly string[], io: Io): Promise<void> {
+  for (let i = 0; i < lines.length; i += CHUNK_LINES)
+    await io.out(`${lines.slice(i, i + CHUNK_LINES).join('\n')}\n`);
+}
+
 async function picture(
   format: 'perfetto' | 'shiviz',
-  doc: ScenarioDoc,
+  { doc, trial }: Source,
   kinds: ReadonlySet<string> | null,
   io: Io,
 ): Promise<Result<number>> {
   const recording = record(doc);
   if (!recording.ok) return recording;
   const lines = format === 'perfetto' ? perfetto(recording.value, kinds) : shiviz(recording.value, kinds);
-  for (let i = 0; i < lines.length; i += CHUNK_LINES) {
-    await io.out(`${lines.slice(i, i + CHUNK_LINES).join('\n')}\n`);
-  }
+  await writeLines(lines, io);
   if (format === 'shiviz') io.err(`parse it with: ${SHIVIZ_REGEX}\n`);
-  return ok(recording.value.ok ? 0 : 1);
+  return ok(recording.value.ok && (trial?.failure ?? null) === null ? 0 : 1);
 }
 
 function textLine(each: TraceRecord, parts: Parts): string {
