@@ -14,6 +14,7 @@ import { compare, COMPARE_FLAGS } from './compare.ts';
 import { drive } from './drive.ts';
 import { exhibit, EXHIBIT_FLAGS } from './exhibit.ts';
 import { COMMANDS, helpText } from './help.ts';
+import { HUNT_FLAGS, huntCommand, SEARCH_FLAGS } from './hunt.ts';
 import { IMPORT_FLAGS, importCommand } from './import.ts';
 import { INSPECT_FLAGS, inspectCommand } from './inspect.ts';
 import type { Io } from './io.ts';
@@ -85,13 +86,14 @@ const TABLE: Readonly<Record<string, Command>> = {
   'raft-interaction': { flags: { '--rewrite': 'switch' }, words: [1, 10_000], run: raftInteraction },
   compare: { flags: COMPARE_FLAGS, words: [1, 1], run: compare },
   sweep: { flags: SWEEP_FLAGS, words: [1, Infinity], run: sweep },
+  hunt: { flags: HUNT_FLAGS, words: [0, 1], run: huntCommand },
   exhibit: { flags: EXHIBIT_FLAGS, words: [0, 1_000], run: exhibit },
   inspect: { flags: INSPECT_FLAGS, words: [1, 10_000], run: inspectCommand },
   import: { flags: IMPORT_FLAGS, words: [1, 1], run: importCommand },
   'raft-fuzz': { flags: RAFT_FUZZ_FLAGS, words: [0, 0], run: raftFuzz },
   bench: {
-    flags: { ...JSON_FLAG, '--runs': 'value', '--seconds': 'value' },
-    words: [0, 1],
+    flags: { ...JSON_FLAG, '--runs': 'value', '--seconds': 'value', ...SEARCH_FLAGS },
+    words: [0, 1_000],
     run: benchCommand,
   },
 };

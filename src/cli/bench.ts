@@ -7,6 +7,7 @@ import type { Args } from './args.ts';
 import { RAFT_BENCHES } from './bench-raft.ts';
 import { benchCheckpoint } from './bench-checkpoint.ts';
 import { benchFailover } from './bench-failover.ts';
+import { benchHunt } from './bench-hunt.ts';
 import { benchMemory } from './bench-memory.ts';
 import { benchInspect } from './bench-inspect.ts';
 import { benchOverhead } from './bench-overhead.ts';
@@ -16,6 +17,7 @@ import { benchReplication } from './bench-replication.ts';
 import { benchZones } from './bench-zones.ts';
 import { firstLightBench, largeBench, writesBench } from './bench-scenarios.ts';
 import { drive } from './drive.ts';
+import { SEARCH_FLAGS } from './hunt.ts';
 import type { Io } from './io.ts';
 import type { BenchFigure, Parts } from './parts.ts';
 import { median } from './stats.ts';
@@ -57,12 +59,15 @@ const STUDIES: Readonly<Record<string, Study>> = {
 
 /** Reading a large cluster: it reports the memory of the whole process, so it runs only when named. */
 const INSPECT = 'inspect';
+/** Which rules a hunt finds: it takes rules and flags of its own, and runs only when named. */
+const HUNT = 'hunt';
 export const BENCH_NAMES: readonly string[] = [
   CALIBRATION,
   ...Object.keys(BENCHES),
   ...Object.keys(STUDIES),
   SEEK,
   INSPECT,
+  HUNT,
 ];
 
 /**
@@ -76,6 +81,14 @@ export async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Re
     return fail(
       `no benchmark ${JSON.stringify(chosen)}${didYouMean(chosen, BENCH_NAMES)}; there are ${BENCH_NAMES.join(', ')}`,
     );
+  const foreign = (only === HUNT ? ['--runs', '--seconds'] : Object.keys(SEARCH_FLAGS)).find((flag) =>
+    args.has(flag),
+  );
+  if (foreign !== undefined)
+    return fail(`bench: ${foreign} is ${only === HUNT ? 'not' : 'only'} for bench hunt`);
+  if (only === HUNT) return benchHunt(args, io, parts);
+  if (args.positional.length > 1)
+    return fail(`bench: too much: ${JSON.stringify(args.positional.at(-1))}; it takes one benchmark`);
   const runsText = args.value('--runs') ?? String(RUNS_MIN);
   const runs = /^\d{1,3}$/.test(runsText) ? Number(runsText) : 0;
   if (runs < RUNS_MIN || runs > RUNS_MAX)

@@ -65,6 +65,13 @@ export const COMMANDS: readonly CommandHelp[] = [
       'many seeds, each failure as a link; --nemesis adds random faults and operations, then heals; --mix replaces the script with any actions in any order; --shrink makes a failure small; --print writes a job of N shards for that scheduler instead; merge adds up the --json reports of all shards',
   },
   {
+    name: 'hunt',
+    usage:
+      "hunt [scenario] [--off RULE]… [--goal 'lag checkpoint 30s'] [--seed N] [--budget EVENTS] [--from TRIAL] [--futures] [--jobs J] [--json] [--progress]",
+    words:
+      'searches for a run that fails, repeats it with the rule on, and shrinks it; without a scenario it starts from the stories of the rule’s area; --futures finds the moment from which the failure was inevitable',
+  },
+  {
     name: 'exhibit',
     usage: 'exhibit [RULE]… [--seeds 0..199] [--jobs J] [--json] [--progress]',
     words: 'the story of each protocol rule, with the rule and without it, on many seeds',
@@ -87,8 +94,9 @@ export const COMMANDS: readonly CommandHelp[] = [
   },
   {
     name: 'bench',
-    usage: 'bench [name] [--runs 3] [--seconds 600] [--json]',
-    words: `the benchmarks: ${BENCH_NAMES.join(', ')}; overhead is what capture costs writers, replication, what one copy per zone saves and costs, zones, where stores may keep what they know of zones, checkpoint, who suffers from a slow or failed view under each scope, recovery, what a disaster costs by each way, all in simulated time; regions, what their number costs in CPU time; seek, what going back costs (minutes)`,
+    usage:
+      'bench [name] [--runs 3] [--seconds 600] [--json] | bench hunt [RULE]… [--seed N] [--budget EVENTS] [--jobs J] [--json]',
+    words: `the benchmarks: ${BENCH_NAMES.join(', ')}; overhead is what capture costs writers, replication, what one copy per zone saves and costs, zones, where stores may keep what they know of zones, checkpoint, who suffers from a slow or failed view under each scope, recovery, what a disaster costs by each way, all in simulated time; regions, what their number costs in CPU time; seek, what going back costs (minutes); hunt, which rules a hunt finds and how soon (an hour)`,
   },
 ];
 

@@ -1,5 +1,7 @@
+import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { must } from '../base/assert.ts';
+import type { Thread } from './pool.ts';
 import type { AnswerOf, Task } from './tasks.ts';
 import { doTask } from './tasks.ts';
 
@@ -82,17 +84,23 @@ export async function runTasks<T extends Task>(
 export async function inFreshThread<T extends Task>(program: URL, task: T): Promise<AnswerOf<T>> {
   const worker = new Worker(program, { workerData: MARK });
   try {
-    return await new Promise<AnswerOf<T>>((resolve, reject) => {
-      worker.on('error', reject);
-      worker.on('message', (reply: Reply) => {
-        if ('error' in reply) reject(new Error(reply.error));
-        else resolve(reply.answer as AnswerOf<T>);
-      });
-      worker.postMessage(task);
-    });
+    return await ask(worker, task);
   } finally {
     await worker.terminate();
   }
+}
+
+/** A thread for the pool of a hunt. */
+export function startThread(program: URL): Thread {
+  const worker = new Worker(program, { workerData: MARK });
+  return { run: (job) => ask(worker, { kind: 'hunt', job }), close: () => worker.terminate() };
+}
+
+async function ask<T extends Task>(worker: Worker, task: T): Promise<AnswerOf<T>> {
+  worker.postMessage(task);
+  const [reply] = (await once(worker, 'message')) as [Reply];
+  if ('error' in reply) throw new Error(reply.error);
+  return reply.answer as AnswerOf<T>;
 }
 
 /** In a thread of {@link runTasks}: does what it is handed. False anywhere else. */

@@ -9,7 +9,7 @@ import { runCli } from './app.ts';
 import { benchSeek } from './bench-seek.ts';
 import { describeRecord } from './describe.ts';
 import type { Io } from './io.ts';
-import { inFreshThread, runTasks, serveTasks } from './jobs.ts';
+import { inFreshThread, runTasks, serveTasks, startThread } from './jobs.ts';
 import { tuneCollector } from './memory.ts';
 import { processIo } from './node-io.ts';
 import type { Parts } from './parts.ts';
@@ -27,6 +27,7 @@ const PARTS: Parts = {
   cpus: availableParallelism(),
   runTasks: (tasks, jobs, onAnswer, stop) => runTasks(new URL(import.meta.url), tasks, jobs, onAnswer, stop),
   inFreshThread: (task) => inFreshThread(new URL(import.meta.url), task),
+  startThread: () => startThread(new URL(import.meta.url)),
   benchSeek,
   describe: describeRecord,
 };

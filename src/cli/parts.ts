@@ -2,6 +2,7 @@ import type { Result } from '../base/result.ts';
 import type { Engine } from '../engine/api.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
+import type { Thread } from './pool.ts';
 import type { AnswerOf, Task } from './tasks.ts';
 
 /** The engine as the headless runner uses it. */
@@ -58,6 +59,8 @@ export interface Parts {
   };
   /** Does one task on a thread that has done nothing else: what is measured there owes nothing to what came before. */
   inFreshThread<T extends Task>(task: T): Promise<AnswerOf<T>>;
+  /** A thread that stays for many jobs of a hunt. */
+  readonly startThread: () => Thread;
   /** Threads that the machine runs at once. */
   readonly cpus: number;
   /** Does tasks on up to `jobs` threads; `onAnswer` hears of them in order, and ends the work with false, as `stop` does. */

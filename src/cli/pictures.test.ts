@@ -13,6 +13,9 @@ const parts: Parts = {
   runScriptText: () => ({ passed: 0, failed: 0, differences: [], rewritten: null }),
   inFreshThread: () => Promise.reject(new Error('not measured here')),
   benchSeek: () => Promise.resolve(ok([])),
+  startThread: () => {
+    throw new Error('no thread is needed');
+  },
   cpus: 1,
   runTasks: () => Promise.resolve(),
   describe: describeRecord,

@@ -2,7 +2,8 @@ import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
 import type { Trial } from '../engine/index.ts';
-import { runTrial, shrink, violatedIn } from '../engine/index.ts';
+import { doHuntJob, runTrial, shrink, violatedIn } from '../engine/index.ts';
+import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
 import type { FuzzReport, RuleId } from '../raft/fuzz.ts';
 import { fuzz } from '../raft/fuzz.ts';
 import { benchRaft } from './bench-raft.ts';
@@ -36,6 +37,12 @@ export interface ExhibitTask {
   readonly wanted: readonly string[];
 }
 
+/** One run of a hunt. */
+export interface HuntTask {
+  readonly kind: 'hunt';
+  readonly job: HuntJob;
+}
+
 /** One row of the benchmark of the consensus core. */
 export interface RaftBenchTask {
   readonly kind: 'raft-bench';
@@ -50,18 +57,20 @@ export type SweepAnswer = Result<Trial>;
 export type ExhibitAnswer = Result<readonly string[]>;
 
 /** A piece of long work that another thread can do: plain data there and back. */
-export type Task = FuzzTask | SweepTask | ExhibitTask | RaftBenchTask;
+export type Task = FuzzTask | SweepTask | ExhibitTask | HuntTask | RaftBenchTask;
 export type AnswerOf<T extends Task> = T extends FuzzTask
   ? FuzzReport
   : T extends RaftBenchTask
     ? BenchFigure | null
     : T extends ExhibitTask
       ? ExhibitAnswer
-      : SweepAnswer;
+      : T extends HuntTask
+        ? HuntAnswer
+        : SweepAnswer;
 
 /** Does one task on this thread. */
 export function doTask<T extends Task>(task: T): AnswerOf<T>;
-export function doTask(task: Task): FuzzReport | SweepAnswer | ExhibitAnswer | BenchFigure | null {
+export function doTask(task: Task): AnswerOf<Task> {
   switch (task.kind) {
     case 'raft-fuzz':
       return fuzz({ from: task.from, to: task.to + 1, off: task.off });
@@ -69,6 +78,8 @@ export function doTask(task: Task): FuzzReport | SweepAnswer | ExhibitAnswer | B
       return benchRaft(task.row, task.runs, cpuMs);
     case 'exhibit':
       return violatedIn(task.doc, task.wanted);
+    case 'hunt':
+      return doHuntJob(task.job);
     case 'sweep':
       return doSweep(task);
   }

@@ -159,6 +159,7 @@ export async function cli(
   let out = '';
   let err = '';
   let clock = 0;
+  let hunted = 0;
   const docs: ScenarioDoc[] = [];
   const written: Record<string, string> = {};
   let interrupt = (): void => undefined;
@@ -208,6 +209,13 @@ export async function cli(
       const figure = { name: `raft: ${task.row}`, value: 1_000, unit: 'entries/s', etcd: null, raftRs: null };
       return Promise.resolve(figure as AnswerOf<T>);
     },
+    startThread: () => ({
+      run: (job) => {
+ if (hunted++ === options.interruptAfter) interrupt();
+ return Promise.resolve(doTask({ kind: 'hunt', job }));
+ },
+      close: () => Promise.resolve(),
+    }),
     cpus: 1,
     runTasks: async (tasks, _jobs, onAnswer, stop) => {
       let done = 0;

@@ -1,6 +1,7 @@
+import { firstDifference } from '../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { GroupId } from '../scenario/library/catalogue.ts';
-import { CATALOGUE } from '../scenario/library/catalogue.ts';
+import { CATALOGUE, groupOf } from '../scenario/library/catalogue.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { CAPTURE_RULES } from '../scenario/rules/capture.ts';
 import { CDC_RULES } from '../scenario/rules/cdc.ts';
@@ -10,72 +11,94 @@ import { RECOVERY_RULES } from '../scenario/rules/recovery.ts';
 import { STREAM_RULES } from '../scenario/rules/streaming.ts';
 import { TIMESTAMP_RULES } from '../scenario/rules/timestamps.ts';
 import { TXN_RULES } from '../scenario/rules/txn.ts';
+import { kindOf } from './job.ts';
 
-/** The stories that trials are made from. */
-export interface Bases {
-  /** Their scripts are varied. The most promising come first. */
-  readonly scripted: readonly ScenarioDoc[];
-  /** These have a steady load, for the nemesis to disturb. */
-  readonly loaded: readonly ScenarioDoc[];
+/** A scenario that trials are made from. */
+export interface Base {
+  readonly doc: ScenarioDoc;
+  /** `script`: its commands and load are varied. `nemesis`: the same, under the nemesis. `steady`: it is left to the nemesis alone. */
+  readonly use: 'script' | 'nemesis' | 'steady';
+  /** Its part of the budget, relative to the others. */
+  readonly share: number;
 }
 
-interface Area {
-  readonly rules: readonly RuleSpec[];
-  readonly topics: readonly GroupId[];
-  readonly loaded: readonly string[];
-}
-
-const AREAS: readonly Area[] = [
-  { rules: TIMESTAMP_RULES, topics: ['timestamps'], loaded: ['nemesis-tikv'] },
-  { rules: TXN_RULES, topics: ['txn'], loaded: ['nemesis-tikv'] },
-  { rules: RECOVERY_RULES, topics: ['disaster'], loaded: ['dr-store-outage', 'dr-redo', 'dr-syncpoint'] },
-  { rules: [...CDC_RULES, ...CAPTURE_RULES], topics: ['capture'], loaded: ['nemesis-tikv'] },
-  { rules: STREAM_RULES, topics: ['streaming'], loaded: ['nemesis-streaming'] },
+/** The topic of the library that a group of rules is about, whichever stories show them. */
+const AREAS: readonly (readonly [GroupId, readonly RuleSpec[]])[] = [
+  ['timestamps', TIMESTAMP_RULES],
+  ['txn', TXN_RULES],
+  ['disaster', RECOVERY_RULES],
+  ['capture', [...CDC_RULES, ...CAPTURE_RULES]],
+  ['streaming', STREAM_RULES],
 ];
-/** Of the rules that no other area has. */
-const CONSENSUS: Area = { rules: [], topics: ['regions'], loaded: ['nemesis-tikv', 'fr-trouble'] };
 
-/** One for each subsystem. */
-const EVERYTHING = ['nemesis-tikv', 'nemesis-streaming', 'fr-trouble', 'dr-store-outage', 'sql-sink'];
+/** Stories with a steady load, for the topics whose subsystem `GENERAL` lacks. */
+const STEADY: Partial<Readonly<Record<GroupId, readonly string[]>>> = {
+  disaster: ['dr-store-outage', 'dr-redo'],
+  zones: ['fr-trouble'],
+  streaming: ['nemesis-streaming'],
+  sinks: ['sql-sink'],
+};
+const GENERAL = 'nemesis-tikv';
+
+/** Of the budget, where there are scripts to vary as well. */
+const STEADY_PERCENT = 35;
 
 /** A script of fewer commands may resemble another by chance. */
 const TELLING_COMMANDS = 3;
+/** A script with up to so many commands added is still a copy. */
+const ADDED_MAX = 2;
 
 /**
- * The stories of the rules' areas, and of other rules that the same checks guard. A rule's own story is never among them, nor is a
- * story with the same script: that would be a replay, and no search.
+ * The stories of the rules' topics; those of other rules that the same checks guard get a larger share. A rule's own story is never
+ * among them, nor is one with a copy of its script: that would be a replay, and no search. Without a rule: one story per subsystem.
  */
-export function basesFor(rules: readonly RuleSpec[]): Bases {
-  if (rules.length === 0) return { scripted: [], loaded: docsOf(EVERYTHING) };
-  const areas = rules.map((rule) => AREAS.find((area) => area.rules.includes(rule)) ?? CONSENSUS);
-  const guards = rules.flatMap((rule) => rule.guards);
-  const akin = RULES.filter((other) => other.guards.some((guard) => guards.includes(guard)))
-    .toSorted((a, b) => Number(guards[0] === b.guards[0]) - Number(guards[0] === a.guards[0]))
-    .map(({ story }) => story);
-  const topics = [
-    ...CATALOGUE.filter(({ id }) => rules.some(({ story }) => story === id)).map(({ group }) => group),
-    ...areas.flatMap((area) => area.topics),
-  ];
-  const near = CATALOGUE.filter(({ group }) => topics.includes(group)).map(({ id }) => id);
+export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
+  const steadyOf = (docs: readonly ScenarioDoc[], share: number) =>
+    docs.map((doc): Base => ({ doc, use: 'steady', share: share / docs.length }));
+  if (rules.length === 0) return steadyOf(docsOf([GENERAL, ...Object.values(STEADY).flat()]), 1);
+
   const own = docsOf(rules.map(({ story }) => story));
-  const allowed = (doc: ScenarioDoc) => !own.some((story) => story === doc || sameScript(story, doc));
-  return {
-    scripted: docsOf([...akin.filter((id) => near.includes(id)), ...near, ...akin]).filter(allowed),
-    loaded: docsOf(areas.flatMap((area) => area.loaded)).filter(allowed),
-  };
+  const allowed = (doc: ScenarioDoc) => !own.some((story) => story === doc || copies(doc, story));
+  const topics = rules.flatMap(topicsOf);
+  const steady = docsOf(topics.flatMap((topic) => STEADY[topic] ?? GENERAL)).filter(allowed);
+  const scripted = docsOf(CATALOGUE.filter(({ group }) => topics.includes(group)).map(({ id }) => id))
+    .filter((doc) => allowed(doc) && !steady.includes(doc))
+    .map((doc) => ({ doc, share: kinship(doc, rules) }))
+    .sort((a, b) => b.share - a.share);
+  const shares = scripted.reduce((sum, { share }) => sum + 1.5 * share, 0);
+  return [
+    ...scripted.map(({ doc, share }): Base => ({ doc, use: 'script', share })),
+    ...scripted.map(({ doc, share }): Base => ({ doc, use: 'nemesis', share: share / 2 })),
+    ...steadyOf(steady, Math.max(1, (shares * STEADY_PERCENT) / (100 - STEADY_PERCENT))),
+  ];
+}
+
+function topicsOf(rule: RuleSpec): readonly GroupId[] {
+  const area = AREAS.flatMap(([topic, rules]) => (rules.includes(rule) ? topic : []));
+  return [...area, groupOf(rule.story) ?? []].flat();
+}
+
+/** 4 for the story of a rule with the same first guard, 2 with any guard in common, else 1. */
+function kinship({ id }: ScenarioDoc, rules: readonly RuleSpec[]): number {
+  const shown = RULES.filter(({ story }) => story === id);
+  const some = (akin: (a: RuleSpec, b: RuleSpec) => boolean) =>
+    shown.some((a) => rules.some((b) => akin(a, b)));
+  if (some((a, b) => a.guards[0] === b.guards[0])) return 4;
+  return some((a, b) => a.guards.some((guard) => b.guards.includes(guard))) ? 2 : 1;
 }
 
 function docsOf(ids: readonly string[]): readonly ScenarioDoc[] {
   return [...new Set(ids)].flatMap((id) => libraryDoc(id) ?? []);
 }
 
-/** The same commands, or the same kinds of them in the same order. */
-function sameScript(a: ScenarioDoc, b: ScenarioDoc): boolean {
-  const outline = ({ commands }: ScenarioDoc) =>
-    JSON.stringify(
-      commands.length < TELLING_COMMANDS
-        ? commands
-        : commands.map((command) => (command.do === 'fault' ? command.fault : command.do)),
-    );
-  return a.commands.length > 0 && outline(a) === outline(b);
+/** Whether `doc` has the commands of `story`, or the same kinds of them in the same order and little else. */
+function copies(doc: ScenarioDoc, { commands }: ScenarioDoc): boolean {
+  if (commands.length < TELLING_COMMANDS)
+    return commands.length > 0 && firstDifference(doc.commands, commands) === Infinity;
+  const kinds = commands.map(kindOf);
+  const matched = doc.commands.reduce(
+    (count, command) => count + Number(kindOf(command) === kinds[count]),
+    0,
+  );
+  return matched === kinds.length && doc.commands.length <= kinds.length + ADDED_MAX;
 }

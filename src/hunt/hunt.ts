@@ -8,8 +8,8 @@ import { Shrinker } from './shrink.ts';
 import type { Dot, Find, HuntPlan, HuntState } from './state.ts';
 import { Trials } from './trials.ts';
 
-/** Trials that are handed out at once. */
-const ROUND = 24;
+/** Trials that are planned at once. It must not depend on the number of workers, or the result would. */
+const ROUND = 16;
 
 /**
  * Searches for a run that fails, shrinks it, and tries its futures. `onState` hears of every step; the last state is also the result.
@@ -32,9 +32,11 @@ export async function hunt(
   let last: HuntJob | undefined;
   while (searching()) {
     const from = state.next;
-    const jobs = Array.from({ length: ROUND }, (_, i) => trials.value.job(from + i));
+    const round = Array.from({ length: ROUND }, (_, i) => trials.value.next(from + i));
+    const jobs = round.map(({ job }) => job);
     await runner.each(jobs, (played, i) => {
       last = jobs[i];
+      round[i]?.charge(played.events);
       update(afterTrial(state, played, plan));
       return searching();
     });
@@ -43,7 +45,7 @@ export async function hunt(
   const { find } = state;
   if (find !== null && last !== undefined) {
     const { goal, checks, control } = last;
-    const shrinker = new Shrinker(find, { goal, checks, control });
+    const shrinker = new Shrinker(find, { goal, checks, control }, last.doc.config);
     update({ phase: 'shrinking', shrunk: shrinker.best });
     for (const jobs of shrinker.steps()) {
       await runner.each(jobs, (played, i) => {

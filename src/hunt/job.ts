@@ -3,7 +3,7 @@ import type { RunCondition } from '../model/condition.ts';
 import type { RuleSet } from '../model/config.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
-import type { ScenarioDoc } from '../scenario/document/document.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 
 /** One run for `doHuntJob` in `engine/hunt/`. Jobs and answers are plain data, so that they can be sent to a worker. */
@@ -12,6 +12,8 @@ export interface HuntJob {
   readonly goal: RunCondition;
   /** The nemesis adds its faults to the script. */
   readonly nemesis: boolean;
+  /** The nemesis leaves the load and the settings alone. */
+  readonly asGiven?: boolean;
   /** With the nemesis: at this share of its commands, the faults that stand are held for `us` longer. */
   readonly hold?: { readonly percent: number; readonly us: SimTime } | undefined;
   /** Ids of the checks that judge; all when absent. */
@@ -39,6 +41,11 @@ export interface Finding {
 }
 
 export type Counts = Readonly<Record<string, number>>;
+
+/** What a command counts as: the kind of its fault, or its action. */
+export function kindOf(command: ScenarioCommand): string {
+  return command.do === 'fault' ? command.fault : command.do;
+}
 
 export interface Played {
   /** Replays the run without the nemesis. After a failure it has no further command, and ends 2 s later. */

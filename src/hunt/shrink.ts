@@ -1,4 +1,5 @@
 import { must } from '../base/assert.ts';
+import type { SystemConfig } from '../model/config.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { HuntJob, Played } from './job.ts';
@@ -6,7 +7,7 @@ import type { Failing, Shrunk } from './state.ts';
 
 /** Each candidate is a whole run. These bound the work for a failure that needs many commands, or a large cluster. */
 const TRIES_MAX = 240;
-const EVENTS_MAX = 1_000_000;
+const EVENTS_MAX = 800_000;
 /** So many candidates are handed out at once; the first that still fails is taken. */
 const AT_ONCE = 8;
 const ROUNDINGS_US = [500 * US_PER_MS, 100 * US_PER_MS, 10 * US_PER_MS];
@@ -32,6 +33,8 @@ export class Shrinker {
   constructor(
     found: Failing,
     private readonly judged: Pick<HuntJob, 'goal' | 'checks' | 'control'>,
+    /** The settings before the nemesis drew its own. */
+    private readonly plain: SystemConfig = found.doc.config,
   ) {
     const { doc, finding, print } = found;
     this.best = { doc, finding, print, kept: doc.commands.map((_, i) => i), tries: 0, events: 0 };
@@ -130,6 +133,8 @@ export class Shrinker {
   }
 
   private *lighten(): Steps<void> {
+    if (JSON.stringify(this.best.doc.config) !== JSON.stringify(this.plain))
+      yield* this.first([this.changed({ config: this.plain })]);
     yield* this.pass(() => {
       const { workload, churn } = this.best.doc;
       const fewerThreads = workload.flatMap((spec, i) =>

@@ -21,7 +21,7 @@ export interface HuntPlan {
 }
 
 /** About 60 s of CPU. */
-export const DEFAULT_BUDGET = 3_000_000;
+export const DEFAULT_BUDGET = 2_000_000;
 
 export const DEFAULT_PLAN: HuntPlan = {
   scenario: null,

@@ -1,4 +1,3 @@
-import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { Rng } from '../base/rng.ts';
@@ -9,28 +8,48 @@ import { setPaths } from '../scenario/document/set.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import { RULE_IDS, RULES, withRule } from '../scenario/rules/index.ts';
-import type { Bases } from './bases.ts';
+import type { Base } from './bases.ts';
 import { basesFor } from './bases.ts';
 import type { HuntJob } from './job.ts';
 import type { HuntPlan } from './state.ts';
-import { vary } from './vary.ts';
+import { forNemesis, vary } from './vary.ts';
 
 /** Some stories allow two minutes, and have shown everything after a few seconds. */
 const STORY_MAX_US = 20 * US_PER_S;
 const SEEDS = 1_000_000;
-/** One trial in so many is the nemesis's, where there are scripts to vary. */
-const NEMESIS_EVERY = 3;
+/** What a trial is taken to cost until one of its base has been run. */
+const GUESSED_EVENTS = { script: 6_000, nemesis: 20_000, steady: 60_000 };
+/** What it costs to build a cluster, in events. */
+const BUILDING_EVENTS = 500;
 
-/** Makes the job of each trial from the plan and the trial's number. */
+/** What a base has had so far. */
+interface Account {
+  readonly base: Base;
+  planned: number;
+  runs: number;
+  events: number;
+}
+
+export interface PlannedTrial {
+  readonly job: HuntJob;
+  /** To be told what it cost. */
+  readonly charge: (events: number) => void;
+}
+
+/**
+ * Plans trials so that each base gets its share of the events: a cheap story is run often, and a costly one seldom. A round depends
+ * only on the plan and on the rounds before it.
+ */
 export class Trials {
-  private readonly bases: Bases;
+  private readonly accounts: readonly Account[];
 
   private constructor(
     private readonly plan: HuntPlan,
     private readonly rules: readonly RuleSpec[],
   ) {
     const { scenario } = plan;
-    this.bases = scenario === null ? basesFor(rules) : { scripted: [], loaded: [scenario] };
+    const bases = scenario === null ? basesFor(rules) : [{ doc: scenario, use: 'steady', share: 1 } as const];
+    this.accounts = bases.map((base) => ({ base, planned: 0, runs: 0, events: 0 }));
   }
 
   static of(plan: HuntPlan): Result<Trials> {
@@ -41,17 +60,29 @@ export class Trials {
     return ok(new Trials(plan, rules));
   }
 
-  job(trial: number): HuntJob {
+  next(trial: number): PlannedTrial {
+    const account = this.accounts.reduce((best, each) => (dueAt(each) < dueAt(best) ? each : best));
+    const job = this.job(trial, account.base, account.planned++ === 0);
+    const charge = (events: number) => {
+      account.runs++;
+      account.events += events + BUILDING_EVENTS;
+    };
+    return { job, charge };
+  }
+
+  private job(trial: number, base: Base, isFirst: boolean): HuntJob {
     const { goal, seed, scenario } = this.plan;
     const rng = Rng.fromSeed(seed).fork(`trial/${trial}`);
-    const { base, nemesis } = this.choose(trial, rng);
-    const doc = scenario === null ? this.prepared(base) : base;
+    const doc = scenario ?? this.prepared(this.varied(base, isFirst, rng));
+    const nemesis = base.use !== 'script';
     // With a fault of its own a system breaks more than what the rule guards.
     const remedies = scenario === null && this.rules.some(({ given }) => given !== undefined);
     return {
       doc: { ...doc, seed: rng.below(SEEDS), rules: this.switched(doc.rules, false), beats: [] },
       goal,
       nemesis,
+      // Whoever brings a scenario and no rule asks about that very cluster.
+      asGiven: scenario !== null && this.rules.length === 0,
       // The nemesis heals within seconds, and no lag would grow beyond that.
       hold:
         goal.on === 'lag'
@@ -62,17 +93,12 @@ export class Trials {
     };
   }
 
-  private choose(trial: number, rng: Rng): { readonly base: ScenarioDoc; readonly nemesis: boolean } {
-    const { scripted, loaded } = this.bases;
-    if (scripted.length === 0) return { base: inTurn(loaded, trial), nemesis: true };
-    const round = Math.floor(trial / NEMESIS_EVERY);
-    if (trial % NEMESIS_EVERY === NEMESIS_EVERY - 1) {
-      const base = round % 2 === 0 ? inTurn(loaded, round / 2) : inTurn(scripted, (round - 1) / 2);
-      return { base: round % 2 === 0 ? base : shortened(base), nemesis: true };
-    }
-    const turn = trial - round;
-    const base = shortened(inTurn(scripted, turn));
-    return { base: turn < scripted.length ? base : vary(base, rng), nemesis: false };
+  /** A script's first trial differs from the story only in its seed. */
+  private varied({ doc, use }: Base, isFirst: boolean, rng: Rng): ScenarioDoc {
+    if (use === 'steady') return doc;
+    if (use === 'nemesis') return forNemesis(shortened(doc), rng);
+    const others = this.accounts.flatMap(({ base }) => (base.use === 'script' ? base.doc : []));
+    return isFirst ? shortened(doc) : vary(shortened(doc), others, rng);
   }
 
   /** A story of the library, with no rule off but the plan's, and with the settings without which those do not matter. */
@@ -88,8 +114,9 @@ export class Trials {
   }
 }
 
-function inTurn(docs: readonly ScenarioDoc[], turn: number): ScenarioDoc {
-  return must(docs[turn % docs.length], 'a story to start from');
+/** The events that a base will have had in the middle of its next trial, per share: the lowest goes next. */
+function dueAt({ base, planned, runs, events }: Account): number {
+  return ((planned + 0.5) * (runs === 0 ? GUESSED_EVENTS[base.use] : events / runs)) / base.share;
 }
 
 function shortened(story: ScenarioDoc): ScenarioDoc {

@@ -1,33 +1,80 @@
+import { must } from '../base/assert.ts';
 import type { Rng } from '../base/rng.ts';
-import { US_PER_MS } from '../model/time.ts';
+import type { Action } from '../model/command.ts';
+import type { SimTime } from '../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../model/time.ts';
 import { inOrder } from '../scenario/document/commands.ts';
-import type { ScenarioDoc } from '../scenario/document/document.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
 import { DEFAULT_MIXED } from '../scenario/workloads/mixed.ts';
 import { unitsOf } from './shrink.ts';
 
-type Change = (doc: ScenarioDoc, rng: Rng) => ScenarioDoc;
+type Change = (doc: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) => ScenarioDoc;
 
-const CHANGES_MAX = 3;
+const CHANGES_MAX = 4;
+/** The cluster has elected its leaders by then. */
+const STARTED_US = 600 * US_PER_MS;
+const SPLIT_KEYS = ['b', 'g', 'p', 'w'];
 
-/** A few random changes to a scenario's script and load. One that makes the document invalid is left out. */
-export function vary(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
-  let varied = doc;
-  for (let left = rng.between(1, CHANGES_MAX); left > 0; left--) {
-    const changed = pick(CHANGES, rng)?.(varied, rng) ?? varied;
-    if (validate(changed) === null) varied = changed;
-  }
+/**
+ * A few random changes to a story's script and load, with commands borrowed from `others`. A change that makes the document invalid
+ * is left out; a command that proves impossible is refused in the run, and does nothing.
+ */
+export function vary(doc: ScenarioDoc, others: readonly ScenarioDoc[], rng: Rng): ScenarioDoc {
+  let varied = doc.workload.length === 0 && rng.chance(1, 3) ? addLoad(doc, rng) : doc;
+  for (let left = rng.between(1, CHANGES_MAX); left > 0; left--)
+    varied = ifValid(pick(CHANGES, rng)(varied, rng, others), varied);
   return varied;
 }
 
-function pick<T>(all: readonly T[], rng: Rng): T | undefined {
-  return all[rng.below(Math.max(1, all.length))];
+/** The beginning of a story's script, with a load, and long enough for the nemesis, which keeps to the first half of a run. */
+export function forNemesis(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
+  const commands = doc.commands.slice(0, rng.chance(1, 2) ? undefined : rng.below(doc.commands.length + 1));
+  const loaded = doc.workload.length === 0 ? addLoad(doc, rng) : doc;
+  return { ...loaded, commands, untilUs: 2 * doc.untilUs };
 }
 
-/** From a millisecond to two seconds, each order of magnitude as likely as the next. */
+function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {
+  return validate(changed) === null ? changed : otherwise;
+}
+
+function pick<T>(all: readonly T[], rng: Rng): T {
+  return must(all[rng.below(all.length)], 'one of several');
+}
+
+/** From 4 ms to 4 s, each order of magnitude as likely as the next. */
 function span(rng: Rng): number {
-  const least = US_PER_MS << rng.below(11);
-  return rng.between(least, 2 * least);
+  const leastMs = 4 << rng.below(10);
+  return rng.between(leastMs, 2 * leastMs) * US_PER_MS;
+}
+
+/** Shortly before or after a command of the script, since that is where the story is delicate. */
+function moment({ commands, untilUs }: ScenarioDoc, rng: Rng): SimTime {
+  if (commands.length === 0) return rng.between(Math.min(STARTED_US, untilUs >> 1), untilUs >> 1);
+  return pick(commands, rng).at + (rng.chance(1, 2) ? span(rng) : -span(rng));
+}
+
+function withCommands(doc: ScenarioDoc, commands: readonly ScenarioCommand[]): ScenarioDoc {
+  const within = commands.filter(({ at }) => at <= doc.untilUs);
+  return { ...doc, commands: inOrder(within.map((each) => ({ ...each, at: Math.max(0, each.at) }))) };
+}
+
+/** A fault with its healing, a crash with its restart, or a single command. */
+function someUnit({ commands }: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
+  if (commands.length === 0) return [];
+  const unit = pick(unitsOf(commands), rng);
+  return commands.filter((_, i) => unit.includes(i));
+}
+
+/** Adds commands so that the first comes at `at`, with names for their faults that the script does not have. */
+function inserted(doc: ScenarioDoc, commands: readonly ScenarioCommand[], at: SimTime): ScenarioDoc {
+  const by = Math.max(0, at) - (commands[0]?.at ?? 0);
+  const moved = commands.map((each) =>
+    each.do === 'fault' || each.do === 'heal'
+      ? { ...each, at: each.at + by, id: `${each.id}-${doc.commands.length}` }
+      : { ...each, at: each.at + by },
+  );
+  return withCommands(doc, [...doc.commands, ...moved]);
 }
 
 /** Moves one command, or one and all that follow it. */
@@ -35,33 +82,71 @@ const shift: Change = (doc, rng) => {
   const first = rng.below(Math.max(1, doc.commands.length));
   const last = rng.chance(1, 2) ? first : Infinity;
   const by = rng.chance(1, 2) ? span(rng) : -span(rng);
-  const commands = doc.commands.map((command, i) =>
-    i < first || i > last ? command : { ...command, at: Math.min(doc.untilUs, Math.max(0, command.at + by)) },
+  return withCommands(
+    doc,
+    doc.commands.map((each, i) => (i < first || i > last ? each : { ...each, at: each.at + by })),
   );
-  return { ...doc, commands: inOrder(commands) };
 };
 
 const drop: Change = (doc, rng) => {
-  const unit = pick(unitsOf(doc.commands), rng) ?? [];
-  return { ...doc, commands: doc.commands.filter((_, i) => !unit.includes(i)) };
+  const unit = someUnit(doc, rng);
+  return { ...doc, commands: doc.commands.filter((each) => !unit.includes(each)) };
+};
+
+const repeat: Change = (doc, rng) => inserted(doc, someUnit(doc, rng), moment(doc, rng));
+
+/** Takes over a part of another story's script, or all of it. */
+const borrow: Change = (doc, rng, others) => {
+  const other = pick(others, rng);
+  return inserted(doc, rng.chance(1, 4) ? other.commands : someUnit(other, rng), moment(doc, rng));
+};
+
+/** An everyday operation, or a short crash. Regions are numbered from 1, and a split takes the next number. */
+const operate: Change = (doc, rng) => {
+  const { stores, splitKeys } = doc.cluster;
+  const regions = splitKeys.length + 1;
+  const region = rng.between(1, regions);
+  const store = rng.between(1, stores.length);
+  const process = `store-${store}`;
+  const transfer = (id: number): Action => ({ do: 'transferLeader', region: id, store });
+  const split: Action = { do: 'splitRegion', region, key: pick(SPLIT_KEYS, rng) };
+  const actions = pick<readonly Action[]>(
+    [
+      [transfer(region)],
+      [split],
+      [split, transfer(regions + 1)],
+      [{ do: 'mergeRegion', region, target: region === 1 ? 2 : region - 1 }],
+      [
+        { do: 'kill', process },
+        { do: 'restart', process },
+      ],
+      [
+        { do: 'pause', process },
+        { do: 'resume', process },
+      ],
+    ],
+    rng,
+  );
+  const gapUs = span(rng);
+  return inserted(
+    doc,
+    actions.map((action, i) => ({ at: i * gapUs, ...action })),
+    moment(doc, rng),
+  );
 };
 
 /** Clients that read and write a few keys all the time notice what a script's single put does not. */
-const addLoad: Change = (doc, rng) => ({
-  ...doc,
-  workload: [
-    ...doc.workload,
-    {
-      ...DEFAULT_MIXED,
-      kind: 'mixed',
-      id: 'hunt',
-      threads: rng.between(2, 4),
-      keys: 2 << rng.below(4),
-      thinkUs: (20 * US_PER_MS) << rng.below(3),
-      valueBytes: 64,
-    },
-  ],
-  stopWhenDrained: false,
-});
+function addLoad(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
+  const load = {
+    ...DEFAULT_MIXED,
+    kind: 'mixed',
+    id: 'hunt',
+    threads: rng.between(2, 4),
+    keys: 4 << rng.below(3),
+    thinkUs: (US_PER_S / 20) << rng.below(4),
+    valueBytes: 64,
+  } as const;
+  return ifValid({ ...doc, workload: [...doc.workload, load] }, doc);
+}
 
-const CHANGES: readonly Change[] = [shift, shift, drop, addLoad];
+const CHANGES: readonly Change[] = [shift, shift, drop, repeat, borrow, borrow, operate, operate];

@@ -1,4 +1,5 @@
 import type { ProcessId, RegionId } from './ids.ts';
+import { parseDuration, US_PER_MS } from './time.ts';
 
 /** Lags and latencies that a run can be stopped by. */
 export type WatchedLag = 'write' | 'resolved-ts' | 'checkpoint';
@@ -17,3 +18,35 @@ export type RunCondition =
   | { readonly on: 'log'; readonly words: string }
   /** Anything that concerns this Region or this process. */
   | { readonly on: 'thing'; readonly region: RegionId | null; readonly process: ProcessId | null };
+
+export const LAGS: readonly WatchedLag[] = ['write', 'resolved-ts', 'checkpoint'];
+
+/** A condition from text: `leader`, `leader region=3`, `violation`, `lag checkpoint 500ms`, `log split`. Null for anything else. */
+export function conditionOf(text: string): RunCondition | null {
+  const [word = '', ...rest] = text.trim().split(/\s+/);
+  const tail = rest.join(' ');
+  switch (word) {
+    case 'leader': {
+      const match = /^(?:region=(\d{1,9}))?$/.exec(tail);
+      if (match !== null) return { on: 'leader', region: match[1] === undefined ? null : Number(match[1]) };
+      break;
+    }
+    case 'violation':
+      if (tail === '') return { on: 'violation' };
+      break;
+    case 'caption':
+      if (tail === '') return { on: 'caption' };
+      break;
+    case 'lag': {
+      const of = LAGS.find((lag) => lag === rest[0]);
+      const aboveUs = parseDuration(rest[1] ?? '');
+      if (of !== undefined && aboveUs !== null && rest.length === 2)
+        return { on: 'lag', of, aboveMs: aboveUs / US_PER_MS };
+      break;
+    }
+    case 'log':
+      if (tail !== '') return { on: 'log', words: tail };
+      break;
+  }
+  return null;
+}

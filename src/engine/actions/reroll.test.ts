@@ -8,7 +8,7 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import { createCore } from '../core.ts';
 
 const S = US_PER_S;
-const STORY = must(libraryDoc('nemesis-tikv'), 'the story');
+const STORY = must(libraryDoc('pd-failover-and-back'), 'the story');
 
 /** By its shape: the engine of the tests is bundled, with a class of its own. */
 function isStream(value: unknown): value is Rng {
@@ -44,7 +44,7 @@ test('it reaches every stream of the world, and none that a copy shares', () => 
   const before = streams.map((stream) => stream.clone().next());
   world.reroll(1);
   const unchanged = streams.map((stream, i) => stream.clone().next() === before[i]);
-  expect(streams.length).toBeGreaterThan(50);
+  expect(streams.length).toBeGreaterThan(20);
   expect(unchanged).toEqual(streams.map((stream) => shared.has(stream)));
 });
 

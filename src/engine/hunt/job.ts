@@ -1,7 +1,7 @@
 import { AssertionError, must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import type { Finding, HuntAnswer, HuntJob } from '../../hunt/job.ts';
-import { GOAL_MET, NOT_AT_REST } from '../../hunt/job.ts';
+import { GOAL_MET, kindOf, NOT_AT_REST } from '../../hunt/job.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
@@ -32,7 +32,12 @@ function play(job: HuntJob): HuntAnswer {
   const forViolation = job.goal.on === 'violation';
   if (!job.nemesis && !(forViolation && job.doc.stopWhenDrained)) return replay(job.doc, job);
   const checks = forViolation ? job.checks : [];
-  const trial = runTrial(job.doc, { nemesis: job.nemesis, checks, keepDoc: true });
+  const trial = runTrial(job.doc, {
+    nemesis: job.nemesis,
+    asGiven: job.asGiven ?? false,
+    checks,
+    keepDoc: true,
+  });
   if (!trial.ok) return trial;
   const { failure, print, events, deeds, paths } = trial.value;
   const doc = must(trial.value.doc, 'the document of a trial');
@@ -68,7 +73,7 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntAnswer {
   const refused = engine.refusals.map(({ id }) => Number(id.slice(1)) - 1);
   const deeds: Record<string, number> = {};
   for (const [i, command] of doc.commands.entries()) {
-    const name = command.do === 'fault' ? command.fault : command.do;
+    const name = kindOf(command);
     if (command.at <= engine.at && !refused.includes(i)) deeds[name] = (deeds[name] ?? 0) + 1;
   }
   return ok({

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { SubmitEvent } from 'react';
 import type { RunCondition, WatchedLag } from '../../../model/condition.ts';
 import { regionOf } from '../../refs.ts';
-import { LAGS } from '../../state/conditions.ts';
+import { LAGS } from '../../../model/condition.ts';
 import { useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import type { CardPlace } from '../widgets/card-button.tsx';

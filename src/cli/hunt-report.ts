@@ -1,0 +1,169 @@
+import type { Branching, Counts, Failing, Find, Futures, HuntPlan, HuntState } from '../hunt/index.ts';
+import { FUTURES_PER_MOMENT, GOAL_MET } from '../hunt/index.ts';
+import { formatMoment, US_PER_MS } from '../model/time.ts';
+import { formatTimed } from '../scenario/actions/index.ts';
+import type { ScenarioCommand } from '../scenario/document/document.ts';
+import { encodeLink } from '../scenario/link/codec.ts';
+import { grouped, table } from './table.ts';
+
+interface Found extends Pick<Find, 'trial' | 'base' | 'control'> {
+  readonly link: string;
+  readonly check: string;
+  readonly words: string;
+  readonly atMs: number;
+  readonly commands: readonly string[];
+  readonly commandsBeforeShrinking: number;
+}
+
+interface Curves {
+  readonly each: number;
+  /** How many futures of each moment fail, with later commands dropped and kept; null where they were not run. */
+  readonly moments: readonly {
+    readonly atMs: number;
+    readonly dropped: number;
+    readonly kept: number | null;
+  }[];
+  readonly inevitable: { readonly atMs: number; readonly command: string | null } | null;
+}
+
+/** What `hunt --json` prints. */
+export interface HuntReport extends Pick<HuntPlan, 'off' | 'goal' | 'seed' | 'budget' | 'from'> {
+  readonly scenario: string | null;
+  readonly stopped: boolean;
+  readonly found: Found | null;
+  readonly futures: Curves | null;
+  readonly unrelated: readonly Found[];
+  readonly tried: HuntState['tried'] & { readonly bases: Counts; readonly notAtRest: readonly number[] };
+  readonly next: number;
+}
+
+export async function huntReport(plan: HuntPlan, state: HuntState, address: string): Promise<HuntReport> {
+  const { off, goal, seed, budget, from } = plan;
+  const { find, shrunk, futures, dots } = state;
+  const bases: Record<string, number> = {};
+  for (const { base } of dots) bases[base] = (bases[base] ?? 0) + 1;
+  const notAtRest = dots.filter(({ outcome }) => outcome === 'not-at-rest').map(({ trial }) => trial);
+  return {
+    scenario: plan.scenario?.id ?? null,
+    off,
+    goal,
+    seed,
+    budget,
+    from,
+    stopped: state.stopped,
+    found: find === null ? null : await foundOf(find, shrunk ?? find, address),
+    futures: futures === null ? null : curvesOf(futures),
+    unrelated: await Promise.all(state.unrelated.map((each) => foundOf(each, each, address))),
+    tried: { ...state.tried, bases, notAtRest },
+    next: state.next,
+  };
+}
+
+async function foundOf(find: Find, { doc, finding, print }: Failing, address: string): Promise<Found> {
+  const link = await encodeLink(doc, { at: finding.seenAt, selection: null }, print);
+  return {
+    link: link.ok ? `${address}${link.value}` : link.error,
+    check: finding.check,
+    words: finding.words,
+    atMs: finding.at / US_PER_MS,
+    commands: doc.commands.map(textOf),
+    commandsBeforeShrinking: find.doc.commands.length,
+    trial: find.trial,
+    base: find.base,
+    control: find.control,
+  };
+}
+
+function textOf({ at, ...action }: ScenarioCommand): string {
+  return formatTimed({ at, action });
+}
+
+function curvesOf({ dropped, kept, inevitable }: Futures): Curves {
+  const failing = ({ fails }: Branching) => fails.filter(Boolean).length;
+  return {
+    each: FUTURES_PER_MOMENT,
+    moments: dropped.map((moment) => ({
+      atMs: moment.at / US_PER_MS,
+      dropped: failing(moment),
+      kept: kept.filter(({ at }) => at === moment.at).map(failing)[0] ?? null,
+    })),
+    inevitable: inevitable && {
+      atMs: inevitable.at / US_PER_MS,
+      command: inevitable.command && textOf(inevitable.command),
+    },
+  };
+}
+
+export function huntText(report: HuntReport): string {
+  const { found, futures, unrelated, off, stopped } = report;
+  const rules = `${off.join(' and ')} on`;
+  const asides = unrelated.flatMap(({ trial, check, words, link }) => [
+    `Trial ${trial} also fails with ${rules}, so this is a known hole or a bug of Raftide: ${check}: ${words}`,
+    `    ${link}`,
+  ]);
+  if (found === null) return [...asides, ...triedLines(report)].join('\n');
+  const { commands, commandsBeforeShrinking: before } = found;
+  const needs =
+    commands.length === 0
+      ? 'It takes no command.'
+      : `It takes ${counted(commands.length, 'command')}${before > commands.length ? ` of the ${before} it had` : ''}:`;
+  return [
+    ...asides,
+    `Found in trial ${found.trial}, which starts from ${found.base}. ${needs}`,
+    ...commands.map((command) => `    ${command}`),
+    ...(futures === null ? [] : inevitableLines(futures)),
+    `At ${moment(found.atMs)}, ${found.check === GOAL_MET ? 'the goal is met' : `${found.check} fails`}: ${found.words}`,
+    ...(found.control === 'clean' ? [`With ${rules}, the same run is clean.`] : []),
+    ...(stopped ? ['Stopped early: the run may not be the smallest.'] : []),
+    found.link,
+    ...(futures === null ? [] : ['', curvesText(futures)]),
+  ].join('\n');
+}
+
+function inevitableLines({ inevitable, each }: Curves): readonly string[] {
+  if (inevitable === null) return [];
+  const cause = inevitable.command === null ? '' : ` (${inevitable.command.replace(/^at=\S+ /, '')})`;
+  return [`From ${moment(inevitable.atMs)} on${cause}, ${each} of ${each} futures fail.`];
+}
+
+function curvesText({ moments, each }: Curves): string {
+  const rows = moments.map(({ atMs, dropped, kept }, i) => {
+    const nextMs = moments[i + 1]?.atMs ?? Infinity;
+    const justBefore = Math.round((nextMs - atMs) * US_PER_MS) === 1;
+    return [justBefore ? `before ${moment(nextMs)}` : moment(atMs), String(dropped), String(kept ?? '')];
+  });
+  return table(
+    [[`futures of ${each} that fail, from`, 'later commands dropped', 'kept'], ...rows],
+    [0, 1, 2],
+  );
+}
+
+/** So many kinds of commands are named; `--json` has all. */
+const DEEDS_SHOWN = 8;
+
+function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
+  const { runs, events, notAtRest } = tried;
+  const list = (counts: readonly (readonly [string, number])[]) =>
+    counts.map(([name, count]) => `${name} ${count}`).join(', ');
+  const deeds = Object.entries(tried.deeds).sort(([, a], [, b]) => b - a);
+  const paths = Object.entries(tried.paths);
+  const seen = paths.filter(([, count]) => count > 0);
+  const never = paths.filter(([, count]) => count === 0).map(([name]) => name);
+  const more = deeds.length > DEEDS_SHOWN ? `, and ${counted(deeds.length - DEEDS_SHOWN, 'other kind')}` : '';
+  return [
+    `${stopped ? 'Stopped. ' : ''}Nothing found in ${counted(runs, 'run')} (${grouped(events)} events).`,
+    ...(deeds.length > 0 ? [`    commands: ${list(deeds.slice(0, DEEDS_SHOWN))}${more}`] : []),
+    ...(seen.length > 0 ? [`    seen: ${list(seen)}`] : []),
+    ...(never.length > 0 ? [`    never seen: ${never.join(', ')}`] : []),
+    ...(notAtRest.length > 0 ? [`    did not come to rest: ${counted(notAtRest.length, 'run')}`] : []),
+    `That proves nothing. To hunt on, repeat the command with --from ${next}.`,
+  ];
+}
+
+function moment(atMs: number): string {
+  return formatMoment(Math.round(atMs * US_PER_MS));
+}
+
+function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}

@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import { fail } from '../base/result.ts';
+import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
+import type { HuntReport } from './hunt-report.ts';
+import { Pool } from './pool.ts';
+import { cli } from './testing.ts';
+
+const RULE = 'R-FLUSH-LEADER';
+
+test('a find exits with 1, and its link fails the same check', async () => {
+  const { code, out } = await cli(['hunt', '--off', RULE, '--json']);
+  const { found } = JSON.parse(out) as HuntReport;
+  expect([code, found?.control]).toEqual([1, 'clean']);
+  const opened = await cli(['open', found?.link ?? '', '--json'], { real: true });
+  const { checks } = JSON.parse(opened.out) as { checks: { id: string; first: { words: string } | null }[] };
+  expect(checks.find(({ id }) => id === found?.check)?.first?.words).toBe(found?.words);
+
+  const text = (await cli(['hunt', '--off', RULE, '--jobs', '3'])).out.split('\n');
+  expect(text.slice(1, -4).map((line) => line.trim())).toEqual(found?.commands);
+  expect(text.slice(-4)).toEqual([
+    expect.stringContaining(`${found?.check} fails: ${found?.words}`),
+    `With ${RULE} on, the same run is clean.`,
+    found?.link,
+    '',
+  ]);
+});
+
+test('nothing found exits with 0, and says what was tried', async () => {
+  const words = ['hunt', 'hlc-transfer', '--budget', '1', '--from', '7'];
+  const { code, out } = await cli(words);
+  expect(code).toBe(0);
+  expect(out).toMatch(/^Nothing found in 1 run .*never seen: .*That proves nothing\. .* --from 8\.\n$/s);
+  expect(JSON.parse((await cli([...words, '--json'])).out)).toMatchObject({
+    found: null,
+    tried: { runs: 1 },
+  });
+});
+
+test('Ctrl-C prints what was tried', async () => {
+  const { code, out } = await cli(['hunt', 'hlc-transfer'], { interruptAfter: 2 });
+  expect(code).toBe(130);
+  expect(out).toMatch(/^Stopped\. Nothing found in 2 runs .* --from 2\.\n$/s);
+});
+
+test('bench hunt has a row for each rule, and sums them up', async () => {
+  const { code, out } = await cli(['bench', 'hunt', RULE, 'R-TSO-SAVE-GUARDED', '--budget', '1']);
+  expect(code).toBe(0);
+  expect(out.split('\n').slice(1)).toEqual([
+    expect.stringMatching(
+      /^R-FLUSH-LEADER +1 +[\d\s]+ 1 {2}stamped-under-leadership \(not its guard\), from h5/,
+    ),
+    expect.stringMatching(/^R-TSO-SAVE-GUARDED +1 .* not found$/),
+    '1 of 2 found (50 %) within 1 events each; median steps: 1',
+    '',
+  ]);
+});
+
+test.each([
+  ['hunt --off R-SORTT', 'no rule "R-SORTT" (did you mean R-SORT?)'],
+  ['hunt --goal slow', '--goal: expected violation,'],
+  ['hunt --budget 60s', '--budget: expected a number of events'],
+  ['hunt --seed -1', '--seed: expected a whole number'],
+  ['hunt --until 5s', '--until changes a scenario, and none is given'],
+  ['bench hunt R-FENCE', 'no rule "R-FENCE" that is on and guarded'],
+  ['bench raft --budget 5', '--budget is only for bench hunt'],
+  ['bench raft writes', 'too much: "writes"'],
+])('%s is refused in one line', async (line, words) => {
+  const { code, out, err } = await cli(line.split(' '));
+  expect([code, out, err.split('\n').length]).toEqual([2, '', 2]);
+  expect(err).toContain(words);
+});
+
+test('a pool keeps its threads, and an answer that is no longer wanted reaches nobody', async () => {
+  const pending: ((answer: HuntAnswer) => void)[] = [];
+  let started = 0;
+  const pool = new Pool(() => {
+    started++;
+    return {
+      run: () => new Promise<HuntAnswer>((resolve) => pending.push(resolve)),
+      close: () => Promise.resolve(),
+    };
+  }, 2);
+  const jobs = [{}, {}, {}] as HuntJob[];
+  const heard: unknown[] = [];
+  const hear = (answer: HuntAnswer, index: number) => heard.push([answer, index]) < 0;
+
+  const first = pool.runJobs(jobs, hear);
+  pending[1]?.(fail('second job'));
+  await first;
+  const second = pool.runJobs(jobs, hear);
+  pending[0]?.(fail('dropped'));
+  pending[2]?.(fail('first job'));
+  await second;
+  expect(heard).toEqual([
+    [fail('second job'), 1],
+    [fail('first job'), 0],
+  ]);
+  expect(started).toBe(2);
+});

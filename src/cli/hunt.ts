@@ -1,0 +1,117 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import type { HuntPlan, HuntState } from '../hunt/index.ts';
+import { DEFAULT_PLAN, hunt } from '../hunt/index.ts';
+import type { RunCondition } from '../model/condition.ts';
+import { conditionOf } from '../model/condition.ts';
+import type { Args, FlagSpec } from './args.ts';
+import { huntReport, huntText } from './hunt-report.ts';
+import type { Io } from './io.ts';
+import type { Parts } from './parts.ts';
+import { Pool } from './pool.ts';
+import { ProgressLine } from './progress-line.ts';
+import { readJobs } from './seeds.ts';
+import { DEFAULT_BASE, loadSource } from './source.ts';
+
+/** They change a scenario, and so need one. */
+const CHANGES: FlagSpec = { '--until': 'value', '--set': 'many', '--on': 'many', '--do': 'many' };
+
+/** What `hunt` and `bench hunt` share. */
+export const SEARCH_FLAGS: FlagSpec = { '--seed': 'value', '--budget': 'value', '--jobs': 'value' };
+
+export const HUNT_FLAGS: FlagSpec = {
+  '--off': 'many',
+  '--goal': 'value',
+  ...SEARCH_FLAGS,
+  '--from': 'value',
+  '--futures': 'switch',
+  ...CHANGES,
+  '--base': 'value',
+  '--json': 'switch',
+  '--progress': 'switch',
+};
+
+/** Searches for a run that fails, and prints the few commands that it takes. */
+export async function huntCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+  const plan = await readPlan(args, io);
+  if (!plan.ok) return plan;
+  const jobs = readJobs(args.value('--jobs'), parts.cpus);
+  if (!jobs.ok) return jobs;
+
+  const progress = new ProgressLine(io, io.errIsTerminal || args.has('--progress'));
+  const stop = new AbortController();
+  const pool = new Pool(parts.startThread, jobs.value, stop.signal);
+  let interrupted = 0;
+  const release = io.onInterrupt?.((code) => {
+    interrupted = code;
+    stop.abort();
+  });
+  const onState = (state: HuntState) => progress.update(() => progressText(state, plan.value));
+  let state: Result<HuntState>;
+  try {
+    state = await hunt(plan.value, pool.runJobs, onState, stop.signal);
+  } finally {
+    await pool.close();
+    release?.();
+    progress.clear();
+  }
+  if (!state.ok) return state;
+  const base = (args.value('--base') ?? DEFAULT_BASE).replace(/#.*$/s, '');
+  const report = await huntReport(plan.value, state.value, base);
+  await io.out(`${args.has('--json') ? JSON.stringify(report) : huntText(report)}\n`);
+  return ok(report.found === null ? interrupted : 1);
+}
+
+function progressText({ phase, tried, shrunk, futures }: HuntState, { budget }: HuntPlan): string {
+  if (futures !== null) return `futures: ${futures.dropped.length + futures.kept.length} moments done`;
+  if (phase === 'shrinking') return `shrinking: ${shrunk?.kept.length} commands left`;
+  return `hunting: ${tried.runs} runs, ${Math.floor((100 * tried.events) / budget)} % of the budget`;
+}
+
+async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
+  const search = readSearch(args);
+  if (!search.ok) return search;
+  const from = readWhole(args, '--from', 0, DEFAULT_PLAN.from);
+  if (!from.ok) return from;
+  const goal = readGoal(args.value('--goal'));
+  if (!goal.ok) return goal;
+  const plan = {
+    ...search.value,
+    off: [...new Set(args.all('--off'))],
+    goal: goal.value,
+    from: from.value,
+    futures: args.has('--futures'),
+  };
+  const [word] = args.positional;
+  if (word === undefined) {
+    const change = Object.keys(CHANGES).find((flag) => args.has(flag));
+    return change === undefined ? ok(plan) : fail(`hunt: ${change} changes a scenario, and none is given`);
+  }
+  const source = await loadSource(word, args, io);
+  return source.ok ? ok({ ...plan, scenario: source.value.doc }) : source;
+}
+
+/** The default plan with the seed and the budget of the flags. */
+export function readSearch(args: Args): Result<HuntPlan> {
+  const seed = readWhole(args, '--seed', 0, DEFAULT_PLAN.seed);
+  if (!seed.ok) return seed;
+  const budget = readWhole(args, '--budget', 1, DEFAULT_PLAN.budget);
+  return budget.ok ? ok({ ...DEFAULT_PLAN, seed: seed.value, budget: budget.value }) : budget;
+}
+
+function readWhole(args: Args, flag: string, least: number, standard: number): Result<number> {
+  const text = args.value(flag);
+  if (text === null) return ok(standard);
+  if (/^\d{1,15}$/.test(text) && Number(text) >= least) return ok(Number(text));
+  const what = flag === '--budget' ? `a number of events, such as ${standard}` : 'a whole number';
+  return fail(`${flag}: expected ${what}, got ${JSON.stringify(text)}`);
+}
+
+function readGoal(text: string | null): Result<RunCondition> {
+  const goal = text === null ? DEFAULT_PLAN.goal : conditionOf(text);
+  // Trials have no captions.
+  if (goal !== null && goal.on !== 'caption') return ok(goal);
+  return fail(
+    `--goal: expected violation, 'lag checkpoint|resolved-ts|write 30s', 'log WORDS' or 'leader region=3', got ${JSON.stringify(text)}`,
+  );
+}

@@ -1,0 +1,58 @@
+import type { HuntAnswer, HuntJob, RunJobs } from '../hunt/index.ts';
+
+/** A thread that does one job at a time. */
+export interface Thread {
+  run(job: HuntJob): Promise<HuntAnswer>;
+  close(): Promise<unknown>;
+}
+
+/** Threads that stay for a whole hunt. It hands out many short lists of jobs, and a new thread is slow for its first seconds. */
+export class Pool {
+  private readonly threads: Thread[] = [];
+  private readonly idle: Thread[] = [];
+  private wake = (): void => undefined;
+  private failure: Error | null = null;
+
+  constructor(
+    private readonly start: () => Thread,
+    private readonly size: number,
+    private readonly stop?: AbortSignal,
+  ) {
+    stop?.addEventListener('abort', () => this.wake());
+  }
+
+  /** It does not wait for jobs that are no longer wanted: their threads join the next list when they are free. */
+  readonly runJobs: RunJobs = async (jobs, onAnswer) => {
+    const arrived: (readonly [HuntAnswer, number])[] = [];
+    for (let given = 0, heard = 0; heard < jobs.length && this.stop?.aborted !== true;) {
+      if (this.failure !== null) throw this.failure;
+      const answer = arrived.shift();
+      const job = jobs[given];
+      if (answer !== undefined) {
+        heard++;
+        if (!onAnswer(...answer)) return;
+      } else if (job !== undefined && (this.idle.length > 0 || this.threads.length < this.size)) {
+        const index = given++;
+        void this.give(job, (each) => arrived.push([each, index]));
+      } else {
+        await new Promise<void>((resolve) => (this.wake = resolve));
+      }
+    }
+  };
+
+  async close(): Promise<void> {
+    await Promise.all(this.threads.map((thread) => thread.close()));
+  }
+
+  private async give(job: HuntJob, onAnswer: (answer: HuntAnswer) => void): Promise<void> {
+    const thread = this.idle.pop() ?? this.start();
+    if (!this.threads.includes(thread)) this.threads.push(thread);
+    try {
+      onAnswer(await thread.run(job));
+      this.idle.push(thread);
+    } catch (error) {
+      this.failure = error instanceof Error ? error : new Error(String(error));
+    }
+    this.wake();
+  }
+}

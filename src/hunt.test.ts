@@ -1,0 +1,141 @@
+import { describe, expect, test } from 'vitest';
+import { must } from './base/assert.ts';
+import { doHuntJob } from './engine/index.ts';
+import { engineAt, storyOf } from './engine/testing.ts';
+import { basesFor } from './hunt/bases.ts';
+import type { HuntAnswer, HuntJob, HuntPlan, HuntState, RunJobs } from './hunt/index.ts';
+import { DEFAULT_PLAN, futureDoc, hunt } from './hunt/index.ts';
+import { US_PER_S } from './model/time.ts';
+import { english } from './model/words/index.ts';
+import { put } from './model/words/statement.ts';
+import { decodeLink, encodeLink } from './scenario/link/codec.ts';
+import { RULES, withRule } from './scenario/rules/index.ts';
+
+const S = US_PER_S;
+
+/** A job's answer depends on the job alone, so the hunts of this file share them. */
+const answers = new Map<string, HuntAnswer>();
+
+function answerOf(job: HuntJob): HuntAnswer {
+  const key = JSON.stringify(job);
+  const answer = answers.get(key) ?? structuredClone(doHuntJob(structuredClone(job)));
+  answers.set(key, answer);
+  return answer;
+}
+
+/** Of the jobs that are under way together, the last is answered first. */
+function workers(count: number, answer = answerOf): RunJobs {
+  return (jobs, onAnswer) => {
+    for (let from = 0; from < jobs.length; from += count)
+      for (const [i, job] of [...jobs.slice(from, from + count).entries()].reverse())
+        if (!onAnswer(answer(job), from + i)) return Promise.resolve();
+    return Promise.resolve();
+  };
+}
+
+async function statesOf(plan: Partial<HuntPlan>, runJobs = workers(1)) {
+  const states: HuntState[] = [];
+  const result = await hunt({ ...DEFAULT_PLAN, ...plan }, runJobs, (state) => states.push(state));
+  if (!result.ok) throw new Error(result.error);
+  return { states, last: result.value };
+}
+
+/** Its neighbours are stories of a thousand events. */
+const RULE = 'R-FLUSH-LEADER';
+
+describe('a hunt for a rule', () => {
+  test('shrinks its find, and the link fails without the rule and is clean with it', async () => {
+    const { last } = await statesOf({ off: [RULE] });
+    const find = must(last.find, 'a find');
+    const { doc, finding, kept, print } = must(last.shrunk, 'a shrunk run');
+    expect(find.control).toBe('clean');
+    expect(doc.commands.length).toBeLessThan(find.doc.commands.length);
+    expect(kept.map((i) => find.doc.commands[i]?.do)).toEqual(doc.commands.map((command) => command.do));
+
+    const link = await encodeLink(doc, { at: finding.at, selection: null }, print);
+    const opened = link.ok ? await decodeLink(link.value) : link;
+    if (!opened.ok) throw new Error(opened.error);
+    const linked = opened.value.doc;
+    const replay = engineAt(linked, linked.untilUs);
+    expect(replay.violations[0]).toMatchObject({ check: finding.check, at: finding.at, says: finding.says });
+    expect(put(must(finding.says, 'a statement'), english)).toBe(finding.words);
+    expect(replay.differsFrom(print)).toBeNull();
+    const control = { ...linked, rules: withRule(linked.rules, RULE, true) };
+    expect(engineAt(control, control.untilUs).violations).toEqual([]);
+  });
+
+  test('finds the command from which all futures fail, whatever the workers and the order of their answers', async () => {
+    const { last, states } = await statesOf({ off: [RULE], futures: true });
+    const { doc } = must(last.shrunk, 'a shrunk run');
+    const { dropped, kept, inevitable } = must(last.futures, 'futures');
+    const command = must(doc.commands.at(-1), 'a command');
+    expect(inevitable).toEqual({ at: command.at, command });
+    expect(dropped.map(({ fails }) => fails.filter(Boolean).length)).toEqual(
+      dropped.map(({ at }) => (at < command.at ? 0 : 12)),
+    );
+    expect(kept.map(({ at }) => at)).toEqual(dropped.map(({ at }) => at));
+    expect(kept[0]?.fails).toContain(true);
+    expect(engineAt(futureDoc(doc, command.at - 1, 'dropped', 3), doc.untilUs).violations).toEqual([]);
+    expect([...new Set(states.map(({ phase }) => phase))]).toEqual([
+      'hunting',
+      'shrinking',
+      'futures',
+      'done',
+    ]);
+
+    expect((await statesOf({ off: [RULE], futures: true }, workers(3))).states).toEqual(states);
+  });
+
+  test('never starts from the rule’s own story, or from a copy of its script', () => {
+    for (const rule of RULES) {
+      const ids = basesFor([rule]).map(({ doc }) => doc.id);
+      expect(ids.length, rule.id).toBeGreaterThan(0);
+      expect(ids, rule.id).not.toContain(rule.story);
+    }
+    // The script of hlc-transfer, with a split added.
+    const transfer = RULES.filter(({ story }) => story === 'hlc-transfer');
+    const ids = basesFor(transfer).map(({ doc }) => doc.id);
+    expect([ids.includes('hlc-split'), ids.includes('hlc-merge')]).toEqual([false, true]);
+  });
+
+  test('sets aside a failure that the rule does not prevent, and goes on', async () => {
+    // The scenario has another rule off, which stays off in the control.
+    const scenario = storyOf('h1-transfer-without-flush', { rules: { off: [RULE] } });
+    const { last } = await statesOf({ scenario, off: ['R-STREAM-ALIGN'], budget: 8_000 });
+    expect(last.find).toBeNull();
+    expect(last.dots.filter(({ outcome }) => outcome === 'unrelated').length).toBeGreaterThan(1);
+    expect(last.unrelated[0]?.control).toBe('fails');
+  });
+});
+
+test('a goal can be a lag far longer than any fault of the nemesis', async () => {
+  const scenario = storyOf('one-lock-holds-all', { commands: [], untilUs: 4 * S });
+  const goal = { on: 'lag', of: 'checkpoint', aboveMs: 8_000 } as const;
+  const { last } = await statesOf({ scenario, goal, budget: 200_000 });
+  const { doc, finding } = must(last.shrunk, 'a shrunk run');
+  expect([last.find?.control, finding.check]).toEqual(['none', 'goal']);
+  expect(doc.commands.length).toBeGreaterThan(0);
+  expect(engineAt(doc, 0).runUntil(goal, doc.untilUs)).toMatchObject({ met: finding.words, at: finding.at });
+});
+
+describe('a hunt that finds nothing', () => {
+  const plan = { scenario: storyOf('hlc-transfer'), budget: 5_000 };
+
+  test('ends with its budget, and another can go on from there', async () => {
+    const { last, states } = await statesOf(plan);
+    expect(last).toMatchObject({ find: null, stopped: false, next: last.dots.length });
+    expect(last.tried.events).toBeGreaterThanOrEqual(plan.budget);
+    expect(states.at(-3)?.tried.events).toBeLessThan(plan.budget);
+    expect((await statesOf(plan, workers(3))).last).toEqual(last);
+    expect((await statesOf({ ...plan, from: 1, budget: 1 })).last.dots).toEqual([last.dots[1]]);
+  });
+
+  test('can be stopped, by its flag or by workers that give up', async () => {
+    const stop = { aborted: false };
+    const onState = ({ dots }: HuntState) => void (stop.aborted = dots.length > 0);
+    expect(await hunt({ ...DEFAULT_PLAN, ...plan }, workers(1), onState, stop)).toMatchObject({
+      value: { phase: 'done', stopped: true, next: 1 },
+    });
+    expect((await statesOf(plan, () => Promise.resolve())).last).toMatchObject({ stopped: true, dots: [] });
+  });
+});
