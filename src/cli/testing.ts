@@ -211,9 +211,9 @@ export async function cli(
     },
     startThread: () => ({
       run: (job) => {
- if (hunted++ === options.interruptAfter) interrupt();
- return Promise.resolve(doTask({ kind: 'hunt', job }));
- },
+        if (hunted++ === options.interruptAfter) interrupt();
+        return Promise.resolve(doTask({ kind: 'hunt', job }));
+      },
       close: () => Promise.resolve(),
     }),
     cpus: 1,

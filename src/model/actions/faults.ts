@@ -30,7 +30,7 @@ export const FAULT_ACTIONS = {
     params: { salt: rangeParam('number', 1, SALT_MAX, 'each number gives another future') },
     says: ({ salt }) => ['do.reroll', salt],
     example: 'reroll salt=1',
-    source: 'antithesis.com/docs/debugging/causality_analysis',
+    source: 'Antithesis documentation, “Causality analysis”',
   }),
 };
 
