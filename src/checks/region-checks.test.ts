@@ -4,6 +4,7 @@ import type { RaftRole } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import { commitOrder } from './commit-order.ts';
 import { epochArithmetic } from './epoch-arithmetic.ts';
+import { Basis } from './basis.ts';
 import { leaderCalm } from './leader-calm.ts';
 import { mergeCompleteness } from './merge-completeness.ts';
 import { mergeRollback } from './merge-rollback.ts';
@@ -256,6 +257,11 @@ describe('calm leadership', () => {
     ).toEqual([]);
     const removed = { kind: 'region.destroyed', region: 1, store: 1, reason: ['gone.no-member'] } as const;
     expect(judge(leaderCalm, later(replaced().add(removed))).words).toEqual([]);
+    // However soon it was replaced, as by a transfer, it has its election timeouts to notice.
+    const check = leaderCalm.create(new Basis(0, false, [], 1_000_000));
+    const found: unknown[] = [];
+    for (const record of later(replaced()).records) check.observe(record, (each) => found.push(each));
+    expect(found).toEqual([]);
     const elsewhere = { ...removed, store: 3 };
     expect(judge(leaderCalm, later(replaced().add(elsewhere))).words).toHaveLength(1);
   });

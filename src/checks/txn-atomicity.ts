@@ -39,7 +39,7 @@ interface Txn {
 class TxnAtomicity extends CheckBase {
   /** Per cluster and start ts. */
   private txns = new Map<string, Txn>();
-  /** Start ts by cluster and commit ts. */
+  /** Start ts by cluster, commit ts and key: with async commit, transactions can share a commit ts. */
   private byCommit = new Map<string, Ts>();
   /** A flashback rolls locks back whatever became of their primaries: it takes those back, too. */
   private inFlashback = false;
@@ -108,7 +108,7 @@ class TxnAtomicity extends CheckBase {
       ? before.committed
       : [...before.committed, step.key];
     this.set({ ...before, committed, commitTs: step.ts });
-    this.byCommit.set(nameOf(step.cluster, step.ts), step.startTs);
+    this.byCommit.set(`${nameOf(step.cluster, step.ts)} ${step.key}`, step.startTs);
     if (step.sourceTs > 0) this.judgeCarried(step, applied, report);
   }
 
@@ -127,7 +127,7 @@ class TxnAtomicity extends CheckBase {
   /** A transaction downstream that carries one key of an upstream transaction locks all that are in the same span. */
   private judgeCarried(step: EventOf<'txn.commit-proposed'>, applied: Applied, report: Report): void {
     const other = step.cluster === 'upstream' ? 'recovery' : 'upstream';
-    const source = this.byCommit.get(nameOf(other, step.sourceTs));
+    const source = this.byCommit.get(`${nameOf(other, step.sourceTs)} ${step.key}`);
     const upstream = source === undefined ? undefined : this.txns.get(nameOf(other, source));
     if (upstream === undefined) return;
     const { keys } = this.txnOf(step.cluster, step.startTs);

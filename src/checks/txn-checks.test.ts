@@ -56,6 +56,10 @@ test('a commit of the second cluster carries upstream transactions whole', () =>
   );
   const whole = upstream().prewrite('t1_r1', 5, 't1_r0', 'recovery').commitKey('t1_r0', 5, 6, 'v', carried);
   expect(words(txnAtomicity, whole)).toEqual([]);
+  // With async commit another transaction may have the same commit ts.
+  const beside = upstream().prewrite('t1_r7', 11, 't1_r7').commitKey('t1_r7', 11, 20);
+  beside.prewrite('t1_r1', 5, 't1_r0', 'recovery').commitKey('t1_r0', 5, 6, 'v', carried);
+  expect(words(txnAtomicity, beside)).toEqual([]);
 });
 
 test('a lost update is found', () => {

@@ -6,7 +6,8 @@ import { HybridClock } from './hybrid-clock.ts';
 describe('the hybrid clock of a store', () => {
   it('gives nothing out before it saw a TSO (1.2.4)', () => {
     const clock = new HybridClock();
-    clock.advance(0 as Ts);
+    // As a store does that is elected before PD has answered it.
+    clock.advance(1 as Ts);
     expect([clock.ready, clock.next()]).toEqual([false, null]);
   });
 

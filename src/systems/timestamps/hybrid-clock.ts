@@ -15,15 +15,16 @@ import { TS_ZERO, composeTs, physicalMs } from '../../model/ts.ts';
  */
 export class HybridClock {
   private clock: Ts = TS_ZERO;
+  private refreshed = false;
 
-  /** What `next` would return; TS_ZERO before the first refresh. */
+  /** What `next` would return; TS_ZERO before it has heard of any timestamp. */
   get now(): Ts {
     return this.clock;
   }
 
   /** False until one TSO was seen: the store serves no writes before. */
   get ready(): boolean {
-    return this.clock !== TS_ZERO;
+    return this.refreshed;
   }
 
   /** The next timestamp, null before the first refresh. */
@@ -40,12 +41,14 @@ export class HybridClock {
 
   /** A TSO came from PD: its physical part counts, 1 ms at least. */
   refresh(tso: Ts): void {
+    this.refreshed = true;
     this.advance(composeTs(Math.max(1, physicalMs(tso)), 0));
   }
 
   clone(): HybridClock {
     const copy = new HybridClock();
     copy.clock = this.clock;
+    copy.refreshed = this.refreshed;
     return copy;
   }
 }

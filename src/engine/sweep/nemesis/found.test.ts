@@ -4,30 +4,33 @@ import { variantOf } from '../../recovery/testing.ts';
 import { engineOf } from '../../testing.ts';
 
 /** What the nemesis has found, each made as small as possible: a story, its script, the seconds to play, and settings. */
-const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, (readonly string[])?]>> = {
-  'a leader that hears late of its own transfer is not said to linger': [
+const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, readonly string[]]>> = {
+  'a replica that missed a split and the merge into the new Region makes way for it': [
+    'nemesis-tikv',
+    ['0.5s kill process=store-2', '0.6s splitRegion region=4 key=v', '0.8s mergeRegion region=4 target=7', '1.5s restart process=store-2'],
+    11,
+    ['workload=[]'],
+  ],
+  'a scan whose turn comes as its leader steps down does not keep the thread': [
     'txn-bank',
     [
-      ...[2, 3].map(
-        (store) =>
-          `1s fault id=f${store} fault=slow-link from=store-${store} to=store-1 ways=one addUs=300ms`,
-      ),
-      '1s transferLeader region=1 store=2',
+      '0.1s transferLeader region=3 store=1',
+      '0.5s transferLeader region=2 store=1',
+      '0.8s pauseChangefeed changefeed=cf-1',
+      ...[2, 3].map((store) => `1.2s fault id=f${store} fault=cut-link from=store-1 to=store-${store}`),
+      '1.2s resumeChangefeed changefeed=cf-1',
+      '1.9s fault id=f1 fault=stall-lane process=store-1 lane=cdc',
+      ...[1, 2, 3].map((fault) => `4s heal id=f${fault}`),
+      ...[1, 2, 3].map((region) => `5.5s transferLeader region=${region} store=1`),
     ],
-    2.5,
-    ['workload[0].thinkUs=5ms', 'workload[0].accounts=40', 'workload[0].sumPercent=0'],
+    9,
+    ['config.cdc.scanConcurrency=1', 'workload[0].thinkUs=200ms', 'workload[0].threads=1'],
   ],
 };
 
 test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
-  const engine = engineOf(
-    variantOf(
-      story,
-      script.map((line) => `at=${line}`),
-      set,
-    ),
-    false,
-  );
+  const engine = engineOf(variantOf(story, script.map((line) => `at=${line}`), set), false);
   engine.advance(seconds * US_PER_S);
-  expect([engine.violations, engine.refusals]).toEqual([[], []]);
+  expect([engine.violations, engine.refusals, engine.unequalRegions]).toEqual([[], [], []]);
+  expect(engine.atRest).toBe(true);
 });

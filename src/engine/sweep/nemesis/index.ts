@@ -24,6 +24,8 @@ const DRAWS_MAX = 6;
 /** A move lasts up to so many election timeouts, and down to a hundredth of that. */
 const LASTS_ELECTIONS = 4;
 const LASTS_OCTAVES = 6;
+/** One that others are to happen in. */
+const LONG_OCTAVES = 3;
 /** The longest pause between moves against streaming clusters. */
 const STREAM_GAP_US = 900 * US_PER_MS;
 
@@ -86,7 +88,7 @@ export class Nemesis implements Troublemaker {
     this.rng = rng;
     this.swarm = swarm;
     this.electionUs = electionUsOf(given);
-    this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine, this.focused(engine.frame())));
+    this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine));
     if (given.cluster.streaming !== undefined)
       this.repeat(STREAM_GAP_US, (engine) => {
         for (const action of streamTrouble(engine.frame(), rng)) engine.act(action);
@@ -129,7 +131,7 @@ export class Nemesis implements Troublemaker {
     this.watched = this.watched.filter((each) => each !== cue);
     // At once, or a message or a disk write later.
     const at = record.at + oneOf([0, 0, rng.below(US_PER_MS), duration(this.electionUs / 32, 4, rng)], rng);
-    this.plan(at, (engine) => this.trouble(engine, aim, 1));
+    this.plan(at, (engine) => this.trouble(engine, aim));
     this.plan(at + duration(4 * swarm.gapUs, 2, rng), () => (this.watched = [...this.watched, cue]));
   }
 
@@ -154,17 +156,19 @@ export class Nemesis implements Troublemaker {
     return this.rng.chance(1, 2) ? this.focus : { region: this.focus.region };
   }
 
-  /** One of the seed's troubles. An aimed one may exceed the limit of lasting moves by `extra`: its moment does not come again. */
-  private trouble(engine: Engine, given: Partial<Aim>, extra = 0): void {
+  /** One of the seed's troubles. An aimed one may exceed the limit of lasting moves by one: its moment does not come again. */
+  private trouble(engine: Engine, aimed?: Partial<Aim>): void {
     const { rng, swarm } = this;
-    const frame = engine.frame();
-    const isFull = this.lasting >= swarm.atOnce + extra;
+    const isFull = this.lasting >= swarm.atOnce + (aimed === undefined ? 0 : 1);
     const kinds = swarm.troubles.filter(({ isOperation }) => !isFull || isOperation === true);
+    if (kinds.length === 0) return;
+    const frame = engine.frame();
+    const given = aimed ?? this.focused(frame);
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
       const kind = byWeight(kinds, ({ weight }) => weight, rng);
       if (kind === undefined) return;
       const aim = completeAim(given, frame, rng);
-      const lastsUs = this.play(engine, kind.move, frame, aim);
+      const lastsUs = this.play(engine, kind.move, frame, aim, kind.meanwhile !== undefined);
       if (lastsUs !== null) return this.followUp(kind, aim, engine.at, lastsUs);
     }
   }
@@ -173,7 +177,7 @@ export class Nemesis implements Troublemaker {
     const { rng } = this;
     const soon = () => now + duration(lastsUs, 4, rng);
     // Most failures take two or three things in one place.
-    if (rng.chance(1, 4)) this.plan(soon(), (engine) => this.trouble(engine, aim, 1));
+    if (rng.chance(1, 4)) this.plan(soon(), (engine) => this.trouble(engine, aim));
     if (meanwhile === undefined) return;
     for (let left = rng.between(1, 3); left > 0; left--)
       this.plan(soon(), (engine) => {
@@ -184,7 +188,7 @@ export class Nemesis implements Troublemaker {
   }
 
   /** Carries a move out and plans its end. Returns how long it lasts, or null when none of it was possible. */
-  private play(engine: Engine, move: Move, frame: Frame, aim: Aim): number | null {
+  private play(engine: Engine, move: Move, frame: Frame, aim: Aim, isLong = false): number | null {
     const { rng, electionUs } = this;
     const done = move({ frame, aim, electionUs, rng })
       .map((action): Action => (action.do === 'fault' ? { ...action, id: `n${++this.faults}` } : action))
@@ -192,7 +196,7 @@ export class Nemesis implements Troublemaker {
     if (done.length === 0) return null;
     this.toAgents.push(...new Set(done.flatMap((action) => deedToAgent(action, frame) ?? [])));
     const longestUs = Math.min(LASTS_ELECTIONS * electionUs, this.untilUs - FROM_US);
-    const lastsUs = duration(longestUs, LASTS_OCTAVES, rng);
+    const lastsUs = duration(longestUs, isLong ? LONG_OCTAVES : LASTS_OCTAVES, rng);
     const ends = done.flatMap((action) => undoing(action) ?? []);
     if (ends.length > 0) {
       this.lasting++;

@@ -5,11 +5,12 @@ import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/docum
 import { oneOf } from './chance.ts';
 
 /** Operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
-const RAW_OPERATIONS = [150, 300, 600] as const;
+const RAW_OPERATIONS = [100, 200, 400] as const;
+const READS = 500;
 const TRANSACTIONS = [80, 160, 320] as const;
 /** One seed in so many keeps the document's own load. */
 const AS_GIVEN_ONE_IN = 8;
-const SHARED = 'shared-keys';
+const [SHARED, READERS] = ['shared-keys', 'readers'];
 
 /** The document's workloads with other threads, keys and pace, for a trial whose load lasts `lengthUs`. */
 export function drawLoad(
@@ -61,11 +62,11 @@ export function drawLoad(
 
   const first = workload.find(({ kind }) => kind === 'mixed');
   const hasRoom =
-    workload.length < LIMITS.workloads &&
-    !given.some(({ id, kind }) => id === SHARED || kind === 'ycsb' || kind === 'locks');
+    workload.length + 2 <= LIMITS.workloads &&
+    !given.some(({ id, kind }) => id === SHARED || id === READERS || kind === 'ycsb' || kind === 'locks');
   if (first !== undefined && hasRoom && rng.chance(2, 3)) {
     // Each key of a mixed workload has one thread, so nothing there is concurrent on a key.
-    const common = { id: SHARED, threads: oneOf([3, 6], rng), startAtUs: first.startAtUs, endAtUs: 0 };
+    const common = { id: SHARED, threads: oneOf([4, 12], rng), startAtUs: first.startAtUs, endAtUs: 0 };
     const operations = oneOf(RAW_OPERATIONS, rng);
     const isCas = rng.chance(1, 4);
     names.push(isCas ? 'compare-and-swap' : 'shared keys');
@@ -83,6 +84,11 @@ export function drawLoad(
             targetOpsPerS: Math.ceil((operations * US_PER_S) / lengthUs),
           },
     );
+  }
+  if (first?.kind === 'mixed' && hasRoom && rng.chance(2, 3)) {
+    // Threads that also write soon all wait for the Region in trouble, and then nobody asks its leader anything.
+    names.push('readers');
+    workload.push({ ...first, id: READERS, threads: 8, keys: 32, readPercent: 100, deletePercent: 0, thinkUs: thinkUs(8, READS) });
   }
   return { workload, names: [...new Set(names)] };
 }

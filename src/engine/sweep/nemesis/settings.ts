@@ -24,7 +24,7 @@ function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Ch
     },
     'small batches': {
       raft: { maxSizePerMsgBytes: [128, 1_024], maxInflightMsgs: [2, 8, 256] },
-      ticdc: { sinkBatchEntries: [2, 16], sinkWorkers: [1, 2, 8] },
+      ticdc: { sinkBatchEntries: [32, 128], sinkWorkers: [1, 2, 8] },
     },
     'slow scans and snapshots': {
       cdc: { scanBytesPerS: [200_000, 1_000_000], scanConcurrency: [1, 2, 6] },

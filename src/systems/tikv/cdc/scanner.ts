@@ -24,7 +24,8 @@ export function startScans(c: CdcState, ctx: Context): void {
     const { region, downstream, version } = c.scanQueue.shift() as Turn;
     const peer = c.s.peers.get(region);
     const delegate = c.delegates.get(region);
-    if (peer === undefined || delegate === undefined || delegate.find(downstream) === null) continue;
+    // A peer that has stepped down would never answer, and so keep the thread. Its subscriptions are about to end.
+    if (peer?.isLeader !== true || delegate === undefined || delegate.find(downstream) === null) continue;
     let thread = 0;
     while (c.scanThreads.has(thread)) thread++;
     c.scanThreads.set(thread, downstream);

@@ -5,6 +5,7 @@ import type { Context } from '../../../sim/actor.ts';
 import type { RegionError } from '../msg.ts';
 import { failWrite } from './propose.ts';
 import type { Peer } from './peer.ts';
+import { failReads } from './reads.ts';
 import type { Store } from './state.ts';
 
 /** Merged into its neighbour, no member any more, or overtaken by a newer Region that brings its own data. */
@@ -16,8 +17,8 @@ export function destroyPeer(s: Store, peer: Peer, reason: PeerGone, ctx: Context
   const error: RegionError = { type: 'RegionNotFound', region };
   for (const proposal of peer.proposals) failWrite(s, peer.region.id, proposal.write, error, ctx);
   for (const write of peer.writes) failWrite(s, peer.region.id, write, error, ctx);
-  for (const read of [...peer.reads, ...peer.confirmed.map((c) => c.read)])
-    s.readServer?.onReadFailed(read.then, error, ctx);
+  // A read that fails may make room for another, such as the next scan.
+  while (peer.reads.length + peer.confirmed.length > 0) failReads(s, peer, ctx, error);
   s.peers.delete(region);
   s.dirty = s.dirty.filter((id) => id !== region);
   s.mergeWishes.delete(region);

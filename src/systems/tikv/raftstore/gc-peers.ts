@@ -1,4 +1,5 @@
 import type { PeerId, RegionId, StoreId } from '../../../model/ids.ts';
+import { rangesOverlap } from '../../../model/region.ts';
 import type { Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { GcPeer, GcPeerResponse, RegionRaftMessage } from '../msg.ts';
@@ -55,10 +56,19 @@ function hasLeft(s: Store, region: Region): boolean {
   return region.peers.some(({ id, storeId }) => storeId === s.storeId && id <= buried);
 }
 
+/**
+ * The source missed the split that made its own target, so no target will ever absorb it, and none can be created while it holds the
+ * range. TiKV, too, destroys such a source when it creates the target (`maybe_destroy_source`).
+ */
+function isInTheWay(s: Store, source: Peer | undefined, target: Region): boolean {
+  if (source?.initialized !== true || source.appliedIndex < source.raft.committed) return false;
+  return s.peers.get(target.id)?.initialized !== true && rangesOverlap(source.region, target);
+}
+
 export function onGcPeer(s: Store, message: GcPeer, ctx: Context): void {
   const { region, peer: id, store, mergeTarget } = message;
-  if (mergeTarget !== undefined && !hasLeft(s, mergeTarget)) return;
   const peer = s.peers.get(region);
+  if (mergeTarget !== undefined && !hasLeft(s, mergeTarget) && !isInTheWay(s, peer, mergeTarget)) return;
   if (peer !== undefined && peer.id <= id) destroyPeer(s, peer, ['gone.removed-meanwhile'], ctx, 'removed');
   const tombstone = s.tombstones.get(region);
   if (id !== ANY_PEER && (tombstone === undefined || tombstone.peer < id))

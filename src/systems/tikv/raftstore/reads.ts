@@ -89,10 +89,10 @@ export function serveReads(s: Store, peer: Peer, ctx: Context): void {
   for (const { read } of ready) s.readServer?.onReadReady(peer, read.then, ctx);
 }
 
-/** Leadership is lost: nobody will answer what still waits. */
-export function failReads(s: Store, peer: Peer, ctx: Context): void {
+/** Leadership is lost, or the peer itself: nobody will answer what still waits. */
+export function failReads(s: Store, peer: Peer, ctx: Context, error = notLeader(peer)): void {
   const waiting = [...peer.reads, ...peer.confirmed.map((c) => c.read)];
   peer.reads = EMPTY;
   peer.confirmed = EMPTY;
-  for (const read of waiting) s.readServer?.onReadFailed(read.then, notLeader(peer), ctx);
+  for (const read of waiting) s.readServer?.onReadFailed(read.then, error, ctx);
 }
