@@ -7,7 +7,12 @@ import { engineOf } from '../../testing.ts';
 const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, readonly string[]]>> = {
   'a replica that missed a split and the merge into the new Region makes way for it': [
     'nemesis-tikv',
-    ['0.5s kill process=store-2', '0.6s splitRegion region=4 key=v', '0.8s mergeRegion region=4 target=7', '1.5s restart process=store-2'],
+    [
+      '0.5s kill process=store-2',
+      '0.6s splitRegion region=4 key=v',
+      '0.8s mergeRegion region=4 target=7',
+      '1.5s restart process=store-2',
+    ],
     11,
     ['workload=[]'],
   ],
@@ -29,7 +34,14 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
 };
 
 test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
-  const engine = engineOf(variantOf(story, script.map((line) => `at=${line}`), set), false);
+  const engine = engineOf(
+    variantOf(
+      story,
+      script.map((line) => `at=${line}`),
+      set,
+    ),
+    false,
+  );
   engine.advance(seconds * US_PER_S);
   expect([engine.violations, engine.refusals, engine.unequalRegions]).toEqual([[], [], []]);
   expect(engine.atRest).toBe(true);

@@ -24,7 +24,7 @@ const DRAWS_MAX = 6;
 /** A move lasts up to so many election timeouts, and down to a hundredth of that. */
 const LASTS_ELECTIONS = 4;
 const LASTS_OCTAVES = 6;
-/** One that others are to happen in. */
+/** One that an election or other moves are to happen in. */
 const LONG_OCTAVES = 3;
 /** The longest pause between moves against streaming clusters. */
 const STREAM_GAP_US = 900 * US_PER_MS;
@@ -168,7 +168,7 @@ export class Nemesis implements Troublemaker {
       const kind = byWeight(kinds, ({ weight }) => weight, rng);
       if (kind === undefined) return;
       const aim = completeAim(given, frame, rng);
-      const lastsUs = this.play(engine, kind.move, frame, aim, kind.meanwhile !== undefined);
+      const lastsUs = this.play(engine, kind.move, frame, aim, kind.isLong ?? kind.meanwhile !== undefined);
       if (lastsUs !== null) return this.followUp(kind, aim, engine.at, lastsUs);
     }
   }

@@ -88,7 +88,15 @@ export function drawLoad(
   if (first?.kind === 'mixed' && hasRoom && rng.chance(2, 3)) {
     // Threads that also write soon all wait for the Region in trouble, and then nobody asks its leader anything.
     names.push('readers');
-    workload.push({ ...first, id: READERS, threads: 8, keys: 32, readPercent: 100, deletePercent: 0, thinkUs: thinkUs(8, READS) });
+    workload.push({
+      ...first,
+      id: READERS,
+      threads: 8,
+      keys: 32,
+      readPercent: 100,
+      deletePercent: 0,
+      thinkUs: thinkUs(8, READS),
+    });
   }
   return { workload, names: [...new Set(names)] };
 }

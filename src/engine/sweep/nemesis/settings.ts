@@ -11,8 +11,8 @@ type Choices = {
   };
 };
 
-/** A seed takes each variation in one of so many cases. */
-const ONE_IN = 3;
+/** A seed takes each variation in one of three cases, and these in one of two: without them an outage leaves no snapshot and no late answer. */
+const FREQUENT: readonly string[] = ['short logs', 'patient clients'];
 
 /** What an operator could set or a machine could be like, without giving up any guarantee. Each widens a window or opens a rare path. */
 function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Choices>> {
@@ -48,7 +48,7 @@ export function drawSettings(given: SystemConfig, rng: Rng): { config: SystemCon
   const config = { ...given } as Groups<unknown>;
   const names: string[] = [];
   for (const [variation, choices] of Object.entries(variationsOf(given))) {
-    if (!rng.chance(1, ONE_IN)) continue;
+    if (!rng.chance(1, FREQUENT.includes(variation) ? 2 : 3)) continue;
     for (const [group, settings] of Object.entries(choices as Groups<readonly unknown[]>)) {
       for (const [name, values] of Object.entries(settings ?? {})) {
         const [now, drawn] = [config[group]?.[name], oneOf(values, rng)];

@@ -27,6 +27,8 @@ export interface Trouble {
   readonly move: Move;
   /** Done to the same Region, a few times, while the move lasts. */
   readonly meanwhile?: Move;
+  /** It does little unless it outlasts an election. */
+  readonly isLong?: true;
   /** What an operator does, as opposed to a failure. */
   readonly isOperation?: true;
 }
@@ -161,7 +163,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
   const replicated: readonly Trouble[] = [
     operation('transfer', 4, transfers),
     operation('replicas', 2, replicaChanges),
-    { name: 'isolate', weight: 4, move: isolate },
+    { name: 'isolate', weight: 4, move: isolate, isLong: true },
     { name: 'slow peers + transfer', weight: 3, move: slowPeers, meanwhile: anyOf(transfers) },
     {
       name: 'lagging replica + Region change',
