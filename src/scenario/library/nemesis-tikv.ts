@@ -12,7 +12,7 @@ export const nemesisTikv = story({
   id: 'nemesis-tikv',
   title: 'Random faults in TiKV and change capture',
   shows:
-    'Raw operations and transactions on four stores. Sweep it with --nemesis: for thirty seconds each seed splits, merges, moves, kills, cuts and stalls at ' +
+    'Raw operations and transactions on four stores. Sweep it with --nemesis: each seed splits, merges, moves, kills, cuts and stalls at ' +
     'random, and then heals. In the end both clusters must be equal, with no money lost. The second cluster rejects a capture that lost its lease ' +
     '(R-FENCE). TiKV-CDC has no such rule, and would fail on some seeds.',
   cluster: {

@@ -45,7 +45,11 @@ export function aimedStore(scene: Scene): StoreRow | undefined {
 
 /** Mostly one that is in use: what happens to an idle Region races with nothing. */
 export function busyRegion(frame: Frame, rng: Rng): RegionRow | undefined {
-  return byWeight(upstreamRegions(frame), ({ writeQps, readQps }) => 1 + Math.ceil(writeQps + readQps), rng);
+  return byWeight(
+    upstreamRegions(frame),
+    ({ writeQps, readQps }) => 1 + Math.ceil(writeQps + readQps / 4),
+    rng,
+  );
 }
 
 /** Each kind of server is as likely, however many there are of it. Clients are no victims: their crash says nothing of the system. */

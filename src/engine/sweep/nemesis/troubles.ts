@@ -90,8 +90,15 @@ const stallStore =
     fault('stall-lane', { process: aimedStore(scene)?.process ?? '', lane: oneOf(lanes, scene.rng) }),
   ];
 
-const stallScans: Move = (scene) =>
-  replicasOf(scene).map((process) => fault('stall-lane', { process, lane: 'scan' }));
+/** Often with slow clients: a transaction of a few milliseconds is seldom under way when a scan begins. */
+const stallScans: Move = (scene) => {
+  const from = scene.rng.chance(2, 3) ? oneOf(scene.frame.workloads, scene.rng)?.process : undefined;
+  const addUs = duration(scene.electionUs / 8, 3, scene.rng);
+  return replicasOf(scene).flatMap((process) => [
+    fault('stall-lane', { process, lane: 'scan' }),
+    ...(from === undefined ? [] : [fault('slow-link', { from, to: process, addUs })]),
+  ]);
+};
 
 const stallDisks: Move = (scene) =>
   replicasOf(scene)
