@@ -58,6 +58,8 @@ test('bench hunt has a row for each rule, and sums them up', async () => {
 test.each([
   ['hunt --off R-SORTT', 'no rule "R-SORTT" (did you mean R-SORT?)'],
   ['hunt --goal slow', '--goal: expected violation,'],
+  ['hunt --goal lag_write_2h', '--goal: expected a lag below 1h'],
+  ['hunt hlc-transfer --goal lag_checkpoint_5s', 'hlc-transfer has no changefeed'],
   ['hunt --budget 60s', '--budget: expected a number of events'],
   ['hunt --seed -1', '--seed: expected a whole number'],
   ['hunt --until 5s', '--until changes a scenario, and none is given'],
@@ -65,7 +67,7 @@ test.each([
   ['bench raft --budget 5', '--budget is only for bench hunt'],
   ['bench raft writes', 'too much: "writes"'],
 ])('%s is refused in one line', async (line, words) => {
-  const { code, out, err } = await cli(line.split(' '));
+  const { code, out, err } = await cli(line.split(' ').map((word) => word.replaceAll('_', ' ')));
   expect([code, out, err.split('\n').length]).toEqual([2, '', 2]);
   expect(err).toContain(words);
 });

@@ -4,6 +4,8 @@ import type { HuntPlan, HuntState } from '../hunt/index.ts';
 import { DEFAULT_PLAN, hunt } from '../hunt/index.ts';
 import type { RunCondition } from '../model/condition.ts';
 import { conditionOf } from '../model/condition.ts';
+import { US_PER_MS } from '../model/time.ts';
+import { LIMITS } from '../scenario/document/limits.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { huntReport, huntText } from './hunt-report.ts';
 import type { Io } from './io.ts';
@@ -88,7 +90,13 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
     return change === undefined ? ok(plan) : fail(`hunt: ${change} changes a scenario, and none is given`);
   }
   const source = await loadSource(word, args, io);
-  return source.ok ? ok({ ...plan, scenario: source.value.doc }) : source;
+  if (!source.ok) return source;
+  const { doc } = source.value;
+  const hasChangefeed =
+    doc.cluster.changefeeds.length > 0 || doc.commands.some((each) => 'changefeed' in each);
+  if (plan.goal.on === 'lag' && plan.goal.of !== 'write' && !hasChangefeed)
+    return fail(`--goal: ${doc.id} has no changefeed, and so no ${plan.goal.of} lag`);
+  return ok({ ...plan, scenario: doc });
 }
 
 /** The default plan with the seed and the budget of the flags. */
@@ -109,6 +117,8 @@ function readWhole(args: Args, flag: string, least: number, standard: number): R
 
 function readGoal(text: string | null): Result<RunCondition> {
   const goal = text === null ? DEFAULT_PLAN.goal : conditionOf(text);
+  if (goal?.on === 'lag' && goal.aboveMs * US_PER_MS >= LIMITS.untilUs)
+    return fail('--goal: expected a lag below 1h, since no run is longer');
   // Trials have no captions.
   if (goal !== null && goal.on !== 'caption') return ok(goal);
   return fail(
