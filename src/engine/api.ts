@@ -18,7 +18,6 @@ import type { Experiment } from './experiment/experiment.ts';
 import type { WriteFollower } from './experiment/follow-write.ts';
 import type { Scrape } from './metrics/families.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
-import type { ClientHistory } from './export/client-history.ts';
 
 export interface EngineOptions {
   /** Keeps keyframes and the trace, so that `seek` can go back. Without them a run needs much less memory. */
@@ -180,7 +179,7 @@ export interface Engine {
   /** What changefeeds have written to queues, object stores and databases, as files. */
   written(): readonly WrittenFile[];
   /** A history of what clients do from now on. Hand it every record; it cannot follow a seek. */
-  clientHistory(): ClientHistory;
+  clientHistory(): { observe(record: TraceRecord): void; lines(): string[] };
   /** The transactions that an SQL database has executed after `since`; null if `process` is no such database. */
   committed(process: ProcessId, since: Followed): Committed | null;
   /** The metrics that Prometheus would scrape from all servers now. The cursor must be at `newest`. */
