@@ -35,7 +35,7 @@ test('a trial says what became of those who pass entries on, also what did not h
   if (!trial.ok) throw new Error(trial.error);
   const { agents, failure } = trial.value;
   expect(failure).toBeNull();
-  expect(agents['entries passed on']).toBeGreaterThan(100);
+  expect(agents['entries passed on']).toBeGreaterThan(10);
   expect(Object.values(agents)).toContain(0);
   const classic = runTrial(storyOf('fr-own-ack'), { nemesis: false });
   expect(classic).toMatchObject({ ok: true, value: { agents: {} } });

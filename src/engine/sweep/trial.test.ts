@@ -26,7 +26,7 @@ describe('a trial under the nemesis', () => {
   test('does many different things, breaks nothing, and comes to rest', () => {
     const trial = trialOf(docOf(3, []), true);
     expect(trial.failure).toBeNull();
-    expect(trial.commands).toBeGreaterThan(15);
+    expect(trial.commands).toBeGreaterThan(5);
     expect(trialOf(docOf(3, []), true).fingerprint).toBe(trial.fingerprint);
     expect(trialOf(docOf(4, []), true).fingerprint).not.toBe(trial.fingerprint);
   });

@@ -358,13 +358,19 @@ export class Owner {
     return fresh;
   }
 
+  /** A coordinator that began while a status was being saved is behind that status. */
+  private reached({ id, status }: StoredStatus): Pick<ChangefeedStatus, 'checkpoint' | 'resolved'> {
+    const coordinator = this.coordinators.get(id);
+    return coordinator === undefined || coordinator.checkpoint < status.checkpoint ? status : coordinator;
+  }
+
   /** What the console asked for. A stop gives the changefeed a new epoch, so that its processors end. */
   private maybeSetState(stored: StoredStatus, etcd: EtcdClient, context: CaptureContext): void {
     const { id, status } = stored;
     const order = this.wanted.get(id);
     if (order === undefined || this.saving.has(id)) return;
     const { to } = order;
-    const { checkpoint, resolved } = this.coordinators.get(id) ?? status;
+    const { checkpoint, resolved } = this.reached(stored);
     if (to === 'normal' && !isRunning(status.state)) {
       const from = order.checkpoint === 'now' ? this.pdNowTs : (order.checkpoint ?? checkpoint);
       if (from === TS_ZERO) return;
@@ -398,7 +404,7 @@ export class Owner {
     const change = this.updates.get(id);
     if (change === undefined || this.saving.has(id)) return;
     this.updates.delete(id);
-    const { checkpoint, resolved } = this.coordinators.get(id) ?? status;
+    const { checkpoint, resolved } = this.reached(stored);
     const fresh = { ...status, checkpoint, resolved, epoch: status.epoch + 1 };
     this.save(stored, fresh, ['feed.updated'], etcd, context, { ...spec, ...change });
   }

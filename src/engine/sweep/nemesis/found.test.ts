@@ -31,6 +31,17 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
     9,
     ['config.cdc.scanConcurrency=1', 'workload[0].thinkUs=200ms', 'workload[0].threads=1'],
   ],
+  'orders in three successive ticks of the owner do not move the checkpoint back': [
+    'nemesis-tikv',
+    [
+      '2.1s splitSpans changefeed=cf-1 key=g',
+      '2.3s pauseChangefeed changefeed=cf-1',
+      '2.5s splitSpans changefeed=cf-1 key=t',
+      '3s resumeChangefeed changefeed=cf-1',
+    ],
+    6,
+    ['workload[0].endAtUs=3s', 'workload[1].endAtUs=1s'],
+  ],
 };
 
 test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {

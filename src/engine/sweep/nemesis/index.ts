@@ -24,7 +24,7 @@ const DRAWS_MAX = 6;
 /** A move lasts up to so many election timeouts, and down to a hundredth of that. */
 const LASTS_ELECTIONS = 4;
 const LASTS_OCTAVES = 6;
-/** One that an election or other moves are to happen in. */
+/** One that other moves are to happen in. */
 const LONG_OCTAVES = 3;
 /** The longest pause between moves against streaming clusters. */
 const STREAM_GAP_US = 900 * US_PER_MS;
@@ -168,7 +168,7 @@ export class Nemesis implements Troublemaker {
       const kind = byWeight(kinds, ({ weight }) => weight, rng);
       if (kind === undefined) return;
       const aim = completeAim(given, frame, rng);
-      const lastsUs = this.play(engine, kind.move, frame, aim, kind.isLong ?? kind.meanwhile !== undefined);
+      const lastsUs = this.play(engine, kind.move, frame, aim, kind);
       if (lastsUs !== null) return this.followUp(kind, aim, engine.at, lastsUs);
     }
   }
@@ -188,7 +188,7 @@ export class Nemesis implements Troublemaker {
   }
 
   /** Carries a move out and plans its end. Returns how long it lasts, or null when none of it was possible. */
-  private play(engine: Engine, move: Move, frame: Frame, aim: Aim, isLong = false): number | null {
+  private play(engine: Engine, move: Move, frame: Frame, aim: Aim, kind?: Trouble): number | null {
     const { rng, electionUs } = this;
     const done = move({ frame, aim, electionUs, rng })
       .map((action): Action => (action.do === 'fault' ? { ...action, id: `n${++this.faults}` } : action))
@@ -196,7 +196,10 @@ export class Nemesis implements Troublemaker {
     if (done.length === 0) return null;
     this.toAgents.push(...new Set(done.flatMap((action) => deedToAgent(action, frame) ?? [])));
     const longestUs = Math.min(LASTS_ELECTIONS * electionUs, this.untilUs - FROM_US);
-    const lastsUs = duration(longestUs, isLong ? LONG_OCTAVES : LASTS_OCTAVES, rng);
+    const lastsUs =
+      kind?.outlastsElection === true
+        ? duration(LASTS_ELECTIONS * electionUs, 1, rng)
+        : duration(longestUs, kind?.meanwhile === undefined ? LASTS_OCTAVES : LONG_OCTAVES, rng);
     const ends = done.flatMap((action) => undoing(action) ?? []);
     if (ends.length > 0) {
       this.lasting++;

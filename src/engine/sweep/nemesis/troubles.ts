@@ -27,8 +27,8 @@ export interface Trouble {
   readonly move: Move;
   /** Done to the same Region, a few times, while the move lasts. */
   readonly meanwhile?: Move;
-  /** It does little unless it outlasts an election. */
-  readonly isLong?: true;
+  /** It lasts until the others can have elected a new leader. */
+  readonly outlastsElection?: true;
   /** What an operator does, as opposed to a failure. */
   readonly isOperation?: true;
 }
@@ -76,6 +76,12 @@ function peerLinks(
 }
 
 const isolate: Move = (scene) => peerLinks(scene, 'cut-link');
+const depose: Move = (scene) => {
+  const leader = aimedRegion(scene)?.leader ?? 0;
+  if (leader === 0) return [];
+  const from = storeProcess(leader);
+  return replicasOf(scene).flatMap((to) => (to === from ? [] : [fault('cut-link', { from, to })]));
+};
 const slowPeers: Move = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(scene) });
 
 const slowClients: Move = (scene) => {
@@ -170,7 +176,8 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
   const replicated: readonly Trouble[] = [
     operation('transfer', 4, transfers),
     operation('replicas', 2, replicaChanges),
-    { name: 'isolate', weight: 4, move: isolate, isLong: true },
+    { name: 'isolate', weight: 2, move: isolate },
+    { name: 'deposed leader', weight: 6, move: depose, outlastsElection: true },
     { name: 'slow peers + transfer', weight: 3, move: slowPeers, meanwhile: anyOf(transfers) },
     {
       name: 'lagging replica + Region change',
@@ -183,7 +190,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     operation('changefeed', 3, changefeedOrders),
     {
       name: 'stalled scan + resubscribe',
-      weight: 3,
+      weight: 5,
       move: stallScans,
       meanwhile: anyOf(splits, transfers, transfers, changefeedOrders),
     },
