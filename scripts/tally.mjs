@@ -30,6 +30,40 @@ export function fromVitest(report) {
 }
 
 /**
+ * @typedef {{ name: string, status: string, message?: string, assertionResults: { status: string, title?: string, failureMessages?: string[] }[] }} FileResult
+ * @typedef {{ testResults: FileResult[] }} VitestReport
+ */
+
+/**
+ * The test files that failed, each with the first line of its first failure.
+ *
+ * @param {unknown} report what vitest's json reporter wrote
+ * @returns {{ file: string, why: string }[]}
+ */
+export function failedFiles(report) {
+  const files = /** @type {VitestReport | null} */ (report)?.testResults ?? [];
+  return files
+    .filter(({ status }) => status === 'failed')
+    .map(({ name, message = '', assertionResults }) => {
+      const test = assertionResults.find(({ status }) => status === 'failed');
+      const why = test === undefined ? message : `${test.title}: ${test.failureMessages?.[0]}`;
+      return { file: name, why: why.split('\n', 1)[0] ?? '' };
+    });
+}
+
+/**
+ * The first report, with the results of the files that were run again in place of their first ones.
+ *
+ * @param {unknown} first @param {unknown} second both from vitest's json reporter
+ * @returns {VitestReport}
+ */
+export function withSecondTry(first, second) {
+  const again = /** @type {VitestReport | null} */ (second)?.testResults ?? [];
+  const { testResults } = /** @type {VitestReport} */ (first);
+  return { testResults: testResults.map((file) => again.find(({ name }) => name === file.name) ?? file) };
+}
+
+/**
  * @param {unknown} report what Playwright's json reporter wrote
  * @returns {Tally | null} null when it is not such a report
  */

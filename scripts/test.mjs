@@ -4,7 +4,7 @@ import process from 'node:process';
 import { ensureInstalled } from './install.mjs';
 import { runNode } from './run.mjs';
 import { root } from './sources.mjs';
-import { closingLine, flakyCount, fromPlaywright, fromVitest } from './tally.mjs';
+import { closingLine, failedFiles, flakyCount, fromPlaywright, fromVitest, withSecondTry } from './tally.mjs';
 
 /**
  * Runs one of the two tiers of tests: the quick one (`npm test`) or, with `--long`, exactly the rest (`npm run test:long`). Either
@@ -17,13 +17,16 @@ import { closingLine, flakyCount, fromPlaywright, fromVitest } from './tally.mjs
 const MINUTE_MS = 60_000;
 const isLong = process.argv.includes('--long');
 const REPORTS = `.reports/${isLong ? 'long' : 'quick'}`;
-const UNIT_REPORT = `${REPORTS}/unit.json`;
+/** More failed files than this are no accident. */
+const SECOND_TRIES_MAX = 10;
 const E2E_REPORT = `${REPORTS}/e2e.json`;
 
 /** @type {Tally} */
 const total = { passed: 0, failed: 0, skipped: 0 };
 /** @type {string[]} */
 const failures = [];
+/** What failed and why, repeated at the end of a long log. @type {string[]} */
+const details = [];
 
 /** @param {string} file @returns {unknown} null when there is no readable report */
 function readReport(file) {
@@ -84,15 +87,7 @@ async function main() {
   const installed = await section('packages', async () => ({ ok: await ensureInstalled() }));
   if (installed) {
     if (!isLong) await staticChecks();
-    await section('unit', async () => {
-      const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${UNIT_REPORT}`];
-      const ended = await node(
-        ['node_modules/vitest/vitest.mjs', 'run', `--project=${isLong ? '!quick' : 'quick'}`, ...reporters],
-        {},
-        30 * MINUTE_MS,
-      );
-      return tested(ended, fromVitest(readReport(UNIT_REPORT)));
-    });
+    await section('unit', unit);
     const built = await section('build', () =>
       node(['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn']),
     );
@@ -103,6 +98,7 @@ async function main() {
   }
 
   const seconds = ((Date.now() - from) / 1000).toFixed(0);
+  process.stdout.write(details.map((line) => `\n${line}`).join(''));
   process.stdout.write(
     `\n${failures.length === 0 ? 'all good' : `FAILED: ${failures.join(', ')}`}, ${seconds} s\n`,
   );
@@ -123,6 +119,30 @@ async function staticChecks() {
   }
   await section('lint', () => node(['node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings']));
   await format;
+}
+
+/** @param {string} name of the report @param {readonly string[]} args */
+async function vitest(name, args) {
+  const file = `${REPORTS}/${name}.json`;
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
+  const tier = `--project=${isLong ? '!quick' : 'quick'}`;
+  const ended = await node(['node_modules/vitest/vitest.mjs', 'run', tier, ...reporters, ...args], {}, 30 * MINUTE_MS);
+  return { ended, report: readReport(file) };
+}
+
+/** Test files share their modules and their cores. In CI, one that fails is run once more by itself, and is named either way. */
+async function unit() {
+  const { ended, report } = await vitest('unit', []);
+  const failed = failedFiles(report);
+  details.push(...failed.map(({ file, why }) => `${path.relative(root, file)} failed: ${why}`));
+  const mayRetry = process.env.CI !== undefined && failed.length > 0 && failed.length <= SECOND_TRIES_MAX;
+  if (!mayRetry || 'words' in ended) return tested(ended, fromVitest(report));
+  const second = await vitest('unit-again', ['--isolate', '--maxWorkers=1', ...failed.map(({ file }) => file)]);
+  const flaky = failed.length - failedFiles(second.report).length;
+  return {
+    ...tested(second.ended, fromVitest(withSecondTry(report, second.report))),
+    ...(flaky === 0 ? {} : { words: `${flaky} of the files passed only on the second try` }),
+  };
 }
 
 async function endToEnd() {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { missingFromLock } from './check-lock.mjs';
 import { firstScripts } from './size.mjs';
-import { closingLine, flakyCount, fromPlaywright, fromVitest } from './tally.mjs';
+import { closingLine, failedFiles, flakyCount, fromPlaywright, fromVitest, withSecondTry } from './tally.mjs';
 
 describe('the closing line', () => {
   test('sums what vitest reports, and a file that did not load is a failure', () => {
@@ -16,6 +16,24 @@ describe('the closing line', () => {
       ],
     };
     expect(fromVitest(report)).toEqual({ passed: 3, failed: 2, skipped: 1 });
+  });
+
+  test('names the files that failed, and counts their second try in place of the first', () => {
+    const passed = { status: 'passed' };
+    const failed = { status: 'failed', title: 'adds', failureMessages: ['expected 2\n    at b'] };
+    const first = {
+      testResults: [
+        { name: 'a', status: 'failed', message: 'no such module', assertionResults: [] },
+        { name: 'b', status: 'failed', assertionResults: [passed, failed] },
+        { name: 'c', status: 'passed', assertionResults: [passed] },
+      ],
+    };
+    expect(failedFiles(first)).toEqual([
+      { file: 'a', why: 'no such module' },
+      { file: 'b', why: 'adds: expected 2' },
+    ]);
+    const second = { testResults: [{ name: 'a', status: 'passed', assertionResults: [passed, passed] }] };
+    expect(fromVitest(withSecondTry(first, second))).toEqual({ passed: 4, failed: 1, skipped: 0 });
   });
 
   test('sums what Playwright reports; a test that passed on its second try passed, and is named', () => {
