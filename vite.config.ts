@@ -2,6 +2,7 @@ import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
+import { earlyWorker } from './scripts/early-worker.mjs';
 import { offline } from './scripts/offline.mjs';
 
 /** A link whose `#` a mail program has escaped asks for a path. It gets the page, which mends the link. */
@@ -20,7 +21,7 @@ export default defineConfig({
   base: './',
   // A missing file is a 404, as on any static host, and not the page.
   appType: 'mpa',
-  plugins: [react(), tailwindcss(), offline(), escapedLinks],
+  plugins: [react(), tailwindcss(), earlyWorker(), offline(), escapedLinks],
   build: {
     target: 'es2023',
     sourcemap: true,

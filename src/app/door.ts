@@ -1,11 +1,31 @@
 import type { EngineClient } from '../worker/client.ts';
 import { createEngineClient } from '../worker/client.ts';
 
+declare global {
+  interface Window {
+    /** The worker that the built `index.html` has started (scripts/early-worker.mjs), until it is taken. */
+    raftideEarlyWorker?: { readonly worker: Worker; readonly events: readonly Event[] };
+  }
+}
+
 /** Starts the engine in its worker: the only place of the page that does. */
 export function startEngine(onCrash: (error: string) => void): EngineClient {
-  return createEngineClient({
-    startWorker: () =>
-      new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name: 'engine' }),
-    onCrash,
+  return createEngineClient({ startWorker: () => takeEarlyWorker() ?? startWorker(), onCrash });
+}
+
+function startWorker(): Worker {
+  return new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name: 'engine' });
+}
+
+function takeEarlyWorker(): Worker | null {
+  if (window.raftideEarlyWorker === undefined) return null;
+  const { worker, events } = window.raftideEarlyWorker;
+  delete window.raftideEarlyWorker;
+  // Both were set by the early script.
+  Object.assign(worker, { onmessage: null, onerror: null });
+  // The caller adds its listeners first.
+  queueMicrotask(() => {
+    for (const event of events) worker.dispatchEvent(event);
   });
+  return worker;
 }

@@ -28,6 +28,8 @@ import { embedOptions, listenToParent } from './embed.ts';
 import { startEngine } from './door.ts';
 import { keptRun, reloadWith, troubleOf } from './troubles.ts';
 
+const OFFLINE_DELAY_MS = 2_000;
+
 /** Composition root of the page: worker, store, controller, views and `window.raftide`, each made once. */
 const embedded = embedOptions(location.search);
 // Links lead to the whole page, also from inside another one.
@@ -225,5 +227,9 @@ if (embedded !== null) listenToParent(window.raftide, store);
 watchDrops(page);
 // Installed, the page opens without a network; while developing, nothing may be kept.
 if (import.meta.env.PROD && embedded === null && 'serviceWorker' in navigator)
-  void navigator.serviceWorker.register('./sw.js').catch(() => undefined);
+  // Its install fetches every file of the build, which must not compete with the first run.
+  void ready
+    .then(() => new Promise((resolve) => setTimeout(resolve, OFFLINE_DELAY_MS)))
+    .then(() => navigator.serviceWorker.register('./sw.js'))
+    .catch(() => undefined);
 createRoot(must(document.getElementById('root'), 'the root element')).render(<AppShell page={page} />);

@@ -102,10 +102,14 @@ export class Controller {
     if (!loaded.ok) return loaded;
     const to = view.at === null ? null : Math.min(view.at, loaded.value.untilUs);
     // Set before the run is shown, so that no view asks about a moment that is only passed.
-    if (to !== null) this.store.setState({ journey: { from: 0, to, at: 0 } });
+    if (to !== null) {
+      this.store.setState({ journey: { from: 0, to, at: 0 } });
+      // The worker gets a head start while the page mounts its views. The seek below reports a crash.
+      this.door.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
+    }
     this.picture.begin(doc, loaded.value, view.selection, origin);
     if (to === null) await this.move(() => this.door.advance(0, BUDGET_MS), null);
-    else await this.seek(to, BUDGET_OPENING_MS);
+    else await this.seek(to);
     this.playIfWished();
     return { ok: true, value: true };
   }
@@ -167,25 +171,25 @@ export class Controller {
   }
 
   /** Goes anywhere in the run. While one seek is under way only the newest wish is kept. */
-  async seek(at: SimTime, firstBudgetMs = BUDGET_BEHIND_MS): Promise<void> {
+  async seek(at: SimTime): Promise<void> {
     const target = Math.round(Math.min(Math.max(0, at), this.store.getState().untilUs));
     const waiting = this.wantedSeek !== null;
     this.wantedSeek = target;
     this.newestSeek = ++this.journey;
     this.store.setState({ inspectionBefore: null });
-    if (!waiting) this.travelling = this.travel(target, firstBudgetMs);
+    if (!waiting) this.travelling = this.travel(target);
     await this.travelling;
   }
 
   /** What is not computed yet is computed in portions, so that the page shows how far it is and can change its mind. */
-  private async travel(first: SimTime, firstBudgetMs: number): Promise<void> {
+  private async travel(first: SimTime): Promise<void> {
     let target = first;
     let mine = this.newestSeek;
     let moved = await this.turns.take(() => {
       target = this.wantedSeek ?? first;
       this.wantedSeek = null;
       mine = this.newestSeek;
-      return this.door.seek(target, firstBudgetMs);
+      return this.door.seek(target, BUDGET_BEHIND_MS);
     });
     const from = moved?.frame.at ?? 0;
     let drawnMs = this.host.now();

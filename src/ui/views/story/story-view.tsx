@@ -16,6 +16,7 @@ import { late } from '../late.ts';
 import { Stage } from '../stage/stage.tsx';
 import { BackAndNext, Steps } from './steps.tsx';
 import { Transport } from './transport.tsx';
+import { useHasOpened } from './use-has-opened.ts';
 import { useNarrative, useShown } from './use-narrative.ts';
 import { unitStyle, useVenue } from './use-venue.ts';
 import { Verbs } from './verbs.tsx';
@@ -35,6 +36,7 @@ export function StoryView() {
   const state = useShown();
   const narrative = useNarrative(state);
   const venue = useVenue();
+  const hasOpened = useHasOpened();
   const [previewed, preview] = useState<VerbId | null>(null);
   useCaptionKeys();
   const { frame, doc, selection } = state;
@@ -53,6 +55,9 @@ export function StoryView() {
   const faults = [...new Set(frame?.faults.map(({ says }) => tell(says)))].reverse().join('; ');
   const caveat = frame?.caveats.find(({ kind }) => kind === 'damage') ?? frame?.caveats[0];
   const pieces = piecesOf(narrative.words);
+  const withoutTerms = pieces.map(({ words, marked }, index) =>
+    marked ? <mark key={`${index}/${words}`}>{words}</mark> : words,
+  );
   const lit = new Set<EntityRef>(pieces.flatMap(({ refs }) => refs));
   return (
     <main
@@ -73,13 +78,7 @@ export function StoryView() {
           {state.phase === 'loading' ? (
             say.app.loading
           ) : (
-            <Suspense
-              fallback={pieces.map(({ words, marked }, index) =>
-                marked ? <mark key={`${index}/${words}`}>{words}</mark> : words,
-              )}
-            >
-              <Termed pieces={pieces} />
-            </Suspense>
+            <Suspense fallback={withoutTerms}>{hasOpened ? <Termed pieces={pieces} /> : withoutTerms}</Suspense>
           )}
         </span>
       </p>

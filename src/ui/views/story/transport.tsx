@@ -10,6 +10,7 @@ import { rateAt } from '../../story/pace.ts';
 import { say } from '../../strings/index.ts';
 import { late } from '../late.ts';
 import { ClockSwitch } from '../stage/clock-switch.tsx';
+import { useHasOpened } from './use-has-opened.ts';
 
 const BreakOffer = late(async () => (await import('../breaking/break-offer.tsx')).BreakOffer);
 
@@ -18,6 +19,7 @@ const SPEEDS = [0.01, 0.05, 0.25, 0.5, 1, 2, 5];
 /** Play and speed, and what can be done about the sentence: skip its slow motion, see it again, or take it back. */
 export function Transport({ state, narrative }: { state: UiState; narrative: Narrative }) {
   const { controller, store } = usePage();
+  const hasOpened = useHasOpened();
   const { playing, cursor, rate, pace, episode, reducedMotion, frame, embed } = state;
   const words = say.story.transport;
   const paced = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);
@@ -65,7 +67,7 @@ export function Transport({ state, narrative }: { state: UiState; narrative: Nar
       </span>
       <span className="story-offers">
         <ClockSwitch isBrief />
-        <Suspense fallback={null}>{episode?.isMine !== true && <BreakOffer />}</Suspense>
+        <Suspense fallback={null}>{hasOpened && episode?.isMine !== true && <BreakOffer />}</Suspense>
         {(frame?.recovery ?? null) !== null && embed === null && episode?.isMine !== true && (
           <button type="button" className="btn" onClick={() => showView(controller, 'recovery')}>
             {words.compareWays}
