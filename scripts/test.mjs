@@ -126,7 +126,11 @@ async function vitest(name, args) {
   const file = `${REPORTS}/${name}.json`;
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
   const tier = `--project=${isLong ? '!quick' : 'quick'}`;
-  const ended = await node(['node_modules/vitest/vitest.mjs', 'run', tier, ...reporters, ...args], {}, 30 * MINUTE_MS);
+  const ended = await node(
+    ['node_modules/vitest/vitest.mjs', 'run', tier, ...reporters, ...args],
+    {},
+    30 * MINUTE_MS,
+  );
   return { ended, report: readReport(file) };
 }
 
@@ -137,7 +141,11 @@ async function unit() {
   details.push(...failed.map(({ file, why }) => `${path.relative(root, file)} failed: ${why}`));
   const mayRetry = process.env.CI !== undefined && failed.length > 0 && failed.length <= SECOND_TRIES_MAX;
   if (!mayRetry || 'words' in ended) return tested(ended, fromVitest(report));
-  const second = await vitest('unit-again', ['--isolate', '--maxWorkers=1', ...failed.map(({ file }) => file)]);
+  const second = await vitest('unit-again', [
+    '--isolate',
+    '--maxWorkers=1',
+    ...failed.map(({ file }) => file),
+  ]);
   const flaky = failed.length - failedFiles(second.report).length;
   return {
     ...tested(second.ended, fromVitest(withSecondTry(report, second.report))),

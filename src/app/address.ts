@@ -15,6 +15,8 @@ export interface Opened {
   readonly play?: boolean;
   /** The chapter of the course that it is; 0: the list of chapters is shown over it. */
   readonly chapter?: number;
+  /** The rule without which a hunt starts, in front of this run. */
+  readonly huntWithout?: string;
   /** Parts of the link that were left out. */
   readonly ignored: readonly string[];
   readonly origin: LinkOrigin;
@@ -29,6 +31,8 @@ export async function readAddress(href: string): Promise<Result<Opened>> {
   if (rest === '' || rest === '#' || rest === '#/') return { ok: true, value: defaultRun() };
   const course = /^#\/course(?:\/([^?]*))?(?:\?|$)/.exec(rest);
   if (course !== null) return readChapter(course[1] ?? '');
+  const hunt = /^#\/hunt\/([^?]*)/.exec(rest);
+  if (hunt !== null) return readHunt(hunt[1] ?? '');
   // Only an address that says something needs the codec and the library.
   const { decodeLink } = await import('../scenario/link/codec.ts');
   return decodeLink(rest);
@@ -48,6 +52,16 @@ async function readChapter(text: string): Promise<Result<Opened>> {
     view: { ...NO_VIEW, at: stagingOf(doc.id).opensAt, look: 'story' },
     chapter: Number(text),
   });
+}
+
+async function readHunt(id: string): Promise<Result<Opened>> {
+  const [{ ruleById }, { libraryDoc }] = await Promise.all([
+    import('../ui/breaking/rules.ts'),
+    import('../scenario/library/index.ts'),
+  ]);
+  const doc = libraryDoc(ruleById(id)?.story ?? '');
+  if (doc === null) return fail('link: expected a rule such as R-VOTE-LOG-CHECK after #/hunt/');
+  return ok({ ...fresh(doc), view: { ...NO_VIEW, at: 0, look: 'story' }, huntWithout: id });
 }
 
 export function defaultRun(): Opened {

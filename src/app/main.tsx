@@ -1,6 +1,7 @@
 import { createRoot } from 'react-dom/client';
 import { must } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
+import { NO_VIEW } from '../scenario/link/view.ts';
 import { AppShell } from '../ui/app-shell.tsx';
 import { copyText } from '../ui/clipboard.ts';
 import { Controller } from '../ui/state/controller.ts';
@@ -51,14 +52,16 @@ const page: Page = {
   controller,
   door,
   startSpareEngine: () => startEngine(() => undefined),
+  startHuntWorker: () => startEngine(() => undefined),
   openDatabase: async (process) => (await import('./database.ts')).openServer(door, process),
   openStory: (id) => void openStory(id),
   link: () => makeLink(door, store, base),
-  async copyLink() {
+  async copyLink(fragment) {
     const { chapter, commands, doc, look } = store.getState();
     const isUntouched =
       chapter !== null && look === 'story' && JSON.stringify(commands) === JSON.stringify(doc?.commands);
-    const link = isUntouched ? ok(`${base}#/course/${chapter}`) : await page.link();
+    const given = fragment ?? (isUntouched ? ok(`#/course/${chapter}`) : null);
+    const link = given === null ? await page.link() : given.ok ? ok(`${base}${given.value}`) : given;
     if (!link.ok) {
       controller.toast('problem', link.error);
       return;
@@ -67,9 +70,9 @@ const page: Page = {
     if (await copyText(link.value)) controller.toast('info', say.header.copied);
     else controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
   },
-  async openDocument(doc) {
+  async openDocument(doc, view = NO_VIEW, play = false) {
     store.setState({ banner: '', dialog: null });
-    await open(fresh(doc));
+    await open({ ...fresh(doc), view, play });
   },
   async openFile(file) {
     const run = await readFile(file);
@@ -115,6 +118,8 @@ async function open(run: Opened): Promise<void> {
   store.setState({
     chapter: null,
     holdAt: null,
+    hunt: run.huntWithout === undefined ? null : { rule: run.huntWithout },
+    huntLeft: null,
     ...(run.chapter === undefined ? {} : { breaking: null, dialog: null }),
   });
   const loaded = await controller.load(run.doc, { ...run.view, play }, run.origin);

@@ -18,6 +18,7 @@ const Palette = late(async () => (await import('./views/actions/palette.tsx')).P
 const Instruments = late(async () => (await import('./views/shell/instruments.tsx')).Instruments);
 const BreakView = late(async () => (await import('./views/breaking/break-view.tsx')).BreakView);
 const Chapter = lazy(async () => ({ default: (await import('./views/course/chapter.tsx')).Chapter }));
+const HuntView = lazy(async () => ({ default: (await import('./views/hunt/hunt-view.tsx')).HuntView }));
 const Embedded = lazy(async () => ({ default: (await import('./views/shell/embedded.tsx')).Embedded }));
 
 const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
@@ -46,12 +47,13 @@ export function AppShell({ page }: { page: Page }) {
 /** Built anew when the language changes: no view keeps words of its own. */
 function Everything() {
   const page = usePage();
-  const { language, embed, look, breaking, chapter } = useUi((state) => ({
+  const { language, embed, look, breaking, chapter, hunt } = useUi((state) => ({
     language: state.language,
     embed: state.embed,
     look: state.look,
     breaking: state.breaking,
     chapter: state.chapter,
+    hunt: state.hunt,
   }));
   if (embed !== null) {
     return (
@@ -70,7 +72,13 @@ function Everything() {
   return (
     <Fragment key={language}>
       <div className="flex h-full min-h-0 flex-col">
-        {chapter !== null && look === 'story' ? (
+        {hunt !== null ? (
+          <Guard page={page}>
+            <Suspense fallback={null}>
+              <HuntView request={hunt} />
+            </Suspense>
+          </Guard>
+        ) : chapter !== null && look === 'story' ? (
           <Guard page={page}>
             <Suspense fallback={<StoryHeader />}>
               <Chapter key={chapter} number={chapter} notes={notes} />

@@ -16,7 +16,8 @@ export function installKeys(page: Page): () => void {
   };
   const panel = (id: PanelId) => showView(controller, id);
   const free = (action: (event: KeyboardEvent) => void) => (event: KeyboardEvent) => {
-    if (busy(event)) return;
+    // Behind a hunt the run cannot be seen.
+    if (busy(event) || store.getState().hunt !== null) return;
     event.preventDefault();
     action(event);
   };
@@ -67,7 +68,7 @@ export function installKeys(page: Page): () => void {
       store.setState((state) => ({ paletteOpen: !state.paletteOpen, paletteText: '' }));
     },
     Escape: (event) => {
-      if (busy(event)) return;
+      if (busy(event) || store.getState().hunt !== null) return;
       const { breaking, drawerOpen, look } = store.getState();
       if (breaking !== null) store.setState({ breaking: null });
       else if (drawerOpen && look === 'story') store.setState({ drawerOpen: false });
@@ -78,11 +79,11 @@ export function installKeys(page: Page): () => void {
 
 /** Shows the story on the page without the rule that it is about. */
 async function breakIt({ store, controller }: Page): Promise<void> {
-  const [{ ruleOf }, { say }] = await Promise.all([
+  const [{ ruleFor }, { say }] = await Promise.all([
     import('./breaking/rules.ts'),
     import('./strings/later.ts'),
   ]);
-  const rule = ruleOf(store.getState().doc?.id ?? '');
+  const rule = ruleFor(store.getState());
   if (rule === null) controller.toast('info', say.breaking.noRule);
   else store.setState({ breaking: rule.id });
 }

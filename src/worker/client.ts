@@ -98,6 +98,8 @@ class Client implements EngineClient {
   written: Door['written'] = (...args) => this.call(async () => this.remote.written(...args));
   committed: Door['committed'] = (...args) => this.call(async () => this.remote.committed(...args));
   report: Door['report'] = (...args) => this.call(async () => this.remote.report(...args));
+  huntJob: Door['huntJob'] = (job) =>
+    this.call(async (): ReturnType<Door['huntJob']> => this.remote.huntJob(job));
   print: Door['print'] = (...args) => this.call(async () => this.remote.print(...args));
 
   exportTrace(format: TraceFormat): Promise<Result<string>> {

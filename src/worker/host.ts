@@ -148,6 +148,7 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   prospects: EngineDoor['prospects'] = async () => (await this.drilling()).prospects();
   rehearse: EngineDoor['rehearse'] = async (at, way) => (await this.drilling()).rehearse(at, way);
   report: EngineDoor['report'] = async () => (await readings()).report(this.engine);
+  huntJob: EngineDoor['huntJob'] = async (job) => (await import('../engine/hunt/job.ts')).doHuntJob(job);
   document: EngineDoor['document'] = async () => this.engine.doc;
   print: EngineDoor['print'] = async (until) => this.engine.print(until);
 

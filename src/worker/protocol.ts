@@ -1,5 +1,6 @@
 import type { Result } from '../base/result.ts';
 import type { TraceFilter, TraceWindow, WrittenFile } from '../engine/index.ts';
+import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
 import type { Action } from '../model/command.ts';
 import type { Committed, Followed } from '../model/committed.ts';
 import type { RunCondition } from '../model/condition.ts';
@@ -88,6 +89,8 @@ export interface EngineDoor<F = Frame, M = readonly MarkRow[]> {
   spaceTime(from: SimTime, to: SimTime): Promise<SpaceTime>;
   /** The run up to its newest moment as the text of a file that another tool opens. */
   exportTrace(format: TraceFormat): Promise<Result<string>>;
+  /** One run of a hunt, from start to end. It does not touch the loaded run. */
+  huntJob(job: HuntJob): Promise<HuntAnswer>;
   /** What changefeeds have written to queues, object stores and databases up to the cursor, as files. */
   written(): Promise<readonly WrittenFile[]>;
   /** What an SQL database has executed since; null where there is none at the cursor. */

@@ -1,3 +1,4 @@
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { RULES } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 
@@ -7,6 +8,12 @@ const SHOWN: readonly RuleSpec[] = RULES.filter(({ story, guards }) => story !==
 /** The first rule that this story is about; null: it is about none. */
 export function ruleOf(story: string): RuleSpec | null {
   return SHOWN.find((rule) => rule.story === story) ?? null;
+}
+
+/** The rule to break in the open run: one that has been switched off in it, as in the find of a hunt, or else its story's. */
+export function ruleFor({ doc, original }: Record<'doc' | 'original', ScenarioDoc | null>): RuleSpec | null {
+  const switched = doc?.rules.off.find((id) => original?.rules.off.includes(id) === false);
+  return ruleById(switched ?? '') ?? ruleOf(doc?.id ?? '');
 }
 
 export function ruleById(id: string): RuleSpec | null {

@@ -78,7 +78,7 @@ export async function runBoth(
       const loaded = await engine.load(each, null, kindsToKeep(each));
       if (!loaded.ok) return loaded;
     }
-    const damage = await findDamage(without, docs.value.broken, rule, progress);
+    const damage = await findDamage(without, docs.value.broken, rule.guards, progress);
     if (damage === null) return ok(null);
     await advanceTo(with_, damage.at + GRACE_US, (share) => progress(0.6 + 0.4 * share));
     const subject = subjectOf(damage);
@@ -123,7 +123,8 @@ export async function runBoth(
 
 const asks = (engine: RunEngine) => (filter: TraceFilter) => engine.trace(filter);
 
-function drawnFor(story: Subject, damaged: Damaged | null): Subject {
+/** What shows the damage best: the story's own subject, or the thing that was damaged. */
+export function drawnFor(story: Subject, damaged: Damaged | null): Subject {
   if (story.is === 'clocks' && damaged?.is === 'key') return { is: 'clocks', key: damaged.key };
   // A missing change is in no lane and on no tape.
   if (damaged?.is === 'copy') return damaged;
@@ -148,11 +149,12 @@ async function picturesOf(
   return pictures;
 }
 
-async function findDamage(
+/** Plays the loaded run until its damage is known; null when it ends without any. */
+export async function findDamage(
   engine: RunEngine,
   { untilUs }: ScenarioDoc,
-  { guards }: RuleSpec,
-  progress: (share: number) => void,
+  guards: readonly string[],
+  progress: (share: number) => void = () => undefined,
 ): Promise<Damage | null> {
   for (let to = STEP_US; ; to += STEP_US) {
     const ended = await advanceTo(engine, Math.min(to, untilUs));
@@ -164,7 +166,7 @@ async function findDamage(
 }
 
 /** True when the run is over before `to`. */
-async function advanceTo(
+export async function advanceTo(
   engine: RunEngine,
   to: SimTime,
   progress: (share: number) => void = () => undefined,

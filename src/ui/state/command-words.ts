@@ -1,3 +1,4 @@
+import { findFault } from '../../faults/index.ts';
 import { statementOf } from '../../model/actions/index.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
@@ -9,6 +10,21 @@ import { firstOwn } from './versions.ts';
 /** A command as people read it: `transfer the leader of Region 2 to store 3`. */
 export function wordsOf(command: ScenarioCommand): string {
   return tell(statementOf(command));
+}
+
+/** The same, but a fault and its end are named by what the fault does, not by its id. `all` has the fault that a heal ends. */
+export function stepWords(command: ScenarioCommand, all: Commands): string {
+  if (command.do === 'heal') {
+    const fault = all.findLast(
+      (each) => each.do === 'fault' && each.id === command.id && each.at <= command.at,
+    );
+    if (fault !== undefined) return say.hunt.heal(stepWords(fault, all));
+  }
+  if (command.do !== 'fault') return wordsOf(command);
+  const kind = findFault(command.fault);
+  if (!kind.ok) return wordsOf(command);
+  const params = kind.value.check(command.with);
+  return params.ok ? tell(kind.value.says(params.value)) : wordsOf(command);
 }
 
 /** What a branch does that the present run does not. */

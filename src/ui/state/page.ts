@@ -23,13 +23,17 @@ export interface Page {
   readonly door: EngineDoor;
   /** Another engine in a worker of its own, for pictures of other stories and for other runs. Whoever starts it closes it. */
   startSpareEngine(): SpareEngine;
+  /** A worker for the jobs of a hunt. Whoever starts it closes it. */
+  startHuntWorker(): Pick<EngineDoor, 'huntJob'> & { close(): void };
   /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
   openStory(id: string): void;
-  openDocument(doc: ScenarioDoc): Promise<void>;
+  /** Plays from the start, or stands at the moment of `view` unless `play` is set. */
+  openDocument(doc: ScenarioDoc, view?: LinkView, play?: boolean): Promise<void>;
   /** The link to this run at this moment with this selection. */
   link(): Promise<Result<string>>;
-  copyLink(): Promise<void>;
+  /** Copies the link to this run, or to the one that `fragment` encodes. */
+  copyLink(fragment?: Result<string>): Promise<void>;
   /** A scenario document from a file of the person's; what is wrong with it is said in one line. */
   openFile(file: File): Promise<Result<true>>;
   /** The page and this run at this moment as one document that opens without a server. */

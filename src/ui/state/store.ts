@@ -36,6 +36,9 @@ import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
 import type { EmbedView, PanelId, StageId, ViewId } from './views.ts';
 
+/** A search for a failure: without a rule, in stories of its area, or in one scenario. */
+export type HuntRequest = { readonly rule: string } | { readonly scenario: ScenarioDoc };
+
 export type { FlightFamily } from '../../model/frame.ts';
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
@@ -128,6 +131,10 @@ export interface UiState {
   readonly original: ScenarioDoc | null;
   /** The rule whose story is shown broken beside the whole one; null: none. */
   readonly breaking: string | null;
+  /** The hunt that is shown in place of the run; null: none. */
+  readonly hunt: HuntRequest | null;
+  /** The hunt that the open run came from. */
+  readonly huntLeft: HuntRequest | null;
   /** What the subject of the story is drawn from. */
   readonly subject: readonly TraceRecord[];
   /** From here on the story view tells the run from its trace; null until `original` is known. */
@@ -247,6 +254,8 @@ export const INITIAL: UiState = {
   original: null,
   subject: [],
   breaking: null,
+  hunt: null,
+  huntLeft: null,
   chapter: null,
   holdAt: null,
   ...UNTOLD,

@@ -7,6 +7,7 @@ import { compare } from './compare.ts';
 import { course } from './course.ts';
 import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
+import { hunt } from './hunt.ts';
 import type { Strings } from './index.ts';
 import { inspect } from './inspect.ts';
 import { panels } from './panels.ts';
@@ -28,6 +29,7 @@ export const enLater = {
   ...inspect,
   ...compare,
   ...breaking,
+  ...hunt,
   ...streams,
   ...recovery,
   ...pictures,

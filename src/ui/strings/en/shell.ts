@@ -11,6 +11,8 @@ export const shell = {
     working: 'Replaying the run …',
   },
   header: {
+    huntHere: 'Hunt for a failure in this scenario',
+    backToHunt: 'Back to the hunt',
     inspect: 'Your cluster',
     checksHold: (count: number) => `${count} ${count === 1 ? 'check holds' : 'checks hold'}`,
     checksBroken: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'} violated`,

@@ -9,6 +9,7 @@ import type { Offer } from '../../offers/offer.ts';
 import { isReady, textToFinish } from '../../offers/offer.ts';
 import { refTo } from '../../refs.ts';
 import { usePage } from '../../state/context.ts';
+import { huntHere } from '../../state/hunt-here.ts';
 import { resetLayout } from '../../state/layout.ts';
 import { actAlone } from '../../state/act-alone.ts';
 import { showView } from '../../state/show-view.ts';
@@ -200,6 +201,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('page', say.author.title, 'E', () => store.setState({ dialog: 'author' })),
     plain('page', say.compare.open, 'V', () => store.setState({ dialog: 'compare' })),
     plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),
+    plain('page', say.header.huntHere, say.hunt.title, () => void huntHere(page)),
     plain('page', say.rules.title, '', () => store.setState({ dialog: 'rules' })),
     plain('page', say.fidelity.open, '', () => store.setState({ dialog: 'fidelity' })),
     plain('page', say.glossary.title, 'H', () => store.setState({ dialog: 'glossary' })),

@@ -1,6 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import { ruleAfter, ruleById } from '../../breaking/rules.ts';
 import { GRACE_US, runBoth } from '../../breaking/run-both.ts';
@@ -37,9 +38,10 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
   const state = useBoth(rule);
   const both = 'both' in state ? state.both : null;
   const { at, again } = usePlayed(both);
-  const title = useUi((all) => all.title);
+  const open = useUi((all) => all.doc);
   const venue = useVenue();
   if (rule === null) return null;
+  const story = isAbout(open, rule) ? open : libraryDoc(rule.story);
   const leave = () => page.store.setState({ breaking: null });
   const lookAround = async () => {
     if (both === null) return;
@@ -54,11 +56,11 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
       : 'share' in state
         ? say.breaking.working
         : both === null
-          ? say.breaking.held(((libraryDoc(rule.story)?.untilUs ?? 0) / 1e6).toFixed(1))
+          ? say.breaking.held(((story?.untilUs ?? 0) / 1e6).toFixed(1))
           : say.breaking.damage(both.damage.says);
   return (
     <>
-      {header ?? <StoryHeader title={tellStory(rule.story, libraryDoc(rule.story)?.title ?? title)} />}
+      {header ?? <StoryHeader title={tellStory(story?.id, story?.title ?? '')} />}
       <main
         className="story breaking"
         style={unitStyle(venue)}
@@ -108,6 +110,13 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
                 <button
                   type="button"
                   className="btn"
+                  onClick={() => page.store.setState({ hunt: { rule: rule.id } })}
+                >
+                  {say.hunt.title}
+                </button>
+                <button
+                  type="button"
+                  className="btn"
                   disabled={both === null}
                   onClick={() => void lookAround()}
                 >
@@ -151,7 +160,12 @@ function Side({ side, both, at }: { side: 'safe' | 'broken'; both: Both; at: Sim
   );
 }
 
-/** Computes both runs: of what stands on the page where that is the rule's story, with all that was done to it. */
+/** The rule's story, or a run without the rule. */
+function isAbout(doc: ScenarioDoc | null, rule: RuleSpec): boolean {
+  return doc !== null && (doc.id === rule.story || doc.rules.off.includes(rule.id));
+}
+
+/** Computes both runs: of what stands on the page where that is about the rule, with all that was done to it. */
 function useBoth(rule: RuleSpec | null): State {
   const page = usePage();
   const [state, setState] = useState<State>({ share: 0 });
@@ -162,7 +176,7 @@ function useBoth(rule: RuleSpec | null): State {
     const compute = async () => {
       const { doc: open, chapter } = page.store.getState();
       // A chapter's reader has changed the run before, and is still owed the damage.
-      const here = open?.id === rule.story && chapter === null ? await page.door.document() : null;
+      const here = isAbout(open, rule) && chapter === null ? await page.door.document() : null;
       const doc = here ?? libraryDoc(rule.story);
       if (doc === null || !isWanted) return;
       const done = await runBoth(page.startSpareEngine, rule, doc, (share) => {

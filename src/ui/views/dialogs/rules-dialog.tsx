@@ -1,3 +1,4 @@
+import { Crosshair } from 'lucide-react';
 import { Switch } from 'radix-ui';
 import { useState } from 'react';
 import type { RuleSet, SystemConfig } from '../../../model/config.ts';
@@ -102,6 +103,18 @@ export function RulesDialog() {
                   {rule.id} · <span className="font-sans">{say.rules.guards}</span> {rule.guards.join(', ')}
                 </div>
               </div>
+              {rule.guards.length > 0 && (
+                <button
+                  type="button"
+                  className="btn btn-ghost shrink-0 px-[6px]"
+                  aria-label={say.hunt.forRule(rule.id)}
+                  title={say.hunt.forRule(rule.id)}
+                  onClick={() => store.setState({ hunt: { rule: rule.id }, dialog: null })}
+                >
+                  <Crosshair size={14} aria-hidden="true" />
+                  <span className="max-sm:hidden">{say.hunt.title}</span>
+                </button>
+              )}
             </li>
           );
         })}

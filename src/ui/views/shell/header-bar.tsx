@@ -2,16 +2,20 @@ import { ChevronDown, Link2, Share2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { usePage, useUi } from '../../state/context.ts';
 import { say, tellStory } from '../../strings/index.ts';
+import { HuntButton } from '../hunt/hunt-button.tsx';
 import { Logo } from './logo.tsx';
 
 /** What the headers of both looks share: the way to the gallery on the left, and after `children`, the ways to pass a run on. */
 export function HeaderBar({
   title: given,
   className = '',
+  hasLink = true,
   children,
 }: {
   title?: string | undefined;
   className?: string;
+  /** False where the view shows something other than the open run. */
+  hasLink?: boolean;
   children: ReactNode;
 }) {
   const page = usePage();
@@ -49,21 +53,31 @@ export function HeaderBar({
       </h1>
       <div className="ml-auto flex items-center gap-2 max-sm:gap-1">
         {children}
-        <button
-          type="button"
-          className="btn btn-ghost px-[6px] max-sm:hidden"
-          aria-label={say.share.open}
-          title={say.share.open}
-          aria-haspopup="dialog"
-          disabled={!ready}
-          onClick={() => page.store.setState({ dialog: 'share' })}
-        >
-          <Share2 size={16} />
-        </button>
-        <button type="button" className="btn btn-ink" disabled={!ready} onClick={() => void page.copyLink()}>
-          <Link2 size={14} aria-hidden="true" />
-          <span className="max-sm:sr-only">{say.header.copyLink}</span>
-        </button>
+        {hasLink && (
+          <>
+            <HuntButton />
+            <button
+              type="button"
+              className="btn btn-ghost px-[6px] max-sm:hidden"
+              aria-label={say.share.open}
+              title={say.share.open}
+              aria-haspopup="dialog"
+              disabled={!ready}
+              onClick={() => page.store.setState({ dialog: 'share' })}
+            >
+              <Share2 size={16} />
+            </button>
+            <button
+              type="button"
+              className="btn btn-ink"
+              disabled={!ready}
+              onClick={() => void page.copyLink()}
+            >
+              <Link2 size={14} aria-hidden="true" />
+              <span className="max-sm:sr-only">{say.header.copyLink}</span>
+            </button>
+          </>
+        )}
       </div>
     </header>
   );

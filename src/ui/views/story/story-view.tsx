@@ -78,7 +78,9 @@ export function StoryView() {
           {state.phase === 'loading' ? (
             say.app.loading
           ) : (
-            <Suspense fallback={withoutTerms}>{hasOpened ? <Termed pieces={pieces} /> : withoutTerms}</Suspense>
+            <Suspense fallback={withoutTerms}>
+              {hasOpened ? <Termed pieces={pieces} /> : withoutTerms}
+            </Suspense>
           )}
         </span>
       </p>

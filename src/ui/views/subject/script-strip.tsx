@@ -1,12 +1,9 @@
 import { useState } from 'react';
-import { findFault } from '../../../faults/index.ts';
 import { formatMoment, US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
-import type { ScenarioCommand } from '../../../scenario/document/document.ts';
 import { moveCommand } from '../../state/command-edits.ts';
-import { wordsOf } from '../../state/command-words.ts';
+import { stepWords } from '../../state/command-words.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { tell } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 
 /** What a client asks, and what only ends an earlier fault, gets no handle. */
@@ -50,7 +47,7 @@ export function ScriptStrip() {
       <div>
         <i style={{ width: percent(shownAt) }} />
         {handles.map(({ command, index, at }, place) => {
-          const words = labelOf(command);
+          const words = stepWords(command, commands);
           const next = handles[place + 2]?.at ?? end;
           // The last labels stand left of their handles where there is more room.
           const isLeft = place + 2 >= handles.length && place < 2 && at > end - at;
@@ -77,7 +74,7 @@ export function ScriptStrip() {
             at: commands.filter((other, i) => i < index && other.do === command.do).length,
           })}
           type="range"
-          aria-label={say.pictures.when(labelOf(command))}
+          aria-label={say.pictures.when(stepWords(command, commands))}
           aria-valuetext={formatMoment(at)}
           max={end}
           step={STEP_US}
@@ -89,13 +86,4 @@ export function ScriptStrip() {
       ))}
     </fieldset>
   );
-}
-
-/** A fault is named by what it does, not by its id. */
-function labelOf(command: ScenarioCommand): string {
-  if (command.do !== 'fault') return wordsOf(command);
-  const kind = findFault(command.fault);
-  if (!kind.ok) return wordsOf(command);
-  const params = kind.value.check(command.with);
-  return params.ok ? tell(kind.value.says(params.value)) : wordsOf(command);
 }

@@ -7,6 +7,7 @@ import { compare } from './compare.ts';
 import { course } from './course.ts';
 import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
+import { hunt } from './hunt.ts';
 import { inspect } from './inspect.ts';
 import { map } from './map.ts';
 import { panels } from './panels.ts';
@@ -37,6 +38,7 @@ export const zh: AllStrings = {
   ...story,
   ...compare,
   ...breaking,
+  ...hunt,
   ...streams,
   ...recovery,
   ...pictures,

@@ -11,6 +11,8 @@ export const shell: Said<typeof english> = {
     working: '正在重新推演 …',
   },
   header: {
+    huntHere: '在这个场景中寻找故障',
+    backToHunt: '回到故障搜索',
     inspect: '你的集群',
     checksHold: (count) => `${count} 项检查成立`,
     checksBroken: (count) => `${count} 项检查被违反`,

@@ -1,0 +1,97 @@
+import type { HuntAnswer, HuntJob, RunJobs } from '../../hunt/index.ts';
+
+export interface HuntWorker {
+  huntJob(job: HuntJob): Promise<HuntAnswer>;
+  close(): void;
+}
+
+const WORKERS_MAX = 4;
+
+/** One core is left to the page. */
+export function workersFor(cores: number): number {
+  return Math.max(1, Math.min(WORKERS_MAX, cores - 1));
+}
+
+/** Runs a hunt's jobs on workers. A paused pool has no workers: the jobs that they were doing start again when it resumes. */
+export class Pool {
+  private workers: HuntWorker[] = [];
+  private idle: HuntWorker[] = [];
+  private state: 'running' | 'paused' | 'closed' = 'running';
+  private waiting: (() => void)[] = [];
+
+  constructor(
+    private readonly startWorker: () => HuntWorker,
+    private readonly size: number,
+  ) {}
+
+  readonly runJobs: RunJobs = (jobs, onAnswer) =>
+    new Promise((resolve, reject) => {
+      let next = 0;
+      let isWanted = true;
+      const lane = async () => {
+        for (let job = jobs[next]; job !== undefined && isWanted; job = jobs[next]) {
+          const index = next++;
+          const answer = await this.run(job, () => isWanted);
+          if (answer !== null && isWanted && onAnswer(answer, index)) continue;
+          // The next jobs need not wait for those that other workers are still doing.
+          isWanted = false;
+          resolve();
+        }
+      };
+      Promise.all(Array.from({ length: this.size }, lane)).then(() => resolve(), reject);
+    });
+
+  pause(): void {
+    if (this.state === 'running') this.become('paused');
+  }
+
+  resume(): void {
+    if (this.state === 'paused') this.become('running');
+  }
+
+  close(): void {
+    this.become('closed');
+  }
+
+  private become(state: Pool['state']): void {
+    this.state = state;
+    for (const worker of this.workers) worker.close();
+    this.workers = [];
+    this.idle = [];
+    this.wake();
+  }
+
+  private wake(): void {
+    for (const each of this.waiting.splice(0)) each();
+  }
+
+  /** Null when the pool is closed, or the job is no longer wanted. */
+  private async run(job: HuntJob, isWanted: () => boolean): Promise<HuntAnswer | null> {
+    while (this.state !== 'closed' && isWanted()) {
+      const worker = this.take();
+      if (worker === null) {
+        await new Promise<void>((resolve) => void this.waiting.push(resolve));
+        continue;
+      }
+      try {
+        const answer = await worker.huntJob(job);
+        if (this.workers.includes(worker)) this.idle.push(worker);
+        this.wake();
+        return answer;
+      } catch (error) {
+        // Unless the pool closed it, the worker has crashed.
+        if (this.workers.includes(worker)) throw error;
+      }
+    }
+    return null;
+  }
+
+  private take(): HuntWorker | null {
+    if (this.state !== 'running') return null;
+    const idle = this.idle.pop();
+    if (idle !== undefined || this.workers.length === this.size) return idle ?? null;
+    const worker = this.startWorker();
+    this.workers.push(worker);
+    return worker;
+  }
+}

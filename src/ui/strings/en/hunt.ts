@@ -1,0 +1,82 @@
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+const counted = (count: number, noun: string): string =>
+  `${NUMBERS[count] ?? count} ${noun}${count === 1 ? '' : 's'}`;
+const runs = (count: number): string => `${count} ${count === 1 ? 'run' : 'runs'}`;
+
+export const hunt = {
+  hunt: {
+    title: 'Find the failure',
+    titleIn: (scenario: string) => `Find the failure: ${scenario}`,
+    forRule: (rule: string) => `Find the failure without ${rule}`,
+    stop: 'Stop',
+    huntOn: 'Hunt on',
+    watch: 'Watch it fail',
+    heal: (fault: string) => `healed: ${fault}`,
+    sentence: {
+      hunting: 'Trying random faults, [[|until a run fails]].',
+      huntingWithout: 'The rule is off. Trying random faults, [[|until a run fails]].',
+      nothing: (count: number) => `Nothing found in ${runs(count)}. [[|That proves nothing.]]`,
+      nothingMore: (count: number) => `No further failure in ${runs(count)}.`,
+      shrinking: (run: number, steps: number) =>
+        `Run ${run} fails after ${counted(steps, 'step')}. [[|How few will do?]]`,
+      enough: (steps: number): string =>
+        steps === 0
+          ? 'The load alone is enough.'
+          : `${counted(steps, 'step').replace(/^./, (first) => first.toUpperCase())} ${steps === 1 ? 'is' : 'are'} enough.`,
+      inevitable: (moment: string) => `[[|From ${moment} on, all twelve futures fail.]]`,
+      always: '[[|All twelve futures fail from the start.]]',
+      chance: '[[|Some futures escape until the last moment.]]',
+      both: (first: string, second: string) => `${first} ${second}`,
+      broken: (why: string) => `The hunt could not go on: ${why}`,
+    },
+    dots: {
+      name: 'Hunt',
+      note: (failed: number, all: number) => `${failed} of ${runs(all)} ${failed === 1 ? 'fails' : 'fail'}`,
+      run: (run: number, base: string, outcome: string) => `Run ${run}, based on ${base}: ${outcome}`,
+      outcomes: {
+        clean: 'clean',
+        failed: 'fails',
+        unrelated: 'fails with the rule on, too',
+        'not-at-rest': 'did not come to rest',
+      },
+      hint: 'Each dot is a run with its own faults. Click one to watch it.',
+      unrelated: (run: number, check: string) =>
+        `Run ${run} breaks ${check} with the rule on, too: a known hole, or a bug in Raftide.`,
+    },
+    shrink: {
+      name: 'Shrink',
+      waiting: 'no failing run yet',
+      note: (run: number, all: number, left: number) =>
+        `run ${run}: ${counted(all, 'step')}, ${NUMBERS[left] ?? left} left`,
+      steps: 'Steps of the failing run',
+      folded: (count: number) => `${count} more steps`,
+      loadAlone: 'This run fails without any fault or action.',
+      tried: (kinds: number) => `Tried so far: ${counted(kinds, 'kind')} of fault or action.`,
+    },
+    damage: {
+      name: 'Damage',
+      waiting: 'none yet',
+      at: (moment: string) => `first at ${moment}`,
+      above: (lag: string, seconds: number) => `${lag} above ${seconds} s`,
+      control: 'With the rule on, the same steps do no harm.',
+    },
+    futures: {
+      name: 'When did it become inevitable?',
+      note: (count: number) =>
+        `From each moment, ${count} futures run with other random draws. They are evidence, not proof.`,
+      waiting: 'Once a run has failed and is shrunk, its futures grow here.',
+      later: 'Later steps',
+      laters: { dropped: 'dropped', kept: 'kept' },
+      justBefore: (moment: string) => `just before ${moment}`,
+      open: (when: string, failed: number, all: number) =>
+        `From ${when}, ${failed} of ${all} futures fail. Watch one${failed < all ? ' that escapes' : ''}.`,
+      seconds: (figure: string) => `${figure} s`,
+    },
+    goal: {
+      name: 'Look for',
+      violation: 'a violated check',
+      lags: { write: 'write latency', 'resolved-ts': 'resolved ts lag', checkpoint: 'checkpoint lag' },
+      above: 'above',
+    },
+  },
+} as const;
