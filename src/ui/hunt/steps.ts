@@ -57,6 +57,7 @@ export function lanesOf(commands: readonly ScenarioCommand[]): readonly Lane[] {
 function isEndOf(command: ScenarioCommand, later: ScenarioCommand): boolean {
   if (command.do === 'fault') return later.do === 'heal' && later.id === command.id;
   if (command.do === 'kill') return later.do === 'restart' && later.process === command.process;
+  if (command.do === 'killAz') return later.do === 'restartAz' && later.az === command.az;
   if (command.do === 'pause') return later.do === 'resume' && later.process === command.process;
   return (
     command.do === 'pauseChangefeed' &&

@@ -13,8 +13,8 @@ export const hunt = {
     watch: 'Watch it fail',
     heal: (fault: string) => `healed: ${fault}`,
     sentence: {
-      hunting: 'Trying random faults, [[|until a run fails]].',
-      huntingWithout: 'The rule is off. Trying random faults, [[|until a run fails]].',
+      hunting: 'Trying random faults [[|until a run fails]].',
+      huntingWithout: 'The rule is off. Trying one run after another [[|until a run fails]].',
       nothing: (count: number) => `Nothing found in ${runs(count)}. [[|That proves nothing.]]`,
       nothingMore: (count: number) => `No further failure in ${runs(count)}.`,
       shrinking: (run: number, steps: number) =>
@@ -39,7 +39,7 @@ export const hunt = {
         unrelated: 'fails with the rule on, too',
         'not-at-rest': 'did not come to rest',
       },
-      hint: 'Each dot is a run with its own faults. Click one to watch it.',
+      hint: 'Each dot is a run. Click one to watch it.',
       unrelated: (run: number, check: string) =>
         `Run ${run} breaks ${check} with the rule on, too: a known hole, or a bug in Raftide.`,
     },

@@ -1,6 +1,6 @@
 import type { RunCondition, WatchedLag } from '../../../model/condition.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { LAGS } from '../../state/conditions.ts';
+import { LAGS } from '../../../model/condition.ts';
 import { say } from '../../strings/later.ts';
 
 const SECONDS = [1, 2, 5, 10, 30, 60];

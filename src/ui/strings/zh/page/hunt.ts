@@ -12,7 +12,7 @@ export const hunt: Said<typeof english> = {
     heal: (fault) => `解除：${fault}`,
     sentence: {
       hunting: '正在尝试随机故障，[[|直到某次运行出错]]。',
-      huntingWithout: '规则已关闭。正在尝试随机故障，[[|直到某次运行出错]]。',
+      huntingWithout: '规则已关闭。正在逐个尝试，[[|直到某次运行出错]]。',
       nothing: (count) => `${count} 次运行中没有发现问题。[[|这并不能证明什么。]]`,
       nothingMore: (count) => `之后的 ${count} 次运行没有再出错。`,
       shrinking: (run, steps) => `第 ${run} 次运行在 ${steps} 步之后出错。[[|最少需要几步？]]`,
@@ -33,7 +33,7 @@ export const hunt: Said<typeof english> = {
         unrelated: '规则开启时同样出错',
         'not-at-rest': '未能恢复平静',
       },
-      hint: '每个点是一次运行，各有各的故障。点击即可观看。',
+      hint: '每个点是一次运行。点击即可观看。',
       unrelated: (run, check) =>
         `第 ${run} 次运行在规则开启时也违反 ${check}：这是已知漏洞，或 Raftide 的缺陷。`,
     },
