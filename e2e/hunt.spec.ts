@@ -26,7 +26,10 @@ async function linkOfFind(page: Page): Promise<string> {
   return copied();
 }
 
-test('a hunt finds the same failure with one worker and with three, and its runs can be watched', async ({ page, context }) => {
+test('a hunt finds the same failure with one worker and with three, and its runs can be watched', async ({
+  page,
+  context,
+}) => {
   test.setTimeout(400_000);
   await withWorkers(page, 1);
   await open(page, '#/first-light');
@@ -60,7 +63,9 @@ test('a hunt finds the same failure with one worker and with three, and its runs
   expect(await other.evaluate(async () => (await window.raftide.report()).ok)).toBe(false);
 });
 
-test('a hunt in the open scenario can be stopped, says that it proves nothing, and takes a lag as its goal', async ({ page }) => {
+test('a hunt in the open scenario can be stopped, says that it proves nothing, and takes a lag as its goal', async ({
+  page,
+}) => {
   test.setTimeout(240_000);
   await open(page, '#/resolved-ts');
   await button(page, 'Hunt for a failure in this scenario').click();

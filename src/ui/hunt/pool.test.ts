@@ -4,9 +4,12 @@ import type { HuntAnswer, HuntJob } from '../../hunt/index.ts';
 import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 import { Pool } from './pool.ts';
 
-const jobs = [0, 1, 2, 3].map(
-  (seed): HuntJob => ({ doc: { ...aStoreDies, seed }, goal: { on: 'violation' }, nemesis: false, control: null }),
-);
+const jobs = [0, 1, 2, 3].map((seed): HuntJob => ({
+  doc: { ...aStoreDies, seed },
+  goal: { on: 'violation' },
+  nemesis: false,
+  control: null,
+}));
 const settled = () => new Promise((resolve) => setTimeout(resolve));
 
 /** Two workers whose jobs end when the test says so. */
@@ -16,7 +19,8 @@ function bench() {
   const pool = new Pool(() => {
     let seed = -1;
     return {
-      huntJob: ({ doc }) => new Promise((finish, crash) => void busy.set((seed = doc.seed), { finish, crash })),
+      huntJob: ({ doc }) =>
+        new Promise((finish, crash) => void busy.set((seed = doc.seed), { finish, crash })),
       close() {
         busy.get(seed)?.crash(new Error('closed'));
         busy.delete(seed);

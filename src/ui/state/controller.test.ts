@@ -197,9 +197,10 @@ describe('a change of mind', () => {
       progress.add(journey?.at);
       drawn.add(frame?.at);
     });
-    await controller.load(doc, { at: 3 * S, selection: null });
-    expect(progress).toEqual(new Set([undefined, 0, S, 2 * S]));
-    expect(drawn).toEqual(new Set([0, 3 * S]));
+    await controller.load(doc, { at: 4 * S, selection: null });
+    // The first portion is the worker's head start, while the page mounts.
+    expect(progress).toEqual(new Set([undefined, 0, 2 * S, 3 * S]));
+    expect(drawn).toEqual(new Set([0, 4 * S]));
     expect(store.getState().journey).toBeNull();
   });
 

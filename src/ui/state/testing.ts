@@ -201,6 +201,10 @@ class FakeDoor implements EngineDoor {
     return Promise.resolve(null);
   }
 
+  huntJob() {
+    return Promise.reject(new Error('not asked for'));
+  }
+
   written() {
     return Promise.reject(new Error('not asked for'));
   }
