@@ -33,6 +33,7 @@ describe('the hybrid clock of a store', () => {
 
   it('goes on without PD; a full logical part carries into the physical one (1.2.1, 1.2.3)', () => {
     const clock = new HybridClock();
+    clock.refresh(composeTs(1, 0));
     clock.advance(composeTs(3, LOGICAL_PER_TICK - 1));
     expect(clock.next()).toBe(composeTs(3, LOGICAL_PER_TICK - 1));
     expect(clock.next()).toBe(composeTs(4, 0));
