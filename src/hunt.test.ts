@@ -111,7 +111,7 @@ describe('a hunt for a rule', () => {
 test('a goal can be a lag far longer than any fault of the nemesis', async () => {
   const scenario = storyOf('one-lock-holds-all', { commands: [], untilUs: 4 * S });
   const goal = { on: 'lag', of: 'checkpoint', aboveMs: 8_000 } as const;
-  const { last } = await statesOf({ scenario, goal, budget: 200_000 });
+  const { last } = await statesOf({ scenario, goal, seed: 3, budget: 200_000 });
   const { doc, finding } = must(last.shrunk, 'a shrunk run');
   expect([last.find?.control, finding.check]).toEqual(['none', 'goal']);
   expect(doc.commands.length).toBeGreaterThan(0);
