@@ -15,7 +15,7 @@ const INFO = {
 
 /** Goes by the version that a write really carries, not by its mark. */
 class NoLoop extends CheckBase {
-  /** Transactions that sinks have committed, by cluster and commit ts. */
+  /** What sinks have committed, by cluster, commit ts and key: an async commit may share its ts with one of theirs. */
   private copies = new Set<string>();
 
   constructor(private readonly writes: EffectiveWrites) {
@@ -25,9 +25,9 @@ class NoLoop extends CheckBase {
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     this.writes.observe(record, ({ kind, cluster, key, ts, sourceTs, region, store }, applied) => {
       if (kind === 'raw.proposed' || sourceTs === 0) return;
-      this.copies.add(`${cluster} ${ts}`);
+      this.copies.add(`${cluster} ${ts} ${key}`);
       this.evaluations++;
-      if (this.copies.has(`${cluster === 'upstream' ? 'recovery' : 'upstream'} ${sourceTs}`))
+      if (this.copies.has(`${cluster === 'upstream' ? 'recovery' : 'upstream'} ${sourceTs} ${key}`))
         report(this.violation(applied, region, store, ['no-loop.came-back', key, sourceTs, ts]));
     });
   }
