@@ -433,12 +433,12 @@ export interface Verdict {
  * Folds the trace and one more record, which ends the last queue item. The check is cloned along the way and
  * must come to the same end as its clone, with the clone's older self left alone.
  */
-export function judge(spec: CheckSpec, trace: TraceBuilder): Verdict {
+export function judge(spec: CheckSpec, trace: TraceBuilder, newBasis = () => new Basis()): Verdict {
   const records = [...trace.records, endOf(trace)];
-  const straight = fold(spec.create(new Basis()), records);
+  const straight = fold(spec.create(newBasis()), records);
   for (const part of [0, 1, 2]) {
     const cut = Math.floor((records.length * (part + 1)) / 4);
-    const basis = new Basis();
+    const basis = newBasis();
     const before = spec.create(basis);
     const violations: Violation[] = [];
     for (const record of records.slice(0, cut)) before.observe(record, (found) => violations.push(found));
