@@ -1,4 +1,5 @@
 import { Circle, CircleDot, CircleDotDashed } from 'lucide-react';
+import { memo } from 'react';
 import type { Density } from '../../scene/density.ts';
 import { DENSITIES } from '../../scene/density.ts';
 import { usePage, useUi } from '../../state/context.ts';
@@ -11,7 +12,7 @@ const ICONS: Readonly<Record<Density, typeof Circle>> = {
 };
 
 /** Focus, context or all: what stands back while a Region is selected. */
-export function DensityChoice() {
+export const DensityChoice = memo(function DensityChoice() {
   const { store } = usePage();
   const density = useUi((state) => state.density);
   return (
@@ -35,4 +36,4 @@ export function DensityChoice() {
       })}
     </fieldset>
   );
-}
+});

@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import { familyColour } from '../../scene/paint-flights.ts';
 import { useUi } from '../../state/context.ts';
 import type { FlightFamily } from '../../state/store.ts';
@@ -17,7 +18,7 @@ export const FAMILIES: readonly FlightFamily[] = [
 ];
 
 /** The colour of a family of messages; hollow where the family is hidden. */
-export function FamilyDot({ family, on }: { family: FlightFamily; on: boolean }) {
+export const FamilyDot = memo(function FamilyDot({ family, on }: { family: FlightFamily; on: boolean }) {
   const colour = familyColour(family, coloursFor(useUi((state) => state.theme)));
   return (
     <span
@@ -26,7 +27,7 @@ export function FamilyDot({ family, on }: { family: FlightFamily; on: boolean })
       style={{ background: on ? colour : 'transparent', boxShadow: `inset 0 0 0 1.5px ${colour}` }}
     />
   );
-}
+});
 
 /** What the colours of messages mean, for views that only show them. */
 export function FamilyKey() {

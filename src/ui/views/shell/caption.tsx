@@ -1,5 +1,5 @@
 import { PencilLine } from 'lucide-react';
-import { Suspense } from 'react';
+import { memo, Suspense } from 'react';
 import { formatMoment } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { splitTerms } from '../../glossary/split.ts';
@@ -22,10 +22,15 @@ const TryNext = late(async () => (await import('./try-next.tsx')).TryNext);
  * written for, the trace tells it.
  */
 export function Caption() {
-  const { store } = usePage();
   const narrative = useNarrative(useShown());
-  const { caption, tryNext, doc, at, run, playing, loading, working } = useUi((state) => ({
-    ...toldIn(state, narrative),
+  const told = useUi((now) => toldIn(now, narrative));
+  return <Told {...told} />;
+}
+
+/** Rendered only when its words change, and not with every frame that is shown. */
+const Told = memo(function Told({ caption, tryNext, at }: ReturnType<typeof toldIn>) {
+  const { store } = usePage();
+  const { doc, run, playing, loading, working } = useUi((state) => ({
     doc: state.doc,
     run: state.shown?.run ?? 'running',
     playing: state.playing,
@@ -73,7 +78,7 @@ export function Caption() {
       )}
     </div>
   );
-}
+});
 
 /** The story's own caption as long as it holds, else the newest that the trace gives. */
 function toldIn(

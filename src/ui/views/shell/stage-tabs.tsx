@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import { usePage, useUi } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
 import { offeredOf, STAGES } from '../../state/views.ts';
@@ -8,7 +9,7 @@ import { say } from '../../strings/index.ts';
 let arriving: StageId | null = null;
 
 /** Which view stands in the large part of the page. On a narrow page the page's own tabs say that. */
-export function StageTabs() {
+export const StageTabs = memo(function StageTabs() {
   const { controller } = usePage();
   const stages = useUi((state) => offeredOf(STAGES, state.doc));
   const { stage, embed } = useUi((state) => ({ stage: state.stage, embed: state.embed }));
@@ -50,4 +51,4 @@ export function StageTabs() {
       ))}
     </div>
   );
-}
+});

@@ -1,4 +1,5 @@
 import { Lightbulb } from 'lucide-react';
+import { useMemo } from 'react';
 import { parseAction } from '../../../scenario/actions/parse-action.ts';
 import { statementOf } from '../../../model/actions/index.ts';
 import { isPossible } from '../../offers/possible.ts';
@@ -9,8 +10,8 @@ import { say } from '../../strings/later.ts';
 /** What a story suggests to do, in words, as long as it can be done. */
 export function TryNext({ text }: { text: string }) {
   const { controller } = usePage();
+  const action = useMemo(() => parseAction(text), [text]);
   const frame = useUi((state) => state.shown);
-  const action = parseAction(text);
   if (!action.ok || frame === null || !isPossible(frame, action.value)) return null;
   return (
     <button

@@ -40,10 +40,8 @@ export function TimelineView() {
 
 function Transport() {
   const { controller } = usePage();
-  const { playing, at, untilUs, ended, phase } = useUi((state) => ({
+  const { playing, ended, phase } = useUi((state) => ({
     playing: state.playing,
-    at: state.shownAt,
-    untilUs: state.untilUs,
     phase: state.phase,
     ended:
       !state.playing &&
@@ -92,11 +90,19 @@ function Transport() {
       <StepMenu disabled={idle} />
       <RunUntil disabled={idle} />
       <UndoRedo />
-      <div className="num ml-1 min-w-[64px] text-sm whitespace-nowrap sm:w-[132px]">
-        <span className="font-semibold">{formatMoment(at)}</span>{' '}
-        <span className="text-2xs text-ink-3 max-sm:hidden">{say.timeline.of(seconds(untilUs))}</span>
-      </div>
+      <Clock />
       <Speed />
+    </div>
+  );
+}
+
+/** By itself, so that the buttons beside it are not rendered as time goes by. */
+function Clock() {
+  const { at, untilUs } = useUi((state) => ({ at: state.shownAt, untilUs: state.untilUs }));
+  return (
+    <div className="num ml-1 min-w-[64px] text-sm whitespace-nowrap sm:w-[132px]">
+      <span className="font-semibold">{formatMoment(at)}</span>{' '}
+      <span className="text-2xs text-ink-3 max-sm:hidden">{say.timeline.of(seconds(untilUs))}</span>
     </div>
   );
 }
