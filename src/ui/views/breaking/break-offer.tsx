@@ -12,7 +12,12 @@ export function BreakOffer() {
   if (rule === null) return null;
   return (
     <>
-      <button type="button" className="btn max-sm:hidden" onClick={() => store.setState({ hunt: { rule } })}>
+      <button
+        type="button"
+        className="btn max-sm:hidden"
+        data-break-offer=""
+        onClick={() => store.setState({ hunt: { rule } })}
+      >
         {say.hunt.title}
       </button>
       <button

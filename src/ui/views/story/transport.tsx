@@ -67,7 +67,9 @@ export function Transport({ state, narrative }: { state: UiState; narrative: Nar
       </span>
       <span className="story-offers">
         <ClockSwitch isBrief />
-        <Suspense fallback={null}>{hasOpened && episode?.isMine !== true && <BreakOffer />}</Suspense>
+        <Suspense fallback={null}>
+          {hasOpened && embed === null && episode?.isMine !== true && <BreakOffer />}
+        </Suspense>
         {(frame?.recovery ?? null) !== null && embed === null && episode?.isMine !== true && (
           <button type="button" className="btn" onClick={() => showView(controller, 'recovery')}>
             {words.compareWays}
