@@ -16,6 +16,7 @@ export const hunt = {
       hunting: 'Trying random faults [[|until a run fails]].',
       huntingWithout: 'The rule is off. Trying one run after another [[|until a run fails]].',
       nothing: (count: number) => `Nothing found in ${runs(count)}. [[|That proves nothing.]]`,
+      stoppedAtOnce: 'Stopped before a run had finished.',
       nothingMore: (count: number) => `No further failure in ${runs(count)}.`,
       shrinking: (run: number, steps: number) =>
         `Run ${run} fails after ${counted(steps, 'step')}. [[|How few will do?]]`,
@@ -23,8 +24,8 @@ export const hunt = {
         steps === 0
           ? 'The load alone is enough.'
           : `${counted(steps, 'step').replace(/^./, (first) => first.toUpperCase())} ${steps === 1 ? 'is' : 'are'} enough.`,
-      inevitable: (moment: string) => `[[|From ${moment} on, all twelve futures fail.]]`,
-      always: '[[|All twelve futures fail from the start.]]',
+      inevitable: (moment: string, all: number) => `[[|From ${moment} on, all ${all} futures fail.]]`,
+      always: (all: number) => `[[|All ${all} futures fail from the start.]]`,
       chance: '[[|Some futures escape until the last moment.]]',
       both: (first: string, second: string) => `${first} ${second}`,
       broken: (why: string) => `The hunt could not go on: ${why}`,

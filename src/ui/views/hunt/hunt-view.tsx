@@ -1,5 +1,6 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { FUTURES_PER_MOMENT } from '../../../hunt/index.ts';
 import type { Failing } from '../../../hunt/index.ts';
 import { formatMoment, US_PER_S } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
@@ -53,7 +54,7 @@ export function HuntView({ request }: { request: HuntRequest }) {
       <HeaderBar title={title} className="story-header" hasLink={false}>
         <button
           type="button"
-          className="btn btn-ink"
+          className="btn btn-ink disabled:opacity-45"
           disabled={failing === null}
           onClick={() => failing !== null && void copyLink(failing)}
         >
@@ -128,6 +129,7 @@ function sentenceOf({ plan, state, earlier, error }: Session): string {
   if (error !== null) return words.broken(error);
   if (find === null || shrunk === null) {
     if (phase !== 'done') return plan.off.length > 0 ? words.huntingWithout : words.hunting;
+    if (dots.length === 0) return words.stoppedAtOnce;
     return earlier.some(({ outcome }) => outcome === 'failed')
       ? words.nothingMore(dots.length)
       : words.nothing(earlier.length + dots.length);
@@ -137,7 +139,10 @@ function sentenceOf({ plan, state, earlier, error }: Session): string {
   const enough = words.enough(steps);
   const from = futures?.inevitable?.at;
   if (from === undefined) return words.both(enough, phase === 'futures' || stopped ? '' : words.chance);
-  return words.both(enough, from === 0 ? words.always : words.inevitable(formatMoment(from)));
+  return words.both(
+    enough,
+    from === 0 ? words.always(FUTURES_PER_MOMENT) : words.inevitable(formatMoment(from), FUTURES_PER_MOMENT),
+  );
 }
 
 /** A hunt works only while somebody can see it. The run behind it stands still. */
