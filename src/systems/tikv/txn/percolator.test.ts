@@ -85,6 +85,15 @@ test('a rollback at a ts that is the commit ts of another transaction does not l
   expect(bench.error(prewrite(20))).toBe('WriteConflict');
 });
 
+test('an asynchronous commit at the start ts of a rolled-back transaction still keeps its late lock out', () => {
+  const bench = new Bench();
+  bench.do(prewrite(10, 'v', true));
+  bench.do(rollback(20));
+  bench.do(commit(10, 20));
+  expect(readAt(bench.engine, encodeRawKey(KEY), ts(30))).toEqual({ value: 'v', commitTs: 20 });
+  expect(bench.error(prewrite(20))).toBe('WriteConflict');
+});
+
 test('an asynchronous commit is above what was read, unless R-TXN-MAX-TS is off', () => {
   const above = new Bench().do(prewrite(10, 'v', true), RULES, 50);
   expect(above).toMatchObject({ minCommitTs: 51 });

@@ -209,7 +209,11 @@ export class Actions {
 
   private commitKey(key: string, lock: Lock, commitTs: Ts, sourceTs: Ts): void {
     const { type, startTs, shortValue, source } = lock;
-    const record = { type, startTs, shortValue, source, overlappedRollback: false };
+    // An asynchronous commit ts can be the start ts of a transaction that was rolled back meanwhile, whose record is
+    // overwritten here (tikv: src/storage/txn/actions/commit.rs, which finds such timestamps in the lock).
+    const overlappedRollback =
+      lock.asyncCommit && outcomeOf(this.engine, key, commitTs).type === 'rolled-back';
+    const record = { type, startTs, shortValue, source, overlappedRollback };
     this.put('write', versionKey(key, commitTs), encodeWrite(record));
     this.delete('lock', key);
     const value = type === 'put' ? valueOf(this.engine, key, lock) : null;
