@@ -1,4 +1,4 @@
-import type { ClusterName } from '../model/ids.ts';
+import type { ClusterName, ProcessId } from '../model/ids.ts';
 import { clusterOf } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import { isRecordKey } from '../model/record-key.ts';
@@ -32,8 +32,8 @@ interface Txn {
   readonly rolledBack: readonly string[];
   /** 0 while no key is committed. */
   readonly commitTs: Ts;
-  /** The client was told. */
-  readonly told: boolean;
+  /** The client that was told that it is committed. */
+  readonly told: ProcessId | null;
 }
 
 class TxnAtomicity extends CheckBase {
@@ -100,8 +100,12 @@ class TxnAtomicity extends CheckBase {
   ): void {
     this.evaluations++;
     if (before.commitTs > 0 && before.commitTs !== step.ts) {
-      const first = [before.committed[0] ?? '', before.commitTs] as const;
-      const says = ['txn-atomicity.two-commits', step.startTs, step.key, step.ts, ...first] as const;
+      // With async commit the client is told before any key is committed.
+      const [first] = before.committed;
+      const says: ViolationStatement =
+        first === undefined
+          ? ['txn-atomicity.told-other-ts', before.told ?? '', step.startTs, before.commitTs, step.ts]
+          : ['txn-atomicity.two-commits', step.startTs, step.key, step.ts, first, before.commitTs];
       report(this.violation(applied, step.region, step.store, says));
     }
     const committed = before.committed.includes(step.key)
@@ -142,7 +146,7 @@ class TxnAtomicity extends CheckBase {
   private onTold(event: EventOf<'txn.committed'>, record: TraceRecord, report: Report): void {
     const txn = this.txnOf(clusterOf(event.client), event.startTs);
     this.evaluations++;
-    this.set({ ...txn, told: true, commitTs: event.commitTs });
+    this.set({ ...txn, told: event.client, commitTs: event.commitTs });
     const undone = txn.rolledBack[0];
     const other = txn.commitTs > 0 && txn.commitTs !== event.commitTs;
     if (undone === undefined && !other) return;
@@ -157,7 +161,7 @@ class TxnAtomicity extends CheckBase {
   /** Whoever was to be told has been told, and nobody holds a lock any more. */
   private onDrained(record: TraceRecord, report: Report): void {
     for (const txn of this.txns.values()) {
-      if (!txn.told) continue;
+      if (txn.told === null) continue;
       this.evaluations++;
       const missing = txn.keys.find((key) => !txn.committed.includes(key));
       if (missing === undefined) continue;
@@ -176,7 +180,7 @@ class TxnAtomicity extends CheckBase {
         committed: [],
         rolledBack: [],
         commitTs: 0 as Ts,
-        told: false,
+        told: null,
       }
     );
   }

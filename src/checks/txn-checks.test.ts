@@ -35,6 +35,8 @@ test('half a transaction is found, whichever half comes first', () => {
 test('two commit timestamps of one transaction are found', () => {
   const trace = both(started()).commitKey('t1_r0', 10, 20).commitKey('t1_r1', 10, 21);
   expect(words(txnAtomicity, trace)[0]).toContain('but t1_r0 at');
+  const told = both(started()).txnCommitted(10, 20, ['t1_r0', 't1_r1']).commitKey('t1_r0', 10, 21);
+  expect(words(txnAtomicity, told)[0]).toMatch(/^client-1 was told .* but it is at/);
 });
 
 test('what a client was told is committed must be, everywhere', () => {
