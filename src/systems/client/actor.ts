@@ -253,6 +253,10 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.tikv.call(slot, spec, this, ctx);
   }
 
+  cancel(slot: Slot): void {
+    this.tikv.forget(slot);
+  }
+
   askTs(slot: Slot, ctx: Context): void {
     this.tikv.askTs(slot.index, this, ctx);
     this.keepSweeping(ctx);

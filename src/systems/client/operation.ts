@@ -20,6 +20,8 @@ export interface OperationHost {
   readonly rules: RuleSet;
   /** Sends a call to the Region of its key; several may be under way. */
   call(slot: Slot, spec: CallSpec, ctx: Context): void;
+  /** Cancels the calls under way; the operation goes on. */
+  cancel(slot: Slot): void;
   /** Another number for the trace: an operation on several keys is told as one for each. */
   anotherRequest(): number;
   /** Asks PD for a timestamp of its own; `onTs` follows. */

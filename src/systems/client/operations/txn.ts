@@ -46,6 +46,10 @@ class WorkloadTxn implements TxnHost {
     this.host.call(slot, spec, ctx);
   }
 
+  cancel(slot: Slot): void {
+    this.host.cancel(slot);
+  }
+
   askTs(slot: Slot, ctx: Context): void {
     this.host.askTs(slot, ctx);
   }

@@ -53,6 +53,8 @@ export interface TxnHost {
   /** What to write, given what was read; the first is the primary. Nothing: the transaction ends. */
   writesOf(caller: TxnCaller, values: readonly (string | null)[]): readonly TxnWrite[];
   call(caller: TxnCaller, spec: CallSpec, ctx: Context): void;
+  /** Cancels the calls under way: none is sent again, and their answers are ignored. */
+  cancel(caller: TxnCaller): void;
   askTs(caller: TxnCaller, ctx: Context): void;
   sleep(caller: TxnCaller, us: number, ctx: Context): void;
   tell(caller: TxnCaller, news: TxnNews, ctx: Context): void;

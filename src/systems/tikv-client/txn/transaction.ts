@@ -248,6 +248,9 @@ function onKeyError(caller: TxnCaller, index: number, error: KeyError, host: Txn
 
 function rollback(caller: TxnCaller, error: string, again: boolean, host: TxnHost, ctx: Context): void {
   const work = workOf(caller);
+  // Other keys may still wait for a prewrite or a lock's status, and the next attempt would take those answers for its own
+  // (client-go: txnkv/transaction/2pc.go, batchExecutor.process cancels the other batches at the first error).
+  host.cancel(caller);
   const keys = work.mutations.map((mutation) => mutation.key);
   caller.work = { ...work, phase: 'rollback', items: openItems(keys), error, again } satisfies TxnWork;
   if (keys.length === 0) abort(caller, host, ctx);

@@ -55,6 +55,10 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     this.writer.tikv.call(batch, spec, this, ctx);
   }
 
+  cancel(batch: TxnCaller): void {
+    this.writer.tikv.forget(batch);
+  }
+
   askTs(batch: TxnCaller, ctx: Context): void {
     this.writer.tikv.askTs(batch.index, this, ctx);
   }
