@@ -40,8 +40,8 @@ describe('a trial under the nemesis', () => {
     });
   });
 
-  test('a leader that hands over renews no lease: chance once found reads in its old term', () => {
-    const doc = { ...must(libraryDoc('nemesis-tikv'), 'the story'), seed: 3198 };
+  test('a leader that hands over while its links are slow answers no read in its old term', () => {
+    const doc = { ...must(libraryDoc('nemesis-tikv'), 'the story'), seed: 13 };
     const trial = runTrial(doc, { nemesis: true, checks: ['lease-disjoint'] });
     expect(trial).toMatchObject({ ok: true, value: { failure: null } });
   });
@@ -113,7 +113,10 @@ test.each(['dr-redo', 'dr-undo'])('%s: a sweep waits for the recovery, not for t
 });
 
 test('a disaster before the first syncpoint is damage, and says why there was no recovery', () => {
-  const trial = runTrial(storyOf('dr-undo', { seed: 770_000 }), { nemesis: true });
+  const story = storyOf('dr-undo');
+  const paused = { at: S / 10, do: 'pauseChangefeed', changefeed: 'cf-1' } as const;
+  const commands = [paused, ...story.commands];
+  const trial = runTrial({ ...story, commands, stopWhenDrained: true }, { nemesis: false });
   expect(trial).toMatchObject({
     value: {
       failure: null,

@@ -52,6 +52,12 @@ export function busyRegion(frame: Frame, rng: Rng): RegionRow | undefined {
   );
 }
 
+/** Nobody has read or written it in the last second, or it is gone. */
+export function isIdle(frame: Frame, region: RegionId | undefined): boolean {
+  const row = upstreamRegions(frame).find(({ id }) => id === region);
+  return row === undefined || row.writeQps + row.readQps === 0;
+}
+
 /** Each kind of server is as likely, however many there are of it. Clients are no victims: their crash says nothing of the system. */
 function anyProcess({ processes }: Frame, rng: Rng, clients: boolean): ProcessId {
   const all = processes.filter(({ kind }) => clients || kind !== 'client');

@@ -8,7 +8,7 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Engine } from '../../api.ts';
 import { deedToAgent } from '../agents.ts';
 import type { Aim } from './aim.ts';
-import { completeAim, upstreamRegions } from './aim.ts';
+import { completeAim, isIdle } from './aim.ts';
 import { byWeight, duration, electionUsOf, oneOf } from './chance.ts';
 import { isFair } from './fairness.ts';
 import { putRight, undoing } from './healing.ts';
@@ -26,6 +26,8 @@ const LASTS_ELECTIONS = 4;
 const LASTS_OCTAVES = 6;
 /** One that other moves are to happen in. */
 const LONG_OCTAVES = 3;
+/** So that a theme also meets the load and the settings that nobody has thought of. */
+const WITHOUT_NEEDS_ONE_IN = 8;
 /** The longest pause between moves against streaming clusters. */
 const STREAM_GAP_US = 900 * US_PER_MS;
 
@@ -52,7 +54,7 @@ interface Task {
 export class Nemesis implements Troublemaker {
   /** The document with the load and settings that this seed has drawn. */
   readonly doc: ScenarioDoc;
-  /** What this seed has drawn: kinds of trouble first, then cues, load and settings. */
+  /** What this seed has drawn: the theme and the other kinds of trouble first, then cues, load and settings. */
   readonly names: readonly string[];
   /** What it has done to stores while they passed entries on. */
   readonly toAgents: string[] = [];
@@ -71,15 +73,17 @@ export class Nemesis implements Troublemaker {
   constructor(given: ScenarioDoc, asGiven = false) {
     const rng = Rng.fromSeed(given.seed).fork(`nemesis/${given.id}`);
     const swarm = drawSwarm(given, rng.fork('swarm'));
-    const load = asGiven ? null : drawLoad(given, swarm.untilUs, rng.fork('load'));
-    const settings = asGiven ? null : drawSettings(given.config, rng.fork('settings'));
+    const { theme } = swarm;
+    const needs = rng.chance(1, WITHOUT_NEEDS_ONE_IN) ? [] : (theme?.asTheme ?? []);
+    const load = asGiven ? null : drawLoad(given, swarm.untilUs, needs, rng.fork('load'));
+    const settings = asGiven ? null : drawSettings(given.config, needs, rng.fork('settings'));
     this.doc = {
       ...given,
       workload: load?.workload ?? given.workload,
       config: settings?.config ?? given.config,
     };
     this.names = [
-      ...swarm.troubles.map(({ name }) => name),
+      ...new Set([theme ?? [], swarm.troubles].flat().map(({ name }) => name)),
       ...swarm.cues.map(({ name }) => `at ${name}`),
       ...(swarm.isFocused ? ['one Region'] : []),
       ...(load?.names ?? []),
@@ -89,6 +93,7 @@ export class Nemesis implements Troublemaker {
     this.swarm = swarm;
     this.electionUs = electionUsOf(given);
     this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine));
+    if (theme !== undefined) this.round(theme, FROM_US);
     if (given.cluster.streaming !== undefined)
       this.repeat(STREAM_GAP_US, (engine) => {
         for (const action of streamTrouble(engine.frame(), rng)) engine.act(action);
@@ -131,8 +136,15 @@ export class Nemesis implements Troublemaker {
     this.watched = this.watched.filter((each) => each !== cue);
     // At once, or a message or a disk write later.
     const at = record.at + oneOf([0, 0, rng.below(US_PER_MS), duration(this.electionUs / 32, 4, rng)], rng);
-    this.plan(at, (engine) => this.trouble(engine, aim));
-    this.plan(at + duration(4 * swarm.gapUs, 2, rng), () => (this.watched = [...this.watched, cue]));
+    const theme = swarm.theme?.alsoAt?.includes(cue.name) === true ? swarm.theme : undefined;
+    this.plan(at, (engine) => {
+      if (theme === undefined) return this.trouble(engine, aim);
+      const frame = engine.frame();
+      const busy = completeAim(isIdle(frame, aim.region) ? {} : aim, frame, rng);
+      this.play(engine, theme.move, frame, busy, duration(this.electionUs / 2, 3, rng));
+    });
+    const restUs = theme === undefined ? 4 * swarm.gapUs : this.electionUs;
+    this.plan(at + duration(restUs, 2, rng), () => (this.watched = [...this.watched, cue]));
   }
 
   private plan(at: SimTime, run: Task['run']): void {
@@ -147,11 +159,20 @@ export class Nemesis implements Troublemaker {
     });
   }
 
+  /** Plays the theme, and again when it has ended and its harm has had a moment to show: the next round may well repair it. */
+  private round(theme: Trouble, after: SimTime): void {
+    const { rng, electionUs } = this;
+    this.plan(after + duration(electionUs / 2, 2, rng), (engine) => {
+      const lastsUs = theme.outlastsElection === true ? this.lengthOf(theme) : duration(electionUs, 2, rng);
+      const isPlayed = this.attempt(engine, theme, this.focused(engine.frame()), lastsUs);
+      this.round(theme, engine.at + (isPlayed ? lastsUs : 0));
+    });
+  }
+
   /** A focused seed stays with its Region for as long as that exists and is in use. */
   private focused(frame: Frame): Partial<Aim> {
     if (!this.swarm.isFocused) return {};
-    const row = upstreamRegions(frame).find(({ id }) => id === this.focus?.region);
-    if (this.focus === null || row === undefined || row.writeQps + row.readQps === 0)
+    if (this.focus === null || isIdle(frame, this.focus.region))
       this.focus = completeAim({}, frame, this.rng);
     return this.rng.chance(1, 2) ? this.focus : { region: this.focus.region };
   }
@@ -162,44 +183,55 @@ export class Nemesis implements Troublemaker {
     const isFull = this.lasting >= swarm.atOnce + (aimed === undefined ? 0 : 1);
     const kinds = swarm.troubles.filter(({ isOperation }) => !isFull || isOperation === true);
     if (kinds.length === 0) return;
-    const frame = engine.frame();
-    const given = aimed ?? this.focused(frame);
+    const given = aimed ?? this.focused(engine.frame());
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
       const kind = byWeight(kinds, ({ weight }) => weight, rng);
-      if (kind === undefined) return;
-      const aim = completeAim(given, frame, rng);
-      const lastsUs = this.play(engine, kind.move, frame, aim, kind);
-      if (lastsUs !== null) return this.followUp(kind, aim, engine.at, lastsUs);
+      if (kind === undefined || this.attempt(engine, kind, given, this.lengthOf(kind))) return;
     }
   }
 
-  private followUp({ meanwhile }: Trouble, aim: Aim, now: SimTime, lastsUs: number): void {
+  /** Plays a trouble with all that goes on meanwhile. False when it was not possible. */
+  private attempt(engine: Engine, kind: Trouble, given: Partial<Aim>, lastsUs: number): boolean {
+    const frame = engine.frame();
+    const aim = completeAim(given, frame, this.rng);
+    const isPlayed = this.play(engine, kind.move, frame, aim, lastsUs);
+    if (isPlayed) this.followUp(kind, aim, engine.at, lastsUs);
+    return isPlayed;
+  }
+
+  private followUp(kind: Trouble, aim: Aim, now: SimTime, lastsUs: number): void {
     const { rng } = this;
+    const { meanwhile } = kind;
+    const isTheme = kind === this.swarm.theme;
     const soon = () => now + duration(lastsUs, 4, rng);
     // Most failures take two or three things in one place.
-    if (rng.chance(1, 4)) this.plan(soon(), (engine) => this.trouble(engine, aim));
+    if (rng.chance(1, isTheme ? 8 : 4)) this.plan(soon(), (engine) => this.trouble(engine, aim));
     if (meanwhile === undefined) return;
-    for (let left = rng.between(1, 3); left > 0; left--)
+    for (let left = rng.between(isTheme ? 2 : 1, 3); left > 0; left--)
       this.plan(soon(), (engine) => {
         const frame = engine.frame();
+        // A hindrance is mostly a whole store's or a link's, so other Regions are under it too.
+        const at = rng.chance(1, 3) ? completeAim({ process: aim.process }, frame, rng) : aim;
         for (let draw = 0; draw < DRAWS_MAX; draw++)
-          if (this.play(engine, meanwhile, frame, aim) !== null) return;
+          if (this.play(engine, meanwhile, frame, at, this.lengthOf())) return;
       });
   }
 
-  /** Carries a move out and plans its end. Returns how long it lasts, or null when none of it was possible. */
-  private play(engine: Engine, move: Move, frame: Frame, aim: Aim, kind?: Trouble): number | null {
+  private lengthOf(kind?: Trouble): number {
+    const { rng, electionUs } = this;
+    if (kind?.outlastsElection === true) return duration(LASTS_ELECTIONS * electionUs, 1, rng);
+    const longestUs = Math.min(LASTS_ELECTIONS * electionUs, this.untilUs - FROM_US);
+    return duration(longestUs, kind?.meanwhile === undefined ? LASTS_OCTAVES : LONG_OCTAVES, rng);
+  }
+
+  /** Carries a move out and plans its end. False when none of it was possible. */
+  private play(engine: Engine, move: Move, frame: Frame, aim: Aim, lastsUs: number): boolean {
     const { rng, electionUs } = this;
     const done = move({ frame, aim, electionUs, rng })
       .map((action): Action => (action.do === 'fault' ? { ...action, id: `n${++this.faults}` } : action))
       .filter((action) => isFair(action, frame, this.doc) && engine.act(action).ok);
-    if (done.length === 0) return null;
+    if (done.length === 0) return false;
     this.toAgents.push(...new Set(done.flatMap((action) => deedToAgent(action, frame) ?? [])));
-    const longestUs = Math.min(LASTS_ELECTIONS * electionUs, this.untilUs - FROM_US);
-    const lastsUs =
-      kind?.outlastsElection === true
-        ? duration(LASTS_ELECTIONS * electionUs, 1, rng)
-        : duration(longestUs, kind?.meanwhile === undefined ? LASTS_OCTAVES : LONG_OCTAVES, rng);
     const ends = done.flatMap((action) => undoing(action) ?? []);
     if (ends.length > 0) {
       this.lasting++;
@@ -208,6 +240,6 @@ export class Nemesis implements Troublemaker {
         for (const action of ends) later.act(action);
       });
     }
-    return lastsUs;
+    return true;
   }
 }

@@ -3,24 +3,28 @@ import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/document.ts';
 import { oneOf } from './chance.ts';
+import type { Need } from './troubles.ts';
 
 /** Operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
 const RAW_OPERATIONS = [100, 200, 400] as const;
 const READS = 500;
 const TRANSACTIONS = [80, 160, 320] as const;
-/** One seed in so many keeps the document's own load. */
-const AS_GIVEN_ONE_IN = 8;
+/** Of the kind that a theme needs: a lock or a proposal lives for milliseconds, so it takes many for two to meet. */
+const DENSE = 400;
+/** Of the seeds whose theme needs nothing, one in so many keeps the document's own load. */
+const AS_GIVEN_ONE_IN = 4;
 const [SHARED, READERS] = ['shared-keys', 'readers'];
 
 /** The document's workloads with other threads, keys and pace, for a trial whose load lasts `lengthUs`. */
 export function drawLoad(
   doc: ScenarioDoc,
   lengthUs: number,
+  needs: readonly Need[],
   rng: Rng,
 ): { workload: readonly WorkloadSpec[]; names: string[] } {
   const given = doc.workload;
   // The cost of views grows with every row, and their trouble does not depend on the load.
-  if (doc.cluster.streaming !== undefined || rng.chance(1, AS_GIVEN_ONE_IN))
+  if (doc.cluster.streaming !== undefined || (needs.length === 0 && rng.chance(1, AS_GIVEN_ONE_IN)))
     return { workload: given, names: [] };
   const names: string[] = [];
   const thinkUs = (threads: number, operations: number) =>
@@ -29,19 +33,23 @@ export function drawLoad(
     given.filter(({ kind }) => kind === 'bank'),
     given.filter(({ kind }) => kind === 'mixed'),
   ];
+  const [needsBank, needsRaw] = [needs.includes('transactions'), needs.includes('raw keys')];
   const alone =
     banks.length > 0 && raw.length > 0 && doc.commands.length === 0
-      ? oneOf(['bank', 'mixed', null], rng)
+      ? oneOf(needsBank ? ['bank'] : needsRaw ? ['mixed'] : ['bank', 'mixed', null], rng)
       : null;
   if (alone !== null) names.push(alone === 'bank' ? 'transactions only' : 'raw keys only');
 
   const workload = given.flatMap((spec): WorkloadSpec[] => {
     if (spec.kind !== 'bank' && spec.kind !== 'mixed') return [spec];
     if (alone !== null && spec.kind !== alone) return [];
-    const threads = oneOf([2, 4, 8, 16], rng);
+    // A few threads soon all wait for the Region in trouble, and then nothing races with anything.
+    const threads = oneOf(needs.length > 0 ? [16, 32] : [2, 4, 8, 16], rng);
     if (spec.kind === 'mixed') {
       const keys = oneOf([spec.keys, threads, 4 * threads], rng);
-      return [{ ...spec, threads, keys, thinkUs: thinkUs(threads, oneOf(RAW_OPERATIONS, rng)) }];
+      return [
+        { ...spec, threads, keys, thinkUs: thinkUs(threads, needsRaw ? DENSE : oneOf(RAW_OPERATIONS, rng)) },
+      ];
     }
     const asyncCommit = spec.asyncCommit || rng.chance(1, 4);
     if (asyncCommit) names.push('async commit');
@@ -51,8 +59,11 @@ export function drawLoad(
         threads,
         asyncCommit,
         // More of them would reach into the accounts of another bank.
-        accounts: banks.length > 1 ? spec.accounts : oneOf([spec.accounts, spec.accounts, 4, 40], rng),
-        thinkUs: thinkUs(threads, oneOf(TRANSACTIONS, rng)),
+        accounts:
+          banks.length > 1
+            ? spec.accounts
+            : oneOf(needsBank ? [spec.accounts, 40, 40, 100] : [spec.accounts, spec.accounts, 4, 40], rng),
+        thinkUs: thinkUs(threads, needsBank ? DENSE : oneOf(TRANSACTIONS, rng)),
         keepAlive: spec.keepAlive || rng.chance(1, 4),
         // A long value does not fit into its lock.
         noteBytes: oneOf([spec.noteBytes, spec.noteBytes, 300], rng),
@@ -85,7 +96,7 @@ export function drawLoad(
           },
     );
   }
-  if (first?.kind === 'mixed' && hasRoom && rng.chance(2, 3)) {
+  if (first?.kind === 'mixed' && hasRoom && (needsRaw || rng.chance(2, 3))) {
     // Threads that also write soon all wait for the Region in trouble, and then nobody asks its leader anything.
     names.push('readers');
     workload.push({

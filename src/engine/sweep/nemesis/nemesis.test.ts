@@ -10,6 +10,7 @@ import { runTrial } from '../trial.ts';
 import { completeAim } from './aim.ts';
 import { drawFault } from './faults.ts';
 import { Nemesis } from './index.ts';
+import { troublesOf } from './troubles.ts';
 
 const drawn = (doc: ScenarioDoc, count: number, asGiven = false) =>
   Array.from({ length: count }, (_, seed) => new Nemesis({ ...doc, seed }, asGiven));
@@ -73,6 +74,21 @@ test('most trouble is short, and none goes beyond half of the run', () => {
   expect(Math.max(...ends(6 * US_PER_S))).toBe(3 * US_PER_S);
   expect(Math.max(...ends(60 * US_PER_S))).toBeGreaterThan(20 * US_PER_S);
   expect(ends(60 * US_PER_S).filter((end) => end < 7 * US_PER_S).length).toBeGreaterThan(35);
+});
+
+test('any ten seeds in a row have every theme, and a theme mostly gets the load that it needs', () => {
+  const story = storyOf('nemesis-tikv');
+  const all = drawn(story, 90);
+  const themes = troublesOf(story).filter(({ asTheme }) => asTheme !== undefined);
+  expect(themes.length).toBeGreaterThan(5);
+  for (const from of [0, 37])
+    expect(all.slice(from, from + 10).map(({ names }) => names[0])).toEqual(
+      expect.arrayContaining(themes.map(({ name }) => name)),
+    );
+  const scans = all.filter(({ names }) => names[0] === 'stalled scan + resubscribe');
+  expect(scans.filter(({ names }) => names.includes('transactions only')).length).toBeGreaterThan(
+    0.6 * scans.length,
+  );
 });
 
 test('it strikes in the very moment of a transfer, and the document replays that', () => {

@@ -4,6 +4,7 @@ import { SETTINGS } from '../../../model/settings/index.ts';
 import type { Setting } from '../../../model/settings/setting.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { oneOf } from './chance.ts';
+import type { Need } from './troubles.ts';
 
 type Choices = {
   readonly [G in keyof SystemConfig]?: {
@@ -43,12 +44,17 @@ function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Ch
 }
 
 /** A setting that the document has chosen stays: it may be what the story or the sweep is about. */
-export function drawSettings(given: SystemConfig, rng: Rng): { config: SystemConfig; names: string[] } {
+export function drawSettings(
+  given: SystemConfig,
+  needs: readonly Need[],
+  rng: Rng,
+): { config: SystemConfig; names: string[] } {
   type Groups<T> = Record<string, Readonly<Record<string, T>> | undefined>;
   const config = { ...given } as Groups<unknown>;
   const names: string[] = [];
   for (const [variation, choices] of Object.entries(variationsOf(given))) {
-    if (!rng.chance(1, FREQUENT.includes(variation) ? 2 : 3)) continue;
+    const isNeeded = needs.some((need) => need === variation);
+    if (!isNeeded && !rng.chance(1, FREQUENT.includes(variation) ? 2 : 3)) continue;
     for (const [group, settings] of Object.entries(choices as Groups<readonly unknown[]>)) {
       for (const [name, values] of Object.entries(settings ?? {})) {
         const [now, drawn] = [config[group]?.[name], oneOf(values, rng)];

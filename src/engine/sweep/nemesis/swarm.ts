@@ -13,6 +13,8 @@ export const FROM_US = 600 * US_PER_MS;
 
 /** In election timeouts. Most failures come early, so most trials are short; some need several timeouts to pass. */
 const LENGTHS = [2, 2, 3, 3, 4, 4, 4, 6, 6, 8, 8, 20] as const;
+/** Enough for two rounds of a theme that waits for an election. */
+const ELECTION_ROUNDS = 8;
 /** Streaming clusters recover in seconds. */
 const STREAMING_US = 6 * US_PER_S;
 /** A script with one of these needs its load and its trouble until then. */
@@ -24,6 +26,8 @@ const LATE_ACTIONS: readonly string[] = ['disaster', 'switchover', 'backup'];
  */
 export interface Swarm {
   readonly untilUs: SimTime;
+  /** Played round after round, beside the other troubles. */
+  readonly theme: Trouble | undefined;
   readonly troubles: readonly Trouble[];
   readonly cues: readonly Cue[];
   /** The mean time between moves. */
@@ -39,16 +43,31 @@ export function endOfTrouble(doc: ScenarioDoc): SimTime {
   return Math.max(US_PER_S, Math.floor(doc.untilUs / 2));
 }
 
+/** Seeds take the themes in turn, so that even a short sweep has them all. One in each turn has none. */
+function themeOf({ seed }: ScenarioDoc, all: readonly Trouble[]): Trouble | undefined {
+  const themes = all.filter(({ asTheme }) => asTheme !== undefined);
+  return themes[seed % (themes.length + 1)];
+}
+
 export function drawSwarm(doc: ScenarioDoc, rng: Rng): Swarm {
+  const all = troublesOf(doc);
+  const theme = themeOf(doc, all);
   const lengthUs = Math.max(
+    theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUsOf(doc) : 0,
     oneOf(LENGTHS, rng) * electionUsOf(doc),
     doc.cluster.streaming === undefined ? 0 : STREAMING_US,
     doc.commands.findLast((command) => LATE_ACTIONS.includes(command.do))?.at ?? 0,
   );
   const untilUs = Math.min(endOfTrouble(doc), FROM_US + lengthUs);
-  const all = troublesOf(doc);
   const weightOf = ({ weight }: Trouble) => weight;
-  const cues = severalOf(cuesOf(doc), oneOf([0, 1, 1, 2], rng), () => 1, rng);
+  const possible = cuesOf(doc);
+  const ofTheme = severalOf(
+    possible,
+    rng.between(0, 1),
+    ({ name }) => Number(theme?.alsoAt?.includes(name) === true),
+    rng,
+  );
+  const cues = severalOf(possible, oneOf(theme === undefined ? [0, 1, 1, 2] : [0, 1], rng), () => 1, rng);
   const kinds = new Set([
     ...severalOf(
       all.filter(({ isOperation }) => isOperation !== true),
@@ -66,10 +85,12 @@ export function drawSwarm(doc: ScenarioDoc, rng: Rng): Swarm {
   ]);
   return {
     untilUs,
+    theme,
     troubles: [...kinds].map((kind) => ({ ...kind, weight: oneOf([1, 2, 4], rng) })),
-    cues,
-    gapUs: Math.ceil((untilUs - FROM_US) / oneOf([8, 16, 32], rng)),
-    atOnce: oneOf([1, 2, 2, 3], rng),
+    cues: [...new Set([...ofTheme, ...cues])],
+    // A theme needs a cluster that still serves.
+    gapUs: Math.ceil((untilUs - FROM_US) / oneOf(theme === undefined ? [8, 16, 32] : [2, 4, 8], rng)),
+    atOnce: oneOf(theme === undefined ? [1, 2, 2, 3] : [1, 1, 2], rng),
     isFocused: rng.chance(1, 2),
   };
 }

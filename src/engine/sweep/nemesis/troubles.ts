@@ -19,6 +19,9 @@ import {
 /** Actions of one instant, which also end together. The nemesis names the faults among them. */
 export type Move = (scene: Scene) => readonly Action[];
 
+/** A load, or a variation of the settings, without which a kind of trouble seldom meets anything. */
+export type Need = 'raw keys' | 'transactions' | 'short logs' | 'patient clients' | 'frequent resolved ts';
+
 /** A kind of trouble. Each seed takes a few. */
 export interface Trouble {
   readonly name: string;
@@ -29,6 +32,10 @@ export interface Trouble {
   readonly meanwhile?: Move;
   /** It lasts until the others can have elected a new leader. */
   readonly outlastsElection?: true;
+  /** It can be the theme of a seed, which then mostly has this load and these settings. */
+  readonly asTheme?: readonly Need[];
+  /** As a theme it also begins at one of these cues: a hindrance that is already there often keeps the work from starting at all. */
+  readonly alsoAt?: readonly string[];
   /** What an operator does, as opposed to a failure. */
   readonly isOperation?: true;
 }
@@ -84,6 +91,25 @@ const depose: Move = (scene) => {
 };
 const slowPeers: Move = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(scene) });
 
+/** The leader is the last to learn what its followers do. */
+const slowLeader: Move = (scene) => {
+  const leader = aimedRegion(scene)?.leader ?? 0;
+  if (leader === 0) return [];
+  const [to, addUs] = [storeProcess(leader), duration(scene.electionUs / 3, 3, scene.rng)];
+  const ways = oneOf(['one', 'one', 'both'], scene.rng);
+  return replicasOf(scene).flatMap((from) =>
+    from === to ? [] : [fault('slow-link', { from, to, ways, addUs })],
+  );
+};
+
+/** A follower is down or cut off, and the others go on without it. */
+const loseFollower: Move = (scene) => {
+  const row = aimedRegion(scene);
+  const store = oneOf(row?.stores.filter((each) => each !== row.leader) ?? [], scene.rng);
+  if (store === undefined) return [];
+  return either(crash, isolate)({ ...scene, aim: { ...scene.aim, process: storeProcess(store) } });
+};
+
 const slowClients: Move = (scene) => {
   const from = oneOf(scene.frame.workloads, scene.rng)?.process;
   const to = aimedStore(scene)?.process ?? '';
@@ -98,8 +124,8 @@ const stallStore =
 
 /** Often with slow clients: a transaction of a few milliseconds is seldom under way when a scan begins. */
 const stallScans: Move = (scene) => {
-  const from = scene.rng.chance(2, 3) ? oneOf(scene.frame.workloads, scene.rng)?.process : undefined;
-  const addUs = duration(scene.electionUs / 8, 3, scene.rng);
+  const from = scene.rng.chance(5, 6) ? oneOf(scene.frame.workloads, scene.rng)?.process : undefined;
+  const addUs = duration(scene.electionUs / 16, 2, scene.rng);
   return replicasOf(scene).flatMap((process) => [
     fault('stall-lane', { process, lane: 'scan' }),
     ...(from === undefined ? [] : [fault('slow-link', { from, to: process, addUs })]),
@@ -177,13 +203,26 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     operation('transfer', 4, transfers),
     operation('replicas', 2, replicaChanges),
     { name: 'isolate', weight: 2, move: isolate },
-    { name: 'deposed leader', weight: 6, move: depose, outlastsElection: true },
-    { name: 'slow peers + transfer', weight: 3, move: slowPeers, meanwhile: anyOf(transfers) },
+    {
+      name: 'deposed leader',
+      weight: 6,
+      move: depose,
+      outlastsElection: true,
+      asTheme: ['raw keys', 'patient clients'],
+    },
+    {
+      name: 'slow peers + transfer',
+      weight: 3,
+      move: either(slowLeader, slowLeader, slowPeers),
+      meanwhile: anyOf(transfers),
+      asTheme: ['raw keys'],
+    },
     {
       name: 'lagging replica + Region change',
       weight: 3,
-      move: either(crash, isolate),
+      move: either(loseFollower, loseFollower, crash, isolate),
       meanwhile: anyOf(splits, merges, replicaChanges),
+      asTheme: ['transactions', 'short logs'],
     },
   ];
   const captured: readonly Trouble[] = [
@@ -192,13 +231,17 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
       name: 'stalled scan + resubscribe',
       weight: 5,
       move: stallScans,
-      meanwhile: anyOf(splits, transfers, transfers, changefeedOrders),
+      meanwhile: anyOf(splits, transfers, transfers),
+      asTheme: ['transactions'],
+      alsoAt: ['scan'],
     },
     {
       name: 'slow target + capture change',
       weight: 3,
       move: slowTarget,
       meanwhile: either(crashCapture, anyOf(changefeedOrders)),
+      asTheme: [],
+      alsoAt: ['sink flush', 'span move', 'redo flush', 'syncpoint'],
     },
   ];
   return [
@@ -210,14 +253,29 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
     { name: 'pause', weight: 2, move: ({ aim: { process } }) => [{ do: 'pause', process }] },
     { name: 'power cut', weight: 1, move: powerCut },
     { name: 'messages', weight: 2, move: tamper },
-    { name: 'slow clients', weight: 2, move: slowClients },
+    {
+      name: 'slow clients',
+      weight: 2,
+      move: slowClients,
+      asTheme: ['transactions', 'frequent resolved ts'],
+      alsoAt: ['prewrite', 'commit'],
+    },
     {
       name: 'slow store + Region change',
       weight: 4,
       move: either(slowPeers, stallStore('apply', 'apply', 'storage', 'cdc')),
       meanwhile: regionChange,
+      asTheme: ['raw keys'],
+      alsoAt: ['split', 'merge', 'transfer'],
     },
-    { name: 'stalled disks + crash', weight: 1, move: stallDisks, meanwhile: either(crash, powerCut) },
+    {
+      name: 'stalled disks + crash',
+      weight: 1,
+      move: stallDisks,
+      meanwhile: either(crash, powerCut),
+      asTheme: [],
+      alsoAt: ['vote', 'new leader', 'snapshot'],
+    },
     ...FAULTS.filter(({ breaksPromises }) => breaksPromises !== true).map((kind): Trouble => ({
       name: kind.id,
       weight: 1,
