@@ -1,3 +1,5 @@
+import { ACCOUNTS_ONLY, initialTables } from '../model/catalogue.ts';
+import type { TableSpec } from '../model/catalogue.ts';
 import type { SystemConfig } from '../model/config.ts';
 import type { ChangefeedId } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
@@ -54,13 +56,15 @@ export class Basis {
     readonly feeds: readonly PlannedFeed[] = [],
     /** Raft's shortest election timeout; 0 where it is not known. */
     readonly electionUs = 0,
+    /** The tables that the run begins with. */
+    catalogue = ACCOUNTS_ONLY,
     from?: Basis,
   ) {
     this.watchdogUs = watchdogUs;
     this.hasPoints = hasPoints;
     this.keys = from?.keys ?? new KeyTable();
     this.rows = from?.rows.clone() ?? new RegionRows();
-    this.writes = from?.writes.clone(this.rows) ?? new EffectiveWrites(this.rows);
+    this.writes = from?.writes.clone(this.rows) ?? new EffectiveWrites(this.rows, catalogue);
     this.txns = from?.txns.clone(this.rows) ?? new EffectiveTxns(this.rows);
     this.logs = from?.logs.clone(this.rows) ?? new PeerLogs(this.rows);
     this.acked = from?.acked.clone() ?? new AckedVersions();
@@ -69,10 +73,16 @@ export class Basis {
   }
 
   /** For a run with these settings. */
-  static of({ ticdc, raft }: SystemConfig, hasPoints: boolean, feeds: readonly PlannedFeed[] = []): Basis {
+  static of(
+    { ticdc, raft }: SystemConfig,
+    hasPoints: boolean,
+    feeds: readonly PlannedFeed[] = [],
+    tables?: readonly TableSpec[],
+  ): Basis {
     const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
-    return new Basis(watchdogUs, hasPoints, feeds, raft.electionTicks * raft.tickUs);
+    const catalogue = tables === undefined ? ACCOUNTS_ONLY : { initial: initialTables(tables), jobs: [] };
+    return new Basis(watchdogUs, hasPoints, feeds, raft.electionTicks * raft.tickUs, catalogue);
   }
 
   /** Changefeeds run in both directions. */
@@ -81,6 +91,13 @@ export class Basis {
   }
 
   clone(): Basis {
-    return new Basis(this.watchdogUs, this.hasPoints, this.feeds, this.electionUs, this);
+    return new Basis(
+      this.watchdogUs,
+      this.hasPoints,
+      this.feeds,
+      this.electionUs,
+      this.writes.catalogue,
+      this,
+    );
   }
 }

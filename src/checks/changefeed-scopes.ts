@@ -1,3 +1,4 @@
+import { isJobFeed } from '../model/catalogue.ts';
 import type { ChangefeedId, ClusterName } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { KeyRange } from '../model/region.ts';
@@ -80,7 +81,7 @@ export class ChangefeedScopes {
     }
     if (event.kind !== 'cdc.subscribed' || this.removed.has(event.changefeed)) return false;
     // An undo reads the second cluster, and owes it nothing.
-    if (event.capture.startsWith('tool-')) return false;
+    if (event.capture.startsWith('tool-') || isJobFeed(event.changefeed)) return false;
     const { startKey, endKey } = event;
     const checkpointTs = maxTs(event.checkpointTs, this.overwritten.get(event.changefeed) ?? TS_ZERO);
     const known = this.scopes.get(event.changefeed);

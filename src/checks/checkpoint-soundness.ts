@@ -144,7 +144,13 @@ class CheckpointSoundness extends CheckBase {
   }
 
   private owes(scope: Scope, ts: number, key: number): boolean {
-    return ts > scope.startTs && ts >= this.scanned.get(key) && scopeHolds(scope, this.keys.keyOf(key));
+    const name = this.keys.keyOf(key);
+    return (
+      ts > scope.startTs &&
+      ts >= this.scanned.get(key) &&
+      scopeHolds(scope, name) &&
+      !this.writes.isLate(name, ts)
+    );
   }
 
   /** What a reader of the second cluster gets. */

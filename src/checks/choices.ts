@@ -1,3 +1,4 @@
+import { isJobFeed } from '../model/catalogue.ts';
 import type { ActionKind } from '../model/command.ts';
 import type { ChangefeedId, StoreId } from '../model/ids.ts';
 import { rangesOverlap } from '../model/region.ts';
@@ -138,7 +139,7 @@ export class Choices {
         this.onSink(event);
         return;
       case 'cdc.subscribed':
-        if (!event.capture.startsWith('tool-')) this.onSubscribed(event);
+        if (!event.capture.startsWith('tool-') && !isJobFeed(event.changefeed)) this.onSubscribed(event);
         return;
       case 'changefeed.checkpoint': {
         const writer = this.writers.get(event.changefeed);

@@ -325,7 +325,7 @@ export class DownstreamEquality extends CheckBase {
   private survey(now: SimTime): Survey {
     const nowS = Math.floor(now / US_PER_S);
     const skips = this.choices.newest('skip') !== null;
-    const stamp = `${this.changes} ${this.scopes.version} ${skips} ${this.hasExpiries ? nowS : 0}`;
+    const stamp = `${this.changes} ${this.scopes.version} ${this.writes.catalogue.jobs.length} ${skips} ${this.hasExpiries ? nowS : 0}`;
     if (this.cached?.stamp === stamp) return this.cached;
     const counts = new Counts();
     const leftBehind: string[] = [];
@@ -367,6 +367,7 @@ export class DownstreamEquality extends CheckBase {
     if (scopes.length === 0) return true;
     const name = this.keys.keyOf(key);
     const ts = this.upstream.ts.get(key);
+    if (this.writes.isLate(name, Infinity)) return false;
     const copied = !this.scopes.leftovers && this.downstream.ts.get(key) > 0;
     return scopes.some((scope) => (ts > scope.startTs || copied) && scopeHolds(scope, name));
   }

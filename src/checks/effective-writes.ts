@@ -1,6 +1,8 @@
 import { EMPTY, pushed, sliced } from '../base/lists.ts';
+import { ACCOUNTS_ONLY, decodeJob, endOfTable, withJob } from '../model/catalogue.ts';
+import type { Catalogue } from '../model/catalogue.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
-import { isSyncpointKey } from '../model/record-key.ts';
+import { isJobKey, isSyncpointKey, tableOfKey } from '../model/record-key.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
 import type { ByRegion, RegionRows } from './region-rows.ts';
 
@@ -87,6 +89,11 @@ export abstract class EffectiveProposals<P extends Entry> {
   /** The event, if it is such a proposal. */
   protected abstract wanted(event: TraceEvent): P | null;
 
+  /** False for a proposal that took effect and is nobody's data. */
+  protected tells(_write: P): boolean {
+    return true;
+  }
+
   abstract clone(rows: RegionRows): EffectiveProposals<P>;
 
   /**
@@ -167,7 +174,11 @@ export abstract class EffectiveProposals<P extends Entry> {
       for (const write of region.pending) {
         if (write.index > end) break;
         decided++;
-        if (write.term === event.terms[write.index - event.from] && epochHolds(region.step, write))
+        if (
+          write.term === event.terms[write.index - event.from] &&
+          epochHolds(region.step, write) &&
+          this.tells(write)
+        )
           found = pushed(found, { write, applied: { at: record.at, n: record.n, store: event.store } });
       }
       region.pending = sliced(region.pending, decided);
@@ -197,8 +208,28 @@ function epochHolds(newest: Step | null, proposal: Entry): boolean {
 export class EffectiveWrites extends EffectiveProposals<Proposal> {
   static readonly kinds = [...FATES, 'raw.proposed', 'txn.commit-proposed'] as const;
 
-  constructor(rows: RegionRows) {
+  constructor(
+    rows: RegionRows,
+    private known = ACCOUNTS_ONLY,
+  ) {
     super(rows, 'writes');
+  }
+
+  /** With the schema changes whose rows took effect upstream. */
+  get catalogue(): Catalogue {
+    return this.known;
+  }
+
+  /** The row was committed after its table was dropped or truncated: nobody reads it, and no changefeed owes it. */
+  isLate(key: string, ts: number): boolean {
+    return this.known.jobs.length > 0 && (endOfTable(this.known, tableOfKey(key))?.ts ?? Infinity) < ts;
+  }
+
+  protected override tells({ cluster, key, value, ts }: Proposal): boolean {
+    if (this.known === ACCOUNTS_ONLY || !isJobKey(key)) return true;
+    if (cluster === 'upstream' && value?.startsWith('{"version"') === true)
+      this.known = withJob(this.known, decodeJob(value), ts);
+    return false;
   }
 
   protected wanted(event: TraceEvent): Proposal | null {
@@ -209,7 +240,7 @@ export class EffectiveWrites extends EffectiveProposals<Proposal> {
   }
 
   override clone(rows: RegionRows): EffectiveWrites {
-    const copy = new EffectiveWrites(rows);
+    const copy = new EffectiveWrites(rows, this.known);
     this.copyInto(copy);
     return copy;
   }

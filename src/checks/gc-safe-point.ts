@@ -1,3 +1,4 @@
+import { isJobFeed } from '../model/catalogue.ts';
 import { clusterOf } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import { maxTs, TS_ZERO } from '../model/ts.ts';
@@ -38,7 +39,8 @@ class GcSafePoint extends CheckBase {
 
   private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: Report): void {
     const safePoint = this.safePoints[clusterOf(record.by)];
-    if (safePoint === TS_ZERO) return;
+    // The row of a job has one version, which is never collected.
+    if (safePoint === TS_ZERO || isJobFeed(event.changefeed)) return;
     this.evaluations++;
     const { store, region, changefeed, checkpointTs } = event;
     if (checkpointTs >= safePoint) return;

@@ -55,6 +55,10 @@ describe('the list of checks', () => {
       'watermark-order',
       'store-id',
       'no-loop',
+      'ddl-order',
+      'ddl-complete',
+      'ddl-once',
+      'tables-covered',
       'stream-content',
       'stream-epoch-order',
       'stream-upstream-first',
@@ -217,7 +221,7 @@ describe('the list of checks', () => {
     for (const check of checks)
       expect([check.id, check.evaluations > 0]).toEqual([
         check.id,
-        !idle.includes(check.id) && !check.id.startsWith('stream-'),
+        !idle.includes(check.id) && !/^(stream|ddl|tables)-/.test(check.id),
       ]);
   });
 });

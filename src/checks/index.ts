@@ -9,6 +9,7 @@ import { downstreamEquality } from './downstream-equality.ts';
 import { noLoop } from './no-loop.ts';
 import { ownerWrites } from './owner-writes.ts';
 import { redoCoverage } from './redo-coverage.ts';
+import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { splitKeys } from './split-keys.ts';
 import { electionSafety } from './election-safety.ts';
 import { epochArithmetic } from './epoch-arithmetic.ts';
@@ -115,11 +116,15 @@ export const CHECKS: readonly CheckSpec[] = [
   watermarkOrder,
   storeId,
   noLoop,
+  ...SCHEMA_CHECKS,
   ...STREAM_CHECKS,
 ];
 
-/** Ids of the checks of a run without a streaming cluster. */
-export const WITHOUT_STREAMING = CHECKS.filter((spec) => !STREAM_CHECKS.includes(spec)).map(({ id }) => id);
+/** Ids of the checks of a run that has a streaming cluster or not, and `cluster.tables` or not. */
+export function checksFor({ streaming = false, tables = false }): readonly string[] {
+  const idle = [...(streaming ? [] : STREAM_CHECKS), ...(tables ? [] : SCHEMA_CHECKS)];
+  return CHECKS.filter((spec) => !idle.includes(spec)).map(({ id }) => id);
+}
 
 /** Fresh checks for one run, all or those named, in the order of {@link CHECKS}. Ids must exist. */
 export function createChecks(ids?: readonly string[], basis = new Basis()): Check[] {

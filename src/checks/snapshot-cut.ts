@@ -1,6 +1,6 @@
 import type { RegionId, StoreId } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
-import { isSyncpointKey } from '../model/record-key.ts';
+import { isJobKey, isSyncpointKey } from '../model/record-key.ts';
 import { rangeContains } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
@@ -102,7 +102,8 @@ class SnapshotCut extends CheckBase {
         this.onCut(event);
         return;
       case 'cdc.sent':
-        if (event.from === 'delta' && !isSyncpointKey(event.key)) this.onDelta(event, record, report);
+        if (event.from === 'delta' && !isSyncpointKey(event.key) && !isJobKey(event.key))
+          this.onDelta(event, record, report);
         return;
       case 'cdc.resolved':
         this.onResolved(event, record, report);

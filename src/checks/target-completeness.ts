@@ -176,7 +176,7 @@ class TargetCompleteness extends CheckBase {
         const key = this.keys.keyOf(id);
         const newest = this.newest.get(id);
         const there = shown.get(id);
-        if (newest === 0 || (tablesOnly && !isRowKey(key))) continue;
+        if (newest === 0 || (tablesOnly && !isRowKey(key)) || this.writes.isLate(key, Infinity)) continue;
         if (Math.abs(newest) <= startTs && !scanned.has(key)) continue;
         if (!rangeContains(range, encodeRawKey(key))) continue;
         if (newest < 0) counts.extra += there > 0 && there < -newest ? 1 : 0;
@@ -281,7 +281,7 @@ class TargetCompleteness extends CheckBase {
   ): void {
     const debt = this.debts.get(changefeed);
     if (debt === undefined) return;
-    const due = debt.owed.filter(({ ts }) => ts <= checkpoint);
+    const due = debt.owed.filter(({ key, ts }) => ts <= checkpoint && !this.writes.isLate(key, ts));
     if (due.length === 0) return;
     debt.owed = debt.owed.filter(({ ts }) => ts > checkpoint);
     this.countSkipped(changefeed, debt, due);

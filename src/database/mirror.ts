@@ -1,7 +1,7 @@
 import type { Database as Sqlite, SqlJsStatic, SqlValue } from 'sql.js';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { createStatements } from '../formats/sql.ts';
+import { createStatements } from '../formats/ddl.ts';
 import { NOTHING_FOLLOWED } from '../model/committed.ts';
 import type { Committed, Followed } from '../model/committed.ts';
 

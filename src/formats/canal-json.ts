@@ -1,5 +1,7 @@
+import type { DdlOp, DoneJob } from '../model/catalogue.ts';
 import { physicalMs } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
+import { ddlStatement, tableOfJob } from './ddl.ts';
 import type { ColumnInfo, RowChange } from './row-change.ts';
 import { wireMs, wireTs } from '../model/wire-time.ts';
 
@@ -36,6 +38,31 @@ export function canalJson(change: RowChange, sentMs: number, extension: boolean)
     `"old":${old === null ? 'null' : `[${record(names, old)}]`}`,
     `"data":[${record(names, data)}]`,
     ...(extension ? [`"_tidb":{"commitTs":${wireTs(commitTs)}}`] : []),
+  ];
+  return `{${fields.join(',')}}`;
+}
+
+/** tiflow: pkg/sink/codec/canal/canal_entry.go (convertDdlEventType) */
+const DDL_TYPES: Readonly<Record<DdlOp, string>> = {
+  addColumn: 'ALTER',
+  dropColumn: 'ALTER',
+  addIndex: 'CINDEX',
+  createTable: 'CREATE',
+  truncateTable: 'TRUNCATE',
+  renameTable: 'RENAME',
+  dropTable: 'ERASE',
+};
+
+/** A renamed table goes by its new name. */
+export function canalDdl(job: DoneJob, sentMs: number, extension: boolean): string {
+  const { schema, table } = tableOfJob(job);
+  const fields = [
+    `"id":0,"database":${JSON.stringify(schema)},"table":${JSON.stringify(table)}`,
+    `"pkNames":null,"isDdl":true,"type":"${DDL_TYPES[job.op]}"`,
+    `"es":${wireMs(physicalMs(job.ts))}`,
+    `"ts":${wireMs(sentMs)}`,
+    `"sql":${JSON.stringify(ddlStatement(job))},"sqlType":null,"mysqlType":null,"data":null,"old":null`,
+    ...(extension ? [`"_tidb":{"commitTs":${wireTs(job.ts)}}`] : []),
   ];
   return `{${fields.join(',')}}`;
 }

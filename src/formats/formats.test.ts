@@ -25,7 +25,7 @@ const before = encodeRow(ACCOUNTS, [97, 'a "note"']);
 const after = encodeRow(ACCOUNTS, [-3, null]);
 
 function change(value: string | null, oldValue: string | null): RowChange {
-  const found = rowChangeOf({ key: recordKey(1, 42), value, ts: TS, oldValue });
+  const found = rowChangeOf({ key: recordKey(1, 42), value, ts: TS, oldValue, table: ACCOUNTS });
   if (found === null) throw new Error('no change');
   return found;
 }

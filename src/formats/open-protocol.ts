@@ -1,6 +1,8 @@
+import type { DoneJob } from '../model/catalogue.ts';
 import type { Ts } from '../model/ts.ts';
 import { writtenOut } from '../model/value.ts';
 import { base64, utf8 } from './base64.ts';
+import { ACTION_TYPES, ddlStatement, tableOfJob } from './ddl.ts';
 import type { ChangedRow, ColumnInfo, RowChange } from './row-change.ts';
 import { wireMs, wireTs } from '../model/wire-time.ts';
 
@@ -25,6 +27,7 @@ export interface OpenMessage {
 /** Numbers of MySQL's types. */
 const CODES: Readonly<Record<ColumnInfo['type'], number>> = { int: 8, text: 15 };
 const ROW = 1;
+const DDL = 2;
 const RESOLVED = 3;
 /** Bits of `f`: 1 binary (numbers are), 2 identifies the row, 8 in the primary key, 64 may be null. */
 const KEY_FLAGS = 1 + 2 + 8;
@@ -49,6 +52,14 @@ export function openRow(change: RowChange): OpenEvent {
   return {
     key: `{"ts":${wireTs(commitTs)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)}${rid},"t":${ROW}}`,
     value,
+  };
+}
+
+export function openDdl(job: DoneJob): OpenEvent {
+  const { schema, table } = tableOfJob(job);
+  return {
+    key: `{"ts":${wireTs(job.ts)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)},"t":${DDL}}`,
+    value: `{"q":${JSON.stringify(ddlStatement(job))},"t":${ACTION_TYPES[job.op]}}`,
   };
 }
 

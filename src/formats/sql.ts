@@ -1,7 +1,5 @@
 import type { SqlTarget } from '../model/sql-target.ts';
-import { TABLES } from '../model/table-row.ts';
 import type { Ts } from '../model/ts.ts';
-import { columnsOf } from './row-change.ts';
 import type { ColumnInfo, RowChange } from './row-change.ts';
 
 /** A statement as TiCDC writes it, and what it does: for a server that keeps rows without reading SQL. */
@@ -10,6 +8,8 @@ export interface SqlStatement {
   readonly does: 'insert' | 'replace' | 'update' | 'delete';
   /** `bank.accounts` */
   readonly table: string;
+  /** The names of the cells of each row. */
+  readonly columns: readonly string[];
   readonly rows: readonly SqlRow[];
 }
 
@@ -30,29 +30,6 @@ type Options = Pick<
   SqlTarget,
   'tidb' | 'safeMode' | 'batch' | 'txnRowsMax' | 'multiUpdateRowsMax' | 'multiUpdateBytesMax'
 >;
-
-/**
- * What databases must have before a changefeed begins: it carries no schemas (docs.pingcap.com: Replicate Data to MySQL). Text is
- * `varchar(255)` as in messages and schema files, unless a workload writes `longText`.
- */
-export function createStatements(longText = false): readonly string[] {
-  const schemas = new Set(TABLES.map(({ name }) => name.split('.')[0] ?? ''));
-  return [
-    ...[...schemas].map((schema) => `CREATE DATABASE IF NOT EXISTS ${quoted(schema)}`),
-    ...TABLES.map((table) =>
-      createTable(table.name, columnsOf(table), longText ? 'longtext' : 'varchar(255)'),
-    ),
-  ];
-}
-
-function createTable(name: string, columns: readonly ColumnInfo[], text: string): string {
-  const fields = columns.map(
-    (column) =>
-      `${quoted(column.name)} ${column.type === 'int' ? 'bigint' : text}${column.key ? ' NOT NULL' : ''}`,
-  );
-  const key = columns.filter((column) => column.key).map((column) => quoted(column.name));
-  return `CREATE TABLE IF NOT EXISTS ${quoted(...name.split('.'))} (${fields.join(', ')}, PRIMARY KEY (${key.join(',')}))`;
-}
 
 /**
  * The statements of one transaction downstream, which carries several of upstream (tiflow: cdc/sink/dmlsink/txn/mysql/mysql.go):
@@ -159,6 +136,7 @@ function effect(does: SqlStatement['does'], rows: readonly RowChange[]): Omit<Sq
   return {
     does,
     table: `${first?.schema}.${first?.table}`,
+    columns: (first?.columns ?? []).map(({ name }) => name),
     rows: rows.map(({ columns, data }) => ({
       id: data[columns.findIndex(({ key }) => key)] ?? '',
       cells: data,
@@ -182,7 +160,7 @@ function tableOf(row: RowChange | undefined): string {
   return quoted(row?.schema ?? '', row?.table ?? '');
 }
 
-function quoted(...names: readonly string[]): string {
+export function quoted(...names: readonly string[]): string {
   return names.map((name) => `\`${name.replaceAll('`', '``')}\``).join('.');
 }
 

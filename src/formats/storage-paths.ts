@@ -1,6 +1,8 @@
+import type { DoneJob } from '../model/catalogue.ts';
 import type { Ts } from '../model/ts.ts';
+import { ACTION_TYPES, ddlStatement } from './ddl.ts';
 import { crc32 } from './partition.ts';
-import type { ColumnInfo, RowChange } from './row-change.ts';
+import type { ColumnInfo, TableInfo } from './row-change.ts';
 import { wireDay, wireTs } from '../model/wire-time.ts';
 
 /**
@@ -12,11 +14,8 @@ import { wireDay, wireTs } from '../model/wire-time.ts';
  *     {root}/bank/accounts/{version}/2026-01-01/meta/CDC.index     the name of the newest of them
  */
 
-/** The tables are as old as the run: no schema ever changes here. */
-const TABLE_VERSION = wireTs(1 as Ts);
-
-export function dataFolder({ schema, table }: RowChange, root: string, ms: number): string {
-  return `${root}/${schema}/${table}/${TABLE_VERSION}/${wireDay(ms)}`;
+export function dataFolder({ schema, table, tableVersion }: TableInfo, root: string, ms: number): string {
+  return `${root}/${schema}/${table}/${wireTs(tableVersion)}/${wireDay(ms)}`;
 }
 
 export function dataFile(number: number, extension: string): string {
@@ -38,20 +37,24 @@ export function metadataText(checkpoint: Ts): string {
   return `{"checkpoint-ts":${wireTs(checkpoint)}}`;
 }
 
-/** Path and contents of a table's definition. */
+/** Path and contents of a table's definition. The owner writes the one that `job` made; a span's writer any that it misses. */
 export function schemaFile(
-  change: RowChange,
+  info: TableInfo,
   root: string,
+  job?: DoneJob,
 ): { readonly path: string; readonly body: string } {
-  const { schema, table, columns } = change;
+  const { schema, table, columns } = info;
+  const version = wireTs(info.tableVersion);
+  const origin =
+    job === undefined ? { Query: '', Type: 0 } : { Query: ddlStatement(job), Type: ACTION_TYPES[job.op] };
   const fields = columns.map(schemaColumn);
   const definition = {
-    ...{ Table: table, Schema: schema, Version: 1, TableVersion: 0, Query: '', Type: 0 },
+    ...{ Table: table, Schema: schema, Version: 1, TableVersion: 0, ...origin },
     ...{ TableColumns: fields, TableColumnsTotal: fields.length },
   };
   // The version has more digits than a number holds.
-  const body = indented(definition).replace('"TableVersion": 0', `"TableVersion": ${TABLE_VERSION}`);
-  const name = `schema_${TABLE_VERSION}_${schemaChecksum(schema, table, fields)}.json`;
+  const body = indented(definition).replace('"TableVersion": 0', `"TableVersion": ${version}`);
+  const name = `schema_${version}_${schemaChecksum(schema, table, fields)}.json`;
   return { path: `${root}/${schema}/${table}/meta/${name}`, body };
 }
 
@@ -59,6 +62,7 @@ export function schemaFile(
 interface SchemaColumn {
   readonly ColumnName: string;
   readonly ColumnType: string;
+  readonly ColumnDefault?: unknown;
   readonly ColumnPrecision?: string;
   readonly ColumnNullable?: string;
   readonly ColumnIsPk?: string;
@@ -74,10 +78,11 @@ export function schemaChecksum(schema: string, table: string, columns: readonly 
   return String(crc32(text)).padStart(10, '0');
 }
 
-function schemaColumn({ name, type, key }: ColumnInfo): SchemaColumn {
+function schemaColumn({ name, type, key, default: standard }: ColumnInfo): SchemaColumn {
   return {
     ColumnName: name,
     ColumnType: type === 'int' ? 'BIGINT' : 'VARCHAR',
+    ...(standard === undefined ? {} : { ColumnDefault: String(standard) }),
     ColumnPrecision: type === 'int' ? '20' : '255',
     ...(key ? { ColumnNullable: 'false', ColumnIsPk: 'true' } : {}),
   };

@@ -8,6 +8,7 @@ import { CDC_RULES } from '../scenario/rules/cdc.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import { RECOVERY_RULES } from '../scenario/rules/recovery.ts';
+import { SCHEMA_RULES } from '../scenario/rules/schemas.ts';
 import { STREAM_RULES } from '../scenario/rules/streaming.ts';
 import { TIMESTAMP_RULES } from '../scenario/rules/timestamps.ts';
 import { TXN_RULES } from '../scenario/rules/txn.ts';
@@ -29,6 +30,7 @@ const AREAS: readonly (readonly [GroupId, readonly RuleSpec[]])[] = [
   ['disaster', RECOVERY_RULES],
   ['capture', [...CDC_RULES, ...CAPTURE_RULES]],
   ['streaming', STREAM_RULES],
+  ['schemas', SCHEMA_RULES],
 ];
 
 /** Stories with a steady load, for the topics whose subsystem `GENERAL` lacks. */
@@ -37,6 +39,7 @@ const STEADY: Partial<Readonly<Record<GroupId, readonly string[]>>> = {
   zones: ['fr-trouble'],
   streaming: ['nemesis-streaming'],
   sinks: ['sql-sink'],
+  schemas: ['ddl-every-kind'],
 };
 const GENERAL = 'nemesis-tikv';
 

@@ -280,9 +280,29 @@ export interface ChangefeedRow {
     readonly primary: CaptureId | null;
     readonly secondary: CaptureId | null;
     readonly checkpointTs: Ts;
+    /** The table that it is of, in a document with tables. */
+    readonly table?: { readonly id: number; readonly name: string };
   }[];
+  /** Absent in a document without tables. */
+  readonly ddl?: DdlRow;
   /** The chain of causes that holds the checkpoint back, outermost first. */
   readonly heldBy: readonly Held[];
+}
+
+/** The schema changes that the owner knows of and is not done with. */
+export interface DdlRow {
+  /** Of the job table: no table passes it. */
+  readonly resolvedTs: Ts;
+  /** In the order of their commit ts. */
+  readonly pending: readonly {
+    readonly verb: string;
+    readonly table: string;
+    /** The table that it bars; null: all of them. */
+    readonly tableId: number | null;
+    readonly ts: Ts;
+    /** Since it was sent downstream; null until then. */
+    readonly runningUs: number | null;
+  }[];
 }
 
 /** What a changefeed has written to a queue, object store or SQL database, by partition, folder or table. */

@@ -34,6 +34,22 @@ export function isRowKey(userKey: string): boolean {
   return isRecordKey(userKey) && !userKey.startsWith(`t${LIST_TABLE}_`);
 }
 
+/** The table of schema changes (TiDB: mysql.tidb_ddl_job). The tables of users have smaller ids. */
+export const JOB_TABLE = 998;
+
+export function jobKey(version: number): string {
+  return recordKey(JOB_TABLE, version);
+}
+
+export function isJobKey(userKey: string): boolean {
+  return userKey.startsWith(`t${JOB_TABLE}_r`);
+}
+
+/** The id of the table that a key is a record of; 0 for a raw key. */
+export function tableOfKey(userKey: string): number {
+  return parseRecordKey(userKey)?.table ?? 0;
+}
+
 /** The table of pairs of timestamps (TiCDC: tidb_cdc.syncpoint_v1). It is of the capture cluster and not of its users. */
 const SYNCPOINT_TABLE = 999;
 const FEEDS = 100_000;

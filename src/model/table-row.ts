@@ -1,5 +1,6 @@
 import { assert } from '../base/assert.ts';
-import { parseRecordKey } from './record-key.ts';
+import { tableOfKey } from './record-key.ts';
+import type { Ts } from './ts.ts';
 
 /**
  * Rows of tables in TiDB's row format v2 (TiDB, util/rowcodec; small rows): one byte 128, one byte of flags, the number of
@@ -13,6 +14,8 @@ export interface Column {
   readonly id: number;
   readonly name: string;
   readonly type: 'int' | 'text';
+  /** Of an added column: what the rows have that are older than it. Absent: NULL. */
+  readonly default?: number;
 }
 
 export interface Table {
@@ -20,6 +23,14 @@ export interface Table {
   readonly name: string;
   /** Ascending by id. The handle is the primary key and not in the row. */
   readonly columns: readonly Column[];
+  /** The largest column id that it ever had: the id of a dropped column is not used again. Absent: that of its last column. */
+  readonly columnIdMax?: number;
+  /** The columns that have an index. */
+  readonly indexes?: readonly string[];
+  /** Rows that count when an index is built. Nobody can read them. */
+  readonly rows?: number;
+  /** The commit ts of the schema change that gave it this definition. Absent: it is as old as the run. */
+  readonly changedTs?: Ts;
 }
 
 /** The table of the bank workload. */
@@ -32,7 +43,11 @@ export const ACCOUNTS: Table = {
   ],
 };
 
-export const TABLES: readonly Table[] = [ACCOUNTS];
+/** What every other table begins with. Columns that are added later hold integers. */
+export const FIRST_COLUMNS: readonly Column[] = [
+  { id: 2, name: 'amount', type: 'int' },
+  { id: 3, name: 'note', type: 'text' },
+];
 
 export type Cell = number | string | null;
 
@@ -58,43 +73,53 @@ export function encodeRow(table: Table, cells: readonly Cell[]): string {
   );
 }
 
-export interface MountedRow {
-  readonly table: Table;
-  readonly handle: number;
-  readonly cells: readonly Cell[];
+export function isRow(value: string): boolean {
+  return value.charCodeAt(0) === VERSION;
 }
 
-/** The columns of a record; null when the key names no known table or the value is no row. */
-export function mountRow(userKey: string, value: string): MountedRow | null {
-  const parts = parseRecordKey(userKey);
-  const table = parts === null ? undefined : TABLES.find((known) => known.id === parts.table);
-  if (parts === null || table === undefined || value.charCodeAt(0) !== VERSION) return null;
+/** One cell per column of the table. A column that was added after the row was written has its default. */
+export function decodeRow(table: Table, value: string): readonly Cell[] {
+  const stored = storedColumns(value);
+  return table.columns.map((column) => {
+    const bytes = stored.get(column.id);
+    return bytes === undefined ? (column.default ?? null) : cellOf(column.type, bytes);
+  });
+}
+
+/** The bytes of each column that a row has, by id; null for NULL. */
+export function storedColumns(value: string): ReadonlyMap<number, string | null> {
   const count = readU16(value, 2);
   const nulls = readU16(value, 4);
   const endsAt = 6 + count + nulls;
   const start = endsAt + 2 * count;
-  const cells = table.columns.map((column): Cell => {
-    for (let i = 0; i < count; i++) {
-      if (value.charCodeAt(6 + i) !== column.id) continue;
-      const from = i === 0 ? 0 : readU16(value, endsAt + 2 * (i - 1));
-      const bytes = value.slice(start + from, start + readU16(value, endsAt + 2 * i));
-      return column.type === 'int' ? decodeNumber(bytes) : bytes;
-    }
-    return null;
-  });
-  return { table, handle: parts.handle, cells };
+  const stored = new Map<number, string | null>();
+  for (let i = 0, from = 0; i < count; i++) {
+    const to = readU16(value, endsAt + 2 * i);
+    stored.set(value.charCodeAt(6 + i), value.slice(start + from, start + to));
+    from = to;
+  }
+  for (let i = 0; i < nulls; i++) stored.set(value.charCodeAt(6 + count + i), null);
+  return stored;
 }
 
-/** How a value is shown: the columns of a record (`balance=97 note=…`), any other value as it is. */
+/**
+ * How a value is shown: the columns of a record (`balance=97 note=…`), any other value as it is. Stores know no schema, so an added
+ * column goes by its id: `c4=7`.
+ */
 export function readableValue(userKey: string, value: string | null): string | null {
-  const row = value === null ? null : mountRow(userKey, value);
-  if (row === null) return value;
+  const table = value !== null && isRow(value) ? tableOfKey(userKey) : 0;
+  if (value === null || table === 0) return value;
+  const first = table === ACCOUNTS.id ? ACCOUNTS.columns : FIRST_COLUMNS;
   const words: string[] = [];
-  row.table.columns.forEach((column, i) => {
-    const cell = row.cells[i] ?? null;
-    if (cell !== null) words.push(`${column.name}=${cell}`);
-  });
+  for (const [id, bytes] of storedColumns(value)) {
+    const { name = `c${id}`, type = 'int' } = first.find((column) => column.id === id) ?? {};
+    if (bytes !== null) words.push(`${name}=${cellOf(type, bytes)}`);
+  }
   return words.join(' ');
+}
+
+function cellOf(type: Column['type'], bytes: string | null): Cell {
+  return bytes === null || type === 'text' ? bytes : decodeNumber(bytes);
 }
 
 /** Integers take one, two, four or eight bytes, little-endian, in two's complement. */

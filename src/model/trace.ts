@@ -1,5 +1,6 @@
 import type { CaptureEvent } from './events/capture.ts';
 import type { CdcEvent } from './events/cdc.ts';
+import type { DdlEvent } from './events/ddl.ts';
 import type { PdEvent } from './events/pd.ts';
 import type { ProcessEvent } from './events/process.ts';
 import type { RaftEvent } from './events/raft.ts';
@@ -36,6 +37,7 @@ export type TraceEvent =
   | CaptureEvent
   | RecoveryEvent
   | TargetEvent
+  | DdlEvent
   | StreamEvent
   | RunEvent;
 

@@ -1,5 +1,5 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { isRowKey } from '../../model/record-key.ts';
+import { isRowKey, tableOfKey } from '../../model/record-key.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -10,6 +10,7 @@ import type { Basis } from '../basis.ts';
 import { ChangefeedScopes, scopeHolds } from '../changefeed-scopes.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
 import { CheckBase } from '../check.ts';
+import { tablesOfChanges } from './as-mounted.ts';
 import { carries, caveatsOf, unfinished } from './feed.ts';
 import type { Feed } from './feed.ts';
 import { digestOf, History } from './history.ts';
@@ -23,7 +24,7 @@ const INFO = {
   id: 'target-contents',
   title: 'Queues, files and databases hold what upstream wrote',
   words:
-    'Read back from their bytes, messages and files hold every change up to the checkpoint, each with the type, value and old value that it had upstream. A database that executes the statements has upstream’s rows once the checkpoint has passed them.',
+    'Read back from their bytes, messages and files hold every change up to the checkpoint, each with the type, value and old value that it had upstream, under the schema of its commit ts. A database that executes the statements has upstream’s rows once the checkpoint has passed them.',
   source: 'tiflow: cmd/kafka-consumer, cmd/storage-consumer; ticdc#1882',
   only: 'changefeeds that write to a queue, to object storage or to an SQL database',
   kinds: [
@@ -36,6 +37,7 @@ const INFO = {
     'queue.appended',
     'storage.put',
     'sql.committed',
+    'ddl.applied',
     'fault.began',
     'fault.healed',
     'process.crashed',
@@ -65,7 +67,7 @@ class TargetContents extends CheckBase {
 
   constructor(private readonly basis: Basis) {
     super(INFO, basis.writes);
-    this.history = new History(basis.keys);
+    this.history = new History(basis.keys, basis.writes);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -107,6 +109,9 @@ class TargetContents extends CheckBase {
       case 'sql.committed':
         this.onWritten(event, record, say);
         return;
+      case 'ddl.applied':
+        if (feed?.isDatabase === true && event.error === null) this.onDdl(event, feed);
+        return;
       case 'fault.began':
       case 'fault.healed':
       case 'process.crashed':
@@ -124,7 +129,7 @@ class TargetContents extends CheckBase {
   clone(basis: Basis): TargetContents {
     const copy = new TargetContents(basis);
     copy.evaluations = this.evaluations;
-    copy.history = this.history.clone();
+    copy.history = this.history.clone(basis.writes);
     for (const [id, feed] of this.feeds)
       copy.feeds.set(id, {
         ...{ ...feed, scopes: feed.scopes.clone(), due: new Set(feed.due) },
@@ -158,6 +163,7 @@ class TargetContents extends CheckBase {
     say: Say,
   ): void {
     const { changefeed, process } = event;
+    const named = tablesOfChanges(this.basis.writes.catalogue, event);
     const readable = <T>(read: () => readonly T[]): readonly T[] => {
       try {
         return read();
@@ -175,14 +181,16 @@ class TargetContents extends CheckBase {
     if (event.kind === 'queue.appended') {
       const holdings = this.holdingsAt(`${process} ${event.topic}`);
       for (const [i, value] of event.messageValues.entries())
-        versionsOf(holdings, () => readMessage(event.messageKeys[i] ?? '', value));
+        versionsOf(holdings, () => readMessage(event.messageKeys[i] ?? '', value, named));
     } else if (event.kind === 'sql.committed') {
       const place = `${process} `;
       const { rows } = this.holdingsAt(place);
       const holders = this.feeds.get(changefeed)?.holders;
       const late = holders !== undefined && ![...holders.values()].includes(event.from);
       const culprit: Culprit = late ? ['culprit.former-writer', event.from, at] : ['culprit.none'];
-      for (const { key, value, ifPresent } of readable(() => event.texts.flatMap(readStatement))) {
+      for (const { key, value, ifPresent } of readable(() =>
+        event.texts.flatMap((text) => readStatement(text, named)),
+      )) {
         const id = this.basis.keys.idOf(key);
         if (ifPresent && (rows.get(id)?.value ?? null) === null) continue;
         rows.set(id, { value, changefeed, culprit });
@@ -202,8 +210,21 @@ class TargetContents extends CheckBase {
       }
       holdings.files.set(
         path,
-        versionsOf(holdings, () => readFile(path, body)),
+        versionsOf(holdings, () => readFile(path, body, named)),
       );
+    }
+  }
+
+  /** TRUNCATE goes by name: executed again, it takes the rows of the table that it made. */
+  private onDdl({ version }: EventOf<'ddl.applied'>, { id: changefeed, place }: Feed): void {
+    const { keys, writes } = this.basis;
+    const job = writes.catalogue.jobs.find((each) => each.version === version);
+    if (job?.op !== 'truncateTable') return;
+    const { rows } = this.holdingsAt(place);
+    for (let id = 0; id < keys.size; id++) {
+      if (rows.get(id) === undefined || tableOfKey(keys.keyOf(id)) !== job.after?.id) continue;
+      rows.set(id, { value: null, changefeed, culprit: ['culprit.truncated'] });
+      this.judgeAgain(place, this.history.newest(id));
     }
   }
 
@@ -240,6 +261,10 @@ class TargetContents extends CheckBase {
       const ts = history.get(version, 'ts');
       const keyId = history.get(version, 'key');
       const key = this.basis.keys.keyOf(keyId);
+      if (this.basis.writes.isLate(key, feed.isDatabase ? Math.max(ts, checkpoint) : ts)) {
+        due.delete(version);
+        continue;
+      }
       if (ts > checkpoint) {
         if (carries(feed, key, ts)) feed.ahead++;
         continue;
@@ -258,8 +283,7 @@ class TargetContents extends CheckBase {
       this.evaluations++;
       if (!feed.isDatabase) {
         if (copies.get(version) === 0) wrong.push({ key, last: overwritten.get(version) });
-      } else if (digestOf(row?.value ?? null) === history.get(version, 'digest'))
-        feed.neverCopied.delete(key);
+      } else if (digestOf(row?.value ?? null) === history.digest(version)) feed.neverCopied.delete(key);
       else if (row === undefined && history.get(history.asOf(keyId, scope.startTs), 'digest') > 0)
         feed.neverCopied.add(key);
       else wrong.push({ key, last: row });
@@ -301,7 +325,8 @@ class TargetContents extends CheckBase {
     for (let keyId = 0; keyId < keys.size; keyId++) {
       const key = keys.keyOf(keyId);
       const ts = history.get(history.newest(keyId), 'ts');
-      if (ts > feed.checkpoint || !carries(feed, key, ts)) continue;
+      if (ts > feed.checkpoint || !carries(feed, key, ts) || this.basis.writes.isLate(key, feed.checkpoint))
+        continue;
       const [there, upstream] = [rows.get(keyId)?.value ?? null, history.row(keyId)];
       if (there !== upstream) sums[0]++;
       sums[1]++;

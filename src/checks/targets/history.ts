@@ -1,10 +1,13 @@
 import { hash32 } from '../../base/hash.ts';
+import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
+import type { Catalogue } from '../../model/catalogue.ts';
 import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
 import { shortened } from '../../model/value.ts';
 import { ListChunks, NumberChunks } from '../chunks.ts';
 import type { Proposal } from '../effective-writes.ts';
 import type { KeyTable } from '../key-table.ts';
+import { asMounted } from './as-mounted.ts';
 import type { Change, ChangeType } from './read-changes.ts';
 
 /** What is kept of a version. `before` and `after` are versions of the same key, 0 for none. */
@@ -24,7 +27,20 @@ export class History {
   /** The newest value of each row, to say how a database differs. */
   private rows = new ListChunks<string | null>();
 
-  constructor(private readonly keys: KeyTable) {}
+  /** Where schemas change: by version, the row. How a reader gets it depends on jobs that may take effect after it. */
+  private values = new ListChunks<string | null>();
+
+  constructor(
+    private readonly keys: KeyTable,
+    private readonly schemas: { readonly catalogue: Catalogue } = { catalogue: ACCOUNTS_ONLY },
+  ) {}
+
+  /** Of a version as a reader gets it in a change of `ts`. */
+  digest(version: number, ts = this.get(version, 'ts')): number {
+    const value = this.values.get(version) ?? null;
+    if (value === null) return this.get(version, 'digest');
+    return digestOf(asMounted(this.schemas.catalogue, this.keys.keyOf(this.get(version, 'key')), value, ts));
+  }
 
   get(version: number, field: keyof typeof FIELDS): number {
     return this.fields.get(version * FIELD_COUNT + FIELDS[field]);
@@ -35,7 +51,11 @@ export class History {
   }
 
   row(key: number): string | null {
-    return this.rows.get(key) ?? null;
+    const value = this.rows.get(key) ?? null;
+    const { catalogue } = this.schemas;
+    return catalogue === ACCOUNTS_ONLY
+      ? value
+      : asMounted(catalogue, this.keys.keyOf(key), value, this.get(this.newest(key), 'ts'));
   }
 
   /** The version of a key that a reader sees at `ts`. */
@@ -58,7 +78,9 @@ export class History {
       this.fields.set(version * FIELD_COUNT + i, field);
     if (before > 0) this.fields.set(before * FIELD_COUNT + FIELDS.after, version);
     this.newestOfKey.set(key, version);
-    if (write.kind !== 'raw.proposed') this.rows.set(key, value);
+    if (write.kind === 'raw.proposed') return true;
+    this.rows.set(key, value);
+    if (this.schemas.catalogue !== ACCOUNTS_ONLY) this.values.set(version, value);
     return true;
   }
 
@@ -66,7 +88,7 @@ export class History {
   find({ key, value, ts, expireS }: Change, last: number): number {
     const digest = digestOf(value, expireS);
     const fits = (version: number) =>
-      this.get(version, 'digest') === digest && (ts === undefined || ts === this.get(version, 'ts'));
+      (ts === undefined || ts === this.get(version, 'ts')) && this.digest(version) === digest;
     let version = this.get(last, 'after');
     if (version > 0 && fits(version)) return version;
     version = this.newest(this.keys.idOf(key));
@@ -75,7 +97,7 @@ export class History {
   }
 
   digestBefore(version: number): number {
-    return this.get(this.get(version, 'before'), 'digest');
+    return this.digest(this.get(version, 'before'), this.get(version, 'ts'));
   }
 
   typeOf(version: number): ChangeType {
@@ -84,8 +106,9 @@ export class History {
     return this.digestBefore(version) === 0 ? 'INSERT' : 'UPDATE';
   }
 
-  clone(): History {
-    const copy = new History(this.keys);
+  clone(schemas = this.schemas): History {
+    const copy = new History(this.keys, schemas);
+    copy.values = this.values.clone();
     copy.count = this.count;
     copy.fields = this.fields.clone();
     copy.newestOfKey = this.newestOfKey.clone();

@@ -1,6 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { recordKey } from '../../model/record-key.ts';
-import { TABLES } from '../../model/table-row.ts';
+import { ACCOUNTS } from '../../model/table-row.ts';
+import type { Table } from '../../model/table-row.ts';
 import type { Ts } from '../../model/ts.ts';
 import { shortened } from '../../model/value.ts';
 import { tsOfWire, wireMs } from '../../model/wire-time.ts';
@@ -28,10 +29,16 @@ export interface Change {
 /** A row's cells by the names of their columns. */
 export type Cells = Readonly<Record<string, string | number | null | undefined>>;
 
-/** `name`: `bank.accounts`. */
-export function tracedRow(name: string, cells: Cells): { readonly key: string; readonly value: string } {
-  const table = tableNamed(name);
-  const columns = table.columns.flatMap(({ name: column }) => {
+/** The table that a name such as `bank.accounts` stood for when the changes were made. It throws on any other. */
+export type TableNamed = (name: string) => Table;
+
+export const accountsOnly: TableNamed = (name) => must(name === ACCOUNTS.name ? ACCOUNTS : null, 'table');
+
+/** A cell that the table has no column for comes last, and makes the row differ from upstream's. */
+export function tracedRow(table: Table, cells: Cells): { readonly key: string; readonly value: string } {
+  const names = new Set([...table.columns.map(({ name }) => name), ...Object.keys(cells)]);
+  names.delete('id');
+  const columns = [...names].flatMap((column) => {
     const cell = cells[column] ?? null;
     return cell === null ? [] : [`${column}=${shortened(String(cell))}`];
   });
@@ -39,19 +46,19 @@ export function tracedRow(name: string, cells: Cells): { readonly key: string; r
 }
 
 /** Only Open Protocol gives its messages a key. */
-export function readMessage(key: string, value: string): readonly Change[] {
-  if (key === '') return readCanalJson(value);
+export function readMessage(key: string, value: string, named = accountsOnly): readonly Change[] {
+  if (key === '') return readCanalJson(value, named);
   const values = framed(value);
   // The first eight bytes are the version of the protocol.
-  return framed(key.slice(8)).flatMap((each, i) => readOpenEvent(each, values[i] ?? ''));
+  return framed(key.slice(8)).flatMap((each, i) => readOpenEvent(each, values[i] ?? '', named));
 }
 
-export function readFile(path: string, body: string): readonly Change[] {
+export function readFile(path: string, body: string, named = accountsOnly): readonly Change[] {
   const lines = body.split('\r\n').filter((line) => line !== '');
-  return lines.flatMap(path.endsWith('.csv') ? readCsv : readCanalJson);
+  return lines.flatMap((line) => (path.endsWith('.csv') ? readCsv : readCanalJson)(line, named));
 }
 
-function readCanalJson(text: string): readonly Change[] {
+function readCanalJson(text: string, named: TableNamed): readonly Change[] {
   const { database, table, type, data, old, _tidb } = parsed(text) as {
     database: string;
     table: string;
@@ -63,27 +70,27 @@ function readCanalJson(text: string): readonly Change[] {
   if (type === 'TIDB_WATERMARK') return [];
   return data.map((cells, i) => {
     const before = type === 'DELETE' ? cells : old?.[i];
-    return rowChange(type, `${database}.${table}`, cells, before ?? null, _tidb?.commitTs);
+    return rowChange(type, named(`${database}.${table}`), cells, before ?? null, _tidb?.commitTs);
   });
 }
 
 /** `I`, `U` or `D`, table, schema, perhaps the commit ts, and the columns. An update has no old row. */
-function readCsv(line: string): readonly Change[] {
+function readCsv(line: string, named: TableNamed): readonly Change[] {
   const [letter, table, schema, ...rest] = [...line.matchAll(/"([^"]*(?:""[^"]*)*)"|[^,]+/g)].map(
     ([plain, quoted]) => quoted?.replaceAll('""', '"') ?? (plain === '\\N' ? null : plain),
   );
-  const name = `${schema}.${table}`;
-  const columns = ['id', ...tableNamed(name).columns.map((column) => column.name)];
+  const definition = named(`${schema}.${table}`);
+  const columns = ['id', ...definition.columns.map((column) => column.name)];
   const ts = rest.length > columns.length ? rest.shift() : null;
   const cells = Object.fromEntries(columns.map((column, i) => [column, rest[i]]));
   const type = must(
     (['INSERT', 'UPDATE', 'DELETE'] as const).find((each) => each[0] === letter),
     'type',
   );
-  return [rowChange(type, name, cells, type === 'DELETE' ? cells : undefined, ts ?? undefined)];
+  return [rowChange(type, definition, cells, type === 'DELETE' ? cells : undefined, ts ?? undefined)];
 }
 
-function readOpenEvent(key: string, value: string): readonly Change[] {
+function readOpenEvent(key: string, value: string, named: TableNamed): readonly Change[] {
   const { t, ts, scm, tbl, k } = parsed(key) as { t: number } & Record<'ts' | 'scm' | 'tbl' | 'k', string>;
   // A resolved ts.
   if (t === 3) return [];
@@ -103,12 +110,14 @@ function readOpenEvent(key: string, value: string): readonly Change[] {
   const cellsOf = (columns: Columns = {}): Cells =>
     Object.fromEntries(Object.entries(columns).map(([name, { v }]) => [name, v]));
   const type = u === undefined ? 'DELETE' : p === undefined ? 'INSERT' : 'UPDATE';
-  return [rowChange(type, `${scm}.${tbl}`, cellsOf(u ?? d), type === 'INSERT' ? null : cellsOf(p ?? d), ts)];
+  return [
+    rowChange(type, named(`${scm}.${tbl}`), cellsOf(u ?? d), type === 'INSERT' ? null : cellsOf(p ?? d), ts),
+  ];
 }
 
 function rowChange(
   type: ChangeType,
-  table: string,
+  table: Table,
   cells: Cells,
   before: Cells | null | undefined,
   ts: string | undefined,
@@ -119,13 +128,6 @@ function rowChange(
     ...(before === undefined ? {} : { old: before === null ? null : tracedRow(table, before).value }),
     ...(ts === undefined ? {} : { ts: tsOf(ts) }),
   };
-}
-
-function tableNamed(name: string) {
-  return must(
-    TABLES.find((table) => table.name === name),
-    'table',
-  );
 }
 
 function tsOf(digits: string): Ts {

@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { tracedRow } from './read-changes.ts';
+import { accountsOnly, tracedRow } from './read-changes.ts';
 import type { Cells } from './read-changes.ts';
 
 /** What a statement does to one row. */
@@ -15,7 +15,7 @@ const STATEMENT = /^(INSERT|REPLACE|UPDATE|DELETE) (?:INTO |FROM )?`(\w+)`\.`(\w
 const ESCAPED: Readonly<Record<string, string>> = { 0: '\0', n: '\n', r: '\r', Z: '\u001a' };
 
 /** Reads the text of a statement as a database would, and throws on any other SQL than a sink's. */
-export function readStatement(text: string): readonly RowWrite[] {
+export function readStatement(text: string, named = accountsOnly): readonly RowWrite[] {
   // Strings become `$0`, `$1`, …, so that nothing in them is taken for SQL.
   const strings: string[] = [];
   const shape = text.replaceAll(/'([^'\\]*(?:\\.[^'\\]*)*)'/gs, (_, inner: string) => {
@@ -26,7 +26,7 @@ export function readStatement(text: string): readonly RowWrite[] {
     word === 'NULL' ? null : word.startsWith('$') ? strings[Number(word.slice(1))] : word;
   const [, verb, schema, table, rest = ''] = must(STATEMENT.exec(shape), 'statement');
   const write = (cells: Cells): RowWrite => {
-    const { key, value } = tracedRow(`${schema}.${table}`, cells);
+    const { key, value } = tracedRow(named(`${schema}.${table}`), cells);
     return { key, value: verb === 'DELETE' ? null : value, ifPresent: verb === 'UPDATE' };
   };
   if (verb === 'INSERT' || verb === 'REPLACE') {

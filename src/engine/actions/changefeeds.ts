@@ -47,7 +47,9 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs }, on) => {
       const { doc, world, standing } = on;
-      if (sink !== undefined) addTarget(sink, new Builder(doc, world));
+      // An operator copies the schema that the changefeed starts from.
+      const tables = startTs === 'now' ? standing.schema.tables : undefined;
+      if (sink !== undefined) addTarget(sink, new Builder(doc, world), tables);
       standing.changefeeds = new Set([...standing.changefeeds, changefeed]);
       const spec = {
         ...{ id: changefeed, startKey, endKey, spans: 1 },
@@ -111,7 +113,7 @@ export const CHANGEFEED_HANDLERS = {
       return whyNoSink(sink, at.doc, at.world);
     },
     perform: ({ changefeed, sink, targetTs }, on) => {
-      if (sink !== undefined) addTarget(sink, new Builder(on.doc, on.world));
+      if (sink !== undefined) addTarget(sink, new Builder(on.doc, on.world), on.standing.schema.tables);
       const change = {
         ...(sink === undefined ? {} : { sink }),
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
@@ -257,7 +259,10 @@ function boundsFor(
 /** The id of the span that holds `key`, null when the owner knows none. */
 function spanAt(changefeed: ChangefeedId, key: string, world: World): string | null {
   const spans = ownerRow(changefeed, world)?.spans ?? [];
+  // In the order of the store, where t3_r10 comes after t3_r9.
+  const at = encodeRawKey(key);
   const holds = ({ startWords, endWords }: (typeof spans)[number]): boolean =>
-    (startWords === '−∞' || startWords <= key) && (endWords === '+∞' || key < endWords);
+    (startWords === '−∞' || encodeRawKey(startWords) <= at) &&
+    (endWords === '+∞' || at < encodeRawKey(endWords));
   return spans.find(holds)?.span ?? null;
 }

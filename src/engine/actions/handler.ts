@@ -1,5 +1,6 @@
 import type { ActionKind, ActionOf } from '../../model/command.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
+import type { Schema } from '../../model/schema.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ActionStatement } from '../../model/actions/index.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
@@ -26,6 +27,8 @@ export interface Standing {
   paused: ReadonlySet<ChangefeedId>;
   /** How often a changefeed of each name was removed. */
   generations: ReadonlyMap<ChangefeedId, number>;
+  /** The tables once every schema change so far is done. */
+  schema: Schema;
   /** Removals that are still under way. */
   removals: readonly Removal[];
   /** Null: none is under way. */

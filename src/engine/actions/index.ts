@@ -14,6 +14,7 @@ import { PD_HANDLERS } from './pd.ts';
 import { PROCESS_HANDLERS } from './processes.ts';
 import { RAW_HANDLERS } from './raw.ts';
 import { REGION_HANDLERS } from './regions.ts';
+import { SCHEMA_HANDLERS } from './schemas.ts';
 import { STORE_HANDLERS } from './stores.ts';
 import { STREAM_HANDLERS } from '../streaming/index.ts';
 
@@ -30,6 +31,7 @@ const HANDLERS: Handlers = {
   ...MESSAGE_HANDLERS,
   ...DISASTER_HANDLERS,
   ...STREAM_HANDLERS,
+  ...SCHEMA_HANDLERS,
 };
 
 /** Why `action` cannot be carried out now; null when it can. */

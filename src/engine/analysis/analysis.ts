@@ -1,4 +1,4 @@
-import { Basis, WITHOUT_STREAMING } from '../../checks/index.ts';
+import { Basis, checksFor } from '../../checks/index.ts';
 import type { Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { MarkRow } from '../../model/frame.ts';
@@ -8,6 +8,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { writesRawKeys, writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { Beats } from '../run/beats.ts';
 import { paceOf } from '../../scenario/document/pace.ts';
@@ -71,10 +72,10 @@ export class Analysis {
     this.forPage = forPage;
     const hasStreams = doc.cluster.streaming !== undefined;
     this.streams = from?.streams?.clone() ?? (hasStreams ? new StreamStats(doc) : null);
-    const wanted = checks ?? (hasStreams ? undefined : WITHOUT_STREAMING);
+    const wanted = checks ?? checksFor({ streaming: hasStreams, tables: doc.cluster.tables !== undefined });
     this.judges =
       from?.judges.clone() ??
-      Judges.of(Basis.of(doc.config, hasPoints(doc), doc.cluster.changefeeds), wanted);
+      Judges.of(Basis.of(doc.config, hasPoints(doc), doc.cluster.changefeeds, doc.cluster.tables), wanted);
     this.beats = from?.beats.clone() ?? new Beats(doc.beats);
     this.series = from?.series.clone() ?? new Series();
     this.heat = from?.heat.clone() ?? new Heat();
@@ -302,15 +303,12 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
 };
 /** A moment may come at which the tables of both clusters are compared as of the past. */
 function hasPoints({ cluster, workload }: ScenarioDoc): boolean {
-  return (
-    cluster.changefeeds.some(hasPrecautions) ||
-    (cluster.recovery !== null && workload.some(({ kind }) => kind === 'bank'))
-  );
+  return cluster.changefeeds.some(hasPrecautions) || (cluster.recovery !== null && workload.some(writesRows));
 }
 
 /** Without a workload there are only the keys that people type, which are raw. */
 function hasRawKeys({ workload }: ScenarioDoc): boolean {
-  return workload.length === 0 || workload.some(({ kind }) => kind !== 'bank' && kind !== 'append');
+  return workload.length === 0 || workload.some(writesRawKeys);
 }
 
 /** Commands are named c1, c2, … in the order of the document. */

@@ -1,5 +1,5 @@
 import { base64 } from '../../formats/base64.ts';
-import { createStatements } from '../../formats/sql.ts';
+import { createStatements } from '../../formats/ddl.ts';
 import type { Process } from '../../sim/process.ts';
 import type { WrittenFile } from '../api.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
@@ -23,13 +23,16 @@ export function objectStoreFiles(process: Process): WrittenFile[] {
 }
 
 export function sqlServerFiles(process: Process): WrittenFile[] {
-  const txns = sqlServerActor(process)
-    .log.slice(0)
-    .flatMap(({ statements }) => ['BEGIN', ...statements, 'COMMIT']);
+  const { log, initial } = sqlServerActor(process);
+  const txns = log
+    .slice(0)
+    .flatMap(({ statements, isDdl }) => (isDdl === true ? statements : ['BEGIN', ...statements, 'COMMIT']));
   const longText = txns.some((statement) =>
     statement.split("'").some((part, i) => i % 2 === 1 && part.length > 255),
   );
-  const text = [...createStatements(longText), ...txns].map((statement) => `${statement};\n`).join('');
+  const text = [...createStatements(initial, longText), ...txns]
+    .map((statement) => `${statement};\n`)
+    .join('');
   return [{ path: 'statements.sql', text }];
 }
 

@@ -1,7 +1,10 @@
 import { Rng } from '../../base/rng.ts';
+import { initialTables } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { changefeedIds } from '../../model/recovery.ts';
+import { firstSchema } from '../../model/schema.ts';
+import type { Schema } from '../../model/schema.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
@@ -43,6 +46,7 @@ export class Conductor implements Standing {
   changefeeds: ReadonlySet<ChangefeedId>;
   paused: ReadonlySet<ChangefeedId> = new Set();
   generations: ReadonlyMap<ChangefeedId, number> = new Map();
+  schema: Schema;
   removals: readonly Removal[] = [];
   rolling: RollingRestart | null = null;
   lost = false;
@@ -51,6 +55,7 @@ export class Conductor implements Standing {
   private churns: Churn[];
 
   constructor(doc: ScenarioDoc, from: Conductor | null = null) {
+    this.schema = from?.schema ?? firstSchema(initialTables(doc.cluster.tables));
     if (from !== null) {
       this.executed = from.executed;
       this.faults = from.faults;

@@ -29,6 +29,7 @@ export class Progress {
   private newestWrite: Ts = TS_ZERO;
   private writesOutstanding = 0;
   private opsOutstanding = 0;
+  private jobsOutstanding = 0;
   /** Keys of the first round of puts without an answer; null when nobody waits for that. */
   private firstRound: Set<string> | null;
   private drainedAlready = false;
@@ -93,6 +94,14 @@ export class Progress {
         // The workloads go on in the second cluster.
         this.finished = new Map();
         return false;
+      case 'ddl.submitted':
+        this.jobsOutstanding++;
+        return false;
+      case 'ddl.done':
+        this.jobsOutstanding--;
+        // A checkpoint that equals it has not passed it.
+        this.newestWrite = maxTs(this.newestWrite, (event.ts + 1) as Ts);
+        return this.drainsNow();
       case 'workload.finished':
         this.finished.set(event.workload, event.ts);
         return this.drainsNow();
@@ -137,7 +146,11 @@ export class Progress {
   }
 
   get atRest(): boolean {
-    if (this.finite === null || this.finished.size < this.finite.length || this.opsOutstanding > 0)
+    if (
+      this.finite === null ||
+      this.finished.size < this.finite.length ||
+      this.opsOutstanding + this.jobsOutstanding > 0
+    )
       return false;
     let target = this.newestWrite;
     for (const ts of this.finished.values()) target = maxTs(target, ts);
@@ -170,6 +183,7 @@ export class Progress {
     copy.newestWrite = this.newestWrite;
     copy.writesOutstanding = this.writesOutstanding;
     copy.opsOutstanding = this.opsOutstanding;
+    copy.jobsOutstanding = this.jobsOutstanding;
     copy.firstRound = this.firstRound === null ? null : new Set(this.firstRound);
     copy.drainedAlready = this.drainedAlready;
     copy.splitVersions = new Map(this.splitVersions);

@@ -8,6 +8,7 @@ import type { World } from '../../sim/world.ts';
 import { CaptureActor } from '../../systems/ticdc/index.ts';
 import type { Builder } from './builder.ts';
 import { etcdMembersOf, membersOf, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
+import { tablesOf } from './tables.ts';
 
 /** `capture-a` … `capture-z`, then `capture-27` … */
 function captureProcess(index: number): ProcessId {
@@ -32,6 +33,7 @@ export function addCaptures(builder: Builder): void {
       ...{ process, az, config, rules, changefeeds },
       ...{ etcd: turned[0] ?? '', etcdMembers: turned },
       ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
+      ...tablesOf(builder.doc),
       ...(pdMembers.length > 1 ? { upstreamPdMembers: pdMembers } : {}),
     });
     builder.add(process, 'capture', 'upstream', az, actor);

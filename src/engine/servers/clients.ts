@@ -7,6 +7,7 @@ import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/index.ts';
 import type { Builder } from './builder.ts';
 import { membersOf, UPSTREAM_PD } from './members.ts';
+import { tablesOf } from './tables.ts';
 
 /** The first client takes what a person types. */
 export const CLIENT: ProcessId = 'client-1';
@@ -23,6 +24,7 @@ export function addClients(builder: Builder): void {
     const options = {
       ...{ process, pd: UPSTREAM_PD, config, rules },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
+      ...tablesOf(builder.doc),
       workloads: workload.filter((spec, at) => runsUpstream(spec) && at % cluster.clients === i),
     };
     // Requests are told apart by their number, whoever sends them.

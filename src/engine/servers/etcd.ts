@@ -15,7 +15,13 @@ import { etcdInside, pdMembers } from './pd.ts';
 export function addEtcd(builder: Builder): void {
   const { captures, pd, etcd } = builder.doc.cluster;
   if (etcd === null || (captures.length === 0 && pd.otherAzs.length === 0)) return;
-  builder.add(ETCD, 'etcd', 'upstream', etcd.az, new EtcdActor(ETCD, new StatusTap()));
+  builder.add(
+    ETCD,
+    'etcd',
+    'upstream',
+    etcd.az,
+    new EtcdActor(ETCD, new StatusTap(builder.doc.cluster.tables !== undefined)),
+  );
 }
 
 /** Null in a cluster without etcd. */

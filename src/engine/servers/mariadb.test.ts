@@ -7,8 +7,9 @@ import { env } from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
+import { createStatements } from '../../formats/ddl.ts';
 import { rowChangeOf } from '../../formats/row-change.ts';
-import { createStatements, statementsOf } from '../../formats/sql.ts';
+import { statementsOf } from '../../formats/sql.ts';
 import { ACCOUNTS, encodeRow } from '../../model/table-row.ts';
 import type { Cell } from '../../model/table-row.ts';
 import { recordKey } from '../../model/record-key.ts';
@@ -99,7 +100,13 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
       );
       const ts = (i + 1) as Ts;
       return must(
-        rowChangeOf({ key: recordKey(1, handle), value: value ?? null, oldValue: oldValue ?? null, ts }),
+        rowChangeOf({
+          key: recordKey(1, handle),
+          value: value ?? null,
+          oldValue: oldValue ?? null,
+          ts,
+          table: ACCOUNTS,
+        }),
         'change',
       );
     });

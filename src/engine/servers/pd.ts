@@ -42,7 +42,7 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
 function etcdMember(process: ProcessId, members: readonly ProcessId[], { doc, chance }: Builder): EtcdMember {
   const { etcdTickUs, etcdElectionUs } = doc.config.pd;
   const rng = chance.fork(`${process}/etcd`);
-  const tap = new StatusTap();
+  const tap = new StatusTap(doc.cluster.tables !== undefined);
   return new EtcdMember({ process, members, tickUs: etcdTickUs, electionUs: etcdElectionUs, rng, tap });
 }
 

@@ -1,5 +1,6 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { TargetComparison } from '../../checks/index.ts';
+import { initialTables } from '../../model/catalogue.ts';
 import type { ReaderRow, TargetPart, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
@@ -7,6 +8,7 @@ import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
 import type { SinkKind, SinkOf } from '../../model/sink-uri.ts';
 import type { ProcessKind } from '../../model/servers.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
+import type { Table } from '../../model/table-row.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { Process } from '../../sim/process.ts';
@@ -22,7 +24,7 @@ const NONE: TargetComparison = { changefeed: '', keys: 0, equal: 0, missing: 0, 
 
 /** What the engine does for a kind of sink that has servers of its own. */
 interface SinkServers<K extends SinkKind> {
-  add(target: SinkOf<K>, builder: Builder): void;
+  add(target: SinkOf<K>, builder: Builder, tables: readonly Table[]): void;
   /** The part of its row in the frame that depends on the kind. */
   row(target: SinkOf<K>, process: Process, run: Run): Pick<TargetRow, 'parts'> & Partial<TargetRow>;
 }
@@ -47,7 +49,7 @@ const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
     row: ({ root }, process) => ({ parts: tablesIn(objectStoreActor(process), root) }),
   },
   mysql: {
-    add: ({ server }, builder) => addOnce(server, 'sql-server', new SqlServerActor(), builder),
+    add: ({ server }, builder, tables) => addOnce(server, 'sql-server', new SqlServerActor(tables), builder),
     row(_, process, { doc }) {
       const server = sqlServerActor(process);
       return { parts: server.parts(), balances: balancesIn(server, doc) };
@@ -67,10 +69,14 @@ export function addTargets(builder: Builder): void {
   }
 }
 
-/** Does nothing where the server is there already, or where the sink needs none. */
-export function addTarget(sink: string, builder: Builder): void {
+/** Does nothing where the server is there already, or where the sink needs none. A database begins with `tables`, empty. */
+export function addTarget(
+  sink: string,
+  builder: Builder,
+  tables = initialTables(builder.doc.cluster.tables),
+): void {
   const spec = parseSinkUri(sink);
-  if (spec.ok) serversOf(spec.value.kind)?.add(spec.value, builder);
+  if (spec.ok) serversOf(spec.value.kind)?.add(spec.value, builder, tables);
 }
 
 export function addObjectStore(id: ProcessId, builder: Builder): void {

@@ -2,7 +2,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import { recordKey } from '../../model/record-key.ts';
 import type { RowWay } from '../../model/streaming/rows.ts';
 import { storageOf } from '../../model/streaming/spec.ts';
-import { ACCOUNTS, mountRow } from '../../model/table-row.ts';
+import { ACCOUNTS, decodeRow, isRow } from '../../model/table-row.ts';
 import type { Cell } from '../../model/table-row.ts';
 import { TS_MAX } from '../../model/ts.ts';
 import { upsertIn } from '../../systems/streaming/compute/feed-reader.ts';
@@ -40,7 +40,8 @@ function inTikv({ world }: Cluster): Cell {
   const [newest] = stores
     .flatMap((store) => readAt(storeActor(store).engine, encodeRawKey(KEY), TS_MAX) ?? [])
     .sort((a, b) => b.commitTs - a.commitTs);
-  return mountRow(KEY, newest?.value ?? '')?.cells[0] ?? null;
+  const value = newest?.value ?? '';
+  return isRow(value) ? (decodeRow(ACCOUNTS, value)[0] ?? null) : null;
 }
 
 function inTopic({ world, meta: { env } }: Cluster): Cell {

@@ -173,6 +173,8 @@ export class Mix implements Troublemaker {
       case 'boundary':
       case 'typedKey':
         return KEYS;
+      case 'sqlName':
+        return ['journal', 'journal', 'accounts', 'amount', 'fee'];
       case 'keys':
         return ['a,m', 'g,t,z'];
       case 'pairs':

@@ -1,6 +1,5 @@
 import type { InspectionFact } from '../../model/frame.ts';
 import type { Process } from '../../sim/process.ts';
-import { TABLES } from '../../model/table-row.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
 import { undoSqlOf } from '../recovery/index.ts';
 import { fact, verbatim } from './inspection.ts';
@@ -40,7 +39,7 @@ export function sqlServerFacts(process: Process): InspectionFact[] {
     .map(({ statements }, i) =>
       fact('transactions', verbatim(from + i + 1), printable(statements.join(';\n'))),
     );
-  const rows = TABLES.flatMap(({ name }) =>
+  const rows = server.tableNames.flatMap((name) =>
     server
       .rows(name)
       .slice(0, ROWS_MAX)

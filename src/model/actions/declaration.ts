@@ -11,6 +11,8 @@ export interface ValueTypes {
   readonly az: string;
   /** The id of a changefeed or an active fault. */
   readonly name: string;
+  /** Of a table or a column. */
+  readonly sqlName: string;
   readonly choice: string;
   readonly key: string;
   /** A key, or `""` for the end of the key space. */

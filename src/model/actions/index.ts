@@ -4,6 +4,8 @@ import { regionActionWords, REGION_ACTIONS } from './regions.ts';
 import type { RegionActionSentences } from './regions.ts';
 import { pdActionWords, PD_ACTIONS } from './pd.ts';
 import type { PdActionSentences } from './pd.ts';
+import { SCHEMA_ACTIONS, schemaActionWords } from './schemas.ts';
+import type { SchemaActionSentences } from './schemas.ts';
 import { storeActionWords, STORE_ACTIONS } from './stores.ts';
 import type { StoreActionSentences } from './stores.ts';
 import { processActionWords, PROCESS_ACTIONS } from './processes.ts';
@@ -36,6 +38,7 @@ export const DECLARATIONS = {
   ...MESSAGE_ACTIONS,
   ...DISASTER_ACTIONS,
   ...STREAM_ACTIONS,
+  ...SCHEMA_ACTIONS,
 };
 
 export const ACTION_KINDS: readonly ActionKind[] = Object.keys(DECLARATIONS).filter(isActionKind);
@@ -55,6 +58,7 @@ export type ActionSentences = RegionActionSentences &
   FaultActionSentences &
   MessageActionSentences &
   StreamActionSentences &
+  SchemaActionSentences &
   DisasterActionSentences;
 
 export type ActionStatement = StatementOf<ActionSentences>;
@@ -71,6 +75,7 @@ export const actionWords: WordsFor<ActionSentences> = {
   ...messageActionWords,
   ...disasterActionWords,
   ...streamActionWords,
+  ...schemaActionWords,
 };
 
 /** What an action does, from what it says itself: a run that carries it out may know more. */

@@ -12,6 +12,7 @@ export type CaveatSentences = {
   'damage.writes-lost': [writes: number, count: number, keys: string];
   'damage.never-copied': [changefeed: string, count: number, keys: string];
   'damage.not-carried': [changefeed: string, changes: number];
+  'damage.index-missing': [changefeed: string, table: string];
   'unjudged.unfinished': [changefeed: string, changes: number];
   'unjudged.keys': [answers: number, count: number, keys: string];
 };
@@ -38,6 +39,8 @@ export const caveatWords: WordsFor<CaveatSentences> = {
     `the database lacks ${counted(count, 'row')} from before changefeed ${changefeed} began (${keys}), so updates of them changed nothing`,
   'damage.not-carried': (changefeed, changes) =>
     `changefeed ${changefeed} dropped ${counted(changes, 'change')} of raw keys: its format carries only tables`,
+  'damage.index-missing': (changefeed, table) =>
+    `changefeed ${changefeed} went on without waiting for an index on ${table}, and TiDB does not have it`,
   'unjudged.unfinished': (changefeed, changes) =>
     `changefeed ${changefeed} did not get to the last ${counted(changes, 'change')}, so its target was compared only up to its checkpoint`,
   'unjudged.keys': (answers, count, keys) =>

@@ -73,6 +73,9 @@ type RowSentences = {
 export type PurposeSentences = {
   'append.steps': [reads: number, appends: number];
   'bank.open': [];
+  'ddl.job': [verb: string, table: string];
+  'ddl.reload': [];
+  'journal.write': [rows: number, table: string];
   'bank.probe': [];
   'bank.add-up': [];
   'bank.move': [amount: number, from: number, to: number];
@@ -154,6 +157,9 @@ export const clientWords: WordsFor<ClientSentences> = {
   'append.steps': (reads, appends) =>
     `do ${counted(reads, 'read')} and ${counted(appends, 'append')} on lists`,
   'bank.probe': 'read all accounts and write one back unchanged',
+  'ddl.job': (verb, table) => `finish ${verb} on ${table}`,
+  'ddl.reload': 'reload the schema',
+  'journal.write': (rows, table) => `write ${counted(rows, 'row')} of ${table}`,
   'bank.open': 'open the accounts',
   'bank.add-up': 'add all accounts up',
   'bank.move': (amount, from, to) => `move ${amount} from account ${from} to account ${to}`,

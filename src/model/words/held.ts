@@ -40,6 +40,10 @@ export type HeldSentences = {
   'held.rows-wait-for-tick': [rows: number];
   'held.syncpoint': [primaryTs: Ts];
   'held.redo': [durableTs: Ts];
+  'held.ddl-jobs': [resolvedTs: Ts];
+
+  'held.ddl-waits': [verb: string, table: string, ts: Ts];
+  'held.ddl-running': [verb: string, table: string, sinceUs: number];
   'held.oldest-region': [region: RegionId, process: ProcessId];
   'held.region-not-initialized': [region: RegionId, process: ProcessId];
   'held.subscribed': [agoUs: number];
@@ -87,6 +91,12 @@ export const heldWords: WordsFor<HeldSentences> = {
     `the redo log, which reaches up to ${formatTs(durableTs)}: nothing later may go downstream`,
   'held.syncpoint': (primaryTs) =>
     `the syncpoint of ${formatTs(primaryTs)}: nothing later may go downstream before it`,
+  'held.ddl-jobs': (resolvedTs) =>
+    `the table of DDL jobs, which is resolved up to ${formatTs(resolvedTs)}: no table may pass a schema change that is not known yet`,
+  'held.ddl-waits': (verb, table, ts) =>
+    `${verb} on ${table}: the owner stores its barrier at ${formatTs(ts)}`,
+  'held.ddl-running': (verb, table, sinceUs) =>
+    `${verb} on ${table}, running downstream for ${formatDuration(sinceUs)}`,
   'held.sink-rebuilt': (error) => `sink: tries again after an error: ${error}`,
   'held.rows-wait-for-tick': (rows) =>
     `sink: ${rows} ${rows === 1 ? 'row waits' : 'rows wait'} for the next tick`,

@@ -101,6 +101,17 @@ export type RefusalSentences = {
   'no.changefeed-running': [changefeed: ChangefeedId];
   'no.changefeed-stopped': [changefeed: ChangefeedId];
   'no.change': [];
+  'no.job-table': [];
+  'no.table': [table: string, tables: string];
+  'no.table-twice': [table: string];
+  'no.column': [table: string, column: string, columns: string];
+  'no.column-twice': [table: string, column: string];
+  'no.index-twice': [table: string, column: string];
+  'no.ddl-needs': [op: string, parameter: string];
+  'no.ddl-takes': [op: string, parameter: string];
+  'no.accounts-needed': [];
+  'no.last-column': [table: string];
+  'no.more-ids': [];
   'no.whole-tables': [changefeed: ChangefeedId];
   'no.second-region': [changefeed: ChangefeedId];
   'no.key-in-range': [startKey: string, endKey: string];
@@ -251,6 +262,19 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.changefeed-running': (changefeed) => `${changefeed} is stopped already`,
   'no.changefeed-stopped': (changefeed) => `${changefeed} is not stopped`,
   'no.change': 'nothing to change is named',
+  'no.job-table':
+    'only a scenario with cluster.tables takes schema changes, such as ddl-index-stops-checkpoint',
+  'no.table': (table, tables) => `there is no table ${table}; the tables are ${tables}`,
+  'no.table-twice': (table) => `${table} exists already`,
+  'no.column': (table, column, columns) =>
+    `${table} has no column ${column} beside its primary key; it has ${columns}`,
+  'no.column-twice': (table, column) => `${table} has a column ${column} already`,
+  'no.index-twice': (table, column) => `${table} has an index on ${column} already`,
+  'no.ddl-needs': (op, parameter) => `${op} needs the parameter ${parameter}`,
+  'no.ddl-takes': (op, parameter) => `${op} takes no parameter ${parameter}`,
+  'no.accounts-needed': 'the bank needs bank.accounts with its rows and its first columns',
+  'no.last-column': (table) => `${table} must keep a column beside its primary key`,
+  'no.more-ids': 'a run has ids for 995 tables, and for 250 columns in each',
   'no.whole-tables': (changefeed) =>
     `the sink of ${changefeed} takes whole tables: a table cannot be divided`,
   'no.second-region': (changefeed) => `${changefeed} has no border of Regions to divide it at`,

@@ -7,6 +7,7 @@ export type WorkloadSentences = {
   /** `readBack` is 1 where each value is read, too. */
   'workload.counter': [threads: number, keys: number, readBack: number];
   'workload.mixed': [threads: number, keys: number, puts: number, deletes: number, gets: number];
+  'workload.journal': [threads: number, rows: number];
   'workload.ranges': [threads: number, ranges: number];
   'workload.locks': [threads: number, locks: number];
   /** `opsPerS` 0: as fast as they are answered. */
@@ -25,6 +26,8 @@ export const workloadWords: WordsFor<WorkloadSentences> = {
     `${threads} threads × ${keys} keys: put v, put v+1${readBack === 1 ? ', read back' : ''}`,
   'workload.mixed': (threads, keys, puts, deletes, gets) =>
     `${threads} threads over ${keys} keys: ${puts} % put, ${deletes} % delete, ${gets} % get`,
+  'workload.journal': (threads, rows) =>
+    `${threads} threads insert, update and delete among ${rows} rows of each table`,
   'workload.ranges': (threads, ranges) =>
     `${threads} threads put and get by the weights of key ranges: ${ranges}`,
   'workload.locks': (threads, locks) =>

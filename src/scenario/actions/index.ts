@@ -43,6 +43,7 @@ const LISTED_AS: Readonly<Record<ValueKind, ActionParam['type']>> = {
   az: 'az',
   name: 'name',
   choice: 'name',
+  sqlName: 'name',
   key: 'key',
   boundary: 'key',
   typedKey: 'key',

@@ -1,3 +1,4 @@
+import type { TableSpec } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { Precautions } from '../../model/recovery.ts';
@@ -71,6 +72,11 @@ export interface ClusterSpec {
   readonly changefeeds: readonly ChangefeedSpec[];
   /** Streaming databases that read the topics of changefeeds; absent when there are none. */
   readonly streaming?: readonly StreamingSpec[];
+  /**
+   * Tables beside `accounts`. Only a document with this field has a job table and takes schema changes, and its changefeeds have a span
+   * per table. It cannot follow from the commands, since a click would then change the past.
+   */
+  readonly tables?: readonly TableSpec[];
 }
 
 export interface StoreSpec {

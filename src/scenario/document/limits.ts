@@ -22,6 +22,7 @@ export const LIMITS = {
   changefeeds: 16,
   /** Spans of one changefeed; each is a row in the captures lane. */
   spans: 100,
+  tables: 200,
   workloads: 16,
   /** Clients; each has a request in flight. */
   threads: 1_000,

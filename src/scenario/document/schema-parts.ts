@@ -72,6 +72,12 @@ export const name = scalar(`a name of a-z, 0-9, - and _ (at most ${LIMITS.nameCh
     : undefined,
 );
 
+/** Of a table or a column. It also becomes the name of a folder. */
+export const sqlName = scalar(
+  'a name of a-z, 0-9 and _ that begins with a letter (at most 32 characters)',
+  (input) => (typeof input === 'string' && /^[a-z][a-z0-9_]{0,31}$/.test(input) ? input : undefined),
+);
+
 /** User keys are printable ASCII (model/key.ts). */
 export const key = scalar(`a key of 1 to ${LIMITS.nameChars} printable ASCII characters`, (input) =>
   typeof input === 'string' && input.length <= LIMITS.nameChars && /^[\x20-\x7e]+$/.test(input)

@@ -21,6 +21,7 @@ import {
   or,
   scalar,
   section,
+  sqlName,
   text,
   time,
   whole,
@@ -137,6 +138,9 @@ const cluster = section({
   ),
   changefeeds: v.optional(list(changefeed, LIMITS.changefeeds), () => []),
   streaming: v.exactOptional(streamingSchema),
+  tables: v.exactOptional(
+    list(section({ name: sqlName, rows: v.exactOptional(whole(0, 1_000_000_000)) }), LIMITS.tables),
+  ),
 });
 
 /** Every action, with its moment. `do` is a literal here, so that the variant can tell them apart. */

@@ -1,11 +1,12 @@
 import type { Action } from '../../model/command.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import { isRecordKey, recordKey } from '../../model/record-key.ts';
+import { isRecordKey, JOB_TABLE, recordKey } from '../../model/record-key.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import { ignoredParameters, whyRefused } from '../../model/sink-advice.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { SimTime } from '../../model/time.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
+import { writesRawKeys, writesRows } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
 
 interface Feed {
@@ -72,7 +73,7 @@ function withRange(action: Feed & Pick<Action, 'do'>, earlier: readonly Feed[]):
 
 function whyNotCarried(
   { sink = '', startKey = '', endKey = '' }: Feed,
-  { workload }: ScenarioDoc,
+  { workload, cluster }: ScenarioDoc,
 ): string | null {
   const spec = parseSinkUri(sink);
   if (!spec.ok || spec.value.kind === 'blackhole' || takesRawKeys(spec.value)) return null;
@@ -81,12 +82,12 @@ function whyNotCarried(
     endKey: end === '' ? '' : encodeRawKey(end),
   });
   const first = recordKey(ACCOUNTS.id, 0);
-  const table = encoded(first, recordKey(ACCOUNTS.id + 1, 0));
+  const table = encoded(first, recordKey(cluster.tables === undefined ? ACCOUNTS.id + 1 : JOB_TABLE, 0));
   const advice = 'raw keys need tikv:// or kafka:// with protocol=open-protocol';
-  if (!workload.some(({ kind }) => kind === 'bank') || !rangesOverlap(table, encoded(startKey, endKey)))
+  if (!workload.some(writesRows) || !rangesOverlap(table, encoded(startKey, endKey)))
     return `this format carries only tables, and the changefeed has none; ${advice}`;
   // All raw keys sort before all tables.
-  return workload.some(({ kind }) => kind !== 'bank' && kind !== 'append') && !isRecordKey(startKey)
+  return workload.some(writesRawKeys) && !isRecordKey(startKey)
     ? `this format carries only tables, and the changefeed's range has raw keys too; startKey=${first} leaves them out, and ${advice}`
     : null;
 }

@@ -13,7 +13,7 @@ export function expected(path: Path, what: string, got: unknown): string {
 
 /** What the cluster of a document lacks to be built, as one line; null when it can be. */
 export function whyNotCluster(doc: ScenarioDoc): string | null {
-  return validateCluster(doc) ?? validateRegions(doc) ?? validateChangefeeds(doc);
+  return validateCluster(doc) ?? validateRegions(doc) ?? validateTables(doc) ?? validateChangefeeds(doc);
 }
 
 function validateCluster(doc: ScenarioDoc): string | null {
@@ -87,6 +87,23 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
       return expected([...path, 'pending'], 'stores with a replica', pending);
   }
   return null;
+}
+
+function validateTables({ cluster: { tables, changefeeds }, workload }: ScenarioDoc): string | null {
+  const stray = workload.findIndex(({ kind }) => kind === (tables === undefined ? 'journal' : 'append'));
+  if (tables === undefined)
+    return stray < 0
+      ? null
+      : `${pathText(['workload', stray])}: expected cluster.tables to write to, such as [{"name": "journal"}]`;
+  if (stray >= 0)
+    return `${pathText(['workload', stray])}: expected no lists beside cluster.tables, since they have no schema`;
+  const twice = firstDuplicate(tables.map(({ name }) => name));
+  if (twice >= 0)
+    return expected(['cluster', 'tables', twice, 'name'], 'a name of its own', tables[twice]?.name);
+  const both = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
+  return both < 0
+    ? null
+    : expected(['cluster', 'changefeeds', both, 'bdrMode'], 'none beside cluster.tables', true);
 }
 
 function validateChangefeeds(doc: ScenarioDoc): string | null {

@@ -9,6 +9,7 @@ export const GROUPS = [
   'txn',
   'capture',
   'sinks',
+  'schemas',
   'disaster',
   'zones',
   'streaming',
@@ -54,6 +55,9 @@ const TOPICS: Readonly<Record<GroupId, Partial<Record<Level, string>>>> = {
   sinks: {
     beginner: 'mq-consumer storage-sink sql-sink many-changefeeds',
     intermediate: 'mq-order-lost slow-sink-backpressure alerts-fire',
+  },
+  schemas: {
+    beginner: 'ddl-every-kind',
   },
   disaster: {
     beginner: 'dr-nothing dr-syncpoint dr-undo dr-redo',
@@ -104,6 +108,7 @@ const OF_TOPIC: Partial<Readonly<Record<GroupId, readonly string[]>>> = {
   txn: ['Percolator', '2PC', 'two-phase commit', 'MVCC', 'snapshot isolation'],
   capture: ['TiCDC', 'CDC'],
   sinks: ['TiCDC', 'CDC', 'at least once', 'exactly once'],
+  schemas: ['TiCDC', 'DDL', 'schema change', 'barrier'],
   disaster: ['RPO', 'RTO', 'DR'],
   zones: ['follower replication', 'cross-AZ traffic', 'cost'],
   streaming: ['RisingWave', 'materialized view', 'barrier'],

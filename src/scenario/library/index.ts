@@ -1,6 +1,7 @@
 import type { ScenarioDoc } from '../document/document.ts';
 import { addressReused } from './address-reused.ts';
 import { bothDirections } from './both-directions.ts';
+import { everyDdl } from './ddl-every-kind.ts';
 import { h9CasOrder } from './h9-cas-order.ts';
 import { h8LockAfterTs } from './h8-lock-after-ts.ts';
 import { TIMESTAMP_STORIES } from './timestamps.ts';
@@ -96,6 +97,7 @@ const STORIES: readonly ScenarioDoc[] = [
   mqOrderLost,
   storageSink,
   sqlSink,
+  everyDdl,
   manyChangefeeds,
   slowSinkBackpressure,
   spanHotKey,

@@ -2,6 +2,7 @@ import type { RuleSet } from '../../model/config.ts';
 import { CAPTURE_RULES } from './capture.ts';
 import { CDC_RULES } from './cdc.ts';
 import { RECOVERY_RULES } from './recovery.ts';
+import { SCHEMA_RULES } from './schemas.ts';
 import { TIMESTAMP_RULES } from './timestamps.ts';
 import { rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
@@ -40,6 +41,7 @@ export const RULES: readonly RuleSpec[] = [
 
   ...TXN_RULES,
   ...RECOVERY_RULES,
+  ...SCHEMA_RULES,
   ...CDC_RULES,
   ...CAPTURE_RULES,
 

@@ -5,6 +5,8 @@ import { bankProblem, bankSchema, DEFAULT_BANK } from './bank.ts';
 import type { BankWorkload } from './bank.ts';
 import { counterSchema, DEFAULT_COUNTER } from './counter.ts';
 import type { CounterWorkload } from './counter.ts';
+import { DEFAULT_JOURNAL, journalSchema } from './journal.ts';
+import type { JournalWorkload } from './journal.ts';
 import { DEFAULT_LOCKS, locksSchema } from './locks.ts';
 import type { LocksWorkload } from './locks.ts';
 import { DEFAULT_MIXED, mixedProblem, mixedSchema } from './mixed.ts';
@@ -24,7 +26,8 @@ export type WorkloadSpec =
   | YcsbWorkload
   | BankWorkload
   | RangesWorkload
-  | AppendWorkload;
+  | AppendWorkload
+  | JournalWorkload;
 
 export const workloadSchema = v.variant('kind', [
   counterSchema,
@@ -34,6 +37,7 @@ export const workloadSchema = v.variant('kind', [
   bankSchema,
   rangesSchema,
   appendSchema,
+  journalSchema,
 ]);
 
 /** What else has to be known of a kind; each spec goes only to the row of its own kind. */
@@ -49,6 +53,8 @@ function row(spec: WorkloadSpec): KindRow {
   switch (spec.kind) {
     case 'append':
       return { defaults: DEFAULT_APPEND, keys: spec.lists, problem: endProblem(spec) };
+    case 'journal':
+      return { defaults: DEFAULT_JOURNAL, keys: spec.rows, problem: endProblem(spec) };
     case 'counter':
       return { defaults: DEFAULT_COUNTER, keys: spec.threads * spec.keys, problem: null };
     case 'locks':

@@ -10,3 +10,12 @@ export function isEndless(spec: WorkloadSpec): boolean {
 export function runsUpstream(spec: WorkloadSpec): boolean {
   return spec.kind !== 'bank' || spec.cluster !== 'recovery';
 }
+
+/** It writes rows that have columns. */
+export function writesRows({ kind }: WorkloadSpec): boolean {
+  return kind === 'bank' || kind === 'journal';
+}
+
+export function writesRawKeys(spec: WorkloadSpec): boolean {
+  return !writesRows(spec) && spec.kind !== 'append';
+}

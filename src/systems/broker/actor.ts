@@ -1,5 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { SharedLog } from '../../base/shared-log.ts';
+import { carriedJob } from '../../model/catalogue.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { TargetPart } from '../../model/frame.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -68,24 +69,26 @@ export class BrokerActor implements Actor {
 
   written(work: Work, ctx: Context): void {
     const { from, request } = work as Append;
-    const { id, topic, partitions } = request;
+    const { id, topic, partitions, changefeed, ddl } = request;
     const logs =
       this.topics.get(topic) ?? Array.from({ length: partitions }, () => SharedLog.empty<QueueRecord>());
     this.topics.set(topic, logs);
     const response: ProduceResponse = { kind: 'mq.produce-response', bytes: HEADER_BYTES, id };
     const usable = request.partitionsGiven ? Math.min(partitions, logs.length) : logs.length;
     const records = request.batches[0]?.records ?? [];
-    // A watermark is the same for every partition, so it needs no dividing anew.
-    const isWatermark = records.some(({ watermark }) => watermark > TS_ZERO);
-    if (usable !== partitions && !isWatermark) {
+    // A watermark or a schema change is the same for every partition, so it needs no dividing anew.
+    const isBroadcast = ddl?.everywhere ?? records.some(({ watermark }) => watermark > TS_ZERO);
+    if (usable !== partitions && !isBroadcast && ddl === undefined) {
       const refusal: ProduceResponse = { ...response, partitions: usable };
       ctx.send(from, refusal);
       return;
     }
-    const batches = isWatermark
+    const batches = isBroadcast
       ? Array.from({ length: usable }, (_, partition) => ({ partition, records }))
       : request.batches;
     for (const batch of batches) this.append(logs, batch, request, ctx);
+    if (ddl !== undefined)
+      ctx.trace({ kind: 'ddl.applied', ...carriedJob(changefeed, ddl.job), process: ctx.self, error: null });
     ctx.send(from, response);
   }
 

@@ -1,3 +1,4 @@
+import type { DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
@@ -42,6 +43,8 @@ export interface Produce extends Message {
   /** The sender wants no more than that, even if the topic has more. */
   readonly partitionsGiven: boolean;
   readonly batches: readonly PartitionRecords[];
+  /** Its one record is this schema change, for partition 0 or for all. */
+  readonly ddl?: { readonly job: DoneJob; readonly everywhere: boolean };
 }
 
 export interface ProduceResponse extends Message {

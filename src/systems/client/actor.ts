@@ -9,9 +9,13 @@ import type { Ts } from '../../model/ts.ts';
 import type { Answer as Answered, Failure } from '../../model/words/clients.ts';
 import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
-import type { ClientDo } from './msg.ts';
+import { workOf } from '../tikv-client/txn/send.ts';
+import { DdlQueue, transactionOf } from './ddl-queue.ts';
+import type { JobTimer } from './ddl-queue.ts';
+import type { ClientDo, SubmitDdl } from './msg.ts';
 import type { Ending, OperationHost } from './operation.ts';
 import { operationOf } from './operations/index.ts';
+import type { TxnSpec } from './operations/txn-program.ts';
 import type { ClientOptions, ClientTotals } from './options.ts';
 import { ONE_OFF } from './slot.ts';
 import type { OpSpec, Slot } from './slot.ts';
@@ -32,6 +36,7 @@ type ActorTimer =
   /** An operation has slept enough. */
   | { readonly kind: 'client.slept'; readonly slot: number; readonly request: number }
   | { readonly kind: 'client.sweep' }
+  | JobTimer
   | ThreadTimer
   | ClientTimer;
 
@@ -50,6 +55,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   private slots = new Slots();
   private workloads: Workload[] = [];
   private tikv: TikvClient;
+  private ddl = new DdlQueue();
   private lastId = 0;
   private nextRequest: number;
   private busy = 0;
@@ -66,7 +72,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     let firstThread = 0;
     for (const spec of options.workloads) {
       const owner = this.workloads.length;
-      this.workloads.push(makeWorkload(spec, { firstThread, run }));
+      this.workloads.push(makeWorkload(spec, { firstThread, run, tables: options.tables }));
       this.slots.addThreads(owner, spec.threads);
       firstThread += spec.threads;
     }
@@ -129,12 +135,16 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       const timer: ActorTimer = { kind: 'client.begin', workload: index };
       ctx.setTimer(Math.max(0, workload.startAtUs - now), timer);
     });
+    this.ddl.startJobs(ctx);
   }
 
   receive(from: ProcessId, message: Message, ctx: Context): void {
     if (message.kind === 'client.do') {
       const { spec, typed } = message as ClientDo;
       this.begin(this.slots.takeOneOff(), spec, typed, ctx);
+    } else if (message.kind === 'client.ddl') {
+      const { job, sql } = message as SubmitDdl;
+      this.ddl.submit(job, sql, ctx);
     } else if (message.kind === 'client.stop') {
       for (const workload of this.workloads) workload.stopped = true;
     } else this.tikv.receive(from, message, this, ctx);
@@ -157,6 +167,9 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
         if (slot.busy && slot.request === due.request) operationOf(slot.spec).onWake?.(slot, this, ctx);
         return;
       }
+      case 'client.job':
+        this.begin(this.slots.takeOneOff(), transactionOf(due.job), '', ctx);
+        return;
       case 'client.sweep':
         this.onSweep(ctx);
         return;
@@ -184,6 +197,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     copy.slots = this.slots.clone();
     copy.workloads = this.workloads.map((workload) => workload.clone());
     copy.tikv = this.tikv.clone();
+    copy.ddl = this.ddl.clone();
     copy.lastId = this.lastId;
     copy.busy = this.busy;
     copy.sweeping = this.sweeping;
@@ -196,6 +210,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   afterCrash(): ClientActor {
     const next = new ClientActor({ ...this.options, workloads: [] }, this.run + 1, this.nextRequest);
     next.lastId = this.lastId;
+    next.ddl = this.ddl.afterCrash();
     next.workloads = this.workloads.map((workload) => workload.anew(this.run + 1));
     next.slots = this.slots.afterCrash();
     return next;
@@ -280,6 +295,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     if (slot.owner === ONE_OFF) {
       this.oneOff[how]++;
       this.slots.giveBack(slot);
+      const { program } = slot.spec as Partial<TxnSpec>;
+      if (program?.type === 'job') this.ddl.onEnded(program.job, how, workOf(slot), ctx);
       return;
     }
     const workload = this.workload(slot);

@@ -1,3 +1,4 @@
+import type { DdlJob } from '../../model/catalogue.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { OpSpec } from './slot.ts';
 
@@ -12,4 +13,11 @@ export interface ClientDo extends Message {
 /** The bank begins no more transactions, also after a restart: its cluster becomes the standby. */
 export interface ClientStop extends Message {
   readonly kind: 'client.stop';
+}
+
+/** A schema change, with its statement. */
+export interface SubmitDdl extends Message {
+  readonly kind: 'client.ddl';
+  readonly job: DdlJob;
+  readonly sql: string;
 }

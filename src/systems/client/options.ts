@@ -1,5 +1,6 @@
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import type { Table } from '../../model/table-row.ts';
 import type { WorkloadSpec } from './workloads/index.ts';
 
 export interface ClientOptions {
@@ -11,6 +12,8 @@ export interface ClientOptions {
   readonly config: Pick<SystemConfig, 'client'>;
   readonly rules: RuleSet;
   readonly workloads: readonly WorkloadSpec[];
+  /** Of a document with `cluster.tables`. */
+  readonly tables?: readonly Table[];
 }
 
 /** What operations came to, one-off ones included, since the client started. */

@@ -2,6 +2,7 @@ import { assert } from '../../base/assert.ts';
 import type { Rng } from '../../base/rng.ts';
 import type { WorkloadRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import type { Table } from '../../model/table-row.ts';
 import type { WorkloadStatement } from '../../model/words/workloads.ts';
 import type { Ending } from './operation.ts';
 import type { OpSpec } from './slot.ts';
@@ -30,6 +31,8 @@ export interface WorkloadPlace {
   readonly firstThread: number;
   /** Restarts of the client process so far: what it writes again has new values. */
   readonly run: number;
+  /** The tables that the run began with; absent in a document without any. */
+  readonly tables?: readonly Table[] | undefined;
 }
 
 /** One workload of a client: its plan (each kind's own), its counters, and how far its threads are together. */

@@ -1,5 +1,6 @@
 import { must, unreachable } from '../../base/assert.ts';
 import { SharedLog } from '../../base/shared-log.ts';
+import { carriedJob } from '../../model/catalogue.ts';
 import type { TargetPart } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
@@ -75,6 +76,13 @@ export class ObjectStoreActor implements Actor {
         keys: changes.map(({ key }) => key),
         tss: changes.map(({ ts }) => ts),
       });
+      if (request.ddl !== undefined)
+        ctx.trace({
+          kind: 'ddl.applied',
+          ...carriedJob(changefeed, request.ddl),
+          process: ctx.self,
+          error: null,
+        });
     }
     answer(from, id, null, [], ctx);
   }

@@ -1,3 +1,4 @@
+import type { DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
@@ -14,6 +15,8 @@ export interface PutObject extends Message {
   readonly changes: readonly { readonly key: string; readonly ts: Ts }[];
   /** The file promises that everything up to here has been written. */
   readonly upToTs?: Ts;
+  /** The file is the definition that this schema change made. */
+  readonly ddl?: DoneJob;
 }
 
 export interface GetObject extends Message {

@@ -1,6 +1,7 @@
 import type { ChangedRow } from '../../formats/row-change.ts';
-import { rowChangeOf } from '../../formats/row-change.ts';
+import { mounted, rowChangeOf } from '../../formats/row-change.ts';
 import { repeatableStatement } from '../../formats/sql.ts';
+import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
 import type { UndoMode } from '../../model/recovery.ts';
 import type { Ts } from '../../model/ts.ts';
 
@@ -32,7 +33,7 @@ export function inversesOf(changes: readonly ChangedRow[], mode: UndoMode): read
 export function sqlOfInverses(txns: readonly (readonly Inverse[])[]): string {
   const lines = txns.flatMap((rows) => [
     'BEGIN',
-    ...rows.flatMap((row) => rowChangeOf(row) ?? []).map(repeatableStatement),
+    ...rows.flatMap((row) => rowChangeOf(mounted(row, ACCOUNTS_ONLY) ?? row) ?? []).map(repeatableStatement),
     'COMMIT',
   ]);
   return lines.map((line) => `${line};\n`).join('');

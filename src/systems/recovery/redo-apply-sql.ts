@@ -1,7 +1,8 @@
 import type { RedoRow } from '../../formats/redo-log.ts';
-import { rowChangeOf } from '../../formats/row-change.ts';
+import { mounted, rowChangeOf } from '../../formats/row-change.ts';
 import type { RowChange } from '../../formats/row-change.ts';
 import { statementsOf } from '../../formats/sql.ts';
+import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SqlTarget } from '../../model/sql-target.ts';
@@ -68,7 +69,8 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
 function txnsOf(batch: readonly RedoRow[]) {
   const txns = new Map<string, { readonly commitTs: Ts; readonly changes: RowChange[] }>();
   for (const { key, value, commitTs, inserted, oldValue = inserted ? null : value } of batch) {
-    const change = rowChangeOf({ key, value, oldValue, ts: commitTs });
+    const row = mounted({ key, value, oldValue, ts: commitTs }, ACCOUNTS_ONLY);
+    const change = row && rowChangeOf(row);
     if (change === null) continue;
     const name = `${commitTs} ${change.tableId}`;
     const txn = txns.get(name) ?? { commitTs, changes: [] };

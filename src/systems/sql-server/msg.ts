@@ -1,4 +1,5 @@
 import type { SqlStatement } from '../../formats/sql.ts';
+import type { DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
@@ -15,11 +16,36 @@ export interface ExecuteTxn extends Message {
   readonly changes: readonly { readonly key: string; readonly ts: Ts }[];
 }
 
+/** A schema change, on a connection of its own. */
+export interface ExecuteDdl extends Message {
+  readonly kind: 'sql.ddl';
+  readonly id: number;
+  readonly changefeed: ChangefeedId;
+  readonly job: DoneJob;
+}
+
+/** MySQL's errors, but for the duplicate entry, which goes by the name that the capture gives it. */
+export type SqlError =
+  | 'ErrMySQLDuplicateEntry'
+  | '1050 (table exists)'
+  | '1051 (unknown table)'
+  | '1054 (unknown column)'
+  | '1060 (duplicate column)'
+  | '1061 (duplicate index)'
+  | '1072 (no such key column)'
+  | '1091 (cannot drop)'
+  | '1146 (no such table)';
+
+/** What a schema change meets that was executed before. A sink takes these for success (tiflow: pkg/errorutil/util.go). */
+export function isIgnorable(error: SqlError): boolean {
+  return error !== '1146 (no such table)' && error !== '1072 (no such key column)';
+}
+
 export interface ExecuteTxnResponse extends Message {
   readonly kind: 'sql.execute-response';
   readonly id: number;
-  /** As the capture calls it; null: committed. */
-  readonly error: 'ErrMySQLDuplicateEntry' | null;
+  /** Null: committed. */
+  readonly error: SqlError | null;
 }
 
-export type SqlMessage = ExecuteTxn | ExecuteTxnResponse;
+export type SqlMessage = ExecuteTxn | ExecuteDdl | ExecuteTxnResponse;

@@ -1,9 +1,11 @@
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { maxTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
+import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { CaptureContext } from './capture-context.ts';
+import { JobPuller } from './ddl/job-puller.ts';
 import type {
   AgentToOwner,
+  DdlBarriers,
   DispatchTable,
   Heartbeat,
   OwnerToAgent,
@@ -44,6 +46,10 @@ export class Agent {
   /** Nor what the redo log does not have: nothing, until the owner says how far it reaches. */
   private durable: Ts;
   private log: RedoWriter | null;
+  /** Null in a document without tables. */
+  private puller: JobPuller | null = null;
+  /** Nothing, until the owner says what schema changes allow. */
+  private ddl: DdlBarriers = { global: TS_ZERO, tables: [] };
   /** Bytes of the largest transaction that the sinks were given. */
   private largest = 0;
 
@@ -56,6 +62,20 @@ export class Agent {
     this.processorEpoch = context === null ? 0 : context.ids.next();
     this.durable = goal.redo === undefined ? TS_MAX : TS_ZERO;
     this.log = goal.redo === undefined ? null : new RedoWriter(changefeed, goal.redo);
+    const initial = context?.env.tables;
+    if (context === null || initial === undefined) return;
+    this.puller = new JobPuller(`${changefeed}/ddl#${context.ids.next()}`, changefeed, { initial, jobs: [] });
+    this.puller.client.start(context);
+  }
+
+  get jobs(): JobPuller | null {
+    return this.puller;
+  }
+
+  /** `key`: as a `Table` has it. */
+  tableByKey(key: string): Table | null {
+    const table = this.tablesBySpan.get(key.slice(this.changefeed.length + 1, key.lastIndexOf('#')));
+    return table?.key === key ? table : null;
   }
 
   get tables(): Iterable<Table> {
@@ -84,10 +104,11 @@ export class Agent {
     }
     if (heartbeat?.barrier !== undefined) this.barrier = heartbeat.barrier;
     if (heartbeat?.durable !== undefined) this.durable = maxTs(this.durable, heartbeat.durable);
+    this.ddl = heartbeat?.ddl ?? this.ddl;
     this.log?.tick(context);
     for (const table of this.tablesBySpan.values()) {
       table.maybeStopped(context);
-      table.allow(this.barrier, this.durable, context);
+      this.allow(table, context);
     }
     for (const [span, task] of [...this.tasks]) {
       if (!this.moveOn(task, context)) continue;
@@ -143,6 +164,7 @@ export class Agent {
   /** Ends everything at once. */
   abandon(context: CaptureContext): void {
     for (const table of this.tablesBySpan.values()) table.abandon(context);
+    this.puller?.client.close(context);
     this.tablesBySpan.clear();
     this.tasks.clear();
     this.inbox = [];
@@ -160,6 +182,8 @@ export class Agent {
     copy.largest = this.largest;
     copy.durable = this.durable;
     copy.log = this.log?.clone() ?? null;
+    copy.puller = this.puller?.clone() ?? null;
+    copy.ddl = this.ddl;
     return copy;
   }
 
@@ -183,6 +207,19 @@ export class Agent {
     return message.kind === 'ticdc.heartbeat' || message.processorEpoch === this.processorEpoch;
   }
 
+  private allow(table: Table, context: CaptureContext): void {
+    const { puller, ddl } = this;
+    if (puller !== null) {
+      const own = ddl.tables.find((each) => each.table === table.span.table)?.ts ?? TS_MAX;
+      table.follow({
+        catalogue: puller.catalogue,
+        resolved: puller.resolved,
+        barrier: minTs(ddl.global, own),
+      });
+    }
+    table.allow(this.barrier, this.durable, context);
+  }
+
   private onDispatch(message: DispatchTable): void {
     const { span, action, secondary, checkpoint, token } = message;
     if (this.tasks.has(span.id)) return;
@@ -204,7 +241,7 @@ export class Agent {
       const key = `${this.changefeed}/${span.id}#${context.ids.next()}`;
       const fresh = new Table(key, this.changefeed, span, task.checkpoint, this.goal);
       this.tablesBySpan.set(span.id, fresh);
-      fresh.allow(this.barrier, this.durable, context);
+      this.allow(fresh, context);
       fresh.start(context);
       return false;
     }

@@ -1,6 +1,7 @@
 import { hash32 } from '../../base/hash.ts';
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
+import type { Table } from '../../model/table-row.ts';
 import type { Context } from '../../sim/actor.ts';
 
 /** What does not change while a capture keeps its identity. Frozen. */
@@ -17,6 +18,8 @@ export interface Env {
   readonly recoveryPdMembers?: readonly ProcessId[];
   readonly config: SystemConfig;
   readonly rules: RuleSet;
+  /** The tables that the run began with; absent where schemas never change. */
+  readonly tables?: readonly Table[] | undefined;
 }
 
 /** Everything a part of a capture may use during one call. */

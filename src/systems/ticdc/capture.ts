@@ -146,7 +146,7 @@ export class CaptureActor implements Actor {
         if (this.owner === null || this.owner.revision !== id) return;
         setTimer(context, ticdc.ownerTickUs, kind, '', id);
         if (this.owner.pdOverdue(context)) this.onPdLost('', context);
-        this.deliver(this.owner.tick(this.mirror, this.etcd, context), context);
+        this.deliver(this.owner.tick(this.mirror, this.etcd, this.processor, context), context);
         return;
       case 'ticdc.processor-tick':
         setTimer(context, ticdc.processorTickUs, kind);
@@ -491,6 +491,7 @@ export class CaptureActor implements Actor {
       recoveryPdMembers: this.options.recoveryPdMembers ?? [recoveryPd],
       config,
       rules,
+      tables: this.options.tables,
     };
   }
 }

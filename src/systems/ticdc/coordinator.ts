@@ -1,19 +1,21 @@
 import { extraRuleOn, ruleOn } from '../../model/config.ts';
 import type { ChangefeedRow } from '../../model/frame.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
+import type { Table } from '../../model/table-row.ts';
 import { maxTs, minTs, TS_MAX, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { FeedStateReason } from '../../model/words/servers.ts';
 import { R_EPOCH_FILTER } from './agent.ts';
+import type { DdlManager } from './ddl/ddl-manager.ts';
 import { R_FENCE } from './sinks/tikv/sink-host.ts';
-import type { CaptureRecord, ChangefeedStatus } from './keys.ts';
+import type { CaptureRecord, ChangefeedStatus, Position } from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
 import type { AgentToOwner, ChangefeedSpec, OwnerToAgent, Span, TableStatus } from './msg.ts';
 import { MetaLog } from './redo/meta-log.ts';
 import { ReplicationSet, type Order } from './replication-set.ts';
+import { spansOf, spansOfTable } from './span.ts';
 import { Syncpoints } from './syncpoint.ts';
 import { balance, drainMoves, placeAbsent } from './schedulers.ts';
-import { divideAt, divideRange } from './span.ts';
 
 export const R_CKPT_MIN = 'R-CKPT-MIN';
 export const R_REDISPATCH_FROM_CKPT = 'R-REDISPATCH-FROM-CKPT';
@@ -43,7 +45,9 @@ export interface Outgoing {
  * capture.
  */
 export class Coordinator {
-  readonly spans: readonly Span[];
+  private spans: readonly Span[];
+  /** The tables that `spans` was made for. */
+  private tables: readonly Table[] = [];
   private members = new Map<CaptureId, Member>();
   private sets = new Map<string, ReplicationSet>();
   private heldBy = new Map<string, readonly Held[]>();
@@ -73,8 +77,10 @@ export class Coordinator {
     private resolvedTs: Ts,
     startedAtUs: number,
     private readonly balanceIntervalUs: number,
+    /** Null in a document without tables. */
+    readonly ddl: DdlManager | null = null,
   ) {
-    this.spans = divideAt(divideRange(spec.startKey, spec.endKey, spec.spans), spec.splitKeys ?? []);
+    this.spans = ddl === null ? spansOf(spec) : [];
     this.balanceAtUs = startedAtUs + balanceIntervalUs;
     this.log = spec.redo === undefined ? null : new MetaLog(spec.id, spec.redo, checkpointTs);
   }
@@ -85,6 +91,10 @@ export class Coordinator {
 
   get resolved(): Ts {
     return this.resolvedTs;
+  }
+
+  get position(): Position {
+    return { checkpoint: this.checkpointTs, resolved: this.resolvedTs, barrier: this.ddl?.barrier };
   }
 
   /** Why the changefeed must start over; null while it need not. */
@@ -138,7 +148,10 @@ export class Coordinator {
     const newcomers = this.followMembership(alive, context);
     const answers = this.takeAnswers(context);
     if (!this.initialized) this.maybeInitialize(context);
+    const failure = this.ddl?.sink?.failure ?? null;
+    if (failure !== null) this.failureNow = ['feed.sink-failed', context.env.capture, failure];
     if (this.initialized) {
+      this.followTables(context);
       for (const answer of answers) {
         for (const table of tablesOf(answer)) this.onTable(answer.capture, table, out, context);
       }
@@ -150,17 +163,21 @@ export class Coordinator {
     const due = nowUs >= this.heartbeatAtUs + context.env.config.ticdc.heartbeatUs;
     if (due) this.heartbeatAtUs = nowUs;
     for (const [capture, { process }] of this.members) {
-      if (due || newcomers.includes(capture)) out.push({ to: process, message: this.heartbeat(capture) });
+      if (due || newcomers.includes(capture))
+        out.push({ to: process, message: this.heartbeat(capture, context) });
     }
     return out;
   }
 
   /** What holds the checkpoint, outermost first. */
   blame(): readonly Held[] {
+    if (this.ddl?.tables === null) return this.ddl.blame(this.tickedAtUs);
     if (!this.initialized) return [['held.captures-have-not-reported']];
     let slowest: ReplicationSet | null = null;
     for (const set of this.sets.values())
       if (slowest === null || set.checkpoint < slowest.checkpoint) slowest = set;
+    if (this.ddl !== null && (slowest?.checkpoint ?? TS_MAX) >= this.ddl.checkpointMax)
+      return this.ddl.blame(this.tickedAtUs);
     if (slowest === null) return [['held.no-span']];
     const span: Held = ['held.span', slowest.span.id];
     const holder = slowest.primary ?? slowest.secondary;
@@ -176,6 +193,7 @@ export class Coordinator {
   spanRows(): ChangefeedRow['spans'] {
     return this.spans.map((span) => {
       const set = this.sets.get(span.id);
+      const table = this.tables.find(({ id }) => id === span.table);
       return {
         span: span.id,
         startWords: span.startKey === '' ? '−∞' : span.startKey,
@@ -184,13 +202,30 @@ export class Coordinator {
         primary: set?.primary ?? null,
         secondary: set?.secondary ?? null,
         checkpointTs: set?.checkpoint ?? this.checkpointTs,
+        ...(table === undefined ? {} : { table: { id: table.id, name: table.name } }),
       };
     });
   }
 
+  ddlRow(): Pick<ChangefeedRow, 'ddl'> {
+    return this.ddl === null ? {} : { ddl: this.ddl.row(this.tickedAtUs) };
+  }
+
   clone(): Coordinator {
     const { spec, epoch, ownerRevision, checkpointTs, resolvedTs, balanceIntervalUs } = this;
-    const copy = new Coordinator(spec, epoch, ownerRevision, checkpointTs, resolvedTs, 0, balanceIntervalUs);
+    const ddl = this.ddl?.clone() ?? null;
+    const copy = new Coordinator(
+      spec,
+      epoch,
+      ownerRevision,
+      checkpointTs,
+      resolvedTs,
+      0,
+      balanceIntervalUs,
+      ddl,
+    );
+    copy.spans = this.spans;
+    copy.tables = this.tables;
     copy.members = new Map(this.members);
     for (const [span, set] of this.sets) copy.sets.set(span, set.clone());
     copy.heldBy = new Map(this.heldBy);
@@ -264,8 +299,31 @@ export class Coordinator {
   private maybeInitialize(context: CaptureContext): void {
     const members = [...this.members];
     if (members.length === 0 || members.some(([, member]) => member.epoch === 0)) return;
+    if (this.ddl?.tables === null) return;
     this.initialized = true;
+    this.addSets(context);
+  }
+
+  /** One span for each table that there is at the checkpoint. */
+  private followTables(context: CaptureContext): void {
+    const tables = this.ddl?.tables ?? this.tables;
+    if (tables === this.tables) return;
+    this.tables = tables;
+    this.spans = spansOf(this.spec, tables);
+    const wanted = new Set(this.spans.map(({ id }) => id));
+    for (const [span, set] of this.sets) {
+      if (wanted.has(span)) continue;
+      this.change(set, context, () => set.giveUp());
+      for (const map of [this.sets, this.heldBy, this.warnings, this.reported]) map.delete(span);
+    }
+    this.addSets(context);
+  }
+
+  /** For the spans that have none, from what the captures have reported. */
+  private addSets(context: CaptureContext): void {
+    const members = [...this.members];
     for (const span of this.spans) {
+      if (this.sets.has(span.id)) continue;
       const reports = members.flatMap(([capture, { tables }]) =>
         tables.filter((table) => table.span === span.id).map((report) => ({ capture, report })),
       );
@@ -285,7 +343,10 @@ export class Coordinator {
 
   private onTable(capture: CaptureId, table: TableStatus, out: Outgoing[], context: CaptureContext): void {
     const set = this.sets.get(table.span);
-    if (set === undefined) return;
+    if (set === undefined) {
+      this.removeIfGone(capture, table, out, context);
+      return;
+    }
     if (capture === (set.primary ?? set.secondary)) {
       this.heldBy.set(table.span, table.heldBy);
       if (table.warning === undefined) this.warnings.delete(table.span);
@@ -300,6 +361,19 @@ export class Coordinator {
       out,
       context,
     );
+  }
+
+  /** A capture is told to stop the span of a dropped or truncated table for as long as it reports it. */
+  private removeIfGone(
+    to: CaptureId,
+    { span: id, table, state }: TableStatus,
+    out: Outgoing[],
+    context: CaptureContext,
+  ): void {
+    if (table === undefined || state === 'Stopped' || this.ddl?.isGone(table) !== true) return;
+    const span = spansOfTable(table, this.spec).find((each) => each.id === id);
+    if (span !== undefined)
+      this.carryOut(this.newSet(span, context), [{ to, action: 'remove', secondary: false }], out, context);
   }
 
   /** Captures that are gone, sets that ended, and failures. */
@@ -372,8 +446,8 @@ export class Coordinator {
   private advance(context: CaptureContext): void {
     if (!this.initialized) return;
     const all = ruleOn(context.env.rules, R_CKPT_MIN);
-    let checkpoint = TS_MAX;
-    let resolved = TS_MAX;
+    let checkpoint = this.ddl?.checkpointMax ?? TS_MAX;
+    let resolved = this.ddl?.coveredTs ?? TS_MAX;
     for (const set of this.sets.values()) {
       if (!all && set.state !== 'Replicating') continue;
       checkpoint = minTs(checkpoint, set.checkpoint);
@@ -387,7 +461,9 @@ export class Coordinator {
   /** Up to where every span has its rows in the redo log. */
   private logged({ env }: CaptureContext): Ts {
     const all = ruleOn(env.rules, 'R-REDO-ALL-SPANS');
-    let logged = TS_MAX;
+    // The rows of a table that has no span yet are in no log (R-REDO-DDL).
+    let logged = this.ddl !== null && ruleOn(env.rules, 'R-REDO-DDL') ? this.ddl.coveredTs : TS_MAX;
+    if (this.ddl !== null && !this.initialized) return this.resolvedTs;
     for (const [span, set] of this.sets)
       if (all || set.state === 'Replicating') logged = minTs(logged, this.reported.get(span) ?? set.resolved);
     return logged === TS_MAX ? this.resolvedTs : logged;
@@ -440,14 +516,15 @@ export class Coordinator {
     return orders;
   }
 
-  private heartbeat(capture: CaptureId): OwnerToAgent {
+  private heartbeat(capture: CaptureId, context: CaptureContext): OwnerToAgent {
     const spans: string[] = [];
     for (const set of this.sets.values()) if (set.roleOf(capture) !== null) spans.push(set.span.id);
     const bytes = HEADER_BYTES + 16 * spans.length;
     const barrier = this.syncpoints === null ? {} : { barrier: this.syncpoints.barrier };
     const reach = this.log?.durable ?? null;
     const durable = reach === null ? {} : { durable: reach };
-    return { kind: 'ticdc.heartbeat', bytes, ...this.header(capture), spans, ...barrier, ...durable };
+    const ddl = this.ddl === null ? {} : { ddl: this.ddl.barriers(context) };
+    return { kind: 'ticdc.heartbeat', bytes, ...this.header(capture), spans, ...barrier, ...durable, ...ddl };
   }
 
   private header(capture: CaptureId) {

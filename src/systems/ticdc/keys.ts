@@ -29,6 +29,8 @@ export function isRunning(state: string): boolean {
 export interface ChangefeedStatus {
   readonly checkpoint: Ts;
   readonly resolved: Ts;
+  /** The earliest schema change that may not have been executed (TiCDC: MinTableBarrierTs). Absent until it is known. */
+  readonly barrier?: Ts | undefined;
   readonly state: ChangefeedState;
   readonly epoch: number;
   /** In the one write with which an operator sets the checkpoint. */
@@ -36,6 +38,9 @@ export interface ChangefeedStatus {
   /** It has failed, but not from GC: its history is kept, so that an operator can resume it. */
   readonly resumable?: true | undefined;
 }
+
+/** How far a changefeed is. The three are saved together. */
+export type Position = Pick<ChangefeedStatus, 'checkpoint' | 'resolved' | 'barrier'>;
 
 export function ownerKey(lease: number): string {
   return OWNER_PREFIX + lease.toString(16).padStart(8, '0');
@@ -97,8 +102,8 @@ export function decodeInfo(value: string): ChangefeedSpec {
 }
 
 export function encodeStatus(status: ChangefeedStatus): string {
-  const { checkpoint, resolved, state, epoch, overwritten, resumable } = status;
-  return JSON.stringify({ checkpoint, resolved, state, epoch, overwritten, resumable });
+  const { checkpoint, resolved, state, epoch, overwritten, resumable, barrier } = status;
+  return JSON.stringify({ checkpoint, resolved, state, epoch, overwritten, resumable, barrier });
 }
 
 export function decodeStatus(value: string): ChangefeedStatus {

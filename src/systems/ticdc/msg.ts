@@ -33,6 +33,8 @@ export interface Span {
   readonly id: string;
   readonly startKey: string;
   readonly endKey: string;
+  /** The id of the table that it is of, in a document with tables. */
+  readonly table?: number;
 }
 
 /** States of a span on one capture (docs/protocols/capture-cluster.md#moving-a-span). */
@@ -40,6 +42,8 @@ export type TableState = 'Absent' | 'Preparing' | 'Prepared' | 'Replicating' | '
 
 export interface TableStatus {
   readonly span: string;
+  /** As in its `Span`. */
+  readonly table?: number;
   readonly state: TableState;
   readonly checkpoint: Ts;
   readonly resolved: Ts;
@@ -125,6 +129,14 @@ export interface Heartbeat extends OwnerHeader {
   readonly barrier?: Ts;
   /** Nor anything later than this: the redo log reaches up to here. Absent: there is none, or the owner does not know yet. */
   readonly durable?: Ts;
+  /** Absent in a document without tables. */
+  readonly ddl?: DdlBarriers;
+}
+
+/** Nothing later may go downstream, since a schema change comes first or may do so. */
+export interface DdlBarriers {
+  readonly global: Ts;
+  readonly tables: readonly { readonly table: number; readonly ts: Ts }[];
 }
 
 export interface HeartbeatResponse extends AgentHeader {

@@ -2,6 +2,7 @@ import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureRow, ChangefeedRow } from '../../model/frame.ts';
 import type { AzId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { Precautions } from '../../model/recovery.ts';
+import type { Table } from '../../model/table-row.ts';
 
 /** How a capture is started: its place, its settings and whom it talks to. */
 export interface CaptureOptions {
@@ -20,6 +21,8 @@ export interface CaptureOptions {
   readonly recoveryPdMembers?: readonly ProcessId[];
   /** Those with `atUs` 0 are created by the captures themselves; the others by `ticdc.create-changefeed`. */
   readonly changefeeds: readonly ConfiguredChangefeed[];
+  /** The tables that the run began with; absent: there is no job table, and no schema changes. */
+  readonly tables?: readonly Table[];
 }
 
 export interface ConfiguredChangefeed extends Precautions {

@@ -24,7 +24,7 @@ test('goes on after a refused write, though the watch never shows the revision o
   const stop = (): EtcdTxn => {
     ctx.sent.length = 0;
     owner.setChangefeed({ kind: 'ticdc.set-changefeed', bytes: 64, changefeed: 'cf-1', to: 'stopped' });
-    owner.tick(mirror, etcd, context);
+    owner.tick(mirror, etcd, { jobsOf: () => null }, context);
     return must(
       ctx.sent.map(({ message }) => message as EtcdTxn).find(({ kind }) => kind === 'etcd.txn'),
       'a write',

@@ -8,12 +8,22 @@ import type { FeedStateReason } from '../../model/words/servers.ts';
 import type { EtcdCompare, EtcdOp, EtcdTxnResponse } from '../etcd/msg.ts';
 import type { TsoRequest, TsoResponse, UpdateSafePointResponse } from '../pd/msg.ts';
 import { Coordinator, type Outgoing } from './coordinator.ts';
+import { DdlManager } from './ddl/ddl-manager.ts';
 import type { EtcdClient, Purpose } from './etcd-client.ts';
 import { GcManager } from './gc-manager.ts';
-import { encodeInfo, encodeStatus, infoKey, isRunning, statusKey, type ChangefeedStatus } from './keys.ts';
+import {
+  encodeInfo,
+  encodeStatus,
+  infoKey,
+  isRunning,
+  statusKey,
+  type ChangefeedStatus,
+  type Position,
+} from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
 import type { Mirror, StoredStatus } from './mirror.ts';
 import type { AgentToOwner, ChangefeedSpec, MoveSpan, SetChangefeed, UpdateChangefeed } from './msg.ts';
+import type { Processor } from './processor.ts';
 import { LogCleanup } from './redo/cleanup.ts';
 import { Retries } from './retries.ts';
 import { announce } from './sinks/watermark.ts';
@@ -38,6 +48,8 @@ export class Owner {
   private coordinators = new Map<ChangefeedId, Coordinator>();
   /** The changefeeds that this owner has seen in etcd. */
   private known = new Map<ChangefeedId, ChangefeedSpec>();
+  /** Of changefeeds that were stopped. Only a start without R-DDL-FORGET looks at them. */
+  private retired = new Map<ChangefeedId, DdlManager>();
   private cleanups: readonly LogCleanup[] = [];
   private pdNowTs = TS_ZERO;
   private tso = { id: 0, sentAtUs: 0, answeredSentAtUs: -1 };
@@ -88,7 +100,13 @@ export class Owner {
     for (const coordinator of this.coordinators.values()) coordinator.drain(process);
   }
 
-  tick(mirror: Mirror, etcd: EtcdClient, context: CaptureContext): readonly Outgoing[] {
+  /** It learns schema changes through the `processor` of its own capture. */
+  tick(
+    mirror: Mirror,
+    etcd: EtcdClient,
+    processor: Pick<Processor, 'jobsOf'>,
+    context: CaptureContext,
+  ): readonly Outgoing[] {
     this.askTime(context);
     this.cleanups = this.cleanups.filter(({ done }) => !done);
     for (const cleanup of this.cleanups) cleanup.tick(context);
@@ -112,13 +130,14 @@ export class Owner {
       this.maybeFinish(spec, stored, etcd, context);
       const { status } = stored;
       if (!isRunning(status.state)) {
-        this.coordinators.delete(spec.id);
+        this.retire(spec.id);
         const next = status.state === 'pending' ? this.retries.whilePending(stored, context) : null;
         if (next !== null) this.save(stored, next.status, next.reason, etcd, context);
         continue;
       }
       const coordinator = this.coordinatorOf(spec, status, context);
       coordinator.keepPoints(status, context);
+      coordinator.ddl?.tick(status, processor.jobsOf(spec.id), context);
       out.push(...coordinator.tick(alive, mirror.revision, context));
       const next = this.retries.whileRunning(stored, coordinator, context);
       if (next === null) this.maybeSave(coordinator, stored, etcd, context);
@@ -165,21 +184,25 @@ export class Owner {
       if (redo?.receive(from, message, context) === true) return true;
     for (const { points } of this.coordinators.values())
       if (points?.receive(from, message, context) === true) return true;
+    for (const { ddl } of this.coordinators.values())
+      if (ddl?.sink?.receive(from, message, context) === true) return true;
     return this.cleanups.some((cleanup) => cleanup.receive(from, message, context));
   }
 
   /** False when the timer is none of this owner's. */
   timer(table: string, due: object, context: CaptureContext): boolean {
-    for (const { points } of this.coordinators.values()) {
-      if (points?.table !== table) continue;
-      points.timer(due, context);
+    for (const { points, ddl } of this.coordinators.values()) {
+      const writer = [points, ddl?.sink].find((each) => each?.table === table);
+      if (writer === undefined) continue;
+      writer?.timer(due, context);
       return true;
     }
     return false;
   }
 
   onDisconnected(peer: ProcessId, context: CaptureContext): void {
-    for (const { points, redo } of this.coordinators.values()) {
+    for (const { points, redo, ddl } of this.coordinators.values()) {
+      ddl?.sink?.disconnected(peer, context);
       points?.disconnected(peer, context);
       redo?.disconnected(peer, context);
     }
@@ -246,6 +269,7 @@ export class Owner {
         checkpointLagUs: this.lagUs(checkpointTs),
         resolvedLagUs: this.lagUs(resolvedTs),
         spans: coordinator?.spanRows() ?? [],
+        ...coordinator?.ddlRow(),
         heldBy,
       };
     });
@@ -255,6 +279,7 @@ export class Owner {
     const copy = new Owner(this.revision, this.key);
     for (const [id, coordinator] of this.coordinators) copy.coordinators.set(id, coordinator.clone());
     copy.known = new Map(this.known);
+    copy.retired = new Map(this.retired);
     copy.cleanups = this.cleanups.map((cleanup) => cleanup.clone());
     copy.pdNowTs = this.pdNowTs;
     copy.tso = this.tso;
@@ -274,8 +299,8 @@ export class Owner {
   private onRemoved(changefeed: ChangefeedId, context: CaptureContext): void {
     const spec = this.known.get(changefeed);
     if (spec === undefined) return;
-    const { known, coordinators, firstSeenUs, wanted, updates, announcedUs } = this;
-    for (const map of [known, coordinators, firstSeenUs, wanted, updates, announcedUs])
+    const { known, coordinators, retired, firstSeenUs, wanted, updates, announcedUs } = this;
+    for (const map of [known, coordinators, retired, firstSeenUs, wanted, updates, announcedUs])
       map.delete(changefeed);
     this.retries.forget(changefeed);
     this.gc.settle(changefeed);
@@ -285,6 +310,12 @@ export class Owner {
     const cleanup = new LogCleanup(changefeed);
     this.cleanups = [...this.cleanups, cleanup];
     cleanup.tick(context);
+  }
+
+  private retire(changefeed: ChangefeedId): void {
+    const ddl = this.coordinators.get(changefeed)?.ddl ?? null;
+    if (ddl !== null) this.retired.set(changefeed, ddl);
+    this.coordinators.delete(changefeed);
   }
 
   private lagUs(ts: Ts): number | null {
@@ -353,15 +384,20 @@ export class Owner {
     const { checkpoint, resolved, epoch } = status;
     const nowUs = context.ctx.monotonicUs();
     const balanceUs = context.env.config.ticdc.balanceIntervalUs;
-    const fresh = new Coordinator(spec, epoch, this.revision, checkpoint, resolved, nowUs, balanceUs);
+    const former = this.retired.get(spec.id) ?? null;
+    const ddl = context.env.tables === undefined ? null : DdlManager.from(spec, status, former, context);
+    const fresh = new Coordinator(spec, epoch, this.revision, checkpoint, resolved, nowUs, balanceUs, ddl);
     this.coordinators.set(spec.id, fresh);
     return fresh;
   }
 
   /** A coordinator that began while a status was being saved is behind that status. */
-  private reached({ id, status }: StoredStatus): Pick<ChangefeedStatus, 'checkpoint' | 'resolved'> {
+  private reached({ id, status }: StoredStatus): Position {
     const coordinator = this.coordinators.get(id);
-    return coordinator === undefined || coordinator.checkpoint < status.checkpoint ? status : coordinator;
+    const { checkpoint, resolved, barrier } = status;
+    return coordinator === undefined || coordinator.checkpoint < checkpoint
+      ? { checkpoint, resolved, barrier }
+      : coordinator.position;
   }
 
   /** What the console asked for. A stop gives the changefeed a new epoch, so that its processors end. */
@@ -370,9 +406,9 @@ export class Owner {
     const order = this.wanted.get(id);
     if (order === undefined || this.saving.has(id)) return;
     const { to } = order;
-    const { checkpoint, resolved } = this.reached(stored);
+    const reached = this.reached(stored);
     if (to === 'normal' && !isRunning(status.state)) {
-      const from = order.checkpoint === 'now' ? this.pdNowTs : (order.checkpoint ?? checkpoint);
+      const from = order.checkpoint === 'now' ? this.pdNowTs : (order.checkpoint ?? reached.checkpoint);
       if (from === TS_ZERO) return;
       const { start, answered, lost } = this.gc.ensure(id, 'resuming', from, context);
       if (!answered) return;
@@ -382,14 +418,14 @@ export class Owner {
       const moved =
         order.checkpoint === undefined || lost !== null
           ? {}
-          : ({ checkpoint: start, resolved: start, overwritten: true } as const);
+          : ({ checkpoint: start, resolved: start, barrier: undefined, overwritten: true } as const);
       const resumed = { ...status, state, resumable: undefined, ...moved } as const;
       this.save(stored, resumed, lost ?? ['feed.resumed-by-operator'], etcd, context);
       return;
     }
     this.wanted.delete(id);
     if (to === status.state || to === 'normal') return;
-    const stopped = { checkpoint, resolved, state: to, epoch: status.epoch + 1 };
+    const stopped = { ...reached, state: to, epoch: status.epoch + 1 };
     this.save(stored, stopped, ['feed.set-by-operator', to], etcd, context);
   }
 
@@ -404,8 +440,7 @@ export class Owner {
     const change = this.updates.get(id);
     if (change === undefined || this.saving.has(id)) return;
     this.updates.delete(id);
-    const { checkpoint, resolved } = this.reached(stored);
-    const fresh = { ...status, checkpoint, resolved, epoch: status.epoch + 1 };
+    const fresh = { ...status, ...this.reached(stored), epoch: status.epoch + 1 };
     this.save(stored, fresh, ['feed.updated'], etcd, context, { ...spec, ...change });
   }
 
@@ -437,11 +472,12 @@ export class Owner {
     etcd: EtcdClient,
     context: CaptureContext,
   ): void {
-    const { checkpoint, resolved } = coordinator;
+    const { checkpoint, resolved, barrier } = coordinator.position;
     const { status } = stored;
     // Any different value is written, as in both products: progress is monotone by construction.
-    if (checkpoint === status.checkpoint && resolved === status.resolved) return;
-    this.save(stored, { ...status, checkpoint, resolved }, null, etcd, context);
+    if (checkpoint === status.checkpoint && resolved === status.resolved && barrier === status.barrier)
+      return;
+    this.save(stored, { ...status, checkpoint, resolved, barrier }, null, etcd, context);
   }
 
   /** One write at a time per changefeed, guarded by the owner key and by the status we read (R-OWNER-TXN-GUARD). */

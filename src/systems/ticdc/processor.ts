@@ -6,6 +6,7 @@ import type { Message } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { CdcEventBatch, CdcResolved } from '../tikv/msg.ts';
 import { Agent } from './agent.ts';
+import type { JobPuller } from './ddl/job-puller.ts';
 import { infoKey, isRunning } from './keys.ts';
 import { setTimer, type CaptureTimer, type CaptureContext } from './capture-context.ts';
 import type { Feed } from './feed.ts';
@@ -13,6 +14,9 @@ import { LockResolver } from './lock-resolver.ts';
 import type { Mirror } from './mirror.ts';
 import type { AgentToOwner, OwnerToAgent } from './msg.ts';
 import type { Table } from './table.ts';
+
+/** What subscribes Regions. */
+type Puller = Table | JobPuller;
 
 /** Ticks over which the event rate is averaged: about one second. */
 const RATE_TICKS_MAX = 50;
@@ -46,6 +50,11 @@ export class Processor {
     for (const agent of this.agents.values()) yield* agent.tables;
   }
 
+  /** Null until it runs the changefeed, and in a document without tables. */
+  jobsOf(changefeed: ChangefeedId): JobPuller | null {
+    return this.agents.get(changefeed)?.jobs ?? null;
+  }
+
   runs(changefeed: ChangefeedId): boolean {
     return this.agents.has(changefeed);
   }
@@ -66,10 +75,8 @@ export class Processor {
     for (const agent of this.agents.values()) yield agent.tick(context);
     const { config } = context.env;
     let rows = 0;
-    for (const table of this.tables()) {
-      rows += table.takeRowsIn();
-      table.client.checkTimeouts(config.client.rpcTimeoutUs, context);
-    }
+    for (const table of this.tables()) rows += table.takeRowsIn();
+    for (const { client } of this.pullers()) client.checkTimeouts(config.client.rpcTimeoutUs, context);
     const ticks = Math.floor(1_000_000 / config.ticdc.processorTickUs);
     this.rowsPerTick = [...this.rowsPerTick, rows].slice(-Math.max(1, Math.min(RATE_TICKS_MAX, ticks)));
   }
@@ -90,10 +97,10 @@ export class Processor {
         for (const each of this.tables()) each.sinkTick(context);
         return;
       case 'ticdc.kv-retry':
-        this.tableByKey(table)?.client.onRetry(id, context);
+        this.pullerByKey(table)?.client.onRetry(id, context);
         return;
       case 'ticdc.sink':
-        this.tableByKey(table)?.onSinkTimer(due, context);
+        this.agentOf(table)?.tableByKey(table)?.onSinkTimer(due, context);
         return;
       case 'ticdc.lock-resolver':
         this.resolver.timer(due, this.feeds(), context);
@@ -114,17 +121,17 @@ export class Processor {
   }
 
   onEvents(message: CdcEventBatch, context: CaptureContext): void {
-    this.tableByKey(this.router.get(message.requestId))?.onEvents(message, context);
+    this.pullerByKey(this.router.get(message.requestId))?.onEvents(message, context);
   }
 
   onResolved(message: CdcResolved, context: CaptureContext): void {
-    const touched = new Set<Table>();
+    const touched = new Set<Puller>();
     let key: string | undefined;
-    let table: Table | null = null;
+    let table: Puller | null = null;
     for (const requestId of message.requestIds) {
       const owner = this.router.get(requestId);
       if (owner === undefined) continue;
-      if (owner !== key) table = this.tableByKey(owner);
+      if (owner !== key) table = this.pullerByKey(owner);
       key = owner;
       if (table === null) continue;
       table.onResolved(requestId, message.ts, context);
@@ -141,19 +148,20 @@ export class Processor {
   }
 
   onScanRegions(from: ProcessId, message: ScanRegionsResponse, context: CaptureContext): void {
-    for (const table of this.tables()) if (table.onScanRegions(message, context)) return;
+    for (const { client } of this.pullers()) if (client.onScanRegions(message, context)) return;
     this.receive(from, message, context);
   }
 
   onDisconnected(peer: ProcessId, context: CaptureContext): void {
     for (const { redo } of this.agents.values()) redo?.disconnected(peer, context);
     for (const table of this.tables()) table.onDisconnected(peer, context);
+    for (const { jobs } of this.agents.values()) jobs?.client.onDisconnected(peer, context);
     this.resolver.disconnected(peer, this.feeds(), context);
   }
 
   /** Another member of the upstream PD is asked from now on: also what the former one has not answered. */
   onPdChanged(context: CaptureContext): void {
-    for (const table of this.tables()) table.client.onPdChanged(context);
+    for (const { client } of this.pullers()) client.onPdChanged(context);
   }
 
   /** Ends everything at once. */
@@ -191,13 +199,24 @@ export class Processor {
     }
   }
 
-  private *feeds(): Iterable<Feed> {
-    for (const table of this.tables()) yield* table.client.subscriptions;
+  private *pullers(): Iterable<Puller> {
+    for (const { tables, jobs } of this.agents.values()) {
+      yield* tables;
+      if (jobs !== null) yield jobs;
+    }
   }
 
-  private tableByKey(key: string | undefined): Table | null {
-    if (key === undefined) return null;
-    for (const table of this.tables()) if (table.key === key) return table;
-    return null;
+  private *feeds(): Iterable<Feed> {
+    for (const { client } of this.pullers()) yield* client.subscriptions;
+  }
+
+  /** A key begins with the id of its changefeed. */
+  private agentOf(key: string): Agent | undefined {
+    return this.agents.get(key.slice(0, key.indexOf('/')));
+  }
+
+  private pullerByKey(key = ''): Puller | null {
+    const agent = this.agentOf(key);
+    return agent?.jobs?.key === key ? agent.jobs : (agent?.tableByKey(key) ?? null);
   }
 }

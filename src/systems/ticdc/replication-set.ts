@@ -146,6 +146,14 @@ export class ReplicationSet {
     return [];
   }
 
+  /** Its table is gone. */
+  giveUp(): readonly Order[] {
+    this.stateNow = 'Absent';
+    this.primaryNow = null;
+    this.roles.clear();
+    return [];
+  }
+
   /** What one capture says of the span changes its state, and may call for orders. */
   onReport(capture: CaptureId, report: Report): readonly Order[] {
     if (!this.roles.has(capture) || this.failureNow !== null) return [];

@@ -47,11 +47,11 @@ export class Retries {
     coordinator: Coordinator,
     context: CaptureContext,
   ): Transition | null {
-    const { checkpoint, resolved, epoch, failure, warning } = coordinator;
+    const { checkpoint, position, epoch, failure, warning } = coordinator;
     if (failure !== null) {
       // Until etcd has the new state, each tick finds the same failure again.
       if (this.errors.get(id)?.epoch !== epoch) this.restart(id, coordinator, context);
-      return { status: { checkpoint, resolved, state: 'pending', epoch: epoch + 1 }, reason: failure };
+      return { status: { ...position, state: 'pending', epoch: epoch + 1 }, reason: failure };
     }
     if (warning !== null) {
       const errors = { ...this.errorsOf(id, checkpoint, context), checkpoint };

@@ -1,5 +1,8 @@
 import { encodeRawKey } from '../../model/key.ts';
-import type { Span } from './msg.ts';
+import { isRecordKey, recordKey } from '../../model/record-key.ts';
+import { DEFAULT_SINK, parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
+import type { Table } from '../../model/table-row.ts';
+import type { ChangefeedSpec, Span } from './msg.ts';
 
 /**
  * Divides a changefeed's range (user keys, '' = no bound) into `count` spans at first characters a … z. Fewer
@@ -35,6 +38,38 @@ export function divideAt(spans: readonly Span[], keys: readonly string[]): reado
       return inside ? [makeSpan(startKey, key), makeSpan(key, endKey)] : [span];
     });
   return divided;
+}
+
+export function spanOfTable(table: number): Span {
+  return makeSpan(recordKey(table, 0), recordKey(table + 1, 0));
+}
+
+/** What a changefeed has of a table: nothing, one span, or several where it is divided. */
+export function spansOfTable(
+  table: number,
+  { startKey, endKey, splitKeys = [] }: ChangefeedSpec,
+): readonly Span[] {
+  const bounds = [startKey, endKey].filter((key) => key !== '');
+  return divideAt([spanOfTable(table)], [...bounds, ...splitKeys])
+    .filter((span) => {
+      const at = encodeRawKey(span.startKey);
+      return (
+        (startKey === '' || at >= encodeRawKey(startKey)) && (endKey === '' || at < encodeRawKey(endKey))
+      );
+    })
+    .map((span) => ({ ...span, table }));
+}
+
+/** The spans of a changefeed: its range, or where there are `tables` the raw keys that its sink takes and each table by itself. */
+export function spansOf(spec: ChangefeedSpec, tables?: readonly Table[]): readonly Span[] {
+  const all = divideAt(divideRange(spec.startKey, spec.endKey, spec.spans), spec.splitKeys ?? []);
+  if (tables === undefined) return all;
+  const sink = parseSinkUri(spec.sink ?? DEFAULT_SINK);
+  const raw = sink.ok && takesRawKeys(sink.value) ? divideAt(all, [recordKey(0, 0)]) : [];
+  return [
+    ...raw.filter(({ startKey }) => !isRecordKey(startKey)),
+    ...tables.flatMap(({ id }) => spansOfTable(id, spec)),
+  ];
 }
 
 export function makeSpan(startKey: string, endKey: string): Span {

@@ -5,11 +5,14 @@ import { changefeedOfInfo, changefeedOfStatus, decodeInfo, decodeStatus } from '
 
 /** Tells the trace what etcd holds of each changefeed, whoever wrote it: also one who is the owner no more. */
 export class StatusTap implements EtcdTap {
+  constructor(private readonly hasTables = false) {}
+
   onPut(from: ProcessId, { key, value, createRevision, modRevision }: EtcdKeyValue, ctx: Context): void {
     const described = changefeedOfInfo(key);
     if (described !== null) {
-      const { sink } = decodeInfo(value);
+      const { sink, startKey, endKey } = decodeInfo(value);
       if (sink !== undefined) ctx.trace({ kind: 'changefeed.writes-to', changefeed: described, sink });
+      if (this.hasTables) ctx.trace({ kind: 'ddl.followed', changefeed: described, startKey, endKey });
       return;
     }
     const changefeed = changefeedOfStatus(key);

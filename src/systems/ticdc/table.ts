@@ -1,3 +1,5 @@
+import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
+import type { Catalogue } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { writesToTikv } from '../../model/sink-uri.ts';
@@ -5,9 +7,9 @@ import type { RedoSpec } from '../../model/recovery.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { Message } from '../../sim/actor.ts';
-import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { CdcEventBatch } from '../tikv/msg.ts';
 import type { CaptureContext } from './capture-context.ts';
+import { mount } from './ddl/mounter.ts';
 import { KvClient } from './kv-client.ts';
 import type { Wishes } from './kv-client.ts';
 import type { Span, TableState, TableStatus } from './msg.ts';
@@ -27,10 +29,20 @@ export interface Goal {
   readonly redo?: RedoSpec;
 }
 
+/** What a capture knows of the schema, and what the owner allows. */
+export interface Schemas {
+  /** It has every job up to `resolved`, so no later row can be mounted yet. */
+  readonly catalogue: Catalogue;
+  readonly resolved: Ts;
+  readonly barrier: Ts;
+}
+
+const UNCHANGING: Schemas = { catalogue: ACCOUNTS_ONLY, resolved: TS_MAX, barrier: TS_MAX };
+
 /**
  * One span's pipeline on one capture:
  *
- *   kv-client ──rows──────────────> sorter ──rows ≤ gate──> sink ──> target
+ *   kv-client ──rows──────────────> sorter ──rows ≤ gate──> sink ──> target (the mounter gives each row its schema on the way)
  *       └──── frontier min = resolved ──^ (gate)              └──> checkpoint
  *
  * With a redo log the sorted rows go there at once, and wait in a second sorter until they are durable:
@@ -57,6 +69,7 @@ export class Table {
   private rowsIn = 0;
   private barrier = TS_MAX;
   private durable = TS_MAX;
+  private schemas = UNCHANGING;
 
   constructor(
     /** Unique among all pipelines this process ever had. */
@@ -117,10 +130,6 @@ export class Table {
     this.kv.start(context);
   }
 
-  onScanRegions(message: ScanRegionsResponse, context: CaptureContext): boolean {
-    return this.kv.onScanRegions(message, context);
-  }
-
   onEvents(message: CdcEventBatch, context: CaptureContext): void {
     this.rowsIn += message.rows.length + (message.txns?.length ?? 0);
     this.kv.onEvents(message, this.sorter, context);
@@ -128,6 +137,10 @@ export class Table {
 
   onResolved(requestId: number, ts: Ts, context: CaptureContext): void {
     this.kv.onResolved(requestId, ts, context);
+  }
+
+  follow(schemas: Schemas): void {
+    this.schemas = schemas;
   }
 
   /** Nothing later than `barrier` may go downstream, nor than `durable`: how far the redo log reaches. */
@@ -164,11 +177,11 @@ export class Table {
     const { logged, sorter } = this;
     if (logged === null || this.stateNow !== 'Replicating') return;
     for (let row = sorter.next(env.rules); row !== null; row = sorter.next(env.rules)) {
-      if (row.ts > this.flushed) redo.add(row);
+      if (row.ts > this.flushed && mount(row, this.schemas.catalogue, env.rules) !== null) redo.add(row);
       logged.push(row, env.rules);
     }
     redo.reached(this.key, sorter.gateTs);
-    logged.raiseGate(minTs(sorter.gateTs, minTs(this.barrier, this.durable)));
+    logged.raiseGate(minTs(sorter.gateTs, minTs(this.allowed, this.durable)));
   }
 
   /**
@@ -188,7 +201,8 @@ export class Table {
       if (bytes > largest) largest = bytes;
       last = next.ts;
       outlet.next(rules);
-      this.sink.enqueue(next, context);
+      const row = mount(next, this.schemas.catalogue, rules);
+      if (row !== null) this.sink.enqueue(row, context);
     }
     this.sink.mark(next === null ? outlet.gateTs : ((next.ts - 1) as Ts), context);
     this.advanceCheckpoint(context);
@@ -249,7 +263,15 @@ export class Table {
   status(nowUs: number): TableStatus {
     const { stateNow: state, flushed: checkpoint, resolved } = this;
     const error = this.sink?.failure ?? null;
-    const status = { span: this.span.id, state, checkpoint, resolved, heldBy: this.heldBy(nowUs) };
+    const { id: span, table } = this.span;
+    const status = {
+      span,
+      ...(table === undefined ? {} : { table }),
+      state,
+      checkpoint,
+      resolved,
+      heldBy: this.heldBy(nowUs),
+    };
     const warning = this.sink?.warning ?? null;
     return error !== null ? { ...status, error } : warning !== null ? { ...status, warning } : status;
   }
@@ -266,12 +288,18 @@ export class Table {
     copy.barrier = this.barrier;
     copy.logged = this.logged?.clone() ?? null;
     copy.durable = this.durable;
+    copy.schemas = this.schemas;
     return copy;
   }
 
-  /** The redo log is not held back by a syncpoint. */
+  /** The redo log is not held back by a barrier. */
   private openGate(): void {
-    this.sorter.raiseGate(this.logged === null ? minTs(this.published, this.barrier) : this.published);
+    const mountable = minTs(this.published, this.schemas.resolved);
+    this.sorter.raiseGate(this.logged === null ? minTs(mountable, this.allowed) : mountable);
+  }
+
+  private get allowed(): Ts {
+    return minTs(this.barrier, this.schemas.barrier);
   }
 
   /** What rows leave for the sink from. */
@@ -288,6 +316,9 @@ export class Table {
     if (this.sink.warning) return [['held.sink-rebuilt', this.sink.warning]];
     if (inFlight > 0) return [['held.rows-not-acknowledged', inFlight]];
     if (queued > 0) return [['held.rows-wait-for-tick', queued]];
+    const { resolved, barrier } = this.schemas;
+    if (minTs(resolved, barrier) < minTs(this.published, minTs(this.barrier, this.durable)))
+      return [['held.ddl-jobs', minTs(resolved, barrier)]];
     if (this.published > minTs(this.barrier, this.durable))
       return [this.barrier < this.durable ? ['held.syncpoint', this.barrier] : ['held.redo', this.durable]];
     return this.kv.heldBy(nowUs);

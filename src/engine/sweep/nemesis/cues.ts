@@ -4,6 +4,7 @@ import { REDO_STORE } from '../../../model/recovery.ts';
 import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { writesRows } from '../../../scenario/workloads/traits.ts';
 import type { Aim } from './aim.ts';
 
 /** Something under way that is worth disturbing, as the trace shows it. */
@@ -65,11 +66,11 @@ export function cuesOf({ cluster, workload }: ScenarioDoc): readonly Cue[] {
       ),
     ),
     ...when(
-      workload.some(({ kind }) => kind !== 'bank'),
+      workload.some((spec) => !writesRows(spec)),
       cue('write', 'raw.proposed', upstream),
     ),
     ...when(
-      workload.some(({ kind }) => kind === 'bank'),
+      workload.some(writesRows),
       cue('prewrite', 'txn.prewrite-proposed', upstream),
       cue('commit', 'txn.commit-proposed', upstream),
     ),
@@ -92,6 +93,11 @@ export function cuesOf({ cluster, workload }: ScenarioDoc): readonly Cue[] {
     ...when(
       changefeeds.some(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined),
       cue('syncpoint', 'syncpoint.written', () => ({})),
+    ),
+    ...when(
+      cluster.tables !== undefined,
+      cue('schema change', 'ddl.sent', ({ changefeed }) => towards(targetOf(changefeed)), 'changefeed'),
+      cue('end of a schema change', 'ddl.finished', () => ({}), 'changefeed'),
     ),
     ...when(
       streaming !== undefined,

@@ -1,4 +1,5 @@
 import { Rng } from '../../../base/rng.ts';
+import type { TableSpec } from '../../../model/catalogue.ts';
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { SimTime } from '../../../model/time.ts';
@@ -13,6 +14,7 @@ import { byWeight, duration, electionUsOf, oneOf } from './chance.ts';
 import { isFair } from './fairness.ts';
 import { putRight, undoing } from './healing.ts';
 import { drawLoad } from './load.ts';
+import { drawDdl } from './schemas.ts';
 import { drawSettings } from './settings.ts';
 import { streamTrouble } from './streams.ts';
 import type { Swarm } from './swarm.ts';
@@ -98,6 +100,9 @@ export class Nemesis implements Troublemaker {
       this.repeat(STREAM_GAP_US, (engine) => {
         for (const action of streamTrouble(engine.frame(), rng)) engine.act(action);
       });
+    const { tables } = given.cluster;
+    if (tables !== undefined)
+      this.repeat((swarm.untilUs - FROM_US) / 2, (engine) => this.changeSchema(engine, tables));
     this.plan(FROM_US, () => (this.watched = swarm.cues));
   }
 
@@ -188,6 +193,13 @@ export class Nemesis implements Troublemaker {
       const kind = byWeight(kinds, ({ weight }) => weight, rng);
       if (kind === undefined || this.attempt(engine, kind, given, this.lengthOf(kind))) return;
     }
+  }
+
+  /** Sometimes several at once, which then wait for each other or commit out of order. */
+  private changeSchema(engine: Engine, tables: readonly TableSpec[]): void {
+    let left = oneOf([1, 1, 3], this.rng);
+    for (let draw = 0; draw < 3 * DRAWS_MAX && left > 0; draw++)
+      if (engine.act(drawDdl(tables, this.rng)).ok) left--;
   }
 
   /** Plays a trouble with all that goes on meanwhile. False when it was not possible. */

@@ -99,7 +99,7 @@ export function changefeedOrders({ frame, rng }: Scene): readonly Action[] {
   return [
     { do: 'pauseChangefeed', changefeed },
     { do: 'splitSpans', changefeed },
-    { do: 'moveSpan', changefeed, key: span === 0 ? '' : (spans[span]?.startWords ?? ''), to: capture },
+    { do: 'moveSpan', changefeed, key: (spans[span]?.startWords ?? '').replace('−∞', ''), to: capture },
     { do: 'drainCapture', process: capture },
     { do: 'resignOwner' },
   ];

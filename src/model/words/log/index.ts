@@ -1,6 +1,7 @@
 import type { TraceKind } from '../../trace.ts';
 import { captureLines } from './capture.ts';
 import { cdcLines } from './cdc.ts';
+import { ddlLines } from './ddl.ts';
 import type { LinesFor } from './lines.ts';
 import { pdLines } from './pd.ts';
 import { processLines } from './process.ts';
@@ -25,6 +26,7 @@ export const englishLines: LinesFor<TraceKind> = {
   ...captureLines,
   ...recoveryLines,
   ...targetLines,
+  ...ddlLines,
   ...streamLines,
   ...runLines,
 };

@@ -10,6 +10,8 @@ import { raftViolations } from './raft.ts';
 import type { RaftViolations } from './raft.ts';
 import { regionViolations } from './regions.ts';
 import type { EpochRules, RegionViolations } from './regions.ts';
+import { schemaViolations } from './schemas.ts';
+import type { SchemaViolations } from './schemas.ts';
 import { targetWords } from './targets.ts';
 import type { TargetSentences, TargetViolations } from './targets.ts';
 import { txnViolations } from './txns.ts';
@@ -25,6 +27,7 @@ export type Violations = RaftViolations &
   WriteViolations &
   TxnViolations &
   StreamViolations &
+  SchemaViolations &
   TargetViolations &
   CaptureViolations;
 export type ViolationStatement = StatementOf<Violations>;
@@ -45,5 +48,6 @@ export const violationWords: WordsFor<ViolationSentences> = {
   ...txnViolations,
   ...streamViolations,
   ...targetWords,
+  ...schemaViolations,
   ...captureViolations,
 };

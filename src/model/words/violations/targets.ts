@@ -44,6 +44,7 @@ type MistakeSentences = {
 /** Each ends a sentence about a key. */
 type CulpritSentences = {
   'culprit.none': [];
+  'culprit.truncated': [];
   'culprit.former-writer': [process: ProcessId, at: SimTime];
   'culprit.overwritten': [process: ProcessId, path: string, at: SimTime];
 };
@@ -65,6 +66,7 @@ export const targetWords: WordsFor<TargetSentences> = {
   'mistake.type': (type) => `upstream the change was of type ${type}`,
   'mistake.old-value': 'its old value is not the row that upstream had before',
   'culprit.none': ': no late or overwriting write explains it',
+  'culprit.truncated': ': a TRUNCATE removed it after it was written',
   'culprit.former-writer': (process, at) =>
     `: a statement from ${process} arrived at ${formatMoment(at)}, after another capture had taken over`,
   'culprit.overwritten': (process, path, at) => `: ${process} overwrote ${path} at ${formatMoment(at)}`,

@@ -1,5 +1,7 @@
+import { encodeJob } from '../../../model/catalogue.ts';
+import type { DdlJob } from '../../../model/catalogue.ts';
 import { encodeRawKey } from '../../../model/key.ts';
-import { ACCOUNTS, encodeRow, mountRow } from '../../../model/table-row.ts';
+import { ACCOUNTS, decodeRow, encodeRow, isRow } from '../../../model/table-row.ts';
 import type { Purpose } from '../../../model/words/clients.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { TxnPlan } from '../../tikv-client/txn/host.ts';
@@ -21,6 +23,10 @@ export type Program =
   | { readonly type: 'open'; readonly balance: number; readonly note: string }
   /** From the first account that is read to the second. */
   | { readonly type: 'transfer'; readonly amount: number; readonly note: string }
+  /** One for each key that is read: a row that is not there is inserted, and one that is there is updated or deleted. */
+  | { readonly type: 'rows'; readonly rows: readonly { readonly value: string; readonly deletes: boolean }[] }
+  /** Writes the row of a schema change, unless an earlier attempt has. */
+  | { readonly type: 'job'; readonly job: DdlJob }
   /** Reads and appends, in this order. A list is its elements with spaces between them. */
   | {
       readonly type: 'append';
@@ -50,6 +56,14 @@ export function mutationsOf(
       const row = encodeRow(ACCOUNTS, [program.balance, program.note]);
       return reads.filter((_key, i) => values[i] === null).map((key) => ({ op: 'insert', key, value: row }));
     }
+    case 'rows':
+      return program.rows.map(({ value, deletes }, i): Mutation => {
+        const key = reads[i] ?? '';
+        if (values[i] === null) return { op: 'insert', key, value };
+        return deletes ? { op: 'delete', key, value: null } : { op: 'put', key, value };
+      });
+    case 'job':
+      return values[0] === null ? [{ op: 'insert', key: reads[0] ?? '', value: encodeJob(program.job) }] : [];
     case 'append':
       return reads
         .flatMap((key, i): Mutation[] => {
@@ -61,7 +75,7 @@ export function mutationsOf(
         })
         .sort((a, b) => (encodeRawKey(a.key) < encodeRawKey(b.key) ? -1 : 1));
     case 'transfer': {
-      const [from, to] = reads.map((key, i) => balanceOf(key, values[i] ?? null));
+      const [from, to] = values.map(balanceOf);
       if (from === null || from === undefined || to === null || to === undefined) return [];
       if (from < program.amount) return [];
       const puts = [from - program.amount, to + program.amount].map((balance, i): Mutation => {
@@ -74,7 +88,7 @@ export function mutationsOf(
   }
 }
 
-function balanceOf(key: string, value: string | null): number | null {
-  const cell = value === null ? null : (mountRow(key, value)?.cells[0] ?? null);
+function balanceOf(value: string | null): number | null {
+  const [cell] = value !== null && isRow(value) ? decodeRow(ACCOUNTS, value) : [];
   return typeof cell === 'number' ? cell : null;
 }

@@ -5,6 +5,8 @@ import { BankWorkload } from './bank.ts';
 import type { BankSpec } from './bank.ts';
 import { CounterWorkload } from './counter.ts';
 import type { CounterSpec } from './counter.ts';
+import { JournalWorkload } from './journal.ts';
+import type { JournalSpec } from './journal.ts';
 import { LocksWorkload } from './locks.ts';
 import type { LocksSpec } from './locks.ts';
 import { MixedWorkload } from './mixed.ts';
@@ -18,7 +20,7 @@ export type { BankSpec, CounterSpec, LocksSpec, MixedSpec, YcsbSpec };
 
 /** The same shapes as a scenario document's workloads. */
 export type WorkloadSpec =
-  CounterSpec | LocksSpec | MixedSpec | YcsbSpec | BankSpec | RangesSpec | AppendSpec;
+  CounterSpec | LocksSpec | MixedSpec | YcsbSpec | BankSpec | RangesSpec | AppendSpec | JournalSpec;
 
 /** Every kind of workload there is: one file, one line here. */
 export function makeWorkload(spec: WorkloadSpec, place: WorkloadPlace): Workload {
@@ -29,6 +31,8 @@ export function makeWorkload(spec: WorkloadSpec, place: WorkloadPlace): Workload
       return new BankWorkload(spec, place);
     case 'counter':
       return new CounterWorkload(spec, place);
+    case 'journal':
+      return new JournalWorkload(spec, place);
     case 'locks':
       return new LocksWorkload(spec, place);
     case 'mixed':

@@ -41,6 +41,11 @@ export class ServerRequest {
     return this.asked !== null;
   }
 
+  /** What was asked is on its way, or at the server. */
+  get connected(): boolean {
+    return this.asked?.broken === false;
+  }
+
   send(message: Message & { readonly id: number }, { ctx }: CaptureContext): void {
     this.asked = { message, tries: 1, atUs: ctx.monotonicUs(), broken: false };
     ctx.send(this.server, message);

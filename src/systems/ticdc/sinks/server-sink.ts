@@ -3,8 +3,8 @@ import type { ProcessId } from '../../../model/ids.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
-import type { CdcRow } from '../../tikv/msg.ts';
 import type { CaptureContext } from '../capture-context.ts';
+import type { MountedRow } from '../ddl/mounter.ts';
 import { rowBytes } from '../row-bytes.ts';
 import { ServerRequest } from './request.ts';
 import type { SpanScope, SpanSink } from './span-sink.ts';
@@ -18,8 +18,8 @@ import { R_CKPT_AFTER_FLUSH } from './tikv/raw-sink.ts';
  *                        └ checkpoint
  */
 export abstract class ServerSink implements SpanSink {
-  protected rows: CdcRow[] = [];
-  protected underWay: readonly CdcRow[] = [];
+  protected rows: MountedRow[] = [];
+  protected underWay: readonly MountedRow[] = [];
   protected request: ServerRequest;
   protected closed = false;
   private marked: Ts;
@@ -37,7 +37,7 @@ export abstract class ServerSink implements SpanSink {
   }
 
   /** Whether a row is for this kind of target at all. */
-  protected abstract wants(row: CdcRow): boolean;
+  protected abstract wants(row: MountedRow): boolean;
   /** Begins to write when there is something to write; nothing is under way. */
   protected abstract write(context: CaptureContext): void;
   /** What the server answered; `underWay` becomes empty once all of it is there. */
@@ -70,7 +70,7 @@ export abstract class ServerSink implements SpanSink {
     return first === undefined ? this.marked : (Math.min(this.marked, first.ts - 1) as Ts);
   }
 
-  enqueue(row: CdcRow): void {
+  enqueue(row: MountedRow): void {
     if (row.ts <= this.startTs || !this.wants(row)) return;
     this.rows.push(row);
     this.kept += rowBytes(row);

@@ -2,8 +2,8 @@ import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
-import type { CdcRow } from '../../tikv/msg.ts';
 import type { CaptureContext } from '../capture-context.ts';
+import type { MountedRow } from '../ddl/mounter.ts';
 
 /** For whom rows are written: a span of a changefeed, and the token of the order that gave it to this capture. */
 export interface SpanScope {
@@ -25,7 +25,7 @@ export interface SpanScope {
  */
 export interface SpanSink {
   /** Rows come in the order of their commit ts. */
-  enqueue(row: CdcRow, context: CaptureContext): void;
+  enqueue(row: MountedRow, context: CaptureContext): void;
   /** The sorter let out everything up to `ts`. */
   mark(ts: Ts, context: CaptureContext): void;
   /** Every `sinkTickUs`: what waits for company leaves, and what has waited too long for an answer is noticed. */

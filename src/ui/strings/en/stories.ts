@@ -20,6 +20,7 @@ export const stories = {
       timestamps: 'Timestamps',
       capture: 'Capture',
       sinks: 'Sinks',
+      schemas: 'Schema changes',
       streaming: 'Streaming',
       disaster: 'Disaster recovery',
       txn: 'Transactions',
@@ -37,6 +38,7 @@ export const stories = {
       capture:
         'From a store’s change log to the second cluster: captures, their owner, and what holds a checkpoint back.',
       sinks: 'What arrives in Kafka, S3 and MySQL, and what their readers must expect.',
+      schemas: 'Tables and columns that come and go, and the barriers that keep rows in order around them.',
       streaming:
         'Materialized views behind a changefeed. When one is slow or fails, which others are affected?',
       disaster:

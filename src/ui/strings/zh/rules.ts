@@ -28,6 +28,17 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-TXN-TRACK-LOCKS': 'Region 的 resolved ts 低于其中每个锁的 start ts。',
   'R-TXN-SCAN-LOCKS': '增量扫描在宣布 INITIALIZED 之前读取已有的锁。',
   'R-SYNCPOINT-KEEP': 'owner 再次来到同一个 syncpoint 时，保留已有的那一行（INSERT IGNORE）。',
+  'R-DDL-BARRIER': '一张表的行不会先于该表更早的 schema 变更到达下游。',
+  'R-DDL-BARRIER-MIN': '一张表的 barrier 是它待执行的 schema 变更中最早的那个。',
+  'R-DDL-RESUME':
+    '新 owner 发现 checkpoint 正在已保存的 barrier 上时，会执行那里的 schema 变更，因为它可能还没执行过。',
+  'R-DDL-ONCE':
+    '已保存的 barrier 越过 checkpoint 时，新 owner 不再执行那里的 schema 变更：更晚的行可能已经发出。',
+  'R-DDL-FORGET': '重新启动的 changefeed 会忘掉手头的 schema 变更和表的清单。',
+  'R-DDL-BY-TS': 'schema 变更只按 commit ts 排序，与其 schema 版本无关。',
+  'R-MOUNT-AT-COMMIT': '一行按其 commit ts 时的 schema 解码，而不是按最新的。',
+  'R-MOUNT-DEFAULT': '行里没有的列，取添加该列时的默认值。',
+  'R-REDO-DDL': '在有 span 拉取新表之前，redo log 不会越过建表的 schema 变更。',
   'R-REDO-FIRST': '在 redo log 的 meta 文件覆盖一个变更之前，它不发往下游。',
   'R-REDO-ALL-SPANS': 'redo log 只到它最慢的 span 为止，包括此刻没有 capture 在写的 span。',
   'R-REDO-MONOTONE': '迁移过的 span 报告更早的 resolved ts 时，redo log 的 resolved ts 保持不变。',

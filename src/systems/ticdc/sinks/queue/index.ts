@@ -14,9 +14,9 @@ import { TS_ZERO } from '../../../../model/ts.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import { bytesOf } from '../../../broker/msg.ts';
 import type { Produce, ProduceResponse, QueueRecord } from '../../../broker/msg.ts';
-import type { CdcRow } from '../../../tikv/msg.ts';
 import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
+import type { MountedRow } from '../../ddl/mounter.ts';
 import { ServerSink } from '../server-sink.ts';
 import type { SpanScope } from '../span-sink.ts';
 
@@ -35,7 +35,7 @@ export class QueueSink extends ServerSink {
     super(scope, startTs, target.server);
   }
 
-  protected wants(row: CdcRow): boolean {
+  protected wants(row: MountedRow): boolean {
     return row.startTs !== undefined || this.target.protocol === 'open-protocol';
   }
 
@@ -85,8 +85,8 @@ export class QueueSink extends ServerSink {
     return new QueueSink(this.scope, TS_ZERO, this.target);
   }
 
-  private messagesOf(rows: readonly CdcRow[], sentMs: number): Produce['batches'] {
-    const byPartition = new Map<number, { readonly row: CdcRow; readonly change: RowChange | null }[]>();
+  private messagesOf(rows: readonly MountedRow[], sentMs: number): Produce['batches'] {
+    const byPartition = new Map<number, { readonly row: MountedRow; readonly change: RowChange | null }[]>();
     for (const row of rows) {
       const change = row.startTs === undefined ? null : rowChangeOf(row);
       const { dispatcher, partitions } = this.target;
@@ -102,11 +102,11 @@ export class QueueSink extends ServerSink {
   }
 
   private recordsOf(
-    all: readonly { readonly row: CdcRow; readonly change: RowChange | null }[],
+    all: readonly { readonly row: MountedRow; readonly change: RowChange | null }[],
     sentMs: number,
   ): readonly QueueRecord[] {
     const { protocol, extension, batchMax, messageBytesMax } = this.target;
-    const changesOf = (rows: readonly { readonly row: CdcRow }[]) =>
+    const changesOf = (rows: readonly { readonly row: MountedRow }[]) =>
       rows.map(({ row: { key, ts } }) => ({ key, ts }));
     if (protocol === 'canal-json')
       return all.flatMap((each) =>

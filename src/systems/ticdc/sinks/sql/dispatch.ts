@@ -1,12 +1,12 @@
 import { must } from '../../../../base/assert.ts';
 import type { Ts } from '../../../../model/ts.ts';
-import type { CdcRow } from '../../../tikv/msg.ts';
+import type { MountedRow } from '../../ddl/mounter.ts';
 
 /** Rows of one transaction, or of a piece of a large one. */
 export interface RowTxn {
   readonly ts: Ts;
   readonly startTs: Ts;
-  readonly rows: readonly CdcRow[];
+  readonly rows: readonly MountedRow[];
 }
 
 /** So many of those that wait are looked at: what lies behind them waits longer. */

@@ -11,9 +11,9 @@ import type { SinkError } from '../../../../model/words/servers.ts';
 import type { Message } from '../../../../sim/actor.ts';
 import type { TsoRequest, TsoResponse } from '../../../pd/msg.ts';
 import type { ExecuteTxn, ExecuteTxnResponse } from '../../../sql-server/msg.ts';
-import type { CdcRow } from '../../../tikv/msg.ts';
 import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
+import type { MountedRow } from '../../ddl/mounter.ts';
 import { rowBytes } from '../../row-bytes.ts';
 import { ServerRequest } from '../request.ts';
 import type { SpanScope, SpanSink } from '../span-sink.ts';
@@ -38,7 +38,7 @@ export function databaseRequest({ server, writeTimeoutUs }: SqlTarget): ServerRe
 
 /** A transaction that may get more rows. */
 interface OpenTxn extends RowTxn {
-  readonly rows: CdcRow[];
+  readonly rows: MountedRow[];
 }
 
 /** A connection: one transaction at a time. */
@@ -112,7 +112,7 @@ export class SqlSink implements SpanSink {
     return min;
   }
 
-  enqueue(row: CdcRow): void {
+  enqueue(row: MountedRow): void {
     // What the sorter let out before comes again where a Region was subscribed anew; raw keys are no rows of tables.
     if (row.ts <= this.marked || row.startTs === undefined) return;
     const { ts, startTs } = row;

@@ -16,9 +16,9 @@ import type { Ts } from '../../../../model/ts.ts';
 import { sizeOf } from '../../../../model/value.ts';
 import type { SinkError } from '../../../../model/words/servers.ts';
 import type { ObjectRequest, ObjectResponse } from '../../../object-store/msg.ts';
-import type { CdcRow } from '../../../tikv/msg.ts';
 import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
+import type { MountedRow } from '../../ddl/mounter.ts';
 import { ServerSink } from '../server-sink.ts';
 import type { SpanScope } from '../span-sink.ts';
 
@@ -66,7 +66,7 @@ export class StorageSink extends ServerSink {
     super(scope, startTs, target.server);
   }
 
-  protected wants(row: CdcRow): boolean {
+  protected wants(row: MountedRow): boolean {
     return row.startTs !== undefined;
   }
 
@@ -114,7 +114,7 @@ export class StorageSink extends ServerSink {
     return bytes >= fileBytesMax;
   }
 
-  private jobsFor(rows: readonly CdcRow[], sentMs: number): readonly Job[] {
+  private jobsFor(rows: readonly MountedRow[], sentMs: number): readonly Job[] {
     const tables = new Map<
       string,
       { readonly change: RowChange; lines: string; changes: { key: string; ts: Ts }[] }

@@ -2,6 +2,7 @@ import type { TraceKind } from '../../../../model/trace.ts';
 import { captureLines } from './capture.ts';
 import { cdcLines } from './cdc.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import { ddlLines } from './ddl.ts';
 import { pdLines } from './pd.ts';
 import { processLines } from './process.ts';
 import { raftLines } from './raft.ts';
@@ -25,6 +26,7 @@ export const chineseLines: LinesFor<TraceKind> = {
   ...captureLines,
   ...recoveryLines,
   ...targetLines,
+  ...ddlLines,
   ...runLines,
   ...streamLinesZh,
 };

@@ -29,6 +29,7 @@ export const stories: Said<typeof english> = {
       trouble: '压力之下',
       scale: '规模',
       sinks: '下游 sink',
+      schemas: 'Schema 变更',
     },
     about: {
       first: '整个系统在工作，足够从容，可以跟随一次写入直到远端。',
@@ -43,6 +44,7 @@ export const stories: Said<typeof english> = {
       trouble: '一切同时发生，最终仍须平静下来，两个集群相等。',
       scale: '一百个 store、一千个 Region 是什么样子，又要付出什么。',
       sinks: '到达 Kafka、S3 和 MySQL 的内容，以及读取方要做好的准备。',
+      schemas: '来来去去的表和列，以及让行在其前后保持顺序的 barrier。',
     },
   },
   author: {

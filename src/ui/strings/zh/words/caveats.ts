@@ -15,6 +15,8 @@ export const caveatsZh: WordsFor<CaveatSentences> = {
     `数据库缺少 changefeed ${changefeed} 开始之前就存在的 ${count} 行（${keys}），对它们的更新没有效果`,
   'damage.not-carried': (changefeed, changes) =>
     `changefeed ${changefeed} 丢弃了 raw 键的 ${changes} 个变更：它的格式只能承载表`,
+  'damage.index-missing': (changefeed, table) =>
+    `changefeed ${changefeed} 没有等 ${table} 上的索引建完就继续了，TiDB 还没有这个索引`,
   'unjudged.unfinished': (changefeed, changes) =>
     `changefeed ${changefeed} 没有完成最后 ${changes} 个变更，它的目标只比较到 checkpoint 为止`,
   'unjudged.keys': (answers, count, keys) =>

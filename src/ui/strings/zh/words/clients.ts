@@ -62,6 +62,9 @@ export const clientsZh: WordsFor<ClientSentences> = {
 
   'append.steps': (reads, appends) => `对列表读取 ${reads} 次、追加 ${appends} 次`,
   'bank.probe': '读取所有账户，并原样写回一个',
+  'ddl.job': (verb, table) => `完成 ${table} 上的 ${verb}`,
+  'ddl.reload': '重新加载 schema',
+  'journal.write': (rows, table) => `写入 ${table} 的 ${rows} 行`,
   'bank.open': '开设账户',
   'bank.add-up': '求所有账户的总和',
   'bank.move': (amount, from, to) => `从账户 ${from} 向账户 ${to} 转 ${amount}`,

@@ -37,6 +37,12 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.rows-not-acknowledged': (rows) => `sink：${rows} 行下游尚未确认`,
   'held.redo': (durableTs) => `redo log 只到 ${formatTs(durableTs)}：更晚的内容不得发往下游`,
   'held.syncpoint': (primaryTs) => `${formatTs(primaryTs)} 的 syncpoint：在它之前，更晚的内容不得发往下游`,
+  'held.ddl-jobs': (resolvedTs) =>
+    `DDL job 表只 resolved 到 ${formatTs(resolvedTs)}：任何表都不能越过尚未得知的 schema 变更`,
+  'held.ddl-waits': (verb, table, ts) =>
+    `${table} 上的 ${verb}：owner 正在保存位于 ${formatTs(ts)} 的 barrier`,
+  'held.ddl-running': (verb, table, sinceUs) =>
+    `${table} 上的 ${verb}，已在下游执行 ${formatDuration(sinceUs)}`,
   'held.sink-rebuilt': (error) => `sink：出错后正在重试：${error}`,
   'held.rows-wait-for-tick': (rows) => `sink：${rows} 行等待下一个 tick`,
   'held.oldest-region': (region, process) => `${process} 上的 Region ${region} 的 resolved ts 最旧`,

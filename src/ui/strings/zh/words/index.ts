@@ -15,6 +15,7 @@ import { toolsZh } from './tools.ts';
 import { captureZh } from './violations/capture.ts';
 import { raftZh } from './violations/raft.ts';
 import { regionsZh } from './violations/regions.ts';
+import { schemasZh } from './violations/schemas.ts';
 import { targetsZh } from './violations/targets.ts';
 import { txnsZh } from './violations/txns.ts';
 import { writesZh } from './violations/writes.ts';
@@ -41,6 +42,7 @@ export const engineZh: WordsFor<Sentences> = {
   ...writesZh,
   ...txnsZh,
   ...targetsZh,
+  ...schemasZh,
   ...captureZh,
   ...streamingZh,
 };

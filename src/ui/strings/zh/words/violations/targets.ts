@@ -16,6 +16,7 @@ export const targetsZh: WordsFor<TargetSentences> = {
   'mistake.type': (type) => `上游的变更类型是 ${type}`,
   'mistake.old-value': '它的旧值不是上游此前的那一行',
   'culprit.none': '：不是迟到或覆盖的写入造成的',
+  'culprit.truncated': '：它写入之后被一条 TRUNCATE 清除了',
   'culprit.former-writer': (process, at) =>
     `：来自 ${process} 的语句在 ${formatMoment(at)} 到达，那时另一个 capture 已经接手`,
   'culprit.overwritten': (process, path, at) => `：${process} 在 ${formatMoment(at)} 覆盖了 ${path}`,

@@ -1,0 +1,39 @@
+import { nameOfJob } from '../../model/catalogue.ts';
+import { tableOfKey } from '../../model/record-key.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { Basis } from '../basis.ts';
+import type { CheckInfo, CheckSpec } from '../check.ts';
+import { FEED_KINDS, ONLY, raise, SchemaCheck, tablesOf } from './schema-check.ts';
+import type { Feed, Say } from './schema-check.ts';
+
+const INFO = {
+  id: 'ddl-once',
+  title: 'No schema change is repeated over later rows',
+  words:
+    'A schema change may reach the target twice, but not after a later row of its table was written there.',
+  source: 'tiflow#6927',
+  only: ONLY,
+  kinds: [...FEED_KINDS, 'sink.wrote', 'ddl.applied'],
+} as const satisfies CheckInfo;
+
+class DdlOnce extends SchemaCheck {
+  protected judge(event: TraceEvent, feed: Feed & { readonly startTs: Ts }, say: Say): void {
+    if (event.kind === 'sink.wrote') raise(feed, `table ${tableOfKey(event.key)}`, event.ts);
+    if (event.kind !== 'ddl.applied') return;
+    const job = this.jobOf(event.version);
+    if (job === undefined) return;
+    const again = feed.marks.has(`job ${job.version}`);
+    raise(feed, `job ${job.version}`, 1);
+    this.evaluations++;
+    const newest = Math.max(...tablesOf(job).map((table) => feed.marks.get(`table ${table}`) ?? 0)) as Ts;
+    if (again && event.error === null && newest > job.ts)
+      say(['ddl-once.again', feed.id, ...nameOfJob(job), job.ts, event.process, newest]);
+  }
+
+  clone(basis: Basis): DdlOnce {
+    return this.copyInto(new DdlOnce(INFO, basis));
+  }
+}
+
+export const ddlOnce: CheckSpec = { ...INFO, create: (basis) => new DdlOnce(INFO, basis) };

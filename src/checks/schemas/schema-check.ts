@@ -1,0 +1,108 @@
+import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { recordKey } from '../../model/record-key.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import type { Basis } from '../basis.ts';
+import { CheckBase } from '../check.ts';
+import type { CheckInfo, Report } from '../check.ts';
+
+/** What every such check reads. */
+export const FEED_KINDS = [
+  'ddl.followed',
+  'changefeed.persisted',
+  'changefeed.overwritten',
+  'changefeed.state-changed',
+] as const;
+
+export const ONLY = 'changefeeds of a scenario with tables';
+
+export type Say = (says: ViolationStatement) => void;
+
+/** A changefeed from its start, or from where an operator has set its checkpoint. */
+export interface Feed {
+  readonly id: ChangefeedId;
+  readonly startKey: string;
+  readonly endKey: string;
+  /** Null until etcd has its first status. */
+  readonly startTs: Ts | null;
+  /** What the check has noted of it, under names of its own. */
+  readonly marks: Map<string, number>;
+}
+
+/** Follows the changefeeds and the catalogue, which it takes from the rows of the job table that took effect upstream. */
+export abstract class SchemaCheck extends CheckBase {
+  protected feeds = new Map<ChangefeedId, Feed>();
+
+  constructor(
+    info: CheckInfo,
+    private readonly basis: Basis,
+  ) {
+    super(info, basis.writes);
+  }
+
+  protected get catalogue(): Catalogue {
+    return this.basis.writes.catalogue;
+  }
+
+  protected abstract judge(
+    event: TraceRecord['event'],
+    feed: Feed & { readonly startTs: Ts },
+    say: Say,
+  ): void;
+
+  observe(record: TraceRecord, report: Report): void {
+    this.basis.writes.tookEffect(record);
+    const { event } = record;
+    if (!('changefeed' in event)) return;
+    const id = event.changefeed;
+    const feed = this.feeds.get(id);
+    if (feed === undefined) {
+      if (event.kind !== 'ddl.followed') return;
+      this.feeds.set(id, {
+        id,
+        startKey: event.startKey,
+        endKey: event.endKey,
+        startTs: null,
+        marks: new Map(),
+      });
+    } else if (event.kind === 'changefeed.state-changed' && event.state === 'removed') this.feeds.delete(id);
+    else if (
+      event.kind === 'changefeed.overwritten' ||
+      (event.kind === 'changefeed.persisted' && feed.startTs === null)
+    )
+      this.feeds.set(id, { ...feed, startTs: event.checkpoint, marks: new Map() });
+    else if (feed.startTs !== null)
+      this.judge(event, { ...feed, startTs: feed.startTs }, (says) =>
+        report(this.violation(record, 0, 0, says)),
+      );
+  }
+
+  protected jobOf(version: number): DoneJob | undefined {
+    return this.catalogue.jobs.find((job) => job.version === version);
+  }
+
+  protected copyInto<Copy extends SchemaCheck>(copy: Copy): Copy {
+    copy.evaluations = this.evaluations;
+    for (const [id, feed] of this.feeds) copy.feeds.set(id, { ...feed, marks: new Map(feed.marks) });
+    return copy;
+  }
+}
+
+export function holdsTable({ startKey, endKey }: Feed, table: number): boolean {
+  return (
+    (startKey === '' || encodeRawKey(startKey) < encodeRawKey(recordKey(table + 1, 0))) &&
+    (endKey === '' || encodeRawKey(endKey) > encodeRawKey(recordKey(table, 0)))
+  );
+}
+
+/** The ids that the table of a job has before and after it. */
+export function tablesOf({ before, after }: DoneJob): readonly number[] {
+  return [before, after].flatMap((table) => table?.id ?? []);
+}
+
+export function raise({ marks }: Feed, name: string, value: number): void {
+  if (value > (marks.get(name) ?? 0)) marks.set(name, value);
+}

@@ -1,0 +1,42 @@
+import { must } from '../../base/assert.ts';
+import { tableAt } from '../../model/catalogue.ts';
+import type { Catalogue } from '../../model/catalogue.ts';
+import { tableOfKey } from '../../model/record-key.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { TableNamed } from './read-changes.ts';
+
+/** The ids of the columns that the trace has names for. */
+const FIRST_IDS: Readonly<Record<string, number>> = { balance: 2, amount: 2, note: 3 };
+
+/** A row of the trace (`amount=5 note=x c4=7`) as a reader must get it in a change that was committed at `ts`. */
+export function asMounted(
+  catalogue: Catalogue,
+  key: string,
+  value: string | null,
+  ts: number,
+): string | null {
+  const table = tableAt(catalogue, tableOfKey(key), ts - 1);
+  if (value === null || table === null) return value;
+  const stored = new Map<number, string>();
+  for (const [, name = '', cell = ''] of value.matchAll(/(\w+)=(\S*)/g))
+    stored.set(FIRST_IDS[name] ?? Number(name.slice(1)), cell);
+  return table.columns
+    .flatMap((column) => {
+      const cell = stored.get(column.id) ?? column.default;
+      return cell === undefined ? [] : [`${column.name}=${cell}`];
+    })
+    .join(' ');
+}
+
+/** Names change and come again, so they are looked up among the tables that the changes of one write were made to. */
+export function tablesOfChanges(
+  catalogue: Catalogue,
+  { keys, tss }: { readonly keys: readonly string[]; readonly tss: readonly Ts[] },
+): TableNamed {
+  const tables = keys.map((key, i) => tableAt(catalogue, tableOfKey(key), (tss[i] ?? 0) - 1));
+  return (name) =>
+    must(
+      tables.find((table) => table?.name === name),
+      'table',
+    );
+}

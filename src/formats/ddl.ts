@@ -1,0 +1,83 @@
+import { must } from '../base/assert.ts';
+import type { DdlJob, DdlOp, DoneJob } from '../model/catalogue.ts';
+import { ACCOUNTS } from '../model/table-row.ts';
+import type { Table } from '../model/table-row.ts';
+import { columnsOf, describedTable } from './row-change.ts';
+import type { ColumnInfo, TableInfo } from './row-change.ts';
+import { quoted } from './sql.ts';
+
+const TEXT = 'varchar(255)';
+
+/** TiDB's numbers for the kinds of job (ActionType). */
+export const ACTION_TYPES: Readonly<Record<DdlOp, number>> = {
+  createTable: 3,
+  dropTable: 4,
+  addColumn: 5,
+  dropColumn: 6,
+  addIndex: 7,
+  truncateTable: 11,
+  renameTable: 14,
+};
+
+/** The table as the job leaves it; a dropped one as it was. */
+export function tableOfJob({ before, after, ts }: DoneJob): TableInfo {
+  return { ...describedTable(must(after ?? before, 'table of a job')), tableVersion: ts };
+}
+
+/** The statement that a user would have typed. Sinks pass it on unchanged. */
+export function ddlStatement({ op, column = '', before, after }: DdlJob): string {
+  const table = nameOf(must(before ?? after, 'table of a job'));
+  switch (op) {
+    case 'addColumn': {
+      const added = columnsOf(must(after, 'altered table')).find(({ name }) => name === column);
+      return `ALTER TABLE ${table} ADD COLUMN ${field(must(added, 'added column'), TEXT)}`;
+    }
+    case 'dropColumn':
+      return `ALTER TABLE ${table} DROP COLUMN ${quoted(column)}`;
+    case 'addIndex':
+      return `ALTER TABLE ${table} ADD ${index(column)}`;
+    case 'createTable':
+      return `CREATE TABLE ${definition(must(after, 'created table'), TEXT)}`;
+    case 'truncateTable':
+      return `TRUNCATE TABLE ${table}`;
+    case 'renameTable':
+      return `RENAME TABLE ${table} TO ${nameOf(must(after, 'renamed table'))}`;
+    case 'dropTable':
+      return `DROP TABLE ${table}`;
+  }
+}
+
+/**
+ * What a database must have before a changefeed begins, which carries only later changes of the schema (docs.pingcap.com: Replicate
+ * Data to MySQL). Text is `varchar(255)` as in messages and schema files, unless the bank writes `longText`.
+ */
+export function createStatements(tables: readonly Table[] = [ACCOUNTS], longText = false): readonly string[] {
+  const schemas = new Set(tables.map(({ name }) => name.split('.')[0] ?? ''));
+  return [
+    ...[...schemas].map((schema) => `CREATE DATABASE IF NOT EXISTS ${quoted(schema)}`),
+    ...tables.flatMap((table) => [
+      `CREATE TABLE IF NOT EXISTS ${definition(table, longText ? 'longtext' : TEXT)}`,
+      ...(table.indexes ?? []).map((column) => `ALTER TABLE ${nameOf(table)} ADD ${index(column)}`),
+    ]),
+  ];
+}
+
+function definition(table: Table, text: string): string {
+  const columns = columnsOf(table);
+  const key = columns.filter((column) => column.key).map((column) => quoted(column.name));
+  return `${nameOf(table)} (${columns.map((column) => field(column, text)).join(', ')}, PRIMARY KEY (${key.join(',')}))`;
+}
+
+function field(column: ColumnInfo, text: string): string {
+  const type = column.type === 'int' ? 'bigint' : text;
+  const standard = column.default === undefined ? '' : ` DEFAULT ${column.default}`;
+  return `${quoted(column.name)} ${type}${column.key ? ' NOT NULL' : standard}`;
+}
+
+function index(column: string): string {
+  return `INDEX ${quoted(`by_${column}`)} (${quoted(column)})`;
+}
+
+function nameOf({ name }: Table): string {
+  return quoted(...name.split('.'));
+}

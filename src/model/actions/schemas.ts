@@ -1,0 +1,26 @@
+import { DDL_OPS, qualified, verbOf } from '../catalogue.ts';
+import type { WordsFor } from '../words/statement.ts';
+import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+
+/** What a user types into TiDB. The statement is made from the parameters; no SQL is parsed. */
+export const SCHEMA_ACTIONS = {
+  ddl: action({
+    words: 'Change the schema upstream. It needs a document with `cluster.tables`.',
+    params: {
+      op: choiceParam(DDL_OPS, 'the kind of change'),
+      table: param('sqlName', 'a table of the database bank, such as journal'),
+      column: optional(param('sqlName', 'the column to add, drop or index; a new one holds integers')),
+      default: optional(rangeParam('number', 0, 1_000_000_000, 'of an added column; NULL when omitted')),
+      to: optional(param('sqlName', 'the new name of a renamed table')),
+    },
+    says: ({ op, table }) => ['do.ddl', verbOf(op), qualified(table)],
+    example: 'ddl op=addColumn table=journal column=fee default=0',
+    source: 'tidb: docs/design/2018-10-08-online-DDL.md',
+  }),
+};
+
+export type SchemaActionSentences = { 'do.ddl': [verb: string, table: string] };
+
+export const schemaActionWords: WordsFor<SchemaActionSentences> = {
+  'do.ddl': (verb, table) => `run ${verb} on ${table}`,
+};

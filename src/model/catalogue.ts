@@ -1,0 +1,149 @@
+import type { CarriedJob } from './events/ddl.ts';
+import { LIST_TABLE } from './record-key.ts';
+import { ACCOUNTS, FIRST_COLUMNS } from './table-row.ts';
+import type { Table } from './table-row.ts';
+import type { Ts } from './ts.ts';
+
+/** A table that a document has from the start. */
+export interface TableSpec {
+  /** Without its database, which is always `bank`. */
+  readonly name: string;
+  /** Rows that count when an index is built. Nobody can read them. */
+  readonly rows?: number;
+}
+
+export const DDL_OPS = [
+  'addColumn',
+  'dropColumn',
+  'addIndex',
+  'createTable',
+  'truncateTable',
+  'renameTable',
+  'dropTable',
+] as const;
+export type DdlOp = (typeof DDL_OPS)[number];
+
+/** A schema change, as its row in the job table has it (TiDB: Job and its BinlogInfo). */
+export interface DdlJob {
+  /** The schema version. Jobs are numbered as they are submitted, and those of different tables may commit in another order. */
+  readonly version: number;
+  readonly op: DdlOp;
+  /** The column that is added, dropped or indexed. */
+  readonly column?: string;
+  /** Null: it creates the table. */
+  readonly before: Table | null;
+  /** Null: it drops the table. After TRUNCATE the table has another id. */
+  readonly after: Table | null;
+}
+
+/** A job whose row was committed at `ts`. Rows with that very commit ts still come before it. */
+export interface DoneJob extends DdlJob {
+  readonly ts: Ts;
+}
+
+/** Every definition that a table ever had. Frozen. */
+export interface Catalogue {
+  readonly initial: readonly Table[];
+  /** Ascending by ts. */
+  readonly jobs: readonly DoneJob[];
+}
+
+/** Of a document without `cluster.tables`. */
+export const ACCOUNTS_ONLY: Catalogue = { initial: [ACCOUNTS], jobs: [] };
+
+export function qualified(name: string): string {
+  return `bank.${name}`;
+}
+
+/** The accounts are always there, and are listed only to give them `rows`. */
+export function initialTables(specs: readonly TableSpec[] = []): readonly Table[] {
+  const tables = [ACCOUNTS];
+  for (const { name, rows } of specs) {
+    const size = rows === undefined ? {} : { rows };
+    if (qualified(name) === ACCOUNTS.name) tables[0] = { ...ACCOUNTS, ...size };
+    else
+      tables.push({ id: LIST_TABLE + tables.length, name: qualified(name), columns: FIRST_COLUMNS, ...size });
+  }
+  return tables;
+}
+
+export function encodeJob(job: DdlJob): string {
+  return JSON.stringify(job);
+}
+
+export function decodeJob(value: string): DdlJob {
+  return JSON.parse(value) as DdlJob;
+}
+
+/** The same job again changes nothing. */
+export function withJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
+  if (catalogue.jobs.some(({ version }) => version === job.version)) return catalogue;
+  const done = { ...job, ts, after: job.after && { ...job.after, changedTs: ts } };
+  return { ...catalogue, jobs: [...catalogue.jobs, done].toSorted((a, b) => a.ts - b.ts) };
+}
+
+/** Ascending by id. */
+export function tablesAfter(tables: readonly Table[], { before, after }: DdlJob): readonly Table[] {
+  const others = tables.filter(({ id }) => id !== before?.id);
+  return after === null ? others : [...others, after].toSorted((a, b) => a.id - b.id);
+}
+
+/** With the jobs up to and including `ts`. */
+export function tablesAt({ initial, jobs }: Catalogue, ts: number): readonly Table[] {
+  return jobs.filter((job) => job.ts <= ts).reduce(tablesAfter, initial);
+}
+
+/** With the jobs up to and including `ts`; null before the table is created, and once it is dropped or truncated. */
+export function tableAt({ initial, jobs }: Catalogue, id: number, ts: number): Table | null {
+  const last = jobs.findLast((job) => job.ts <= ts && touches(job, id));
+  if (last === undefined) return initial.find((table) => table.id === id) ?? null;
+  return last.after?.id === id ? last.after : null;
+}
+
+export function touches({ before, after }: DdlJob, id: number): boolean {
+  return before?.id === id || after?.id === id;
+}
+
+/** The job that dropped or truncated the table with this id, if one did. */
+export function endOfTable({ jobs }: Catalogue, id: number): DoneJob | undefined {
+  return jobs.find(({ before, after }) => before?.id === id && after?.id !== id);
+}
+
+/** It gives a table an id that no span pulls yet. */
+export function makesTable({ before, after }: DdlJob): boolean {
+  return after !== null && after.id !== before?.id;
+}
+
+const VERBS: Readonly<Record<DdlOp, string>> = {
+  addColumn: 'ADD COLUMN',
+  dropColumn: 'DROP COLUMN',
+  addIndex: 'ADD INDEX',
+  createTable: 'CREATE TABLE',
+  truncateTable: 'TRUNCATE TABLE',
+  renameTable: 'RENAME TABLE',
+  dropTable: 'DROP TABLE',
+};
+
+export function verbOf(op: DdlOp): string {
+  return VERBS[op];
+}
+
+/** How sentences name a job: `ADD INDEX` and `bank.journal`. */
+export function nameOfJob({ op, before, after }: DdlJob): readonly [verb: string, table: string] {
+  return [VERBS[op], (before ?? after)?.name ?? ''];
+}
+
+/** A capture subscribes the job table under this name, beside the spans of a changefeed. No id of a changefeed has a slash. */
+export function jobFeedOf(changefeed: string): string {
+  return `${changefeed}/ddl`;
+}
+
+export function isJobFeed(name: string): boolean {
+  return name.endsWith('/ddl');
+}
+
+/** The fields by which events name a job in a changefeed. */
+export function carriedJob(changefeed: string, job: DoneJob): CarriedJob {
+  const [verb, table] = nameOfJob(job);
+  return { changefeed, version: job.version, verb, table, ts: job.ts };
+}

@@ -1,0 +1,118 @@
+import { fail, ok } from '../base/result.ts';
+import type { Result } from '../base/result.ts';
+import { qualified, tablesAfter } from './catalogue.ts';
+import type { DdlJob, DdlOp } from './catalogue.ts';
+import { JOB_TABLE, LIST_TABLE } from './record-key.ts';
+import { ACCOUNTS, FIRST_COLUMNS } from './table-row.ts';
+import type { Table } from './table-row.ts';
+import type { RefusalStatement } from './words/refusals.ts';
+
+/** The tables as they will be once all submitted jobs are done. Frozen. */
+export interface Schema {
+  readonly version: number;
+  readonly tables: readonly Table[];
+  /** Ids are not used again. */
+  readonly tableIdMax: number;
+}
+
+/** What a user asks for. Names are without their database. */
+export interface DdlRequest {
+  readonly op: DdlOp;
+  readonly table: string;
+  readonly column?: string;
+  readonly default?: number;
+  readonly to?: string;
+}
+
+/** The small row format has one byte for it. */
+const COLUMN_ID_MAX = 250;
+
+const PARAMETERS: Readonly<Record<DdlOp, readonly ('column' | 'default' | 'to')[]>> = {
+  addColumn: ['column', 'default'],
+  dropColumn: ['column'],
+  addIndex: ['column'],
+  createTable: [],
+  truncateTable: [],
+  renameTable: ['to'],
+  dropTable: [],
+};
+
+export function firstSchema(tables: readonly Table[]): Schema {
+  return { version: 0, tables, tableIdMax: Math.max(LIST_TABLE, ...tables.map(({ id }) => id)) };
+}
+
+export function schemaAfter({ tables, tableIdMax }: Schema, job: DdlJob): Schema {
+  return {
+    version: job.version,
+    tables: tablesAfter(tables, job),
+    tableIdMax: Math.max(tableIdMax, job.after?.id ?? 0),
+  };
+}
+
+/** The next job, or why TiDB would refuse the statement. */
+export function planJob(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalStatement> {
+  const { op, column } = request;
+  for (const parameter of ['column', 'default', 'to'] as const) {
+    const takes = PARAMETERS[op].includes(parameter);
+    if (!takes && request[parameter] !== undefined) return fail(['no.ddl-takes', op, parameter]);
+    if (takes && parameter !== 'default' && request[parameter] === undefined)
+      return fail(['no.ddl-needs', op, parameter]);
+  }
+  const name = qualified(request.table);
+  const before = schema.tables.find((table) => table.name === name) ?? null;
+  if (op === 'createTable' && before !== null) return fail(['no.table-twice', name]);
+  if (op !== 'createTable' && before === null)
+    return fail(['no.table', name, schema.tables.map((table) => table.name).join(', ')]);
+  const after = changed(before ?? { id: 0, name, columns: FIRST_COLUMNS }, request, schema);
+  if (!after.ok) return after;
+  return ok({
+    version: schema.version + 1,
+    op,
+    ...(column === undefined ? {} : { column }),
+    before,
+    after: after.value,
+  });
+}
+
+function changed(table: Table, request: DdlRequest, schema: Schema): Result<Table | null, RefusalStatement> {
+  const { op, to = '' } = request;
+  if (op === 'addColumn' || op === 'dropColumn' || op === 'addIndex') return altered(table, request);
+  if (table.id === ACCOUNTS.id) return fail(['no.accounts-needed']);
+  if (op === 'dropTable') return ok(null);
+  if (op === 'renameTable') {
+    const name = qualified(to);
+    return schema.tables.some((other) => other.name === name)
+      ? fail(['no.table-twice', name])
+      : ok({ ...table, name });
+  }
+  const id = schema.tableIdMax + 1;
+  const { rows: _, ...empty } = table;
+  return id < JOB_TABLE ? ok({ ...empty, id }) : fail(['no.more-ids']);
+}
+
+function altered(table: Table, request: DdlRequest): Result<Table, RefusalStatement> {
+  const { op, column: name = '' } = request;
+  const { columns, indexes = [], columnIdMax = columns.at(-1)?.id ?? 0 } = table;
+  const column = columns.find((each) => each.name === name);
+  if (op === 'addColumn') {
+    if (column !== undefined || name === 'id') return fail(['no.column-twice', table.name, name]);
+    if (columnIdMax === COLUMN_ID_MAX) return fail(['no.more-ids']);
+    const id = columnIdMax + 1;
+    const standard = request.default === undefined ? {} : { default: request.default };
+    return ok({ ...table, columnIdMax: id, columns: [...columns, { id, name, type: 'int', ...standard }] });
+  }
+  if (column === undefined)
+    return fail(['no.column', table.name, name, columns.map((each) => each.name).join(', ')]);
+  if (op === 'addIndex')
+    return indexes.includes(name)
+      ? fail(['no.index-twice', table.name, name])
+      : ok({ ...table, indexes: [...indexes, name] });
+  if (table.id === ACCOUNTS.id && ACCOUNTS.columns.some(({ id }) => id === column.id))
+    return fail(['no.accounts-needed']);
+  if (columns.length === 1) return fail(['no.last-column', table.name]);
+  return ok({
+    ...{ ...table, columnIdMax },
+    columns: columns.filter((each) => each !== column),
+    indexes: indexes.filter((each) => each !== name),
+  });
+}

@@ -1,0 +1,19 @@
+import type { DdlEvent } from '../../events/ddl.ts';
+import { formatTs } from '../../ts.ts';
+import type { LinesFor } from './lines.ts';
+
+export const ddlLines: LinesFor<DdlEvent['kind']> = {
+  'ddl.submitted': ({ version, sql }) => `Schema change ${version} is submitted: ${sql}`,
+  'ddl.done': ({ verb, table, ts }) => `${verb} on ${table} is done upstream at ${formatTs(ts)}`,
+  'ddl.followed': ({ changefeed }) => `Changefeed ${changefeed} follows the schema changes of its tables`,
+  'ddl.pulled': ({ changefeed, verb, table, ts, global }) =>
+    `Changefeed ${changefeed}: ${verb} on ${table} holds ${global ? 'all tables' : 'its table'} at ${formatTs(ts)}`,
+  'ddl.sent': ({ changefeed, process, verb, table }) =>
+    `Changefeed ${changefeed}: the checkpoint has reached ${verb} on ${table}, and ${process} sends it downstream`,
+  'ddl.applied': ({ changefeed, process, verb, table, error }) =>
+    error === null
+      ? `${process} has ${verb} on ${table}, from ${changefeed}`
+      : `${process} answers ${verb} on ${table} with ${error}, which ${changefeed} takes for success`,
+  'ddl.finished': ({ changefeed, verb, table, waited }) =>
+    `Changefeed ${changefeed} ${waited ? 'is done with' : 'waits no longer for'} ${verb} on ${table}`,
+};

@@ -1,0 +1,39 @@
+import type { ChangefeedId, ProcessId } from '../../ids.ts';
+import type { Ts } from '../../ts.ts';
+import { formatTs } from '../../ts.ts';
+import type { WordsFor } from '../statement.ts';
+
+type Misplaced = [changefeed: ChangefeedId, key: string, ts: Ts, verb: string, table: string, jobTs: Ts];
+type Uncovered = [changefeed: ChangefeedId, ts: Ts, table: string, id: number];
+
+/** What goes wrong when schemas change. */
+export type SchemaViolations = {
+  'ddl-order.row-early': Misplaced;
+  'ddl-order.row-late': Misplaced;
+  'ddl-once.again': [
+    changefeed: ChangefeedId,
+    verb: string,
+    table: string,
+    jobTs: Ts,
+    server: ProcessId,
+    rowTs: Ts,
+  ];
+  'ddl-complete.lost': [changefeed: ChangefeedId, checkpoint: Ts, verb: string, table: string, jobTs: Ts];
+  'tables-covered.checkpoint': Uncovered;
+  'tables-covered.redo': Uncovered;
+};
+
+export const schemaViolations: WordsFor<SchemaViolations> = {
+  'ddl-order.row-early': (changefeed, key, ts, verb, table, jobTs) =>
+    `Changefeed ${changefeed} wrote ${key} of ${formatTs(ts)} before the earlier ${verb} on ${table} of ${formatTs(jobTs)} had arrived`,
+  'ddl-order.row-late': (changefeed, key, ts, verb, table, jobTs) =>
+    `Changefeed ${changefeed} wrote ${key} of ${formatTs(ts)} only after the later ${verb} on ${table} of ${formatTs(jobTs)}`,
+  'ddl-once.again': (changefeed, verb, table, jobTs, server, rowTs) =>
+    `Changefeed ${changefeed} sent ${verb} on ${table} of ${formatTs(jobTs)} to ${server} again, when rows up to ${formatTs(rowTs)} were there already`,
+  'ddl-complete.lost': (changefeed, checkpoint, verb, table, jobTs) =>
+    `Changefeed ${changefeed} has checkpoint ${formatTs(checkpoint)}, but ${verb} on ${table} of ${formatTs(jobTs)} never reached its target`,
+  'tables-covered.checkpoint': (changefeed, ts, table, id) =>
+    `Changefeed ${changefeed} has checkpoint ${formatTs(ts)}, but no span has written ${table} (table ${id}) up to there`,
+  'tables-covered.redo': (changefeed, ts, table, id) =>
+    `The redo log of ${changefeed} claims to reach ${formatTs(ts)}, but no span has pulled ${table} (table ${id}) up to there`,
+};

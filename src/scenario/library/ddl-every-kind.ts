@@ -1,0 +1,59 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { QUEUE_CONFIG } from './queue-parts.ts';
+import { story } from './story.ts';
+import { bankAndJournal, tablesInto } from './table-parts.ts';
+
+const at = (ms: number) => ({ at: ms * US_PER_MS, do: 'ddl' }) as const;
+
+/** Every kind of schema change once. The nemesis adds its own. */
+export const everyDdl = story({
+  id: 'ddl-every-kind',
+  title: 'Every kind of schema change',
+  shows:
+    'Rows are inserted, updated and deleted while columns, an index and tables come and go. Each change stops its table at a barrier, ' +
+    'and MySQL executes it between the same rows as upstream.',
+  seed: 4,
+  untilUs: 40 * US_PER_S,
+  stopWhenDrained: true,
+  cluster: tablesInto('mysql://root@mysql-1:3306/'),
+  config: QUEUE_CONFIG,
+  workload: bankAndJournal(9),
+  commands: [
+    { ...at(1_500), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },
+    { ...at(2_500), op: 'addIndex', table: 'journal', column: 'amount' },
+    { ...at(3_500), op: 'createTable', table: 'audit' },
+    { ...at(4_500), op: 'truncateTable', table: 'journal' },
+    { ...at(5_500), op: 'dropColumn', table: 'journal', column: 'note' },
+    { ...at(6_500), op: 'renameTable', table: 'journal', to: 'ledger' },
+    { ...at(8_000), op: 'dropTable', table: 'audit' },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'Money moves between accounts, and rows of a journal come and go. Each table is a span of its own.',
+    },
+    {
+      id: 'column',
+      on: { kind: 'ddl.pulled', nth: 1 },
+      caption: 'A column is added. Later rows of the journal wait until MySQL has it; the accounts flow on.',
+    },
+    {
+      id: 'create',
+      on: { kind: 'ddl.pulled', nth: 3 },
+      caption: 'CREATE TABLE holds every table. Afterwards the owner gives the new one to a capture.',
+    },
+    {
+      id: 'truncate',
+      on: { kind: 'ddl.pulled', nth: 4 },
+      caption: 'TRUNCATE deletes no row. The journal gets a new table id, and so a new span.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption:
+        'MySQL has the same tables, columns and rows as upstream. Click mysql-1 to read the statements.',
+    },
+  ],
+});

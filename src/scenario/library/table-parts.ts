@@ -1,0 +1,23 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { ClusterSpec, WorkloadSpec } from '../document/document.ts';
+import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
+import { bankInto, TRANSFERS } from './queue-parts.ts';
+
+/** The accounts, the journal and the job table, each in a Region of its own, and a changefeed of all tables. */
+export function tablesInto(sink: string, journalRows = 0): Partial<ClusterSpec> {
+  return {
+    ...bankInto(sink),
+    splitKeys: ['t3_r0', 't998_r0'],
+    tables: [{ name: 'journal', ...(journalRows === 0 ? {} : { rows: journalRows }) }],
+    changefeeds: [{ id: 'cf-1', atUs: 0, startKey: 't1_r0', endKey: '', spans: 1, sink }],
+  };
+}
+
+/** Transfers between accounts, and inserts, updates and deletes in the journal. */
+export function bankAndJournal(endAtS: number): readonly WorkloadSpec[] {
+  const endAtUs = endAtS * US_PER_S;
+  return [
+    { ...TRANSFERS, threads: 2, thinkUs: 80 * US_PER_MS, sumPercent: 5, endAtUs },
+    { ...DEFAULT_JOURNAL, kind: 'journal', id: 'journal', rows: 12, thinkUs: 80 * US_PER_MS, endAtUs },
+  ];
+}

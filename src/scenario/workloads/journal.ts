@@ -1,0 +1,50 @@
+import * as v from 'valibot';
+import { US_PER_MS } from '../../model/time.ts';
+import { flag, name, or, percent, section, time, whole } from '../document/schema-parts.ts';
+import { threads } from './parts.ts';
+
+/** Transactions that insert, update and delete rows in every table of `cluster.tables` but the accounts, and in those created later. */
+export interface JournalWorkload {
+  readonly kind: 'journal';
+  readonly id: string;
+  readonly threads: number;
+  /** Primary keys in use in each table. A row that is not there is inserted. */
+  readonly rows: number;
+  /** A row that is there is deleted so often, and updated otherwise. */
+  readonly deletePercent: number;
+  readonly startAtUs: number;
+  /** Stops issuing here, 0: never. */
+  readonly endAtUs: number;
+  /** Mean pause of a thread after each transaction. */
+  readonly thinkUs: number;
+  /** How often it looks for schema changes. Until then it writes by the schema that it has. */
+  readonly reloadUs: number;
+  readonly lockTtlMs: number;
+  readonly asyncCommit: boolean;
+}
+
+export const DEFAULT_JOURNAL = {
+  threads: 2,
+  rows: 20,
+  deletePercent: 25,
+  startAtUs: 0,
+  endAtUs: 0,
+  thinkUs: 40 * US_PER_MS,
+  reloadUs: 100 * US_PER_MS,
+  lockTtlMs: 500,
+  asyncCommit: false,
+} as const;
+
+export const journalSchema = section({
+  kind: v.literal('journal'),
+  id: name,
+  threads: or(threads, DEFAULT_JOURNAL.threads),
+  rows: or(whole(1, 1_000), DEFAULT_JOURNAL.rows),
+  deletePercent: or(percent, DEFAULT_JOURNAL.deletePercent),
+  startAtUs: or(time(), DEFAULT_JOURNAL.startAtUs),
+  endAtUs: or(time(), DEFAULT_JOURNAL.endAtUs),
+  thinkUs: or(time(), DEFAULT_JOURNAL.thinkUs),
+  reloadUs: or(time(US_PER_MS), DEFAULT_JOURNAL.reloadUs),
+  lockTtlMs: or(whole(1, 120_000), DEFAULT_JOURNAL.lockTtlMs),
+  asyncCommit: or(flag, DEFAULT_JOURNAL.asyncCommit),
+});

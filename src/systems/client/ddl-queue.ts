@@ -1,0 +1,84 @@
+import { nameOfJob } from '../../model/catalogue.ts';
+import type { DdlJob } from '../../model/catalogue.ts';
+import { jobKey } from '../../model/record-key.ts';
+import type { Context } from '../../sim/actor.ts';
+import type { TxnWork } from '../tikv-client/txn/work.ts';
+import type { Ending } from './operation.ts';
+import type { TxnSpec } from './operations/txn-program.ts';
+
+/** A job has passed its states, and its row can be committed. */
+export interface JobTimer {
+  readonly kind: 'client.job';
+  readonly job: DdlJob;
+}
+
+/** How long a job takes before its last transaction (modelled). It stands for the states that no capture sees. */
+const STATES_MIN_US = 5_000;
+const STATES_MAX_US = 50_000;
+
+/** client-go's default. */
+const LOCK_TTL_MS = 3_000;
+
+/**
+ * The schema changes that were submitted and are not done, as TiDB's DDL owner runs them: one at a time for each table, and those of
+ * different tables side by side. A job is tried until its row is committed, also after a crash.
+ */
+export class DdlQueue {
+  private running: readonly number[] = [];
+
+  constructor(private jobs: readonly DdlJob[] = []) {}
+
+  submit(job: DdlJob, sql: string, ctx: Context): void {
+    this.jobs = [...this.jobs, job];
+    ctx.trace({ kind: 'ddl.submitted', ...named(job), sql });
+    this.startJobs(ctx);
+  }
+
+  startJobs(ctx: Context): void {
+    this.jobs.forEach((job, i) => {
+      if (this.running.includes(job.version) || this.jobs.slice(0, i).some((other) => collide(job, other)))
+        return;
+      this.running = [...this.running, job.version];
+      const timer: JobTimer = { kind: 'client.job', job };
+      ctx.setTimer(ctx.rng('ddl').between(STATES_MIN_US, STATES_MAX_US), timer);
+    });
+  }
+
+  onEnded(job: DdlJob, how: Ending, { commitTs, startTs, mutations }: TxnWork, ctx: Context): void {
+    this.running = this.running.filter((version) => version !== job.version);
+    if (how === 'acked') {
+      this.jobs = this.jobs.filter(({ version }) => version !== job.version);
+      ctx.trace({ kind: 'ddl.done', ...named(job), ts: mutations.length > 0 ? commitTs : startTs });
+    }
+    this.startJobs(ctx);
+  }
+
+  clone(): DdlQueue {
+    const copy = new DdlQueue(this.jobs);
+    copy.running = this.running;
+    return copy;
+  }
+
+  afterCrash(): DdlQueue {
+    return new DdlQueue(this.jobs);
+  }
+}
+
+export function transactionOf(job: DdlJob): TxnSpec {
+  return {
+    ...{ op: 'txn', purpose: ['ddl.job', ...nameOfJob(job)], reads: [jobKey(job.version)] },
+    ...{ program: { type: 'job', job }, lockTtlMs: LOCK_TTL_MS, asyncCommit: false, keepAlive: false },
+  };
+}
+
+/** By name, since a new table may take the name that another one gives up. */
+function collide(a: DdlJob, b: DdlJob): boolean {
+  return [a.before, a.after].some(
+    (table) => table !== null && (table.name === b.before?.name || table.name === b.after?.name),
+  );
+}
+
+function named(job: DdlJob) {
+  const [verb, table] = nameOfJob(job);
+  return { version: job.version, verb, table };
+}

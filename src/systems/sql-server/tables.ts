@@ -1,0 +1,119 @@
+import { must } from '../../base/assert.ts';
+import { fail, ok } from '../../base/result.ts';
+import type { Result } from '../../base/result.ts';
+import { columnsOf } from '../../formats/row-change.ts';
+import type { ColumnInfo } from '../../formats/row-change.ts';
+import type { SqlRow, SqlStatement } from '../../formats/sql.ts';
+import type { DdlJob } from '../../model/catalogue.ts';
+import type { Table } from '../../model/table-row.ts';
+import type { SqlError } from './msg.ts';
+
+export interface SqlTable {
+  readonly columns: readonly ColumnInfo[];
+  readonly indexes: readonly string[];
+  /** By primary key. */
+  readonly rows: ReadonlyMap<string, SqlRow['cells']>;
+  /** Rows that only count when an index is built. */
+  readonly otherRows: number;
+}
+
+/** By name. Frozen: a statement makes new ones. */
+export type SqlTables = ReadonlyMap<string, SqlTable>;
+
+export function emptyTable(table: Table): SqlTable {
+  return {
+    columns: columnsOf(table),
+    indexes: table.indexes ?? [],
+    rows: new Map(),
+    otherRows: table.rows ?? 0,
+  };
+}
+
+/** Where one statement fails, none has an effect. */
+export function afterStatements(
+  tables: SqlTables,
+  statements: readonly SqlStatement[],
+): Result<SqlTables, SqlError> {
+  const after = new Map<string, SqlTable & { readonly rows: Map<string, SqlRow['cells']> }>();
+  for (const { does, table: name, columns: given, rows } of statements) {
+    const before = tables.get(name);
+    if (before === undefined) return fail('1146 (no such table)');
+    const table = after.get(name) ?? { ...before, rows: new Map(before.rows) };
+    after.set(name, table);
+    const places = table.columns.map((column) => given.indexOf(column.name));
+    if (does !== 'delete' && places.filter((place) => place >= 0).length < given.length)
+      return fail('1054 (unknown column)');
+    for (const { id, cells } of rows) {
+      const held = table.rows.get(id);
+      if (does === 'insert' && held !== undefined) return fail('ErrMySQLDuplicateEntry');
+      const others = does === 'update' ? held : table.columns.map(defaultOf);
+      if (does === 'delete') table.rows.delete(id);
+      // An UPDATE whose row is not there changes nothing.
+      else if (others !== undefined)
+        table.rows.set(
+          id,
+          places.map((place, i) => (place < 0 ? others[i] : cells[place]) ?? null),
+        );
+    }
+  }
+  return ok(new Map([...tables, ...after]));
+}
+
+/** It goes by names alone, as the statement would. */
+export function afterDdl(tables: SqlTables, job: DdlJob): Result<SqlTables, SqlError> {
+  const { op, before, after } = job;
+  const next = new Map(tables);
+  if ((op === 'createTable' || op === 'renameTable') && tables.has(after?.name ?? ''))
+    return fail('1050 (table exists)');
+  if (before === null)
+    return ok(next.set(must(after, 'created table').name, emptyTable(must(after, 'created table'))));
+  const table = tables.get(before.name);
+  if (table === undefined) return fail(op === 'dropTable' ? '1051 (unknown table)' : '1146 (no such table)');
+  const changed = altered(table, job);
+  if (!changed.ok) return changed;
+  if (before.name !== after?.name) next.delete(before.name);
+  return ok(after === null ? next : next.set(after.name, changed.value));
+}
+
+function altered(table: SqlTable, { op, column: name = '', after }: DdlJob): Result<SqlTable, SqlError> {
+  const { columns, indexes } = table;
+  const place = columns.findIndex((column) => column.name === name);
+  const rows = (change: (cells: SqlRow['cells']) => SqlRow['cells']) =>
+    new Map([...table.rows].map(([id, cells]) => [id, change(cells)]));
+  switch (op) {
+    case 'addColumn': {
+      if (place >= 0) return fail('1060 (duplicate column)');
+      const column = must(columnsOf(must(after, 'altered table')).at(-1), 'added column');
+      return ok({
+        ...table,
+        columns: [...columns, column],
+        rows: rows((cells) => [...cells, defaultOf(column)]),
+      });
+    }
+    case 'dropColumn':
+      if (place < 0) return fail('1091 (cannot drop)');
+      return ok({
+        ...{
+          ...table,
+          columns: columns.toSpliced(place, 1),
+          rows: rows((cells) => cells.toSpliced(place, 1)),
+        },
+        indexes: indexes.filter((column) => column !== name),
+      });
+    case 'addIndex':
+      if (place < 0) return fail('1072 (no such key column)');
+      return indexes.includes(name)
+        ? fail('1061 (duplicate index)')
+        : ok({ ...table, indexes: [...indexes, name] });
+    case 'truncateTable':
+      return ok({ ...table, rows: new Map(), otherRows: 0 });
+    case 'createTable':
+    case 'renameTable':
+    case 'dropTable':
+      return ok(table);
+  }
+}
+
+function defaultOf(column: ColumnInfo): string | null {
+  return column.default === undefined ? null : String(column.default);
+}

@@ -1,0 +1,189 @@
+import {
+  carriedJob,
+  endOfTable,
+  makesTable,
+  nameOfJob,
+  tablesAfter,
+  tablesAt,
+} from '../../../model/catalogue.ts';
+import type { Catalogue, DoneJob } from '../../../model/catalogue.ts';
+import { ruleOn } from '../../../model/config.ts';
+import type { DdlRow } from '../../../model/frame.ts';
+import { DEFAULT_SINK } from '../../../model/sink-uri.ts';
+import type { Table } from '../../../model/table-row.ts';
+import { maxTs, minTs, TS_MAX, type Ts } from '../../../model/ts.ts';
+import type { Held } from '../../../model/words/held.ts';
+import type { CaptureContext } from '../capture-context.ts';
+import type { Position } from '../keys.ts';
+import type { ChangefeedSpec, DdlBarriers } from '../msg.ts';
+import { spansOfTable } from '../span.ts';
+import { DdlSink } from './ddl-sink.ts';
+import type { JobPuller } from './job-puller.ts';
+
+/** What is wrongly kept of a changefeed that starts again, without R-DDL-FORGET. */
+export interface Leftover {
+  readonly tables: readonly Table[];
+  readonly job: DoneJob;
+}
+
+/**
+ * The owner's part in the schema changes of one changefeed (tiflow: cdc/owner/ddl_manager.go). It executes them one at a time:
+ *
+ *     pulled: a barrier at D ──stored checkpoint = D──▶ sent ──answered──▶ stored barrier > D ──▶ the tables change, rows go on
+ *
+ * Each step waits for etcd, so that the next owner can tell from the checkpoint and the barrier what is left to do.
+ */
+export class DdlManager {
+  private catalogue: Catalogue | null = null;
+  /** Null until the jobs up to the checkpoint are known. */
+  private tablesNow: readonly Table[] | null = null;
+  /** The jobs up to here are over. */
+  private passedTs: Ts;
+  /** Every job before this is known. */
+  private knownTs: Ts;
+  /** Those up to here are among the pending ones, or over. */
+  private takenTs: Ts;
+  /** No barrier was stored yet, and none is known beyond the checkpoint. */
+  private unknown: boolean;
+  private pending: readonly DoneJob[] = [];
+  private sending: DdlSink | null = null;
+  private jobsHeldBy: readonly Held[] = [];
+
+  constructor(
+    private readonly spec: ChangefeedSpec,
+    { checkpoint, barrier }: Position,
+    /** Whether a job at the checkpoint may not have been executed. */
+    repeats: boolean,
+    private readonly leftover: Leftover | null,
+  ) {
+    this.passedTs = repeats ? ((checkpoint - 1) as Ts) : checkpoint;
+    this.takenTs = this.passedTs;
+    this.knownTs = maxTs(checkpoint, barrier ?? checkpoint);
+    this.unknown = barrier === undefined;
+  }
+
+  static from(
+    spec: ChangefeedSpec,
+    stored: Position,
+    former: DdlManager | null,
+    { env }: CaptureContext,
+  ): DdlManager {
+    const { rules } = env;
+    const atBarrier = stored.barrier === stored.checkpoint || !ruleOn(rules, 'R-DDL-ONCE');
+    const leftover = ruleOn(rules, 'R-DDL-FORGET') ? null : (former?.inHand ?? null);
+    return new DdlManager(spec, stored, atBarrier && ruleOn(rules, 'R-DDL-RESUME'), leftover);
+  }
+
+  get tables(): readonly Table[] | null {
+    return this.tablesNow;
+  }
+
+  get sink(): DdlSink | null {
+    return this.sending;
+  }
+
+  /** What is stored with the checkpoint: no job before it is left to execute. */
+  get barrier(): Ts | undefined {
+    if (this.unknown) return undefined;
+    return minTs(this.knownTs, this.pending[this.sending?.done === true ? 1 : 0]?.ts ?? TS_MAX);
+  }
+
+  /** The checkpoint goes no further: also a job that was executed holds it, until its tables have spans. */
+  get checkpointMax(): Ts {
+    return minTs(this.knownTs, this.pending[0]?.ts ?? TS_MAX);
+  }
+
+  /** Up to here the tables that have spans are all that there are. */
+  get coveredTs(): Ts {
+    return minTs(this.knownTs, this.pending.find(makesTable)?.ts ?? TS_MAX);
+  }
+
+  /** `jobs`: of the processor on the same capture, once that runs. */
+  tick(stored: Position, jobs: JobPuller | null, context: CaptureContext): void {
+    if (jobs !== null) this.take(jobs, context);
+    const [job] = this.pending;
+    if (job === undefined || stored.checkpoint < job.ts) return;
+    this.sending ??= DdlSink.send(this.spec.sink ?? DEFAULT_SINK, this.spec.id, job, context);
+    this.sending.tick(context);
+    if (!this.sending.done || (stored.barrier ?? job.ts) <= job.ts) return;
+    this.sending = null;
+    this.pending = this.pending.slice(1);
+    this.passedTs = job.ts;
+    const { leftover, tablesNow } = this;
+    this.tablesNow = leftover?.job.ts === job.ts ? leftover.tables : tablesAfter(tablesNow ?? [], job);
+  }
+
+  barriers({ env: { rules } }: CaptureContext): DdlBarriers {
+    if (!ruleOn(rules, 'R-DDL-BARRIER')) return { global: this.knownTs, tables: [] };
+    const tables = new Map<number, Ts>();
+    for (const { before, ts } of this.pending)
+      if (before !== null && !(tables.has(before.id) && ruleOn(rules, 'R-DDL-BARRIER-MIN')))
+        tables.set(before.id, ts);
+    return {
+      global: minTs(this.knownTs, this.pending.find(isGlobal)?.ts ?? TS_MAX),
+      tables: [...tables].map(([table, ts]) => ({ table, ts })),
+    };
+  }
+
+  /** A job that is over has dropped or truncated it. */
+  isGone(table: number): boolean {
+    return this.catalogue !== null && (endOfTable(this.catalogue, table)?.ts ?? TS_MAX) <= this.passedTs;
+  }
+
+  /** Why the checkpoint goes no further than `checkpointMax`. */
+  blame(nowUs: number): readonly Held[] {
+    const [job] = this.pending;
+    if (job === undefined) return [['held.ddl-jobs', this.knownTs], ...this.jobsHeldBy];
+    if (this.sending === null || this.sending.done) return [['held.ddl-waits', ...nameOfJob(job), job.ts]];
+    return [['held.ddl-running', ...nameOfJob(job), nowUs - this.sending.sentAtUs]];
+  }
+
+  row(nowUs: number): DdlRow {
+    const { sending } = this;
+    const pending = this.pending.map((job) => {
+      const [verb, table] = nameOfJob(job);
+      const runningUs = sending?.job.ts === job.ts ? nowUs - sending.sentAtUs : null;
+      return { verb, table, tableId: isGlobal(job) ? null : (job.before?.id ?? null), ts: job.ts, runningUs };
+    });
+    return { resolvedTs: this.knownTs, pending };
+  }
+
+  clone(): DdlManager {
+    const copy = new DdlManager(
+      this.spec,
+      { checkpoint: this.knownTs, resolved: this.knownTs },
+      false,
+      this.leftover,
+    );
+    return Object.assign(copy, this, { sending: this.sending?.clone() ?? null });
+  }
+
+  private get inHand(): Leftover | null {
+    const { sending, tablesNow } = this;
+    return sending === null || tablesNow === null ? null : { job: sending.job, tables: tablesNow };
+  }
+
+  private take({ catalogue, resolved, client }: JobPuller, { ctx }: CaptureContext): void {
+    this.jobsHeldBy = client.heldBy(ctx.monotonicUs());
+    if (resolved <= this.takenTs) return;
+    this.catalogue = catalogue;
+    this.tablesNow ??= tablesAt(catalogue, this.passedTs);
+    for (const job of catalogue.jobs) {
+      if (job.ts <= this.takenTs || job.ts > resolved || !this.concerns(job)) continue;
+      this.pending = [...this.pending, job];
+      ctx.trace({ kind: 'ddl.pulled', ...carriedJob(this.spec.id, job), global: isGlobal(job) });
+    }
+    this.takenTs = resolved;
+    this.knownTs = maxTs(this.knownTs, resolved);
+    this.unknown = false;
+  }
+
+  private concerns({ before, after }: DoneJob): boolean {
+    return [before, after].some((table) => table !== null && spansOfTable(table.id, this.spec).length > 0);
+  }
+}
+
+/** It changes which tables there are by name, so all of them wait. */
+function isGlobal({ op }: DoneJob): boolean {
+  return op === 'createTable' || op === 'renameTable';
+}

@@ -1,0 +1,71 @@
+import { decodeJob, jobFeedOf, withJob } from '../../../model/catalogue.ts';
+import type { Catalogue } from '../../../model/catalogue.ts';
+import { ruleOn } from '../../../model/config.ts';
+import type { ChangefeedId } from '../../../model/ids.ts';
+import { JOB_TABLE } from '../../../model/record-key.ts';
+import { TS_ZERO, type Ts } from '../../../model/ts.ts';
+import type { CdcEventBatch } from '../../tikv/msg.ts';
+import type { CaptureContext } from '../capture-context.ts';
+import { KvClient } from '../kv-client.ts';
+import { Sorter } from '../sorter.ts';
+import { spanOfTable } from '../span.ts';
+
+/**
+ * Learns the schema changes of one changefeed on one capture, by subscribing the job table like any other (tiflow:
+ * cdc/puller/ddl_puller.go). It reads the table from its beginning, where TiCDC starts from a snapshot of the schema.
+ */
+export class JobPuller {
+  private kv: KvClient;
+  private sorter = new Sorter();
+
+  constructor(
+    /** Events and timers come back under it. */
+    readonly key: string,
+    private readonly changefeed: ChangefeedId,
+    private known: Catalogue,
+  ) {
+    // With a stream of its own: rows that wait for a slow sink must not hold up the job that would let them go.
+    this.kv = new KvClient(key, jobFeedOf(changefeed), spanOfTable(JOB_TABLE), 1 as Ts, { ownStream: true });
+  }
+
+  get client(): KvClient {
+    return this.kv;
+  }
+
+  /** It has every job up to `resolved`. */
+  get catalogue(): Catalogue {
+    return this.known;
+  }
+
+  get resolved(): Ts {
+    return this.sorter.gateTs;
+  }
+
+  onEvents(message: CdcEventBatch, context: CaptureContext): void {
+    this.kv.onEvents(message, this.sorter, context);
+  }
+
+  onResolved(requestId: number, ts: Ts, context: CaptureContext): void {
+    this.kv.onResolved(requestId, ts, context);
+  }
+
+  publish({ env: { rules } }: CaptureContext): void {
+    const { frontier } = this.kv;
+    this.sorter.raiseGate(frontier.initialized ? frontier.min : TS_ZERO);
+    for (let row = this.sorter.next(rules); row !== null; row = this.sorter.next(rules)) {
+      if (row.value === null) continue;
+      const job = decodeJob(row.value);
+      // Taken for a repeat, though jobs of different tables commit in any order (tiflow#11714).
+      if (!ruleOn(rules, 'R-DDL-BY-TS') && this.known.jobs.some(({ version }) => version > job.version))
+        continue;
+      this.known = withJob(this.known, job, row.ts);
+    }
+  }
+
+  clone(): JobPuller {
+    const copy = new JobPuller(this.key, this.changefeed, this.known);
+    copy.kv = this.kv.clone();
+    copy.sorter = this.sorter.clone();
+    return copy;
+  }
+}

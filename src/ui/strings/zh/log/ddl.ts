@@ -1,0 +1,19 @@
+import type { DdlEvent } from '../../../../model/events/ddl.ts';
+import { formatTs } from '../../../../model/ts.ts';
+import type { LinesFor } from '../../../../model/words/log/lines.ts';
+
+export const ddlLines: LinesFor<DdlEvent['kind']> = {
+  'ddl.submitted': ({ version, sql }) => `第 ${version} 个 schema 变更已提交执行：${sql}`,
+  'ddl.done': ({ verb, table, ts }) => `${table} 上的 ${verb} 于 ${formatTs(ts)} 在上游完成`,
+  'ddl.followed': ({ changefeed }) => `Changefeed ${changefeed} 跟随其各表的 schema 变更`,
+  'ddl.pulled': ({ changefeed, verb, table, ts, global }) =>
+    `Changefeed ${changefeed}：${table} 上的 ${verb} 把${global ? '所有表' : '该表'}挡在 ${formatTs(ts)}`,
+  'ddl.sent': ({ changefeed, process, verb, table }) =>
+    `Changefeed ${changefeed}：checkpoint 已到达 ${table} 上的 ${verb}，${process} 把它发往下游`,
+  'ddl.applied': ({ changefeed, process, verb, table, error }) =>
+    error === null
+      ? `${process} 已收到 ${changefeed} 发来的 ${table} 上的 ${verb}`
+      : `${process} 对 ${table} 上的 ${verb} 返回 ${error}，${changefeed} 视之为成功`,
+  'ddl.finished': ({ changefeed, verb, table, waited }) =>
+    `Changefeed ${changefeed} ${waited ? '已处理完' : '不再等待'} ${table} 上的 ${verb}`,
+};

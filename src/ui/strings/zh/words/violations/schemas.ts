@@ -1,0 +1,18 @@
+import { formatTs } from '../../../../../model/ts.ts';
+import type { WordsFor } from '../../../../../model/words/statement.ts';
+import type { SchemaViolations } from '../../../../../model/words/violations/schemas.ts';
+
+export const schemasZh: WordsFor<SchemaViolations> = {
+  'ddl-order.row-early': (changefeed, key, ts, verb, table, jobTs) =>
+    `Changefeed ${changefeed} 在更早的 ${table} 上的 ${verb}（${formatTs(jobTs)}）到达之前，就写入了 ${formatTs(ts)} 的 ${key}`,
+  'ddl-order.row-late': (changefeed, key, ts, verb, table, jobTs) =>
+    `Changefeed ${changefeed} 直到更晚的 ${table} 上的 ${verb}（${formatTs(jobTs)}）之后，才写入 ${formatTs(ts)} 的 ${key}`,
+  'ddl-once.again': (changefeed, verb, table, jobTs, server, rowTs) =>
+    `Changefeed ${changefeed} 把 ${table} 上的 ${verb}（${formatTs(jobTs)}）再次发给 ${server}，而那里已有直到 ${formatTs(rowTs)} 的行`,
+  'ddl-complete.lost': (changefeed, checkpoint, verb, table, jobTs) =>
+    `Changefeed ${changefeed} 的 checkpoint 已是 ${formatTs(checkpoint)}，但 ${table} 上的 ${verb}（${formatTs(jobTs)}）从未到达目标`,
+  'tables-covered.checkpoint': (changefeed, ts, table, id) =>
+    `Changefeed ${changefeed} 的 checkpoint 已是 ${formatTs(ts)}，但没有 span 把 ${table}（表 ${id}）写到那里`,
+  'tables-covered.redo': (changefeed, ts, table, id) =>
+    `${changefeed} 的 redo log 声称已到 ${formatTs(ts)}，但没有 span 把 ${table}（表 ${id}）拉取到那里`,
+};
