@@ -173,11 +173,16 @@ export class MemoryStorage {
     if (this.snap.index >= snapshot.index) return false;
     this.snap = snapshot;
     this.members = snapshot.confState;
-    this.compactedIndex = snapshot.index;
-    this.compactedTerm = snapshot.term;
-    this.entries.clear();
-    this.last = snapshot.index;
+    this.beginAfter(snapshot.index, snapshot.term);
     return true;
+  }
+
+  /** Empties the log: everything up to `index`, an entry of `term`, counts as compacted. */
+  beginAfter(index: number, term: number): void {
+    this.compactedIndex = index;
+    this.compactedTerm = term;
+    this.entries.clear();
+    this.last = index;
   }
 
   /**

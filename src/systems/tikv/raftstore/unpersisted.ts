@@ -1,4 +1,3 @@
-import { must } from '../../../base/assert.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -23,9 +22,12 @@ export function mayRunAhead(s: Store, peer: Peer): void {
 
 /**
  * After a crash the log may end before what is applied. Those entries are committed, and any new leader would send them
- * again; here they are back at once.
+ * again; here they are back at once. If a snapshot that never reached the disk has displaced them, the log begins after them.
  */
-export function recoverApplied({ storage, raft, appliedIndex }: Peer): void {
-  for (let index = storage.lastIndex() + 1; index <= appliedIndex; index++)
-    storage.append([must(raft.entryAt(index), `applied entry ${index}`)]);
+export function recoverApplied({ storage, raft, appliedIndex, appliedTerm }: Peer): void {
+  while (storage.lastIndex() < appliedIndex) {
+    const entry = raft.entryAt(storage.lastIndex() + 1);
+    if (entry === null) storage.beginAfter(appliedIndex, appliedTerm);
+    else storage.append([entry]);
+  }
 }
