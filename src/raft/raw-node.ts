@@ -149,7 +149,7 @@ class Node extends Raft {
   }
 
   /** Offers one entry. `ok` means taken in or passed on to the leader, not committed; else why it was dropped. */
-  propose(data: Payload): ProposeResult {
+  propose(data: Payload | null): ProposeResult {
     return this.proposeEntries([makeEntry(0, 0, 'normal', data, null)]);
   }
 

@@ -113,6 +113,8 @@ export class Peer {
   // A leader's tick.
   /** Until then (monotonic µs) this leader may answer reads alone. */
   leaseUntilUs = 0;
+  /** It has sent MsgTimeoutNow, and has committed nothing that it proposed since. */
+  leaseSuspect = false;
   /** Leadership that this leader is to hand over. */
   transfer: TransferWish | null = null;
   /** Peers that PD was last told are behind. */
@@ -169,6 +171,8 @@ export class Peer {
   lastSnapshotSent = 0;
   /** The stores that it does without while its leadership is forced (`unsafe-recovery.ts`). */
   forcedWithout: readonly StoreId[] = EMPTY;
+  /** The target as it was when it absorbed this Region on other stores; null until one of them has said so. */
+  mergedInto: Region | null = null;
   /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
   rollbackWishes: readonly StoreId[] = EMPTY;
   /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
@@ -273,12 +277,14 @@ export class Peer {
     copy.reads = sliced(this.reads);
     copy.confirmed = sliced(this.confirmed);
     copy.leaseUntilUs = this.leaseUntilUs;
+    copy.leaseSuspect = this.leaseSuspect;
     copy.leaseMarks = sliced(this.leaseMarks);
     copy.suspects = this.suspects;
     copy.sync = this.sync;
     copy.observeId = this.observeId;
     copy.snapshotsSent = this.snapshotsSent && new Map(this.snapshotsSent);
     copy.rollbackWishes = sliced(this.rollbackWishes);
+    copy.mergedInto = this.mergedInto;
     copy.contacts = this.contacts && new Map(this.contacts);
     copy.removed = sliced(this.removed);
     copy.lastSnapshotSent = this.lastSnapshotSent;

@@ -100,6 +100,7 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
   if (!peer.isLeader && wasLeader) {
     peer.suspects = EMPTY;
     peer.leaseUntilUs = 0;
+    peer.leaseSuspect = false;
     peer.leaseMarks = EMPTY;
     s.mergeWishes.delete(peer.region.id);
     s.memberWishes.delete(peer.region.id);
@@ -152,7 +153,9 @@ function renewLease(s: Store, peer: Peer): void {
     if (until > peer.leaseUntilUs && !standing) peer.leaseUntilUs = until;
     done++;
   }
-  if (done > 0) peer.leaseMarks = sliced(peer.leaseMarks, done);
+  if (done === 0) return;
+  peer.leaseMarks = sliced(peer.leaseMarks, done);
+  if (!standing) peer.leaseSuspect = false;
 }
 
 /* ---- outgoing raft messages ------------------------------------------------------------------------------ */
@@ -163,6 +166,7 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
   if (message.type === 'MsgTimeoutNow') {
     // The target may win at once, ignoring leases: stop trusting ours before it can.
     peer.leaseUntilUs = 0;
+    peer.leaseSuspect = true;
     peer.leaseMarks = EMPTY;
     peer.renewal = null;
     ctx.trace({ kind: 'raft.transfer-started', region: peer.region.id, store: s.storeId, to });

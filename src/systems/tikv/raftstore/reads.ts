@@ -3,6 +3,7 @@ import type { Context } from '../../../sim/actor.ts';
 import type { ReadState } from '../../../raft/index.ts';
 import { notLeader } from '../errors.ts';
 import type { Peer, ReadContinuation } from './peer.ts';
+import { markLease } from './propose.ts';
 import type { Store } from './state.ts';
 
 /** True when this leader may answer alone: it has applied its own term and its lease holds. */
@@ -34,7 +35,18 @@ export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: Con
   const context = `${s.nextId++}`;
   peer.reads = pushed(peer.reads, { context, startedUs: ctx.monotonicUs(), then });
   peer.raft.readIndex(context);
+  proposeIfSuspect(peer, ctx);
   s.touch(peer, ctx);
+}
+
+/**
+ * After MsgTimeoutNow a read index renews no lease, even once the transfer is given up: its answers may be older than the target's
+ * election, or the target may campaign only now. A commit does, since a quorum then has a longer log than the target had. So
+ * the leader proposes an empty entry (TiKV `Lease::suspect`, `Peer::read_index`).
+ */
+function proposeIfSuspect(peer: Peer, ctx: Context): void {
+  if (!peer.leaseSuspect || peer.leaseMarks.length > 0 || peer.mergeState !== null) return;
+  if (peer.raft.propose(null) === 'ok') markLease(peer, peer.raft.lastIndex, ctx);
 }
 
 /**
@@ -53,12 +65,13 @@ export function renewInQuiet(s: Store, peer: Peer, ctx: Context): void {
   const context = `${s.nextId++}`;
   peer.renewal = { context, startedUs: nowUs };
   peer.raft.readIndex(context);
+  proposeIfSuspect(peer, ctx);
 }
 
 function extendLease(s: Store, peer: Peer, startedUs: number): void {
   const until = startedUs + s.options.config.raft.leaderLeaseUs;
   // Whoever takes over may lead already, and need not have waited for this lease.
-  if (committedUnapplied(peer, 'split') || peer.raft.leadTransferee !== 0) return;
+  if (committedUnapplied(peer, 'split') || peer.raft.leadTransferee !== 0 || peer.leaseSuspect) return;
   if (peer.isLeader && until > peer.leaseUntilUs) peer.leaseUntilUs = until;
 }
 
