@@ -58,6 +58,7 @@ export type CancelSentences = {
   'cancel.peers-changing': [];
   'cancel.follower-silent': [];
   'cancel.follower-behind': [entries: number];
+  'cancel.admin-in-gap': [];
   'cancel.joint-state': [];
   'cancel.no-joint-state': [];
   'cancel.leader-demoted': [];
@@ -149,6 +150,7 @@ export const cancelWords: WordsFor<CancelSentences> = {
   'cancel.peers-changing': 'an earlier change of peers is not applied',
   'cancel.follower-silent': 'the leader has not heard from a follower',
   'cancel.follower-behind': (entries) => `a follower is ${entries} entries behind`,
+  'cancel.admin-in-gap': 'a follower has not confirmed the commit of an earlier admin command',
   'cancel.joint-state': 'the Region is in a joint state',
   'cancel.no-joint-state': 'the Region is in no joint state',
   'cancel.leader-demoted': 'the leader is being demoted: transfer it first',

@@ -3,9 +3,15 @@ import { US_PER_S } from '../../../model/time.ts';
 import { variantOf } from '../../recovery/testing.ts';
 import { engineOf } from '../../testing.ts';
 
+const THREE_STORES = 'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]';
+const SHORT_LOGS = 'config.raft.logGcCountLimit=4';
+
+/** Enough writes for a short log to be compacted. */
+const puts = (at: string, key: string) => [1, 2, 3, 4, 5, 6].map((n) => `${at} put key=${key} value=${n}`);
+
 /** What the nemesis has found, each made as small as possible: a story, its script, the seconds to play, and settings. */
 const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, readonly string[]]>> = {
-  'a replica that missed a split and the merge into the new Region makes way for it': [
+  'a merge into the other half waits for a replica that missed the split': [
     'nemesis-tikv',
     [
       '0.5s kill process=store-2',
@@ -15,6 +21,73 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
     ],
     11,
     ['workload=[]'],
+  ],
+  'a merge waits for a replica that missed an earlier merge and split of the source': [
+    'nemesis-tikv',
+    [
+      '0.5s kill process=store-3',
+      '0.6s mergeRegion region=1 target=2',
+      '0.9s splitRegion region=2 key=c',
+      '1.2s mergeRegion region=2 target=7',
+      '1.6s restart process=store-3',
+    ],
+    5,
+    ['workload=[]', THREE_STORES],
+  ],
+  'a source that missed its merge makes way for a snapshot of the target, which has split since': [
+    'nemesis-tikv',
+    [
+      '0.5s kill process=store-3',
+      '0.6s mergeRegion region=1 target=2',
+      '0.9s splitRegion region=2 key=c',
+      ...puts('1s', 'h'),
+      '2s restart process=store-3',
+    ],
+    11,
+    ['workload=[]', THREE_STORES, SHORT_LOGS],
+  ],
+  'a source that missed its merge makes way for a target that its store never had': [
+    'nemesis-tikv',
+    [
+      '0.5s kill process=store-3',
+      '0.6s splitRegion region=2 key=j',
+      '0.8s mergeRegion region=1 target=7',
+      '1.1s splitRegion region=7 key=c',
+      ...puts('1.2s', 'k'),
+      '2s restart process=store-3',
+    ],
+    11,
+    ['workload=[]', THREE_STORES, SHORT_LOGS],
+  ],
+  'a former leader that applied ahead of its disk restarts, though a snapshot has displaced those entries': [
+    'nemesis-tikv',
+    [
+      '0.5s fault id=disk fault=stall-disk process=store-1',
+      '0.6s put key=a value=0',
+      '0.7s transferLeader region=1 store=2',
+      '0.8s fault id=cut fault=cut-link from=store-1 to=store-2',
+      ...puts('1s', 'a'),
+      '2s heal id=cut',
+      '3s kill process=store-1',
+      '3s heal id=disk',
+      '3.1s restart process=store-1',
+    ],
+    8,
+    ['workload=[]', SHORT_LOGS],
+  ],
+  'a leader that has given up a transfer gets no lease from a read index': [
+    'nemesis-tikv',
+    [
+      '0.3s fault id=out fault=slow-link from=store-1 to=store-2 ways=one addUs=1250ms',
+      '0.3s fault id=back fault=slow-link from=store-2 to=store-1 ways=one addUs=200ms',
+      '0.3s transferLeader region=1 store=2',
+      ...['out', 'back'].map((fault) => `3.5s heal id=${fault}`),
+    ],
+    8,
+    [
+      'stopWhenDrained=false',
+      'workload=[{"kind":"mixed","id":"readers","threads":2,"keys":4,"thinkUs":20000,"readPercent":100,"endAtUs":3500000}]',
+    ],
   ],
   'a scan whose turn comes as its leader steps down does not keep the thread': [
     'txn-bank',

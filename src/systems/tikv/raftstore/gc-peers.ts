@@ -1,5 +1,4 @@
 import type { PeerId, RegionId, StoreId } from '../../../model/ids.ts';
-import { rangesOverlap } from '../../../model/region.ts';
 import type { Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { GcPeer, GcPeerResponse, RegionRaftMessage } from '../msg.ts';
@@ -57,18 +56,27 @@ function hasLeft(s: Store, region: Region): boolean {
 }
 
 /**
- * The source missed the split that made its own target, so no target will ever absorb it, and none can be created while it holds the
- * range. TiKV, too, destroys such a source when it creates the target (`maybe_destroy_source`).
+ * Whether `region` is the target of the source's merge, at a version past it. A replica that begins there applies no CommitMerge,
+ * so it needs no source (TiKV `need_gc_merge`, `maybe_destroy_source`).
  */
-function isInTheWay(s: Store, source: Peer | undefined, target: Region): boolean {
-  if (source?.initialized !== true || source.appliedIndex < source.raft.committed) return false;
-  return s.peers.get(target.id)?.initialized !== true && rangesOverlap(source.region, target);
+export function isPastMerge({ mergedInto }: Peer, region: Pick<Region, 'id' | 'epoch'>): boolean {
+  return mergedInto?.id === region.id && region.epoch.version > mergedInto.epoch.version;
+}
+
+/** No replica of the target on this store will absorb the source. */
+function isLeftBehind(s: Store, source: Peer | undefined, target: Region): boolean {
+  const local = s.peers.get(target.id);
+  if (source !== undefined && local !== undefined && isPastMerge(source, local.region)) return true;
+  return hasLeft(s, target);
 }
 
 export function onGcPeer(s: Store, message: GcPeer, ctx: Context): void {
   const { region, peer: id, store, mergeTarget } = message;
   const peer = s.peers.get(region);
-  if (mergeTarget !== undefined && !hasLeft(s, mergeTarget) && !isInTheWay(s, peer, mergeTarget)) return;
+  if (mergeTarget !== undefined) {
+    if (peer !== undefined) peer.mergedInto = mergeTarget;
+    if (!isLeftBehind(s, peer, mergeTarget)) return;
+  }
   if (peer !== undefined && peer.id <= id) destroyPeer(s, peer, ['gone.removed-meanwhile'], ctx, 'removed');
   const tombstone = s.tombstones.get(region);
   if (id !== ANY_PEER && (tombstone === undefined || tombstone.peer < id))

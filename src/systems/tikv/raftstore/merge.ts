@@ -8,7 +8,7 @@ import type { Entry } from '../../../raft/index.ts';
 import type { WantRollback } from '../msg.ts';
 import { observeAdmin } from './observe.ts';
 import { commitMergeCommand, prepareMergeCommand, rollbackMergeCommand } from './command.ts';
-import type { CommitMergeCommand, PrepareMergeCommand, RollbackMergeCommand } from './command.ts';
+import type { Command, CommitMergeCommand, PrepareMergeCommand, RollbackMergeCommand } from './command.ts';
 import { destroyPeer } from './destroy.ts';
 import { ANY_PEER, sendGc } from './gc-peers.ts';
 import { announceRegion } from './metadata.ts';
@@ -64,7 +64,25 @@ export function prepareObstacle(s: Store, peer: Peer, target: Region): StepFailu
   // Any replica may have to put the entries after `matched` into the CommitMerge, and one that began with a snapshot could not.
   if (gap > s.options.config.store.mergeMaxLogGap || matched < peer.lastSnapshotSent)
     return ['cancel.follower-behind', gap];
-  return null;
+  return gapHoldsAdmin(peer, matched) ? ['cancel.admin-in-gap'] : null;
+}
+
+/**
+ * Whether some replica may not know that an admin command is committed (TiKV `pre_propose_prepare_merge`). It would get to that
+ * command only through the CommitMerge, and a split or an earlier merge there may be what the target itself waits for.
+ */
+function gapHoldsAdmin({ id, raft }: Peer, matched: number): boolean {
+  let known = matched;
+  raft.forEachProgress((other, pr) => {
+    if (other !== id) known = Math.min(known, pr.committed);
+  });
+  for (let index = known + 1; index <= raft.lastIndex; index++) {
+    const entry = raft.entryAt(index);
+    if (entry === null || entry.conf !== null) return true;
+    const command = entry.data as Command | null;
+    if (command !== null && command.type !== 'write' && command.type !== 'txn') return true;
+  }
+  return false;
 }
 
 function sameStores(a: Region, b: Region): boolean {

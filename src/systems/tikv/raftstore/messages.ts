@@ -4,7 +4,7 @@ import type { Context } from '../../../sim/actor.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
 import { destroyPeer } from './destroy.ts';
 import { votesTooEarly } from './early-votes.ts';
-import { fromRemoved, sendGc } from './gc-peers.ts';
+import { fromRemoved, isPastMerge, sendGc } from './gc-peers.ts';
 import { hearLeader, wake } from './hibernate.ts';
 import { Peer } from './peer.ts';
 import { makePeerStorage } from './peer-storage.ts';
@@ -73,7 +73,8 @@ function createUninitialized(s: Store, item: RegionRaftMessage): Peer | null {
   const range = { startKey: item.startKey, endKey: item.endKey };
   for (const peer of s.peers.values()) {
     if (!peer.initialized || !rangesOverlap(peer.region, range)) continue;
-    if (item.message.type === 'MsgSnap') continue;
+    if (item.message.type === 'MsgSnap' || isPastMerge(peer, { id: item.region, epoch: item.epoch }))
+      continue;
     s.early.set(item.region, item);
     return null;
   }

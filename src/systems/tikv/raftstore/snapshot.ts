@@ -4,6 +4,7 @@ import type { KeyRange, Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Snapshot } from '../../../raft/index.ts';
 import { destroyPeer } from './destroy.ts';
+import { isPastMerge } from './gc-peers.ts';
 import { confStateOf } from './peer-storage.ts';
 import { traceRegion } from './metadata.ts';
 import { maxTsFromSnapshot } from './region-max-ts.ts';
@@ -34,7 +35,8 @@ export function makeWantedSnapshot(s: Store, peer: Peer): boolean {
 /**
  * Whether a snapshot may come in: its range must be free here. A Region whose whole range a newer version now covers
  * is stale by construction (authority over a range only ever moves to higher versions) and makes room; one that is
- * only cut by it has a split or merge still to apply, so the snapshot has to come again later.
+ * only cut by it has a split or merge still to apply, so the snapshot has to come again later, unless it is known
+ * to have been merged into the snapshot's Region.
  */
 export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ctx: Context): boolean {
   const incoming = (snapshot.data as RegionSnapshot | null)?.region;
@@ -42,12 +44,10 @@ export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ct
   const overlapping = [...s.peers.values()].filter(
     (p) => p.region.id !== regionId && p.initialized && rangesOverlap(p.region, incoming),
   );
-  if (
-    overlapping.some(
-      (p) => p.region.epoch.version >= incoming.epoch.version || !rangeCovers(incoming, p.region),
-    )
-  )
-    return false;
+  const makesRoom = (p: Peer): boolean =>
+    isPastMerge(p, incoming) ||
+    (p.region.epoch.version < incoming.epoch.version && rangeCovers(incoming, p.region));
+  if (!overlapping.every(makesRoom)) return false;
   // Until the snapshot is durable a crash must find both as they were (R-MERGE-ATOMIC-DESTROY).
   if (!s.rules.mergeAtomicDestroy) clearWay(s, overlapping, ctx);
   return true;

@@ -63,6 +63,7 @@ export const operatorsZh: WordsFor<OperatorSentences & CancelSentences & Recover
   'cancel.peers-changing': '较早的 peer 变更尚未 apply',
   'cancel.follower-silent': 'leader 没有收到某个 follower 的消息',
   'cancel.follower-behind': (entries) => `某个 follower 落后 ${entries} 条`,
+  'cancel.admin-in-gap': '某个 follower 尚未确认之前的 admin 命令已提交',
   'cancel.joint-state': '这个 Region 处于联合状态',
   'cancel.no-joint-state': '这个 Region 不在联合状态',
   'cancel.leader-demoted': 'leader 正被降级：先转移它',
