@@ -149,7 +149,7 @@ class Node extends Raft {
   }
 
   /** Offers one entry. `ok` means taken in or passed on to the leader, not committed; else why it was dropped. */
-  propose(data: Payload | null): ProposeResult {
+  propose(data: Payload): ProposeResult {
     return this.proposeEntries([makeEntry(0, 0, 'normal', data, null)]);
   }
 

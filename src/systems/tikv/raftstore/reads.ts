@@ -3,11 +3,19 @@ import type { Context } from '../../../sim/actor.ts';
 import type { ReadState } from '../../../raft/index.ts';
 import { notLeader } from '../errors.ts';
 import type { Peer, ReadContinuation } from './peer.ts';
-import { markLease } from './propose.ts';
 import type { Store } from './state.ts';
 
-/** True when this leader may answer alone: it has applied its own term and its lease holds. */
+/**
+ * True when this leader may answer alone. After MsgTimeoutNow a read index does not suffice for that, even once the transfer is given
+ * up: its answers may be older than the target's election, or the target may campaign only now. A later commit does, since a quorum
+ * then has a longer log than the target had (TiKV `Lease::suspect`).
+ */
 export function leaseHolds(peer: Peer, ctx: Context): boolean {
+  return !peer.leaseSuspect && leaseAdmitsWrite(peer, ctx);
+}
+
+/** It has applied its own term, and its lease has not run out. A suspect lease will do: the write must still commit in this term. */
+export function leaseAdmitsWrite(peer: Peer, ctx: Context): boolean {
   if (!peer.isLeader || peer.appliedTerm !== peer.raft.term || peer.mergeState !== null) return false;
   if (committedUnapplied(peer, 'merge')) return false;
   return ctx.monotonicUs() < peer.leaseUntilUs;
@@ -35,18 +43,7 @@ export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: Con
   const context = `${s.nextId++}`;
   peer.reads = pushed(peer.reads, { context, startedUs: ctx.monotonicUs(), then });
   peer.raft.readIndex(context);
-  proposeIfSuspect(peer, ctx);
   s.touch(peer, ctx);
-}
-
-/**
- * After MsgTimeoutNow a read index renews no lease, even once the transfer is given up: its answers may be older than the target's
- * election, or the target may campaign only now. A commit does, since a quorum then has a longer log than the target had. So
- * the leader proposes an empty entry (TiKV `Lease::suspect`, `Peer::read_index`).
- */
-function proposeIfSuspect(peer: Peer, ctx: Context): void {
-  if (!peer.leaseSuspect || peer.leaseMarks.length > 0 || peer.mergeState !== null) return;
-  if (peer.raft.propose(null) === 'ok') markLease(peer, peer.raft.lastIndex, ctx);
 }
 
 /**
@@ -65,13 +62,12 @@ export function renewInQuiet(s: Store, peer: Peer, ctx: Context): void {
   const context = `${s.nextId++}`;
   peer.renewal = { context, startedUs: nowUs };
   peer.raft.readIndex(context);
-  proposeIfSuspect(peer, ctx);
 }
 
 function extendLease(s: Store, peer: Peer, startedUs: number): void {
   const until = startedUs + s.options.config.raft.leaderLeaseUs;
   // Whoever takes over may lead already, and need not have waited for this lease.
-  if (committedUnapplied(peer, 'split') || peer.raft.leadTransferee !== 0 || peer.leaseSuspect) return;
+  if (committedUnapplied(peer, 'split') || peer.raft.leadTransferee !== 0) return;
   if (peer.isLeader && until > peer.leaseUntilUs) peer.leaseUntilUs = until;
 }
 

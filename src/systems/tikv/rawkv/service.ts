@@ -19,7 +19,7 @@ import { writeCommand } from '../raftstore/command.ts';
 import { onStorageWork } from '../raftstore/propose.ts';
 import type { PendingWrite, StorageWork, StoredPair } from '../raftstore/command.ts';
 import type { ReadContinuation } from '../raftstore/peer.ts';
-import { leaseHolds, readIndex, traceLeaseRead } from '../raftstore/reads.ts';
+import { leaseAdmitsWrite, leaseHolds, readIndex, traceLeaseRead } from '../raftstore/reads.ts';
 import { sampleRead } from '../raftstore/load-split.ts';
 import type { Store } from '../raftstore/state.ts';
 
@@ -68,7 +68,7 @@ export class RawService {
       return;
     }
     const peer = checked;
-    if (!this.s.rules.syncGate || leaseHolds(peer, ctx)) this.stamp(peer, from, message, 0, ctx);
+    if (!this.s.rules.syncGate || leaseAdmitsWrite(peer, ctx)) this.stamp(peer, from, message, 0, ctx);
     else readIndex(this.s, peer, { type: 'write', from, message }, ctx);
   }
 
