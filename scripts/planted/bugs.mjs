@@ -11,7 +11,7 @@ export const BUGS = [
     words: 'a leader keeps its lease after MsgTimeoutNow',
     story: 'nemesis-tikv',
     file: 'src/systems/tikv/raftstore/poll.ts',
-    right: 'before it can.\n    peer.leaseUntilUs = 0;',
+    right: 'before it can.\n    peer.leaseUntilUs = 0;\n    peer.leaseSuspect = true;',
     wrong: 'before it can.',
   },
   {
