@@ -1,13 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { must } from './base/assert.ts';
+import { ok } from './base/result.ts';
 import { doHuntJob } from './engine/index.ts';
 import { engineAt, storyOf } from './engine/testing.ts';
 import { basesFor } from './hunt/bases.ts';
 import type { HuntAnswer, HuntJob, HuntPlan, HuntState, RunJobs } from './hunt/index.ts';
 import { DEFAULT_PLAN, futureDoc, hunt } from './hunt/index.ts';
+import type { PlannedTrial } from './hunt/trials.ts';
+import { Trials } from './hunt/trials.ts';
 import { US_PER_S } from './model/time.ts';
 import { english } from './model/words/index.ts';
 import { put } from './model/words/statement.ts';
+import { validate } from './scenario/document/validate.ts';
 import { decodeLink, encodeLink } from './scenario/link/codec.ts';
 import { RULES, withRule } from './scenario/rules/index.ts';
 
@@ -96,6 +100,39 @@ describe('a hunt for a rule', () => {
     const transfer = RULES.filter(({ story }) => story === 'hlc-transfer');
     const ids = basesFor(transfer).map(({ doc }) => doc.id);
     expect([ids.includes('hlc-split'), ids.includes('hlc-merge')]).toEqual([false, true]);
+  });
+
+  test('plans valid trials, among them some with small quotas and some with a long outage of PD', () => {
+    const trials = Trials.of({ ...DEFAULT_PLAN, off: ['R-SORT'] });
+    if (!trials.ok) throw new Error(trials.error);
+    const all = Array.from({ length: 400 }, (_, i) => trials.value.next(i));
+    const scripts = all.filter(({ job }) => !job.nemesis);
+    expect(scripts.flatMap(({ job }) => validate(job.doc) ?? [])).toEqual([]);
+    const quotas = all.filter(
+      ({ job, plain }) => job.doc.config.cdc.sinkMemoryQuotaBytes < plain.cdc.sinkMemoryQuotaBytes,
+    );
+    expect(quotas.length).toBeGreaterThan(10);
+    const isLongOutage = ({ job }: PlannedTrial) => {
+      const [first, last] = job.doc.commands.filter((each) => 'process' in each && each.process === 'pd-1');
+      return first !== undefined && (last?.at ?? Infinity) - first.at > 2 * S;
+    };
+    expect(scripts.some(isLongOutage)).toBe(true);
+  });
+
+  test.each([
+    ['is a find if its control does', false, 'failed'],
+    ['is none if its control does not either', true, 'not-at-rest'],
+  ])('a run that does not come to rest %s', async (_, controlHangs, outcome) => {
+    const finding = { check: 'not-drained', says: null, words: '', at: S, seenAt: S };
+    const hanging = (job: HuntJob): HuntAnswer => {
+      const answer = answerOf(job);
+      return answer.ok ? ok({ ...answer.value, finding, control: controlHangs ? finding : null }) : answer;
+    };
+    const stop = { aborted: false };
+    const onState = ({ dots }: HuntState) => void (stop.aborted = dots.length > 0);
+    expect(await hunt({ ...DEFAULT_PLAN, off: [RULE] }, workers(1, hanging), onState, stop)).toMatchObject({
+      value: { dots: [{ outcome }] },
+    });
   });
 
   test('sets aside a failure that the rule does not prevent, and goes on', async () => {

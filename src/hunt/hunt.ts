@@ -1,11 +1,12 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { exploreFutures } from './futures.ts';
-import type { Counts, HuntJob, Played, RunJobs, StopFlag } from './job.ts';
+import type { Counts, Played, RunJobs, StopFlag } from './job.ts';
 import { NOT_AT_REST } from './job.ts';
 import { Runner } from './runner.ts';
 import { Shrinker } from './shrink.ts';
 import type { Dot, Find, HuntPlan, HuntState } from './state.ts';
+import type { PlannedTrial } from './trials.ts';
 import { Trials } from './trials.ts';
 
 /** Trials that are planned at once. It must not depend on the number of workers, or the result would. */
@@ -29,14 +30,14 @@ export async function hunt(
   const searching = () => state.find === null && state.tried.events < plan.budget && !runner.halted;
 
   update({});
-  let last: HuntJob | undefined;
+  let last: PlannedTrial | undefined;
   while (searching()) {
     const from = state.next;
     const round = Array.from({ length: ROUND }, (_, i) => trials.value.next(from + i));
     const jobs = round.map(({ job }) => job);
     await runner.each(jobs, (played, i) => {
-      last = jobs[i];
-      round[i]?.charge(played.events);
+      last = round[i];
+      last?.charge(played.events);
       update(afterTrial(state, played, plan));
       return searching();
     });
@@ -44,8 +45,8 @@ export async function hunt(
 
   const { find } = state;
   if (find !== null && last !== undefined) {
-    const { goal, checks, control } = last;
-    const shrinker = new Shrinker(find, { goal, checks, control }, last.doc.config);
+    const { goal, checks, control } = last.job;
+    const shrinker = new Shrinker(find, { goal, checks, control }, last.plain);
     update({ phase: 'shrinking', shrunk: shrinker.best });
     for (const jobs of shrinker.steps()) {
       await runner.each(jobs, (played, i) => {
@@ -83,7 +84,7 @@ export function startOf(plan: HuntPlan): HuntState {
 function afterTrial(state: HuntState, played: Played, plan: HuntPlan): Partial<HuntState> {
   const { tried, next: trial, unrelated } = state;
   const { doc, finding, print } = played;
-  const outcome = outcomeOf(played);
+  const outcome = outcomeOf(played, plan);
   const counted = {
     dots: [...state.dots, { trial, base: doc.id, outcome, doc, finding }],
     next: trial + 1,
@@ -106,9 +107,10 @@ function afterTrial(state: HuntState, played: Played, plan: HuntPlan): Partial<H
   return known ? counted : { ...counted, unrelated: [...unrelated, find] };
 }
 
-function outcomeOf({ finding, control }: Played): Dot['outcome'] {
+function outcomeOf({ finding, control }: Played, { off }: HuntPlan): Dot['outcome'] {
   if (finding === null) return 'clean';
-  if (finding.check === NOT_AT_REST) return 'not-at-rest';
+  // A hang is a find only where the rule prevents it: a varied script may well leave something broken.
+  if (finding.check === NOT_AT_REST && (off.length === 0 || control !== null)) return 'not-at-rest';
   return control === null ? 'failed' : 'unrelated';
 }
 

@@ -33,7 +33,7 @@ export class Shrinker {
   constructor(
     found: Failing,
     private readonly judged: Pick<HuntJob, 'goal' | 'checks' | 'control'>,
-    /** The settings before the nemesis drew its own. */
+    /** The settings before any were drawn. */
     private readonly plain: SystemConfig = found.doc.config,
   ) {
     const { doc, finding, print } = found;

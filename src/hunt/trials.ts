@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { Rng } from '../base/rng.ts';
-import type { RuleSet } from '../model/config.ts';
+import type { RuleSet, SystemConfig } from '../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { setPaths } from '../scenario/document/set.ts';
@@ -12,7 +12,8 @@ import type { Base } from './bases.ts';
 import { basesFor } from './bases.ts';
 import type { HuntJob } from './job.ts';
 import type { HuntPlan } from './state.ts';
-import { forNemesis, vary } from './vary.ts';
+import { strained } from './strain.ts';
+import { forNemesis, vary, withOneIncident } from './vary.ts';
 
 /** Some stories allow two minutes, and have shown everything after a few seconds. */
 const STORY_MAX_US = 20 * US_PER_S;
@@ -32,6 +33,8 @@ interface Account {
 
 export interface PlannedTrial {
   readonly job: HuntJob;
+  /** The settings before any were drawn. */
+  readonly plain: SystemConfig;
   /** To be told what it cost. */
   readonly charge: (events: number) => void;
 }
@@ -62,22 +65,24 @@ export class Trials {
 
   next(trial: number): PlannedTrial {
     const account = this.accounts.reduce((best, each) => (dueAt(each) < dueAt(best) ? each : best));
-    const job = this.job(trial, account.base, account.planned++ === 0);
     const charge = (events: number) => {
       account.runs++;
       account.events += events + BUILDING_EVENTS;
     };
-    return { job, charge };
+    return { ...this.job(trial, account.base, account.planned++ === 0), charge };
   }
 
-  private job(trial: number, base: Base, isFirst: boolean): HuntJob {
+  private job(trial: number, base: Base, isFirst: boolean): Omit<PlannedTrial, 'charge'> {
     const { goal, seed, scenario } = this.plan;
     const rng = Rng.fromSeed(seed).fork(`trial/${trial}`);
-    const doc = scenario ?? this.prepared(this.varied(base, isFirst, rng));
+    const plain = scenario ?? this.prepared(this.varied(base, isFirst, rng));
+    // Without a control, nothing would tell a find from what the strain does by itself.
+    const isStrained = scenario === null && this.rules.length > 0 && !isFirst && rng.chance(1, 3);
+    const doc = isStrained ? strained(plain, rng) : plain;
     const nemesis = base.use !== 'script';
     // With a fault of its own a system breaks more than what the rule guards.
     const remedies = scenario === null && this.rules.some(({ given }) => given !== undefined);
-    return {
+    const job: HuntJob = {
       doc: { ...doc, seed: rng.below(SEEDS), rules: this.switched(doc.rules, false), beats: [] },
       goal,
       nemesis,
@@ -91,6 +96,7 @@ export class Trials {
       checks: remedies ? this.rules.flatMap(({ guards }) => guards) : undefined,
       control: this.rules.length === 0 ? null : this.switched(doc.rules, true),
     };
+    return { job, plain: plain.config };
   }
 
   /** A script's first trial differs from the story only in its seed. */
@@ -98,7 +104,8 @@ export class Trials {
     if (use === 'steady') return doc;
     if (use === 'nemesis') return forNemesis(shortened(doc), rng);
     const others = this.accounts.flatMap(({ base }) => (base.use === 'script' ? base.doc : []));
-    return isFirst ? shortened(doc) : vary(shortened(doc), others, rng);
+    if (isFirst) return shortened(doc);
+    return rng.chance(1, 2) ? withOneIncident(doc, rng) : vary(shortened(doc), others, rng);
   }
 
   /** A story of the library, with no rule off but the plan's, and with the settings without which those do not matter. */

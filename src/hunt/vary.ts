@@ -1,12 +1,11 @@
-import { must } from '../base/assert.ts';
 import type { Rng } from '../base/rng.ts';
-import type { Action } from '../model/command.ts';
 import type { SimTime } from '../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
 import { inOrder } from '../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
 import { DEFAULT_MIXED } from '../scenario/workloads/mixed.ts';
+import { incident, pick, span } from './incidents.ts';
 import { unitsOf } from './shrink.ts';
 
 type Change = (doc: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) => ScenarioDoc;
@@ -14,7 +13,9 @@ type Change = (doc: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) => Sc
 const CHANGES_MAX = 4;
 /** The cluster has elected its leaders by then. */
 const STARTED_US = 600 * US_PER_MS;
-const SPLIT_KEYS = ['b', 'g', 'p', 'w'];
+/** A run goes on for so long after its only incident. */
+const AFTERMATH_US = 6 * US_PER_S;
+const INCIDENT_MAX_US = 10 * US_PER_S;
 
 /**
  * A few random changes to a story's script and load, with commands borrowed from `others`. A change that makes the document invalid
@@ -27,6 +28,37 @@ export function vary(doc: ScenarioDoc, others: readonly ScenarioDoc[], rng: Rng)
   return varied;
 }
 
+/**
+ * The story's cluster under load, with one incident in place of its script. The checks of liveness are silent while several things are
+ * wrong, and the nemesis heals too soon for them.
+ */
+export function withOneIncident(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
+  const commands = incident(doc, rng);
+  const at = STARTED_US + rng.between(400, 1_400) * US_PER_MS;
+  const untilUs =
+    at + Math.min(INCIDENT_MAX_US, Math.max(0, ...commands.map((each) => each.at))) + AFTERMATH_US;
+  // The story's own load may have ended by then, and may be too heavy for so long a run.
+  const workload = doc.workload.map((spec) =>
+    'endAtUs' in spec ? { ...spec, endAtUs: Math.max(spec.startAtUs, at + US_PER_S) } : spec,
+  );
+  const calm = addLoad({ ...doc, workload, commands: [], churn: [], untilUs, stopWhenDrained: false }, rng);
+  return ifValid(inserted(rng.chance(1, 2) ? addBurst(calm, at, rng) : calm, commands, at), doc);
+}
+
+/** Heavy traffic for the half second around `at`: it empties caches and fills queues, and costs too much for a whole run. */
+function addBurst(doc: ScenarioDoc, at: SimTime, rng: Rng): ScenarioDoc {
+  const burst = {
+    ...DEFAULT_MIXED,
+    kind: 'mixed',
+    id: 'burst',
+    thinkUs: (8 * US_PER_MS) << rng.below(3),
+    readPercent: pick([0, 50], rng),
+    startAtUs: at - US_PER_S / 4,
+    endAtUs: at + US_PER_S / 4,
+  } as const;
+  return ifValid({ ...doc, workload: [...doc.workload, burst] }, doc);
+}
+
 /** The beginning of a story's script, with a load, and long enough for the nemesis, which keeps to the first half of a run. */
 export function forNemesis(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = doc.commands.slice(0, rng.chance(1, 2) ? undefined : rng.below(doc.commands.length + 1));
@@ -36,16 +68,6 @@ export function forNemesis(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
 
 function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {
   return validate(changed) === null ? changed : otherwise;
-}
-
-function pick<T>(all: readonly T[], rng: Rng): T {
-  return must(all[rng.below(all.length)], 'one of several');
-}
-
-/** From 4 ms to 4 s, each order of magnitude as likely as the next. */
-function span(rng: Rng): number {
-  const leastMs = 4 << rng.below(10);
-  return rng.between(leastMs, 2 * leastMs) * US_PER_MS;
 }
 
 /** Shortly before or after a command of the script, since that is where the story is delicate. */
@@ -101,39 +123,7 @@ const borrow: Change = (doc, rng, others) => {
   return inserted(doc, rng.chance(1, 4) ? other.commands : someUnit(other, rng), moment(doc, rng));
 };
 
-/** An everyday operation, or a short crash. Regions are numbered from 1, and a split takes the next number. */
-const operate: Change = (doc, rng) => {
-  const { stores, splitKeys } = doc.cluster;
-  const regions = splitKeys.length + 1;
-  const region = rng.between(1, regions);
-  const store = rng.between(1, stores.length);
-  const process = `store-${store}`;
-  const transfer = (id: number): Action => ({ do: 'transferLeader', region: id, store });
-  const split: Action = { do: 'splitRegion', region, key: pick(SPLIT_KEYS, rng) };
-  const actions = pick<readonly Action[]>(
-    [
-      [transfer(region)],
-      [split],
-      [split, transfer(regions + 1)],
-      [{ do: 'mergeRegion', region, target: region === 1 ? 2 : region - 1 }],
-      [
-        { do: 'kill', process },
-        { do: 'restart', process },
-      ],
-      [
-        { do: 'pause', process },
-        { do: 'resume', process },
-      ],
-    ],
-    rng,
-  );
-  const gapUs = span(rng);
-  return inserted(
-    doc,
-    actions.map((action, i) => ({ at: i * gapUs, ...action })),
-    moment(doc, rng),
-  );
-};
+const addIncident: Change = (doc, rng) => inserted(doc, incident(doc, rng), moment(doc, rng));
 
 /** Clients that read and write a few keys all the time notice what a script's single put does not. */
 function addLoad(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
@@ -149,4 +139,4 @@ function addLoad(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
   return ifValid({ ...doc, workload: [...doc.workload, load] }, doc);
 }
 
-const CHANGES: readonly Change[] = [shift, shift, drop, repeat, borrow, borrow, operate, operate];
+const CHANGES: readonly Change[] = [shift, shift, drop, repeat, borrow, borrow, addIncident, addIncident];

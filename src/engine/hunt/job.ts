@@ -1,7 +1,7 @@
 import { AssertionError, must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import type { Finding, HuntAnswer, HuntJob } from '../../hunt/job.ts';
-import { GOAL_MET, kindOf, NOT_AT_REST } from '../../hunt/job.ts';
+import { GOAL_MET, kindOf } from '../../hunt/job.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
@@ -21,7 +21,7 @@ export function doHuntJob(job: HuntJob): HuntAnswer {
   const answer = play(job);
   if (!answer.ok || job.control === null) return answer;
   const { doc, finding, events } = answer.value;
-  if (finding === null || finding.check === NOT_AT_REST) return answer;
+  if (finding === null) return answer;
   const control = play({ ...job, doc: { ...doc, rules: job.control }, nemesis: false });
   if (!control.ok) return control;
   return ok({ ...answer.value, control: control.value.finding, events: events + control.value.events });
