@@ -57,7 +57,9 @@ const TOPICS: Readonly<Record<GroupId, Partial<Record<Level, string>>>> = {
     intermediate: 'mq-order-lost slow-sink-backpressure alerts-fire',
   },
   schemas: {
-    beginner: 'ddl-every-kind',
+    beginner: 'ddl-index-stops-checkpoint ddl-every-kind',
+    intermediate: 'ddl-job-lock ddl-column-first',
+    advanced: 'ddl-lost-alter ddl-truncated-twice ddl-paused-midway',
   },
   disaster: {
     beginner: 'dr-nothing dr-syncpoint dr-undo dr-redo',

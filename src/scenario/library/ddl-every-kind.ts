@@ -1,9 +1,7 @@
-import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { US_PER_S } from '../../model/time.ts';
 import { QUEUE_CONFIG } from './queue-parts.ts';
 import { story } from './story.ts';
-import { bankAndJournal, tablesInto } from './table-parts.ts';
-
-const at = (ms: number) => ({ at: ms * US_PER_MS, do: 'ddl' }) as const;
+import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
 
 /** Every kind of schema change once. The nemesis adds its own. */
 export const everyDdl = story({
@@ -19,13 +17,13 @@ export const everyDdl = story({
   config: QUEUE_CONFIG,
   workload: bankAndJournal(9),
   commands: [
-    { ...at(1_500), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },
-    { ...at(2_500), op: 'addIndex', table: 'journal', column: 'amount' },
-    { ...at(3_500), op: 'createTable', table: 'audit' },
-    { ...at(4_500), op: 'truncateTable', table: 'journal' },
-    { ...at(5_500), op: 'dropColumn', table: 'journal', column: 'note' },
-    { ...at(6_500), op: 'renameTable', table: 'journal', to: 'ledger' },
-    { ...at(8_000), op: 'dropTable', table: 'audit' },
+    { ...ddlAt(1_500), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },
+    { ...ddlAt(2_500), op: 'addIndex', table: 'journal', column: 'amount' },
+    { ...ddlAt(3_500), op: 'createTable', table: 'audit' },
+    { ...ddlAt(4_500), op: 'truncateTable', table: 'journal' },
+    { ...ddlAt(5_500), op: 'dropColumn', table: 'journal', column: 'note' },
+    { ...ddlAt(6_500), op: 'renameTable', table: 'journal', to: 'ledger' },
+    { ...ddlAt(8_000), op: 'dropTable', table: 'audit' },
   ],
   beats: [
     {

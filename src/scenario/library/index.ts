@@ -1,9 +1,9 @@
 import type { ScenarioDoc } from '../document/document.ts';
 import { addressReused } from './address-reused.ts';
 import { bothDirections } from './both-directions.ts';
-import { everyDdl } from './ddl-every-kind.ts';
 import { h9CasOrder } from './h9-cas-order.ts';
 import { h8LockAfterTs } from './h8-lock-after-ts.ts';
+import { SCHEMA_STORIES } from './schema-stories.ts';
 import { TIMESTAMP_STORIES } from './timestamps.ts';
 import { mqConsumer } from './mq-consumer.ts';
 import { mqOrderLost } from './mq-order-lost.ts';
@@ -97,7 +97,7 @@ const STORIES: readonly ScenarioDoc[] = [
   mqOrderLost,
   storageSink,
   sqlSink,
-  everyDdl,
+  ...SCHEMA_STORIES,
   manyChangefeeds,
   slowSinkBackpressure,
   spanHotKey,

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import type { ClusterSpec, WorkloadSpec } from '../document/document.ts';
+import type { ClusterSpec, ScenarioCommand, WorkloadSpec } from '../document/document.ts';
 import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { bankInto, TRANSFERS } from './queue-parts.ts';
 
@@ -14,10 +14,22 @@ export function tablesInto(sink: string, journalRows = 0): Partial<ClusterSpec> 
 }
 
 /** Transfers between accounts, and inserts, updates and deletes in the journal. */
-export function bankAndJournal(endAtS: number): readonly WorkloadSpec[] {
+export function bankAndJournal(endAtS: number, thinkMs = 80): readonly WorkloadSpec[] {
   const endAtUs = endAtS * US_PER_S;
   return [
-    { ...TRANSFERS, threads: 2, thinkUs: 80 * US_PER_MS, sumPercent: 5, endAtUs },
-    { ...DEFAULT_JOURNAL, kind: 'journal', id: 'journal', rows: 12, thinkUs: 80 * US_PER_MS, endAtUs },
+    { ...TRANSFERS, threads: 2, thinkUs: thinkMs * US_PER_MS, sumPercent: 5, endAtUs },
+    { ...DEFAULT_JOURNAL, kind: 'journal', id: 'journal', rows: 12, thinkUs: thinkMs * US_PER_MS, endAtUs },
   ];
+}
+
+/** The first capture is the owner and writes no rows, so what happens to its links concerns schema changes alone. */
+export const OWNER_APART: readonly ScenarioCommand[] = [
+  { at: 0, do: 'kill', process: 'capture-b' },
+  { at: 300 * US_PER_MS, do: 'restart', process: 'capture-b' },
+  { at: 1_500 * US_PER_MS, do: 'drainCapture', process: 'capture-a' },
+];
+
+/** The beginning of a schema change at so many milliseconds. */
+export function ddlAt(ms: number) {
+  return { at: ms * US_PER_MS, do: 'ddl' } as const;
 }

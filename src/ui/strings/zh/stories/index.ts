@@ -4,6 +4,7 @@ import { FIRST } from './first.ts';
 import { RAWKV } from './rawkv.ts';
 import { REGIONS } from './regions.ts';
 import { SCALE } from './scale.ts';
+import { SCHEMAS } from './schemas.ts';
 import { TARGETS } from './targets.ts';
 import { TIMESTAMPS } from './timestamps.ts';
 import { TROUBLE } from './trouble.ts';
@@ -20,6 +21,7 @@ export const STORIES_ZH: Readonly<Record<string, StoryWords>> = {
   ...RAWKV,
   ...REGIONS,
   ...SCALE,
+  ...SCHEMAS,
   ...STREAMING,
   ...TARGETS,
   ...TIMESTAMPS,

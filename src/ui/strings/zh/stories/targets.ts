@@ -34,18 +34,6 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
       drained: '重启之前的一切都已越过：总和是对的，并保持正确。读者无从得知数据曾经不一致。',
     },
   },
-  'ddl-every-kind': {
-    title: '各种 schema 变更',
-    shows:
-      '行不断被插入、更新和删除，同时列、索引和表来来去去。每个变更都让它的表停在 barrier 上，MySQL 在与上游相同的两行之间执行它。',
-    beats: {
-      start: '钱在账户之间转移，流水表的行有增有删。每张表各是一个 span。',
-      column: '添加了一列。流水表更晚的行要等 MySQL 有了这一列；账户表照常流动。',
-      create: 'CREATE TABLE 挡住所有表。之后 owner 把新表交给一个 capture。',
-      truncate: 'TRUNCATE 不删除任何行。流水表得到新的表 id，因而有了新的 span。',
-      drained: 'MySQL 的表、列和行都与上游相同。点击 mysql-1 阅读语句。',
-    },
-  },
   'many-changefeeds': {
     title: '同一家银行写入 Kafka、S3 和 MySQL',
     shows:

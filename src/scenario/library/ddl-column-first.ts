@@ -1,0 +1,53 @@
+import { US_PER_S } from '../../model/time.ts';
+import { QUEUE_CONFIG } from './queue-parts.ts';
+import { story } from './story.ts';
+import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
+
+const TOPIC =
+  'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=index-value';
+
+export const columnFirst = story({
+  id: 'ddl-column-first',
+  title: 'The column that came before its DDL',
+  shows:
+    'Canal-JSON puts a schema change into partition 0 alone. A reader of the other partitions can meet the new column first, and must not be surprised. Rows that are older than the column are read with its default.',
+  seed: 4,
+  untilUs: 20 * US_PER_S,
+  stopWhenDrained: true,
+  cluster: tablesInto(TOPIC),
+  config: QUEUE_CONFIG,
+  workload: bankAndJournal(6, 40),
+  commands: [
+    { ...ddlAt(2_000), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },
+    // Those of one table queue, so the last one commits before jobs with a smaller version.
+    { ...ddlAt(4_000), op: 'addColumn', table: 'journal', column: 'tax' },
+    { ...ddlAt(4_000), op: 'addIndex', table: 'journal', column: 'tax' },
+    { ...ddlAt(4_000), op: 'addIndex', table: 'journal', column: 'fee' },
+    { ...ddlAt(4_000), op: 'dropColumn', table: 'journal', column: 'note' },
+    { ...ddlAt(4_000), op: 'addColumn', table: 'accounts', column: 'fee', default: 1 },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Rows are spread over three partitions by their primary key.',
+    },
+    {
+      id: 'column',
+      on: { kind: 'ddl.applied', nth: 1 },
+      caption:
+        'ADD COLUMN goes to partition 0 only. In the other two, rows with the column follow rows without it.',
+    },
+    {
+      id: 'several',
+      on: { kind: 'ddl.pulled', nth: 2 },
+      caption:
+        'Five changes at once. They are sent one at a time in the order of their commit ts, which is not that of their versions.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'Each message has the columns that its table had at its commit ts.',
+    },
+  ],
+});

@@ -1,0 +1,57 @@
+import { US_PER_S } from '../../model/time.ts';
+import { QUEUE_CONFIG } from './queue-parts.ts';
+import { story } from './story.ts';
+import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
+
+export const indexStopsCheckpoint = story({
+  id: 'ddl-index-stops-checkpoint',
+  title: 'An index stops the checkpoint',
+  shows:
+    'MySQL needs 14 s to build an index on the journal. The journal’s rows wait all that time, and so does the checkpoint, while the accounts flow on. With a tidb:// sink the changefeed would wait 10 s at most.',
+  seed: 4,
+  untilUs: 40 * US_PER_S,
+  stopWhenDrained: true,
+  cluster: tablesInto('mysql://root@mysql-1:3306/', 1_400_000),
+  config: QUEUE_CONFIG,
+  workload: bankAndJournal(18, 200),
+  commands: [
+    { ...ddlAt(2_000), op: 'addIndex', table: 'journal', column: 'amount' },
+    { ...ddlAt(8_000), op: 'addColumn', table: 'journal', column: 'fee', default: 0 },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Two tables flow into MySQL: the accounts and a journal of 1.4 million rows.',
+    },
+    {
+      id: 'index',
+      on: { kind: 'ddl.sent', nth: 1 },
+      caption:
+        'The checkpoint has reached ADD INDEX, and MySQL builds the index. Later rows of the journal wait.',
+    },
+    {
+      id: 'flows',
+      on: { at: 5 * US_PER_S },
+      caption:
+        'The accounts still arrive at once. Yet the checkpoint stands at the index, and its lag grows.',
+    },
+    {
+      id: 'second',
+      on: { kind: 'ddl.pulled', nth: 2 },
+      caption:
+        'A second change of the journal waits behind the first. The table’s barrier stays at the earlier one.',
+    },
+    {
+      id: 'built',
+      on: { kind: 'ddl.finished', nth: 1 },
+      caption: 'The index is built. The rows that piled up go out, up to the next barrier.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption:
+        'The checkpoint has caught up. Nothing was lost, but for 14 s a failover would have gone back to the index.',
+    },
+  ],
+});

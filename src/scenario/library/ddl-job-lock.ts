@@ -1,0 +1,67 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { QUEUE_CONFIG } from './queue-parts.ts';
+import { story } from './story.ts';
+import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
+
+export const jobLock = story({
+  id: 'ddl-job-lock',
+  title: 'Every table waits, and no DDL runs',
+  shows:
+    'A TiDB server loses its connection while it commits a schema change, and leaves a lock in the table of DDL jobs. No table may pass that lock, since a schema change could commit there. So every table stands still, though nothing runs downstream.',
+  seed: 4,
+  untilUs: 30 * US_PER_S,
+  stopWhenDrained: true,
+  cluster: tablesInto('mysql://root@mysql-1:3306/'),
+  config: QUEUE_CONFIG,
+  workload: bankAndJournal(10),
+  commands: [
+    // Store 3 leads the Region of the job table. The link is cut between the job's lock and its commit.
+    {
+      at: 1_900 * US_PER_MS,
+      do: 'fault',
+      id: 'slow',
+      fault: 'slow-link',
+      with: { from: 'client-1', to: 'store-3', ways: 'one', addUs: 400 * US_PER_MS },
+    },
+    { ...ddlAt(2_000), op: 'addColumn', table: 'journal', column: 'fee', default: 0 },
+    {
+      at: 3_050 * US_PER_MS,
+      do: 'fault',
+      id: 'cut',
+      fault: 'cut-link',
+      with: { from: 'client-1', to: 'store-3' },
+    },
+    { at: 8 * US_PER_S, do: 'heal', id: 'slow' },
+    { at: 8 * US_PER_S, do: 'heal', id: 'cut' },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'Beside its tables, every capture subscribes the table of DDL jobs. No row may pass its resolved ts.',
+    },
+    {
+      id: 'cut',
+      on: { kind: 'fault.began', nth: 2 },
+      caption:
+        'The server that runs a schema change has locked the job’s row, and cannot reach its store any more.',
+    },
+    {
+      id: 'waits',
+      on: { at: 4_500 * US_PER_MS },
+      caption:
+        'Both tables are resolved, and both wait. The owner knows of no schema change: only the lock says that one may come.',
+    },
+    {
+      id: 'resolved',
+      on: { kind: 'puller.lock-resolved', nth: 1 },
+      caption: 'The lock has outlived its TTL, and a capture rolls it back. All tables flow again.',
+    },
+    {
+      id: 'again',
+      on: { kind: 'ddl.done', nth: 1 },
+      caption: 'The link is back, and the server finishes the job, at a later commit ts.',
+    },
+  ],
+});

@@ -1,0 +1,58 @@
+import { US_PER_S } from '../../model/time.ts';
+import { QUEUE_CONFIG } from './queue-parts.ts';
+import { story } from './story.ts';
+import { bankAndJournal, ddlAt, OWNER_APART, tablesInto } from './table-parts.ts';
+
+export const lostAlter = story({
+  id: 'ddl-lost-alter',
+  title: 'The lost ALTER',
+  shows:
+    'The owner stores the checkpoint of a schema change and dies before MySQL has it. The next owner cannot tell whether it was executed, so it executes it. An owner that began after the checkpoint would skip it for good.',
+  seed: 4,
+  untilUs: 30 * US_PER_S,
+  stopWhenDrained: true,
+  cluster: tablesInto('mysql://root@mysql-1:3306/'),
+  config: QUEUE_CONFIG,
+  workload: bankAndJournal(8),
+  commands: [
+    ...OWNER_APART,
+    {
+      at: 3 * US_PER_S,
+      do: 'fault',
+      id: 'cut',
+      fault: 'cut-link',
+      with: { from: 'capture-a', to: 'mysql-1' },
+    },
+    { ...ddlAt(3_200), op: 'addColumn', table: 'journal', column: 'fee', default: 0 },
+    { at: 6 * US_PER_S, do: 'kill', process: 'capture-a' },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'capture-a is the owner and executes schema changes. capture-b writes the rows.',
+    },
+    {
+      id: 'sent',
+      on: { kind: 'ddl.sent', nth: 1 },
+      caption: 'etcd holds the checkpoint of ADD COLUMN, and the owner sends it. Its link to MySQL is cut.',
+    },
+    {
+      id: 'dies',
+      on: { at: 6 * US_PER_S },
+      caption:
+        'The owner dies. The checkpoint says that all rows before the change have arrived, and nothing about the change.',
+    },
+    {
+      id: 'again',
+      on: { kind: 'ddl.sent', nth: 2 },
+      caption:
+        'The new owner finds the stored barrier equal to the checkpoint, so it sends the change again.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'MySQL has the column, and the rows that use it.',
+    },
+  ],
+});

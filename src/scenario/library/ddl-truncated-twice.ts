@@ -1,0 +1,56 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { QUEUE_CONFIG } from './queue-parts.ts';
+import { story } from './story.ts';
+import { bankAndJournal, ddlAt, OWNER_APART, tablesInto } from './table-parts.ts';
+
+export const truncatedTwice = story({
+  id: 'ddl-truncated-twice',
+  title: 'Truncated twice',
+  shows:
+    'New rows have reached MySQL after a TRUNCATE, but the checkpoint still stands at it when the owner resigns. The stored barrier tells the next owner that TRUNCATE is over. Executed again, it would wipe the new rows.',
+  seed: 4,
+  untilUs: 30 * US_PER_S,
+  stopWhenDrained: true,
+  cluster: tablesInto('mysql://root@mysql-1:3306/'),
+  config: QUEUE_CONFIG,
+  workload: bankAndJournal(9),
+  commands: [
+    ...OWNER_APART,
+    // Reports reach the owner late, so the checkpoint stays at the TRUNCATE while later rows go out.
+    {
+      at: 3 * US_PER_S,
+      do: 'fault',
+      id: 'slow',
+      fault: 'slow-link',
+      with: { from: 'capture-b', to: 'capture-a', ways: 'one', addUs: 1_500 * US_PER_MS },
+    },
+    { ...ddlAt(3_200), op: 'truncateTable', table: 'journal' },
+    { at: 8_700 * US_PER_MS, do: 'resignOwner' },
+    { at: 8_700 * US_PER_MS, do: 'heal', id: 'slow' },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'capture-a is the owner and executes schema changes. capture-b writes the rows, and its reports become slow.',
+    },
+    {
+      id: 'truncated',
+      on: { kind: 'ddl.finished', nth: 1 },
+      caption:
+        'MySQL has executed TRUNCATE. The owner stores a barrier beyond it before any later row may go out.',
+    },
+    {
+      id: 'resigns',
+      on: { kind: 'owner.elected', nth: 2 },
+      caption:
+        'New rows are in MySQL, and the checkpoint is still at TRUNCATE. The new owner reads the barrier, and does not repeat it.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'The journal was truncated once, and has every row that came afterwards.',
+    },
+  ],
+});
