@@ -8,7 +8,7 @@ const INFO = {
   id: 'key-guard',
   title: 'A memory lock stands below every write in flight',
   words:
-    'When a write gets its timestamp, its store holds a memory lock for it with a smaller one, and keeps it until the write was applied or refused.',
+    'When a write gets its timestamp, its store holds a memory lock for it with a smaller one, and keeps it until the write was applied or refused. On a lock-free store the write enters the log in the same step instead.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
   kinds: [
     'raw.locked',
@@ -27,6 +27,8 @@ interface Stamped {
   readonly request: number;
   /** Place in the log, 0 before it is proposed. */
   index: number;
+  /** Without a lock: the queue item in which it was stamped, and must be proposed. */
+  readonly item: number | null;
 }
 
 interface StoreWrites {
@@ -58,19 +60,30 @@ class KeyGuard extends CheckBase {
         locked.set(event.request, event.ts);
         return;
       case 'raw.stamped': {
-        const { request, ts } = event;
+        const { request, ts, lockFree = false } = event;
         const lockTs = locked.get(request) ?? 0;
         locked.delete(request);
-        stamped.set(ts, { region, request, index: 0 });
+        stamped.set(ts, { region, request, index: 0, item: lockFree ? record.item : null });
         this.evaluations++;
-        if (lockTs > 0 && lockTs < ts) return;
+        if (lockFree || (lockTs > 0 && lockTs < ts)) return;
         const what = lockTs === 0 ? 'key-guard.no-lock' : 'key-guard.lock-not-earlier';
         report(this.violation(record, region, store, [what, region, request, store, ts]));
         return;
       }
       case 'raw.proposed': {
         const write = stamped.get(event.ts);
-        if (write !== undefined) write.index = event.index;
+        if (write === undefined) return;
+        if (write.index === 0 && write.item !== null && write.item !== record.item)
+          report(
+            this.violation(record, region, store, [
+              'key-guard.no-lock',
+              region,
+              write.request,
+              store,
+              event.ts,
+            ]),
+          );
+        write.index = event.index;
         return;
       }
       case 'raw.unlocked':

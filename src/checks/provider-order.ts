@@ -12,7 +12,7 @@ const INFO = {
   words:
     'A store hands out timestamps in ascending order, after a flush only from the batch the flush fetched, and after a failed flush none that it had cached before.',
   source: 'tikv: components/causal_ts/src/tso.rs',
-  kinds: ['process.started', 'tso.granted', 'ts.flushed', 'ts.flush-failed', 'raw.locked'],
+  kinds: ['process.started', 'tso.granted', 'ts.flushed', 'ts.flush-failed', 'raw.locked', 'raw.stamped'],
 } as const satisfies CheckInfo;
 
 /** What a store's next timestamp must be above, and why. */
@@ -53,6 +53,9 @@ class ProviderOrder extends CheckBase {
       case 'raw.locked':
         this.onIssued(event, record, report);
         return;
+      case 'raw.stamped':
+        if (event.lockFree === true) this.onIssued(event, record, report);
+        return;
     }
   }
 
@@ -68,7 +71,7 @@ class ProviderOrder extends CheckBase {
     if (ts > (this.floors.get(process) ?? NONE).ts) this.floors.set(process, { ts, why });
   }
 
-  private onIssued(event: EventOf<'raw.locked'>, record: TraceRecord, report: Report): void {
+  private onIssued(event: EventOf<'raw.locked' | 'raw.stamped'>, record: TraceRecord, report: Report): void {
     const { store, ts, region } = event;
     const floor = this.floors.get(record.by) ?? NONE;
     if (floor.ts >= 0) this.evaluations++;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Ts } from '../model/ts.ts';
 import { casChain } from './cas-chain.ts';
 import { keyGuard } from './key-guard.ts';
 import { judge, TraceBuilder } from './testing.ts';
@@ -79,6 +80,16 @@ describe('the key guard', () => {
       'Region 1: request 7 on store 1 got 0 ms · 11 for its data, while its memory lock has the same timestamp: a resolved ts may reach it',
     ]);
     expect(judge(keyGuard, trace().locked(1, 2, 7, 10).stamped(1, 1, 7, 11)).words).toHaveLength(1);
+  });
+
+  it('accepts a lock-free write only if it is proposed in the step that stamps it', () => {
+    const stamped = (history: TraceBuilder) =>
+      history.add({ kind: 'raw.stamped', store: 1, region: 1, request: 7, ts: 11 as Ts, lockFree: true });
+    const atOnce = trace().atOnce((history) => proposed(stamped(history)));
+    expect(judge(keyGuard, atOnce)).toMatchObject({ words: [], evaluations: 1 });
+    expect(judge(keyGuard, proposed(stamped(trace()))).words).toEqual([
+      'Region 1: request 7 on store 1 got 0 ms · 11 for its data, while its store holds no memory lock for it',
+    ]);
   });
 
   it('reports a lock that is dropped before the write was applied', () => {

@@ -20,6 +20,7 @@ const INFO = {
     'ts.led',
     'region.destroyed',
     'raw.locked',
+    'raw.stamped',
     'client.acked',
     'client.failed',
     'raw.proposed',
@@ -79,7 +80,10 @@ class StampedUnderLeadership extends CheckBase {
       case 'region.destroyed':
         this.standings.delete(event.region, event.store);
         return;
+      case 'raw.stamped':
       case 'raw.locked': {
+        // A write with a lock took its first timestamp for that.
+        if (event.kind === 'raw.stamped' && event.lockFree !== true) return;
         const { leads, synced, term } = this.standing(event.region, event.store);
         const stamp: Stamp = { store: event.store, ts: event.ts, leads, synced, term };
         const others = this.stamps.get(event.request);

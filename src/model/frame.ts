@@ -178,8 +178,8 @@ export interface RegionRow {
 }
 
 export interface InFlightWrite {
-  /** A memory lock exists only on this store. A transaction's lock is part of the Region's data. */
-  readonly lock: 'memory' | 'transaction';
+  /** A memory lock exists only on this store. A transaction's lock is part of the Region's data. A lock-free store takes none. */
+  readonly lock: 'memory' | 'transaction' | 'none';
   /** For a transaction, its start ts. */
   readonly ts: Ts;
   readonly key: string;

@@ -2,6 +2,7 @@ import { assert } from '../../base/assert.ts';
 import type { AzId, PeerId, RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Peer, Region } from '../../model/region.ts';
+import type { RawResolvedTs } from '../../model/settings/cdc.ts';
 
 /** A Region of the new cluster and the store whose peer campaigns first. */
 export interface PlacedRegion {
@@ -16,6 +17,7 @@ export interface StorePlace {
   readonly az: AzId;
   /** It holds a learner of every Region, and no voter. */
   readonly learners?: boolean;
+  readonly rawResolvedTs?: RawResolvedTs;
   readonly offline?: boolean;
 }
 

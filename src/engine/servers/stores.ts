@@ -50,12 +50,13 @@ export function addStores(
   const sizes = new Map(
     placed.flatMap(({ region, given }) => (given === undefined ? [] : [[region.id, given]])),
   );
-  for (const { id: storeId, az, learners } of stores) {
+  for (const { id: storeId, az, learners, rawResolvedTs } of stores) {
     const process = storeProcess(storeId);
     const options: StoreOptions = {
       ...{ process, storeId, cluster, az, config, rules, pd, storeProcesses, strings },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
       ...(learners === true ? { learners } : {}),
+      ...(rawResolvedTs === undefined ? {} : { rawResolvedTs }),
       ...(sizes.size > 0 ? { sizes } : {}),
       bootstrap: regions.filter((region) => hasPeerOn(region, storeId)),
       campaign: placed.filter((entry) => entry.leaderStore === storeId).map((entry) => entry.region.id),

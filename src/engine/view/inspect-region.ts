@@ -224,17 +224,19 @@ function regionFacts(row: RegionRow): InspectionFact[] {
     fact('tide', 'locks', row.inFlightTotal, 'memory lock'),
   ];
   if (row.heldBy !== null) facts.push(fact('tide', 'heldBy', row.heldBy, 'resolved ts'));
-  for (const write of row.inFlight.slice(0, 5))
-    facts.push(
-      fact(
-        write.lock === 'memory' ? 'memoryLocks' : 'transactionLocks',
-        verbatim(write.key),
-        ['inspect.lock', formatTs(write.ts), formatDuration(write.sinceUs)],
-        write.lock === 'memory' ? 'memory lock' : 'start ts',
-      ),
-    );
+  for (const { lock, key, ts, sinceUs } of row.inFlight.slice(0, 5)) {
+    const [group, term] = IN_FLIGHT[lock];
+    facts.push(fact(group, verbatim(key), ['inspect.lock', formatTs(ts), formatDuration(sinceUs)], term));
+  }
   return facts;
 }
+
+/** By the kind of lock: the group of the fact, and its term in the glossary. */
+const IN_FLIGHT = {
+  memory: ['memoryLocks', 'memory lock'],
+  transaction: ['transactionLocks', 'start ts'],
+  none: ['unappliedWrites', 'resolved ts'],
+} as const;
 
 /** The group as its leader has it, and the term and vote of each replica. */
 function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): InspectionFact[] {

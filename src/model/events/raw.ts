@@ -106,8 +106,8 @@ export type RawEvent =
     }
   /** A memory lock (key guard) held down resolved ts between `ts` and the write's apply. */
   | { kind: 'raw.locked'; store: StoreId; region: RegionId; request: number; ts: Ts }
-  /** A write got the timestamp of its data; it is proposed later, or refused. */
-  | { kind: 'raw.stamped'; store: StoreId; region: RegionId; request: number; ts: Ts }
+  /** A write got the timestamp of its data; it is proposed later, or refused. `lockFree`: it has no lock, and must be proposed at once. */
+  | { kind: 'raw.stamped'; store: StoreId; region: RegionId; request: number; ts: Ts; lockFree?: true }
   /** The memory lock of the write stamped `ts` is dropped. */
   | { kind: 'raw.unlocked'; store: StoreId; region: RegionId; request: number; ts: Ts }
   /** A read met a version whose time is over by this store's clock, and takes the key for absent. */

@@ -1,6 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import { bytes, count, MIB, oneOf, rhythm, time } from './setting.ts';
 
+export const RAW_RESOLVED_TS = ['memory-lock', 'lock-free'] as const;
+export type RawResolvedTs = (typeof RAW_RESOLVED_TS)[number];
+
 export const CDC = {
   /** cdc.min-ts-interval 1 s; 0.2 s in TiKV 6.5.0 only. With faster clocks: What TiKV 6.5.0 ships (tikv#12839). */
   minTsIntervalUs: rhythm(1 * US_PER_S, 200 * US_PER_MS),
@@ -25,4 +28,9 @@ export const CDC = {
    * are then above the candidate.
    */
   checkLeader: oneOf(['beforeMinTs', 'afterMinTs'], 'afterMinTs'),
+  /**
+   * What keeps a resolved ts below raw writes in flight: a memory lock for each, as shipped, or the order of the Region's log
+   * (docs/protocols/change-data-capture.md#resolved-ts-without-locks).
+   */
+  rawResolvedTs: oneOf(RAW_RESOLVED_TS, 'memory-lock'),
 };

@@ -17,6 +17,7 @@ export type HeldSentences = {
   'held.no-timestamp': [stillUs: number];
   'held.no-quorum': [stillUs: number];
   'held.memory-lock': [key: string, region: RegionId, store: StoreId, sinceUs: number];
+  'held.unapplied-write': [key: string, region: RegionId, store: StoreId, sinceUs: number];
   'held.transaction-lock': [startTs: Ts, key: string, sinceUs: number];
   'held.feed-congested': [messages: number, capture: CaptureId, stillUs: number];
   'held.endpoint-busy': [tasks: number, stillUs: number];
@@ -64,6 +65,8 @@ export const heldWords: WordsFor<HeldSentences> = {
   'held.no-quorum': (stillUs) => `CheckLeader: no quorum agrees that this store leads${unchanged(stillUs)}`,
   'held.memory-lock': (key, region, store, sinceUs) =>
     `memory lock of key "${key}" in Region ${region} on store ${store}, in flight for ${formatDuration(sinceUs)}`,
+  'held.unapplied-write': (key, region, store, sinceUs) =>
+    `write of key "${key}" in Region ${region} on store ${store}, not applied after ${formatDuration(sinceUs)}`,
   'held.transaction-lock': (startTs, key, sinceUs) =>
     `transaction lock of start ts ${formatTs(startTs)} on "${key}", since ${formatDuration(sinceUs)}`,
   'held.feed-congested': (messages, capture, stillUs) =>

@@ -96,6 +96,7 @@ const LABELS = {
   mayStampWrites: 'may stamp writes',
   members: 'members',
   memoryLocks: 'memory locks',
+  unappliedWrites: 'writes not yet applied',
   merge: 'merge',
   message: 'message',
   moreMessages: 'more messages',

@@ -4,6 +4,7 @@ import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { Precautions } from '../../model/recovery.ts';
 import type { TraceKind } from '../../model/trace.ts';
 import type { WorkloadSpec } from '../workloads/index.ts';
+import type { RawResolvedTs } from '../../model/settings/cdc.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 
 /**
@@ -82,6 +83,8 @@ export interface ClusterSpec {
 export interface StoreSpec {
   readonly az: string;
   readonly learners?: boolean;
+  /** In place of `config.cdc.rawResolvedTs`. */
+  readonly rawResolvedTs?: RawResolvedTs;
   /** PD is emptying it from the start. */
   readonly offline?: boolean;
   /** Its id in the real cluster that the document was made of. */

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { SystemConfig } from '../../model/config.ts';
+import { RAW_RESOLVED_TS } from '../../model/settings/cdc.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
 import type { Setting, SettingKind } from '../../model/settings/setting.ts';
 import { REDO_DEFAULTS, REDO_FLUSH_MIN_US, SYNCPOINT_ALIGNMENTS } from '../../model/recovery.ts';
@@ -72,6 +73,7 @@ const store = section({
   az: name,
   learners: v.exactOptional(flag),
   offline: v.exactOptional(flag),
+  rawResolvedTs: v.exactOptional(oneOf(RAW_RESOLVED_TS)),
   realId: v.exactOptional(amount),
 });
 const storeIds = (min: number) => list(whole(1, LIMITS.stores), LIMITS.replicas, min);

@@ -50,7 +50,7 @@ const TOPICS: Readonly<Record<GroupId, Partial<Record<Level, string>>>> = {
     intermediate: `owner-switch lost-lease zombie-writer span-hot-key two-feeds one-lock-holds-all stuck-quorum slow-capture silent-store
       collected-too-early both-directions`,
     advanced: `former-owner late-status address-reused merged-away scan-meets-split rts-before-init merge-subscribed-twice one-batch-twice
-      merge-resolved-ts split-behind-leader stale-leader`,
+      merge-resolved-ts split-behind-leader stale-leader rts-lock-free`,
   },
   sinks: {
     beginner: 'mq-consumer storage-sink sql-sink many-changefeeds',

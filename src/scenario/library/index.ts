@@ -31,6 +31,7 @@ import { mergedAway } from './merged-away.ts';
 import { slowCapture } from './slow-capture.ts';
 import { stuckQuorum } from './stuck-quorum.ts';
 import { oneLockHoldsAll } from './one-lock-holds-all.ts';
+import { rtsLockFree } from './rts-lock-free.ts';
 import { fullHands } from './full-hands.ts';
 import { zombieWriter } from './zombie-writer.ts';
 import { twoFeeds } from './two-feeds.ts';
@@ -88,6 +89,7 @@ const STORIES: readonly ScenarioDoc[] = [
   twoFeeds,
   zombieWriter,
   oneLockHoldsAll,
+  rtsLockFree,
   stuckQuorum,
   slowCapture,
   mergedAway,

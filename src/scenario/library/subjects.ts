@@ -19,7 +19,7 @@ const STORIES: Readonly<Record<SubjectId, string>> = {
     merge-generations merge-rollback-minority merge-restart merge-crash-in-snapshot merge-meets-transfer deaf-leader lonely-candidate
     vote-before-disk rawkv-case-3-1-split rawkv-case-3-2-merge ycsb-a nemesis-tikv large huge`,
   tide: `resolved-ts h3-flush-too-early h4b-stamped-then-deposed h8-lock-after-ts one-lock-holds-all stuck-quorum stuck-lock silent-store
-    stale-leader split-behind-leader merge-resolved-ts merge-subscribed-twice merged-away scan-meets-split rts-before-init busy-feed
+    rts-lock-free stale-leader split-behind-leader merge-resolved-ts merge-subscribed-twice merged-away scan-meets-split rts-before-init busy-feed
     late-feed two-feeds slow-capture address-reused locks-before-feed txn-lock-holds-resolved-ts dr-store-outage`,
   clocks: `hlc-transfer hlc-split hlc-merge hlc-unapplied h1-transfer-without-flush h2-flush-too-late h4a-stamped-before-elected
     h5-merge-without-flush h6-merge-on-one-store h7-snapshot-without-max-ts h10-failed-flush h11-pd-falls-back h12-clear-after-insert

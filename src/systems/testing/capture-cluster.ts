@@ -79,6 +79,7 @@ export const CONFIG: SystemConfig = {
     sinkMemoryQuotaBytes: 512 << 20,
     streamWindowBytes: 2 << 20,
     checkLeader: 'afterMinTs',
+    rawResolvedTs: 'memory-lock',
   },
   ticdc: {
     changefeedBackoffUs: 10_000_000,

@@ -77,6 +77,7 @@ export const TEST_CONFIG: SystemConfig = {
     sinkMemoryQuotaBytes: 512 << 20,
     streamWindowBytes: 2 << 20,
     checkLeader: 'afterMinTs',
+    rawResolvedTs: 'memory-lock',
   },
   ticdc: {
     changefeedBackoffUs: 10_000_000,

@@ -3,6 +3,7 @@ import type { Context } from '../../sim/actor.ts';
 import type { RegisterStore, TsoResponse } from '../pd/msg.ts';
 import { heartbeatPd } from './raftstore/pd-reports.ts';
 import { onPdLost } from './raftstore/pd-tasks.ts';
+import { onProposalBatch } from './raftstore/propose.ts';
 import type { Store } from './raftstore/state.ts';
 import { onFlushed } from './raftstore/sync.ts';
 import type { RawService } from './rawkv/service.ts';
@@ -41,6 +42,7 @@ function onTimestamps(s: Store, raw: RawService, ready: readonly TsReady[], ctx:
   for (const done of ready) {
     const { waiter } = done;
     if (waiter.type === 'flush') onFlushed(s, done, ctx);
+    else if (waiter.type === 'proposal') onProposalBatch(s, waiter.work, waiter.attempts, done.error, ctx);
     else raw.onBatch(waiter.from, waiter.message, waiter.attempts, done.error, ctx);
   }
 }

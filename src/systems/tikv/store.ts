@@ -435,7 +435,7 @@ export class StoreActor implements Actor {
 
   /** A store that joins the cluster of this one, with nothing yet. */
   newcomer(place: Pick<StoreOptions, 'process' | 'storeId' | 'az' | 'rng' | 'address'>): StoreActor {
-    const { diskLost: _ownDisk, ...options } = this.s.options;
+    const { diskLost: _ownDisk, rawResolvedTs: _ownSetting, ...options } = this.s.options;
     return new StoreActor({ ...options, ...place, bootstrap: [], campaign: [] });
   }
 

@@ -7,18 +7,18 @@ import type { PdMembers, TsoRequest, TsoResponse } from '../pd/msg.ts';
 import type { RenewOutcome, TsoCall } from '../timestamps/index.ts';
 import { BatchTsoProvider, GET_TS_ATTEMPTS_MAX, HybridClock } from '../timestamps/index.ts';
 import type { ReceivedWrite } from './msg.ts';
+import type { ProposalWork } from './raftstore/command.ts';
 
 /** Who waits for timestamps. */
 export type TsWaiter =
   /** A leader that may not stamp before its flush. */
   | { readonly type: 'flush'; readonly region: RegionId; readonly term: number; readonly version: number }
-  /** A write that found the cache used up. */
-  | {
-      readonly type: 'write';
-      readonly from: ProcessId;
-      readonly message: ReceivedWrite;
-      readonly attempts: number;
-    };
+  | (WaitingWrite & { readonly attempts: number });
+
+/** A write that found the cache used up: in the storage layer, or as it was to be proposed. */
+type WaitingWrite =
+  | { readonly type: 'write'; readonly from: ProcessId; readonly message: ReceivedWrite }
+  | { readonly type: 'proposal'; readonly work: ProposalWork };
 
 /** A waiter that is done, and how. */
 export interface TsReady {
@@ -89,9 +89,9 @@ export class StoreTimestamps {
   }
 
   /** False when the write has waited often enough (TsoBatchUsedUp). */
-  waitForBatch(from: ProcessId, message: ReceivedWrite, attempts: number, ctx: Context): boolean {
+  waitForBatch(write: WaitingWrite, attempts: number, ctx: Context): boolean {
     if (attempts >= GET_TS_ATTEMPTS_MAX) return false;
-    this.request(false, { type: 'write', from, message, attempts: attempts + 1 }, ctx);
+    this.request(false, { ...write, attempts: attempts + 1 }, ctx);
     return true;
   }
 

@@ -11,6 +11,7 @@ import type { Status } from '../../raft/index.ts';
 import { blame } from './cdc/blame.ts';
 import type { CdcEndpoint } from './cdc/endpoint.ts';
 import type { Peer } from './raftstore/peer.ts';
+import { unappliedWrites } from './raftstore/propose.ts';
 import type { Store } from './raftstore/state.ts';
 import { decodeLock } from './txn-records.ts';
 
@@ -80,10 +81,14 @@ export function viewStore(s: Store, cdc: CdcEndpoint, nowUs: number): StoreView 
 
 function writesInFlight(s: Store, nowUs: number): Map<RegionId, InFlightWrite[]> {
   const byRegion = new Map<RegionId, InFlightWrite[]>();
-  for (const guard of s.locks.all()) {
+  const lock = s.lockFree ? 'none' : 'memory';
+  const guards = s.lockFree
+    ? [...s.peers.values()].flatMap((peer) => [...unappliedWrites(peer)])
+    : s.locks.all();
+  for (const guard of guards) {
     const list = byRegion.get(guard.region);
     const { ts, key, sinceUs } = guard;
-    const write: InFlightWrite = { lock: 'memory', ts, key, sinceUs: nowUs - sinceUs };
+    const write: InFlightWrite = { lock, ts, key, sinceUs: nowUs - sinceUs };
     if (list === undefined) byRegion.set(guard.region, [write]);
     else list.push(write);
   }

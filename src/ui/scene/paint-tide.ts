@@ -213,7 +213,7 @@ function paintWrites(ctx: Brush, layout: TideLayout, colours: Palette): void {
     const r = Math.min(2.6, Math.max(1, box.w / 3));
     for (const { write, x, y } of writes) {
       // A write of the store is a dot, the lock of a transaction a square.
-      if (write.lock !== 'memory') ctx.rect(x - r, y - r, 2 * r, 2 * r);
+      if (write.lock === 'transaction') ctx.rect(x - r, y - r, 2 * r, 2 * r);
       else {
         ctx.moveTo(x + r, y);
         ctx.arc(x, y, r, 0, Math.PI * 2);

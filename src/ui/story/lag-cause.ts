@@ -44,6 +44,7 @@ function partiesOf(frame: Frame, feed: ChangefeedRow, says: Held): [EntityRef | 
     case 'held.region-not-initialized':
       return [refTo.region(says[1]), [says[2]]];
     case 'held.memory-lock':
+    case 'held.unapplied-write':
       return [refTo.peer(says[2], says[3]), []];
     case 'held.no-owner':
     case 'held.on-no-capture':

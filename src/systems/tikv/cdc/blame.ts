@@ -24,6 +24,8 @@ export function blame(s: Store, cdc: CdcEndpoint, peer: Peer, nowUs: number): He
   if (lastRound.unconfirmed.includes(id)) return ['held.no-quorum', stillUs];
   const guard = lastRound.heldBy;
   if (guard !== null) return ['held.memory-lock', guard.key, guard.region, s.storeId, nowUs - guard.sinceUs];
+  const write = lastRound.unapplied.find(({ region }) => region === id);
+  if (write !== undefined) return ['held.unapplied-write', write.key, id, s.storeId, nowUs - write.sinceUs];
   const lock = cdc.oldestLock(id);
   if (lock !== null)
     return ['held.transaction-lock', lock.startTs, decodeRawKey(lock.key), nowUs - lock.sinceUs];

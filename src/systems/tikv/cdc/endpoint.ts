@@ -171,7 +171,7 @@ export class CdcEndpoint implements RaftstoreObserver {
         onBatch(c, task.region, task.observeId, task.commands, ctx);
         return;
       case 'min-ts':
-        publish(c, task.candidate, withoutHeld(c, task.regions, n), ctx);
+        publish(c, { ...task, regions: withoutHeld(c, task.regions, n) }, ctx);
         return;
     }
   }
@@ -213,7 +213,7 @@ export class CdcEndpoint implements RaftstoreObserver {
   private onRound(resolved: Resolved | null, ctx: Context): void {
     if (resolved === null) return;
     if (this.c.rules.fifoEndpoint) this.c.enqueue({ kind: 'min-ts', ...resolved }, ctx);
-    else publish(this.c, resolved.candidate, resolved.regions, ctx);
+    else publish(this.c, resolved, ctx);
   }
 }
 

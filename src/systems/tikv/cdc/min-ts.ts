@@ -1,3 +1,4 @@
+import { EMPTY } from '../../../base/lists.ts';
 import type { RegionId, StoreId } from '../../../model/ids.ts';
 import { hasQuorum, isVoter } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -7,28 +8,24 @@ import type { KeyGuard } from '../locks.ts';
 import type { CheckLeader, LeaderInfo } from '../msg.ts';
 import { commandOf } from '../raftstore/command.ts';
 import type { Peer } from '../raftstore/peer.ts';
+import { unappliedWrites } from '../raftstore/propose.ts';
 import type { Store } from '../raftstore/state.ts';
 import type { CdcRules } from './rules.ts';
 
 /** One attempt to advance resolved ts (docs/protocols/change-data-capture.md#resolved-ts). */
-export interface Round {
+export interface Round extends Candidate {
   readonly id: number;
   readonly startedUs: number;
-  readonly candidate: Ts;
   /** Regions still to be confirmed, with the stores that agreed so far. */
   readonly open: ReadonlyMap<RegionId, readonly StoreId[]>;
   readonly confirmed: readonly RegionId[];
   /** Stores that were asked and have not answered. */
   readonly silent: readonly StoreId[];
-  /** The guard that kept the candidate down, null when the provider's ts was the smallest. */
-  readonly heldBy: KeyGuard | null;
 }
 
 /** How the last round ended, for the blame line. */
-export interface RoundResult {
+export interface RoundResult extends Candidate {
   readonly atUs: number;
-  readonly candidate: Ts;
-  readonly heldBy: KeyGuard | null;
   readonly unconfirmed: readonly RegionId[];
   /** The store had no timestamp, so there was no candidate at all. */
   readonly withoutTs: boolean;
@@ -38,16 +35,29 @@ export interface RoundResult {
 export interface Candidate {
   readonly candidate: Ts;
   readonly heldBy: KeyGuard | null;
+  /** Of a lock-free store: the oldest write in flight of each Region that has one. It holds back that Region alone. */
+  readonly unapplied: readonly KeyGuard[];
 }
 
 /** Null when there is no timestamp. */
-export function chooseCandidate(s: Store, rules: Pick<CdcRules, 'globalMinLock'>): Candidate | null {
+export function chooseCandidate(
+  s: Store,
+  regions: readonly RegionId[],
+  rules: Pick<CdcRules, 'globalMinLock'>,
+): Candidate | null {
   const ts0 = s.timestamps.getTs();
   if (ts0 === null) return null;
   s.locks.updateMaxTs(ts0);
   const oldest = rules.globalMinLock ? s.locks.oldest() : null;
   const heldBy = oldest !== null && oldest.ts < ts0 ? oldest : null;
-  return { candidate: heldBy === null ? ts0 : minTs(ts0, heldBy.ts), heldBy };
+  const unapplied =
+    s.lockFree && rules.globalMinLock ? regions.flatMap((id) => oldestUnapplied(s, id)) : EMPTY;
+  return { candidate: heldBy === null ? ts0 : minTs(ts0, heldBy.ts), heldBy, unapplied };
+}
+
+function oldestUnapplied(s: Store, region: RegionId): KeyGuard | readonly [] {
+  const peer = s.peers.get(region);
+  return (peer === undefined ? undefined : unappliedWrites(peer).next().value) ?? [];
 }
 
 /**
@@ -66,7 +76,7 @@ export function startRound(
   rules: CdcRules,
   ctx: Context,
 ): Round | null {
-  const chosen = chooseCandidate(s, rules);
+  const chosen = chooseCandidate(s, regions, rules);
   if (chosen === null) return null;
   const confirmed: RegionId[] = [];
   const open = new Map<RegionId, readonly StoreId[]>();

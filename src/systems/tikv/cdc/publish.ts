@@ -4,6 +4,7 @@ import type { Ts } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { StreamId } from './channel.ts';
 import { sendResolved } from './feed.ts';
+import type { Resolved } from './rounds.ts';
 import type { CdcState } from './state.ts';
 
 /** What one message of resolved ts is about. */
@@ -15,13 +16,15 @@ interface Group {
 }
 
 /** Tells every subscriber in one message per stream and ts. */
-export function publish(c: CdcState, candidate: Ts, regions: readonly RegionId[], ctx: Context): void {
+export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved, ctx: Context): void {
+  const limits = new Map(unapplied.map(({ region, ts }) => [region, ts]));
   const groups = new Map<string, Group>();
   for (const region of regions) {
     const delegate = c.delegates.get(region);
     if (delegate === undefined) continue;
+    const raw = minTs(candidate, limits.get(region) ?? candidate);
     // A transaction whose lock stands may commit at any ts above its start.
-    const ts = c.rules.trackLocks ? minTs(candidate, delegate.locks.minTs()) : candidate;
+    const ts = c.rules.trackLocks ? minTs(raw, delegate.locks.minTs()) : raw;
     for (const downstream of delegate.downstreams) {
       const ready = downstream.state === 'normal' || !c.rules.noRtsBeforeInit;
       if (!ready || ts <= downstream.resolvedTs) continue;

@@ -1,25 +1,24 @@
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
-import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Context, Timer } from '../../../sim/actor.ts';
 import type { CheckLeader, CheckLeaderResponse } from '../msg.ts';
 import { wakeRegions } from '../raftstore/hibernate.ts';
 import type { Store } from '../raftstore/state.ts';
 import { acknowledge, agrees, chooseCandidate, startRound } from './min-ts.ts';
-import type { Round, RoundResult } from './min-ts.ts';
+import type { Candidate, Round, RoundResult } from './min-ts.ts';
 import type { CdcRules } from './rules.ts';
 
 const NO_ROUND: RoundResult = {
   atUs: 0,
   candidate: TS_ZERO,
   heldBy: null,
+  unapplied: [],
   unconfirmed: [],
   withoutTs: false,
 };
 
-/** What a round came to: this candidate holds for these Regions. */
-export interface Resolved {
-  readonly candidate: Ts;
+/** What a round came to: this candidate holds for these Regions, but for those with an older write in flight. */
+export interface Resolved extends Pick<Candidate, 'candidate' | 'unapplied'> {
   readonly regions: readonly RegionId[];
 }
 
@@ -103,11 +102,14 @@ export class Rounds {
     if (round === null) return null;
     this.open = null;
     const late = this.s.options.config.cdc.checkLeader === 'beforeMinTs';
-    const { candidate, heldBy } = late ? (chooseCandidate(this.s, this.rules) ?? NO_ROUND) : round;
+    const { candidate, heldBy, unapplied } = late
+      ? (chooseCandidate(this.s, round.confirmed, this.rules) ?? NO_ROUND)
+      : round;
     this.last = {
       atUs: ctx.monotonicUs(),
       candidate,
       heldBy,
+      unapplied,
       unconfirmed: [...round.open.keys()],
       withoutTs: false,
     };
@@ -115,7 +117,7 @@ export class Rounds {
     wakeRegions(this.s, this.last.unconfirmed);
     const elapsed = ctx.monotonicUs() - round.startedUs;
     this.arm(Math.max(0, this.s.options.config.cdc.minTsIntervalUs - elapsed), ctx);
-    return round.confirmed.length === 0 ? null : { candidate, regions: round.confirmed };
+    return round.confirmed.length === 0 ? null : { candidate, unapplied, regions: round.confirmed };
   }
 
   clone(store: Store): Rounds {

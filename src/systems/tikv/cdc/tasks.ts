@@ -1,7 +1,7 @@
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
-import type { Ts } from '../../../model/ts.ts';
 import type { CdcError, CdcRegister, CheckLeader } from '../msg.ts';
 import type { ObservedCommand } from '../raftstore/observers.ts';
+import type { Resolved } from './rounds.ts';
 import type { Scan } from './delegate.ts';
 import type { ScanChunk } from './scan.ts';
 
@@ -28,7 +28,7 @@ export type Task =
       readonly observeId: number;
       readonly commands: readonly ObservedCommand[];
     }
-  | { readonly kind: 'min-ts'; readonly candidate: Ts; readonly regions: readonly RegionId[] };
+  | ({ readonly kind: 'min-ts' } & Resolved);
 
 /** A task with its place in the FIFO. */
 export interface Queued {

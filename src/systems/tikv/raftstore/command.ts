@@ -126,14 +126,20 @@ export interface PendingWrite extends Caller {
   readonly sourceTs: readonly Ts[];
   /** When it came to the storage layer (monotonic µs). */
   readonly receivedUs: number;
+  /** How often the raftstore had no timestamp for it. */
+  readonly attempts?: number;
 }
 
-/** A stamped write that the storage layer's worker hands to the raftstore (docs/protocols/raw-writes.md#steps-of-a-raw-write, S5). */
-export interface StorageWork {
-  readonly kind: 'storage';
+/** A write, and the peer that is to propose it. */
+export interface ProposalWork {
   readonly region: RegionId;
   readonly peer: PeerId;
   readonly write: PendingWrite;
+}
+
+/** A stamped write that the storage layer's worker hands to the raftstore (docs/protocols/raw-writes.md#steps-of-a-raw-write, S5). */
+export interface StorageWork extends ProposalWork {
+  readonly kind: 'storage';
   /** Without R-LOCK-BEFORE-TS the memory lock is taken only now, with this ts; TS_ZERO: it is there already. */
   readonly lateGuardTs: Ts;
 }

@@ -1,14 +1,15 @@
-import { must } from '../../../base/assert.ts';
 import { EMPTY, pushed } from '../../../base/lists.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import { encodeTsSuffix } from '../../../model/key.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
+import type { BusyReason } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { answerWrite, epochNotMatch, notLeader } from '../errors.ts';
+import type { KeyGuard } from '../locks.ts';
 import type { RegionError } from '../msg.ts';
 import { writeCommand } from './command.ts';
-import type { Command, PendingWrite, StorageWork } from './command.ts';
+import type { Command, PendingWrite, ProposalWork } from './command.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 import { traceTxn } from './trace-txn.ts';
@@ -16,7 +17,7 @@ import { persistFirst } from './unpersisted.ts';
 import { commitEagerly } from './urgent.ts';
 
 /** The storage layer's worker is done with a stamped write: it waits for the raftstore's turn. */
-export function onStorageWork(s: Store, work: StorageWork, ctx: Context): void {
+export function onStorageWork(s: Store, work: ProposalWork, ctx: Context): void {
   const peer = s.peers.get(work.region);
   if (peer === undefined || peer.id !== work.peer) {
     failWrite(s, work.region, work.write, { type: 'RegionNotFound', region: work.region }, ctx);
@@ -33,9 +34,12 @@ export function proposeWrites(s: Store, peer: Peer, ctx: Context): void {
   const accepted: PendingWrite[] = [];
   for (const write of writes) {
     const error = refusal(s, peer, write);
-    if (error === null)
-      accepted.push(s.timestamps.clock === null ? write : stampAtPropose(s, peer, write, ctx));
-    else failWrite(s, peer.region.id, write, error, ctx);
+    if (error !== null) {
+      failWrite(s, peer.region.id, write, error, ctx);
+      continue;
+    }
+    const stamped = s.stampsAtPropose ? stampAtPropose(s, peer, write, ctx) : write;
+    if (stamped !== null) accepted.push(stamped);
   }
   if (accepted.length === 0) return;
   const first = peer.raft.lastIndex + 1;
@@ -60,20 +64,58 @@ export function proposeWrites(s: Store, peer: Peer, ctx: Context): void {
 
 /**
  * Generation `hlc` stamps here, in the raftstore, and tracks the write from here on: no resolved ts of this store
- * reaches it before it is applied.
+ * reaches it before it is applied. A lock-free store stamps here too, and tracks nothing. Null: the write got no timestamp.
  */
-function stampAtPropose(s: Store, peer: Peer, write: PendingWrite, ctx: Context): PendingWrite {
+function stampAtPropose(s: Store, peer: Peer, write: PendingWrite, ctx: Context): PendingWrite | null {
   // A transaction has its timestamps from PD.
   if (write.command.type === 'txn') return write;
-  const ts = must(s.timestamps.getTs(), 'a clock that is ready');
   const { version, request, pairs } = write.command;
-  const below = (ts - 1) as Ts;
   const region = peer.region.id;
-  s.locks.lock(ts, { region, key: pairs[0]?.key ?? '', ts: below, sinceUs: ctx.monotonicUs() });
-  ctx.trace({ kind: 'raw.locked', store: s.storeId, region, request, ts: below });
-  ctx.trace({ kind: 'raw.stamped', store: s.storeId, region, request, ts });
+  // The store may have been elected again since the storage layer looked.
+  if (s.rules.syncGate && !peer.sync.synced) {
+    failWrite(s, region, write, { type: 'MaxTimestampNotSynced' }, ctx);
+    return null;
+  }
+  const ts = s.timestamps.getTs();
+  if (ts === null) {
+    const work = { region, peer: peer.id, write };
+    if (!s.timestamps.waitForBatch({ type: 'proposal', work }, write.attempts ?? 0, ctx))
+      failWrite(s, region, write, { type: 'TsoBatchUsedUp', reason: ['busy.timestamps-used-up'] }, ctx);
+    return null;
+  }
+  if (s.lockFree) ctx.trace({ kind: 'raw.stamped', store: s.storeId, region, request, ts, lockFree: true });
+  else {
+    const below = (ts - 1) as Ts;
+    s.locks.lock(ts, { region, key: pairs[0]?.key ?? '', ts: below, sinceUs: ctx.monotonicUs() });
+    ctx.trace({ kind: 'raw.locked', store: s.storeId, region, request, ts: below });
+    ctx.trace({ kind: 'raw.stamped', store: s.storeId, region, request, ts });
+  }
   const stamped = pairs.map((pair) => ({ ...pair, storageKey: pair.storageKey + encodeTsSuffix(ts) }));
   return { ...write, command: writeCommand(version, request, ts, stamped) };
+}
+
+/** Timestamps came, or did not, for a write that found the cache used up as it was to be proposed. */
+export function onProposalBatch(
+  s: Store,
+  work: ProposalWork,
+  attempts: number,
+  reason: BusyReason | null,
+  ctx: Context,
+): void {
+  if (reason === null) onStorageWork(s, { ...work, write: { ...work.write, attempts } }, ctx);
+  else failWrite(s, work.region, work.write, { type: 'TsoBatchUsedUp', reason }, ctx);
+}
+
+/**
+ * The raw writes that a peer has proposed and not applied, each with the largest resolved ts that it allows. Where they are
+ * stamped at propose, the first has the smallest.
+ */
+export function* unappliedWrites({ proposals, region }: Peer): Generator<KeyGuard, undefined> {
+  for (const { write } of proposals) {
+    const { command, receivedUs: sinceUs } = write;
+    if (command.type === 'write')
+      yield { region: region.id, key: command.pairs[0]?.key ?? '', ts: (command.ts - 1) as Ts, sinceUs };
+  }
 }
 
 /** Why a stamped write may no longer be proposed. */

@@ -8,6 +8,7 @@ import { ruleOn } from '../../../model/config.ts';
 import type { AzId, ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region, RegionEpoch } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
+import type { RawResolvedTs } from '../../../model/settings/cdc.ts';
 import type { Context, Message } from '../../../sim/actor.ts';
 import type {
   Entry,
@@ -57,6 +58,8 @@ export interface StoreOptions {
   readonly address?: ProcessId | undefined;
   /** It holds learners only. */
   readonly learners?: true;
+  /** In place of the cluster's setting. */
+  readonly rawResolvedTs?: RawResolvedTs;
   /** It has no disk any more. */
   readonly diskLost?: true;
   /** Where the values of all stores are kept: replicas have the same ones. */
@@ -296,6 +299,16 @@ export class Store {
 
   get storeId(): StoreId {
     return this.options.storeId;
+  }
+
+  /** Raw writes take no memory lock (docs/protocols/change-data-capture.md#resolved-ts-without-locks). */
+  get lockFree(): boolean {
+    return (this.options.rawResolvedTs ?? this.options.config.cdc.rawResolvedTs) === 'lock-free';
+  }
+
+  /** The raftstore gives raw writes their timestamps, and not the storage layer. */
+  get stampsAtPropose(): boolean {
+    return this.timestamps.clock !== null || this.lockFree;
   }
 
   peer(region: RegionId): Peer {

@@ -107,7 +107,7 @@ export class RawService {
     }
     const stamp = this.takeStamp(peer, message.request, message.pairs[0]?.key ?? '', ctx);
     if (stamp === null) {
-      if (!s.timestamps.waitForBatch(from, message, attempts, ctx)) {
+      if (!s.timestamps.waitForBatch({ type: 'write', from, message }, attempts, ctx)) {
         this.refuseWrite(from, message, { type: 'TsoBatchUsedUp', reason: ['busy.timestamps-used-up'] }, ctx);
       }
       return;
@@ -116,10 +116,10 @@ export class RawService {
     this.queue(peer, { from, request, call, receivedUs, pairs }, stamp, 0, ctx);
   }
 
-  /** S2 … S4. Generation `hlc` leaves it to the raftstore. Null: the cache is used up. */
+  /** S2 … S4. Generation `hlc` and a lock-free store leave it to the raftstore. Null: the cache is used up. */
   takeStamp(peer: Peer, request: number, key: string, ctx: Context): Stamp | null {
     const { s } = this;
-    if (s.timestamps.clock !== null) return UNSTAMPED;
+    if (s.stampsAtPropose) return UNSTAMPED;
     const guardTs = s.timestamps.getTs();
     const dataTs = guardTs === null || !s.rules.secondTs ? guardTs : s.timestamps.getTs();
     if (guardTs === null || dataTs === null) return null;
@@ -171,10 +171,10 @@ export class RawService {
     ctx.enqueue(STORAGE_LANE, work, this.costUs(), peer.tag);
   }
 
-  /** What a write costs a worker of the storage layer: one timestamp and no memory lock in generation `hlc`. */
+  /** What a write costs a worker of the storage layer: one timestamp and no memory lock where the raftstore stamps. */
   private costUs(): number {
     const { storageUs, stampUs, guardUs } = this.s.options.config.store;
-    return storageUs + (this.s.timestamps.clock === null ? 2 * stampUs + guardUs : stampUs);
+    return storageUs + (this.s.stampsAtPropose ? stampUs : 2 * stampUs + guardUs);
   }
 
   private lock(region: RegionId, request: number, key: string, ts: Ts, dataTs: Ts, ctx: Context): void {

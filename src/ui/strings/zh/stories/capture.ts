@@ -135,6 +135,17 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
       healed: 'store 1 又 apply，锁消失，其上每个 Region 立即前进。',
     },
   },
+  'rts-lock-free': {
+    title: '不给每个写加锁的 resolved ts',
+    shows:
+      'store 1 给每个 RawKV 写加 memory lock，与 TiKV 相同。store 2 不加锁：它在提议时才打时间戳，所以 Region 日志中第一个未 apply 的写就是最旧的。两个 store 各有一个写卡住。锁拖住 store 1 的所有 Region；store 2 上只有该写所在的 Region 等待。',
+    beats: {
+      start: 'store 1 领导 Region 1 与 2，给每个写加锁。store 2 领导 Region 3 与 4，不加锁。',
+      stuck: 'Region 2 与 4 停止 apply，各有一个写在途。',
+      apart: 'store 1 上的锁也拖住了 Region 1。store 2 上只有 Region 4 在等，Region 3 继续前进。',
+      healed: '两个写都已 apply，所有 Region 追上。两种方式下 resolved ts 都没有越过在途的写。',
+    },
+  },
   'stuck-quorum': {
     title: '写能提交，resolved ts 停住',
     shows:

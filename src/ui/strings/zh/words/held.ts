@@ -14,6 +14,8 @@ export const heldZh: WordsFor<HeldSentences> = {
   'held.no-quorum': (stillUs) => `CheckLeader：没有多数派同意这个 store 是 leader${unchanged(stillUs)}`,
   'held.memory-lock': (key, region, store, sinceUs) =>
     `store ${store} 上 Region ${region} 中键 "${key}" 的 memory lock，已在途 ${formatDuration(sinceUs)}`,
+  'held.unapplied-write': (key, region, store, sinceUs) =>
+    `store ${store} 上 Region ${region} 中键 "${key}" 的写，${formatDuration(sinceUs)} 后仍未 apply`,
   'held.transaction-lock': (startTs, key, sinceUs) =>
     `"${key}" 上 start ts 为 ${formatTs(startTs)} 的事务锁，已持续 ${formatDuration(sinceUs)}`,
   'held.feed-congested': (messages, capture, stillUs) =>

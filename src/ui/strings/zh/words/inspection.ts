@@ -94,6 +94,7 @@ const LABELS: Readonly<Record<Label, string>> = {
   mayStampWrites: '可给写盖时间戳',
   members: '成员',
   memoryLocks: 'memory lock',
+  unappliedWrites: '尚未 apply 的写',
   merge: '合并',
   message: '消息',
   moreMessages: '更多消息',

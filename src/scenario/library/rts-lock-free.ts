@@ -1,0 +1,68 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { ScenarioCommand } from '../document/document.ts';
+import { BARE_CONFIG, CAPTURED } from './captured.ts';
+import { story } from './story.ts';
+
+const STALLED_US = 2 * US_PER_S;
+const HEALED_US = 5 * US_PER_S;
+
+/** The store stops applying a Region, and a put of `key` stays in flight there. */
+function stuckWrite(store: number, region: number, key: string): ScenarioCommand[] {
+  const id = `slow-apply-${region}`;
+  const where = { process: `store-${store}`, lane: 'apply', region };
+  return [
+    { at: STALLED_US, do: 'fault', id, fault: 'stall-lane', with: where },
+    { at: STALLED_US + 200 * US_PER_MS, do: 'put', key, value: 'stuck' },
+    { at: HEALED_US, do: 'heal', id },
+  ];
+}
+
+const ledBy = (leader: number) => ({ voters: [1, 2, 3], leader, mib: 0, keys: 0 });
+
+export const rtsLockFree = story({
+  id: 'rts-lock-free',
+  title: 'Resolved ts without a lock per write',
+  shows:
+    'Store 1 takes a memory lock for each RawKV write, as TiKV does. Store 2 takes none: it stamps a write as it proposes it, so the first unapplied write in a ' +
+    'Region’s log is the oldest. One write gets stuck on each store. The lock holds back every Region of store 1; on store 2 only the write’s own Region waits.',
+  seed: 12,
+  cluster: {
+    ...CAPTURED,
+    stores: [{ az: 'az-1' }, { az: 'az-2', rawResolvedTs: 'lock-free' }, { az: 'az-3' }],
+    splitKeys: ['g', 'm', 's'],
+    regions: [ledBy(1), ledBy(1), ledBy(2), ledBy(2)],
+  },
+  config: BARE_CONFIG,
+  commands: [
+    ...stuckWrite(1, 2, 'h'),
+    ...stuckWrite(2, 4, 'x'),
+    ...['b', 'n'].map((key): ScenarioCommand => ({ at: 3 * US_PER_S, do: 'put', key, value: 'fine' })),
+  ].sort((a, b) => a.at - b.at),
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'Store 1 leads Regions 1 and 2, and locks each write. Store 2 leads Regions 3 and 4, and takes no locks.',
+    },
+    {
+      id: 'stuck',
+      on: { kind: 'raw.proposed', nth: 1 },
+      caption: 'Regions 2 and 4 stop applying, each with one write in flight.',
+    },
+    {
+      id: 'apart',
+      on: { at: 3_500 * US_PER_MS },
+      caption:
+        'The lock on store 1 holds back Region 1 as well. On store 2 only Region 4 waits, and Region 3 goes on.',
+    },
+    {
+      id: 'healed',
+      on: { at: HEALED_US },
+      caption:
+        'Both writes are applied, and all Regions catch up. Neither way let a resolved ts pass a write in flight.',
+    },
+  ],
+  untilUs: 7 * US_PER_S,
+  rate: 0.4,
+});
