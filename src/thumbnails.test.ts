@@ -27,6 +27,7 @@ const MOMENTS: Readonly<Record<string, number>> = {
   'async-commit': 2.8,
   'az-move': 2.5,
   'ckpt-backfill': 9,
+  'ckpt-barrier-rpc': 7.2,
   'ckpt-two-databases': 5.3,
   'ckpt-upload-fails': 4.3,
   'ckpt-view-fails': 7.5,

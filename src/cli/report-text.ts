@@ -76,17 +76,20 @@ export function reportText(report: Report): string {
   return `${sections.join('\n\n')}\n`;
 }
 
-function streamText({ id, scope, views, restarts, logKeptBytes, rowsRepeated }: StreamReport): string {
+function streamText(stream: StreamReport): string {
+  const { id, scope, barrierRpc, barrierMs, views, restarts, logKeptBytes, rowsRepeated } = stream;
   const time = (ms: number | null = null) => (ms === null ? '—' : seconds(ms));
-  const rows = views.map(({ name, committedEpoch, lagMs, feedLagMs, heldBy }) => [
+  const rows = views.map(({ name, committedEpoch, safeEpoch, lagMs, feedLagMs, heldBy }) => [
     name,
     String(committedEpoch ?? '—'),
+    String(safeEpoch ?? '—'),
     ...[lagMs?.p50, lagMs?.p99, feedLagMs].map(time),
     heldBy ?? '',
   ]);
   return [
     `streaming cluster ${id}: scope ${scope}, at most ${bytesText(logKeptBytes)} of log, ${grouped(rowsRepeated)} rows repeated`,
-    table([['view', 'epoch', 'age p50', 'age p99', 'feed lag', ''], ...rows], [1, 2, 3, 4]),
+    table([['view', 'epoch', 'safe epoch', 'age p50', 'age p99', 'feed lag', ''], ...rows], [1, 2, 3, 4, 5]),
+    `barriers by ${barrierRpc === 'unary' ? 'unary calls' : 'stream'}: collected after p50 ${time(barrierMs?.p50)}, p99 ${time(barrierMs?.p99)}`,
     ...restarts.map(
       ({ atMs, cause, tookMs, affected }) =>
         `restart at ${seconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${seconds(tookMs)}`}: ${affected.join(', ')}`,

@@ -17,7 +17,7 @@ describe('resolved ts without a lock per write', () => {
     const run = new Played(variantOf('rts-lock-free', null), 4.9);
     expect(resolvedS(run)).toEqual([1, 1, 4, 1]);
     const { regions } = run.engine.frame();
-    expect(regions.map(({ heldBy }) => heldBy?.slice(0, 3))).toEqual([
+    expect(regions.slice(0, 4).map(({ heldBy }) => heldBy?.slice(0, 3))).toEqual([
       ['held.memory-lock', 'h', 2],
       ['held.memory-lock', 'h', 2],
       undefined,

@@ -67,7 +67,8 @@ function ofStorage(view: StoredView, cluster: Cluster): Chain {
 /** The first view on the way of the barrier that has not reported it. */
 function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain {
   const { meta, world, spec } = cluster;
-  const holder = meta.sharesOf(barrier).find(({ share }) => !share.collected)?.view;
+  const open = meta.sharesOf(barrier).filter(({ share }) => !share.collected);
+  const holder = (open.find(({ share }) => share.stage === 'injecting') ?? holderAmong(open, cluster))?.view;
   if (holder === undefined)
     return [['late.commit', metaOf(spec.id), world.now - (meta.commit?.sinceUs ?? world.now)]];
   // It may be busy with later rows, but this barrier waits for the upload.
@@ -78,6 +79,15 @@ function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain 
   return holder === view
     ? cause
     : [['late.waits', holder.name, cluster.processOf(holder), world.now - barrier.injectedUs], ...cause];
+}
+
+/** A unary call answers for all actors of a node at once, so meta's list also has those that are done with the barrier. */
+function holderAmong<T extends { readonly view: StoredView; readonly share: Pending }>(
+  open: readonly T[],
+  cluster: Cluster,
+): T | undefined {
+  if (cluster.spec.barrierRpc === 'stream') return open[0];
+  return open.find(({ view, share }) => cluster.actorOf(view)?.owes(share.epoch) ?? true) ?? open[0];
 }
 
 function ofActor(view: StoredView, cluster: Cluster): Chain {

@@ -3,7 +3,14 @@ import { FEED } from '../../model/streaming/spec.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { namesOf } from '../../systems/streaming/meta/state.ts';
-import { cursorOn, isTable, logBytesOf, readersOf, upstreamsOf } from '../../systems/streaming/version.ts';
+import {
+  cursorOn,
+  isTable,
+  logBytesOf,
+  readersOf,
+  safeEpochOf,
+  upstreamsOf,
+} from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
 import { clustersOf, processesOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
@@ -16,6 +23,7 @@ export function streamRows(doc: ScenarioDoc, world: World): StreamRow[] {
     return {
       id: spec.id,
       params: meta.version.params,
+      barrierRpc: spec.barrierRpc,
       policy: frontend.session.policy,
       processes: processesOf(spec).map((id) => ({ id, health: world.process(id).health })),
       views: viewRows(cluster),
@@ -36,6 +44,7 @@ export function viewRows(cluster: Cluster): ViewRow[] {
     graph: graphs.find((graph) => graph.includes(view))?.[0]?.name ?? view.name,
     state: stateOf(view, cluster),
     committed: view.committed,
+    safe: safeEpochOf(view),
     ready: cluster.meta.job(view).pending.filter(({ collected }) => collected).length,
     rows: view.history.at(-1)?.rows ?? 0,
     ageUs: cluster.ageUs(view),

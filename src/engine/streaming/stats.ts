@@ -24,11 +24,14 @@ class ViewStats {
   taken = 0;
   marks: readonly { readonly epoch: Epoch; readonly taken: number }[] = [];
   saved = 0;
+  /** When it got each barrier that is not collected. */
+  readonly injectedAt = new Map<Epoch, SimTime>();
 }
 
 class ClusterStats {
   readonly views = new Map<ViewName, ViewStats>();
   readonly restarts: StreamReport['restarts'][number][] = [];
+  readonly barrierUs = new Sketch();
   logKeptBytes = 0;
   rowsRepeated = 0;
   private readonly down = new Set<ViewName>();
@@ -36,10 +39,18 @@ class ClusterStats {
   observe(at: SimTime, event: StreamEvent): void {
     if (event.kind === 'stream.published') this.logKeptBytes = Math.max(this.logKeptBytes, event.logBytes);
     else if (event.kind === 'stream.restarting') this.onRestarting(at, event);
+    else if (event.kind === 'stream.injected')
+      for (const view of event.views) this.views.get(view)?.injectedAt.set(event.epoch, at);
+    else if (event.kind === 'stream.collected') this.onCollected(at, event);
     else if (event.kind === 'stream.running') this.onBack(at, event.views);
     else if (event.kind === 'stream.dropped') this.onBack(at, [event.view]);
     else if (event.kind === 'stream.defined') this.views.set(event.view, new ViewStats());
     else if ('view' in event) this.onWork(event, this.views.get(event.view) ?? new ViewStats());
+  }
+
+  private onCollected(at: SimTime, { views, epoch }: EventOf<'stream.collected'>): void {
+    this.barrierUs.add(at - (this.views.get(views[0] ?? '')?.injectedAt.get(epoch) ?? at));
+    for (const view of views) this.views.get(view)?.injectedAt.delete(epoch);
   }
 
   /** Further attempts belong to the restart that is under way. */
@@ -64,6 +75,7 @@ class ClusterStats {
       this.rowsRepeated += view.taken - view.saved;
       view.taken = view.saved;
       view.marks = [];
+      view.injectedAt.clear();
     } else if (event.kind === 'stream.committed' || event.kind === 'stream.backfilled') {
       const committed = 'epoch' in event ? event.epoch : 0;
       view.saved = view.marks.find(({ epoch }) => epoch === committed)?.taken ?? view.saved;
@@ -100,15 +112,17 @@ export class StreamStats {
 
   report(world: World, words: Vocabulary): StreamReport[] {
     return clustersOf(this.doc, world).map((cluster) => {
-      const { id } = cluster.spec;
-      const { views, restarts, logKeptBytes, rowsRepeated } = this.clusters.get(id) ?? new ClusterStats();
+      const { id, barrierRpc } = cluster.spec;
+      const { views, restarts, barrierUs, logKeptBytes, rowsRepeated } =
+        this.clusters.get(id) ?? new ClusterStats();
       const ms = (sketch: Sketch, percent: number) => (sketch.quantile(percent) ?? 0) / US_PER_MS;
-      const rows = viewRows(cluster).map(({ name, state, committed, heldBy }) => {
+      const rows = viewRows(cluster).map(({ name, state, committed, safe, heldBy }) => {
         const { age, feedLag } = views.get(name) ?? new ViewStats();
         return {
           name,
           state,
           committedEpoch: committed === 0 ? null : committed,
+          safeEpoch: safe === 0 ? null : safe,
           lagMs: age.count === 0 ? null : { p50: ms(age, 50), p99: ms(age, 99) },
           feedLagMs: age.count === 0 ? null : ms(feedLag, 50),
           heldBy: heldBy.length === 0 ? null : putChain(heldBy, words),
@@ -117,6 +131,8 @@ export class StreamStats {
       return {
         id,
         scope: cluster.meta.version.params.scope,
+        barrierRpc,
+        barrierMs: barrierUs.count === 0 ? null : { p50: ms(barrierUs, 50), p99: ms(barrierUs, 99) },
         views: rows,
         restarts: [...restarts],
         logKeptBytes,

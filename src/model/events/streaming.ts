@@ -36,6 +36,8 @@ export type StreamEvent =
   /** An input of a join has delivered a barrier. */
   | ({ kind: 'stream.arrived'; actor: number; input: number; epoch: Epoch } & OfView)
   | ({ kind: 'stream.passed'; actor: number; epoch: Epoch } & OfView)
+  /** With unary calls: every node has answered InjectBarrier, and meta calls BarrierComplete. */
+  | ({ kind: 'stream.inject-answered'; epoch: Epoch } & OfViews)
   | ({ kind: 'stream.collected'; epoch: Epoch; checkpoint: boolean } & OfViews)
   | { kind: 'stream.committing'; stream: string; version: number }
   /** `prev`: the epoch that its changes build on. */

@@ -2,13 +2,14 @@ import type { ProcessHealth } from '../frame.ts';
 import type { ProcessId } from '../ids.ts';
 import type { SimTime } from '../time.ts';
 import type { SqlOutcome, ViewHeld } from '../words/streaming.ts';
-import type { Epoch, Policy, RestartCause, Row, Scope, SystemParams, ViewName } from './spec.ts';
+import type { BarrierRpc, Epoch, Policy, RestartCause, Row, Scope, SystemParams, ViewName } from './spec.ts';
 import type { Cell } from '../table-row.ts';
 
 /** A streaming cluster in a frame. */
 export interface StreamRow {
   readonly id: string;
   readonly params: SystemParams;
+  readonly barrierRpc: BarrierRpc;
   readonly policy: Policy;
   readonly processes: readonly { readonly id: ProcessId; readonly health: ProcessHealth }[];
   readonly views: readonly ViewRow[];
@@ -39,6 +40,8 @@ export interface ViewRow {
   readonly graph: string;
   readonly state: 'running' | 'restarting' | 'creating' | 'catching-up' | 'truncated';
   readonly committed: Epoch;
+  /** The oldest epoch that a query can read. */
+  readonly safe: Epoch;
   /** Barriers that it has passed and reported, and that are not committed. */
   readonly ready: number;
   readonly rows: number;
@@ -73,10 +76,14 @@ export interface SqlAnswer {
 export interface StreamReport {
   readonly id: string;
   readonly scope: Scope;
+  readonly barrierRpc: BarrierRpc;
+  /** From the injection of a barrier until meta has collected it. */
+  readonly barrierMs: { readonly p50: number; readonly p99: number } | null;
   readonly views: readonly {
     readonly name: ViewName;
     readonly state: ViewRow['state'];
     readonly committedEpoch: Epoch | null;
+    readonly safeEpoch: Epoch | null;
     /** Now minus the moment when the newest change that a query sees stood in the feed, with its watermark. */
     readonly lagMs: { readonly p50: number; readonly p99: number } | null;
     /** How old that watermark was by then, median: the changefeed's share. */

@@ -21,6 +21,10 @@ export type Position = readonly (Ts | Position | null)[];
 export const SCOPES = ['global', 'database', 'connected', 'view'] as const;
 export type Scope = (typeof SCOPES)[number];
 
+/** How meta injects and collects barriers: over one long-lived stream to each node, or by two calls for each barrier. */
+export const BARRIER_RPCS = ['stream', 'unary'] as const;
+export type BarrierRpc = (typeof BARRIER_RPCS)[number];
+
 /** How a query chooses its epoch. */
 export const POLICIES = [
   'global-min',
@@ -73,6 +77,7 @@ export interface StreamingSpec extends SystemParams {
   readonly id: string;
   readonly changefeed: ChangefeedId;
   readonly computeNodes: number;
+  readonly barrierRpc: BarrierRpc;
   /** Rows that a channel takes before its sender stops. */
   readonly channelRows: number;
   /** Epochs that a reader of a log fetches ahead. */
@@ -98,6 +103,7 @@ export const DEFAULT_STREAMING = {
   inFlightBarriers: 10_000,
   maxLagEpochs: 0,
   computeNodes: 2,
+  barrierRpc: 'stream',
   channelRows: 2_048,
   logBufferEpochs: 4,
   mergeLagEpochs: 2,

@@ -1,4 +1,5 @@
 import {
+  BARRIER_RPCS,
   DEFAULT_STREAMING as D,
   DEFAULT_VIEW,
   SCOPES,
@@ -29,6 +30,7 @@ const cluster = section({
   inFlightBarriers: or(count, D.inFlightBarriers),
   maxLagEpochs: or(whole(0, MAX.count), D.maxLagEpochs),
   computeNodes: or(whole(1, MAX.nodes), D.computeNodes),
+  barrierRpc: or(oneOf(BARRIER_RPCS), D.barrierRpc),
   channelRows: or(count, D.channelRows),
   logBufferEpochs: or(count, D.logBufferEpochs),
   mergeLagEpochs: or(count, D.mergeLagEpochs),

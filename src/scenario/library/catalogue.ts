@@ -74,7 +74,7 @@ const TOPICS: Readonly<Record<GroupId, Partial<Record<Level, string>>>> = {
   streaming: {
     beginner: 'ckpt-whole-way ckpt-slow-view ckpt-global-vs-partial',
     intermediate: 'ckpt-view-fails ckpt-two-databases ckpt-backfill',
-    advanced: 'ckpt-upload-fails ckpt-query-epoch ckpt-retention',
+    advanced: 'ckpt-upload-fails ckpt-query-epoch ckpt-retention ckpt-barrier-rpc',
   },
   rawkv: {
     intermediate:

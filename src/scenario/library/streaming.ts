@@ -1,4 +1,4 @@
-import { DEFAULT_VIEW, SCOPES } from '../../model/streaming/spec.ts';
+import { DEFAULT_VIEW, metaOf, nodeOf, SCOPES } from '../../model/streaming/spec.ts';
 import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CLUSTER } from '../document/defaults.ts';
@@ -21,6 +21,17 @@ function sideBySide(views: readonly ViewSpec[], changes: Partial<StreamingSpec> 
     stream(views, { ...changes, id: 'global', scope: 'global' }),
     stream(views, { ...changes, id: 'partial', scope: 'view' }),
   ];
+}
+
+/** Meta is far from its compute nodes, so that each round trip can be seen. */
+function farFromMeta(id: string): ScenarioCommand[] {
+  return [1, 2].map((node) => ({
+    at: s(2.5),
+    do: 'fault',
+    id: `far-${id}-${node}`,
+    fault: 'slow-link',
+    with: { from: metaOf(id), to: nodeOf(id, node), addUs: 200 * US_PER_MS },
+  }));
 }
 
 export const STREAMING_STORIES: readonly ScenarioDoc[] = [
@@ -413,6 +424,54 @@ export const STREAMING_STORIES: readonly ScenarioDoc[] = [
       },
     ],
   }),
+  streamingStory(
+    [
+      stream([accounts, levels, total], { id: 'stream' }),
+      stream([accounts, levels, total], { id: 'unary', barrierRpc: 'unary' }),
+    ],
+    {
+      id: 'ckpt-barrier-rpc',
+      title: 'Barriers by two calls or over one stream',
+      shows:
+        'Two streaming clusters have the same views. In one, meta keeps a stream open to each compute node. In the other it makes two calls for each barrier, ' +
+        'InjectBarrier and BarrierComplete, as RisingWave did until 2024. The calls take two round trips, and a node cannot report a failure until it is asked.',
+      untilUs: s(12),
+      commands: [
+        ...farFromMeta('stream'),
+        ...farFromMeta('unary'),
+        { at: s(6.7), do: 'failActor', view: 'total' },
+      ],
+      beats: [
+        {
+          id: 'start',
+          on: { at: 0 },
+          caption:
+            'The first cluster injects and collects barriers over a stream, the second by two calls. Both are equally fresh.',
+        },
+        {
+          id: 'far',
+          on: { at: s(2.5) },
+          caption: 'Messages between meta and the compute nodes now take 200 ms each way.',
+        },
+        {
+          id: 'trips',
+          on: { at: s(4.5) },
+          caption:
+            'A barrier takes one round trip on the stream, and two by calls. The second cluster publishes each epoch later.',
+        },
+        {
+          id: 'fails',
+          on: { at: s(6.7) },
+          caption: 'The actor of “total” fails in both. On the stream its node says so at once.',
+        },
+        {
+          id: 'asked',
+          on: { kind: 'stream.restarting', nth: 2 },
+          caption: 'With calls, meta learns of it only when the next InjectBarrier returns an error.',
+        },
+      ],
+    },
+  ),
   streamingStory(
     SCOPES.map((scope) =>
       stream([accounts, levels, alike, ledger, auditTotal], {

@@ -35,7 +35,7 @@ const STORIES: Readonly<Record<SubjectId, string>> = {
   key: `read-across-split read-before-own-term deposed-reader forgotten-lease lease-in-merge late-heartbeat h9-cas-order one-batch-twice`,
   copies: `rawkv-case-1 rawkv-case-2-between rawkv-case-2-after br-restore-then-follow collected-too-early old-observation`,
   views: `ckpt-whole-way ckpt-slow-view ckpt-global-vs-partial ckpt-view-fails ckpt-two-databases ckpt-backfill ckpt-upload-fails
-    ckpt-query-epoch ckpt-retention nemesis-streaming`,
+    ckpt-query-epoch ckpt-retention ckpt-barrier-rpc nemesis-streaming`,
 };
 
 export const SUBJECTS: ReadonlyMap<string, SubjectId> = new Map(

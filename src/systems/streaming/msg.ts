@@ -69,6 +69,26 @@ export interface Opening {
   readonly snapshots: readonly (readonly string[])[];
 }
 
+/** An actor has passed a barrier, and its upload is durable. */
+export interface Collected {
+  readonly actor: ActorId;
+  readonly epoch: Epoch;
+  readonly upload: Upload | null;
+}
+
+/** The two unary calls, each about all actors that a graph has on one node. */
+export interface InjectBarrier {
+  readonly kind: 'stream.inject-barrier';
+  readonly barrier: number;
+  readonly actors: readonly { readonly actor: ActorId; readonly barrier: Barrier }[];
+}
+
+export interface BarrierComplete {
+  readonly kind: 'stream.barrier-complete';
+  readonly epoch: Epoch;
+  readonly actors: readonly ActorId[];
+}
+
 export type ToActor = { actor: ActorId } & (
   | { kind: 'stream.connect'; outlets: readonly Outlet[] }
   | { kind: 'stream.inject'; barrier: Barrier }
@@ -78,6 +98,8 @@ export type ToActor = { actor: ActorId } & (
 
 export type ToNode =
   | ToActor
+  | InjectBarrier
+  | BarrierComplete
   | { kind: 'stream.open'; opening: Opening }
   | { kind: 'stream.close'; actor: ActorId }
   | { kind: 'stream.fail-actor'; actor: ActorId }
@@ -86,7 +108,9 @@ export type ToNode =
 
 export type ToMeta =
   | { kind: 'stream.opened'; actor: ActorId }
-  | { kind: 'stream.collected'; actor: ActorId; epoch: Epoch; upload: Upload | null }
+  | ({ kind: 'stream.collected' } & Collected)
+  | { kind: 'stream.inject-barrier-response'; barrier: number; actors: readonly ActorId[] }
+  | { kind: 'stream.barrier-complete-response'; reports: readonly Collected[] }
   | { kind: 'stream.failed'; actors: readonly ActorId[]; cause: RestartCause; culprit: string }
   | { kind: 'stream.subscribe' }
   | { kind: 'stream.statement'; id: number; statement: SystemStatement }

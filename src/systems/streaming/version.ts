@@ -98,6 +98,11 @@ export function epochOf(view: StoredView): Epoch {
   return Math.max(view.committed, ...view.cursors);
 }
 
+/** The oldest epoch that a query can still read; 0 while there is none. */
+export function safeEpochOf({ history }: StoredView): Epoch {
+  return history[0]?.epoch ?? 0;
+}
+
 export function checkpointsAfter({ history }: StoredView, after: Epoch): readonly Checkpoint[] {
   return history.slice(history.findLastIndex(({ epoch }) => epoch <= after) + 1);
 }

@@ -9,6 +9,7 @@ const CALM = {
   rowUs: 1,
   state: 'running',
   committed: 0,
+  safe: 0,
   ready: 0,
   rows: 0,
   ageUs: 0,

@@ -21,6 +21,8 @@ export const streamLines: LinesFor<StreamEvent['kind']> = {
   'stream.arrived': ({ stream, view, epoch, input }) =>
     `${stream}: input ${input} of ${view} delivers barrier ${epoch}`,
   'stream.passed': ({ stream, view, epoch }) => `${stream}: ${view} passes barrier ${epoch}`,
+  'stream.inject-answered': ({ stream, views, epoch }) =>
+    `${stream}: InjectBarrier ${epoch} is answered for ${views.join(', ')}; meta calls BarrierComplete`,
   'stream.collected': ({ stream, views, epoch }) =>
     `${stream}: meta has collected barrier ${epoch} from ${views.join(', ')}`,
   'stream.committing': ({ stream, version }) => `${stream}: meta begins to commit version ${version}`,

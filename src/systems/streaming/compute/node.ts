@@ -6,9 +6,10 @@ import type { Actor, Context, Message, Timer } from '../../../sim/actor.ts';
 import type { FetchResponse } from '../../broker/msg.ts';
 import type { ObjectResponse } from '../../object-store/msg.ts';
 import { sized } from '../msg.ts';
-import type { ActorId, Opening, ToNode } from '../msg.ts';
+import type { ActorId, Collected, Opening, ToNode } from '../msg.ts';
 import { StreamServer } from '../server.ts';
 import type { StorageTimer } from '../storage.ts';
+import { BarrierCalls } from './barrier-calls.ts';
 import { StreamActor } from './stream-actor.ts';
 import type { ChunkTimer, Post } from './stream-actor.ts';
 
@@ -20,6 +21,9 @@ export class ComputeNode extends StreamServer implements Actor {
   readonly actors = new Map<ActorId, StreamActor>();
   /** By id of a view that was slowed. That is in the nature of its work, so it outlasts a crash. */
   private costs = new Map<number, number>();
+  /** Null where meta keeps a stream open to this node. */
+  private readonly calls =
+    this.env.spec.barrierRpc === 'unary' ? new BarrierCalls(metaOf(this.env.spec.id)) : null;
   private uploadFails = false;
   /** An actor has sent to another of this node. */
   private posted = false;
@@ -50,6 +54,15 @@ export class ComputeNode extends StreamServer implements Actor {
       }
       case 'stream.close':
         this.actors.delete(message.actor);
+        this.calls?.onClosed(message.actor);
+        break;
+      case 'stream.inject-barrier':
+        for (const each of message.actors)
+          this.actors.get(each.actor)?.receive(from, { kind: 'stream.inject', ...each });
+        this.calls?.onInject(message, ctx);
+        break;
+      case 'stream.barrier-complete':
+        this.calls?.onComplete(message);
         break;
       case 'stream.fail-actor':
         for (const actor of this.actors.values()) if (actor.id === message.actor) actor.failure = 'actor';
@@ -79,7 +92,7 @@ export class ComputeNode extends StreamServer implements Actor {
   }
 
   disconnected(peer: ProcessId, ctx: Context): void {
-    if (peer === metaOf(this.env.spec.id)) this.fail([...this.actors.keys()], 'node', ctx.self, ctx);
+    if (peer === metaOf(this.env.spec.id)) this.fail([...this.actors.values()], 'node', ctx.self, ctx);
     for (const actor of this.actors.values())
       if (actor.outputs.some(({ to }) => to.process === peer)) actor.failure = 'channel';
     for (const { state } of this.actors.values()) state.storage.disconnected(peer, ctx);
@@ -106,18 +119,23 @@ export class ComputeNode extends StreamServer implements Actor {
   /** All actors of a node share its uploader, which stops at its first failure. */
   private checkUploads(ctx: Context): void {
     if ([...this.actors.values()].some(({ state }) => state.storage.failed))
-      this.fail([...this.actors.keys()], 'upload', ctx.self, ctx);
+      this.fail([...this.actors.values()], 'upload', ctx.self, ctx);
   }
 
   private run(ctx: Context): void {
     const post = this.poster(ctx);
+    const collected = (report: Collected) =>
+      this.calls === null
+        ? ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.collected', ...report }))
+        : this.calls.onCollected(report);
     do {
       this.posted = false;
       for (const actor of this.actors.values()) {
-        if (actor.failure === null) actor.run(post, ctx);
-        if (actor.failure !== null) this.fail([actor.id], actor.failure, actor.opening.view.name, ctx);
+        if (actor.failure === null) actor.run(post, collected, ctx);
+        if (actor.failure !== null) this.fail([actor], actor.failure, actor.opening.view.name, ctx);
       }
     } while (this.posted);
+    this.calls?.answer(this.actors, ctx);
   }
 
   private poster(ctx: Context): Post {
@@ -128,9 +146,16 @@ export class ComputeNode extends StreamServer implements Actor {
     };
   }
 
-  private fail(actors: readonly ActorId[], cause: RestartCause, culprit: string, ctx: Context): void {
-    for (const id of actors) this.actors.delete(id);
+  private fail(failed: readonly StreamActor[], cause: RestartCause, culprit: string, ctx: Context): void {
+    const actors: ActorId[] = [];
+    for (const { id: actor, isRunning, opening } of failed) {
+      this.actors.delete(actor);
+      // Before an actor runs, its failure is the answer to the call that opened it.
+      if (this.calls === null || !isRunning) actors.push(actor);
+      else this.calls.onFailed({ actor, view: opening.view.id, cause, culprit });
+    }
     if (actors.length > 0)
       ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.failed', actors, cause, culprit }));
+    this.calls?.answer(this.actors, ctx);
   }
 }

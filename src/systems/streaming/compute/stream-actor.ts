@@ -7,7 +7,7 @@ import { US_PER_MS } from '../../../model/time.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { sized } from '../msg.ts';
-import type { ActorId, Barrier, Change, Opening, Outlet, ToActor, Upload } from '../msg.ts';
+import type { ActorId, Barrier, Change, Collected, Opening, Outlet, ToActor, Upload } from '../msg.ts';
 import type { Env } from '../server.ts';
 import { tableIn } from '../storage.ts';
 import type { Cursor } from '../storage.ts';
@@ -71,6 +71,11 @@ export class StreamActor {
     return this.feed?.ready ?? this.inputs.reduce((sum, { rows }) => sum + rows, 0);
   }
 
+  /** Meta has connected it, and gives it barriers. */
+  get isRunning(): boolean {
+    return this.phase === 'running';
+  }
+
   /** It has passed a checkpoint whose object is not durable yet. */
   get isUploading(): boolean {
     return this.passed.length > 0;
@@ -79,6 +84,11 @@ export class StreamActor {
   /** The channel that is full. */
   get blockedBy(): Outlet | undefined {
     return this.outputs.find(({ waiting }) => waiting.length > 0)?.to;
+  }
+
+  /** It has this barrier, and has not reported it yet. */
+  owes(epoch: Epoch): boolean {
+    return [...this.barriers, ...this.passed].some((each) => each.epoch === epoch);
   }
 
   receive(from: ProcessId, message: ToActor): void {
@@ -96,7 +106,7 @@ export class StreamActor {
   }
 
   /** Does all that takes no time, and begins the next chunk. */
-  run(post: Post, ctx: Context): void {
+  run(post: Post, collected: (report: Collected) => void, ctx: Context): void {
     if (this.phase === 'loading') this.load(ctx);
     if (this.phase !== 'running') return;
     for (;;) {
@@ -108,7 +118,7 @@ export class StreamActor {
       this.beginChunk(ctx);
       break;
     }
-    this.report(ctx);
+    this.report(collected);
   }
 
   endChunk({ input, place, rows }: ChunkTimer, post: Post, ctx: Context): void {
@@ -282,11 +292,11 @@ export class StreamActor {
   }
 
   /** In order, and a checkpoint only when its object is durable. */
-  private report(ctx: Context): void {
+  private report(collected: (report: Collected) => void): void {
     for (let [first] = this.passed; first !== undefined; [first] = this.passed) {
       if (first.upload !== null && this.state.storage.awaits(first.upload.path)) return;
       this.passed.shift();
-      ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.collected', actor: this.id, ...first }));
+      collected({ actor: this.id, ...first });
     }
   }
 

@@ -10,7 +10,7 @@ import { Operators } from '../operators.ts';
 import type { StateTable } from '../state-table.ts';
 import { tableIn } from '../storage.ts';
 import type { StorageClient } from '../storage.ts';
-import { isReadable, pathsAt, viewOf } from '../version.ts';
+import { isReadable, pathsAt, safeEpochOf, viewOf } from '../version.ts';
 import type { Version } from '../version.ts';
 import { readEpoch } from './read-epoch.ts';
 import type { Choice, Session } from './read-epoch.ts';
@@ -34,7 +34,7 @@ export function prepare(select: Select, version: Version, session: Session): Res
   const paths: string[][] = [];
   for (const [i, view] of views.entries()) {
     const epoch = choice.epochs[i] ?? 0;
-    const first = view.history[0]?.epoch ?? 0;
+    const first = safeEpochOf(view);
     if (epoch < first || epoch > view.committed)
       return fail(['sql.no-epoch', view.name, epoch, first, view.committed]);
     paths.push(pathsAt(view, epoch));

@@ -12,6 +12,7 @@ import type { ToMeta } from '../msg.ts';
 import { StreamServer } from '../server.ts';
 import type { Env } from '../server.ts';
 import type { Version } from '../version.ts';
+import { askForCompletion, onInjected } from './barrier-calls.ts';
 import { collect, injectDue, retire } from './barriers.ts';
 import { applyDdl } from './catalogue.ts';
 import type { Ddl } from './catalogue.ts';
@@ -58,14 +59,20 @@ export class MetaActor extends StreamServer implements Actor {
   receive(from: ProcessId, received: Message, ctx: Context): void {
     const { state } = this;
     const message = received as ToMeta | ObjectResponse;
-    const job =
-      'actor' in message ? [...state.jobs.values()].find(({ actor }) => actor === message.actor) : undefined;
     switch (message.kind) {
-      case 'stream.opened':
+      case 'stream.opened': {
+        const job = state.jobOf(message.actor);
         if (job?.phase === 'opening') job.phase = 'opened';
         break;
+      }
       case 'stream.collected':
-        if (job === undefined || !collect(state, job, message.epoch, message.upload, ctx)) return;
+        if (!collect(state, message, ctx)) return;
+        break;
+      case 'stream.inject-barrier-response':
+        onInjected(state, message.barrier, message.actors);
+        break;
+      case 'stream.barrier-complete-response':
+        for (const report of message.reports) collect(state, report, ctx);
         break;
       case 'stream.failed': {
         const failed = state.version.views.filter((view) => message.actors.includes(state.job(view).actor));
@@ -116,6 +123,7 @@ export class MetaActor extends StreamServer implements Actor {
   private proceed(ctx: Context): void {
     if (!this.serving) return;
     const { state } = this;
+    askForCompletion(state, ctx);
     retire(state);
     bringUp(state, ctx);
     injectDue(state, ctx);

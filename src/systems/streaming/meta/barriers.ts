@@ -1,10 +1,11 @@
 import { ruleOn } from '../../../model/config.ts';
 import type { Epoch } from '../../../model/streaming/spec.ts';
 import type { Context } from '../../../sim/actor.ts';
-import type { LogRead, Upload } from '../msg.ts';
+import type { Collected, LogRead } from '../msg.ts';
 import { isTied, tiedUpstreams } from '../scope.ts';
 import { checkpointsAfter, cursorOn, isTable, readersOf, upstreamsOf } from '../version.ts';
 import type { StoredView, Version } from '../version.ts';
+import { byNode, isInjecting } from './barrier-calls.ts';
 import { namesOf } from './state.ts';
 import type { Job, MetaState, Pending } from './state.ts';
 
@@ -22,6 +23,7 @@ function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: Context
   const jobs = graph.map((view) => meta.job(view));
   const [first] = graph;
   if (first === undefined || jobs.some(({ phase }) => phase !== 'running')) return null;
+  if (jobs.some(isInjecting)) return null;
   if (jobs.every(({ pending }) => pending.length >= version.params.inFlightBarriers)) return null;
   // Its snapshot may be incomplete for good.
   if (first.committed === 0 && first.creating && first.lost.length > 0) return null;
@@ -65,7 +67,8 @@ function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: Co
     checkpoint,
     held: namesOf(held),
   });
-  for (const view of graph) {
+  const unary = meta.env.spec.barrierRpc === 'unary';
+  const assignShare = (view: StoredView) => {
     const job = meta.job(view);
     const upstreams = epoch === 0 ? [] : upstreamsOf(view, meta.version);
     const reads = upstreams.map((upstream, i) =>
@@ -80,19 +83,16 @@ function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: Co
       barrier,
       injectedUs: ctx.monotonicUs(),
       cursors: job.cursors,
+      stage: unary ? 'injecting' : 'collecting',
       collected: false,
       upload: null,
     });
-    meta.tell(
-      view,
-      {
-        kind: 'stream.inject',
-        actor: job.actor,
-        barrier: { epoch, checkpoint, hold: held.includes(view), reads },
-      },
-      ctx,
-    );
-  }
+    return { actor: job.actor, barrier: { epoch, checkpoint, hold: held.includes(view), reads } };
+  };
+  if (unary)
+    for (const here of byNode(graph))
+      meta.tell(here[0], { kind: 'stream.inject-barrier', barrier, actors: here.map(assignShare) }, ctx);
+  else for (const view of graph) meta.tell(view, { kind: 'stream.inject', ...assignShare(view) }, ctx);
 }
 
 /** A reader whose log was truncated goes on passing barriers, and reads nothing. */
@@ -120,13 +120,8 @@ export function laggardOf(view: StoredView, version: Version): StoredView | unde
 }
 
 /** True when the barrier is collected from all of its views now. */
-export function collect(
-  meta: MetaState,
-  { pending }: Job,
-  epoch: Epoch,
-  upload: Upload | null,
-  ctx: Context,
-): boolean {
+export function collect(meta: MetaState, { actor, epoch, upload }: Collected, ctx: Context): boolean {
+  const pending = meta.jobOf(actor)?.pending ?? [];
   const own = pending.find((each) => each.epoch === epoch);
   if (own === undefined) return false;
   pending[pending.indexOf(own)] = { ...own, collected: true, upload };

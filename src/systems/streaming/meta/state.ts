@@ -19,6 +19,8 @@ export interface Pending {
   readonly atUs: number;
   readonly injectedUs: number;
   readonly cursors: readonly Epoch[];
+  /** Of the unary calls; on a stream it is `collecting` from the start. */
+  readonly stage: 'injecting' | 'injected' | 'collecting';
   readonly collected: boolean;
   readonly upload: Upload | null;
 }
@@ -68,6 +70,11 @@ export class MetaState {
 
   job({ name }: StoredView): Job {
     return must(this.jobs.get(name), 'job');
+  }
+
+  /** Undefined for an actor that was closed. */
+  jobOf(id: ActorId): Job | undefined {
+    return [...this.jobs.values()].find(({ actor }) => actor === id);
   }
 
   /** Views that get their barriers together. */

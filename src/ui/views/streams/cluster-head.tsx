@@ -9,7 +9,11 @@ import { useAct } from './use-act.ts';
 export const SIGNAL = { up: 'kill', down: 'restart', paused: 'resume' } as const;
 
 /** Settings and processes. A setting is changed by the statement that an operator would type. */
-export function ClusterHead({ stream: { id, params, policy, processes } }: { stream: StreamRow }) {
+export function ClusterHead({
+  stream: { id, params, barrierRpc, policy, processes },
+}: {
+  stream: StreamRow;
+}) {
   const act = useAct();
   const choice = <T extends string | number>(
     label: string,
@@ -34,6 +38,7 @@ export function ClusterHead({ stream: { id, params, policy, processes } }: { str
     <header className="streams-head">
       <h2>
         <span className="num">{id}</span> {say.streams.scopes[params.scope]}
+        {barrierRpc === 'unary' && say.streams.unary}
       </h2>
       {choice(say.streams.scope, params.scope, SCOPES, alter('scope'))}
       <span className="streams-more">

@@ -39,7 +39,7 @@ export function ViewCard({
       <span className="streams-name">
         <b>{name}</b>{' '}
         <small>
-          {committed > 0 && `epoch ${committed} · `}
+          {committed > 0 && `epoch ${committed} · ${say.streams.safe(view.safe)} · `}
           {process.slice(stream.id.length + 1)}
         </small>
       </span>{' '}

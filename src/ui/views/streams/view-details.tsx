@@ -39,6 +39,7 @@ export function ViewDetails({
     <section className="streams-details" aria-label={say.streams.view(name)}>
       <p>
         <b>{name}</b> = <span className="num">{view.sql}</span> · epoch {view.committed} ·{' '}
+        {view.safe > 0 && `${say.streams.safeEpoch(view.safe)} · `}
         {say.streams.rows(view.rows)} · {say.streams.cost(formatDuration(rowUs))}
         {logFor.length > 0 && ` · ${say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', '))}`}
       </p>

@@ -20,6 +20,8 @@ export const streamLinesZh: LinesFor<StreamEvent['kind']> = {
   'stream.arrived': ({ stream, view, epoch, input }) =>
     `${stream}：${view} 的输入 ${input} 送达 barrier ${epoch}`,
   'stream.passed': ({ stream, view, epoch }) => `${stream}：${view} 通过 barrier ${epoch}`,
+  'stream.inject-answered': ({ stream, views, epoch }) =>
+    `${stream}：${views.join(', ')} 的 InjectBarrier ${epoch} 已应答；meta 调用 BarrierComplete`,
   'stream.collected': ({ stream, views, epoch }) =>
     `${stream}：meta 已从 ${views.join(', ')} 收齐 barrier ${epoch}`,
   'stream.committing': ({ stream, version }) => `${stream}：meta 开始提交版本 ${version}`,

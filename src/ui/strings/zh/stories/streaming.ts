@@ -110,6 +110,18 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
       again: '删除并重新创建它：新的快照不需要旧日志。',
     },
   },
+  'ckpt-barrier-rpc': {
+    title: 'barrier：两次调用还是一条流',
+    shows:
+      '两个流处理集群有相同的视图。一个集群里，meta 与每个计算节点保持一条长连接的流。另一个集群里，meta 为每个 barrier 发起 InjectBarrier 和 BarrierComplete 两次调用，RisingWave 在 2024 年之前就是这样做的。调用需要两次往返，而且节点在被问到之前无法报告故障。',
+    beats: {
+      start: '第一个集群通过流注入和收集 barrier，第二个用两次调用。两者一样新。',
+      far: '现在 meta 与计算节点之间的消息单程要 200 ms。',
+      trips: '一个 barrier 在流上需要一次往返，用调用则要两次。第二个集群每个 epoch 都发布得更晚。',
+      fails: '两个集群中 total 的 actor 都失败了。在流上，它的节点立即报告。',
+      asked: '用调用时，要等下一次 InjectBarrier 返回错误，meta 才知道。',
+    },
+  },
   'nemesis-streaming': {
     title: '四种 checkpoint 范围下的随机故障',
     shows:

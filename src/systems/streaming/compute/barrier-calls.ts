@@ -1,0 +1,74 @@
+import type { ProcessId } from '../../../model/ids.ts';
+import type { RestartCause } from '../../../model/streaming/spec.ts';
+import type { Context } from '../../../sim/actor.ts';
+import { sized } from '../msg.ts';
+import type { ActorId, BarrierComplete, Collected, InjectBarrier } from '../msg.ts';
+
+interface Failure {
+  readonly actor: ActorId;
+  /** The id of its view. */
+  readonly view: number;
+  readonly cause: RestartCause;
+  readonly culprit: string;
+}
+
+/**
+ * A compute node's side of unary barrier calls (docs/streaming.md#stream-or-unary-calls). The node can only answer, so it keeps what
+ * its actors report, and why they failed, until meta asks.
+ */
+export class BarrierCalls {
+  private open: readonly BarrierComplete[] = [];
+  private reports: readonly Collected[] = [];
+  private failures: readonly Failure[] = [];
+
+  constructor(private readonly meta: ProcessId) {}
+
+  onInject({ barrier, actors }: InjectBarrier, ctx: Context): void {
+    const ids = actors.map(({ actor }) => actor);
+    if (!this.refuse(ids, ctx))
+      ctx.send(this.meta, sized({ kind: 'stream.inject-barrier-response', barrier, actors: ids }));
+  }
+
+  onComplete(call: BarrierComplete): void {
+    this.open = [...this.open, call];
+  }
+
+  onCollected(report: Collected): void {
+    this.reports = [...this.reports, report];
+  }
+
+  onFailed(failure: Failure): void {
+    this.failures = [...this.failures.filter(({ view }) => view !== failure.view), failure];
+  }
+
+  /** Meta has given up this actor, and need not be told of its failure. */
+  onClosed(id: ActorId): void {
+    this.failures = this.failures.filter(({ actor }) => actor !== id);
+  }
+
+  /** Answers each BarrierComplete whose actors have all reported, or of which one has failed. */
+  answer(running: ReadonlyMap<ActorId, unknown>, ctx: Context): void {
+    this.reports = this.reports.filter(({ actor }) => running.has(actor));
+    this.open = this.open.filter(({ epoch, actors }) => {
+      if (this.refuse(actors, ctx)) return false;
+      const awaited = actors.filter((actor) => running.has(actor));
+      const reports = this.reports.filter((each) => each.epoch === epoch && awaited.includes(each.actor));
+      if (reports.length < awaited.length) return true;
+      this.reports = this.reports.filter((each) => !reports.includes(each));
+      ctx.send(this.meta, sized({ kind: 'stream.barrier-complete-response', reports }));
+      return false;
+    });
+  }
+
+  /** A call about a failed actor ends with that error, which names all actors that it took down. */
+  private refuse(ids: readonly ActorId[], ctx: Context): boolean {
+    const first = this.failures.find(({ actor }) => ids.includes(actor));
+    if (first === undefined) return false;
+    const { cause, culprit } = first;
+    const actors = this.failures
+      .filter((each) => each.cause === cause && each.culprit === culprit)
+      .map(({ actor }) => actor);
+    ctx.send(this.meta, sized({ kind: 'stream.failed', actors, cause, culprit }));
+    return true;
+  }
+}

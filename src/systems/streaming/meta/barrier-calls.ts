@@ -1,0 +1,59 @@
+import type { Context } from '../../../sim/actor.ts';
+import type { ActorId } from '../msg.ts';
+import type { StoredView } from '../version.ts';
+import { namesOf } from './state.ts';
+import type { Job, MetaState, Pending } from './state.ts';
+
+/**
+ * Meta's side of unary barrier calls (docs/streaming.md#stream-or-unary-calls). A view's share of a barrier goes through:
+ *
+ *     injecting ──its node answers InjectBarrier──▶ injected ──so have all nodes: BarrierComplete──▶ collecting
+ *
+ * Only the newest barrier of a view can be in the first two stages.
+ */
+
+/** These views, by compute node. */
+export function byNode(views: readonly StoredView[]): [StoredView, ...StoredView[]][] {
+  const nodes = new Map<number, [StoredView, ...StoredView[]]>();
+  for (const view of views) {
+    const others = nodes.get(view.node);
+    if (others === undefined) nodes.set(view.node, [view]);
+    else others.push(view);
+  }
+  return [...nodes.values()];
+}
+
+/** Separate calls may overtake each other, so the next barrier waits until this one is injected everywhere. */
+export function isInjecting({ pending }: Job): boolean {
+  return (pending.at(-1)?.stage ?? 'collecting') !== 'collecting';
+}
+
+export function onInjected(meta: MetaState, barrier: number, actors: readonly ActorId[]): void {
+  for (const job of meta.jobs.values()) {
+    const newest = job.pending.at(-1);
+    if (actors.includes(job.actor) && newest?.barrier === barrier && newest.stage === 'injecting')
+      moveOn(job, newest, 'injected');
+  }
+}
+
+/** Calls BarrierComplete for each barrier that all of its nodes have taken. */
+export function askForCompletion(meta: MetaState, ctx: Context): void {
+  for (const { pending } of meta.jobs.values()) {
+    const newest = pending.at(-1);
+    if (newest?.stage !== 'injected') continue;
+    const shares = meta.sharesOf(newest);
+    if (shares.some(({ share }) => share.stage === 'injecting')) continue;
+    for (const { view, share } of shares) moveOn(meta.job(view), share, 'collecting');
+    const { epoch } = newest;
+    const views = shares.map(({ view }) => view);
+    ctx.trace({ kind: 'stream.inject-answered', stream: meta.stream, views: namesOf(views), epoch });
+    for (const here of byNode(views)) {
+      const actors = here.map((view) => meta.job(view).actor);
+      meta.tell(here[0], { kind: 'stream.barrier-complete', epoch, actors }, ctx);
+    }
+  }
+}
+
+function moveOn({ pending }: Job, newest: Pending, stage: Pending['stage']): void {
+  pending[pending.length - 1] = { ...newest, stage };
+}
