@@ -1,44 +1,38 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Report } from '../model/report.ts';
+import { SETTINGS } from '../model/settings/index.ts';
 import { US_PER_S } from '../model/time.ts';
-import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { libraryDoc } from '../scenario/library/index.ts';
 import { drive } from './drive.ts';
 import type { Io } from './io.ts';
+import {
+  BUILD_WORDS,
+  BUILDS,
+  compared,
+  costPercent,
+  GOAL_PERCENT,
+  medians,
+  overheadDoc,
+  THREADS,
+} from './overhead-runs.ts';
+import type { Build, Compared, Figures } from './overhead-runs.ts';
+import { overheadSweeps } from './overhead-sweeps.ts';
+import type { Sweep } from './overhead-sweeps.ts';
 import type { Parts } from './parts.ts';
-import { median } from './stats.ts';
 import { table } from './table.ts';
 
 /**
- * What capture costs those who write: the load of the story `ycsb-a`, each thread as fast as it is answered, in three
- * builds of the same cluster. Simulated time: the figures are the same on every machine.
+ * What capture costs those who write: first each build under one load with every check on, then how that moves with the load
+ * and with each modelled cost. Simulated time: the figures are the same on every machine.
  */
 
-/** Threads: enough that every store has writes of several clients in one turn. */
-const THREADS = 32;
-/** Simulated; a few thousand operations each. */
-const RUN_US = 2 * US_PER_S;
+/** Simulated; about 15,000 operations each. */
+const RUN_US = US_PER_S;
 
-const BUILDS = ['off', 'hlc', 'batch-tso'] as const;
-type Build = (typeof BUILDS)[number];
-
-const WORDS: Readonly<Record<Build, string>> = {
-  off: 'capture off',
-  hlc: 'generation A (HLC)',
-  'batch-tso': 'generation B (batch TSO)',
-};
-
-/** Goal, and claim of rfcs: text/0083-rawkv-change-data-capture.md. */
-const GOAL_PERCENT = 10;
+/** Claim of rfcs: text/0083-rawkv-change-data-capture.md. */
 const CLAIM_PERCENT = 3;
 
-interface Figures {
-  readonly opsPerS: number;
-  readonly p50Ms: number;
-  readonly p99Ms: number;
-  readonly beforeProposeMs: number;
-}
+type Row = Compared & { readonly build: Build };
 
 export async function benchOverhead(
   seeds: number,
@@ -46,78 +40,86 @@ export async function benchOverhead(
   io: Io,
   parts: Parts,
 ): Promise<Result<number>> {
-  const measured: { readonly build: Build; readonly figures: Figures }[] = [];
+  const rows: Row[] = [];
   for (const build of BUILDS) {
-    const reports: Report[] = [];
+    const runs: Figures[] = [];
     for (let seed = 1; seed <= seeds; seed++) {
-      io.err(`measuring ${WORDS[build]}, seed ${seed} of ${seeds} …\n`);
-      const report = await drive(overheadDoc(build, seed), parts, io, { progress: false });
+      io.err(`measuring ${BUILD_WORDS[build]}, seed ${seed} of ${seeds} …\n`);
+      const doc = overheadDoc({ build, threads: THREADS }, seed, RUN_US);
+      const report = await drive(doc, parts, io, { progress: false });
       if (!report.ok) return report;
-      if (!report.value.ok) return fail(`${WORDS[build]}, seed ${seed}: a check was violated`);
-      reports.push(report.value);
+      if (!report.value.ok) return fail(`${BUILD_WORDS[build]}, seed ${seed}: a check was violated`);
+      runs.push(figuresOf(report.value));
     }
-    measured.push({ build, figures: figuresOf(reports) });
+    const figures = medians(runs);
+    rows.push({ build, ...compared(figures, rows[0] ?? figures) });
   }
-  const base = measured[0]?.figures;
-  if (base === undefined) return fail('nothing was measured');
-  const rows = measured.map(({ build, figures }) => ({
-    build,
-    ...figures,
-    throughputRatio: figures.opsPerS / base.opsPerS,
-    p50Ratio: figures.p50Ms / base.p50Ms,
-    p99Ratio: figures.p99Ms / base.p99Ms,
-  }));
+  const sweeps = overheadSweeps(seeds, io, parts);
+  if (!sweeps.ok) return sweeps;
   if (json) {
-    await io.out(
-      `${JSON.stringify({ seeds, goalPercent: GOAL_PERCENT, claimPercent: CLAIM_PERCENT, rows })}\n`,
-    );
+    const goals = { goalPercent: GOAL_PERCENT, claimPercent: CLAIM_PERCENT };
+    await io.out(`${JSON.stringify({ seeds, ...goals, rows, sweeps: sweeps.value })}\n`);
     return ok(0);
   }
-  const lines = rows.map((row) => [
-    WORDS[row.build],
-    row.opsPerS.toFixed(0),
-    `${row.p50Ms.toFixed(3)} ms`,
-    `${row.p99Ms.toFixed(3)} ms`,
-    `${row.beforeProposeMs.toFixed(3)} ms`,
-    row.throughputRatio.toFixed(3),
-    row.p50Ratio.toFixed(3),
-    row.p99Ratio.toFixed(3),
-  ]);
-  const head = [
-    'YCSB A',
-    'operations/s',
-    'write p50',
-    'write p99',
-    'before propose p50',
-    'throughput ratio',
-    'p50 ratio',
-    'p99 ratio',
+  const sections = [
+    figuresTable(
+      'YCSB A',
+      rows.map((row) => [BUILD_WORDS[row.build], row]),
+    ),
+    `medians of ${seeds} seeds; ${THREADS} threads, ${RUN_US / US_PER_S} s of simulated time`,
+    rows
+      .filter((row) => row.build !== 'off')
+      .map(verdict)
+      .join('\n'),
+    ...sweeps.value.map(sweepText),
+    WHY,
   ];
-  const verdicts = rows.filter((row) => row.build !== 'off').map(verdict);
-  await io.out(
-    `${table([head, ...lines], [1, 2, 3, 4, 5, 6, 7])}\n\nmedians of ${seeds} seeds; ${THREADS} threads, ${RUN_US / US_PER_S} simulated seconds, simulated time\n\n` +
-      `${verdicts.join('\n')}\n\n${WHY}\n`,
-  );
+  await io.out(`${sections.join('\n\n')}\n`);
   return ok(0);
 }
 
 const WHY =
-  'Why: a write of generation B takes two timestamps from the cache in memory and a memory lock before it is proposed, one of generation A one\n' +
-  'timestamp; where somebody captures, the observer copies each applied write. These are microseconds (store.stampUs, guardUs, observeEntryUs),\n' +
-  'modelled, beside two disk writes and a round trip. PD is not asked on the way of a write. Not modelled: that cores, caches and disks of a\n' +
-  'store are shared with the endpoint, which is most of what the real measurements see. "Capture off" pays for neither timestamps nor capture.';
+  'Why: a write of generation B takes two timestamps and a memory lock in the storage layer, one of generation A or of a lock-free store one\n' +
+  'timestamp; the observer copies each applied write. These are modelled microseconds (store.stampUs, guardUs, observeEntryUs), beside two disk\n' +
+  'writes and a round trip. They count once the worker that pays them is busy and writes queue for it: for the storage layer, see the time\n' +
+  'before propose. That layer is one worker here, and a pool in TiKV. Not modelled: that cores, caches and disks are shared with the endpoint,\n' +
+  'which is most of what the real measurements see. "Capture off" pays for neither timestamps nor capture. The sweeps are short runs without\n' +
+  'checks, each against capture off with as many threads; their p99 varies by a few percent between seeds.';
 
-function verdict(row: {
-  readonly build: Build;
-  readonly throughputRatio: number;
-  readonly p99Ratio: number;
-}): string {
+function figuresTable(title: string, rows: readonly (readonly [string, Compared])[]): string {
+  const head = [title, 'operations/s', 'write p50', 'write p99', 'before propose p50', 'p99'];
+  const lines = rows.map(([name, row]) => [
+    name,
+    row.opsPerS.toFixed(0),
+    ...[row.p50Ms, row.p99Ms, row.beforeProposeMs, row.beforeProposeP99Ms].map((ms) => `${ms.toFixed(3)} ms`),
+    ...[row.throughputRatio, row.p50Ratio, row.p99Ratio].map((ratio) => ratio.toFixed(3)),
+  ]);
+  return table([[...head, 'throughput ratio', 'p50 ratio', 'p99 ratio'], ...lines], [1, 2, 3, 4, 5, 6, 7, 8]);
+}
+
+export function sweepText({ build, varies, points, crossing }: Sweep): string {
+  const isLoad = varies === 'threads';
+  const amount = (value: number): string => `${value} ${isLoad ? 'threads' : 'µs'}`;
+  const title = isLoad
+    ? `${BUILD_WORDS[build]}, by load`
+    : `${BUILD_WORDS[build]}, by store.${varies} (modelled: ${amount(SETTINGS.store[varies].real)}), with ${THREADS} threads`;
+  const where =
+    crossing === null
+      ? `stays below ${GOAL_PERCENT} % up to ${amount(points.at(-1)?.value ?? 0)}`
+      : crossing.within === null
+        ? `is above ${GOAL_PERCENT} % from ${amount(crossing.beyond)} on`
+        : `crosses ${GOAL_PERCENT} % between ${crossing.within} and ${amount(crossing.beyond)}`;
+  return `${title}: the cost ${where}\n${figuresTable(
+    '',
+    points.map((point) => [amount(point.value), point]),
+  )}`;
+}
+
+function verdict(row: Row): string {
   const slower = (row.p99Ratio - 1) * 100;
-  const lost = (1 - row.throughputRatio) * 100;
-  const worst = Math.max(slower, lost);
   return (
-    `${WORDS[row.build]}: p99 ${signed(slower)} %, throughput ${signed(-lost)} %: ` +
-    `${worst < GOAL_PERCENT ? 'within' : 'NOT within'} the prototype's goal of less than ${GOAL_PERCENT} % regression, ` +
+    `${BUILD_WORDS[row.build]}: p99 ${signed(slower)} %, throughput ${signed((row.throughputRatio - 1) * 100)} %: ` +
+    `${costPercent(row) < GOAL_PERCENT ? 'within' : 'NOT within'} the prototype's goal of less than ${GOAL_PERCENT} % regression, ` +
     `p99 ${slower < CLAIM_PERCENT ? 'within' : 'NOT within'} the ${CLAIM_PERCENT} % that the shipped system claims`
   );
 }
@@ -126,39 +128,12 @@ function signed(percent: number): string {
   return `${percent < 0 ? '−' : '+'}${Math.abs(percent).toFixed(2)}`;
 }
 
-function overheadDoc(build: Build, seed: number): ScenarioDoc {
-  const story = libraryDoc('ycsb-a');
-  if (story === null) throw new Error('the story ycsb-a is gone');
-  const { config } = story;
-  const off = build === 'off';
+function figuresOf({ throughput, latency: { write, prePropose } }: Report): Figures {
   return {
-    ...story,
-    id: `ycsb-a ${WORDS[build]}`,
-    seed,
-    beats: [],
-    cluster: off ? { ...story.cluster, captures: [], recovery: null, changefeeds: [] } : story.cluster,
-    config: {
-      ...config,
-      store: off ? { ...config.store, stampUs: 0, guardUs: 0, observeEntryUs: 0 } : config.store,
-      causalTs: { ...config.causalTs, generation: build === 'hlc' ? 'hlc' : 'batch-tso' },
-    },
-    workload: story.workload.map((each) =>
-      each.kind === 'ycsb'
-        ? { ...each, threads: THREADS, targetOpsPerS: 0, endAtUs: each.startAtUs + RUN_US }
-        : each,
-    ),
-    untilUs: 20 * US_PER_S,
-    stopWhenDrained: !off,
-  };
-}
-
-function figuresOf(reports: readonly Report[]): Figures {
-  const of = (pick: (report: Report) => number | undefined): number =>
-    median(reports.map((report) => pick(report) ?? NaN));
-  return {
-    opsPerS: of((report) => report.throughput?.opsPerS),
-    p50Ms: of((report) => report.latency.write?.p50Ms),
-    p99Ms: of((report) => report.latency.write?.p99Ms),
-    beforeProposeMs: of((report) => report.latency.prePropose?.p50Ms),
+    opsPerS: throughput?.opsPerS ?? NaN,
+    p50Ms: write?.p50Ms ?? NaN,
+    p99Ms: write?.p99Ms ?? NaN,
+    beforeProposeMs: prePropose?.p50Ms ?? NaN,
+    beforeProposeP99Ms: prePropose?.p99Ms ?? NaN,
   };
 }

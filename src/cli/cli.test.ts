@@ -127,6 +127,20 @@ describe('run', () => {
     expect(files['metrics']).toMatch(/\n# EOF\n$/);
   });
 
+  test('has the time before propose among the metrics', async () => {
+    const { files } = await cli(['run', 'rts-lock-free', '--until', '3s', '--metrics', 'm'], { real: true });
+    const last = (name: string) =>
+      Number(
+        files['m']
+          ?.match(new RegExp(`(?<=before_propose_seconds_${name}\\{instance="store-1"\\} )\\S+`, 'g'))
+          ?.at(-1),
+      );
+    // One put: 15 µs in the storage layer and at most one turn of the raftstore.
+    expect(last('count')).toBe(1);
+    expect(last('sum')).toBeGreaterThanOrEqual(15e-6);
+    expect(last('sum')).toBeLessThan(270e-6);
+  });
+
   test('lets it be read on a port that is free', async () => {
     const { err, code } = await cli(['run', 'first-light', '--until', '3s', '--serve-metrics', '0']);
     expect([err, code]).toEqual([

@@ -23,7 +23,7 @@ describe('resolved ts without a lock per write', () => {
       undefined,
       ['held.unapplied-write', 'x', 4],
     ]);
-    expect(regions[3]?.inFlight).toMatchObject([{ lock: 'none', key: 'x' }]);
+    expect(regions[3]?.inFlight[0]).toMatchObject({ lock: 'none', key: 'x' });
     expect(run.all('raw.locked').filter(({ store }) => store === 2)).toEqual([]);
     run.engine.advance(run.engine.doc.untilUs);
     expect(resolvedS(run)).toEqual([6, 6, 6, 6]);

@@ -149,11 +149,13 @@ export class Collector {
 }
 
 function ofStore(instance: ProcessId, world: World): Sample[] {
-  const { regions } = storeActor(world.process(instance)).view(world.now);
+  const { regions, proposed } = storeActor(world.process(instance)).view(world.now);
   const captured = regions.filter(({ leader, subscribed }) => leader && subscribed);
   const resolved = captured.filter(({ resolvedTs }) => resolvedTs > TS_ZERO);
   const samples: Sample[] = [
     { name: 'tikv_cdc_captured_region_total', labels: { instance }, value: captured.length },
+    { name: 'raftide_before_propose_seconds_sum', labels: { instance }, value: proposed.waitedUs / US_PER_S },
+    { name: 'raftide_before_propose_seconds_count', labels: { instance }, value: proposed.writes },
     ...Object.entries({ resolved: resolved.length, unresolved: captured.length - resolved.length }).map(
       ([status, value]): Sample => ({
         name: 'tikv_cdc_region_resolve_status',

@@ -66,6 +66,12 @@ export const FAMILIES = {
   tikv_cdc_processor_exit_with_error_count: COMMON.ticdc_processor_exit_with_error_count,
   tikv_cdc_sink_execution_error: COMMON.ticdc_sink_execution_error,
   tikv_cdc_sink_txn_batch_size_sum: COMMON.ticdc_sink_batch_row_count_sum,
+  // Raftide's own, hence the prefix.
+  raftide_before_propose_seconds_sum: {
+    type: 'counter',
+    help: 'Time of raw writes from arrival to proposal.',
+  },
+  raftide_before_propose_seconds_count: { type: 'counter', help: 'Raw writes that the store has proposed.' },
 } as const satisfies Readonly<Record<string, Family>>;
 
 export type FamilyName = keyof typeof FAMILIES;

@@ -17,6 +17,8 @@ import { decodeLock } from './txn-records.ts';
 
 /** What a store shows of itself: plain data for the frame and the inspector. */
 export interface StoreView {
+  /** Raw writes proposed since the store started, and their time before that in all. */
+  readonly proposed: { readonly writes: number; readonly waitedUs: number };
   readonly store: Omit<StoreRow, 'health' | 'fsyncUs' | 'service' | 'evicted' | 'diskLost'>;
   readonly peers: readonly PeerRow[];
   readonly regions: readonly LedRegion[];
@@ -76,6 +78,7 @@ export function viewStore(s: Store, cdc: CdcEndpoint, nowUs: number): StoreView 
     },
     peers,
     regions,
+    proposed: { writes: s.proposedWrites, waitedUs: s.preProposeUs },
   };
 }
 
