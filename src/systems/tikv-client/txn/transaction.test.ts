@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { must } from '../../../base/assert.ts';
-import type { TxnSpec } from '../../client/operations/txn-program.ts';
 import type { TsoRequest } from '../../pd/msg.ts';
 import { Bench } from '../../testing/client-bench.ts';
 import type { TxnCommandMessage, TxnReadMessage } from '../../tikv/msg.ts';
@@ -8,7 +7,7 @@ import type { TxnCommandMessage, TxnReadMessage } from '../../tikv/msg.ts';
 type Request = TxnCommandMessage | TxnReadMessage;
 
 const KEYS = ['t1_r0', 't1_r1'];
-const APPEND: TxnSpec = {
+const APPEND = {
   op: 'txn',
   purpose: ['append.steps', 0, 2],
   program: { type: 'append', steps: KEYS.map((key) => ({ key, appends: true })) },
