@@ -13,20 +13,21 @@ import type { Ts } from '../../model/ts.ts';
 import { tsOfWire } from '../../model/wire-time.ts';
 import type { WireTs } from '../../model/wire-time.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
 import type { ConsoleMessage } from '../../systems/ticdc/msg.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pdTimeUs } from '../run/watch.ts';
 import { Builder } from '../servers/builder.ts';
-import { captures, liveCapture } from '../servers/captures.ts';
+import { captures, joinCapture, liveCapture, nextCapture } from '../servers/captures.ts';
 import { infoOfFeed, ownerRow, sinkOfFeed, stateOfFeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { addTarget } from '../servers/targets.ts';
 import { toolsOf } from '../recovery/index.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
 import { creationOrder, ORDER_BYTES } from './orders.ts';
-import { whyDown, whyNoCapture } from './refusals.ts';
+import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
 import { orderFeed } from './removals.ts';
 
 /** What an operator says to the capture cluster: any capture hands it to the owner. */
@@ -156,6 +157,22 @@ export const CHANGEFEED_HANDLERS = {
       whyNoTarget(process, world) ?? (captures(world).length < 2 ? ['no.other-capture'] : null),
     perform: ({ process }, { world }) =>
       send({ kind: 'ticdc.drain-capture', bytes: ORDER_BYTES, process }, world),
+  },
+  addCapture: {
+    whyNot: ({ az }, { doc, world, standing }) => {
+      const { length } = captures(world);
+      // Without one from the start there is no etcd to join.
+      if (length === 0) return ['no.captures'];
+      if (standing.lost) return ['no.upstream', nextCapture(world)];
+      return (
+        whyNoZone(
+          az,
+          doc.cluster.azs.map(({ id }) => id),
+        ) ?? (length < LIMITS.captures ? null : ['no.more-captures', LIMITS.captures])
+      );
+    },
+    perform: ({ az }, { doc, world }) => joinCapture(az, new Builder(doc, world)),
+    says: ({ az }, world) => ['do.add-named-capture', nextCapture(world), az],
   },
 } satisfies Partial<Handlers>;
 

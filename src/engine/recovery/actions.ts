@@ -83,6 +83,7 @@ const BEFORE_SWITCHOVER: ReadonlySet<ActionKind> = new Set<ActionKind>([
   'batchDelete',
   'updateChangefeed',
   'splitSpans',
+  'addCapture',
   'ddl',
   'disaster',
   'switchover',

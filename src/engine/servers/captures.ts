@@ -1,11 +1,12 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { CaptureRow } from '../../model/frame.ts';
-import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import type { AzId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { CaptureActor } from '../../systems/ticdc/index.ts';
+import type { CaptureOptions } from '../../systems/ticdc/options.ts';
 import type { Builder } from './builder.ts';
 import { etcdMembersOf, membersOf, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
 import { tablesOf } from './tables.ts';
@@ -21,23 +22,41 @@ export function fromTheStart(changefeed: ScenarioDoc['cluster']['changefeeds'][n
 }
 
 export function addCaptures(builder: Builder): void {
-  const { config, rules, cluster } = builder.doc;
-  const pdMembers = membersOf('upstream', builder.doc);
-  const etcdMembers = etcdMembersOf(builder.doc);
+  const { cluster } = builder.doc;
   const changefeeds = cluster.changefeeds.filter(fromTheStart);
-  cluster.captures.forEach(({ az }, i) => {
-    const process = captureProcess(i);
-    // Each begins with another one, as clients of etcd spread over its members.
-    const turned = etcdMembers.map((_, n) => etcdMembers[(i + n) % etcdMembers.length] ?? '');
-    const actor = new CaptureActor({
-      ...{ process, az, config, rules, changefeeds },
-      ...{ etcd: turned[0] ?? '', etcdMembers: turned },
-      ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
-      ...tablesOf(builder.doc),
-      ...(pdMembers.length > 1 ? { upstreamPdMembers: pdMembers } : {}),
-    });
-    builder.add(process, 'capture', 'upstream', az, actor);
+  cluster.captures.forEach(({ az }, i) => addCapture(builder, i, az, changefeeds));
+}
+
+/** It finds the changefeeds in etcd, and the owner finds it there. */
+export function joinCapture(az: AzId, builder: Builder): void {
+  addCapture(builder, captures(builder.world).length, az, []);
+}
+
+/** The name that the next capture to join will have. */
+export function nextCapture(world: World): ProcessId {
+  return captureProcess(captures(world).length);
+}
+
+function addCapture(
+  builder: Builder,
+  index: number,
+  az: AzId,
+  changefeeds: CaptureOptions['changefeeds'],
+): void {
+  const { doc } = builder;
+  const process = captureProcess(index);
+  const pdMembers = membersOf('upstream', doc);
+  const etcdMembers = etcdMembersOf(doc);
+  // Each begins with another one, as clients of etcd spread over its members.
+  const turned = etcdMembers.map((_, n) => etcdMembers[(index + n) % etcdMembers.length] ?? '');
+  const actor = new CaptureActor({
+    ...{ process, az, config: doc.config, rules: doc.rules, changefeeds },
+    ...{ etcd: turned[0] ?? '', etcdMembers: turned },
+    ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
+    ...tablesOf(doc),
+    ...(pdMembers.length > 1 ? { upstreamPdMembers: pdMembers } : {}),
   });
+  builder.add(process, 'capture', 'upstream', az, actor);
 }
 
 /** The capture clusters at work, the primary one first: that of the second cluster works beside it in BDR mode, and replaces it in a switchover. */

@@ -44,6 +44,7 @@ export type RefusalSentences = {
   'no.free-address': [holder: ProcessId];
   'no.address-in-zone': [store: StoreId, az: AzId];
   'no.store-ids-left': [max: number];
+  'no.more-captures': [max: number];
   'no.eviction': [store: StoreId];
   'no.eviction-twice': [store: StoreId];
   'no.disk': [process: ProcessId];
@@ -193,6 +194,7 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.free-address': (holder) =>
     `duplicated store address: ${holder} has it, and can hand it on only as Tombstone`,
   'no.address-in-zone': (store, az) => `the machine of store ${store} stands in zone ${az}`,
+  'no.more-captures': (max) => `a run has at most ${max} captures`,
   'no.store-ids-left': (max) => `the upstream cluster has had ${max} stores: there are no more`,
   'no.eviction': (store) => `nobody keeps store ${store} free of leaders`,
   'no.eviction-twice': (store) => `store ${store} is kept free of leaders already`,

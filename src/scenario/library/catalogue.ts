@@ -46,7 +46,7 @@ const TOPICS: Readonly<Record<GroupId, Partial<Record<Level, string>>>> = {
     advanced: 'late-lock locks-before-feed old-observation',
   },
   capture: {
-    beginner: 'late-feed full-hands',
+    beginner: 'late-feed capture-joins full-hands',
     intermediate: `owner-switch lost-lease zombie-writer span-hot-key two-feeds one-lock-holds-all stuck-quorum slow-capture silent-store
       collected-too-early both-directions`,
     advanced: `former-owner late-status address-reused merged-away scan-meets-split rts-before-init merge-subscribed-twice one-batch-twice
@@ -124,7 +124,7 @@ const OF_STORY: readonly (readonly [keyword: string, stories: string])[] = [
     'deposed-reader deaf-leader joint-halves forgotten-lease zombie-writer lost-lease former-owner pd-leader-paused',
   ],
   ['leader election', 'a-store-dies lonely-candidate incomplete-log vote-before-disk deaf-leader'],
-  ['failover', 'a-store-dies store-lost pd-failover-and-back owner-switch full-hands'],
+  ['failover', 'a-store-dies store-lost pd-failover-and-back owner-switch full-hands capture-joins'],
   [
     'linearizability',
     'deposed-reader read-before-own-term late-heartbeat forgotten-lease lease-in-merge read-across-split',

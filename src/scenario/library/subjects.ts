@@ -27,7 +27,7 @@ const STORIES: Readonly<Record<SubjectId, string>> = {
   relay: `fr-three-az-learners fr-2-2-1 fr-agent-crash fr-agent-partition fr-async-fetch fr-zone-change fr-vs-leader fr-late-read fr-trouble`,
   sink: `mq-consumer mq-order-lost storage-sink sql-sink many-changefeeds slow-sink-backpressure ddl-every-kind
     ddl-index-stops-checkpoint ddl-job-lock ddl-lost-alter ddl-paused-midway ddl-truncated-twice ddl-column-first`,
-  spans: `owner-switch zombie-writer lost-lease former-owner late-status full-hands span-hot-key dr-syncpoint-race`,
+  spans: `owner-switch zombie-writer lost-lease former-owner late-status full-hands span-hot-key dr-syncpoint-race capture-joins`,
   alerts: `alerts-fire`,
   accounts: `dr-nothing dr-syncpoint dr-undo dr-redo dr-flashback dr-gc-too-short dr-switchover
     txn-bank half-committed late-lock async-commit both-directions`,

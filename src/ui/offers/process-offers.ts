@@ -2,6 +2,7 @@ import type { EntityRef, Frame, ProcessRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import { refTo } from '../refs.ts';
+import { zoneInSentence } from '../scene/zone-name.ts';
 import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';
@@ -80,7 +81,13 @@ function captureOffers(frame: Frame): readonly Offer[] {
       [refTo.capture(process), refTo.process(process)],
     ),
   );
-  return [...feeds, ...drains];
+  const joins = (captures.length === 0 ? [] : frame.azs).map(({ id: az }) =>
+    offer('processes', { do: 'addCapture', az }, say.offers.addCapture(zoneInSentence(frame, az)), '', [
+      refTo.az(az),
+      ...frame.captures.filter((row) => row.az === az).map(({ process }) => refTo.capture(process)),
+    ]),
+  );
+  return [...feeds, ...drains, ...joins];
 }
 
 function isLost(frame: Frame, process: ProcessId): boolean {

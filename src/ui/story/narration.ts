@@ -176,6 +176,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitSpans: CHOSEN,
   moveSpan: CHOSEN,
   drainCapture: CHOSEN,
+  addCapture: CHOSEN,
   ddl: CHOSEN,
   resignOwner: CHOSEN,
   resignPd: CHOSEN,

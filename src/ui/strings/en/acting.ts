@@ -75,6 +75,7 @@ export const acting = {
     resumeFeed: (id: string) => `Resume changefeed ${id}`,
     removeFeed: (id: string) => `Remove changefeed ${id}`,
     moveSpan: (span: string, to: string) => `Move span ${span} to ${to}`,
+    addCapture: (zone: string) => `Add a capture in ${zone}`,
     drain: (name: string) => `Drain ${name}`,
     dropMessage: 'Drop this message',
     delayMessage: (words: string) => `Delay it by ${words}`,

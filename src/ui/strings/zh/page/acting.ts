@@ -74,6 +74,7 @@ export const acting: Said<typeof english> = {
     resumeFeed: (id) => `恢复 changefeed ${id}`,
     removeFeed: (id) => `删除 changefeed ${id}`,
     moveSpan: (span, to) => `把 span ${span} 移到 ${to}`,
+    addCapture: (zone) => `在 ${zone} 增加一个 capture`,
     drain: (name) => `清空 ${name}`,
     dropMessage: '丢弃这条消息',
     delayMessage: (words) => `推迟 ${words}`,

@@ -3,6 +3,21 @@ import type { StoryWords } from './words.ts';
 const PLACED_IN_C = 'span 的分配由机会决定。中间的要在 capture C，如果它还不在那里。';
 
 export const CAPTURE: Readonly<Record<string, StoryWords>> = {
+  'capture-joins': {
+    title: 'Capture 加入，capture 死去',
+    shows:
+      '从第一个节点讲起的高可用。一个 capture 选自己为 owner，复制六张表。又有两个加入并分到各自的份额。随后一个 capture 死去，接着是 owner：每次都由其余的从 checkpoint 接手。',
+    beats: {
+      start: '一个 capture 启动。它是 etcd 里唯一的候选者，于是成为 owner，接下全部六张表。',
+      second: '第二个 capture 在 etcd 注册。在 owner 下次均衡之前，它还没有表。',
+      moves: '三张表开始迁移。每张表先在新 capture 上准备好，旧的才停止，所以 checkpoint 几乎不用等。',
+      third: '第三个 capture 加入，将从另外两个各得到一张表。',
+      dead: 'capture-b 死了。在它的租约到期之前，它的表一直拖住 checkpoint。',
+      gone: '租约已到期。owner 把这两张表交给其余的 capture，它们从 checkpoint 开始。',
+      owner: 'owner 死了。现在没有谁保存 checkpoint，也没有谁迁移表。',
+      elected: 'capture-c 当选。它保留已有的表，并接下其余的。',
+    },
+  },
   'owner-switch': {
     title: '移动途中换 owner',
     shows:

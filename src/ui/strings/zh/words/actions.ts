@@ -53,6 +53,8 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.split-spans': (changefeed) => `重新划分 ${changefeed} 的 span`,
   'do.move-span': (changefeed, key, to) =>
     `把 ${changefeed} 中包含 ${JSON.stringify(key)} 的 span 移到 ${to}`,
+  'do.add-capture': (az) => `在可用区 ${az} 增加一个 capture`,
+  'do.add-named-capture': (process, az) => `在可用区 ${az} 增加 ${process}`,
   'do.ddl': (verb, table) => `在 ${table} 上执行 ${verb}`,
   'do.drain-capture': (process) => `把所有 span 从 ${process} 移走`,
 

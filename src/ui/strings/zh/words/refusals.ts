@@ -45,6 +45,7 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
     `没有 store ${store}，就只剩 ${left} 个 store 放 ${replicas} 个副本：先增加一个`,
   'no.free-address': (holder) => `duplicated store address：${holder} 占用着它，成为 Tombstone 后才能转交`,
   'no.address-in-zone': (store, az) => `store ${store} 的机器在可用区 ${az}`,
+  'no.more-captures': (max) => `一次运行最多有 ${max} 个 capture`,
   'no.store-ids-left': (max) => `上游集群已有过 ${max} 个 store：没有更多了`,
   'no.eviction': (store) => `没有人不让 store ${store} 有 leader`,
   'no.eviction-twice': (store) => `已经不让 store ${store} 有 leader`,
