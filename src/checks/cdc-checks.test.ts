@@ -233,6 +233,13 @@ describe('resolved timestamps move on', () => {
       'was never told',
     );
   });
+
+  it('takes the crash of a store for the end of its subscriptions, also of a Region that has left it', () => {
+    const gone = feed()
+      .add({ kind: 'region.destroyed', region: 1, store: 1, reason: ['gone.no-member'] })
+      .add({ kind: 'process.crashed', process: 'store-1' });
+    expect(judge(resolvedTsProgress, gone.wait(6_000).resolved(2, 100, [2, 12])).words).toEqual([]);
+  });
 });
 
 describe('memory of the event feeds', () => {

@@ -104,7 +104,9 @@ class ResolvedTsProgress extends CheckBase {
         const others = this.down.filter((each) => each !== store);
         this.down =
           event.kind === 'process.crashed' || event.kind === 'process.paused' ? [...others, store] : others;
-        return;
+// Its connections break, which tells every subscriber. It may come back without a single peer.
+if (event.kind === 'process.crashed') for (const [name, each] of [...this.subscriptions]) if (each.store === store) this.end(name);
+return;
       }
       case 'tso.granted': {
         const store = storeOf(event.to);
@@ -131,7 +133,6 @@ class ResolvedTsProgress extends CheckBase {
         return;
       case 'raft.recovered':
         this.depose(event);
-        for (const [name, each] of [...this.subscriptions]) if (each.store === event.store) this.end(name);
         this.inFlight.delete(event.store);
         return;
       case 'raw.proposed':
