@@ -12,8 +12,8 @@ import { benchMemory } from './bench-memory.ts';
 import { benchInspect } from './bench-inspect.ts';
 import { benchOverhead } from './bench-overhead.ts';
 import { benchRecovery } from './bench-recovery.ts';
-import { benchRegions } from './bench-regions.ts';
 import { benchReplication } from './bench-replication.ts';
+import { benchRegions, benchTables } from './bench-scale.ts';
 import { benchZones } from './bench-zones.ts';
 import { firstLightBench, largeBench, writesBench } from './bench-scenarios.ts';
 import { drive } from './drive.ts';
@@ -55,6 +55,7 @@ const STUDIES: Readonly<Record<string, Study>> = {
   recovery: benchRecovery,
   memory: benchMemory,
   regions: benchRegions,
+  tables: benchTables,
 };
 
 /** Reading a large cluster: it reports the memory of the whole process, so it runs only when named. */

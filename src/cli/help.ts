@@ -96,7 +96,7 @@ export const COMMANDS: readonly CommandHelp[] = [
     name: 'bench',
     usage:
       'bench [name] [--runs 3] [--seconds 600] [--json] | bench hunt [RULE]… [--seed N] [--budget EVENTS] [--jobs J] [--json]',
-    words: `the benchmarks: ${BENCH_NAMES.join(', ')}; overhead is what capture costs writers and where that reaches 10 % (minutes), replication, what one copy per zone saves and costs, zones, where stores may keep what they know of zones, checkpoint, who suffers from a slow or failed view under each scope, recovery, what a disaster costs by each way, all in simulated time; regions, what their number costs in CPU time; seek, what going back costs (minutes); hunt, which rules a hunt finds and how soon (an hour)`,
+    words: `the benchmarks: ${BENCH_NAMES.join(', ')}; overhead is what capture costs writers and where that reaches 10 % (minutes), replication, what one copy per zone saves and costs, zones, where stores may keep what they know of zones, checkpoint, who suffers from a slow or failed view under each scope, recovery, what a disaster costs by each way, all in simulated time; regions and tables, what their number costs in CPU time; seek, what going back costs (minutes); hunt, which rules a hunt finds and how soon (an hour)`,
   },
 ];
 

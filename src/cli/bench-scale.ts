@@ -3,7 +3,7 @@ import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { regionsBench } from './bench-scenarios.ts';
+import { regionsBench, tablesBench } from './bench-scenarios.ts';
 import type { Io } from './io.ts';
 import { collectGarbage } from './memory.ts';
 import type { Parts } from './parts.ts';
@@ -14,18 +14,33 @@ import { cpuMs } from './tasks.ts';
 /** By then every Region has its leader, and the clients have their routes. */
 const SETTLED_US = 3 * US_PER_S;
 
-/** What the number of Regions costs: CPU time under one load, and without any. Each row is compared with the one above. */
-export async function benchRegions(
+type Case = readonly [name: string, doc: ScenarioDoc];
+
+/** What the number of Regions costs: CPU time under one load, and without any. */
+export const benchRegions = scaleBench(() => [
+  ['10 Regions', regionsBench(10)],
+  ['3,000 Regions', regionsBench(3_000)],
+  ['3,000 Regions, idle', { ...regionsBench(3_000), workload: [] }],
+]);
+
+/** What the number of tables costs, each with the same load. */
+export const benchTables = scaleBench(() => [
+  ['20 tables', tablesBench(20)],
+  ['200 tables', tablesBench(200)],
+]);
+
+function scaleBench(cases: () => readonly [Case, ...Case[]]) {
+  return (json: boolean, io: Io, parts: Parts, runs: number) => compared(cases(), json, io, parts, runs);
+}
+
+/** Each row is compared with the one above. */
+async function compared(
+  cases: readonly [Case, ...Case[]],
   json: boolean,
   io: Io,
   parts: Parts,
   runs: number,
 ): Promise<Result<number>> {
-  const cases = [
-    ['10 Regions', regionsBench(10)],
-    ['3,000 Regions', regionsBench(3_000)],
-    ['3,000 Regions, idle', { ...regionsBench(3_000), workload: [] }],
-  ] as const;
   // With the last engine V8 would collect the shapes of its classes, and with them all compiled code: no round would be warm.
   const kept = settled(cases[0][1], parts);
   kept.advance(cases[0][1].untilUs);
