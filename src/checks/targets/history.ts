@@ -85,10 +85,15 @@ export class History {
   }
 
   /** The version with the value and commit ts of a change, 0 for none. It is nearly always the one that follows `last`. */
-  find({ key, value, ts, expireS }: Change, last: number): number {
+  find(change: Change, last: number): number {
+    const { key, value, ts, expireS, old } = change;
+    // Without their commit ts, the deletes of a key differ only in the row that they remove.
+    const removes = ts === undefined && value === null && old !== undefined;
     const digest = digestOf(value, expireS);
     const fits = (version: number) =>
-      (ts === undefined || ts === this.get(version, 'ts')) && this.digest(version) === digest;
+      (ts === undefined || ts === this.get(version, 'ts')) &&
+      this.digest(version) === digest &&
+      (!removes || this.digestBefore(version) === digestOf(old));
     let version = this.get(last, 'after');
     if (version > 0 && fits(version)) return version;
     version = this.newest(this.keys.idOf(key));
