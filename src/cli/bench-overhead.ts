@@ -81,10 +81,10 @@ export async function benchOverhead(
 const WHY =
   'Why: a write of generation B takes two timestamps and a memory lock in the storage layer, one of generation A or of a lock-free store one\n' +
   'timestamp; the observer copies each applied write. These are modelled microseconds (store.stampUs, guardUs, observeEntryUs), beside two disk\n' +
-  'writes and a round trip. They count once the worker that pays them is busy and writes queue for it: for the storage layer, see the time\n' +
-  'before propose. That layer is one worker here, and a pool in TiKV. Not modelled: that cores, caches and disks are shared with the endpoint,\n' +
-  'which is most of what the real measurements see. "Capture off" pays for neither timestamps nor capture. The sweeps are short runs without\n' +
-  'checks, each against capture off with as many threads; their p99 varies by a few percent between seeds.';
+  'writes and a round trip. They count once writes queue for the worker that pays them: timestamps and locks then show before propose, the\n' +
+  'observer after it. A store has one storage worker and one apply worker here, where TiKV has pools. Not modelled: that cores, caches and disks\n' +
+  'are shared with the endpoint, which is most of what the real measurements see. "Capture off" pays for neither timestamps nor capture. The\n' +
+  'sweeps are short runs without checks, each against capture off with as many threads; their p99 varies by a few percent between seeds.';
 
 function figuresTable(title: string, rows: readonly (readonly [string, Compared])[]): string {
   const head = [title, 'operations/s', 'write p50', 'write p99', 'before propose p50', 'p99'];
