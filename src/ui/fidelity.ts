@@ -47,11 +47,11 @@ export const FIDELITY = {
   simplified: {
     captureCluster: [
       'Capture cluster',
-      'A mixture: rows, sink and timings of TiKV-CDC, scheduling and transactions of the classic TiCDC. Not the new architecture of TiCDC, and no DDL. Leases, owner election, spans with two-phase scheduling, puller, sorter with its gate, sink workers with key affinity, checkpoints, taking over from a dead capture.',
+      'A mixture: rows, sink and timings of TiKV-CDC, scheduling and transactions of the classic TiCDC. Not the new architecture of TiCDC. Leases, owner election, spans with two-phase scheduling, puller, sorter with its gate, sink workers with key affinity, checkpoints, taking over from a dead capture.',
     ],
     targets: [
       'Queues, object storage, SQL databases',
-      'Messages, files and statements are those of the real sinks: Canal-JSON, Open Protocol, CSV, with watermarks, index and schema; INSERT, UPDATE, DELETE and REPLACE in transactions. The queue is one broker without replicas, the object store and the database one server each. No schema changes, no Avro, no large-message handling.',
+      'Messages, files and statements are those of the real sinks: Canal-JSON, Open Protocol, CSV, with watermarks, index and schema; INSERT, UPDATE, DELETE and REPLACE in transactions. The queue is one broker without replicas, the object store and the database one server each. A schema change is one transaction, without TiDB’s intermediate states and its metadata lock. No Avro, no large-message handling.',
     ],
     pdAndEtcd: [
       'PD and etcd',
@@ -117,7 +117,7 @@ export const FIDELITY = {
     ],
     disasterRecovery: [
       'Disaster recovery',
-      'Syncpoints, the redo log and flashback follow TiCDC and TiKV. Undo follows a proposal that never shipped. Two spans stand for two tables, and there is no DDL. Stories write a syncpoint every 2 s; TiCDC allows no less than 30 s. A flashback goes only to one of the eight newest syncpoints. Recovery times are those of ten accounts.',
+      'Syncpoints, the redo log and flashback follow TiCDC and TiKV. Undo follows a proposal that never shipped. In most stories two spans stand for two tables. Stories write a syncpoint every 2 s; TiCDC allows no less than 30 s. A flashback goes only to one of the eight newest syncpoints. Recovery times are those of ten accounts.',
     ],
     backupAndRestore: [
       'Backup and restore',

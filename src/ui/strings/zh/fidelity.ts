@@ -46,11 +46,11 @@ export const FIDELITY_ZH: typeof FIDELITY = {
   simplified: {
     captureCluster: [
       'capture 集群',
-      '混合而成：行、sink 与时间取自 TiKV-CDC，调度与事务取自经典 TiCDC。不是 TiCDC 的新架构，也没有 DDL。租约，owner 选举，两阶段调度的 span，puller，带闸门的 sorter，按键亲和的 sink worker，checkpoint，接管死去的 capture。',
+      '混合而成：行、sink 与时间取自 TiKV-CDC，调度与事务取自经典 TiCDC。不是 TiCDC 的新架构。租约，owner 选举，两阶段调度的 span，puller，带闸门的 sorter，按键亲和的 sink worker，checkpoint，接管死去的 capture。',
     ],
     targets: [
       '队列、对象存储、SQL 数据库',
-      '消息、文件与语句和真实 sink 写出的一样：Canal-JSON、Open Protocol、CSV，带 watermark、索引与 schema；事务中的 INSERT、UPDATE、DELETE 与 REPLACE。队列是一个没有副本的 broker，对象存储与数据库各是一台服务器。没有 schema 变更、Avro 与大消息处理。',
+      '消息、文件与语句和真实 sink 写出的一样：Canal-JSON、Open Protocol、CSV，带 watermark、索引与 schema；事务中的 INSERT、UPDATE、DELETE 与 REPLACE。队列是一个没有副本的 broker，对象存储与数据库各是一台服务器。一个 schema 变更就是一个事务，没有 TiDB 的中间状态和 metadata lock。没有 Avro 与大消息处理。',
     ],
     pdAndEtcd: [
       'PD 与 etcd',
@@ -100,7 +100,7 @@ export const FIDELITY_ZH: typeof FIDELITY = {
     ],
     disasterRecovery: [
       '灾难恢复',
-      'Syncpoint、redo 日志和 flashback 依照 TiCDC 与 TiKV。Undo 依照一项从未发布的提案。两个 span 代表两张表，没有 DDL。故事每 2 秒写一个 syncpoint；TiCDC 不允许少于 30 秒。Flashback 只能回到最新的八个 syncpoint 之一。恢复时间是十个账户的恢复时间。',
+      'Syncpoint、redo 日志和 flashback 依照 TiCDC 与 TiKV。Undo 依照一项从未发布的提案。多数故事里两个 span 代表两张表。故事每 2 秒写一个 syncpoint；TiCDC 不允许少于 30 秒。Flashback 只能回到最新的八个 syncpoint 之一。恢复时间是十个账户的恢复时间。',
     ],
     backupAndRestore: [
       '备份与恢复',
