@@ -5,6 +5,7 @@ import { Rng } from './base/rng.ts';
 import { Mirror } from './database/mirror.ts';
 import { Played, variantOf } from './engine/recovery/testing.ts';
 import type { ChangedRow } from './formats/row-change.ts';
+import { ACCOUNTS_ONLY } from './model/catalogue.ts';
 import { UNDO_MODES } from './model/recovery.ts';
 import { ACCOUNTS, encodeRow, readableValue } from './model/table-row.ts';
 import type { Ts } from './model/ts.ts';
@@ -82,7 +83,7 @@ test('both modes reach the same state from random histories, also when cut short
     const then = rowsOf(log.slice(0, point));
     for (const mode of UNDO_MODES) {
       const txns = inversesOf(log.slice(point), mode);
-      expect(afterScript(rowsOf(log), sqlOfInverses(txns))).toEqual(then);
+      expect(afterScript(rowsOf(log), sqlOfInverses(txns, ACCOUNTS_ONLY))).toEqual(then);
       for (let done = 0; done <= txns.length; done++) {
         const again = [...log];
         for (const rows of txns.slice(0, done)) commit(again, rows);

@@ -1,4 +1,5 @@
 import { hash32 } from '../base/hash.ts';
+import { nameOfJob } from '../model/catalogue.ts';
 import type { ChangefeedId } from '../model/ids.ts';
 import { isRecordKey } from '../model/record-key.ts';
 import { POINTS_IN_REACH } from '../model/recovery.ts';
@@ -13,6 +14,7 @@ import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase, IdleCheck } from './check.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
 import type { KeyTable } from './key-table.ts';
+import { holdsJob } from './schemas/schema-check.ts';
 
 const INFO = {
   id: 'point-in-time',
@@ -28,6 +30,7 @@ const INFO = {
     'recovery.ended',
     'recovery.reversed',
     'sql.committed',
+    'ddl.applied',
     'changefeed.state-changed',
   ],
 } as const satisfies CheckInfo;
@@ -80,6 +83,8 @@ class PointInTime extends CheckBase {
   /** By changefeed: its newest syncpoints, and the checkpoint of its redo log. */
   private points = new Map<ChangefeedId, readonly Claim[]>();
   private logged = new Map<ChangefeedId, Ts>();
+  /** The schema changes that are downstream, by changefeed and version. */
+  private executed: readonly string[] = [];
   private recovering: ChangefeedId = '';
   /** From the end of a recovery until the next one begins, or the application moves in. */
   private recovered: Claim | null = null;
@@ -111,6 +116,9 @@ class PointInTime extends CheckBase {
       case 'redo.durable':
         this.logged.set(event.changefeed, event.checkpoint);
         return;
+      case 'ddl.applied':
+        this.executed = [...this.executed, `${event.changefeed} ${event.version}`];
+        return;
       case 'sql.committed':
         this.onStatements(event, record, report);
         return;
@@ -126,6 +134,7 @@ class PointInTime extends CheckBase {
       case 'recovery.ended':
         this.recovered = { changefeed: this.recovering, primaryTs: event.claimedTs, secondaryTs: TS_MAX };
         this.compare(this.recovered, this.records(), record, report);
+        this.compareSchema(event, record, report);
         return;
       case 'recovery.reversed':
         this.recovered = null;
@@ -141,6 +150,7 @@ class PointInTime extends CheckBase {
     copy.downstream = this.downstream.clone();
     copy.points = new Map(this.points);
     copy.logged = new Map(this.logged);
+    copy.executed = this.executed;
     copy.recovering = this.recovering;
     copy.recovered = this.recovered;
     copy.overtaken = this.overtaken;
@@ -164,6 +174,26 @@ class PointInTime extends CheckBase {
     const after = this.points.get(changefeed)?.at(-1)?.primaryTs ?? TS_ZERO;
     const cause = this.choices.command('recover');
     if (cause !== null) this.overtaken = [...this.overtaken, { after, before, cause }];
+  }
+
+  /** Redo owes the jobs from the checkpoint of its log on, and no way may leave a later one. */
+  private compareSchema(
+    { way, claimedTs }: EventOf<'recovery.ended'>,
+    record: TraceRecord,
+    report: Report,
+  ): void {
+    const feed = this.feeds.find(({ id }) => id === this.recovering);
+    if (feed === undefined) return;
+    for (const job of this.writes.catalogue.jobs.filter((each) => holdsJob(feed, each))) {
+      const name = `${feed.id} ${job.version}`;
+      const later = job.ts > claimedTs;
+      // It rewrites the job table like any other.
+      if (later && way === 'flashback') this.executed = this.executed.filter((each) => each !== name);
+      if (!later && (way !== 'redo' || job.ts < (this.logged.get(feed.id) ?? TS_ZERO))) continue;
+      this.evaluations++;
+      if (this.executed.includes(name) === later)
+        report(this.violation(record, 0, 0, ['point-in-time.schema', claimedTs, ...nameOfJob(job), job.ts]));
+    }
   }
 
   /** A database has no timestamps of its own: each row replaces the one before. */
@@ -203,7 +233,10 @@ class PointInTime extends CheckBase {
     report: Report,
   ): void {
     const feed = this.feeds.find(({ id }) => id === changefeed);
-    const owed = keys.filter((key) => feed === undefined || feedHolds(feed, key));
+    // Nobody reads a table that was dropped or truncated by then.
+    const owed = keys.filter(
+      (key) => (feed === undefined || feedHolds(feed, key)) && !this.writes.isLate(key, primaryTs),
+    );
     this.evaluations += owed.length;
     const [first, ...more] = owed
       .filter(

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { encodeJob, initialTables } from '../model/catalogue.ts';
 import { REDO_DEFAULTS } from '../model/recovery.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
@@ -13,11 +14,12 @@ import { watermarkOrder } from './watermark-order.ts';
 
 const FEED = { id: 'cf-1', startKey: '', endKey: '', syncpointIntervalUs: 1, redo: REDO_DEFAULTS };
 const changefeed = FEED.id;
+const TABLES = initialTables([{ name: 'journal' }]);
 const ts = (n: number) => n as Ts;
 
 /** What a check says of a history, with a copy of it taken before each record. */
 function said(spec: CheckSpec, { records }: TraceBuilder): readonly string[] {
-  let basis = new Basis(0, true, [FEED]);
+  let basis = new Basis(0, true, [FEED], 0, { initial: TABLES, jobs: [] });
   let check = spec.create(basis);
   const found: string[] = [];
   for (const record of records) {
@@ -87,6 +89,40 @@ describe('redo-coverage', () => {
     [['redo-coverage.lacks'], written().add(durable(1, 10))],
     [['redo-coverage.deleted'], logged().add(durable(9, 12)).add(deleted)],
   ])('%j', (says, history) => expect(said(redoCoverage, history.drained())).toEqual(says));
+});
+
+describe('a table that is dropped at 10, and a row that is committed to it at 11', () => {
+  const dropped = () =>
+    new TraceBuilder()
+      .write('t3_r1', 11, '1')
+      .write(
+        't998_r1',
+        10,
+        encodeJob({ version: 1, op: 'dropTable', before: TABLES[1] ?? null, after: null }),
+      );
+  const job = { changefeed, version: 1, verb: 'DROP TABLE', table: 'bank.journal', ts: ts(10), process: 'p' };
+  const file = { process: 's3', changefeed, path: 'a.log', bytes: 1, keys: ['t998_r1'], tss: [ts(10)] };
+  const logged = () => dropped().add({ kind: 'storage.put', ...file });
+  const sent: TraceEvent = { kind: 'ddl.sent', ...job };
+  const executed = () => dropped().add({ kind: 'ddl.applied', ...job, error: null });
+  const recovered = (history: TraceBuilder, way: 'redo' | 'undo', to: number) => {
+    const claim = { process: 'tool-1', way, claimedTs: ts(to) };
+    return history
+      .add({ kind: 'recovery.began', changefeed, ...claim })
+      .add({ kind: 'recovery.ended', ...claim });
+  };
+
+  test.each([
+    [[], logged().add(durable(1, 12)).add(durable(10, 12)).add(sent)],
+    [['redo-coverage.lacks'], dropped().add(durable(1, 12))],
+    [['redo-coverage.ddl-early'], logged().add(durable(9, 12)).add(sent)],
+  ])('in the redo log: %j', (says, history) => expect(said(redoCoverage, history.drained())).toEqual(says));
+
+  test.each([
+    ['redo that has executed it', [], recovered(executed(), 'redo', 12)],
+    ['redo that has not', ['point-in-time.schema'], recovered(dropped(), 'redo', 12)],
+    ['undo that has left it', ['point-in-time.schema'], recovered(executed(), 'undo', 9)],
+  ])('%s', (_, says, history) => expect(said(pointInTime, history.drained())).toEqual(says));
 });
 
 describe('watermark-order', () => {

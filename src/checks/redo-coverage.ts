@@ -1,4 +1,4 @@
-import { isRecordKey } from '../model/record-key.ts';
+import { isJobKey, isRecordKey, jobKey } from '../model/record-key.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { maxTs, TS_ZERO } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
@@ -8,12 +8,13 @@ import { isRemoval } from './changefeed-scopes.ts';
 import { CheckBase, IdleCheck } from './check.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
+import { holdsJob } from './schemas/schema-check.ts';
 
 const INFO = {
   id: 'redo-coverage',
   title: 'The redo log covers the downstream',
   words:
-    'No change downstream is later than the resolved ts of the redo log. Each change between its checkpoint and its resolved ts is in a file, and no such file is deleted.',
+    'No change downstream is later than the resolved ts of the redo log. Each change between its checkpoint and its resolved ts is in a file, and no such file is deleted. A schema change is sent only when the checkpoint of the log has reached it.',
   source: 'tiflow#5587; tiflow: cdc/redo/meta_manager.go',
   only: 'a redo log',
   kinds: [
@@ -21,6 +22,7 @@ const INFO = {
     'storage.deleted',
     'sql.committed',
     'redo.durable',
+    'ddl.sent',
     'changefeed.state-changed',
     'recovery.began',
     'recovery.reversed',
@@ -33,6 +35,10 @@ class Log {
   resolved = TS_ZERO;
   /** Upstream changes that no file has had yet, by timestamp and key. */
   unlogged = new Map<string, { readonly key: string; readonly ts: Ts }>();
+  /** The jobs up to here were looked for in files. */
+  jobsTs = TS_ZERO;
+  /** Keys of the jobs that a file has had. */
+  jobs: readonly string[] = [];
   /** By path, the newest row. */
   files = new Map<string, Ts>();
 
@@ -43,6 +49,8 @@ class Log {
     copy.checkpoint = this.checkpoint;
     copy.resolved = this.resolved;
     copy.unlogged = new Map(this.unlogged);
+    copy.jobsTs = this.jobsTs;
+    copy.jobs = this.jobs;
     copy.files = new Map(this.files);
     return copy;
   }
@@ -70,6 +78,21 @@ class RedoCoverage extends CheckBase {
       else if (event.kind === 'storage.put' && event.keys.length > 0) {
         log.files.set(event.path, event.tss.reduce(maxTs));
         event.keys.forEach((key, i) => log.unlogged.delete(`${event.tss[i]} ${key}`));
+        log.jobs = [...log.jobs, ...event.keys.filter(isJobKey)];
+      } else if (event.kind === 'ddl.sent') {
+        this.evaluations++;
+        const { verb, table, ts } = event;
+        if (log.checkpoint < ts)
+          report(
+            this.violation(record, 0, 0, [
+              'redo-coverage.ddl-early',
+              log.feed.id,
+              verb,
+              table,
+              ts,
+              log.checkpoint,
+            ]),
+          );
       } else if (event.kind === 'sql.committed') {
         for (const [i, key] of event.keys.entries())
           this.onDownstream(log, key, event.tss[i] ?? TS_ZERO, record, report);
@@ -123,7 +146,14 @@ class RedoCoverage extends CheckBase {
     this.evaluations++;
     const passed = [...log.unlogged].filter(([, { ts }]) => ts <= resolved);
     for (const [name] of passed) log.unlogged.delete(name);
-    const lacking = passed.find(([, { ts }]) => ts > log.checkpoint)?.[1];
+    const jobs = this.writes.catalogue.jobs
+      .filter((job) => job.ts > log.jobsTs && job.ts <= resolved && holdsJob(log.feed, job))
+      .map(({ version, ts }) => ({ key: jobKey(version), ts }))
+      .filter(({ key }) => !log.jobs.includes(key));
+    log.jobsTs = log.resolved;
+    const lacking = [...passed.map(([, row]) => row), ...jobs].find(
+      ({ key, ts }) => ts > log.checkpoint && !this.writes.isLate(key, ts),
+    );
     if (lacking !== undefined)
       report(
         this.violation(record, 0, 0, ['redo-coverage.lacks', log.feed.id, lacking.key, lacking.ts, resolved]),

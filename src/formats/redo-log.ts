@@ -1,3 +1,5 @@
+import type { DoneJob } from '../model/catalogue.ts';
+import type { Table } from '../model/table-row.ts';
 import type { CaptureId, ChangefeedId } from '../model/ids.ts';
 import type { Ts } from '../model/ts.ts';
 
@@ -5,6 +7,7 @@ import type { Ts } from '../model/ts.ts';
  * The files of a changefeed's redo log, by the names that TiCDC gives them (tiflow: pkg/redo/config.go):
  *
  *     redo/{changefeed}/{capture}_{changefeed}_row_{largest commit ts}_{number}.log
+ *     redo/{changefeed}/{capture}_{changefeed}_ddl_{commit ts}_{number}.log
  *     redo/{changefeed}/{capture}_default_{changefeed}_meta_{number}.meta
  *
  * What is in them is JSON here and MessagePack there. Only the tool of the same run reads them, so they have the timestamps of the run.
@@ -20,6 +23,8 @@ export interface RedoRow {
   readonly inserted: boolean;
   /** Of a deletion only: an SQL statement is made from it. */
   readonly oldValue?: string | null;
+  /** The definition that the mounter chose. Absent in a document whose tables cannot change. */
+  readonly table?: Table;
 }
 
 /** Everything up to `resolvedTs` is in the log, everything up to `checkpointTs` also downstream. */
@@ -28,7 +33,7 @@ export interface RedoMeta {
   readonly resolvedTs: Ts;
 }
 
-const LOG = /_row_(\d+)_\d+\.log$/;
+const LOG = /_(?:row|ddl)_(\d+)_\d+\.log$/;
 
 export function redoFolder(changefeed: ChangefeedId): string {
   return `redo/${changefeed}/`;
@@ -36,6 +41,15 @@ export function redoFolder(changefeed: ChangefeedId): string {
 
 export function logFile(capture: CaptureId, changefeed: ChangefeedId, maxTs: Ts, number: number): string {
   return `${redoFolder(changefeed)}${capture}_${changefeed}_row_${maxTs}_${number}.log`;
+}
+
+/** It holds one schema change. */
+export function ddlFile(capture: CaptureId, changefeed: ChangefeedId, ts: Ts, number: number): string {
+  return `${redoFolder(changefeed)}${capture}_${changefeed}_ddl_${ts}_${number}.log`;
+}
+
+export function isDdlFile(path: string): boolean {
+  return /_ddl_\d+_\d+\.log$/.test(path);
 }
 
 export function metaFile(capture: CaptureId, changefeed: ChangefeedId, number: number): string {
@@ -51,7 +65,7 @@ export function isMetaFile(path: string): boolean {
   return path.endsWith('.meta');
 }
 
-/** The largest commit ts in a file of rows; null for other files. */
+/** The largest commit ts in a file of the log; null for other files. */
 export function maxTsOf(path: string): Ts | null {
   const found = LOG.exec(path)?.[1];
   return found === undefined ? null : (Number(found) as Ts);
@@ -66,6 +80,14 @@ export function readRows(text: string): readonly RedoRow[] {
     .split('\n')
     .filter((line) => line !== '')
     .map((line) => JSON.parse(line) as RedoRow);
+}
+
+export function jobText(job: DoneJob): string {
+  return `${JSON.stringify(job)}\n`;
+}
+
+export function readJob(text: string): DoneJob {
+  return JSON.parse(text) as DoneJob;
 }
 
 export function metaText({ checkpointTs, resolvedTs }: RedoMeta): string {

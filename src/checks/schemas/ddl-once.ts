@@ -14,11 +14,13 @@ const INFO = {
     'A schema change may reach the target twice, but not after a later row of its table was written there.',
   source: 'tiflow#6927',
   only: ONLY,
-  kinds: [...FEED_KINDS, 'sink.wrote', 'ddl.applied'],
+  kinds: [...FEED_KINDS, 'sink.wrote', 'ddl.applied', 'recovery.began'],
 } as const satisfies CheckInfo;
 
 class DdlOnce extends SchemaCheck {
   protected judge(event: TraceEvent, feed: Feed & { readonly startTs: Ts }, say: Say): void {
+    // Redo apply repeats a job at its checkpoint, and then writes all later rows again.
+    if (event.kind === 'recovery.began' && event.way === 'redo') feed.marks.clear();
     if (event.kind === 'sink.wrote') raise(feed, `table ${tableOfKey(event.key)}`, event.ts);
     if (event.kind !== 'ddl.applied') return;
     const job = this.jobOf(event.version);

@@ -91,7 +91,7 @@ export abstract class SchemaCheck extends CheckBase {
   }
 }
 
-export function holdsTable({ startKey, endKey }: Feed, table: number): boolean {
+export function holdsTable({ startKey, endKey }: Pick<Feed, 'startKey' | 'endKey'>, table: number): boolean {
   return (
     (startKey === '' || encodeRawKey(startKey) < encodeRawKey(recordKey(table + 1, 0))) &&
     (endKey === '' || encodeRawKey(endKey) > encodeRawKey(recordKey(table, 0)))
@@ -101,6 +101,10 @@ export function holdsTable({ startKey, endKey }: Feed, table: number): boolean {
 /** The ids that the table of a job has before and after it. */
 export function tablesOf({ before, after }: DoneJob): readonly number[] {
   return [before, after].flatMap((table) => table?.id ?? []);
+}
+
+export function holdsJob(feed: Pick<Feed, 'startKey' | 'endKey'>, job: DoneJob): boolean {
+  return tablesOf(job).some((table) => holdsTable(feed, table));
 }
 
 export function raise({ marks }: Feed, name: string, value: number): void {

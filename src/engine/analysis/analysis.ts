@@ -88,9 +88,9 @@ export class Analysis {
       this.judges.basis.rows,
     );
     this.losses =
-      from?.losses.clone() ??
+      from?.losses.clone(this.judges.basis) ??
       new Losses(
-        new AckedWrites(this.judges.basis.keys, feedIntoDatabase(doc)?.id),
+        new AckedWrites(this.judges.basis, feedIntoDatabase(doc)?.id),
         feedWithPoints(doc)?.id ?? null,
       );
     this.writes = from?.writes.clone() ?? new WriteTracker();

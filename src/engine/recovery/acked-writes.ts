@@ -1,9 +1,9 @@
 import { NumberChunks } from '../../checks/index.ts';
-import type { KeyTable } from '../../checks/index.ts';
+import type { Basis } from '../../checks/index.ts';
 import type { MissingTxn } from '../../model/drill.ts';
 import { clusterOf } from '../../model/ids.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { isSyncpointKey } from '../../model/record-key.ts';
+import { isJobKey, isSyncpointKey } from '../../model/record-key.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -45,7 +45,7 @@ export class AckedWrites {
 
   /** `database`: the changefeed whose SQL database stands in for the second cluster, if any. */
   constructor(
-    private readonly keys: KeyTable,
+    private readonly basis: Pick<Basis, 'keys' | 'writes'>,
     readonly database: ChangefeedId | null = null,
   ) {}
 
@@ -55,7 +55,8 @@ export class AckedWrites {
       case 'txn.committed':
         if (clusterOf(event.client) === 'recovery') return;
         for (const key of event.keys)
-          this.told.push({ unit: event.request, key, ts: event.commitTs, deletes: false });
+          if (!isJobKey(key))
+            this.told.push({ unit: event.request, key, ts: event.commitTs, deletes: false });
         break;
       case 'client.invoked':
         if (event.batch !== undefined && event.op !== 'get') this.batches.set(event.request, event.batch);
@@ -81,6 +82,12 @@ export class AckedWrites {
         if (event.changefeed === this.database)
           for (const [i, key] of event.keys.entries()) this.show(key, event.tss[i] ?? TS_ZERO);
         return;
+      case 'recovery.ended':
+        // A row that came and went since is not written back, and is as it was then.
+        for (const { key, ts, value } of this.versions)
+          if (value === null && ts > event.claimedTs && ts === this.shownOf(key))
+            this.show(key, event.claimedTs);
+        return;
       case 'backup.restored':
         // A backup has no deletions: the key is just not in it.
         for (const { key, ts, deletes } of this.told.toReversed())
@@ -94,7 +101,8 @@ export class AckedWrites {
 
   /** What the second cluster lacks, the oldest first; with `ts`, what it would lack as a copy of that moment. */
   missing(ts: Ts | null = null): readonly MissingTxn[] {
-    const lacks = (row: Told): boolean => row.ts > (ts ?? this.shownOf(row.key));
+    const lacks = (row: Told): boolean =>
+      row.ts > (ts ?? this.shownOf(row.key)) && !this.basis.writes.isLate(row.key, row.ts);
     const units = new Map(
       this.told
         .filter(lacks)
@@ -108,8 +116,8 @@ export class AckedWrites {
     return [...units.values()].toSorted((a, b) => a.ts - b.ts);
   }
 
-  clone(): AckedWrites {
-    const copy = new AckedWrites(this.keys, this.database);
+  clone(basis: Basis): AckedWrites {
+    const copy = new AckedWrites(basis, this.database);
     copy.told = this.told.slice();
     copy.versions = this.versions.slice();
     copy.shown = this.shown.clone();
@@ -125,7 +133,7 @@ export class AckedWrites {
     event: EventOf<'txn.prewrite-proposed' | 'txn.commit-proposed' | 'txn.rollback-proposed'>,
   ): void {
     const { key, startTs } = event;
-    if (isSyncpointKey(key)) return;
+    if (isSyncpointKey(key) || isJobKey(key)) return;
     if (event.kind === 'txn.prewrite-proposed') {
       this.locks.set(key, { key, ts: startTs, value: event.value, before: null });
       return;
@@ -141,7 +149,7 @@ export class AckedWrites {
     for (const lock of this.locks.values()) {
       if (lock.ts !== startTs || lock.before !== null) continue;
       this.locks.set(lock.key, { ...lock, before: this.shownOf(lock.key) });
-      this.show(lock.key, this.sourceOf(lock));
+      this.show(lock.key, lock.value === null ? this.nextDeletion(lock.key) : this.sourceOf(lock));
     }
   }
 
@@ -149,12 +157,20 @@ export class AckedWrites {
     return this.versions.findLast((each) => each.key === key && each.value === value)?.ts ?? TS_ZERO;
   }
 
+  /** Deletions look alike, so a lock is taken for the oldest one that it can be. */
+  private nextDeletion(key: string): Ts {
+    const shown = this.shownOf(key) as Ts;
+    return (
+      this.versions.find((each) => each.key === key && each.value === null && each.ts > shown)?.ts ?? shown
+    );
+  }
+
   private shownOf(key: string): number {
-    return this.shown.get(this.keys.idOf(key));
+    return this.shown.get(this.basis.keys.idOf(key));
   }
 
   private show(key: string, ts: Ts): void {
-    this.shown.set(this.keys.idOf(key), ts);
+    this.shown.set(this.basis.keys.idOf(key), ts);
     this.applied = maxTs(this.applied, ts);
   }
 

@@ -8,6 +8,7 @@ import { folderOf, REDO_STORE } from '../../model/recovery.ts';
 import type { RecoveryWay } from '../../model/recovery.ts';
 import { DEFAULT_SINK, parseSinkUri, sameDownstream, writesToTikv } from '../../model/sink-uri.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
+import { writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { captureActor, captures } from '../servers/captures.ts';
 import { objectStoreActor } from '../servers/targets.ts';
@@ -42,10 +43,11 @@ export const DISASTER_HANDLERS = {
   recover: {
     whyNot: (action, at) =>
       whyNotItsParameters(action) ?? whyNotRecover(action.way, at) ?? whyNotThere(action, at),
-    perform: (action, { doc, world, standing }) => {
+    perform: (action, on) => {
+      const { doc, standing } = on;
       const moves = standing.lost && doc.cluster.recovery !== null;
       standing.failover = { ...(standing.failover ?? idleFailover()), moves };
-      startRecovery(action, doc, world);
+      startRecovery(action, on);
     },
   },
   redoMeta: {
@@ -135,7 +137,7 @@ function whyNotThere({ sink }: ActionOf['recover'], { doc }: Situation): Refusal
 function whyNotRecover(way: RecoveryWay, at: Situation): RefusalStatement | null {
   const { doc, world, standing } = at;
   if (!standing.lost && way !== 'redo') return ['no.disaster'];
-  if (!doc.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
+  if (!doc.workload.some(writesRows)) return ['no.tables'];
   if (way === 'redo' && feedWithRedo(doc) === null) return ['no.redo'];
   if (way !== 'redo' && feedWithPoints(doc) === null) return ['no.syncpoints'];
   const unpaused = standing.lost ? null : whyNoDrill(at);
@@ -190,6 +192,7 @@ function whoMayWrite({ world, standing }: Situation): ProcessId | null {
 function whyNotSwitchOver({ doc, world, standing }: Situation): RefusalStatement | null {
   if (doc.cluster.recovery === null) return ['no.downstream'];
   if (standing.lost) return ['no.upstream-left'];
+  if (doc.cluster.tables !== undefined) return ['no.switchover-tables'];
   if (!doc.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
   if (doc.workload.some(({ kind }) => kind !== 'bank')) return ['no.switchover-raw'];
   const [id = '', other] = standing.changefeeds;

@@ -1,4 +1,3 @@
-import { must } from '../../base/assert.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { RecoveryPhase } from '../../model/recovery.ts';
 import { reversedId } from '../../model/recovery.ts';
@@ -43,6 +42,8 @@ export interface Failover {
 }
 
 const OPERATOR = 'operator';
+/** Without a bank the probe finds the first account missing, and deletes it. */
+const NO_BANK = { accounts: 1, lockTtlMs: 3_000 };
 const LOOK_EVERY_US = 100 * US_PER_MS;
 
 export function idleFailover(): Failover {
@@ -181,10 +182,7 @@ function reverse(
 function probe(doc: ScenarioDoc, world: World): void {
   const client = world.process(SECOND_CLIENT);
   if (client.health !== 'up' || clientActor(client).totals().inFlight > 0) return;
-  const bank = must(
-    doc.workload.find((spec) => spec.kind === 'bank'),
-    'bank',
-  );
+  const bank = doc.workload.find((spec) => spec.kind === 'bank') ?? NO_BANK;
   const order: ClientDo = { kind: 'client.do', bytes: ORDER_BYTES, spec: probeOf(bank), typed: '' };
   world.inject(SECOND_CLIENT, order);
 }

@@ -1,3 +1,4 @@
+import type { Basis } from '../../checks/index.ts';
 import type { DataLoss, MissingTxn } from '../../model/drill.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { POINTS_IN_REACH } from '../../model/recovery.ts';
@@ -93,8 +94,8 @@ export class Losses {
     ];
   }
 
-  clone(): Losses {
-    const copy = new Losses(this.acked.clone(), this.rewindable);
+  clone(basis: Basis): Losses {
+    const copy = new Losses(this.acked.clone(basis), this.rewindable);
     copy.points = this.points;
     copy.way = this.way;
     copy.claimedTs = this.claimedTs;

@@ -16,6 +16,8 @@ export class Prospects {
   private readonly marks = { flushed: TS_ZERO, durable: TS_ZERO, checkpoint: TS_ZERO, syncpoint: TS_ZERO };
   private secondaryTs = TS_ZERO;
   private collected = TS_ZERO;
+  /** Commit ts of the schema changes that are downstream. */
+  private readonly jobs = new Set<Ts>();
   private readonly pointsOf: ChangefeedId | undefined;
   private readonly logOf: ChangefeedId | undefined;
   /** The one with a redo log or with syncpoints, else the first that fills the second cluster. */
@@ -58,6 +60,9 @@ export class Prospects {
         if (event.changefeed === this.pointsOf)
           [marks.syncpoint, this.secondaryTs] = [event.primaryTs, event.secondaryTs];
         return;
+      case 'ddl.applied':
+        if (event.changefeed === this.pointsOf) this.jobs.add(event.ts);
+        return;
       case 'pd.gc-safe-point':
         if (event.cluster === 'recovery') this.collected = event.ts;
     }
@@ -67,13 +72,15 @@ export class Prospects {
     const { marks, secondaryTs, spans } = this;
     const asOf = (ts: Ts | null): DataLoss | null =>
       ts === TS_ZERO ? null : dataLossOf(acked.missing(ts), at, ts);
-    const undo = secondaryTs < this.collected ? null : asOf(marks.syncpoint);
+    const back = secondaryTs < this.collected ? null : asOf(marks.syncpoint);
+    const undo = [...this.jobs].some((ts) => ts >= marks.syncpoint) ? null : back;
+    const flashback = this.jobs.has(marks.syncpoint) ? null : back;
     const pulled = spans.size === 0 ? TS_ZERO : [...spans.values()].reduce(minTs);
     return {
       at,
       secondaryTs,
       marks: { ...marks, pulled, applied: acked.applied },
-      losses: { nothing: asOf(null), undo, flashback: undo, redo: asOf(marks.durable), switchover: null },
+      losses: { nothing: asOf(null), undo, flashback, redo: asOf(marks.durable), switchover: null },
     };
   }
 }

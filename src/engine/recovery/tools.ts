@@ -1,5 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { redoFolder } from '../../formats/redo-log.ts';
+import { initialTables } from '../../model/catalogue.ts';
 import type { ActionOf } from '../../model/command.ts';
 import type { AzId, ClusterName, ProcessId } from '../../model/ids.ts';
 import { folderOf, REDO_STORE } from '../../model/recovery.ts';
@@ -25,6 +26,7 @@ import { CaptureActor } from '../../systems/ticdc/capture.ts';
 import type { ConfiguredChangefeed } from '../../systems/ticdc/options.ts';
 import { makeSpan } from '../../systems/ticdc/span.ts';
 import { StatusTap } from '../../systems/ticdc/status-tap.ts';
+import type { Stage } from '../actions/handler.ts';
 import { Builder } from '../servers/builder.ts';
 import { membersOf, RECOVERY_PD, UPSTREAM_PD } from '../servers/members.ts';
 import { addObjectStore } from '../servers/targets.ts';
@@ -76,8 +78,7 @@ export function undoSqlOf({ actor }: Process): string {
 
 export function startRecovery(
   { way, mode = 'collapse', tso, storage = '', sink }: ActionOf['recover'],
-  doc: ScenarioDoc,
-  world: World,
+  { doc, world, standing }: Stage,
 ): void {
   const {
     id: changefeed,
@@ -87,14 +88,15 @@ export function startRecovery(
   } = must(way === 'redo' ? feedWithRedo(doc) : feedWithPoints(doc), 'changefeed');
   startTool('recovery', doc, world, (options) => {
     if (way === 'redo') {
-      const redo = { ...options, folder: folderOf(storage) ?? redoFolder(changefeed) };
+      const redo = { ...options, folder: folderOf(storage) ?? redoFolder(changefeed), drill: !standing.lost };
       const database = sqlTargetOf(sink ?? ownSink);
       return database === null ? new RedoApply(redo) : new SqlRedoApply({ ...redo, database });
     }
-    if (way === 'undo') return new Undo({ ...options, changefeed, mode, span: makeSpan(startKey, endKey) });
+    const span = makeSpan(startKey, endKey);
+    const rewind = { ...options, changefeed, span, schemaVersion: standing.schema.version };
+    if (way === 'undo') return new Undo({ ...rewind, mode, tables: initialTables(doc.cluster.tables) });
     return new Flashback({
-      ...options,
-      changefeed,
+      ...rewind,
       tso: (tso ?? null) as Ts | null,
       job: flashbackJob(world),
     });

@@ -44,6 +44,7 @@ export type HeldSentences = {
   'held.ddl-jobs': [resolvedTs: Ts];
 
   'held.ddl-waits': [verb: string, table: string, ts: Ts];
+  'held.ddl-redo': [verb: string, table: string];
   'held.ddl-running': [verb: string, table: string, sinceUs: number];
   'held.oldest-region': [region: RegionId, process: ProcessId];
   'held.region-not-initialized': [region: RegionId, process: ProcessId];
@@ -98,6 +99,8 @@ export const heldWords: WordsFor<HeldSentences> = {
     `the table of DDL jobs, which is resolved up to ${formatTs(resolvedTs)}: no table may pass a schema change that is not known yet`,
   'held.ddl-waits': (verb, table, ts) =>
     `${verb} on ${table}: the owner stores its barrier at ${formatTs(ts)}`,
+  'held.ddl-redo': (verb, table) =>
+    `${verb} on ${table}: it waits until it is in the redo log and the checkpoint of the log has reached it`,
   'held.ddl-running': (verb, table, sinceUs) =>
     `${verb} on ${table}, running downstream for ${formatDuration(sinceUs)}`,
   'held.sink-rebuilt': (error) => `sink: tries again after an error: ${error}`,

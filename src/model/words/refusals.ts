@@ -62,6 +62,7 @@ export type RefusalSentences = {
   'no.upstream-left': [];
   'no.switchover-feed': [];
   'no.switchover-raw': [];
+  'no.switchover-tables': [];
   'no.after-switchover': [];
   'no.both-directions': [];
   'no.in-bdr-mode': [];
@@ -215,6 +216,8 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.upstream-left': 'the upstream cluster is lost, and this needs it alive',
   'no.switchover-feed':
     'a switchover needs exactly one changefeed, which runs without an end and carries all keys to the second cluster',
+  'no.switchover-tables':
+    'a switchover is not modelled with cluster.tables: the second cluster runs no schema changes of its own',
   'no.switchover-raw': 'only the bank can move to the second cluster, and another workload writes raw keys',
   'no.after-switchover': 'not possible once a switchover has begun: the first cluster is the standby',
   'no.both-directions':

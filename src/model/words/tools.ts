@@ -8,6 +8,10 @@ export type ToolSentences = {
   'tool.not-a-syncpoint': [tso: Ts, newest: Ts];
   'tool.future': [];
   'tool.collected': [wanted: Ts, safePoint: Ts];
+  'tool.no-inverse': [verb: string, table: string, ts: Ts, primaryTs: Ts];
+  'tool.job-under-way': [verb: string, table: string, tso: Ts];
+  'tool.drill-ddl': [ts: Ts];
+  'tool.sql-error': [error: string];
   'tool.no-redo-log': [storage: string];
   'tool.no-store': [];
   'tool.no-database': [server: string];
@@ -28,6 +32,13 @@ export const toolWords: WordsFor<ToolSentences> = {
   'tool.future': 'cannot set flashback timestamp to future time',
   'tool.collected': (wanted, safePoint) =>
     `snapshot is older than GC safe point ${formatTs(safePoint)}: it is of ${formatTs(wanted)}`,
+  'tool.no-inverse': (verb, table, ts, primaryTs) =>
+    `${verb} on ${table} of ${formatTs(ts)} was executed since the syncpoint of ${formatTs(primaryTs)}, and a schema change leaves no row changes to invert`,
+  'tool.job-under-way': (verb, table, tso) =>
+    `Detected another DDL job at ${formatTs(tso)}, can't do flashback: ${verb} on ${table} ran while that syncpoint was written`,
+  'tool.drill-ddl': (ts) =>
+    `the log has a schema change of ${formatTs(ts)}, and after it the changefeed could not write its older rows: let the checkpoint pass it before a drill`,
+  'tool.sql-error': (error) => `the database answers with error ${error}`,
   'tool.no-redo-log': (storage) =>
     `ErrRedoMetaFileNotFound: there is no meta file of a redo log in ${storage}`,
   'tool.no-store': 'the object store does not answer',

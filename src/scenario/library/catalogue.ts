@@ -58,7 +58,7 @@ const TOPICS: Readonly<Record<GroupId, Partial<Record<Level, string>>>> = {
   },
   schemas: {
     beginner: 'ddl-index-stops-checkpoint ddl-every-kind',
-    intermediate: 'ddl-job-lock ddl-column-first',
+    intermediate: 'ddl-job-lock ddl-column-first ddl-no-way-back',
     advanced: 'ddl-lost-alter ddl-truncated-twice ddl-paused-midway',
   },
   disaster: {

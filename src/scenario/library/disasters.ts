@@ -17,9 +17,12 @@ const EVERY_2_S = { syncpointIntervalUs: 2 * US_PER_S };
 const REDO_LOG = {
   redo: { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS },
 };
-const BOTH = { ...EVERY_2_S, ...REDO_LOG };
-const SECOND = { stores: 1, replicas: 1, az: 'dr' };
-const CONFIG = { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 } };
+export const POINTS_AND_LOG = { ...EVERY_2_S, ...REDO_LOG };
+export const SECOND_CLUSTER = { stores: 1, replicas: 1, az: 'dr' };
+export const DISASTER_CONFIG = {
+  ...WATCHABLE_CONFIG,
+  ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 },
+};
 const DISASTER = { at: 5_900 * US_PER_MS, do: 'disaster' } as const;
 /** One of the two writers falls behind first. */
 const CUT: ScenarioCommand = {
@@ -40,10 +43,10 @@ type Told = Pick<ScenarioDoc, 'id' | 'title' | 'shows' | 'commands' | 'beats'> &
 function disasterStory(
   told: Told,
   prepared: Precautions,
-  recovery: ClusterSpec['recovery'] = SECOND,
+  recovery: ClusterSpec['recovery'] = SECOND_CLUSTER,
 ): ScenarioDoc {
   return story({
-    config: CONFIG,
+    config: DISASTER_CONFIG,
     ...told,
     seed: 12,
     untilUs: 14 * US_PER_S,
@@ -218,7 +221,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
         },
       ],
     },
-    BOTH,
+    POINTS_AND_LOG,
   ),
   disasterStory(
     {
@@ -253,7 +256,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
         },
       ],
     },
-    BOTH,
+    POINTS_AND_LOG,
   ),
   disasterStory(
     {
@@ -314,7 +317,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       ],
     },
     EVERY_2_S,
-    { ...SECOND, splitKeys: ['t1_r4'] },
+    { ...SECOND_CLUSTER, splitKeys: ['t1_r4'] },
   ),
   disasterStory(
     {
@@ -323,7 +326,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       shows:
         'The second cluster keeps old versions for two seconds, which is also the syncpoint interval. By default both are ten minutes. While the operators ' +
         'decide what to do, the last syncpoint’s versions are collected, and neither flashback nor undo can return to it.',
-      config: { ...CONFIG, pd: { ...CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
+      config: { ...DISASTER_CONFIG, pd: { ...DISASTER_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
       beats: [
         START,
@@ -343,7 +346,7 @@ export const DISASTER_STORIES: readonly ScenarioDoc[] = [
       ],
     },
     EVERY_2_S,
-    { ...SECOND, gcLifeTimeUs: 2 * US_PER_S },
+    { ...SECOND_CLUSTER, gcLifeTimeUs: 2 * US_PER_S },
   ),
   disasterStory(
     {

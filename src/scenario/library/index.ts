@@ -2,6 +2,7 @@ import type { ScenarioDoc } from '../document/document.ts';
 import { addressReused } from './address-reused.ts';
 import { bothDirections } from './both-directions.ts';
 import { captureJoins } from './capture-joins.ts';
+import { noWayBack } from './ddl-no-way-back.ts';
 import { h9CasOrder } from './h9-cas-order.ts';
 import { h8LockAfterTs } from './h8-lock-after-ts.ts';
 import { SCHEMA_STORIES } from './schema-stories.ts';
@@ -102,6 +103,7 @@ const STORIES: readonly ScenarioDoc[] = [
   storageSink,
   sqlSink,
   ...SCHEMA_STORIES,
+  noWayBack,
   manyChangefeeds,
   slowSinkBackpressure,
   spanHotKey,

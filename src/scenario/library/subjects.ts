@@ -30,7 +30,7 @@ const STORIES: Readonly<Record<SubjectId, string>> = {
   spans: `owner-switch zombie-writer lost-lease former-owner late-status full-hands span-hot-key dr-syncpoint-race capture-joins`,
   alerts: `alerts-fire`,
   accounts: `dr-nothing dr-syncpoint dr-undo dr-redo dr-flashback dr-gc-too-short dr-switchover
-    txn-bank half-committed late-lock async-commit both-directions`,
+    txn-bank half-committed late-lock async-commit both-directions ddl-no-way-back`,
   log: `ack-before-disk old-term-entry joint-halves incomplete-log fr-own-ack`,
   key: `read-across-split read-before-own-term deposed-reader forgotten-lease lease-in-merge late-heartbeat h9-cas-order one-batch-twice`,
   copies: `rawkv-case-1 rawkv-case-2-between rawkv-case-2-after br-restore-then-follow collected-too-early old-observation`,

@@ -64,5 +64,6 @@ export const SCHEMA_RULES: readonly RuleSpec[] = [
     'The redo log reaches no further than a schema change that makes a table, until a span pulls that table.',
     ['tables-covered'],
     'tiflow#6277',
+    'ddl-no-way-back',
   ),
 ];

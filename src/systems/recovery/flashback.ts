@@ -1,6 +1,9 @@
+import { nameOfJob } from '../../model/catalogue.ts';
+import type { DoneJob } from '../../model/catalogue.ts';
+import type { SyncpointPair } from '../../model/recovery.ts';
 import type { KeyRange } from '../../model/region.ts';
-import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import type { ToolError } from '../../model/words/tools.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import type { KvFlashback, KvFlashbackResponse, KvPrepareFlashback, Unrouted } from '../tikv/msg.ts';
 import { Rewind, REWIND_START } from './rewind.ts';
@@ -44,7 +47,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
   /** What it has begun and not finished. */
   get job(): RewindState | null {
     const { step, pair } = this.state;
-    return step === 'work' && !this.over ? { step, pair, startTs: TS_ZERO } : null;
+    return step === 'work' && !this.over ? { ...REWIND_START, step, pair } : null;
   }
 
   protected fresh(): Flashback {
@@ -58,6 +61,15 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
   protected override begin(context: CaptureContext): void {
     if (this.job === null) super.begin(context);
     else this.onReply({ to: 'hold' }, context);
+  }
+
+  /**
+   * Later schema changes are taken back with the rows. But TiDB refuses a moment at which a job was under way, and the owner executes a
+   * job while it writes a syncpoint of the same commit ts.
+   */
+  protected whyNot({ primaryTs, secondaryTs }: SyncpointPair, jobs: readonly DoneJob[]): ToolError | null {
+    const job = jobs.find(({ ts }) => ts === primaryTs);
+    return job === undefined ? null : ['tool.job-under-way', ...nameOfJob(job), secondaryTs];
   }
 
   protected work(reply: Reply, context: CaptureContext): void {

@@ -1,8 +1,9 @@
 import type { ChangedRow } from '../../formats/row-change.ts';
 import { mounted, rowChangeOf } from '../../formats/row-change.ts';
 import { repeatableStatement } from '../../formats/sql.ts';
-import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
+import type { Catalogue } from '../../model/catalogue.ts';
 import type { UndoMode } from '../../model/recovery.ts';
+import { TS_MAX } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** A change that takes another one back: the key holds `oldValue`, and shall hold `value`. Null: no row. */
@@ -29,11 +30,13 @@ export function inversesOf(changes: readonly ChangedRow[], mode: UndoMode): read
   );
 }
 
-/** The same as SQL, a statement a line. */
-export function sqlOfInverses(txns: readonly (readonly Inverse[])[]): string {
+/** The same as SQL, a statement a line, for the tables as the last job of `catalogue` left them. */
+export function sqlOfInverses(txns: readonly (readonly Inverse[])[], catalogue: Catalogue): string {
   const lines = txns.flatMap((rows) => [
     'BEGIN',
-    ...rows.flatMap((row) => rowChangeOf(mounted(row, ACCOUNTS_ONLY) ?? row) ?? []).map(repeatableStatement),
+    ...rows
+      .flatMap((row) => rowChangeOf(mounted(row, catalogue, TS_MAX) ?? row) ?? [])
+      .map(repeatableStatement),
     'COMMIT',
   ]);
   return lines.map((line) => `${line};\n`).join('');

@@ -1,17 +1,21 @@
+import { ddlStatement } from '../../formats/ddl.ts';
 import type { RedoRow } from '../../formats/redo-log.ts';
 import { mounted, rowChangeOf } from '../../formats/row-change.ts';
 import type { RowChange } from '../../formats/row-change.ts';
 import { statementsOf } from '../../formats/sql.ts';
 import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
+import type { DoneJob } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SqlTarget } from '../../model/sql-target.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Context, Message } from '../../sim/actor.ts';
-import type { ExecuteTxn, ExecuteTxnResponse } from '../sql-server/msg.ts';
+import { isIgnorable } from '../sql-server/msg.ts';
+import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse } from '../sql-server/msg.ts';
 import { requestNumber } from '../ticdc/capture-context.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
+import { statementRequest } from '../ticdc/ddl/ddl-sink.ts';
 import { REQUEST_BYTES } from '../ticdc/redo/store.ts';
 import { databaseRequest } from '../ticdc/sinks/sql/index.ts';
 import { RedoApply } from './redo-apply.ts';
@@ -49,13 +53,25 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
       bytes: statements.reduce((sum, { text }) => sum + text.length + 1, REQUEST_BYTES),
       changes: batch.map(({ key, commitTs: ts }) => ({ key, ts })),
     };
+    this.request = databaseRequest(database);
+    this.request.send(message, context);
+  }
+
+  protected override execute(job: DoneJob, context: CaptureContext): void {
+    const bytes = REQUEST_BYTES + ddlStatement(job).length;
+    const { changefeed } = this;
+    const message: ExecuteDdl = { kind: 'sql.ddl', bytes, id: requestNumber(context), changefeed, job };
+    this.request = statementRequest(this.options.database, job);
     this.request.send(message, context);
   }
 
   protected override take(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (!this.request.takes(from, message)) return super.take(from, message, context);
-    if ((message as ExecuteTxnResponse).error === null) this.writeNext(context);
-    else this.giveUp('failed', ['tool.duplicate-entry', 'PRIMARY'], context);
+    const { error } = message as ExecuteTxnResponse;
+    if (error === null || (this.state.executing !== null && isIgnorable(error))) this.writeNext(context);
+    else if (error === 'ErrMySQLDuplicateEntry')
+      this.giveUp('failed', ['tool.duplicate-entry', 'PRIMARY'], context);
+    else this.giveUp('failed', ['tool.sql-error', error], context);
     return true;
   }
 
@@ -68,8 +84,9 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
 /** What each transaction did to each table. A statement finds a row by its key, so the new value can stand in for the old one. */
 function txnsOf(batch: readonly RedoRow[]) {
   const txns = new Map<string, { readonly commitTs: Ts; readonly changes: RowChange[] }>();
-  for (const { key, value, commitTs, inserted, oldValue = inserted ? null : value } of batch) {
-    const row = mounted({ key, value, oldValue, ts: commitTs }, ACCOUNTS_ONLY);
+  for (const { key, value, commitTs, table, inserted, oldValue = inserted ? null : value } of batch) {
+    const logged = { key, value, oldValue, ts: commitTs };
+    const row = table === undefined ? mounted(logged, ACCOUNTS_ONLY) : { ...logged, table };
     const change = row && rowChangeOf(row);
     if (change === null) continue;
     const name = `${commitTs} ${change.tableId}`;

@@ -1,15 +1,21 @@
 import type { RedoMeta, RedoRow } from '../../formats/redo-log.ts';
 import {
   changefeedOfFolder,
+  isDdlFile,
   isMetaFile,
   maxTsOf,
   mergeMeta,
+  readJob,
   readMeta,
   readRows,
 } from '../../formats/redo-log.ts';
+import { carriedJob, encodeJob } from '../../model/catalogue.ts';
+import type { DoneJob } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
+import { jobKey } from '../../model/record-key.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import { rowBytes } from '../ticdc/row-bytes.ts';
 import type { TxnWrite } from '../tikv-client/txn/host.ts';
@@ -18,6 +24,8 @@ import { Tool } from './tool.ts';
 
 export interface RedoApplyOptions extends ToolOptions {
   readonly folder: string;
+  /** Upstream lives, and the changefeed will go on from its checkpoint. */
+  readonly drill: boolean;
 }
 
 interface RedoState {
@@ -27,6 +35,10 @@ interface RedoState {
   readonly meta: RedoMeta;
   /** Still to be written; in order once all files are read. */
   readonly rows: readonly RedoRow[];
+  /** Schema changes that are still to be executed, likewise. */
+  readonly jobs: readonly DoneJob[];
+  /** The one that is on its way. */
+  readonly executing: DoneJob | null;
 }
 
 /** Rows that one transaction writes, unless a single one upstream had more. */
@@ -39,6 +51,8 @@ const BATCH = 64;
  *
  * Downstream some of these rows are there already, and none that is later. Rows are written as they were, whatever stands there, so that
  * who starts it again after a crash ends in the same state. Everything is read and sorted before anything is written: on disk there.
+ *
+ * A schema change is executed after all rows up to its commit ts. One at exactly the checkpoint may not have been, so it is repeated.
  */
 export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> extends Tool<Options, RedoState> {
   constructor(options: Options) {
@@ -47,6 +61,8 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
       logFiles: [],
       meta: { checkpointTs: TS_ZERO, resolvedTs: TS_ZERO },
       rows: [],
+      jobs: [],
+      executing: null,
     });
   }
 
@@ -56,7 +72,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     if (reply.to !== 'store') return;
     if (metaFiles === null) this.onListed(reply.paths, context);
     else if (metaFiles.length > 0) this.onMeta(reply.body, metaFiles.slice(1), context);
-    else this.onRows(readRows(reply.body ?? ''), context);
+    else this.onFile(reply.body, context);
   }
 
   protected fresh(): RedoApply<Options> {
@@ -85,15 +101,21 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
       this.begin(context);
       return;
     }
-    const { process, rules } = this.options;
+    const { process, rules, drill } = this.options;
     const meta = mergeMeta(this.state.meta, readMeta(body));
     this.update({ meta, metaFiles });
     if (metaFiles.length === 0) {
       const limit = ruleOn(rules, 'R-REDO-APPLY-ALL') ? TS_MAX : meta.resolvedTs;
       const logFiles = this.state.logFiles.filter((path) => {
         const newest = maxTsOf(path) ?? TS_ZERO;
+        if (isDdlFile(path)) return newest >= meta.checkpointTs && newest <= meta.resolvedTs;
         return newest > meta.checkpointTs && newest <= limit;
       });
+      const ddl = logFiles.find(isDdlFile);
+      if (drill && ddl !== undefined) {
+        this.giveUp('refused', ['tool.drill-ddl', maxTsOf(ddl) ?? TS_ZERO], context);
+        return;
+      }
       this.update({ logFiles });
       context.ctx.trace({
         kind: 'recovery.began',
@@ -107,26 +129,36 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     this.readNext(context);
   }
 
-  private onRows(read: readonly RedoRow[], context: CaptureContext): void {
-    const { rows, logFiles } = this.state;
-    this.update({ rows: [...rows, ...read], logFiles: logFiles.slice(1) });
+  private onFile(body: string | null, context: CaptureContext): void {
+    const { rows, jobs } = this.state;
+    const [path = '', ...logFiles] = this.state.logFiles;
+    if (body !== null && isDdlFile(path)) this.update({ jobs: [...jobs, readJob(body)], logFiles });
+    else this.update({ rows: [...rows, ...readRows(body ?? '')], logFiles });
     this.readNext(context);
   }
 
   private readNext(context: CaptureContext): void {
-    const { metaFiles, logFiles, rows, meta } = this.state;
+    const { metaFiles, logFiles, rows, jobs, meta } = this.state;
     const path = metaFiles?.[0] ?? logFiles[0];
     if (path !== undefined) {
       this.askStore({ kind: 's3.get', path }, context);
       return;
     }
-    this.update({ rows: rowsToApply(rows, meta) });
+    // Each owner logs the jobs that it finds pending.
+    const once = new Map(jobs.map((job) => [job.version, job]));
+    this.update({ rows: rowsToApply(rows, meta), jobs: [...once.values()].toSorted((a, b) => a.ts - b.ts) });
     this.enter('apply-log', this.state.rows.length, context);
     this.writeNext(context);
   }
 
   /** `found`: what stood where a plain INSERT was to go. */
   private onWritten(found: readonly (string | null)[], context: CaptureContext): void {
+    const { executing } = this.state;
+    if (executing !== null)
+      context.ctx.trace({
+        ...{ kind: 'ddl.applied', ...carriedJob(this.changefeed, executing) },
+        ...{ process: context.env.recoveryPd, error: null },
+      });
     const duplicate = this.plan.reads.find((_, i) => found[i] !== null);
     if (duplicate === undefined) this.writeNext(context);
     else this.giveUp('failed', ['tool.duplicate-entry', duplicate], context);
@@ -139,12 +171,23 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
 
   protected writeNext(context: CaptureContext): void {
     const { process } = this.options;
-    const { rows, meta } = this.state;
-    if (rows.length === 0) {
-      this.end({ kind: 'recovery.ended', process, way: 'redo', claimedTs: meta.resolvedTs }, context);
-      return;
-    }
-    this.write(this.takeBatch(context), context);
+    const { rows, jobs, meta } = this.state;
+    const [job] = jobs;
+    this.update({ executing: null });
+    if (job !== undefined && job.ts < (rows[0]?.commitTs ?? TS_MAX)) {
+      this.update({ jobs: jobs.slice(1), executing: job });
+      this.execute(job, context);
+    } else if (rows.length > 0) this.write(this.takeBatch(job?.ts ?? TS_MAX, context), context);
+    else this.end({ kind: 'recovery.ended', process, way: 'redo', claimedTs: meta.resolvedTs }, context);
+  }
+
+  /** The second cluster gets a copy of the job's row, as from the changefeed. */
+  protected execute(job: DoneJob, context: CaptureContext): void {
+    this.transact(
+      [],
+      [{ op: 'put', key: jobKey(job.version), value: encodeJob(job), sourceTs: job.ts }],
+      context,
+    );
   }
 
   /** One transaction downstream. */
@@ -163,8 +206,8 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     );
   }
 
-  /** Whole transactions, until the batch or the memory is full. */
-  private takeBatch({ ctx, env }: CaptureContext): readonly RedoRow[] {
+  /** Whole transactions up to `limit`, until the batch or the memory is full. */
+  private takeBatch(limit: Ts, { ctx, env }: CaptureContext): readonly RedoRow[] {
     const { rows } = this.state;
     const quota = env.config.ticdc.memoryQuotaBytes;
     const bounded = ruleOn(env.rules, 'R-REDO-APPLY-QUOTA');
@@ -174,6 +217,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     let largest = 0;
     for (const { key, value, commitTs: ts } of rows) {
       const opensTxn = ts !== rows[count - 1]?.commitTs;
+      if (ts > limit) break;
       if (bounded && opensTxn && count > 0 && (count >= BATCH || used >= quota)) break;
       const bytes = rowBytes({ key, value, ts });
       ofTxn = opensTxn ? bytes : ofTxn + bytes;

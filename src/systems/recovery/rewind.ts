@@ -1,10 +1,16 @@
+import { decodeJob } from '../../model/catalogue.ts';
+import type { DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
+import { jobKey } from '../../model/record-key.ts';
 import { POINTS_IN_REACH, readSyncpoint } from '../../model/recovery.ts';
 import type { SyncpointPair } from '../../model/recovery.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import type { ToolError } from '../../model/words/tools.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
+import type { Span } from '../ticdc/msg.ts';
+import { carriesJob } from '../ticdc/span.ts';
 import { indexKey, pointKey, readIndexRow } from '../ticdc/syncpoint.ts';
 import type { Reply, ToolOptions } from './tool.ts';
 import { Tool } from './tool.ts';
@@ -12,6 +18,10 @@ import { Tool } from './tool.ts';
 export interface RewindOptions extends ToolOptions {
   /** Whose syncpoints count. */
   readonly changefeed: ChangefeedId;
+  /** Its keys. */
+  readonly span: Span;
+  /** No row of the job table has a larger number. It stands for a scan of that table: transactions read single keys here. */
+  readonly schemaVersion: number;
 }
 
 export interface RewindState {
@@ -19,12 +29,15 @@ export interface RewindState {
   readonly pair: SyncpointPair;
   /** Taken after all other writers had stopped: whatever is later is this tool's. */
   readonly startTs: Ts;
+  /** The schema changes of the changefeed that the cluster has executed, by their commit ts upstream. */
+  readonly jobs: readonly DoneJob[];
 }
 
 export const REWIND_START: RewindState = {
   step: 'index',
   pair: { primaryTs: TS_ZERO, secondaryTs: TS_ZERO },
   startTs: TS_ZERO,
+  jobs: [],
 };
 
 /** Outlasts the tool, so that a second run finds the same versions. */
@@ -33,7 +46,7 @@ const HOLD_US = 600 * US_PER_S;
 /**
  * What undo and flashback share. Until the last step nothing is written:
  *
- *     table of syncpoints ──▶ a pair (P, S) ──▶ PD keeps the versions of S ──▶ back to S
+ *     tables of syncpoints and jobs ──▶ a pair (P, S) ──▶ PD keeps the versions of S ──▶ back to S
  */
 export abstract class Rewind<Options extends RewindOptions, State extends RewindState> extends Tool<
   Options,
@@ -52,12 +65,15 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
   /** Begins with the reply of PD, and gets each later one. */
   protected abstract work(reply: Reply, context: CaptureContext): void;
 
+  /** Why these schema changes close the way back to `pair`; null if they do not. */
+  protected abstract whyNot(pair: SyncpointPair, jobs: readonly DoneJob[]): ToolError | null;
+
   protected begin(context: CaptureContext): void {
     this.transact([indexKey(this.options.changefeed)], [], context);
   }
 
   onReply(reply: Reply, context: CaptureContext): void {
-    const { process, changefeed } = this.options;
+    const { process, changefeed, schemaVersion } = this.options;
     const { step, pair } = this.state;
     if (reply.to === 'hold') {
       this.state = { ...this.state, step: 'work' };
@@ -70,20 +86,12 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
       });
     }
     if (reply.to !== 'transact' || step === 'work') this.work(reply, context);
-    else if (step === 'rows')
-      this.choose(
-        reply.values.flatMap((value) => readSyncpoint(value ?? '') ?? []),
-        reply.startTs,
-        context,
-      );
+    else if (step === 'rows') this.choose(reply.values, reply.startTs, context);
     else {
       this.state = { ...this.state, step: 'rows' };
       const newest = readIndexRow(reply.values[0] ?? null).slice(-POINTS_IN_REACH);
-      this.transact(
-        newest.map((ms) => pointKey(changefeed, ms)),
-        [],
-        context,
-      );
+      const jobs = Array.from({ length: schemaVersion }, (_, i) => jobKey(i + 1));
+      this.transact([...jobs, ...newest.map((ms) => pointKey(changefeed, ms))], [], context);
     }
   }
 
@@ -99,15 +107,25 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
     );
   }
 
-  private choose(pairs: readonly SyncpointPair[], startTs: Ts, context: CaptureContext): void {
+  /** `rows`: of the jobs, then of the syncpoints. */
+  private choose(rows: readonly (string | null)[], startTs: Ts, context: CaptureContext): void {
+    const { schemaVersion, span } = this.options;
+    const jobs = rows
+      .slice(0, schemaVersion)
+      .flatMap((value) => (value === null ? [] : [decodeJob(value) as DoneJob]))
+      .filter((job) => carriesJob(span, job))
+      .toSorted((a, b) => a.ts - b.ts);
+    const pairs = rows.slice(schemaVersion).flatMap((value) => readSyncpoint(value ?? '') ?? []);
     const newest = pairs.at(-1)?.secondaryTs;
     const tso = this.tso ?? newest ?? TS_ZERO;
     const pair = pairs.find(({ secondaryTs }) => secondaryTs === tso);
+    const reason = pair === undefined ? null : this.whyNot(pair, jobs);
     if (tso > startTs) this.giveUp('refused', ['tool.future'], context);
     else if (newest === undefined) this.giveUp('refused', ['tool.no-syncpoint'], context);
     else if (pair === undefined) this.giveUp('refused', ['tool.not-a-syncpoint', tso, newest], context);
+    else if (reason !== null) this.giveUp('refused', reason, context);
     else {
-      this.state = { ...this.state, step: 'hold', pair, startTs };
+      this.state = { ...this.state, step: 'hold', pair, startTs, jobs };
       this.hold(tso, HOLD_US, context);
     }
   }

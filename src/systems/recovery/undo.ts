@@ -1,13 +1,16 @@
+import { nameOfJob } from '../../model/catalogue.ts';
+import type { DoneJob } from '../../model/catalogue.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isRecordKey, isSyncpointKey } from '../../model/record-key.ts';
-import type { UndoMode } from '../../model/recovery.ts';
+import type { SyncpointPair, UndoMode } from '../../model/recovery.ts';
+import type { Table } from '../../model/table-row.ts';
+import type { ToolError } from '../../model/words/tools.ts';
 import type { Context, Message } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { CaptureContext, CaptureTimer } from '../ticdc/capture-context.ts';
 import { Intake } from '../ticdc/intake.ts';
 import { KvClient } from '../ticdc/kv-client.ts';
 import { LockResolver } from '../ticdc/lock-resolver.ts';
-import type { Span } from '../ticdc/msg.ts';
 import { Sorter } from '../ticdc/sorter.ts';
 import type { CdcEventBatch, CdcResolved, CdcRow } from '../tikv/msg.ts';
 import type { Inverse } from './inverse.ts';
@@ -17,8 +20,8 @@ import type { RewindOptions, RewindState } from './rewind.ts';
 import type { Reply } from './tool.ts';
 
 export interface UndoOptions extends RewindOptions {
-  /** The keys of the changefeed: others are left alone. */
-  readonly span: Span;
+  /** Those that the cluster began with. */
+  readonly tables: readonly Table[];
   readonly mode: UndoMode;
 }
 
@@ -33,7 +36,8 @@ interface UndoState extends RewindState {
  *
  *     changes after S, with what was there before ──▶ puller, sorter ──▶ their inverses ──▶ written back
  *
- * Started again after a crash, it reads its own writes as further changes, and so ends in the same state.
+ * Started again after a crash, it reads its own writes as further changes, and so ends in the same state. Keys that are not the
+ * changefeed's are left alone.
  */
 export class Undo extends Rewind<UndoOptions, UndoState> {
   private feed: KvClient | null = null;
@@ -47,7 +51,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
 
   /** What it writes; '' until it has read the changes. */
   get sql(): string {
-    return sqlOfInverses(this.state.txns);
+    return sqlOfInverses(this.state.txns, { initial: this.options.tables, jobs: this.state.jobs });
   }
 
   override disconnected(peer: ProcessId, ctx: Context): void {
@@ -69,6 +73,12 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
 
   protected fresh(): Undo {
     return new Undo(this.options);
+  }
+
+  /** The proposal has no inverse of a schema change. One with the commit ts of the syncpoint may have been executed after it. */
+  protected whyNot({ primaryTs }: SyncpointPair, jobs: readonly DoneJob[]): ToolError | null {
+    const job = jobs.find(({ ts }) => ts >= primaryTs);
+    return job === undefined ? null : ['tool.no-inverse', ...nameOfJob(job), job.ts, primaryTs];
   }
 
   protected work(reply: Reply, context: CaptureContext): void {

@@ -462,7 +462,7 @@ export class Coordinator {
   private logged({ env }: CaptureContext): Ts {
     const all = ruleOn(env.rules, 'R-REDO-ALL-SPANS');
     // The rows of a table that has no span yet are in no log (R-REDO-DDL).
-    let logged = this.ddl !== null && ruleOn(env.rules, 'R-REDO-DDL') ? this.ddl.coveredTs : TS_MAX;
+    let logged = (ruleOn(env.rules, 'R-REDO-DDL') ? this.ddl?.coveredTs : this.ddl?.resolvedTs) ?? TS_MAX;
     if (this.ddl !== null && !this.initialized) return this.resolvedTs;
     for (const [span, set] of this.sets)
       if (all || set.state === 'Replicating') logged = minTs(logged, this.reported.get(span) ?? set.resolved);

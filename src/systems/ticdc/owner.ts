@@ -137,7 +137,7 @@ export class Owner {
       }
       const coordinator = this.coordinatorOf(spec, status, context);
       coordinator.keepPoints(status, context);
-      coordinator.ddl?.tick(status, processor.jobsOf(spec.id), context);
+      coordinator.ddl?.tick(status, processor.jobsOf(spec.id), context, coordinator.redo?.checkpoint);
       out.push(...coordinator.tick(alive, mirror.revision, context));
       const next = this.retries.whileRunning(stored, coordinator, context);
       if (next === null) this.maybeSave(coordinator, stored, etcd, context);
@@ -185,7 +185,7 @@ export class Owner {
     for (const { points } of this.coordinators.values())
       if (points?.receive(from, message, context) === true) return true;
     for (const { ddl } of this.coordinators.values())
-      if (ddl?.sink?.receive(from, message, context) === true) return true;
+      if ([ddl?.sink, ddl?.log].some((each) => each?.receive(from, message, context) === true)) return true;
     return this.cleanups.some((cleanup) => cleanup.receive(from, message, context));
   }
 
@@ -203,6 +203,7 @@ export class Owner {
   onDisconnected(peer: ProcessId, context: CaptureContext): void {
     for (const { points, redo, ddl } of this.coordinators.values()) {
       ddl?.sink?.disconnected(peer, context);
+      ddl?.log?.disconnected(peer, context);
       points?.disconnected(peer, context);
       redo?.disconnected(peer, context);
     }

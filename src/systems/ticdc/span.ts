@@ -1,3 +1,4 @@
+import type { DdlJob } from '../../model/catalogue.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { isRecordKey, recordKey } from '../../model/record-key.ts';
 import { DEFAULT_SINK, parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
@@ -47,7 +48,7 @@ export function spanOfTable(table: number): Span {
 /** What a changefeed has of a table: nothing, one span, or several where it is divided. */
 export function spansOfTable(
   table: number,
-  { startKey, endKey, splitKeys = [] }: ChangefeedSpec,
+  { startKey, endKey, splitKeys = [] }: Pick<ChangefeedSpec, 'startKey' | 'endKey' | 'splitKeys'>,
 ): readonly Span[] {
   const bounds = [startKey, endKey].filter((key) => key !== '');
   return divideAt([spanOfTable(table)], [...bounds, ...splitKeys])
@@ -58,6 +59,11 @@ export function spansOfTable(
       );
     })
     .map((span) => ({ ...span, table }));
+}
+
+/** The range has some of the table, before or after the schema change. */
+export function carriesJob(range: Pick<Span, 'startKey' | 'endKey'>, { before, after }: DdlJob): boolean {
+  return [before, after].some((table) => table !== null && spansOfTable(table.id, range).length > 0);
 }
 
 /** The spans of a changefeed: its range, or where there are `tables` the raw keys that its sink takes and each table by itself. */

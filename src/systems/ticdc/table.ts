@@ -177,7 +177,8 @@ export class Table {
     const { logged, sorter } = this;
     if (logged === null || this.stateNow !== 'Replicating') return;
     for (let row = sorter.next(env.rules); row !== null; row = sorter.next(env.rules)) {
-      if (row.ts > this.flushed && mount(row, this.schemas.catalogue, env.rules) !== null) redo.add(row);
+      const entry = env.tables === undefined ? row : mount(row, this.schemas.catalogue, env.rules);
+      if (row.ts > this.flushed && entry !== null) redo.add(entry);
       logged.push(row, env.rules);
     }
     redo.reached(this.key, sorter.gateTs);

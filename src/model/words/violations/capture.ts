@@ -104,9 +104,11 @@ export type CaptureViolations = {
   'no-loop.came-back': [key: string, copiedTs: Ts, ts: Ts];
   'redo-coverage.outrun': [changefeed: ChangefeedId, key: string, ts: Ts, durable: Ts];
   'redo-coverage.lacks': [changefeed: ChangefeedId, key: string, ts: Ts, durable: Ts];
+  'redo-coverage.ddl-early': [changefeed: ChangefeedId, verb: string, table: string, ts: Ts, checkpoint: Ts];
   'redo-coverage.deleted': [path: string, ts: Ts, checkpoint: Ts];
   'watermark-order.ahead': [changefeed: ChangefeedId, checkpoint: Ts, resolved: Ts];
   'watermark-order.went-back': [changefeed: ChangefeedId, watermark: string, before: Ts, now: Ts];
+  'point-in-time.schema': [upstreamTs: Ts, verb: string, table: string, ts: Ts];
   'point-in-time.differs': [upstreamTs: Ts, key: string, more: number];
   /** `more` keys besides the first are missing, too. */
   'target-completeness.lacks': [changefeed: ChangefeedId, checkpoint: Ts, key: string, ts: Ts, more: number];
@@ -205,12 +207,16 @@ export const captureViolations: WordsFor<
     `${key} of ${formatTs(ts)} is downstream, but the redo log of ${changefeed} reaches only up to ${formatTs(durable)}`,
   'redo-coverage.lacks': (changefeed, key, ts, durable) =>
     `The redo log of ${changefeed} is said to reach up to ${formatTs(durable)}, but no file has ${key} of ${formatTs(ts)}`,
+  'redo-coverage.ddl-early': (changefeed, verb, table, ts, checkpoint) =>
+    `${verb} on ${table} of ${formatTs(ts)} is sent downstream, but the redo log of ${changefeed} has the checkpoint ${formatTs(checkpoint)}`,
   'redo-coverage.deleted': (path, ts, checkpoint) =>
     `${path} was deleted with a row of ${formatTs(ts)}, which is later than the checkpoint ${formatTs(checkpoint)}`,
   'watermark-order.ahead': (changefeed, checkpoint, resolved) =>
     `Changefeed ${changefeed}: the checkpoint ${formatTs(checkpoint)} is ahead of its resolved ts ${formatTs(resolved)}`,
   'watermark-order.went-back': (changefeed, watermark, before, now) =>
     `Changefeed ${changefeed}: its ${watermark} went back from ${formatTs(before)} to ${formatTs(now)}`,
+  'point-in-time.schema': (upstreamTs, verb, table, ts) =>
+    `The downstream is said to be what upstream was at ${formatTs(upstreamTs)}, but it ${ts > upstreamTs ? 'has' : 'lacks'} ${verb} on ${table} of ${formatTs(ts)}`,
   'point-in-time.differs': (upstreamTs, key, more) =>
     `The downstream cluster is said to be what upstream was at ${formatTs(upstreamTs)}, and ${key}${more === 0 ? '' : ` and ${more} more`} ${more === 0 ? 'is' : 'are'} not`,
   'sink-order.beyond-resolved': (capture, key, ts, span, resolved) =>

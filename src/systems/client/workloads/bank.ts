@@ -91,7 +91,7 @@ export class BankWorkload extends Workload {
 }
 
 /** The first transaction in a cluster that has taken over. It proves that all accounts can be read and one written, and changes nothing. */
-export function probeOf(spec: BankSpec): TxnSpec {
+export function probeOf(spec: Pick<BankSpec, 'accounts' | 'firstAccount' | 'lockTtlMs'>): TxnSpec {
   return {
     op: 'txn',
     purpose: ['bank.probe'],
@@ -103,7 +103,7 @@ export function probeOf(spec: BankSpec): TxnSpec {
   };
 }
 
-function allAccounts({ accounts, firstAccount = 0 }: BankSpec): string[] {
+function allAccounts({ accounts, firstAccount = 0 }: Pick<BankSpec, 'accounts' | 'firstAccount'>): string[] {
   return Array.from({ length: accounts }, (_, i) => accountKey(firstAccount + i));
 }
 

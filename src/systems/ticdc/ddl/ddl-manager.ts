@@ -16,7 +16,8 @@ import type { Held } from '../../../model/words/held.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import type { Position } from '../keys.ts';
 import type { ChangefeedSpec, DdlBarriers } from '../msg.ts';
-import { spansOfTable } from '../span.ts';
+import { DdlLog } from '../redo/ddl-log.ts';
+import { carriesJob } from '../span.ts';
 import { DdlSink } from './ddl-sink.ts';
 import type { JobPuller } from './job-puller.ts';
 
@@ -31,7 +32,9 @@ export interface Leftover {
  *
  *     pulled: a barrier at D ──stored checkpoint = D──▶ sent ──answered──▶ stored barrier > D ──▶ the tables change, rows go on
  *
- * Each step waits for etcd, so that the next owner can tell from the checkpoint and the barrier what is left to do.
+ * Each step waits for etcd, so that the next owner can tell from the checkpoint and the barrier what is left to do. With a redo log
+ * a job counts as known only once it is in a file, and is sent only once the checkpoint of the log is at it: a recovery could not
+ * write older rows into the changed table.
  */
 export class DdlManager {
   private catalogue: Catalogue | null = null;
@@ -48,6 +51,8 @@ export class DdlManager {
   private pending: readonly DoneJob[] = [];
   private sending: DdlSink | null = null;
   private jobsHeldBy: readonly Held[] = [];
+  /** Null without a redo log. */
+  readonly log: DdlLog | null;
 
   constructor(
     private readonly spec: ChangefeedSpec,
@@ -60,6 +65,7 @@ export class DdlManager {
     this.takenTs = this.passedTs;
     this.knownTs = maxTs(checkpoint, barrier ?? checkpoint);
     this.unknown = barrier === undefined;
+    this.log = spec.redo === undefined ? null : new DdlLog(spec.id);
   }
 
   static from(
@@ -93,16 +99,23 @@ export class DdlManager {
     return minTs(this.knownTs, this.pending[0]?.ts ?? TS_MAX);
   }
 
+  /** Every job up to here is known, and in the redo log if there is one. */
+  get resolvedTs(): Ts {
+    return this.knownTs;
+  }
+
   /** Up to here the tables that have spans are all that there are. */
   get coveredTs(): Ts {
     return minTs(this.knownTs, this.pending.find(makesTable)?.ts ?? TS_MAX);
   }
 
-  /** `jobs`: of the processor on the same capture, once that runs. */
-  tick(stored: Position, jobs: JobPuller | null, context: CaptureContext): void {
+  /** `jobs`: of the processor on the same capture, once that runs. `redoCheckpoint`: of the newest meta file. */
+  tick(stored: Position, jobs: JobPuller | null, context: CaptureContext, redoCheckpoint = TS_MAX): void {
     if (jobs !== null) this.take(jobs, context);
+    this.log?.tick(context);
+    this.knownTs = maxTs(this.knownTs, minTs(this.takenTs, this.log?.durable ?? TS_MAX));
     const [job] = this.pending;
-    if (job === undefined || stored.checkpoint < job.ts) return;
+    if (job === undefined || minTs(stored.checkpoint, redoCheckpoint) < job.ts) return;
     this.sending ??= DdlSink.send(this.spec.sink ?? DEFAULT_SINK, this.spec.id, job, context);
     this.sending.tick(context);
     if (!this.sending.done || (stored.barrier ?? job.ts) <= job.ts) return;
@@ -134,6 +147,7 @@ export class DdlManager {
   blame(nowUs: number): readonly Held[] {
     const [job] = this.pending;
     if (job === undefined) return [['held.ddl-jobs', this.knownTs], ...this.jobsHeldBy];
+    if (this.sending === null && this.log !== null) return [['held.ddl-redo', ...nameOfJob(job)]];
     if (this.sending === null || this.sending.done) return [['held.ddl-waits', ...nameOfJob(job), job.ts]];
     return [['held.ddl-running', ...nameOfJob(job), nowUs - this.sending.sentAtUs]];
   }
@@ -155,7 +169,10 @@ export class DdlManager {
       false,
       this.leftover,
     );
-    return Object.assign(copy, this, { sending: this.sending?.clone() ?? null });
+    return Object.assign(copy, this, {
+      sending: this.sending?.clone() ?? null,
+      log: this.log?.clone() ?? null,
+    });
   }
 
   private get inHand(): Leftover | null {
@@ -169,17 +186,13 @@ export class DdlManager {
     this.catalogue = catalogue;
     this.tablesNow ??= tablesAt(catalogue, this.passedTs);
     for (const job of catalogue.jobs) {
-      if (job.ts <= this.takenTs || job.ts > resolved || !this.concerns(job)) continue;
+      if (job.ts <= this.takenTs || job.ts > resolved || !carriesJob(this.spec, job)) continue;
+      this.log?.add(job);
       this.pending = [...this.pending, job];
       ctx.trace({ kind: 'ddl.pulled', ...carriedJob(this.spec.id, job), global: isGlobal(job) });
     }
     this.takenTs = resolved;
-    this.knownTs = maxTs(this.knownTs, resolved);
     this.unknown = false;
-  }
-
-  private concerns({ before, after }: DoneJob): boolean {
-    return [before, after].some((table) => table !== null && spansOfTable(table.id, this.spec).length > 0);
   }
 }
 

@@ -13,7 +13,7 @@ import type { RuleSet } from '../../../model/config.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { RedoSpec } from '../../../model/recovery.ts';
-import type { Ts } from '../../../model/ts.ts';
+import { TS_ZERO, type Ts } from '../../../model/ts.ts';
 import type { Message } from '../../../sim/actor.ts';
 import type { ObjectRequest, ObjectResponse } from '../../object-store/msg.ts';
 import { requestNumber } from '../capture-context.ts';
@@ -61,6 +61,11 @@ export class MetaLog {
   /** Nothing later may go downstream; null until this owner knows. */
   get durable(): Ts | null {
     return this.written === null ? null : this.written.resolvedTs;
+  }
+
+  /** A recovery applies nothing earlier. */
+  get checkpoint(): Ts {
+    return this.written?.checkpointTs ?? TS_ZERO;
   }
 
   /** `resolved`: every span has its rows up to there in files. */

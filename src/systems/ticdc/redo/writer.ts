@@ -7,9 +7,9 @@ import { TS_ZERO, type Ts } from '../../../model/ts.ts';
 import { sizeOf } from '../../../model/value.ts';
 import type { Message } from '../../../sim/actor.ts';
 import type { PutObject } from '../../object-store/msg.ts';
-import type { CdcRow } from '../../tikv/msg.ts';
 import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
+import type { MountedRow } from '../ddl/mounter.ts';
 import { rowBytes } from '../row-bytes.ts';
 import { REQUEST_BYTES, storeRequest } from './store.ts';
 
@@ -47,12 +47,12 @@ export class RedoWriter {
   }
 
   /** Raw writes have no transaction that could be applied again: the log is one of tables. */
-  add(row: CdcRow): void {
-    const { startTs, ts: commitTs, key, value } = row;
+  add(row: MountedRow): void {
+    const { startTs, ts: commitTs, key, value, table } = row;
     if (startTs === undefined) return;
     const inserted = value !== null && row.oldValue === null;
     const deleted = value === null ? { oldValue: row.oldValue ?? null } : {};
-    this.rows.push({ commitTs, startTs, key, value, inserted, ...deleted });
+    this.rows.push({ commitTs, startTs, key, value, inserted, ...deleted, ...(table && { table }) });
     this.kept += rowBytes(row);
   }
 

@@ -89,6 +89,19 @@ export const DISASTERS: Readonly<Record<string, StoryWords>> = {
       refused: 'flashback 被拒绝：快照早于 GC safe point。数据没有被改动，撕裂的转账依然撕裂。',
     },
   },
+  'ddl-no-way-back': {
+    title: '越过 TRUNCATE 就回不去了',
+    shows:
+      '最后一个 syncpoint 之后有一张表被 TRUNCATE，随后上游丢失。undo 拒绝执行：TRUNCATE 不留下可以取反的行变更。redo log 在行之间记着这个 schema 变更，所以仍能向前恢复。',
+    beats: {
+      start: '账户表和流水表被复制到第二个集群，带有 syncpoint 和 redo log。',
+      pulled:
+        '流水表被 TRUNCATE。owner 把这个 schema 变更写入日志；在有 capture 拉取新的空表之前，日志不再前进。',
+      lost: '上游集群没了。下游已经执行了 TRUNCATE，而它最后的 syncpoint 比这更早。',
+      refused: 'undo 拒绝执行，什么也没写。TRUNCATE 没有删除任何行，所以没有可以取反的变更。',
+      done: 'redo 重新执行了 TRUNCATE，并写入之后的行。两张表都等于上游在日志的 resolved ts 时的样子。',
+    },
+  },
   'dr-switchover': {
     title: '计划内切换',
     shows:

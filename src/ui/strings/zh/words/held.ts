@@ -43,6 +43,7 @@ export const heldZh: WordsFor<HeldSentences> = {
     `DDL job 表只 resolved 到 ${formatTs(resolvedTs)}：任何表都不能越过尚未得知的 schema 变更`,
   'held.ddl-waits': (verb, table, ts) =>
     `${table} 上的 ${verb}：owner 正在保存位于 ${formatTs(ts)} 的 barrier`,
+  'held.ddl-redo': (verb, table) => `${table} 上的 ${verb}：要等它写入 redo log，且日志的 checkpoint 到达它`,
   'held.ddl-running': (verb, table, sinceUs) =>
     `${table} 上的 ${verb}，已在下游执行 ${formatDuration(sinceUs)}`,
   'held.sink-rebuilt': (error) => `sink：出错后正在重试：${error}`,

@@ -62,6 +62,7 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.tables': '这只用于表，而没有负载写表：raw 键请用 backup 与 restore',
   'no.upstream-left': '上游集群已经失去，而这需要它还在',
   'no.switchover-feed': '切换需要恰好一个 changefeed：它正在运行，没有终点，并把所有键带到第二个集群',
+  'no.switchover-tables': '有 cluster.tables 时没有模拟切换：第二个集群自己不执行 schema 变更',
   'no.switchover-raw': '只有银行负载能迁到第二个集群，而另有负载在写 raw 键',
   'no.after-switchover': '切换开始之后不能这样做：第一个集群是备用集群',
   'no.both-directions': '切换之后只运行反向的 changefeed：没有 bdrMode 时，双向复制会把每个变更来回复制',

@@ -58,12 +58,16 @@ export const captureZh: WordsFor<
     `${formatTs(ts)} 的 ${key} 已在下游，但 ${changefeed} 的 redo log 只到 ${formatTs(durable)}`,
   'redo-coverage.lacks': (changefeed, key, ts, durable) =>
     `${changefeed} 的 redo log 据说到 ${formatTs(durable)}，但没有文件含有 ${formatTs(ts)} 的 ${key}`,
+  'redo-coverage.ddl-early': (changefeed, verb, table, ts, checkpoint) =>
+    `${table} 上 ${formatTs(ts)} 的 ${verb} 已发往下游，但 ${changefeed} 的 redo log 的 checkpoint 是 ${formatTs(checkpoint)}`,
   'redo-coverage.deleted': (path, ts, checkpoint) =>
     `${path} 被删除，其中有 ${formatTs(ts)} 的一行，晚于 checkpoint ${formatTs(checkpoint)}`,
   'watermark-order.ahead': (changefeed, checkpoint, resolved) =>
     `Changefeed ${changefeed}：checkpoint ${formatTs(checkpoint)} 超过了它的 resolved ts ${formatTs(resolved)}`,
   'watermark-order.went-back': (changefeed, watermark, before, now) =>
     `Changefeed ${changefeed}：它的 ${watermark} 从 ${formatTs(before)} 退回到 ${formatTs(now)}`,
+  'point-in-time.schema': (upstreamTs, verb, table, ts) =>
+    `据称下游等于上游在 ${formatTs(upstreamTs)} 的样子，但它${ts > upstreamTs ? '已有' : '缺少'} ${table} 上 ${formatTs(ts)} 的 ${verb}`,
   'point-in-time.differs': (upstreamTs, key, more) =>
     `据称下游集群等于上游在 ${formatTs(upstreamTs)} 的样子，但 ${key}${more === 0 ? '' : ` 与另外 ${more} 个键`} 不是`,
   'sink-order.beyond-resolved': (capture, key, ts, span, resolved) =>

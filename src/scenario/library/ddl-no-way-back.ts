@@ -1,0 +1,64 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { DISASTER_CONFIG, POINTS_AND_LOG, SECOND_CLUSTER } from './disasters.ts';
+import { FOUR_ZONES, story } from './story.ts';
+import { bankAndJournal } from './table-parts.ts';
+
+const DISASTER_AT = 6_700 * US_PER_MS;
+
+export const noWayBack = story({
+  id: 'ddl-no-way-back',
+  title: 'No way back across a TRUNCATE',
+  shows:
+    'A table is truncated after the last syncpoint, and then upstream is lost. Undo refuses: a TRUNCATE leaves no row changes to invert. ' +
+    'The redo log has the schema change among its rows, so recovery can still roll forward.',
+  seed: 12,
+  untilUs: 14 * US_PER_S,
+  cluster: {
+    captures: [{ az: 'az-2' }, { az: 'az-3' }],
+    recovery: SECOND_CLUSTER,
+    azs: FOUR_ZONES,
+    splitKeys: ['t3_r0', 't998_r0'],
+    tables: [{ name: 'journal' }],
+    changefeeds: [{ id: 'cf-1', atUs: 0, startKey: 't1_r0', endKey: '', spans: 1, ...POINTS_AND_LOG }],
+  },
+  config: DISASTER_CONFIG,
+  workload: bankAndJournal(7),
+  commands: [
+    { at: 2_100 * US_PER_MS, do: 'ddl', op: 'truncateTable', table: 'journal' },
+    { at: DISASTER_AT, do: 'disaster' },
+    { at: 8 * US_PER_S, do: 'recover', way: 'undo' },
+    { at: 10 * US_PER_S, do: 'recover', way: 'redo' },
+  ],
+  beats: [
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption:
+        'The accounts and a journal are replicated to a second cluster, with syncpoints and a redo log.',
+    },
+    {
+      id: 'pulled',
+      on: { kind: 'ddl.pulled', nth: 1 },
+      caption:
+        'The journal is truncated. The owner logs the schema change, and the log goes no further until a capture pulls the new, empty table.',
+    },
+    {
+      id: 'lost',
+      on: { at: DISASTER_AT },
+      caption:
+        'The upstream cluster is gone. Downstream has executed the TRUNCATE, and its last syncpoint is older.',
+    },
+    {
+      id: 'refused',
+      on: { kind: 'recovery.refused', nth: 1 },
+      caption:
+        'Undo refuses and writes nothing. The TRUNCATE deleted no row, so there is no change that it could invert.',
+    },
+    {
+      id: 'done',
+      on: { kind: 'recovery.ended', nth: 1 },
+      caption:
+        'Redo has repeated the TRUNCATE and written the later rows. Both tables are what they were upstream at the log’s resolved ts.',
+    },
+  ],
+});

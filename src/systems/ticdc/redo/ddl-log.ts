@@ -1,0 +1,63 @@
+import { ddlFile, jobText } from '../../../formats/redo-log.ts';
+import type { DoneJob } from '../../../model/catalogue.ts';
+import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
+import { jobKey } from '../../../model/record-key.ts';
+import { TS_MAX, type Ts } from '../../../model/ts.ts';
+import type { Message } from '../../../sim/actor.ts';
+import type { PutObject } from '../../object-store/msg.ts';
+import { requestNumber } from '../capture-context.ts';
+import type { CaptureContext } from '../capture-context.ts';
+import { REQUEST_BYTES, storeRequest } from './store.ts';
+
+/** Writes the schema changes that the owner pulls into the redo log, in their order (tiflow: cdc/owner/ddl_manager.go). */
+export class DdlLog {
+  /** The first is on its way. */
+  private jobs: readonly DoneJob[] = [];
+  private request = storeRequest();
+
+  constructor(private readonly changefeed: ChangefeedId) {}
+
+  /** Each job up to here that was added is in a file. */
+  get durable(): Ts {
+    const [job] = this.jobs;
+    return job === undefined ? TS_MAX : ((job.ts - 1) as Ts);
+  }
+
+  add(job: DoneJob): void {
+    this.jobs = [...this.jobs, job];
+  }
+
+  /** Like the meta file, it is tried until the captures end the changefeed. */
+  tick(context: CaptureContext): void {
+    const [job] = this.jobs;
+    if (job === undefined || (this.request.tick(context) && this.request.pending)) return;
+    const { changefeed } = this;
+    const id = requestNumber(context);
+    const body = jobText(job);
+    const put: PutObject = {
+      ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id, changefeed, body },
+      path: ddlFile(context.env.capture, changefeed, job.ts, id),
+      changes: [{ key: jobKey(job.version), ts: job.ts }],
+    };
+    this.request.send(put, context);
+  }
+
+  /** False when the message is no answer to this log. */
+  receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
+    if (!this.request.takes(from, message)) return false;
+    this.jobs = this.jobs.slice(1);
+    this.tick(context);
+    return true;
+  }
+
+  disconnected(peer: ProcessId, context: CaptureContext): void {
+    this.request.disconnected(peer, context);
+  }
+
+  clone(): DdlLog {
+    const copy = new DdlLog(this.changefeed);
+    copy.jobs = this.jobs;
+    copy.request = this.request.clone();
+    return copy;
+  }
+}
