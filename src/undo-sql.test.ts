@@ -3,9 +3,11 @@ import { expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { Rng } from './base/rng.ts';
 import { Mirror } from './database/mirror.ts';
+import { tablesIn, txnsIn } from './database/testing.ts';
 import { Played, variantOf } from './engine/recovery/testing.ts';
+import { tablesInStores } from './engine/servers/testing.ts';
 import type { ChangedRow } from './formats/row-change.ts';
-import { ACCOUNTS_ONLY } from './model/catalogue.ts';
+import { ACCOUNTS_ONLY, initialTables } from './model/catalogue.ts';
 import { UNDO_MODES } from './model/recovery.ts';
 import { ACCOUNTS, encodeRow, readableValue } from './model/table-row.ts';
 import type { Ts } from './model/ts.ts';
@@ -22,12 +24,8 @@ function afterScript(rows: Readonly<Record<string, string | null>>, script: stri
       "INSERT INTO bank.accounts VALUES ($1, $2, '$3')",
     ),
   );
-  const txns = script
-    .split('BEGIN;\n')
-    .slice(1)
-    .map((txn) => txn.split(';\n').slice(0, -2));
   const mirror = new Mirror(sql);
-  mirror.follow({ from: 0, txns: [inserts, ...txns], length: 1, digest: 0 });
+  mirror.follow({ from: 0, txns: [inserts, ...txnsIn(script)], length: 1, digest: 0 });
   const answer = mirror.query(SELECT);
   return answer.ok
     ? Object.fromEntries(answer.value.rows.map(([key, value]) => [String(key), value]))
@@ -51,6 +49,80 @@ test.each(UNDO_MODES)(
     expect(afterScript(torn, text + text)).toEqual(then);
   },
 );
+
+test.each(UNDO_MODES)(
+  'undo.sql has all three inverses, with the columns that a table has by then: %s',
+  (mode) => {
+    const column = 'at=0.5s ddl op=addColumn table=journal column=fee default=7';
+    const set = [
+      'cluster.changefeeds[0].syncpointIntervalUs=3s',
+      'workload[1].rows=30',
+      'workload[1].deletePercent=50',
+    ];
+    const run = new Played(variantOf('ddl-no-way-back', [column], set), 6.5);
+    const { primaryTs } = must(run.all('syncpoint.written').at(-1), 'syncpoint');
+    const then = tablesInStores(run.engine, 'upstream', primaryTs);
+    run.type('disaster', 0.1);
+    run.type(`cdc cli undo --mode ${mode}`, 0);
+    run.until('recovery.phase', 2);
+    const torn = tablesInStores(run.engine, 'recovery');
+    expect(torn).not.toEqual(then);
+    const { text } = must(
+      run.engine.written().find(({ path }) => path === 'tool-1/undo.sql'),
+      'script',
+    );
+    for (const verb of ['REPLACE INTO', 'UPDATE', 'DELETE FROM'])
+      expect(text).toContain(`${verb} \`bank\`.\`journal\``);
+    const setup = [
+      ...run.all('ddl.submitted').map((event) => event.sql),
+      ...Object.entries(torn).flatMap(([name, rows]) =>
+        rows.slice(1).map((row) => `INSERT INTO ${name} VALUES (${row.map((cell) => `'${cell}'`).join()})`),
+      ),
+    ];
+    const mirror = new Mirror(sql);
+    const tables = initialTables(run.engine.doc.cluster.tables);
+    mirror.follow({ from: 0, tables, txns: [setup, ...txnsIn(text)], length: 1, digest: 0 });
+    expect(tablesIn(mirror)).toEqual(then);
+
+    run.until('recovery.served');
+    expect(tablesInStores(run.engine, 'recovery')).toEqual(then);
+    const later = run
+      .all('txn.committed')
+      .filter(
+        ({ client, commitTs, keys }) => client === 'client-1' && commitTs > primaryTs && keys.length > 0,
+      );
+    expect(run.bill).toMatchObject({ equal: true, lostTxns: later.length, tornTxns: 0 });
+  },
+);
+
+test('redo into an SQL database writes each row by the schema of its commit ts', () => {
+  const commands = [
+    'at=2s ddl op=addColumn table=journal column=fee default=7',
+    'at=2.3s ddl op=dropColumn table=journal column=note',
+    'at=2.6s ddl op=renameTable table=journal to=ledger',
+  ];
+  const run = new Played(
+    variantOf(
+      'ddl-every-kind',
+      ['at=1.9s kill process=mysql-1', ...commands],
+      ['cluster.changefeeds[0].redo={"flushUs":500000}'],
+    ),
+    5,
+  );
+  const { resolved } = must(run.all('redo.durable').at(-1), 'meta file');
+  const then = tablesInStores(run.engine, 'upstream', resolved);
+  run.type('disaster', 0.1);
+  run.type('restart process=mysql-1', 0.1);
+  expect(run.all('ddl.applied')).toEqual([]);
+  expect(run.type('recover way=redo')).toBe('');
+  expect(run.bill).toMatchObject({ claimedTs: resolved, equal: true, tornTxns: 0 });
+  const mirror = new Mirror(sql);
+  mirror.follow(must(run.engine.committed('mysql-1', mirror.followed), 'what was committed'));
+  expect(tablesIn(mirror)).toEqual(then);
+  expect(then['bank.ledger']?.[0]).toEqual(['id', 'amount', 'fee']);
+  expect(run.violated).toEqual([]);
+  expect(run.type('recover way=redo')).toBe('the database answers with error 1146 (no such table)');
+});
 
 test('both modes reach the same state from random histories, also when cut short after any transaction and begun again', () => {
   const stateOf = (changes: readonly ChangedRow[]) => [

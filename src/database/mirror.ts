@@ -4,6 +4,7 @@ import { fail, ok } from '../base/result.ts';
 import { createStatements } from '../formats/ddl.ts';
 import { NOTHING_FOLLOWED } from '../model/committed.ts';
 import type { Committed, Followed } from '../model/committed.ts';
+import type { Table } from '../model/table-row.ts';
 
 /** A person reads no more; a query without LIMIT would fill the page. */
 export const ROWS_MAX = 200;
@@ -36,8 +37,8 @@ export class Mirror {
   }
 
   /** Executes what it has yet to execute, or all of it from the beginning. */
-  follow({ from, txns, length, digest }: Committed): void {
-    if (from === 0 && this.at.length > 0) this.startOver();
+  follow({ from, tables, txns, length, digest }: Committed): void {
+    if (from === 0) this.startOver(tables);
     this.sqlite.run('PRAGMA query_only = OFF');
     for (const statements of txns)
       this.sqlite.run(['BEGIN', ...statements.map(translated), 'COMMIT'].join(';\n'));
@@ -64,15 +65,15 @@ export class Mirror {
     }
   }
 
-  private startOver(): void {
+  private startOver(tables?: readonly Table[]): void {
     this.sqlite.close();
-    this.sqlite = this.fresh();
+    this.sqlite = this.fresh(tables);
     this.at = NOTHING_FOLLOWED;
   }
 
-  private fresh(): Sqlite {
+  private fresh(tables?: readonly Table[]): Sqlite {
     const sqlite = new this.sql.Database();
-    for (const statement of createStatements()) sqlite.run(created(statement));
+    for (const statement of createStatements(tables)) sqlite.run(created(statement));
     return sqlite;
   }
 }
@@ -82,8 +83,13 @@ function created(statement: string): string {
   return statement.replace(/^CREATE DATABASE IF NOT EXISTS (.*)$/, "ATTACH ':memory:' AS $1");
 }
 
+/** An index changes no answer, and SQLite could not drop its column: it is left out. */
 function translated(statement: string): string {
-  return statement.replace(/ LIMIT 1$/, '');
+  return statement
+    .replace(/ LIMIT 1$/, '')
+    .replace(/^TRUNCATE TABLE /, 'DELETE FROM ')
+    .replace(/^RENAME TABLE (\S+) TO \S+\.(\S+)$/, 'ALTER TABLE $1 RENAME TO $2')
+    .replace(/^ALTER TABLE \S+ ADD INDEX .*$/, '');
 }
 
 function shown(value: SqlValue): string | number | null {

@@ -332,6 +332,8 @@ export interface ReaderRow {
   readonly repeated: number;
   /** How often an older version of a record came after a newer one. */
   readonly backwards: number;
+  /** The number of rows that it read with a new column before it read the schema change that added it. */
+  readonly beforeDdl: number;
 }
 
 export interface TargetPart {

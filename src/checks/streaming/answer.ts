@@ -4,7 +4,7 @@ import { parseSelect } from '../../model/streaming/sql.ts';
 import type { EventOf } from '../../model/trace.ts';
 import { CATALOGUE, Catalogue, keyOf } from './catalogue.ts';
 import type { KnownView } from './catalogue.ts';
-import { Accounts, digestOf, evaluate } from './oracle.ts';
+import { Upstream, digestOf, evaluate } from './oracle.ts';
 import { CHECKPOINTS, streamCheck } from './stream-check.ts';
 import type { Demand, EventIn } from './stream-check.ts';
 
@@ -18,7 +18,7 @@ interface Commit {
 }
 
 class Answers {
-  readonly accounts = new Accounts();
+  readonly upstream = new Upstream();
   private readonly views = new Catalogue();
   private readonly commits = new Map<string, Commit>();
   private readonly versions = new Map<string, number>();
@@ -52,7 +52,7 @@ class Answers {
       demand(first >= before, ['stream-answer.went-back', stream, text, first, before]);
     const inputs = views.flatMap((view, i) => {
       const commit = this.commitAt(keyOf(stream, view), version, epochs[i] ?? 0);
-      return commit === undefined ? [] : [this.accounts.viewAt(commit.view, commit.position)];
+      return commit === undefined ? [] : [this.upstream.viewAt(commit.view, commit.position)];
     });
     const select = parseSelect(text, DEFAULT_DATABASE);
     const right = select.ok && inputs.length === views.length ? evaluate(select.value, inputs).rows : null;

@@ -2,12 +2,12 @@ import { databaseOf } from '../../model/streaming/spec.ts';
 import type { Position } from '../../model/streaming/spec.ts';
 import { CATALOGUE, Catalogue } from './catalogue.ts';
 import type { Tree } from './catalogue.ts';
-import { Accounts, digestOf } from './oracle.ts';
+import { Upstream, digestOf } from './oracle.ts';
 import { CHECKPOINTS, streamCheck } from './stream-check.ts';
 import type { Demand, EventIn } from './stream-check.ts';
 
 class Content {
-  readonly accounts = new Accounts();
+  readonly upstream = new Upstream();
   private readonly views = new Catalogue();
 
   observe(event: EventIn<typeof CATALOGUE>, demand: Demand): void {
@@ -15,7 +15,7 @@ class Content {
     const known = this.views.get(event.stream, event.view);
     if (event.kind !== 'stream.committed' || known === undefined) return;
     const { stream, view, epoch, position } = event;
-    const { rows } = this.accounts.viewAt(known, position);
+    const { rows } = this.upstream.viewAt(known, position);
     demand(rows.length === event.rows && digestOf(rows) === event.digest, [
       'stream-content.differs',
       stream,

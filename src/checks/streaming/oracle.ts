@@ -1,8 +1,11 @@
 import { hash32 } from '../../base/hash.ts';
+import { ACCOUNTS_ONLY, tableAt } from '../../model/catalogue.ts';
+import { sourceNamed } from '../../model/streaming/plan.ts';
 import type { Position, Row } from '../../model/streaming/spec.ts';
 import type { Comparison, Select } from '../../model/streaming/sql.ts';
 import { parseRecordKey } from '../../model/record-key.ts';
-import type { Cell } from '../../model/table-row.ts';
+import { ACCOUNTS, FIRST_COLUMNS } from '../../model/table-row.ts';
+import type { Cell, Table } from '../../model/table-row.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Proposal } from '../effective-writes.ts';
 import type { Tree } from './catalogue.ts';
@@ -14,29 +17,28 @@ export interface Relation {
 
 interface Version {
   readonly ts: Ts;
-  readonly row: Row | null;
+  /** As the trace shows it; null: deleted. */
+  readonly value: string | null;
   readonly before: Version | undefined;
 }
 
-/** Every version of every account upstream: a table that is created late reads the feed from its beginning. */
-export class Accounts {
+/** Every version of every record upstream: a table that is created late reads the feed from its beginning. */
+export class Upstream {
+  catalogue = ACCOUNTS_ONLY;
   private readonly newest = new Map<string, Version>();
 
   /** Locks put the commits of a key in the order of their timestamps. */
   write({ kind, cluster, key, value, ts }: Proposal): void {
     const before = this.newest.get(key);
     if (kind !== 'txn.commit-proposed' || cluster !== 'upstream' || ts <= (before?.ts ?? 0)) return;
-    const cells = /^balance=(-?\d+)(?: note=(.*))?$/.exec(value ?? '');
-    const row =
-      cells === null ? null : [parseRecordKey(key)?.handle ?? null, Number(cells[1]), cells[2] ?? null];
-    this.newest.set(key, { ts, row, before });
+    this.newest.set(key, { ts, value, before });
   }
 
   /** What a view must hold at a position. */
   viewAt({ select, inputs }: Tree, position: Position[number] | undefined): Relation {
     const read = typeof position === 'object' && position !== null ? position : [];
     if (inputs.length === 0)
-      return { columns: ['id', 'balance', 'note'], rows: this.rowsAt(Number(read[0] ?? 0)) };
+      return this.tableAt(sourceNamed(select.from[0]?.view ?? '') ?? '', Number(read[0] ?? 0));
     const result = evaluate(
       select,
       inputs.map((input, i) => this.viewAt(input, read[i])),
@@ -44,12 +46,35 @@ export class Accounts {
     return read.length === 0 ? { ...result, rows: [] } : result;
   }
 
-  private rowsAt(ts: number): Row[] {
-    return [...this.newest.values()].flatMap((version: Version | undefined) => {
-      while (version !== undefined && version.ts > ts) version = version.before;
-      return version?.row ? [version.row] : [];
+  /** The newest change of each primary key that was committed under this name. No schema change takes a row out of the table. */
+  private tableAt(name: string, ts: number): Relation {
+    const amount = name === ACCOUNTS.name ? 'balance' : 'amount';
+    const found = new Map<number, Version & { readonly table: Table }>();
+    for (const [key, newest] of this.newest) {
+      const { table: id = 0, handle = 0 } = parseRecordKey(key) ?? {};
+      for (let version: Version | undefined = newest; version !== undefined; version = version.before) {
+        const table = version.ts > ts ? null : tableAt(this.catalogue, id, version.ts - 1);
+        if (table?.name !== name) continue;
+        if (version.ts > (found.get(handle)?.ts ?? 0)) found.set(handle, { ...version, table });
+        break;
+      }
+    }
+    const rows = [...found].flatMap(([handle, { value, table }]): Row[] => {
+      if (value === null) return [];
+      const number = cellOf(table, amount, value);
+      return [[handle, number === null ? null : Number(number), cellOf(table, 'note', value)]];
     });
+    return { columns: ['id', amount, 'note'], rows };
   }
+}
+
+/** The trace names a column that was added by its id: `amount=5 note=x c4=7`. */
+function cellOf({ columns }: Table, name: string, value: string): string | null {
+  const column = columns.find((each) => each.name === name);
+  if (column === undefined) return null;
+  const label = FIRST_COLUMNS.some(({ id }) => id === column.id) ? name : `c${column.id}`;
+  const pair = value.split(/ (?=note=|c\d+=)/).find((each) => each.startsWith(`${label}=`));
+  return pair?.slice(label.length + 1) ?? column.default?.toString() ?? null;
 }
 
 const TESTS: Readonly<Record<Comparison, (a: number | string, b: number | string) => boolean>> = {

@@ -5,7 +5,7 @@ import type { Basis } from '../basis.ts';
 import type { CheckInfo, CheckSpec, Report } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { EffectiveWrites } from '../effective-writes.ts';
-import type { Accounts } from './oracle.ts';
+import type { Upstream } from './oracle.ts';
 
 export const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
 export const PARTIAL = 'risingwave#14041';
@@ -17,7 +17,7 @@ export type EventIn<Kinds extends readonly TraceKind[]> = EventOf<Kinds[number]>
 /** The state of a check, of a kind that `copyOf` copies. */
 interface Fold<K extends TraceKind> {
   /** Is told of every write that takes effect. */
-  readonly accounts?: Accounts;
+  readonly upstream?: Upstream;
   observe(event: EventOf<K>, demand: Demand, at: number): void;
 }
 
@@ -34,7 +34,11 @@ class StreamCheck<K extends TraceKind> extends CheckBase {
   }
 
   observe(record: TraceRecord, report: Report): void {
-    this.writes?.observe(record, (write) => this.fold.accounts?.write(write));
+    const { upstream } = this.fold;
+    if (this.writes !== null && upstream !== undefined) {
+      this.writes.observe(record, (write) => upstream.write(write));
+      upstream.catalogue = this.writes.catalogue;
+    }
     if (!this.info.kinds.includes(record.event.kind)) return;
     const demand: Demand = (holds, says) => {
       this.evaluations++;
@@ -60,7 +64,7 @@ export function streamCheck<K extends TraceKind>(
     ...info,
     create: ({ writes }) => {
       const fold = new State();
-      return new StreamCheck(info, fold, fold.accounts === undefined ? null : writes);
+      return new StreamCheck(info, fold, fold.upstream === undefined ? null : writes);
     },
   };
 }

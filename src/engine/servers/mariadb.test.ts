@@ -17,6 +17,7 @@ import { parseSinkUri } from '../../model/sink-uri.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Engine } from '../api.ts';
 import { engineOf, storyOf } from '../testing.ts';
+import { everyDdlWithCrashes, tablesInStores } from './testing.ts';
 
 const S = 1_000_000;
 const PATH = `${env['PATH'] ?? ''}:/usr/sbin`;
@@ -82,6 +83,28 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
     executed(file?.text ?? '');
     expect(query('SELECT sum(balance) FROM bank.accounts').stdout).toBe('4000\n');
     expect(rowsOf()).toEqual(simulatedRows(engine));
+  });
+
+  test('executes every kind of schema change across crashes of the captures, and has the tables of upstream', () => {
+    const engine = everyDdlWithCrashes(['mysql://root@mysql-1:3306/']);
+    executed(engine.written()[0]?.text ?? '');
+    const linesOf = (sql: string) =>
+      query(sql)
+        .stdout.split('\n')
+        .filter(Boolean)
+        .map((line) => line.split('\t'));
+    const there = linesOf('SHOW TABLES FROM bank').map(([name]) => [
+      `bank.${name}`,
+      [
+        linesOf(`DESCRIBE bank.${name}`).map(([column]) => column),
+        ...linesOf(`SELECT * FROM bank.${name} ORDER BY id`),
+      ],
+    ]);
+    const upstream = Object.entries(tablesInStores(engine));
+    expect(there).toEqual(
+      upstream.map(([name, rows]) => [name, rows.map((row) => row.map((cell) => String(cell ?? 'NULL')))]),
+    );
+    expect(query('SHOW INDEX FROM bank.ledger').stdout).toContain('by_amount');
   });
 
   test('takes texts with every letter that needs care, and deletes what is deleted', () => {

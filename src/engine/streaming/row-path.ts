@@ -18,16 +18,16 @@ import type { Cluster } from './cluster.ts';
 const ACCOUNT = 0;
 const KEY = recordKey(ACCOUNTS.id, ACCOUNT);
 
-/** The balance of one account at each stop of its way, read where it is kept. Null without a table. */
+/** The balance of one account at each stop of its way, read where it is kept. Null without a table of the accounts. */
 export function rowPathOf(cluster: Cluster): RowWay | null {
-  const table = cluster.meta.version.views.find(isTable);
+  const table = cluster.meta.version.views.find((view) => isTable(view) && view.plan.source === undefined);
   if (table === undefined) return null;
   const actor = cluster.actorOf(table)?.state.operators.rows.find([ACCOUNT])[0]?.row[1] ?? null;
   return {
     account: ACCOUNT,
     table: table.name,
     tikv: inTikv(cluster),
-    topic: inTopic(cluster),
+    topic: inTopic(table, cluster),
     actor,
     published: published(table, cluster),
   };
@@ -44,12 +44,14 @@ function inTikv({ world }: Cluster): Cell {
   return isRow(value) ? (decodeRow(ACCOUNTS, value)[0] ?? null) : null;
 }
 
-function inTopic({ world, meta: { env } }: Cluster): Cell {
+function inTopic({ plan }: StoredView, { world, meta: { env } }: Cluster): Cell {
   const logs = brokerActor(world.process(env.broker)).view().get(env.topic) ?? [];
   const records = logs.flatMap(
     (log) => log.slice(0).findLast(({ changes }) => changes[0]?.key === KEY) ?? [],
   );
-  return records.flatMap((record) => upsertIn(record) ?? []).sort((a, b) => b.ts - a.ts)[0]?.row?.[1] ?? null;
+  return (
+    records.flatMap((record) => upsertIn(record, plan) ?? []).sort((a, b) => b.ts - a.ts)[0]?.row?.[1] ?? null
+  );
 }
 
 function published({ id }: StoredView, { world, frontend, spec }: Cluster): Cell {

@@ -6,10 +6,10 @@ import { sqlServerActor } from '../servers/targets.ts';
 /** The transactions that a database has executed behind `since`; all of them where `since` is no moment of this run before now. */
 export function committedIn(world: World, process: ProcessId, since: Followed): Committed | null {
   if (!world.hasProcess(process) || world.process(process).kind !== 'sql-server') return null;
-  const { log } = sqlServerActor(world.process(process));
+  const { log, initial: tables } = sqlServerActor(world.process(process));
   const digestAt = (length: number): number => log.at(length - 1)?.digest ?? 0;
   const { length } = log;
   const from = since.length <= length && digestAt(since.length) === since.digest ? since.length : 0;
   const txns = log.slice(from).map(({ statements }) => statements);
-  return { from, txns, length, digest: digestAt(length) };
+  return { from, tables, txns, length, digest: digestAt(length) };
 }

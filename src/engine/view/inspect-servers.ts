@@ -57,6 +57,7 @@ export function consumerFacts({ id }: Process, run: Run): InspectionFact[] {
     fact('data', 'rows', reader.rows),
     fact('data', 'duplicates', reader.repeated),
     fact('data', 'outOfOrder', reader.backwards),
+    ...(run.doc.cluster.tables === undefined ? [] : [fact('data', 'beforeDdl', reader.beforeDdl)]),
   ];
 }
 

@@ -1,6 +1,7 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { ACCOUNTS } from '../table-row.ts';
+import { qualified } from '../catalogue.ts';
+import { ACCOUNTS, FIRST_COLUMNS } from '../table-row.ts';
 import type { SqlError } from '../words/streaming.ts';
 import { databaseOf, FEED, STREAM_LIMITS } from './spec.ts';
 import type { ViewName, ViewSpec } from './spec.ts';
@@ -15,6 +16,8 @@ interface Column {
 /** A query whose names are looked up. Columns are places in the row of its input; of a join, in both rows side by side. */
 export interface Plan {
   readonly inputs: readonly ViewName[];
+  /** The upstream table whose rows it takes from the feed, unless these are the accounts. */
+  readonly source?: string;
   /** The column of each side, as a place in that side's own row. */
   readonly on: readonly [number, number] | null;
   readonly where: readonly {
@@ -33,10 +36,21 @@ export interface Definition extends ViewSpec {
   readonly plan: Plan;
 }
 
-/** Of a table: it has the rows of the feed as they are. */
-function tablePlan(): Plan {
-  const columns: readonly Column[] = [{ name: 'id', type: 'int' }, ...ACCOUNTS.columns];
-  return { inputs: [FEED], on: null, where: [], groupBy: null, columns: columns.map(asItIs), paths: 1 };
+/** Of a table: it has the rows of the feed as they are, with the columns that `source` begins with. */
+function tablePlan(source: string): Plan {
+  const isAccounts = source === ACCOUNTS.name;
+  const columns: readonly Column[] = [
+    { name: 'id', type: 'int' },
+    ...(isAccounts ? ACCOUNTS.columns : FIRST_COLUMNS),
+  ];
+  const plan = { inputs: [FEED], on: null, where: [], groupBy: null, columns: columns.map(asItIs), paths: 1 };
+  return isAccounts ? plan : { ...plan, source };
+}
+
+/** The upstream table that `feed` or `feed.journal` stands for; null for any other name. */
+export function sourceNamed(view: ViewName): string | null {
+  if (view === FEED) return ACCOUNTS.name;
+  return databaseOf(view) === FEED ? qualified(view.slice(FEED.length + 1)) : null;
 }
 
 function asItIs({ name, type }: Column, of: number): Plan['columns'][number] {
@@ -58,8 +72,10 @@ export function define(
   const select = parseSelect(spec.sql, databaseOf(name));
   if (!select.ok) return select;
   const { from, items, on, where, groupBy } = select.value;
-  const isTable = from[0]?.view === FEED && [items, on, where, groupBy].every((part) => part.length === 0);
-  const plan = isTable ? ok(tablePlan()) : planOf(select.value, others);
+  const first = from[0]?.view ?? '';
+  const source = others.some((other) => other.name === first) ? null : sourceNamed(first);
+  const isTable = source !== null && [items, on, where, groupBy].every((part) => part.length === 0);
+  const plan = isTable ? ok(tablePlan(source)) : planOf(select.value, others);
   if (!plan.ok) return plan;
   const names = plan.value.columns.map((column) => column.name);
   const twice = names.find((each, i) => names.indexOf(each) < i);
@@ -109,9 +125,9 @@ export function planOf(select: Select, views: readonly Definition[]): Result<Pla
 }
 
 function planNamed(view: ViewName, views: readonly Definition[]): Plan {
-  if (view === FEED) throw new Rejected(['sql.feed']);
   const found = views.find(({ name }) => name === view);
-  if (found === undefined) throw new Rejected(noSuchView(view, views));
+  if (found === undefined)
+    throw new Rejected(sourceNamed(view) === null ? noSuchView(view, views) : ['sql.feed']);
   return found.plan;
 }
 

@@ -131,7 +131,7 @@ export const STREAM_LIMITS = {
   count: 10_000,
 } as const;
 
-/** The topic, as a definition names it. */
+/** The accounts in the topic, as a definition names them. Another table is `feed.journal`. */
 export const FEED = 'feed';
 export const DEFAULT_DATABASE = 'bank';
 

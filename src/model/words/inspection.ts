@@ -118,6 +118,7 @@ const LABELS = {
   operations: 'operations',
   operators: 'operators',
   outOfOrder: 'out of order',
+  beforeDdl: 'rows before their ADD COLUMN',
   owner: 'owner',
   paused: 'paused',
   pd: 'PD',

@@ -12,6 +12,8 @@ const TIMEOUT_POLLS = 20;
 /** What is read of a message in Canal-JSON. */
 interface Event {
   readonly type: string;
+  readonly isDdl: boolean;
+  readonly sql: string;
   readonly database: string;
   readonly table: string;
   readonly pkNames: readonly string[] | null;
@@ -20,9 +22,19 @@ interface Event {
 
 /** A record as its newest message left it. */
 interface Held {
+  readonly table: string;
+  /** Its primary key. */
+  readonly id: string;
   /** Digits of the commit ts: too long for a number. */
   readonly ts: string;
   readonly deleted: boolean;
+}
+
+/** From `ts` on, the records that `table` had are in the table `to`; null: they are gone. */
+interface Move {
+  readonly ts: string;
+  readonly table: string;
+  readonly to: string | null;
 }
 
 /**
@@ -31,6 +43,8 @@ interface Held {
  *
  *     partition 0  ──▶ a₁ a₂ ──▶ a = a₂        partition 0  ──▶ a₂ ─┐
  *     partition 1  ──▶ b₁    ──▶ b = b₁        partition 1  ──▶ a₁ ─┴▶ a = a₁, which is old
+ *
+ * Schema changes are in partition 0 alone, so it orders them among the rows by commit ts.
  */
 export class ConsumerActor implements Actor {
   private offsets: readonly number[] = [];
@@ -41,6 +55,12 @@ export class ConsumerActor implements Actor {
   private asked = { id: 0, polls: 0 };
   private repeated = 0;
   private backwards = 0;
+  /** The commit ts of the newest schema change: an earlier one is a repetition. */
+  private ddlTs = '';
+  private moves: readonly Move[] = [];
+  /** Rows beyond the watermark of partition 0: an earlier schema change may still come. */
+  private ahead: readonly (Held & { readonly columns: readonly string[] })[] = [];
+  private beforeDdl = 0;
 
   constructor(
     readonly broker: ProcessId,
@@ -55,9 +75,9 @@ export class ConsumerActor implements Actor {
     const answer = message as FetchResponse;
     if (answer.kind !== 'mq.fetch-response' || answer.id !== this.asked.id) return;
     this.asked = { id: answer.id, polls: 0 };
-    answer.partitions.forEach((records, partition) => {
+    // Kafka promises no order among the partitions of one answer. Beginning with partition 0 would hide that from schema changes.
+    for (const [partition, records] of [...answer.partitions.entries()].toReversed())
       for (const record of records) this.read(record, partition);
-    });
     this.offsets = answer.partitions.map(
       (records, partition) => (this.offsets[partition] ?? 0) + records.length,
     );
@@ -87,7 +107,7 @@ export class ConsumerActor implements Actor {
   view(): Omit<ReaderRow, 'process'> {
     let rows = 0;
     for (const { deleted } of this.records.values()) if (!deleted) rows++;
-    return { rows, repeated: this.repeated, backwards: this.backwards };
+    return { rows, repeated: this.repeated, backwards: this.backwards, beforeDdl: this.beforeDdl };
   }
 
   clone(): ConsumerActor {
@@ -99,6 +119,10 @@ export class ConsumerActor implements Actor {
     copy.asked = this.asked;
     copy.repeated = this.repeated;
     copy.backwards = this.backwards;
+    copy.ddlTs = this.ddlTs;
+    copy.moves = this.moves;
+    copy.ahead = this.ahead;
+    copy.beforeDdl = this.beforeDdl;
     return copy;
   }
 
@@ -128,22 +152,65 @@ export class ConsumerActor implements Actor {
     if (event.type === 'TIDB_WATERMARK') {
       this.watermarks.set(partition, ts);
       this.seen.delete(partition);
+      if (partition === 0) this.ahead = this.ahead.filter((row) => isLater(row.ts, ts));
       return;
     }
+    if (event.isDdl) this.onDdl(event, ts);
     const row = event.data?.[0];
     if (row === undefined) return;
-    const key = [event.database, event.table, ...(event.pkNames ?? []).map((name) => row[name])].join('/');
-    const before = this.records.get(key);
+    const table = `${event.database}.${event.table}`;
+    const id = (event.pkNames ?? []).map((name) => row[name]).join('/');
     const seen = this.seen.get(partition) ?? [];
-    const version = `${key}@${ts}`;
+    const version = `${table}/${id}@${ts}`;
     if (!isLater(ts, this.watermarks.get(partition) ?? '') || seen.includes(version)) {
       this.repeated++;
       return;
     }
     this.seen.set(partition, [...seen, version]);
-    if (before !== undefined && isLater(before.ts, ts)) this.backwards++;
-    this.records.set(key, { ts, deleted: event.type === 'DELETE' });
+    const record = { table, id, ts, deleted: event.type === 'DELETE' };
+    this.ahead = [...this.ahead, { ...record, columns: Object.keys(row) }];
+    const held = this.moves.reduce<Held | null>((each, move) => each && moved(each, move), record);
+    if (held === null) return;
+    if (isLater(this.records.get(keyOf(held))?.ts ?? '', ts)) this.backwards++;
+    this.records.set(keyOf(held), held);
   }
+
+  private onDdl({ type, database, table: name, sql }: Event, ts: string): void {
+    if (!isLater(ts, this.ddlTs)) {
+      this.repeated++;
+      return;
+    }
+    this.ddlTs = ts;
+    const table = `${database}.${name}`;
+    const added = / ADD COLUMN `(\w+)`/.exec(sql)?.[1] ?? '';
+    for (const row of this.ahead)
+      if (row.table === table && isLater(row.ts, ts) && row.columns.includes(added)) this.beforeDdl++;
+    // The message of a RENAME has the new name, and only its statement has the old one.
+    const former = /^RENAME TABLE `(\w+)`\.`(\w+)`/.exec(sql)?.slice(1).join('.');
+    if (former !== undefined) this.move({ ts, table: former, to: table });
+    else if (type === 'TRUNCATE' || type === 'ERASE') this.move({ ts, table, to: null });
+  }
+
+  private move(move: Move): void {
+    this.moves = [...this.moves, move];
+    for (const record of [...this.records.values()]) {
+      const after = moved(record, move);
+      if (after === record) continue;
+      this.records.delete(keyOf(record));
+      // A later row may have come under the new name already.
+      if (after !== null && !isLater(this.records.get(keyOf(after))?.ts ?? '', move.ts))
+        this.records.set(keyOf(after), after);
+    }
+  }
+}
+
+function keyOf({ table, id }: Held): string {
+  return `${table}/${id}`;
+}
+
+function moved(record: Held, { ts, table, to }: Move): Held | null {
+  if (record.table !== table || isLater(record.ts, ts)) return record;
+  return to === null ? null : { ...record, table: to };
 }
 
 /** Whole numbers as digits. */

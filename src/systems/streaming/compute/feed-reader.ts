@@ -1,5 +1,7 @@
 import { ruleOn } from '../../../model/config.ts';
+import type { Plan } from '../../../model/streaming/plan.ts';
 import type { Row } from '../../../model/streaming/spec.ts';
+import { ACCOUNTS } from '../../../model/table-row.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import { maxTs, minTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -22,19 +24,32 @@ interface Upsert {
 
 interface CanalEvent {
   readonly type: string;
-  readonly data: readonly [{ readonly id: string; readonly balance: string; readonly note: string | null }];
+  readonly database: string;
+  readonly table: string;
+  readonly data: readonly [Readonly<Record<string, string | null>>];
 }
 
-/** Null for a watermark, and for another protocol. */
-export function upsertIn({ value, changes: [change] }: QueueRecord): Upsert | null {
+/**
+ * Null for a watermark, another protocol, another table, and a schema change: RisingWave cannot parse one, and goes on. Columns go by name,
+ * so a new one is ignored and a missing one is NULL (risingwave: src/connector/src/parser/canal/simd_json_parser.rs).
+ */
+export function upsertIn(
+  { value, changes: [change] }: QueueRecord,
+  { source = ACCOUNTS.name, columns }: Plan,
+): Upsert | null {
   if (change === undefined || !value.startsWith('{')) return null;
-  const { type, data } = JSON.parse(value) as CanalEvent;
-  const [{ id, balance, note }] = data;
-  return {
-    ts: change.ts,
-    id: Number(id),
-    row: type === 'DELETE' ? null : [Number(id), Number(balance), note],
-  };
+  const {
+    type,
+    database,
+    table,
+    data: [cells],
+  } = JSON.parse(value) as CanalEvent;
+  if (`${database}.${table}` !== source) return null;
+  const row = columns.map((column) => {
+    const cell = cells[column.name] ?? null;
+    return cell !== null && column.type === 'int' ? Number(cell) : cell;
+  });
+  return { ts: change.ts, id: Number(row[0]), row: type === 'DELETE' ? null : row };
 }
 
 /** Reads a topic in Canal-JSON. Rows wait for a watermark of every partition, then go in by commit ts: whole transactions, once. */
@@ -47,6 +62,7 @@ export class FeedReader {
   /** `position`: every change up to here has gone in, and no later one. */
   constructor(
     private readonly env: Env,
+    private readonly plan: Plan,
     public position: Ts,
     private fetched: readonly number[],
   ) {}
@@ -92,7 +108,7 @@ export class FeedReader {
     if (partitions.every((records) => records.length === 0)) return;
     const arrived = partitions.flatMap((records, partition) =>
       records.flatMap((record, i) => {
-        const upsert = upsertIn(record);
+        const upsert = upsertIn(record, this.plan);
         // What a changefeed sends again is dropped.
         if (upsert === null || upsert.ts <= this.position) return [];
         return [{ ...upsert, partition, offset: (this.fetched[partition] ?? 0) + i }];

@@ -159,7 +159,12 @@ export class StreamActor {
       offsets,
     } = this.cursor;
     if (isTable(this.opening.view))
-      this.feed = new FeedReader(this.env, typeof ts === 'number' ? ts : TS_ZERO, offsets);
+      this.feed = new FeedReader(
+        this.env,
+        this.opening.view.plan,
+        typeof ts === 'number' ? ts : TS_ZERO,
+        offsets,
+      );
     for (const [i, objects] of snapshots.entries()) {
       // The same objects give the same order, so a count says where to go on.
       const changes = tableIn(objects, 'rows')

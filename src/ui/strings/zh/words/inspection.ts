@@ -116,6 +116,7 @@ const LABELS: Readonly<Record<Label, string>> = {
   operations: '操作',
   operators: 'operator',
   outOfOrder: '乱序',
+  beforeDdl: '先于 ADD COLUMN 读到的行',
   owner: 'owner',
   paused: '暂停',
   pd: 'PD',

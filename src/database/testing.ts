@@ -1,0 +1,24 @@
+import type { Answer, Mirror } from './mirror.ts';
+
+/** By name: the names of the columns, then the rows in the order of their keys. Tests only. */
+export function tablesIn(mirror: Mirror): Record<string, Answer['rows']> {
+  const ask = (text: string): Answer => {
+    const answer = mirror.query(text);
+    if (!answer.ok) throw new Error(answer.error);
+    return answer.value;
+  };
+  return Object.fromEntries(
+    ask("SELECT 'bank.' || name FROM bank.sqlite_master WHERE type = 'table'").rows.map(([name]) => {
+      const { columns, rows } = ask(`SELECT * FROM ${name} ORDER BY id`);
+      return [String(name), [columns, ...rows]];
+    }),
+  );
+}
+
+/** The transactions of a script with one statement a line. Tests only. */
+export function txnsIn(script: string): readonly (readonly string[])[] {
+  return script
+    .split(/^(?:BEGIN|COMMIT);\n/m)
+    .map((txn) => txn.split(';\n').slice(0, -1))
+    .filter((statements) => statements.length > 0);
+}

@@ -1,0 +1,73 @@
+import { must } from '../../base/assert.ts';
+import { decodeJob, initialTables, tablesAt, withJob } from '../../model/catalogue.ts';
+import type { Catalogue } from '../../model/catalogue.ts';
+import type { ClusterName } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { jobKey, recordKey } from '../../model/record-key.ts';
+import { decodeRow } from '../../model/table-row.ts';
+import type { Cell } from '../../model/table-row.ts';
+import { TS_MAX } from '../../model/ts.ts';
+import type { StoreActor } from '../../systems/tikv/index.ts';
+import { readAt } from '../../systems/tikv/mvcc.ts';
+import type { Engine } from '../api.ts';
+import { EngineCore } from '../core.ts';
+import { engineOf, storyOf } from '../testing.ts';
+import { isStore } from './stores.ts';
+
+const MS = 1_000;
+/** More than the stories have of jobs, and of rows in a table. */
+const HANDLES = Array.from({ length: 40 }, (_, i) => i);
+
+/** By name: the names of the columns, then the rows in the order of their keys. */
+export type Tables = Record<string, readonly (readonly Cell[])[]>;
+
+/** What a reader of a cluster's stores finds as of `ts`, by the jobs that are there. Tests only. */
+export function tablesInStores(engine: Engine, cluster: ClusterName = 'upstream', ts = TS_MAX): Tables {
+  if (!(engine instanceof EngineCore)) throw new Error('no engine of this thread');
+  const stores = [...engine.runAtCursor.world.allProcesses()].filter(
+    (each) => isStore(each) && each.cluster === cluster,
+  );
+  // Tests get the engine from a bundle, which has classes of its own.
+  const read = (key: string) =>
+    stores
+      .flatMap((store) => readAt((store.actor as StoreActor).engine, encodeRawKey(key), ts) ?? [])
+      .toSorted((a, b) => b.commitTs - a.commitTs)[0];
+  let catalogue: Catalogue = { initial: initialTables(engine.doc.cluster.tables), jobs: [] };
+  for (const { value, commitTs } of HANDLES.flatMap((version) => read(jobKey(version)) ?? []))
+    if (value !== null) catalogue = withJob(catalogue, decodeJob(value), commitTs);
+  return Object.fromEntries(
+    tablesAt(catalogue, TS_MAX).map((table) => {
+      const rows = HANDLES.flatMap((handle) => {
+        const value = read(recordKey(table.id, handle))?.value ?? null;
+        return value === null ? [] : [[handle, ...decodeRow(table, value)]];
+      });
+      return [table.name, [['id', ...table.columns.map(({ name }) => name)], ...rows]];
+    }),
+  );
+}
+
+/** Every kind of schema change into each of these sinks, while both captures crash in turn, until all has arrived. Tests only. */
+export function everyDdlWithCrashes(sinks: readonly string[]): Engine {
+  const story = storyOf('ddl-every-kind');
+  const feed = must(story.cluster.changefeeds[0], 'changefeed');
+  const changefeeds = sinks.map((sink, i) => ({ ...feed, id: `cf-${i + 1}`, sink }));
+  const crashes = Object.entries({ 'capture-a': 2_600, 'capture-b': 7_000 }).flatMap(([process, ms]) => [
+    { at: ms * MS, do: 'kill', process } as const,
+    { at: (ms + 500) * MS, do: 'restart', process } as const,
+  ]);
+  // Rows that are older than a column must end with its default.
+  const last = {
+    at: 8_500 * MS,
+    do: 'ddl',
+    op: 'addColumn',
+    table: 'ledger',
+    column: 'tax',
+    default: 3,
+  } as const;
+  const commands = [...story.commands, ...crashes, last].toSorted((a, b) => a.at - b.at);
+  const engine = engineOf({ ...story, cluster: { ...story.cluster, changefeeds }, commands }, false);
+  engine.advance(story.untilUs);
+  if (!engine.drained || engine.violations.length > 0 || engine.refusals.length > 0)
+    throw new Error(`not drained, or: ${JSON.stringify([engine.violations, engine.refusals])}`);
+  return engine;
+}

@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest';
+import { initialTables, withJob } from '../model/catalogue.ts';
+import type { DoneJob } from '../model/catalogue.ts';
+import { must } from '../base/assert.ts';
+import { firstSchema, planJob } from '../model/schema.ts';
+import type { DdlRequest } from '../model/schema.ts';
+import { composeTs } from '../model/ts.ts';
+import { wireTs } from '../model/wire-time.ts';
+import { canalDdl } from './canal-json.ts';
+import { tableOfJob } from './ddl.ts';
+import { openDdl } from './open-protocol.ts';
+import { schemaFile } from './storage-paths.ts';
+
+const TS = composeTs(1_234, 56);
+const FEE = { op: 'addColumn', table: 'journal', column: 'fee', default: 7 } as const;
+const ADD_FEE = 'ALTER TABLE `bank`.`journal` ADD COLUMN `fee` bigint DEFAULT 7';
+
+function jobOf(request: DdlRequest): DoneJob {
+  const initial = initialTables([{ name: 'journal' }]);
+  const job = planJob(firstSchema(initial), request);
+  if (!job.ok) throw new Error(job.error[0]);
+  return must(withJob({ initial, jobs: [] }, job.value, TS).jobs[0], 'job');
+}
+
+test('a schema change in Canal-JSON has the fields of the example in the documentation, in their order', () => {
+  const start = Date.UTC(2026, 0, 1);
+  const plain =
+    `{"id":0,"database":"bank","table":"journal","pkNames":null,"isDdl":true,"type":"ALTER","es":${start + 1_234},"ts":${start + 2_000},` +
+    `"sql":"${ADD_FEE}","sqlType":null,"mysqlType":null,"data":null,"old":null`;
+  expect(canalDdl(jobOf(FEE), 2_000, false)).toBe(`${plain}}`);
+  expect(canalDdl(jobOf(FEE), 2_000, true)).toBe(`${plain},"_tidb":{"commitTs":${wireTs(TS)}}}`);
+});
+
+// The types are those of convertDdlEventType in tiflow, and the numbers those of "DDL Type Code" in the documentation of Open Protocol.
+test.each<[DdlRequest, string, number, string]>([
+  [{ op: 'createTable', table: 'audit' }, 'CREATE', 3, 'audit'],
+  [{ op: 'dropTable', table: 'journal' }, 'ERASE', 4, 'journal'],
+  [FEE, 'ALTER', 5, 'journal'],
+  [{ op: 'dropColumn', table: 'journal', column: 'note' }, 'ALTER', 6, 'journal'],
+  [{ op: 'addIndex', table: 'journal', column: 'note' }, 'CINDEX', 7, 'journal'],
+  [{ op: 'truncateTable', table: 'journal' }, 'TRUNCATE', 11, 'journal'],
+  [{ op: 'renameTable', table: 'journal', to: 'ledger' }, 'RENAME', 14, 'ledger'],
+])('%j is %s in Canal-JSON and %i in Open Protocol', (request, type, code, table) => {
+  const job = jobOf(request);
+  const canal = JSON.parse(canalDdl(job, 0, false)) as { readonly sql: string };
+  expect(canal).toMatchObject({ type, table });
+  expect(openDdl(job)).toEqual({
+    key: `{"ts":${wireTs(TS)},"scm":"bank","tbl":"${table}","t":2}`,
+    value: JSON.stringify({ q: canal.sql, t: code }),
+  });
+});
+
+// The documentation's example says ColumnLength where TiCDC writes ColumnPrecision (tiflow: pkg/sink/cloudstorage/table_definition.go).
+test('the schema file of a change has its statement, its commit ts as the version, and the columns after it', () => {
+  const job = jobOf(FEE);
+  const { path, body } = schemaFile(tableOfJob(job), 'bucket', job);
+  expect(path).toMatch(new RegExp(`^bucket/bank/journal/meta/schema_${wireTs(TS)}_\\d{10}\\.json$`));
+  const expected = {
+    ...{ Table: 'journal', Schema: 'bank', Version: 1, TableVersion: 'D', Query: ADD_FEE, Type: 5 },
+    TableColumns: [
+      {
+        ColumnName: 'id',
+        ColumnType: 'BIGINT',
+        ColumnPrecision: '20',
+        ColumnNullable: 'false',
+        ColumnIsPk: 'true',
+      },
+      { ColumnName: 'amount', ColumnType: 'BIGINT', ColumnPrecision: '20' },
+      { ColumnName: 'note', ColumnType: 'VARCHAR', ColumnPrecision: '255' },
+      { ColumnName: 'fee', ColumnType: 'BIGINT', ColumnDefault: '7', ColumnPrecision: '20' },
+    ],
+    TableColumnsTotal: 4,
+  };
+  expect(body).toBe(JSON.stringify(expected, null, 4).replace('"D"', wireTs(TS)));
+});
