@@ -104,7 +104,7 @@ test('a topic in Canal-JSON gives its tables, and the consumer has as many rows'
   expect(rebuilt(steps)).toEqual(upstream);
   const rows = Object.values(upstream).reduce((sum, table) => sum + table.length - 1, 0);
   const reader = engine.frame().targets.find((target) => target.reader !== null)?.reader;
-  expect(reader?.rows).toBe(rows);
+  expect(reader).toMatchObject({ rows, backwards: 0 });
   expect(reader?.repeated).toBeGreaterThan(0);
 });
 

@@ -49,7 +49,7 @@ interface Move {
 export class ConsumerActor implements Actor {
   private offsets: readonly number[] = [];
   private records = new Map<string, Held>();
-  /** By partition: the digits of the last watermark, and what was read behind it. Whatever they cover is a repetition. */
+  /** By partition: the digits of the last watermark, and the later versions that were read. Whatever they cover is a repetition. */
   private watermarks = new Map<number, string>();
   private seen = new Map<number, readonly string[]>();
   private asked = { id: 0, polls: 0 };
@@ -151,7 +151,8 @@ export class ConsumerActor implements Actor {
     const event = JSON.parse(value) as Event;
     if (event.type === 'TIDB_WATERMARK') {
       this.watermarks.set(partition, ts);
-      this.seen.delete(partition);
+      const beyond = this.seen.get(partition)?.filter((version) => isLater(version.split('@')[1] ?? '', ts));
+      this.seen.set(partition, beyond ?? []);
       if (partition === 0) this.ahead = this.ahead.filter((row) => isLater(row.ts, ts));
       return;
     }
