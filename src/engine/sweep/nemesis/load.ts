@@ -2,7 +2,7 @@ import type { Rng } from '../../../base/rng.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/document.ts';
-import { oneOf } from './chance.ts';
+import { electionUsOf, oneOf } from './chance.ts';
 import type { Need } from './troubles.ts';
 
 /** Operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
@@ -28,7 +28,10 @@ export function drawLoad(
     return { workload: given, names: [] };
   const names: string[] = [];
   const thinkUs = (threads: number, operations: number) =>
-    Math.ceil((threads * lengthUs) / operations / US_PER_MS) * US_PER_MS;
+    Math.min(
+      Math.ceil((threads * lengthUs) / operations / US_PER_MS) * US_PER_MS,
+      THINK_ELECTIONS * electionUsOf(doc),
+    );
   const [banks, raw] = [
     given.filter(({ kind }) => kind === 'bank'),
     given.filter(({ kind }) => kind === 'mixed'),

@@ -108,3 +108,10 @@ test('it strikes in the very moment of a transfer, and the document replays that
   };
   expect(aimed.slice(0, 5).some(hits)).toBe(true);
 });
+
+test('no thread of a long, thin load pauses for so long that it could outlast the healing', () => {
+  const pauses = drawn(storyOf('fr-trouble'), 200).flatMap(({ doc }) =>
+    doc.workload.flatMap((spec) => ('thinkUs' in spec ? [spec.thinkUs] : [])),
+  );
+  expect(Math.max(...pauses)).toBe(2 * US_PER_S);
+});
