@@ -7,6 +7,8 @@ import type { Need } from './troubles.ts';
 
 /** Operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
 const RAW_OPERATIONS = [100, 200, 400] as const;
+/** The longest mean pause. A thread that slept through the healing would keep the trial from coming to rest. */
+const THINK_ELECTIONS = 2;
 const READS = 500;
 const TRANSACTIONS = [80, 160, 320] as const;
 /** Of the kind that a theme needs: a lock or a proposal lives for milliseconds, so it takes many for two to meet. */
