@@ -66,6 +66,39 @@ test('a span has two writers only without its rule', async () => {
   expect(await writers(['R-WAIT-UNDETERMINED'])).toEqual([1, 2, 1]);
 });
 
+test('rows pile up before the gate of their own table, and pass it only without the rule', async () => {
+  const at = (off: readonly string[]) =>
+    pictured('gate', 'ddl-index-stops-checkpoint', 5, { rules: { off } });
+  const { picture, engine } = await at([]);
+  const [accounts, journal] = picture.lanes;
+  expect(picture.gates).toMatchObject([{ verb: 'ADD INDEX', is: 'running', lane: 1, barsAll: false }]);
+  expect(picture.checkpointMs).toBe(picture.gates[0]?.ageMs);
+  expect(journal?.waiting).toBeGreaterThan(10 + (accounts?.waiting ?? 0));
+  expect([journal?.upstream?.indexes, journal?.downstream?.indexes]).toEqual([['amount'], []]);
+  expect(accounts?.upstream?.rows).toBe(engine.frame().targets[0]?.balances?.each.length);
+  expect(journal?.early).toBe(0);
+  expect((await at(['R-DDL-BARRIER'])).picture.lanes[1]?.early).toBeGreaterThan(10);
+});
+
+test('a lock in the job table holds every lane, with no gate', async () => {
+  const { picture } = await pictured('gate', 'ddl-job-lock', 5);
+  expect(picture).toMatchObject({ gates: [], jobs: { isLocked: true } });
+  expect(picture.lanes.map(({ waiting }) => waiting > 20)).toEqual([true, true]);
+});
+
+test('a new column is in every partition, and its DDL in the first alone', async () => {
+  const { partitions } = (await pictured('gate', 'ddl-column-first', 3.8)).picture;
+  const tapes = partitions?.tapes.map(({ before, hasDdl, after }) => [before.at(-1), hasDdl, after[0]]);
+  expect(tapes).toEqual([true, false, false].map((hasDdl) => ['without', hasDdl, 'with']));
+});
+
+test('the tables of a dead owner keep their columns', async () => {
+  const { picture } = await pictured('spans', 'capture-joins', 15);
+  const names = ['accounts', 'journal', 'loans', 'cards', 'fees', 'audit'];
+  expect(picture.columns.map(({ table }) => table)).toEqual(names.map((name) => `bank.${name}`));
+  expect(picture.columns.filter(({ holdings }) => !holdings.some(canWrite))).toHaveLength(3);
+});
+
 test('the ribbons that are paid for carry the bill, and keep it when the load has ended', async () => {
   const { picture, engine } = await pictured('relay', 'fr-three-az-learners', 2);
   const paid = picture.copies.filter(({ isPaid }) => isPaid);

@@ -83,6 +83,8 @@ export interface Check extends CheckInfo {
   caveats?(now: SimTime): readonly Caveat[];
   /** Of the one check that knows what queues, files and databases have. */
   targets?(): readonly TargetComparison[];
+  /** Of the same check: how many rows each table has upstream, by its id. */
+  rowsByTable?(): Readonly<Record<number, number>>;
   /**
    * An independent copy that judges the rest of the trace as this one would, on a copy of what this one shares with
    * the others. Costs far less than its state.

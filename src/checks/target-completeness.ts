@@ -1,6 +1,6 @@
 import type { ChangefeedId } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
-import { isRowKey } from '../model/record-key.ts';
+import { isRowKey, tableOfKey } from '../model/record-key.ts';
 import { rangeContains } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
 import { parseSinkUri, takesRawKeys } from '../model/sink-uri.ts';
@@ -97,6 +97,15 @@ class TargetCompleteness extends CheckBase {
 
   targets(): readonly TargetComparison[] {
     return [...this.debts].map(([changefeed, debt]) => ({ changefeed, ...this.compare(debt) }));
+  }
+
+  rowsByTable(): Readonly<Record<number, number>> {
+    const rows: Record<number, number> = {};
+    for (let id = 0; id < this.keys.size; id++) {
+      const table = this.newest.get(id) > 0 ? tableOfKey(this.keys.keyOf(id)) : 0;
+      if (table !== 0) rows[table] = (rows[table] ?? 0) + 1;
+    }
+    return rows;
   }
 
   caveats(): readonly Caveat[] {

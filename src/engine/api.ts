@@ -71,6 +71,8 @@ export interface TraceFilter {
   readonly process: ProcessId | null;
   /** A substring of the record's English line or of its kind. */
   readonly text: string;
+  /** The worker sends the page no bytes of a sink. With this it sends the cells of queue messages. */
+  readonly cells?: true;
 }
 
 export interface TraceWindow {

@@ -100,6 +100,19 @@ export function tableAt({ initial, jobs }: Catalogue, id: number, ts: number): T
   return last.after?.id === id ? last.after : null;
 }
 
+/** The newest definition of the table with this id, also if it was dropped or truncated since. */
+export function lastDefinition({ initial, jobs }: Catalogue, id: number): Table | undefined {
+  return jobs.findLast(({ after }) => after?.id === id)?.after ?? initial.find((table) => table.id === id);
+}
+
+/** `bank.journal` for the span `[t3_r0, t4_r0)`, and both for a part of that table; null for a span of no table. */
+export function nameOfSpan(catalogue: Catalogue | undefined, span: string): string | null {
+  const id = Number(/^\[t(\d+)_r/.exec(span)?.[1]);
+  const table = catalogue && lastDefinition(catalogue, id);
+  if (table === undefined) return null;
+  return span === `[t${id}_r0, t${id + 1}_r0)` ? table.name : `${table.name} ${span}`;
+}
+
 export function touches({ before, after }: DdlJob, id: number): boolean {
   return before?.id === id || after?.id === id;
 }
@@ -112,6 +125,11 @@ export function endOfTable({ jobs }: Catalogue, id: number): DoneJob | undefined
 /** It gives a table an id that no span pulls yet. */
 export function makesTable({ before, after }: DdlJob): boolean {
   return after !== null && after.id !== before?.id;
+}
+
+/** It changes which tables there are by name, so all of them wait for it. */
+export function barsAllTables(op: DdlOp): boolean {
+  return op === 'createTable' || op === 'renameTable';
 }
 
 const VERBS: Readonly<Record<DdlOp, string>> = {

@@ -1,3 +1,4 @@
+import type { Catalogue } from './catalogue.ts';
 import type { Action } from './command.ts';
 import type {
   AzId,
@@ -11,6 +12,7 @@ import type {
 } from './ids.ts';
 import type { PeerRole } from './region.ts';
 import type { RecoveryReport } from './report.ts';
+import type { Schema } from './schema.ts';
 import type { ProcessKind } from './servers.ts';
 import type { TargetKind } from './sink-uri.ts';
 import type { SimTime } from './time.ts';
@@ -52,6 +54,8 @@ export interface Frame {
   readonly changefeeds: readonly ChangefeedRow[];
   /** Queues, object stores and databases that changefeeds write to. */
   readonly targets: readonly TargetRow[];
+  /** Null in a document without `cluster.tables`. */
+  readonly tables: TablesRow | null;
   readonly streams: readonly StreamRow[];
   readonly workloads: readonly WorkloadRow[];
   readonly downstream: DownstreamRow | null;
@@ -305,6 +309,25 @@ export interface DdlRow {
   }[];
 }
 
+/** The tables upstream. */
+export interface TablesRow {
+  /** As they will be once all submitted schema changes are done. */
+  readonly submitted: Schema;
+  /** With the schema changes that are committed. */
+  readonly catalogue: Catalogue;
+  /** The number of rows, by table id. A table without rows is absent. */
+  readonly rows: Readonly<Record<number, number>>;
+}
+
+/** A table of an SQL database. */
+export interface SqlTableRow {
+  readonly name: string;
+  /** Without the primary key. */
+  readonly columns: readonly string[];
+  readonly indexes: readonly string[];
+  readonly rows: number;
+}
+
 /** What a changefeed has written to a queue, object store or SQL database, by partition, folder or table. */
 export interface TargetRow {
   readonly changefeed: ChangefeedId;
@@ -312,6 +335,8 @@ export interface TargetRow {
   readonly kind: TargetKind;
   readonly health: ProcessHealth;
   readonly parts: readonly TargetPart[];
+  /** Of a database, in a document with `cluster.tables`. */
+  readonly tables?: readonly SqlTableRow[];
   /** How the target differs from upstream; null before there is anything to compare. */
   readonly difference: Omit<DownstreamRow, 'drained'> | null;
   /** For a database with a bank's accounts: each balance, their sum, and the constant sum upstream. Otherwise null. */

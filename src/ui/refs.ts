@@ -9,6 +9,8 @@ export const refTo = {
   process: (id: ProcessId): EntityRef => `process:${id}`,
   capture: (id: ProcessId): EntityRef => `capture:${id}`,
   changefeed: (id: string): EntityRef => `changefeed:${id}`,
+  /** With its database: `bank.journal`. */
+  table: (name: string): EntityRef => `table:${name}`,
   message: (id: number): EntityRef => `message:${id}`,
   az: (id: string): EntityRef => `az:${id}`,
   link: (a: string, b: string): EntityRef => `link:${a}/${b}`,

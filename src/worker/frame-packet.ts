@@ -66,6 +66,7 @@ export const SINGLE_NAMES = [
   'downstream',
   'recovery',
   'replication',
+  'tables',
 ] as const satisfies readonly (keyof Frame)[];
 export type SingleName = (typeof SINGLE_NAMES)[number];
 

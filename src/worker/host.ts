@@ -135,7 +135,7 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   trace: EngineDoor['trace'] = async (filter) => {
     const describe = filter.text === '' ? undefined : (await readings()).describe;
     const found = this.engine.search(filter, describe);
-    return { ...found, records: found.records.map(withoutBytes) };
+    return { ...found, records: found.records.map((record) => withoutBytes(record, filter.cells === true)) };
   };
   series: EngineDoor['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineDoor['journal'] = async (from, to) => this.engine.journal(from, to);
@@ -180,8 +180,15 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
 }
 
 /** The log never shows what a sink wrote, and a file of megabytes would be copied each time that the page asks. */
-function withoutBytes(record: TraceRecord): TraceRecord {
+function withoutBytes(record: TraceRecord, keepsCells: boolean): TraceRecord {
   const { event } = record;
+  if (event.kind === 'queue.appended' && keepsCells) {
+    // In Canal-JSON the cells come last.
+    const messageValues = event.messageValues.map((value) =>
+      value.slice(Math.max(0, value.indexOf('"old":'))),
+    );
+    return { ...record, event: { ...event, messageValues } };
+  }
   if (event.kind === 'queue.appended')
     return { ...record, event: { ...event, messageKeys: [], messageValues: [] } };
   if (event.kind === 'sql.committed') return { ...record, event: { ...event, texts: [] } };

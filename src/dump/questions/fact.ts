@@ -13,6 +13,7 @@ export interface Outage {
 /** What operators see, and the stories of the library that look like it. */
 export const SYMPTOMS = {
   unresolved: ['stuck-lock', 'one-lock-holds-all', 'stuck-quorum'],
+  ddl: ['ddl-job-lock', 'ddl-index-stops-checkpoint'],
   sink: ['slow-sink-backpressure', 'many-changefeeds'],
   scans: ['late-feed', 'scan-meets-split'],
   gc: ['collected-too-early'],

@@ -84,8 +84,8 @@ function stuckRegions(dump: Dump): Maybe<Fact> {
   const locks = linesByRegion('locks', dump);
   return [...new Map([...silent, ...linesByRegion('unresolved', dump)])].map(
     ([region, { kind, fields, atMs }]) => {
-      const about = { regions: [region], symptom: 'unresolved' } as const;
       const key = decoded(/[\da-f]{18,}/.exec(fields['span']?.toLowerCase() ?? '')?.[0] ?? '');
+      const about = { regions: [region], symptom: key.startsWith(DDL_JOBS) ? 'ddl' : 'unresolved' } as const;
       const table = tableKey(key)?.table;
       const holds: Sentence | false = key.startsWith(DDL_JOBS)
         ? ['lag.ddl']

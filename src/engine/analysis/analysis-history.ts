@@ -142,7 +142,7 @@ export class AnalysisHistory implements Witness {
   private noteStanding(): void {
     const { alerts, judges, length, losses, sampledAt } = this.now;
     const standing = {
-      ...{ comparison: judges.comparison(sampledAt), targets: judges.targets() },
+      ...{ comparison: judges.comparison(sampledAt), targets: judges.targets(), tables: judges.tables() },
       caveats: judges.caveats(sampledAt),
       alerts: alerts.firing,
       alertGauges: alerts.gauges,

@@ -1,5 +1,5 @@
 import type { Comparison, TargetComparison, Violation } from '../../checks/index.ts';
-import type { AlertGauge, AlertRow, CheckRow } from '../../model/frame.ts';
+import type { AlertGauge, AlertRow, CheckRow, TablesRow } from '../../model/frame.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Caveat } from '../../model/verdict.ts';
@@ -14,6 +14,7 @@ export interface Standing {
   readonly comparison: Comparison | null;
   /** The same for what changefeeds write to other systems. */
   readonly targets: readonly TargetComparison[];
+  readonly tables: Omit<TablesRow, 'submitted'> | null;
   readonly alerts: readonly AlertRow[];
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster cost so far, null without one. */
@@ -24,6 +25,7 @@ const NOTHING: Omit<Standing, 'checks'> = {
   caveats: [],
   comparison: null,
   targets: [],
+  tables: null,
   alerts: [],
   alertGauges: [],
   recovery: null,

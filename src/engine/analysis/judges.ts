@@ -1,6 +1,7 @@
 import type { Basis, Check, Comparison, TargetComparison, Violation } from '../../checks/index.ts';
 import { createChecks } from '../../checks/index.ts';
-import type { CheckRow } from '../../model/frame.ts';
+import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
+import type { CheckRow, TablesRow } from '../../model/frame.ts';
 import type { CheckReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -99,6 +100,16 @@ export class Judges {
   targets(): readonly TargetComparison[] {
     for (const check of this.checks) if (check.targets !== undefined) return check.targets();
     return [];
+  }
+
+  /** The tables upstream; null in a document without `cluster.tables`. */
+  tables(): Omit<TablesRow, 'submitted'> | null {
+    const { catalogue } = this.basis.writes;
+    if (catalogue === ACCOUNTS_ONLY) return null;
+    return {
+      catalogue,
+      rows: this.checks.find((check) => check.rowsByTable !== undefined)?.rowsByTable?.() ?? {},
+    };
   }
 
   rows(): CheckRow[] {

@@ -39,6 +39,11 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'client.answered',
   'command.applied',
   'command.refused',
+  'ddl.submitted',
+  'ddl.done',
+  'ddl.pulled',
+  'ddl.sent',
+  'ddl.finished',
   'owner.elected',
   'pd.elected',
   'pd.operator-cancelled',
@@ -75,6 +80,8 @@ export class Experiment {
   private readonly counts = new Map<TraceKind, number>();
   /** PD's operators that the commands created, and that have not ended. */
   private readonly operators = new Set<number>();
+  /** The versions of the commands' schema changes that no changefeed is done with. */
+  private readonly jobs = new Set<number>();
   private readonly ranges: KeyRange[] = [];
   private before: Before | null = null;
   private readonly observedUs: number;
@@ -142,7 +149,7 @@ export class Experiment {
   }
 
   private get isPending(): boolean {
-    return this.operators.size > 0 || this.runs.with.run.conductor.rolling !== null;
+    return this.operators.size + this.jobs.size > 0 || this.runs.with.run.conductor.rolling !== null;
   }
 
   private lookBefore(): void {
@@ -163,6 +170,13 @@ export class Experiment {
       if (this.commands.some((command) => command.at === at)) this.operators.add(event.operator);
     } else if (event.kind === 'pd.operator-finished' || event.kind === 'pd.operator-cancelled') {
       this.operators.delete(event.operator);
+    } else if (event.kind === 'ddl.submitted') {
+      if (this.commands.some((command) => command.at === at)) this.jobs.add(event.version);
+    } else if (
+      event.kind === 'ddl.finished' ||
+      (event.kind === 'ddl.done' && this.runs.with.run.watch.sinks.size === 0)
+    ) {
+      this.jobs.delete(event.version);
     }
     if (event.kind === 'command.applied') this.counts.clear();
     const count = this.counts.get(event.kind) ?? 0;

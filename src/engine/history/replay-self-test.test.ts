@@ -16,6 +16,7 @@ const SILENT: Witness = {
     caveats: [],
     comparison: null,
     targets: [],
+    tables: null,
     alerts: [],
     alertGauges: [],
     recovery: null,

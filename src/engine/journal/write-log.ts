@@ -8,7 +8,7 @@ import { TS_ZERO } from '../../model/ts.ts';
 const KEPT_MAX = 20_000;
 
 /** Transactions that may end without a commit. After a switchover the accounts are open already. */
-const READ_ONLY: ReadonlySet<string> = new Set(['bank.add-up', 'bank.open']);
+const READ_ONLY: ReadonlySet<string> = new Set(['bank.add-up', 'bank.open', 'ddl.reload']);
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 

@@ -52,7 +52,8 @@ const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
     add: ({ server }, builder, tables) => addOnce(server, 'sql-server', new SqlServerActor(tables), builder),
     row(_, process, { doc }) {
       const server = sqlServerActor(process);
-      return { parts: server.parts(), balances: balancesIn(server, doc) };
+      const tables = doc.cluster.tables === undefined ? {} : { tables: server.view() };
+      return { parts: server.parts(), balances: balancesIn(server, doc), ...tables };
     },
   },
 };

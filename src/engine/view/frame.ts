@@ -1,6 +1,15 @@
 import type { Position } from '../run/watch.ts';
 import { targetRows } from '../servers/targets.ts';
-import type { ChangefeedRow, Frame, PeerRow, ProcessRow, RegionRow, StoreRow } from '../../model/frame.ts';
+import type {
+  ChangefeedRow,
+  Frame,
+  PeerRow,
+  ProcessRow,
+  RegionRow,
+  StoreRow,
+  TablesRow,
+} from '../../model/frame.ts';
+import { initialTables } from '../../model/catalogue.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { describeBoundary, encodeRawKey } from '../../model/key.ts';
 import type { KeyRange, Region } from '../../model/region.ts';
@@ -21,6 +30,7 @@ import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
 import { lagUs } from '../run/watch.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
+import type { Standing } from '../analysis/findings.ts';
 import { streamRows } from '../streaming/index.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
@@ -46,6 +56,7 @@ export function frameOf(run: Run): Frame {
     etcd: etcdRow(world),
     captures: captureRows(world),
     targets: targetRows(run, standing?.targets ?? []),
+    tables: tablesRow(run, standing),
     changefeeds,
     streams: doc.cluster.streaming === undefined ? [] : streamRows(doc, world),
     workloads: clients(world).flatMap((client) => client.view()),
@@ -66,6 +77,19 @@ export function frameOf(run: Run): Frame {
     })),
     replication:
       sent === null ? null : { copies: sent.copies, usdPerMonth: usdPerMonth(sent.acrossZonesPerS, doc) },
+  };
+}
+
+/** What is committed comes from the checks, so it is as old as their last sample. */
+export function tablesRow(
+  run: Run,
+  standing: Standing | null = run.witness?.standing(run) ?? null,
+): TablesRow | null {
+  const { tables } = run.doc.cluster;
+  if (tables === undefined) return null;
+  return {
+    submitted: run.conductor.schema,
+    ...(standing?.tables ?? { catalogue: { initial: initialTables(tables), jobs: [] }, rows: {} }),
   };
 }
 

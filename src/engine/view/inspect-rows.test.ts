@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ACCOUNTS_ONLY, withJob } from '../../model/catalogue.ts';
 import { ACCOUNTS, encodeRow } from '../../model/table-row.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import { english } from '../../model/words/index.ts';
@@ -29,8 +30,8 @@ function batch(over: Partial<CdcEventBatch>): CdcEventBatch {
   };
 }
 
-function words(message: CdcEventBatch): string[] {
-  return rowFacts(message).map(({ group, name, value }) =>
+function words(message: CdcEventBatch, catalogue = ACCOUNTS_ONLY): string[] {
+  return rowFacts(message, catalogue).map(({ group, name, value }) =>
     [group, name, value].map((each) => (typeof each === 'string' ? each : put(each, english))).join(' | '),
   );
 }
@@ -48,12 +49,29 @@ test('a lock says the value to come and the one before, in columns where the key
     'prewrite of t1_r3 | start ts | 5 ms · 1',
     'prewrite of t1_r3 | value | balance=95',
     'prewrite of t1_r3 | old value | balance=100',
+    'prewrite of t1_r3 | bytes | 80 00 01 00 01 00 02 03 01 00 5f',
+    'prewrite of t1_r3 | schema | bank.accounts (table 1), as first defined',
+    'prewrite of t1_r3 | column balance | 95',
+    'prewrite of t1_r3 | column note | NULL',
   ]);
   const fresh = words(
     batch({ txns: [{ ...ROW, phase: 'committed', commitTs: composeTs(6, 0), oldValue: null }] }),
   );
   expect(fresh).toContain('committed of t1_r3 | commit ts | 6 ms · 0');
   expect(fresh).toContain('committed of t1_r3 | old value | there was none');
+});
+
+test('a row gets the schema from just before its commit ts', () => {
+  const fee = { id: 4, name: 'fee', type: 'int', default: 7 } as const;
+  const after = { ...ACCOUNTS, columns: [...ACCOUNTS.columns, fee] };
+  const job = { version: 1, op: 'addColumn', column: 'fee', before: ACCOUNTS, after } as const;
+  const catalogue = withJob(ACCOUNTS_ONLY, job, composeTs(6, 0));
+  const lastAt = (logical: number) =>
+    words(batch({ txns: [{ ...ROW, phase: 'committed', commitTs: composeTs(6, logical) }] }), catalogue).at(
+      -1,
+    );
+  expect(lastAt(0)).toBe('committed of t1_r3 | column note | NULL');
+  expect(lastAt(1)).toBe('committed of t1_r3 | column fee | 7 (the default: it is not in the bytes)');
 });
 
 test('a commit and a rollback of a lock that was told have no value of their own', () => {

@@ -1,7 +1,10 @@
+import { ACCOUNTS_ONLY, lastDefinition, tableAt } from '../../model/catalogue.ts';
+import type { Catalogue } from '../../model/catalogue.ts';
 import type { InspectionFact } from '../../model/frame.ts';
 import type { Phrase, Statement } from '../../model/words/index.ts';
-import { readableValue } from '../../model/table-row.ts';
-import { formatTs } from '../../model/ts.ts';
+import { tableOfKey } from '../../model/record-key.ts';
+import { decodeRow, isRow, readableValue, storedColumns } from '../../model/table-row.ts';
+import { formatTs, TS_MAX } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcTxnRow } from '../../systems/tikv/msg.ts';
 import { fact, label, verbatim } from './inspection.ts';
@@ -9,6 +12,7 @@ import { fact, label, verbatim } from './inspection.ts';
 /** Rows shown of one message; the rest is counted. */
 const SHOWN_MAX = 12;
 const VALUE_CHARS_MAX = 40;
+const BYTES_MAX = 48;
 
 /** A message of an event feed that carries rows. */
 export function rowsOf(message: Message): CdcEventBatch | null {
@@ -18,17 +22,20 @@ export function rowsOf(message: Message): CdcEventBatch | null {
 }
 
 /** What each row says; of a transaction also what the key was before. */
-export function rowFacts({ rows, txns = [] }: CdcEventBatch): InspectionFact[] {
+export function rowFacts({ rows, txns = [] }: CdcEventBatch, catalogue = ACCOUNTS_ONLY): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const { key, value, ts } of rows.slice(0, SHOWN_MAX))
     facts.push(fact('rows', verbatim(key), ['inspect.value-at', valueWords(key, value), formatTs(ts)]));
-  for (const row of txns.slice(0, SHOWN_MAX)) facts.push(...txnFacts(row));
+  for (const row of txns.slice(0, SHOWN_MAX)) facts.push(...txnFacts(row, catalogue));
   const more = Math.max(0, rows.length - SHOWN_MAX) + Math.max(0, txns.length - SHOWN_MAX);
   if (more > 0) facts.push(fact('rows', 'moreRows', more));
   return facts;
 }
 
-function txnFacts({ phase, key, value, oldValue, startTs, commitTs }: CdcTxnRow): InspectionFact[] {
+function txnFacts(
+  { phase, key, value, oldValue, startTs, commitTs }: CdcTxnRow,
+  catalogue: Catalogue,
+): InspectionFact[] {
   const group: Statement = ['inspect.phase-of', phase, key];
   const facts = [fact(group, 'startTs', formatTs(startTs), 'start ts')];
   if (phase === 'rollback') return facts;
@@ -37,8 +44,44 @@ function txnFacts({ phase, key, value, oldValue, startTs, commitTs }: CdcTxnRow)
   facts.push(
     fact(group, 'value', valueWords(key, value)),
     fact(group, 'oldValue', oldValue === null ? label('noOldValue') : valueWords(key, oldValue)),
+    // A lock has no commit ts yet. Its row will get the schema that is the newest by then.
+    ...mountingFacts(group, key, value, phase === 'prewrite' ? TS_MAX : commitTs - 1, catalogue),
   );
   return facts;
+}
+
+/** A row's bytes, the schema that a capture chooses for it, and the cells that result. */
+function mountingFacts(
+  group: Statement,
+  key: string,
+  value: string | null,
+  ts: number,
+  catalogue: Catalogue,
+): InspectionFact[] {
+  const id = tableOfKey(key);
+  const last = lastDefinition(catalogue, id);
+  if (value === null || !isRow(value) || last === undefined) return [];
+  const hex = Array.from(value.slice(0, BYTES_MAX), (byte) =>
+    byte.charCodeAt(0).toString(16).padStart(2, '0'),
+  );
+  const bytes = fact(group, 'bytes', `${hex.join(' ')}${value.length > BYTES_MAX ? ' …' : ''}`);
+  const table = tableAt(catalogue, id, ts);
+  if (table === null) return [bytes, fact(group, 'schema', ['inspect.no-schema', last.name, id], 'mounter')];
+  const since = table.changedTs === undefined ? null : formatTs(table.changedTs);
+  const stored = storedColumns(value);
+  const cells = decodeRow(table, value);
+  return [
+    bytes,
+    fact(group, 'schema', ['inspect.schema', table.name, id, since], 'mounter'),
+    ...table.columns.map((column, i) => {
+      const cell = String(cells[i] ?? 'NULL');
+      return fact(
+        group,
+        ['inspect.column', column.name],
+        stored.has(column.id) ? cell : ['inspect.default', cell],
+      );
+    }),
+  ];
 }
 
 function valueWords(key: string, value: string | null): Phrase {

@@ -1,3 +1,4 @@
+import { nameOfSpan } from '../../model/catalogue.ts';
 import type { InspectionFact } from '../../model/frame.ts';
 import { formatDuration } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
@@ -8,7 +9,7 @@ import { captureActor } from '../servers/captures.ts';
 import { clientActor } from '../servers/clients.ts';
 import { etcdRow } from '../servers/etcd.ts';
 import { etcdInside, pdOf } from '../servers/pd.ts';
-import { frameOf } from './frame.ts';
+import { frameOf, tablesRow } from './frame.ts';
 import { fact, label, verbatim, yesOrNo } from './inspection.ts';
 
 const TOTALS = ['issued', 'acked', 'failed', 'unknown', 'inFlight'] as const;
@@ -82,7 +83,7 @@ function embeddedEtcdFacts({ id, health }: Process, world: World): InspectionFac
   ];
 }
 
-export function captureFacts(process: Process): InspectionFact[] {
+export function captureFacts(process: Process, run: Run): InspectionFact[] {
   const { capture } = captureActor(process).view();
   if (process.health === 'down') return [];
   const facts = [
@@ -93,8 +94,9 @@ export function captureFacts(process: Process): InspectionFact[] {
     fact('capture', 'sinkInFlight', capture.sinkInFlight, 'sink'),
     fact('capture', 'rowsPerSecond', capture.eventsPerS),
   ];
+  const catalogue = tablesRow(run)?.catalogue;
   for (const span of capture.spans) {
-    const group = verbatim(`${span.changefeed} ${span.span}`);
+    const group = verbatim(`${span.changefeed} ${nameOfSpan(catalogue, span.span) ?? span.span}`);
     facts.push(
       fact(group, 'state', span.tableState, 'replication set'),
       fact(

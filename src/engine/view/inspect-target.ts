@@ -1,4 +1,5 @@
-import type { InspectionFact } from '../../model/frame.ts';
+import type { InspectionFact, SqlTableRow } from '../../model/frame.ts';
+import type { Statement } from '../../model/words/index.ts';
 import type { Process } from '../../sim/process.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
 import { undoSqlOf } from '../recovery/index.ts';
@@ -39,13 +40,31 @@ export function sqlServerFacts(process: Process): InspectionFact[] {
     .map(({ statements }, i) =>
       fact('transactions', verbatim(from + i + 1), printable(statements.join(';\n'))),
     );
-  const rows = server.tableNames.flatMap((name) =>
-    server
-      .rows(name)
+  const rows = server.view().flatMap((table) => [
+    ...definitionFacts(verbatim(table.name), table),
+    ...server
+      .rows(table.name)
       .slice(0, ROWS_MAX)
-      .map(({ id, cells }) => fact(verbatim(name), verbatim(id), cells.slice(1).join(', '))),
-  );
+      .map(({ id, cells }) =>
+        fact(
+          verbatim(table.name),
+          verbatim(id),
+          cells
+            .slice(1)
+            .map((cell) => cell ?? 'NULL')
+            .join(', '),
+        ),
+      ),
+  ]);
   return [...txns, ...rows];
+}
+
+export function definitionFacts(group: Statement, { columns, indexes, rows }: SqlTableRow): InspectionFact[] {
+  return [
+    fact(group, 'columns', columns.join(', ')),
+    ...(indexes.length === 0 ? [] : [fact(group, 'indexes', indexes.join(', '))]),
+    fact(group, 'rows', rows),
+  ];
 }
 
 /** The first transactions of an undo, as SQL. */

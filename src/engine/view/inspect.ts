@@ -2,13 +2,16 @@ import type { EntityRef, Inspection, InspectionFact } from '../../model/frame.ts
 import type { Phrase } from '../../model/words/index.ts';
 import { formatDuration, formatInstant } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
-import { changefeedRows } from './frame.ts';
+import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
+import { targetRows } from '../servers/targets.ts';
+import { changefeedRows, tablesRow } from './frame.ts';
 import { familyOf, flightSeq, labelOf } from '../servers/flights.ts';
 import { fact, label, offer, verbatim } from './inspection.ts';
 import { storeActions } from './inspect-store.ts';
 import { inspectPeer, inspectRegion } from './inspect-region.ts';
 import { raftBatchOf, raftMessageFacts } from './inspect-message.ts';
 import { rowFacts, rowsOf } from './inspect-rows.ts';
+import { definitionFacts } from './inspect-target.ts';
 import { storeProcess, isStore, storeActor } from '../servers/stores.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor } from '../servers/captures.ts';
@@ -35,6 +38,8 @@ export function inspect(ref: EntityRef, run: Run): Inspection | null {
       return inspectProcess(name, ref, run);
     case 'changefeed':
       return inspectChangefeed(name, run);
+    case 'table':
+      return inspectTable(name, run);
     case 'message':
       return inspectMessage(Number(name), run);
     default:
@@ -85,11 +90,12 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   };
 }
 
-/* ---- changefeeds and messages -------------------------------------------------------------------------------- */
+/* ---- changefeeds, tables and messages ------------------------------------------------------------------------ */
 
 function inspectChangefeed(id: string, run: Run): Inspection | null {
   const row = changefeedRows(run).find((each) => each.id === id);
   if (row === undefined) return null;
+  const catalogue = tablesRow(run)?.catalogue;
   const lag = (us: number | null): string => (us === null ? '—' : formatDuration(us));
   const facts = [
     fact('changefeed', 'state', row.state),
@@ -99,7 +105,12 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
     fact('changefeed', 'resolvedTsLag', lag(row.resolvedLagUs), 'resolved ts'),
     ...row.heldBy.map((held, i) => fact('heldBy', verbatim(i + 1), held)),
     ...row.spans.map(({ span, state, primary, checkpointTs }) =>
-      fact('spans', verbatim(span), ['inspect.span', state, primary, formatTs(checkpointTs)], 'span'),
+      fact(
+        'spans',
+        verbatim(nameOfSpan(catalogue, span) ?? span),
+        ['inspect.span', state, primary, formatTs(checkpointTs)],
+        'span',
+      ),
     ),
   ];
   return {
@@ -110,6 +121,28 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
     facts,
     log: null,
     actions: [offer('make the owner resign', { do: 'resignOwner' }, run)],
+  };
+}
+
+function inspectTable(name: string, run: Run): Inspection | null {
+  const tables = tablesRow(run);
+  const table = tables && tablesAt(tables.catalogue, Infinity).find((each) => each.name === name);
+  if (!table) return null;
+  const { id, columns, indexes = [], changedTs } = table;
+  const names = columns.map((column) => column.name);
+  const downstream = targetRows(run, []).flatMap(({ process, tables: held = [] }) =>
+    held.flatMap((each) => (each.name === name ? definitionFacts(verbatim(process), each) : [])),
+  );
+  return {
+    ref: `table:${name}`,
+    title: name,
+    subtitle: ['inspect.schema', name, id, changedTs === undefined ? null : formatTs(changedTs)],
+    facts: [
+      ...definitionFacts(label('upstream'), { name, columns: names, indexes, rows: tables.rows[id] ?? 0 }),
+      ...downstream,
+    ],
+    log: null,
+    actions: [],
   };
 }
 
@@ -133,7 +166,7 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   const batch = raftBatchOf(message);
   if (batch !== null) facts.push(...raftMessageFacts(batch));
   const rows = rowsOf(message);
-  if (rows !== null) facts.push(...rowFacts(rows));
+  if (rows !== null) facts.push(...rowFacts(rows, tablesRow(run)?.catalogue));
   for (const [name, value] of Object.entries(message)) {
     if (name === 'kind' || name === 'bytes' || value === undefined || batch !== null) continue;
     if (rows !== null && (name === 'rows' || name === 'txns')) continue;

@@ -5,6 +5,7 @@ export type SubjectId =
   | 'clocks'
   | 'relay'
   | 'sink'
+  | 'gate'
   | 'spans'
   | 'alerts'
   | 'accounts'
@@ -25,8 +26,8 @@ const STORIES: Readonly<Record<SubjectId, string>> = {
     h5-merge-without-flush h6-merge-on-one-store h7-snapshot-without-max-ts h10-failed-flush h11-pd-falls-back h12-clear-after-insert
     pd-failover-and-back pd-leader-paused pd-late-save write-without-pd rawkv-case-3-3-transfer`,
   relay: `fr-three-az-learners fr-2-2-1 fr-agent-crash fr-agent-partition fr-async-fetch fr-zone-change fr-vs-leader fr-late-read fr-trouble`,
-  sink: `mq-consumer mq-order-lost storage-sink sql-sink many-changefeeds slow-sink-backpressure ddl-every-kind
-    ddl-index-stops-checkpoint ddl-job-lock ddl-lost-alter ddl-paused-midway ddl-truncated-twice ddl-column-first`,
+  sink: `mq-consumer mq-order-lost storage-sink sql-sink many-changefeeds slow-sink-backpressure`,
+  gate: `ddl-every-kind ddl-index-stops-checkpoint ddl-job-lock ddl-lost-alter ddl-paused-midway ddl-truncated-twice ddl-column-first`,
   spans: `owner-switch zombie-writer lost-lease former-owner late-status full-hands span-hot-key dr-syncpoint-race capture-joins`,
   alerts: `alerts-fire`,
   accounts: `dr-nothing dr-syncpoint dr-undo dr-redo dr-flashback dr-gc-too-short dr-switchover

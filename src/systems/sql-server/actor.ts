@@ -4,7 +4,7 @@ import { SharedLog } from '../../base/shared-log.ts';
 import { ddlStatement } from '../../formats/ddl.ts';
 import type { SqlRow } from '../../formats/sql.ts';
 import { carriedJob, nameOfJob } from '../../model/catalogue.ts';
-import type { TargetPart } from '../../model/frame.ts';
+import type { SqlTableRow, TargetPart } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
@@ -115,10 +115,6 @@ export class SqlServerActor implements Actor {
     return this.committed;
   }
 
-  get tableNames(): readonly string[] {
-    return [...this.tables.keys()];
-  }
-
   table(name: string): SqlTable | undefined {
     return this.tables.get(name);
   }
@@ -128,6 +124,13 @@ export class SqlServerActor implements Actor {
     return [...(this.tables.get(table)?.rows ?? [])]
       .map(([id, cells]) => ({ id, cells }))
       .toSorted((a, b) => Number(a.id) - Number(b.id));
+  }
+
+  view(): readonly SqlTableRow[] {
+    return [...this.tables].map(([name, { columns, indexes, rows }]) => ({
+      ...{ name, indexes, rows: rows.size },
+      columns: columns.slice(1).map((column) => column.name),
+    }));
   }
 
   parts(): readonly TargetPart[] {

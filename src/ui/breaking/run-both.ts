@@ -42,7 +42,7 @@ const STEP_US = 500_000;
 const BUDGET_MS = 200;
 const PICTURES = 16;
 /** The pictures of these subjects show most damage of their stories. */
-const SHOWS_DAMAGE: ReadonlySet<Subject['is']> = new Set(['clocks', 'spans', 'sink', 'relay']);
+const SHOWS_DAMAGE: ReadonlySet<Subject['is']> = new Set(['clocks', 'spans', 'sink', 'gate', 'relay']);
 
 /** The document with the rule and without it; settings that only belong to a fault of the real system come with both. */
 export function docsOf(

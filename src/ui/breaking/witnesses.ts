@@ -26,6 +26,15 @@ const copied = (key: string): readonly Witness[] => [
   seen('txn.commit-proposed', (event) => event.cluster === 'recovery' && event.key === key),
 ];
 
+const arrived = (key: string, ts: Ts): readonly Witness[] =>
+  (['sql.committed', 'queue.appended', 'storage.put'] as const).map((kind) =>
+    seen(kind, ({ keys, tss }) => keys.some((each, i) => each === key && tss[i] === ts)),
+  );
+
+const applied = (jobTs: Ts): Witness => seen('ddl.applied', (event) => event.ts === jobTs);
+
+const passed = (ts: Ts): Witness => seen('changefeed.checkpoint', (event) => event.checkpoint >= ts);
+
 const ofView = (kind: TraceKind, stream: string, view: string): Witness =>
   seen(kind, (event) => 'view' in event && event.stream === stream && event.view === view);
 
@@ -182,6 +191,35 @@ export function witnessesOf(says: ViolationStatement): readonly Witness[] {
         seen('run.drained', () => true),
       ];
     }
+    case 'ddl-order.row-early':
+    case 'ddl-order.row-late': {
+      const [, , key, ts, , , jobTs] = says;
+      return [
+        seen('ddl.pulled', (event) => event.ts === jobTs),
+        ...written(key, ts),
+        ...arrived(key, ts),
+        applied(jobTs),
+      ];
+    }
+    case 'ddl-once.again':
+      return [
+        seen('owner.elected', () => true),
+        seen('ddl.sent', (event) => event.ts === says[4]),
+        applied(says[4]),
+      ];
+    case 'ddl-complete.lost': {
+      const [, , checkpoint, , , jobTs] = says;
+      return [seen('ddl.sent', (event) => event.ts === jobTs), applied(jobTs), passed(checkpoint)];
+    }
+    case 'tables-covered.checkpoint':
+    case 'tables-covered.redo':
+      return [
+        seen('ddl.finished', (event) => event.table === says[3]),
+        seen('span.state-changed', (event) => event.span.startsWith(`[t${says[4]}_`)),
+        says[0] === 'tables-covered.redo' ? seen('redo.durable', () => true) : passed(says[2]),
+      ];
+    case 'target-contents.untrue':
+      return [seen('ddl.done', () => true), seen('queue.appended', (event) => event.keys.includes(says[3]))];
     case 'sink-memory.over-quota':
       return [seen('cdc.sink-memory', (event) => event.store === says[1])];
     case 'sink-order.older':

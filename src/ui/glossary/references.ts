@@ -180,6 +180,8 @@ export const REFERENCES: Readonly<Record<TermId, Reference>> = {
   },
   puller: { source: 'tiflow: cdc/puller', see: ['frontier', 'sorter'] },
   frontier: { source: 'tiflow: cdc/puller/frontier', see: ['resolved-ts', 'puller'] },
+  mounter: { source: 'tiflow: cdc/entry/mounter.go', see: ['schema-change', 'sorter'] },
+  'schema-change': { source: 'tiflow: cdc/owner/ddl_manager.go', see: ['barrier', 'mounter'] },
   sorter: { source: 'tiflow: cdc/processor/sourcemanager/sorter', see: ['resolved-ts', 'sink'] },
   sink: { source: 'tiflow: cdc/sink', see: ['checkpoint', 'sorter'] },
   checkpoint: { source: 'TiKV RFC 0083, “RawKV Change Data Capture”', see: ['resolved-ts', 'rpo'] },

@@ -76,6 +76,13 @@ export const TERMS = [
   { id: 'puller', area: 'ticdc', names: ['puller'] },
   { id: 'frontier', area: 'ticdc', names: ['frontier'] },
   { id: 'sorter', area: 'ticdc', names: ['sorter'] },
+  { id: 'mounter', area: 'ticdc', names: ['mounter'] },
+  {
+    id: 'schema-change',
+    area: 'ticdc',
+    names: ['schema change', 'schema changes', 'DDL'],
+    zh: ['schema 变更'],
+  },
   { id: 'sink', area: 'ticdc', names: ['sink'] },
   { id: 'checkpoint', area: 'ticdc', names: ['checkpoint', 'checkpoints', 'checkpointTs', 'checkpoint ts'] },
   { id: 'checkpoint-lag', area: 'ticdc', names: ['checkpoint lag', 'resolved ts lag'] },

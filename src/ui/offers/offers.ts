@@ -11,6 +11,7 @@ import type { Offer, ReadyOffer } from './offer.ts';
 import { processOffers } from './process-offers.ts';
 import { regionOffers } from './region-offers.ts';
 import { storeOffers } from './store-offers.ts';
+import { tableOffers } from './table-offers.ts';
 import { zoneOffers } from './zone-offers.ts';
 
 /** Everything that can be done, but to messages. */
@@ -21,6 +22,7 @@ export function allOffers(frame: Frame): readonly Offer[] {
     ...processOffers(frame),
     ...storeOffers(frame),
     ...faultOffers(frame),
+    ...tableOffers(frame),
     ...dataOffers(frame),
   ]);
 }

@@ -1,3 +1,4 @@
+import { nameOfSpan } from '../../model/catalogue.ts';
 import type { EntityRef, Frame, ProcessRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
@@ -57,7 +58,7 @@ function captureOffers(frame: Frame): readonly Offer[] {
           offer(
             'processes',
             { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
-            say.offers.moveSpan(span, to),
+            say.offers.moveSpan(nameOfSpan(frame.tables?.catalogue, span) ?? span, to),
             to === holder ? say.offers.why.hasSpan : noOwner,
             [...about, refTo.capture(to), ...(holder === undefined ? [] : [refTo.capture(holder)])],
           ),
@@ -84,7 +85,9 @@ function captureOffers(frame: Frame): readonly Offer[] {
   const joins = (captures.length === 0 ? [] : frame.azs).map(({ id: az }) =>
     offer('processes', { do: 'addCapture', az }, say.offers.addCapture(zoneInSentence(frame, az)), '', [
       refTo.az(az),
-      ...frame.captures.filter((row) => row.az === az).map(({ process }) => refTo.capture(process)),
+      ...frame.captures
+        .filter((row) => row.az === az)
+        .flatMap(({ process }) => [refTo.capture(process), refTo.process(process)]),
     ]),
   );
   return [...feeds, ...drains, ...joins];

@@ -142,6 +142,8 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
     }
     case 'changefeed':
       return { name: say.cards.changefeed(id), lines: [] };
+    case 'table':
+      return { name: id, lines: [] };
     default:
       return null;
   }

@@ -132,6 +132,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
     recovery: null,
     faults: [],
     replication: null,
+    tables: null,
     alertGauges: [],
     links: [
       {

@@ -1,3 +1,4 @@
+import { nameOfSpan } from '../../model/catalogue.ts';
 import type { ChangefeedRow, EntityRef, FaultRow, Frame, ProcessRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Held } from '../../model/words/held.ts';
@@ -26,7 +27,8 @@ export function stepsOf(frame: Frame, feed: ChangefeedRow): readonly LagStep[] {
   return [...feed.heldBy, ...(inStore ? [inStore] : [])].map((says) => {
     const [named, waitsFor] = partiesOf(frame, feed, says);
     ref = named ?? ref;
-    return { says, ref, waitsFor };
+    const table = says[0] === 'held.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
+    return { says: table === null ? says : ['held.span', table], ref, waitsFor };
   });
 }
 
@@ -53,11 +55,15 @@ function partiesOf(frame: Frame, feed: ChangefeedRow, says: Held): [EntityRef | 
     case 'held.no-timestamp':
     case 'held.asks-pd-for-regions':
       return [null, all(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream')];
+    case 'held.ddl-waits':
+      return [refTo.table(says[2]), []];
+    case 'held.ddl-running':
     case 'held.rows-not-acknowledged':
     case 'held.sink-rebuilt':
     case 'held.table-stopping': {
       const target = frame.targets.find(({ changefeed }) => changefeed === feed.id)?.process;
-      return [null, target === undefined ? all(({ cluster }) => cluster === 'recovery') : [target]];
+      const table = says[0] === 'held.ddl-running' ? refTo.table(says[2]) : null;
+      return [table, target === undefined ? all(({ cluster }) => cluster === 'recovery') : [target]];
     }
     default:
       return [null, []];

@@ -1,3 +1,4 @@
+import { barsAllTables, qualified, verbOf } from '../../model/catalogue.ts';
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -98,6 +99,19 @@ function cutZoneOf({ fault, with: given }: ActionOf['fault']): string | null {
   return fault === 'partition-az' ? String(given['az']) : null;
 }
 
+function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
+  const { steps } = say.story;
+  const version = first(evidence, 'ddl.submitted')?.version;
+  const its = (kind: `ddl.${'done' | 'pulled' | 'sent' | 'finished'}`) =>
+    first(evidence, kind, (event) => event.version === version);
+  return [
+    expected(steps.jobCommits, its('ddl.done')),
+    expected(steps.barsTables(barsAllTables(op)), its('ddl.pulled')),
+    expected(steps.ddlSent, its('ddl.sent')),
+    expected(steps.ddlDone, its('ddl.finished')),
+  ];
+}
+
 /** Every kind of action has words: a kind without an entry does not compile. */
 const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
@@ -176,8 +190,18 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitSpans: CHOSEN,
   moveSpan: CHOSEN,
   drainCapture: CHOSEN,
-  addCapture: CHOSEN,
-  ddl: CHOSEN,
+  addCapture: {
+    deed: ({ az }, evidence) => deeds().addedCapture(zone(az, evidence)),
+    steps: (_, evidence) => [
+      expected(say.story.steps.registers, first(evidence, 'capture.registered')),
+      ...aftermath(evidence),
+    ],
+  },
+  ddl: {
+    deed: ({ op, table, to }) =>
+      deeds().ranDdl(verbOf(op), qualified(table) + (to === undefined ? '' : ` → ${qualified(to)}`)),
+    steps: ddlSteps,
+  },
   resignOwner: CHOSEN,
   resignPd: CHOSEN,
 

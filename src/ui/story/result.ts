@@ -65,6 +65,16 @@ function ofPicture(picture: Picture, frame: Frame): string | null {
         ? received
         : words.and(received, words.sum(count(balances.sum), count(balances.expected)));
     }
+    case 'gate': {
+      const jobs = frame.tables?.catalogue.jobs.length ?? 0;
+      const arrived = jobs - picture.gates.filter(({ is }) => is !== 'open' && is !== 'twice').length;
+      const ddl = words.schemaChanges(arrived, jobs);
+      const rows = (side: 'upstream' | 'downstream') =>
+        count(picture.lanes.reduce((sum, lane) => sum + (lane[side]?.rows ?? 0), 0));
+      return picture.target?.kind === 'sql-server'
+        ? words.and(ddl, words.tableRows(rows('downstream'), rows('upstream')))
+        : ddl;
+    }
     case 'relay':
       return words.relay(picture.copies.filter(({ isPaid }) => isPaid).length, usd(picture.usdPerMonth));
     case 'accounts': {

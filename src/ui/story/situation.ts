@@ -1,9 +1,13 @@
-import type { Frame } from '../../model/frame.ts';
+import type { ChangefeedRow, Frame } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import { isJobKey } from '../../model/record-key.ts';
 import { peersByStore, upstreamRegions } from '../scene/lookup.ts';
 import { say } from '../strings/index.ts';
 
 /** These sentences speak of the present frame alone, so they are true whatever led to it. */
+
+/** Most schema changes, and their locks, are over sooner. */
+const USUAL_US = 300_000;
 
 /** Trouble that does not end by itself; null if there is none. */
 export function lastingTrouble(frame: Frame): string | null {
@@ -50,9 +54,24 @@ export function passingTrouble(frame: Frame, named: ProcessId | null = null): st
   if (target !== undefined) return words.targetDown(target.process);
   const stopped = frame.changefeeds.find(({ state }) => state === 'stopped');
   if (stopped !== undefined) return words.feedStopped(stopped.id);
+  const [held] = frame.changefeeds.flatMap((feed) => ddlHolding(frame, feed) ?? []);
+  if (held !== undefined) return words.checkpointHeld(held);
   return frame.streams.some(({ views }) => views.some(({ heldBy }) => heldBy.length > 0))
     ? words.viewsLate
     : null;
+}
+
+/** The schema change, or the lock in the job table, that holds a checkpoint for longer than is usual; null if none does. */
+export function ddlHolding({ regions }: Frame, { heldBy }: ChangefeedRow): string | null {
+  const words = say.story.stage;
+  for (const held of heldBy) {
+    if (held[0] === 'held.ddl-running' && held[3] > USUAL_US) return words.ddlRuns(held[1], held[2], held[3]);
+    if (held[0] !== 'held.ddl-jobs') continue;
+    const locks = regions.flatMap(({ inFlight }) => inFlight);
+    const lock = locks.find(({ key, sinceUs }) => isJobKey(key) && sinceUs > USUAL_US);
+    if (lock !== undefined) return words.jobLock(lock.sinceUs);
+  }
+  return null;
 }
 
 /** A disaster and the recovery from it are one event, however many processes it takes down. */

@@ -34,6 +34,7 @@ function guessed(doc: ScenarioDoc): SubjectId {
   const { workload, cluster, config } = doc;
   if (cluster.streaming !== undefined) return 'views';
   if (config.replication.mode !== 'leader') return 'relay';
+  if (cluster.tables !== undefined && cluster.changefeeds.length > 0) return 'gate';
   if (cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink))) return 'sink';
   if (workload.length > 0 && workload.every(({ kind }) => kind === 'bank')) return 'accounts';
   return keyOf(doc) === null ? 'cluster' : 'key';

@@ -8,6 +8,15 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
   key: CLIENT_KINDS,
   clocks: [...CLIENT_KINDS, ...GRANT_KINDS],
   sink: ['queue.appended', 'queue.watermark', 'storage.put', 'sql.committed'],
+  gate: [
+    'txn.commit-proposed',
+    'sql.committed',
+    'queue.appended',
+    'storage.put',
+    'ddl.applied',
+    'changefeed.checkpoint',
+    'check.violated',
+  ],
   copy: ['raw.proposed', 'txn.commit-proposed', 'sink.wrote', 'changefeed.checkpoint'],
   accounts: [
     'txn.prewrite-proposed',

@@ -3,6 +3,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import { accountsAt, pointsAt } from './accounts.ts';
 import { clocksAt } from './clocks.ts';
 import { copyAt } from './copy.ts';
+import { gateAt } from './gate.ts';
 import { keyAt } from './key.ts';
 import { logAt } from './log.ts';
 import { clusterAt, tideAt, viewsAt } from './outlines.ts';
@@ -43,6 +44,8 @@ export function pictureOf(subject: Subject, frame: Frame, records: readonly Trac
       return { is: subject.is, ...clocksAt(frame, records, subject.key) };
     case 'sink':
       return { is: subject.is, ...sinkAt(frame, records) };
+    case 'gate':
+      return { is: subject.is, ...gateAt(frame, records) };
     case 'spans':
       return { is: subject.is, ...spansAt(frame) };
     case 'relay':

@@ -1,5 +1,8 @@
+import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
 import type { CaptureSpanRow, Frame, ProcessHealth } from '../../model/frame.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { recordKey, tableOfKey } from '../../model/record-key.ts';
 import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { pdNowMs } from '../scene/layout-tide.ts';
 
@@ -10,6 +13,8 @@ export interface SpanColumn {
   readonly span: string;
   readonly startWords: string;
   readonly endWords: string;
+  /** Its table, in a document with tables. */
+  readonly table?: string;
   /** For each capture, in their order; null where it does not have the span. */
   readonly holdings: readonly (Holding | null)[];
   /** How far the target is behind in this span. */
@@ -43,8 +48,16 @@ export function spansAt(frame: Frame): SpansPicture {
     health === 'down' ? [] : spans.filter((each) => each.changefeed === changefeed),
   );
   const spans = new Map([...(feed?.spans ?? []), ...held.flat()].map((each) => [each.span, each]));
+  const catalogue = frame.tables?.catalogue;
+  // Without an owner nobody names the tables of a dead capture, but they have not gone away.
+  const unheld =
+    catalogue === undefined || feed === undefined || feed.spans.length > 0
+      ? []
+      : tablesAt(catalogue, feed.checkpointTs).flatMap(({ id }) =>
+          [...spans.values()].some(({ startWords }) => tableOfKey(startWords) === id) ? [] : spanOfTable(id),
+        );
   const nowMs = pdNowMs(frame, frame.at);
-  const columns = [...spans.values()].map(({ span, startWords, endWords }) => {
+  const columns = [...spans.values(), ...unheld].map(({ span, startWords, endWords }) => {
     const known = feed?.spans.find((each) => each.span === span);
     const own = held.map((list) => list.find((each) => each.span === span));
     const checkpointTs = maxTs(known?.checkpointTs ?? TS_ZERO, feed?.checkpointTs ?? TS_ZERO);
@@ -54,9 +67,10 @@ export function spansAt(frame: Frame): SpansPicture {
         : (HOLDINGS[own[index]?.tableState ?? 'Absent'] ?? null),
     );
     const lagUs = checkpointTs === TS_ZERO ? null : Math.round(nowMs - physicalMs(checkpointTs)) * 1_000;
-    return { span, startWords, endWords, holdings, lagUs };
+    const table = nameOfSpan(catalogue, span);
+    return { span, startWords, endWords, ...(table === null ? {} : { table }), holdings, lagUs };
   });
-  const startOf = ({ startWords }: SpanColumn) => (startWords === '−∞' ? '' : startWords);
+  const startOf = ({ startWords }: SpanColumn) => (startWords === '−∞' ? '' : encodeRawKey(startWords));
   return {
     changefeed,
     captures: frame.captures.map(({ process, health, owner, sinkInFlight }) => ({
@@ -67,6 +81,11 @@ export function spansAt(frame: Frame): SpansPicture {
     })),
     columns: columns.sort((a, b) => (startOf(a) < startOf(b) ? -1 : 1)),
   };
+}
+
+function spanOfTable(id: number) {
+  const [startWords, endWords] = [recordKey(id, 0), recordKey(id + 1, 0)];
+  return { span: `[${startWords}, ${endWords})`, startWords, endWords };
 }
 
 export function canWrite(holding: Holding | null): boolean {

@@ -21,7 +21,9 @@ const RECORDS = 8_000;
 export type Ask = (filter: TraceFilter) => Promise<TraceWindow>;
 
 export function recordsFor(subject: Subject, before: SimTime, ask: Ask): Promise<readonly TraceRecord[]> {
-  return recordsOf(ask, before, kindsFor(subject), subject.is === 'log' ? subject.region : null);
+  // The gate shows which messages of a topic have a new column.
+  const asking: Ask = subject.is === 'gate' ? (filter) => ask({ ...filter, cells: true }) : ask;
+  return recordsOf(asking, before, kindsFor(subject), subject.is === 'log' ? subject.region : null);
 }
 
 /** Records of these kinds, of one Region if it is named, in order. */

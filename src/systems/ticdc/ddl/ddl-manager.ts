@@ -1,4 +1,5 @@
 import {
+  barsAllTables,
   carriedJob,
   endOfTable,
   makesTable,
@@ -196,7 +197,6 @@ export class DdlManager {
   }
 }
 
-/** It changes which tables there are by name, so all of them wait. */
 function isGlobal({ op }: DoneJob): boolean {
-  return op === 'createTable' || op === 'renameTable';
+  return barsAllTables(op);
 }

@@ -66,6 +66,19 @@ export const breaking = {
           return `Without the rule, store ${says[1]} keeps [[|more than its memory allows]] for a slow capture.`;
         case 'single-writer.former-holder':
           return 'Without the rule, [[|two captures write]] the same keys.';
+        case 'ddl-order.row-early':
+        case 'ddl-order.row-late':
+          return `Without the rule, rows and ${says[4]} reach the target [[|in the wrong order]].`;
+        case 'ddl-once.again':
+          return `Without the rule, ${says[2]} [[|runs a second time]], after newer rows have arrived.`;
+        case 'ddl-complete.lost':
+          return `Without the rule, ${says[3]} [[|never reaches the target]], and the checkpoint goes on.`;
+        case 'tables-covered.checkpoint':
+          return `Without the rule, [[|nobody replicates ${says[3]}]], and the checkpoint goes on.`;
+        case 'tables-covered.redo':
+          return `Without the rule, the redo log [[|lacks rows of ${says[3]}]] that it claims to have.`;
+        case 'target-contents.untrue':
+          return `Without the rule, ${says[4]} gets [[|a row that upstream never had]].`;
         case 'sink-order.older':
         case 'sink-order.beyond-resolved':
           return 'Without the rule, the second cluster gets changes [[|too early]] or in the wrong order.';

@@ -111,6 +111,10 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   span: 'A changefeed’s share of the keys that one capture carries at a time.',
   'replication-set':
     'What the owner knows of a span: Absent, Prepare, Commit, Replicating or Removing, and which capture is primary. Two phases see to it that never two captures write it.',
+  mounter:
+    'The part of a capture that turns a row’s bytes into cells, by the schema that its table had just before the row’s commit ts.',
+  'schema-change':
+    'A statement that changes a table’s definition, such as ADD COLUMN or TRUNCATE. Upstream commits it as a row of the job table, and the target must get it between the same rows.',
   puller:
     'The part of a capture that subscribes to the Regions of a span and follows them when they split, merge or move.',
   frontier:
@@ -136,7 +140,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   'materialized-view':
     'The stored result of a query, which a streaming database keeps up to date change by change.',
   barrier:
-    'A marker that travels with the rows through materialized views and ends an epoch. When all views of a graph have passed it, their state can be committed.',
+    'In a changefeed: a timestamp that no row may pass yet, such as that of a schema change. In materialized views: a marker that travels with the rows and ends an epoch. When all views of a graph have passed it, their state can be committed.',
   'partial-checkpoint':
     'A commit of some materialized views without the others. Each view has its own committed epoch, so a slow one holds fewer back.',
 };

@@ -45,6 +45,7 @@ export const inspect = {
     paste: 'Paste the output of',
     symptoms: {
       unresolved: 'a resolved ts that stands still',
+      ddl: 'every table waits for the list of DDL jobs',
       sink: 'a checkpoint far behind the resolved ts',
       scans: 'lag after a restart of TiKV',
       gc: 'garbage collection that does not move',

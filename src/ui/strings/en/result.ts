@@ -30,6 +30,10 @@ export const result = {
       `the last two writes to ${key} were stamped ${former} and then ${last}`,
     sink: (targets: number, rows: string, twice: string) =>
       `${targets === 1 ? 'the target' : `the ${targets} targets`} received ${rows} rows, ${twice === '0' ? 'none' : twice} of them duplicates`,
+    schemaChanges: (arrived: number, all: number) =>
+      `${arrived} of ${all} schema ${all === 1 ? 'change' : 'changes'} reached the target`,
+    tableRows: (there: string, upstream: string) =>
+      `its tables have ${there} rows where upstream has ${upstream}`,
     backwards: (times: string) =>
       `the consumer read an older version after a newer one ${plural(times, 'time')}`,
     sum: (sum: string, expected: string | null) =>

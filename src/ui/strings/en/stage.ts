@@ -84,6 +84,10 @@ export const stage = {
     firstCluster: 'First cluster',
     behind: (us: number) => `${tenths(us)} behind`,
     behindMeans: ': it has every write up to the checkpoint',
+    heldBy: (what: string) => `: held by ${what}`,
+    ddlRuns: (verb: string, table: string, us: number) =>
+      `${verb} on ${table}, running downstream for ${tenths(us)}`,
+    jobLock: (us: number) => `a lock in the job table, ${tenths(us)} old`,
     feedIs: (state: string) => `; the changefeed’s state is “${state}”`,
     noCheckpoint: 'no checkpoint yet',
     noChangefeed: 'no changefeed',

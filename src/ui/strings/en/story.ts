@@ -66,6 +66,8 @@ export const story = {
       pausedFeed: (id: string) => `paused ${changefeed(id)}`,
       resumedFeed: (id: string) => `resumed ${changefeed(id)}`,
       removedFeed: (id: string) => `removed ${changefeed(id)}`,
+      ranDdl: (verb: string, table: string) => `ran [[|${verb}]] on ${table}`,
+      addedCapture: (zone: string) => `added a capture in ${zone}`,
       slowedView: (view: string, rowUs: number) =>
         `set the view [[|${view}]] to take ${rowUs < 100 ? `${rowUs} µs` : brief(rowUs)} per row`,
       destroyedUpstream: 'destroyed the upstream cluster',
@@ -104,6 +106,7 @@ export const story = {
       spansMove: 'Another capture is taking the spans over.',
       targetDown: (name: string) => `While ${name} is down, changes cannot be written to it.`,
       feedStopped: (id: string) => `While ${id} is paused, its checkpoint stands still.`,
+      checkpointHeld: (what: string) => `The checkpoint is held by ${what}.`,
       viewsLate: 'Some views are falling behind.',
     },
     recovery: {
@@ -186,6 +189,10 @@ export const story = {
         `${name === null ? 'others scan' : `${name} scans`} ${rows === null ? 'the rows' : `${grouped(rows)} row${rows === 1 ? '' : 's'}`}`,
       hasSpans: (count: number) => `${some(count, 'span')} ${count === 1 ? 'runs' : 'run'} again`,
       caughtUp: 'caught up',
+      jobCommits: 'the job commits',
+      barsTables: (all: boolean) => (all ? 'all tables wait' : 'its table waits'),
+      ddlSent: 'the checkpoint reaches it',
+      ddlDone: 'the target has it',
       registers: 'it registers',
       viewsRestart: (count: number) => `${some(count, 'view')} ${count === 1 ? 'restarts' : 'restart'}`,
       viewsRun: 'running again',

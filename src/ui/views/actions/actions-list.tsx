@@ -28,7 +28,7 @@ export function ActionsList({
   if (frame === null) return null;
   const offers = offersFor(frame, target);
   const name = describe(frame, target)?.name ?? '';
-  const groups = (['messages', 'regions', 'processes', 'faults'] as const)
+  const groups = (['messages', 'regions', 'processes', 'faults', 'data'] as const)
     .map((group) => offers.filter((offer) => offer.group === group))
     .filter((group) => group.length > 0);
   return (

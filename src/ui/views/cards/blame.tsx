@@ -7,6 +7,7 @@ import { usePage, useUi } from '../../state/context.ts';
 import { commandBehind, rootOf, stepsOf } from '../../story/lag-cause.ts';
 import type { LagRoot, LagStep } from '../../story/lag-cause.ts';
 import { isNotIn } from '../../story/script.ts';
+import { ddlHolding } from '../../story/situation.ts';
 import { tell } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { place } from './card.tsx';
@@ -35,7 +36,7 @@ export function Blame({ frame, box, feed }: { frame: Frame; box: Rect; feed: Cha
           commands.filter(({ at }) => at <= frame.at),
         );
   const isMine = isNotIn(original?.commands ?? []);
-  const sentence = root === null ? sentenceOf(feed, steps) : rootSentence(frame, root);
+  const sentence = root === null ? sentenceOf(frame, feed, steps) : rootSentence(frame, root);
   return (
     <div data-blame="" className="absolute flex flex-col justify-center overflow-hidden" style={place(box)}>
       <p
@@ -93,8 +94,10 @@ function rootSentence({ azs, captures }: Frame, { process, fault }: LagRoot): st
   return say.lane.inCutZone(zoneNameIn({ azs }, process.az), who);
 }
 
-function sentenceOf(feed: ChangefeedRow | undefined, steps: readonly LagStep[]): string {
+function sentenceOf(frame: Frame, feed: ChangefeedRow | undefined, steps: readonly LagStep[]): string {
   if (feed === undefined) return say.lane.noCapture;
+  const ddl = steps.length === 0 ? null : ddlHolding(frame, feed);
+  if (ddl !== null) return say.lane.holds(ddl);
   const cause = steps.at(-1)?.says;
   if (cause !== undefined) return say.lane[steps.length === 1 ? 'alone' : 'holds'](tell(cause));
   return feed.checkpointLagUs === null

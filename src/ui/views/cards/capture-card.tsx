@@ -1,9 +1,11 @@
+import { nameOfSpan } from '../../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow, Frame } from '../../../model/frame.ts';
 import { age, count } from '../../format.ts';
 import { refTo } from '../../refs.ts';
 import { describe } from '../../scene/describe.ts';
 import type { Rect } from '../../scene/geometry.ts';
 import { known, tsMs } from '../../scene/layout-tide.ts';
+import { useUi } from '../../state/context.ts';
 import { say } from '../../strings/later.ts';
 import { Card, Health } from './card.tsx';
 import { Zone } from './zone.tsx';
@@ -99,6 +101,7 @@ const SPAN_SCALE_MS = 5_000;
 function SpanLine({ span, nowMs, compact }: { span: CaptureSpanRow; nowMs: number; compact: boolean }) {
   const share = (ts: CaptureSpanRow['resolvedTs']) =>
     known(ts) ? Math.min(1, Math.max(0, 1 - (nowMs - tsMs(ts)) / SPAN_SCALE_MS)) : 0;
+  const table = useUi((state) => nameOfSpan(state.frame?.tables?.catalogue, span.span));
   const scanning = span.regionsInitialized < span.regions;
   const resolvedAge = known(span.resolvedTs) ? age(Math.max(0, nowMs - tsMs(span.resolvedTs))) : '–';
   return (
@@ -107,7 +110,7 @@ function SpanLine({ span, nowMs, compact }: { span: CaptureSpanRow; nowMs: numbe
       title={say.lane.initialized(span.regionsInitialized, span.regions)}
     >
       <span className="num w-[76px] shrink-0 truncate text-ink-2">
-        [{span.startWords}, {span.endWords})
+        {table?.replace(/^bank\./, '') ?? span.span}
       </span>
       <span
         aria-hidden="true"

@@ -1,3 +1,4 @@
+import { nameOfSpan } from '../../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow } from '../../../model/frame.ts';
 import { lagAt } from '../../../model/journal.ts';
 import { refTo } from '../../refs.ts';
@@ -8,6 +9,7 @@ import { curveOf, extentOf } from '../../stage/scene.ts';
 import { usePage } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
 import { lettersOf, sentenceCase } from '../../format.ts';
+import { ddlHolding } from '../../story/situation.ts';
 import { say } from '../../strings/index.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
@@ -98,7 +100,8 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
       )}
       {spans.map(({ span, how }) => {
         const [from, to] = extentOf(span, props);
-        const range = words.range(span.startWords, span.endWords);
+        const range =
+          nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
         const choices = [
           owner && layout.isCompact && how === 'copies' && span === own[0]
             ? words.owner
@@ -144,6 +147,7 @@ function Target({ box, layout, frame, state, changefeed }: RowProps & { box: Rec
   const name = server?.process ?? (feed?.copiesBack === true ? words.firstCluster : words.secondCluster);
   const checkpoint = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
   const { recovery } = frame;
+  const held = feed === undefined ? null : ddlHolding(frame, feed);
   const [figure, meaning] =
     recovery !== null && checkpoint === null
       ? [words.lost(recovery.rpoMs * 1_000), words.lostMeans(recovery.lostTxns, recovery.tornTxns)]
@@ -151,7 +155,11 @@ function Target({ box, layout, frame, state, changefeed }: RowProps & { box: Rec
         ? [feed === undefined ? words.noChangefeed : words.noCheckpoint, '']
         : [
             words.behind(lagAt(checkpoint, state.cursor)),
-            feed === undefined || feed.state === 'normal' ? words.behindMeans : words.feedIs(feed.state),
+            feed === undefined || feed.state === 'normal'
+              ? held === null
+                ? words.behindMeans
+                : words.heldBy(held)
+              : words.feedIs(feed.state),
           ];
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];

@@ -31,6 +31,7 @@ export function Spot({
   isLit = false,
   isPreviewed = false,
   isTabStop = false,
+  opensAtOnce = false,
   onChoose,
   children,
 }: {
@@ -43,6 +44,8 @@ export function Spot({
   isPreviewed?: boolean;
   /** The stage is one stop of the Tab key; the arrow keys move within it. */
   isTabStop?: boolean;
+  /** No verb works on it, so the first click opens its menu. */
+  opensAtOnce?: boolean;
   onChoose?: () => void;
   children?: ReactNode;
 }) {
@@ -63,10 +66,8 @@ export function Spot({
       aria-pressed={isSelected}
       onClick={({ currentTarget }) => {
         onChoose?.();
-        if (!isSelected) {
-          controller.select(target);
-          return;
-        }
+        controller.select(target);
+        if (!isSelected && !opensAtOnce) return;
         const { x, y } = centre(boxOf(currentTarget));
         currentTarget.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX: x, clientY: y }));
       }}

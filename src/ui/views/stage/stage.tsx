@@ -79,7 +79,7 @@ function Cluster({
       doc.cluster.changefeeds.length > 0 ||
       state.commands.some((command) => command.do === 'createChangefeed'),
     // These pictures draw the captures themselves.
-    captures: subject.is === 'spans' || subject.is === 'sink' ? 0 : frame.captures.length,
+    captures: ['spans', 'sink', 'gate'].includes(subject.is) ? 0 : frame.captures.length,
     hasPd: speaksOfPd(doc) || (isPdTroubled && frame.recovery === null),
     hasSubject: hasPicture(subject),
     openZone: state.openZone,

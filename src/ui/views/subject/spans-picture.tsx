@@ -6,6 +6,7 @@ import { canWrite } from '../../subject/spans.ts';
 import type { SpansPicture as Picture } from '../../subject/spans.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';
+import { tableName } from './gate-target.tsx';
 
 const SQUARES_MAX = 5;
 /** A span that is further behind than this is late. */
@@ -36,7 +37,14 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
     <Drawing sheet={sheet} name={words.name}>
       {captures.map(({ process, health, isOwner }, row) => {
         const box = lane(row);
-        const role = health !== 'up' ? say.story.stage.health[health] : isOwner ? say.story.stage.owner : '';
+        const role =
+          health !== 'up'
+            ? say.story.stage.health[health]
+            : isOwner
+              ? say.story.stage.owner
+              : columns.some(({ holdings }) => holdings[row] !== null)
+                ? ''
+                : words.idle;
         return (
           <g key={process}>
             <Box {...box} tone={health === 'up' ? 'band' : 'dead'} round={8} />
@@ -57,17 +65,18 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
       <Text x={0} y={target.y + target.h / 2} tone="ink" isBold>
         {words.target}
       </Text>
-      {columns.map(({ span, startWords, endWords, holdings, lagUs }, column) => {
+      {columns.map(({ span, startWords, endWords, table, holdings, lagUs }, column) => {
         const writers = holdings.flatMap((holding, row) => (canWrite(holding) ? [row] : []));
         const isShared = writers.filter((row) => captures[row]?.health === 'up').length > 1;
-        const range = say.story.stage.range(startWords, endWords);
         const head = cell(0, column);
+        const range =
+          table === undefined ? say.story.stage.range(startWords, endWords) : tableName(table, head.w, em);
         const middle = head.x + head.w / 2;
         const [first = 0, last = first] = [writers[0], writers.at(-1)];
         const isLate = (lagUs ?? 0) > LATE_US;
         return (
           <g key={span}>
-            {head.w > 0.58 * em * lettersOf(range) && (
+            {head.w + (table === undefined ? 0 : 14) > 0.58 * em * lettersOf(range) && (
               <Text x={middle} y={0.7 * em} align="middle">
                 {range}
               </Text>

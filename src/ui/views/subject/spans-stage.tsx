@@ -1,8 +1,12 @@
 import type { Frame } from '../../../model/frame.ts';
+import { rect } from '../../scene/geometry.ts';
+import { storeZones } from '../../scene/lookup.ts';
+import { zoneInSentence } from '../../scene/zone-name.ts';
 import { actAlone } from '../../state/act-alone.ts';
 import { usePage } from '../../state/context.ts';
 import { say } from '../../strings/later.ts';
 import type { SpansPicture as Picture } from '../../subject/spans.ts';
+import { Mend } from '../stage/zone-rows.tsx';
 import { CaptureHandles } from './capture-handles.tsx';
 import { DragHandle } from './drag-handle.tsx';
 import { layoutSpans, SpansPicture } from './spans-picture.tsx';
@@ -13,6 +17,9 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
   const { controller } = usePage();
   const { changefeed, captures, columns } = picture;
   const words = say.story.stage;
+  const running = (az: string) =>
+    frame.captures.filter((row) => row.az === az && row.health !== 'down').length;
+  const [emptiest] = storeZones(frame).toSorted((a, b) => running(a.id) - running(b.id));
   return (
     <Sized>
       {(sheet) => {
@@ -25,7 +32,16 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
               boxOf={(row) => ({ ...lane(row), x: -4, w: lane(row).x })}
               mendOf={(row) => ({ ...lane(row), x: lane(row).x + 6 })}
             />
-            {columns.map(({ span, startWords, endWords, holdings }, column) => {
+            {frame.tables !== null && emptiest !== undefined && (
+              <Mend
+                frame={frame}
+                words={sheet.w > 40 * sheet.em ? say.pictures.spans.add : '+'}
+                name={say.offers.addCapture(zoneInSentence(frame, emptiest.id))}
+                action={{ do: 'addCapture', az: emptiest.id }}
+                box={rect(0, -0.2 * sheet.em, lane(0).x, Math.max(24, 1.5 * sheet.em))}
+              />
+            )}
+            {columns.map(({ span, startWords, endWords, table, holdings }, column) => {
               const from = holdings.indexOf('writes');
               const key = startWords === '−∞' ? '' : startWords;
               const destinations = captures.flatMap(({ process: to, health }, row) =>
@@ -37,7 +53,7 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
                       take: () => void actAlone(controller, { do: 'moveSpan', changefeed, key, to }),
                     },
               );
-              const name = say.pictures.spans.move(words.range(startWords, endWords));
+              const name = say.pictures.spans.move(table ?? words.range(startWords, endWords));
               return (
                 from >= 0 && <DragHandle key={span} box={cell(from, column)} {...{ name, destinations }} />
               );

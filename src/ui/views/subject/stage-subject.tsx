@@ -4,6 +4,7 @@ import type { TraceRecord } from '../../../model/trace.ts';
 import { pictureOf } from '../../subject/picture.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { CaptureHandles } from './capture-handles.tsx';
+import { GateStage } from './gate-stage.tsx';
 import { RelayStage } from './relay-stage.tsx';
 import { ScriptStrip } from './script-strip.tsx';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
@@ -25,6 +26,8 @@ export function StageSubject({
     <>
       {picture.is === 'spans' ? (
         <SpansStage picture={picture} frame={frame} />
+      ) : picture.is === 'gate' ? (
+        <GateStage picture={picture} frame={frame} />
       ) : picture.is === 'relay' ? (
         <RelayStage picture={picture} />
       ) : picture.is === 'sink' ? (

@@ -9,6 +9,7 @@ import { CopiesPicture } from './copies-picture.tsx';
 import { CopyPicture } from './copy-picture.tsx';
 import { sheetOf } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';
+import { GatePicture } from './gate-picture.tsx';
 import { KeyPicture } from './key-picture.tsx';
 import { LogPicture } from './log-picture.tsx';
 import { ClusterOutline, TideOutline, ViewsOutline } from './outline-pictures.tsx';
@@ -53,6 +54,8 @@ function drawn(picture: Picture, sheet: Sheet): ReactNode {
       return <ClocksPicture picture={picture} sheet={sheet} />;
     case 'sink':
       return <SinkPicture picture={picture} sheet={sheet} />;
+    case 'gate':
+      return <GatePicture picture={picture} sheet={sheet} />;
     case 'spans':
       return <SpansPicture picture={picture} sheet={sheet} />;
     case 'relay':

@@ -64,6 +64,19 @@ export const breaking: Said<typeof english> = {
           return `没有这条规则，store ${says[1]} 为缓慢的 capture 保留的数据[[|超出了内存配额]]。`;
         case 'single-writer.former-holder':
           return '没有这条规则，[[|两个 capture 同时写]]相同的键。';
+        case 'ddl-order.row-early':
+        case 'ddl-order.row-late':
+          return `没有这条规则，行与 ${says[4]} 到达目标的[[|顺序错了]]。`;
+        case 'ddl-once.again':
+          return `没有这条规则，更新的行到达之后，${says[2]} [[|又执行了一次]]。`;
+        case 'ddl-complete.lost':
+          return `没有这条规则，${says[3]} [[|永远到不了目标]]，而 checkpoint 照常推进。`;
+        case 'tables-covered.checkpoint':
+          return `没有这条规则，[[|没有人复制 ${says[3]}]]，而 checkpoint 照常推进。`;
+        case 'tables-covered.redo':
+          return `没有这条规则，redo 日志[[|缺少 ${says[3]} 的行]]，却声称已经包含。`;
+        case 'target-contents.untrue':
+          return `没有这条规则，${says[4]} 收到了[[|上游从未有过的行]]。`;
         case 'sink-order.older':
         case 'sink-order.beyond-resolved':
           return '没有这条规则，第二个集群收到的变更[[|过早]]，或顺序错误。';

@@ -83,6 +83,9 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   span: 'changefeed 中由一个 capture 承担的一段键。',
   'replication-set':
     'owner 对一个 span 的了解：Absent、Prepare、Commit、Replicating 或 Removing，以及谁是 primary。两阶段保证不会有两个 capture 同时写它。',
+  mounter: 'capture 中把一行的字节还原成各列的部件，所用的是该行 commit ts 之前那一刻的表结构。',
+  'schema-change':
+    '改变表定义的语句，如 ADD COLUMN 或 TRUNCATE。上游把它提交为 DDL job 表中的一行，目标必须在同样的两行之间得到它。',
   puller: 'capture 中订阅 span 所含 Region、并在其分裂、合并、迁移时跟随的部件。',
   frontier: '一个 span 全部键中最小的 resolved ts。无人订阅的范围会把它停住。',
   sorter: '按时间戳排序变更，放行到 resolved ts 为止。',
@@ -99,6 +102,7 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   fingerprint: '对一次运行中发生的一切求的散列。同一次运行在 Node 与每个浏览器中都得到同一个值。',
   keyframe: '整个模拟状态的副本。回到过去即恢复该时刻之前最新的一份并重放，逐条比对。',
   'materialized-view': '查询的存储结果，由流处理数据库逐个变更地保持最新。',
-  barrier: '随行一起流经物化视图、结束一个 epoch 的标记。图中所有视图都通过它之后，它们的状态即可提交。',
+  barrier:
+    '在 changefeed 中：任何行暂时都不得越过的时间戳，例如 schema 变更的时间戳。在物化视图中：随行一起流动、结束一个 epoch 的标记。图中所有视图都通过它之后，它们的状态即可提交。',
   'partial-checkpoint': '只提交部分物化视图。每个视图有自己已提交的 epoch，慢视图拖累的就更少。',
 };

@@ -46,6 +46,7 @@ export const inspect: Pick<AllStrings, 'inspect'> = {
     paste: '粘贴其输出：',
     symptoms: {
       unresolved: 'resolved ts 不推进',
+      ddl: '所有表都在等待 DDL 任务列表',
       sink: 'checkpoint 远落后于 resolved ts',
       scans: 'TiKV 重启后出现延迟',
       gc: 'GC 不推进',

@@ -22,6 +22,8 @@ export const result: Said<typeof english> = {
     clocks: (key, former, last) => `对 ${key} 的最后两次写入，时间戳先是 ${former}，后是 ${last}`,
     sink: (targets, rows, twice) =>
       `${targets === 1 ? '' : `${targets} 个`}目标收到 ${rows} 行，其中 ${twice} 行重复`,
+    schemaChanges: (arrived, all) => `${all} 次 schema 变更中有 ${arrived} 次到达目标`,
+    tableRows: (there, upstream) => `目标的表有 ${there} 行，上游有 ${upstream} 行`,
     backwards: (times) => `消费者有 ${times} 次在新版本之后读到旧版本`,
     sum: (sum, expected) =>
       `账户总额为 ${sum}${expected === null || expected === sum ? '' : `，而不是 ${expected}`}`,

@@ -50,6 +50,8 @@ export const story: Said<typeof english> = {
       pausedFeed: (id) => `暂停了 ${changefeed(id)}`,
       resumedFeed: (id) => `恢复了 ${changefeed(id)}`,
       removedFeed: (id) => `删除了 ${changefeed(id)}`,
+      ranDdl: (verb, table) => `对 ${table} 执行了 [[|${verb}]]`,
+      addedCapture: (zone) => `在${zone}增加了一个 capture`,
       slowedView: (view, rowUs) =>
         `让视图 [[|${view}]] 每行耗时 ${rowUs < 100 ? `${rowUs} µs` : brief(rowUs)}`,
       destroyedUpstream: '摧毁了上游集群',
@@ -86,6 +88,7 @@ export const story: Said<typeof english> = {
       spansMove: '另一个 capture 正在接管这些 span。',
       targetDown: (name) => `${name} 宕机期间，变更无法写入。`,
       feedStopped: (id) => `${id} 暂停期间，它的 checkpoint 停滞不前。`,
+      checkpointHeld: (what) => `checkpoint 受阻于 ${what}。`,
       viewsLate: '有些视图正在落后。',
     },
     recovery: {
@@ -157,6 +160,10 @@ export const story: Said<typeof english> = {
       scans: (name, rows) => `${name ?? '其他 capture'} 扫描${rows === null ? '数据' : ` ${rows} 行`}`,
       hasSpans: (count) => `${count} 个 span 恢复运行`,
       caughtUp: '已追上',
+      jobCommits: 'job 提交',
+      barsTables: (all) => (all ? '所有表等待' : '这张表等待'),
+      ddlSent: 'checkpoint 到达它',
+      ddlDone: '目标已执行',
       registers: '完成注册',
       viewsRestart: (count) => `${count} 个视图重启`,
       viewsRun: '恢复运行',

@@ -1,0 +1,53 @@
+import { qualified } from '../../model/catalogue.ts';
+import type { EntityRef, Frame } from '../../model/frame.ts';
+import { planJob } from '../../model/schema.ts';
+import type { DdlRequest } from '../../model/schema.ts';
+import { refTo } from '../refs.ts';
+import { tell } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
+import { offer } from './offer.ts';
+import type { Offer } from './offer.ts';
+
+const COLUMNS = ['fee', 'tax', 'rate'];
+const TABLES = ['ledger', 'audit', 'archive'];
+
+/** Schema changes of each table, with names that are still free. They follow those that are submitted and not yet done. */
+export function tableOffers({ tables, processes }: Frame): readonly Offer[] {
+  if (tables === null) return [];
+  const schema = tables.submitted;
+  const words = say.offers.ddl;
+  // The first client stands for the TiDB server that runs schema changes.
+  const client = processes.find(({ kind }) => kind === 'client');
+  const down = client?.health === 'down' ? words.serverDown(client.id) : '';
+  const to = (request: DdlRequest, text: string, about: readonly EntityRef[]) => {
+    const job = planJob(schema, request);
+    return offer('data', { do: 'ddl', ...request }, text, job.ok ? down : tell(job.error), about);
+  };
+  const free = unused(TABLES, (name) => schema.tables.some((table) => table.name === qualified(name)));
+  const own = schema.tables.flatMap(({ name, columns, indexes = [] }) => {
+    const table = name.slice(qualified('').length);
+    const about = [refTo.table(name)];
+    const names = columns.map((column) => column.name);
+    const added = unused(COLUMNS, (column) => names.includes(column));
+    const last = names.at(-1) ?? '';
+    const indexed = names.find((column) => !indexes.includes(column)) ?? last;
+    return [
+      to({ op: 'addColumn', table, column: added, default: 0 }, words.addColumn(table, added), about),
+      to({ op: 'addIndex', table, column: indexed }, words.addIndex(table, indexed), about),
+      to({ op: 'truncateTable', table }, words.truncate(table), about),
+      to({ op: 'renameTable', table, to: free }, words.rename(table, free), about),
+      to({ op: 'dropColumn', table, column: last }, words.dropColumn(table, last), about),
+      to({ op: 'dropTable', table }, words.drop(table), about),
+    ];
+  });
+  const all = schema.tables.map(({ name }) => refTo.table(name));
+  return [...own, to({ op: 'createTable', table: free }, words.create(free), all)];
+}
+
+/** The first of the names that is not taken, or else the first one with a number. */
+function unused(names: readonly string[], isTaken: (name: string) => boolean): string {
+  for (let i = 0; ; i++) {
+    const name = names[i] ?? `${names[0]}${i - names.length + 2}`;
+    if (!isTaken(name)) return name;
+  }
+}

@@ -1,0 +1,83 @@
+import type { DoneJob } from '../../model/catalogue.ts';
+import { tableOfKey } from '../../model/record-key.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+
+/** So many messages are kept on either side of the cut. */
+const SIDE_MAX = 8;
+const PARTITIONS_MAX = 4;
+
+/** A message without the column, or with it. `early`: with it, although its row is older. `null`: NULL in place of its default. */
+export type Message = 'without' | 'with' | 'early' | 'null';
+
+/** The messages of one table around an ADD COLUMN. */
+export interface Partitions {
+  readonly table: string;
+  /** Null before the first ADD COLUMN. */
+  readonly column: string | null;
+  readonly tapes: readonly {
+    readonly before: readonly Message[];
+    readonly hasDdl: boolean;
+    readonly after: readonly Message[];
+  }[];
+}
+
+/** Around the first ADD COLUMN that a message got wrong, or else around the newest one that rows have followed. */
+export function partitionsOf(
+  count: number,
+  jobs: readonly DoneJob[],
+  usual: { readonly id: number; readonly name: string },
+  events: readonly TraceEvent[],
+): Partitions {
+  const added = jobs.filter(({ op }) => op === 'addColumn');
+  const all = added.map((job) => around(job, job.after ?? usual, count, events));
+  const wrong = all.find(({ tapes }) =>
+    tapes.some(({ before, after }) => [...before, ...after].some(isWrong)),
+  );
+  const arrived = all.findLast(({ tapes }) => tapes.some(({ after }) => after.length > 0));
+  return wrong ?? arrived ?? all.at(-1) ?? around(null, usual, count, events);
+}
+
+export function isWrong(message: Message): boolean {
+  return message === 'early' || message === 'null';
+}
+
+function around(
+  job: DoneJob | null,
+  table: { readonly id: number; readonly name: string },
+  count: number,
+  events: readonly TraceEvent[],
+): Partitions {
+  const column = job?.column ?? null;
+  const hasDefault = job?.after?.columns.at(-1)?.default !== undefined;
+  const tapes = Array.from({ length: Math.min(count, PARTITIONS_MAX) }, () => ({
+    before: [] as Message[],
+    after: [] as Message[],
+  }));
+  let hasArrived = false;
+  let isCanal = true;
+  for (const event of events) {
+    if (event.kind === 'ddl.applied' && event.version === job?.version) hasArrived = true;
+    if (event.kind !== 'queue.appended') continue;
+    // A message of Open Protocol is binary and holds several rows.
+    isCanal = event.messageKeys[0] === '';
+    for (const [i, key] of event.keys.entries()) {
+      if (tableOfKey(key) !== table.id) continue;
+      const text = isCanal ? (event.messageValues[i] ?? '') : event.messageValues.join();
+      const isOlder = (event.tss[i] ?? 0) <= (job?.ts ?? Infinity);
+      const has = column !== null && text.includes(`"${column}":`);
+      const isNull = hasDefault && text.includes(`"${column}":null`);
+      tapes[event.partition]?.[hasArrived ? 'after' : 'before'].push(
+        !has ? 'without' : isOlder ? 'early' : isNull ? 'null' : 'with',
+      );
+    }
+  }
+  return {
+    table: table.name,
+    column,
+    tapes: tapes.map(({ before, after }, partition) => ({
+      before: before.slice(-SIDE_MAX),
+      hasDdl: hasArrived && (partition === 0 || !isCanal),
+      after: after.slice(0, SIDE_MAX),
+    })),
+  };
+}

@@ -1,0 +1,36 @@
+import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
+import type { Table } from '../../model/table-row.ts';
+
+/** A table as its users think of it: TRUNCATE gives it another id and RENAME another name, and it stays the same table. */
+export interface TableLine {
+  /** Oldest first. */
+  readonly definitions: readonly Table[];
+  /** The newest of them. */
+  readonly table: Table;
+  readonly jobs: readonly DoneJob[];
+}
+
+/** In the order in which they were created. Dropped tables are among them. */
+export function tableLines({ initial, jobs }: Catalogue): readonly TableLine[] {
+  const lines = initial.map((table): TableLine => ({ definitions: [table], table, jobs: [] }));
+  for (const job of jobs) {
+    const table = job.after ?? job.before;
+    if (table === null) continue;
+    const found = lines.findIndex((line) => line.table.id === job.before?.id);
+    const { definitions = [], jobs: earlier = [] } = lines[found] ?? {};
+    lines[found < 0 ? lines.length : found] = {
+      definitions: [...definitions, table],
+      table,
+      jobs: [...earlier, job],
+    };
+  }
+  return lines;
+}
+
+export function hasId({ definitions }: TableLine, id: number): boolean {
+  return definitions.some((table) => table.id === id);
+}
+
+export function isDropped({ jobs }: TableLine): boolean {
+  return jobs.at(-1)?.after === null;
+}
