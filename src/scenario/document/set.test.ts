@@ -97,3 +97,8 @@ describe('a setting that makes no sense gets one line', () => {
     );
   });
 });
+
+test('a document without tables can be given some', () => {
+  const set = setPaths(doc, ['cluster.tables=[{"name":"journal"}]', 'cluster.tables.rows=5']);
+  expect(set.ok && set.value.cluster.tables).toEqual([{ name: 'journal', rows: 5 }]);
+});

@@ -53,7 +53,7 @@ function assign(root: MutableObject, assignment: string): string | null {
     if (typeof parent !== 'object' || parent === null) {
       return `${pathText(path)}: is ${JSON.stringify(parent)}, it has no field ${JSON.stringify(step)}`;
     }
-    if (!Object.hasOwn(parent, step) && !(last && mayBeAbsent(path)))
+    if (!Object.hasOwn(parent, step) && !(last && mayBeAbsent([...path, step])))
       return unknownPath(root, parent, path, step);
     const current: Mutable = parent[step] ?? null;
     if (last) parent[step] = readValue(assignment.slice(equals + 1), current, step);
@@ -66,7 +66,11 @@ function assign(root: MutableObject, assignment: string): string | null {
 /** Optional fields exist only in these parts; the schema judges them. */
 function mayBeAbsent(path: readonly (string | number)[]): boolean {
   return (
-    path.length > 1 && ['commands', 'beats', 'changefeeds', 'recovery'].some((list) => path.includes(list))
+    pathText(path) === 'cluster.tables' ||
+    (path.length > 2 &&
+      ['commands', 'beats', 'changefeeds', 'recovery', 'tables'].some((list) =>
+        path.slice(0, -1).includes(list),
+      ))
   );
 }
 
