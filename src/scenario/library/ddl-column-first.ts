@@ -1,4 +1,4 @@
-import { US_PER_S } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { QUEUE_CONFIG } from './queue-parts.ts';
 import { story } from './story.ts';
 import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
@@ -19,6 +19,9 @@ export const columnFirst = story({
   workload: bankAndJournal(6, 40),
   commands: [
     { ...ddlAt(2_000), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },
+    // A reader that keeps up always gets the change first. One with a backlog does not.
+    { at: 2_500 * US_PER_MS, do: 'kill', process: 'consumer-bank' },
+    { at: 3_800 * US_PER_MS, do: 'restart', process: 'consumer-bank' },
     // Those of one table queue, so the last one commits before jobs with a smaller version.
     { ...ddlAt(4_000), op: 'addColumn', table: 'journal', column: 'tax' },
     { ...ddlAt(4_000), op: 'addIndex', table: 'journal', column: 'tax' },
@@ -37,6 +40,12 @@ export const columnFirst = story({
       on: { kind: 'ddl.applied', nth: 1 },
       caption:
         'ADD COLUMN goes to partition 0 only. In the other two, rows with the column follow rows without it.',
+    },
+    {
+      id: 'backlog',
+      on: { at: 3_800 * US_PER_MS },
+      caption:
+        'The consumer was away, and reads its backlog partition by partition. It meets the new column before the DDL that adds it.',
     },
     {
       id: 'several',

@@ -80,6 +80,7 @@ export const SCHEMAS: Readonly<Record<string, StoryWords>> = {
     beats: {
       start: '行按主键分散到三个 partition。',
       column: 'ADD COLUMN 只进入 partition 0。另外两个里，带这一列的行直接跟在不带的行后面。',
+      backlog: '消费者离开过一阵，现在逐个 partition 读取积压。它先遇到新列，之后才读到添加这一列的 DDL。',
       several: '一次五个变更。它们按 commit ts 的顺序逐个发送，这与版本号的顺序不同。',
       drained: '每条消息带的列，都是它的表在其 commit ts 时的列。',
     },
