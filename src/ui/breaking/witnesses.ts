@@ -219,7 +219,11 @@ export function witnessesOf(says: ViolationStatement): readonly Witness[] {
         says[0] === 'tables-covered.redo' ? seen('redo.durable', () => true) : passed(says[2]),
       ];
     case 'target-contents.untrue':
-      return [seen('ddl.done', () => true), seen('queue.appended', (event) => event.keys.includes(says[3]))];
+      // Both runs send the message, and only its cells differ. No event but the check's report tells of those.
+      return [
+        seen('ddl.done', () => true),
+        seen('check.violated', (event) => event.says[0] === says[0] && event.says[3] === says[3]),
+      ];
     case 'sink-memory.over-quota':
       return [seen('cdc.sink-memory', (event) => event.store === says[1])];
     case 'sink-order.older':
