@@ -15,7 +15,7 @@ export function GateStage({ picture, frame }: { picture: Picture; frame: Frame }
         const { lane, capture } = layoutGate(picture, sheet);
         const mendOf = (index: number) => ({
           ...capture(index),
-          x: capture(index).x + capture(index).w - 4.4 * sheet.em,
+          x: capture(index).x + capture(index).w - 5.4 * sheet.em,
         });
         return (
           <>
