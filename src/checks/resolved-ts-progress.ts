@@ -104,9 +104,10 @@ class ResolvedTsProgress extends CheckBase {
         const others = this.down.filter((each) => each !== store);
         this.down =
           event.kind === 'process.crashed' || event.kind === 'process.paused' ? [...others, store] : others;
-// Its connections break, which tells every subscriber. It may come back without a single peer.
-if (event.kind === 'process.crashed') for (const [name, each] of [...this.subscriptions]) if (each.store === store) this.end(name);
-return;
+        // Its connections break, which tells every subscriber. It may come back without a single peer.
+        if (event.kind === 'process.crashed')
+          for (const [name, each] of [...this.subscriptions]) if (each.store === store) this.end(name);
+        return;
       }
       case 'tso.granted': {
         const store = storeOf(event.to);

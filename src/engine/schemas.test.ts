@@ -63,7 +63,9 @@ describe('schema changes', () => {
       { id: 1, name: 'bank.accounts' },
       { id: 5, name: 'bank.journal' },
     ]);
-    expect(new Set(engine.frame().captures.flatMap(({ spans }) => spans.map(({ span }) => span))).size).toBe(2);
+    expect(new Set(engine.frame().captures.flatMap(({ spans }) => spans.map(({ span }) => span))).size).toBe(
+      2,
+    );
   });
 
   const index: ScenarioDoc['commands'] = [

@@ -34,11 +34,7 @@ test('views follow the inserts, updates and deletes of one table each, and never
     'at=1.8s ddl op=dropColumn table=journal column=note',
     'at=5.5s ddl op=truncateTable table=journal',
   ];
-  const set = [
-    'cluster.changefeeds[0].startKey=""',
-    'workload[1].endAtUs=3s',
-    'stopWhenDrained=false',
-  ];
+  const set = ['cluster.changefeeds[0].startKey=""', 'workload[1].endAtUs=3s', 'stopWhenDrained=false'];
   const doc = variantOf('ddl-column-first', commands, set);
   const streaming = [stream(views.map((view) => ({ ...DEFAULT_VIEW, ...view })))];
   const run = new Played({ ...doc, cluster: { ...doc.cluster, streaming } }, 5.4);
