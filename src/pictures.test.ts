@@ -80,6 +80,13 @@ test('rows pile up before the gate of their own table, and pass it only without 
   expect((await at(['R-DDL-BARRIER'])).picture.lanes[1]?.early).toBeGreaterThan(10);
 });
 
+test('undo is stopped at the gate of a TRUNCATE, and redo goes through it', async () => {
+  const gatesAt = async (seconds: number) =>
+    (await pictured('gate', 'ddl-no-way-back', seconds)).picture.gates;
+  expect(await gatesAt(9)).toMatchObject([{ verb: 'TRUNCATE TABLE', is: 'refused' }]);
+  expect(await gatesAt(13)).toMatchObject([{ is: 'replayed' }]);
+});
+
 test('a lock in the job table holds every lane, with no gate', async () => {
   const { picture } = await pictured('gate', 'ddl-job-lock', 5);
   expect(picture).toMatchObject({ gates: [], jobs: { isLocked: true } });

@@ -37,6 +37,7 @@ const MOMENTS: Readonly<Record<string, number>> = {
   'ddl-index-stops-checkpoint': 9,
   'ddl-job-lock': 5.5,
   'ddl-lost-alter': 7,
+  'ddl-no-way-back': 9,
   'ddl-paused-midway': 6.5,
   'ddl-truncated-twice': 8.9,
   'deaf-leader': 4,

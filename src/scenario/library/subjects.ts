@@ -27,11 +27,12 @@ const STORIES: Readonly<Record<SubjectId, string>> = {
     pd-failover-and-back pd-leader-paused pd-late-save write-without-pd rawkv-case-3-3-transfer`,
   relay: `fr-three-az-learners fr-2-2-1 fr-agent-crash fr-agent-partition fr-async-fetch fr-zone-change fr-vs-leader fr-late-read fr-trouble`,
   sink: `mq-consumer mq-order-lost storage-sink sql-sink many-changefeeds slow-sink-backpressure`,
-  gate: `ddl-every-kind ddl-index-stops-checkpoint ddl-job-lock ddl-lost-alter ddl-paused-midway ddl-truncated-twice ddl-column-first`,
+  gate: `ddl-every-kind ddl-index-stops-checkpoint ddl-job-lock ddl-lost-alter ddl-paused-midway ddl-truncated-twice ddl-column-first
+    ddl-no-way-back`,
   spans: `owner-switch zombie-writer lost-lease former-owner late-status full-hands span-hot-key dr-syncpoint-race capture-joins`,
   alerts: `alerts-fire`,
   accounts: `dr-nothing dr-syncpoint dr-undo dr-redo dr-flashback dr-gc-too-short dr-switchover
-    txn-bank half-committed late-lock async-commit both-directions ddl-no-way-back`,
+    txn-bank half-committed late-lock async-commit both-directions`,
   log: `ack-before-disk old-term-entry joint-halves incomplete-log fr-own-ack`,
   key: `read-across-split read-before-own-term deposed-reader forgotten-lease lease-in-merge late-heartbeat h9-cas-order one-batch-twice`,
   copies: `rawkv-case-1 rawkv-case-2-between rawkv-case-2-after br-restore-then-follow collected-too-early old-observation`,

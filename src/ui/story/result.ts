@@ -67,7 +67,9 @@ function ofPicture(picture: Picture, frame: Frame): string | null {
     }
     case 'gate': {
       const jobs = frame.tables?.catalogue.jobs.length ?? 0;
-      const arrived = jobs - picture.gates.filter(({ is }) => is !== 'open' && is !== 'twice').length;
+      const arrived =
+        jobs -
+        picture.gates.filter(({ is }) => is === 'closed' || is === 'running' || is === 'skipped').length;
       const ddl = words.schemaChanges(arrived, jobs);
       const rows = (side: 'upstream' | 'downstream') =>
         count(picture.lanes.reduce((sum, lane) => sum + (lane[side]?.rows ?? 0), 0));

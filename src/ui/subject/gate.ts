@@ -1,4 +1,5 @@
-import { ACCOUNTS_ONLY, barsAllTables, endOfTable, verbOf } from '../../model/catalogue.ts';
+import { hash32 } from '../../base/hash.ts';
+import { ACCOUNTS_ONLY, barsAllTables, endOfTable, nameOfJob, verbOf } from '../../model/catalogue.ts';
 import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
 import type { ChangefeedRow, Frame, ProcessHealth, SqlTableRow, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
@@ -23,13 +24,13 @@ const LOCK_US = 300_000;
 
 /**
  * A schema change at its commit ts. `closed`: the checkpoint has yet to reach it. `running`: it is sent. `open`: the target has it.
- * `skipped` and `twice` are damage.
+ * `skipped` and `twice` are damage. `refused`: a recovery cannot go back across it. `replayed`: redo apply has executed it.
  */
 export interface Gate {
   readonly verb: string;
   readonly column: string;
   readonly ageMs: number;
-  readonly is: 'closed' | 'running' | 'open' | 'skipped' | 'twice';
+  readonly is: 'closed' | 'running' | 'open' | 'skipped' | 'twice' | 'refused' | 'replayed';
   readonly runningUs: number | null;
   /** The lane of its table. */
   readonly lane: number;
@@ -139,12 +140,27 @@ function gateOf(job: DoneJob, lane: number, { feed, events, checkpoint, ageOf }:
   if (arrivals > 1 && isViolated(events, 'ddl-once')) is = 'twice';
   else if (arrivals > 0) is = 'open';
   else if (checkpoint > job.ts) is = isViolated(events, 'ddl-complete') ? 'skipped' : 'open';
+  is = inRecovery(job, events) ?? is;
   if (is === 'open' && physicalMs(checkpoint) - physicalMs(job.ts) > OPEN_MS) return null;
   return {
     ...{ verb: verbOf(job.op), column: job.column ?? '', ageMs: ageOf(job.ts), is, lane },
     runningUs: is === 'running' ? runningUs : null,
     barsAll: barsAllTables(job.op),
   };
+}
+
+/** What the newest recovery has made of the job, if it met it. */
+function inRecovery(job: DoneJob, events: readonly TraceEvent[]): 'refused' | 'replayed' | null {
+  const at = events.findLastIndex(({ kind }) => kind === 'recovery.began' || kind === 'recovery.refused');
+  const newest = events[at];
+  if (newest === undefined) return null;
+  if (newest.kind === 'recovery.refused') {
+    const [, verb, table] = newest.reason;
+    return [verb, table].join() === nameOfJob(job).join() ? 'refused' : null;
+  }
+  return events.slice(at).some((event) => event.kind === 'ddl.applied' && event.version === job.version)
+    ? 'replayed'
+    : null;
 }
 
 function laneOf(line: TableLine, known: Known): Lane {
@@ -160,7 +176,7 @@ function laneOf(line: TableLine, known: Known): Lane {
     const step = Math.ceil(changes.length / DOTS_MAX);
     // Chosen by their own timestamps, so that the same ones stay from frame to frame.
     return changes
-      .filter(({ ts }) => physicalMs(ts) % step === 0)
+      .filter(({ ts }) => hash32(String(ts)) % step === 0)
       .map(({ ts, key }): Dot => [ageOf(ts), parseRecordKey(key)?.handle ?? 0, i > 0]);
   });
   // Until a RENAME arrives, the target has the table under a former name.
@@ -181,7 +197,7 @@ interface Change {
   readonly ts: Ts;
 }
 
-function changesOf(line: TableLine, { catalogue, events, checkpoint }: Known) {
+function changesOf(line: TableLine, { frame, catalogue, events, checkpoint }: Known) {
   const owed = new Map<string, Change>();
   const arrived = new Set<string>();
   const early: Change[] = [];
@@ -209,6 +225,8 @@ function changesOf(line: TableLine, { catalogue, events, checkpoint }: Known) {
       }
   }
   const missing = [...owed].flatMap(([id, change]) => (arrived.has(id) ? [] : [change]));
+  // After a disaster nothing is on its way any more.
+  if (frame.recovery !== null) return { pending: [], early, lost: missing };
   const isLosing = isViolated(events, 'tables-covered', 'target-completeness');
   return {
     pending: missing.filter(({ ts }) => ts > checkpoint),

@@ -16,6 +16,8 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
     'ddl.applied',
     'changefeed.checkpoint',
     'check.violated',
+    'recovery.began',
+    'recovery.refused',
   ],
   copy: ['raw.proposed', 'txn.commit-proposed', 'sink.wrote', 'changefeed.checkpoint'],
   accounts: [

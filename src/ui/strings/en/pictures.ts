@@ -41,7 +41,15 @@ export const pictures = {
     gate: {
       name: (states: readonly string[]) => ['Tables and their schema changes', ...states].join('; '),
       change: (table: string) => `Change the table ${table}`,
-      gates: { closed: 'waits', running: 'running', open: 'done', skipped: 'skipped', twice: 'ran twice' },
+      gates: {
+        closed: 'waits',
+        running: 'running',
+        open: 'done',
+        skipped: 'skipped',
+        twice: 'ran twice',
+        refused: 'no way back',
+        replayed: 'redone',
+      },
       running: (time: string) => `running for ${time}`,
       jobs: 'Job table',
       lock: 'a lock holds every table',

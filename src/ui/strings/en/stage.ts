@@ -179,7 +179,7 @@ export const stage = {
   transport: {
     speed: 'Speed',
     at: (rate: number) => {
-      if (rate >= 1) return rate === 1 ? 'real time' : `${rate}× speed`;
+      if (rate >= 1) return rate === 1 ? 'real time' : `${Math.round(rate * 10) / 10}× speed`;
       const parts = Number((1 / rate).toPrecision(2));
       return `${FRACTIONS[parts] ?? `1/${parts}`} speed`;
     },

@@ -309,7 +309,7 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
         const x = own.x + own.w - 0.8 * em;
         return (
           <g key={i} data-gate={is}>
-            {is === 'open' ? (
+            {is === 'open' || is === 'replayed' ? (
               <>
                 <Box {...bar} w={post} tone="ink" round={2} />
                 <Box {...bar} x={box.x + box.w - post} w={post} tone="ink" round={2} />
@@ -320,6 +320,17 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
             {(is === 'running' || is === 'twice') && (
               <Arrow from={[x, y]} to={[x, foot.y - 2]} tone="accent" />
             )}
+            {/* A way back leads down to older moments, and redo leads up. */}
+            {is === 'refused' && (
+              <Arrow
+                from={[own.x + own.w / 2, tide.y + 2 * em]}
+                to={[own.x + own.w / 2, y - 0.4 * em]}
+                tone="accent"
+              />
+            )}
+            {is === 'replayed' && (
+              <Arrow from={[own.x + own.w / 2, y]} to={[own.x + own.w / 2, tide.y + 2 * em]} tone="ink" />
+            )}
             {is === 'twice' && <Arrow from={[x - em, y]} to={[x - em, foot.y - 2]} tone="accent" />}
           </g>
         );
@@ -327,7 +338,8 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
       {labelled.map(({ gate, box, labelY }, i) => {
         const text = labelOf(gate, box.w - 2 * em, em);
         const half = widthOf(text, em) / 2;
-        const tone = gate.is === 'open' ? 'hollow' : gate.is === 'closed' ? 'pale' : 'accent';
+        const tone =
+          gate.is === 'open' || gate.is === 'replayed' ? 'hollow' : gate.is === 'closed' ? 'pale' : 'accent';
         return (
           <Tag
             key={i}
@@ -341,7 +353,15 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
   );
 }
 
-const URGENCY: readonly Gate['is'][] = ['twice', 'skipped', 'running', 'closed', 'open'];
+const URGENCY: readonly Gate['is'][] = [
+  'refused',
+  'replayed',
+  'twice',
+  'skipped',
+  'running',
+  'closed',
+  'open',
+];
 
 /** The longest that fits. Damage is named in any case. */
 function labelOf({ verb, column, is, runningUs }: Gate, room: number, em: number): string {
@@ -350,7 +370,7 @@ function labelOf({ verb, column, is, runningUs }: Gate, room: number, em: number
   const choices = [`${verb} ${column}`.trim(), verb].map((name) => `${name} · ${state}`);
   const short = verb.replace(' TABLE', '');
   const least =
-    is === 'twice' || is === 'skipped'
+    URGENCY.indexOf(is) < URGENCY.indexOf('running')
       ? `${short} · ${state}`
       : runningUs === null
         ? short

@@ -41,7 +41,15 @@ export const pictures: Said<typeof english> = {
     gate: {
       name: (states) => ['各表及其 schema 变更', ...states].join('；'),
       change: (table) => `变更表 ${table}`,
-      gates: { closed: '等待', running: '执行中', open: '已完成', skipped: '被跳过', twice: '执行了两次' },
+      gates: {
+        closed: '等待',
+        running: '执行中',
+        open: '已完成',
+        skipped: '被跳过',
+        twice: '执行了两次',
+        refused: '无法回退',
+        replayed: '已重做',
+      },
       running: (time) => `已执行 ${time}`,
       jobs: 'DDL job 表',
       lock: '一把锁挡住所有表',

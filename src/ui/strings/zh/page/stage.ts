@@ -178,7 +178,11 @@ export const stage: Said<typeof english> = {
   transport: {
     speed: '速度',
     at: (rate) =>
-      rate === 1 ? '实时' : rate > 1 ? `${rate} 倍速` : `1/${Number((1 / rate).toPrecision(2))} 速度`,
+      rate === 1
+        ? '实时'
+        : rate > 1
+          ? `${Math.round(rate * 10) / 10} 倍速`
+          : `1/${Number((1 / rate).toPrecision(2))} 速度`,
     skip: '跳过',
     next: '下一步',
     undo: '撤销',
