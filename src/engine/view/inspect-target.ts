@@ -41,7 +41,7 @@ export function sqlServerFacts(process: Process): InspectionFact[] {
       fact('transactions', verbatim(from + i + 1), printable(statements.join(';\n'))),
     );
   const rows = server.view().flatMap((table) => [
-    ...definitionFacts(verbatim(table.name), table),
+    ...definitionFacts(verbatim(`DESCRIBE ${table.name}`), table),
     ...server
       .rows(table.name)
       .slice(0, ROWS_MAX)
