@@ -190,7 +190,8 @@ test('a merge can be kept in a keyframe although its source’s log was restored
   const engine = built.value;
   // While store 3 is down, the merge's entry carries the entries of Region 4 that this store lacks.
   engine.advance(7_000_000);
-  engine.seek(5_109_959);
+  // Before the next log compaction, which store 3 would have to confirm first.
+  engine.seek(4_909_959);
   expect(engine.act({ do: 'mergeRegion', region: 4, target: 5 }).ok).toBe(true);
   engine.advance(10_000_000);
   const { fingerprint } = engine;
