@@ -71,8 +71,12 @@ test('both ways of replication follow when the leader is moved by keyboard', asy
 
 test('a story skips its quiet stretch, steps back and on, and ends with its result', async ({ page }) => {
   await open(page, '#/hlc-transfer?look=story');
-  // At its own speed the first write would come after 30 s.
-  await expect(page.locator('[data-caption]')).toContainText('first write', { timeout: 22_000 });
+  // At its own speed the first write would come after 30 s. Its sentence is brief, so every frame is looked at.
+  await page.waitForFunction(
+    () => document.querySelector('[data-caption]')?.textContent?.includes('first write'),
+    null,
+    { timeout: 22_000 },
+  );
   await page.evaluate(() => window.raftide.pause());
   await seek(page, '3.02s');
   await page.getByRole('button', { name: 'Next sentence' }).click();
