@@ -13,7 +13,7 @@ import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlMessage } from './msg.ts';
 import { isIgnorable } from './msg.ts';
 import { afterDdl, afterStatements, emptyTable } from './tables.ts';
-import type { SqlTable, SqlTables } from './tables.ts';
+import type { SqlTables } from './tables.ts';
 
 const RESPONSE_BYTES = 40;
 /** How long building an index takes for each row (modelled). */
@@ -113,10 +113,6 @@ export class SqlServerActor implements Actor {
   /** Every transaction that took effect, in order. */
   get log(): SharedLog<CommittedTxn> {
     return this.committed;
-  }
-
-  table(name: string): SqlTable | undefined {
-    return this.tables.get(name);
   }
 
   /** The rows of each table, in the order of their keys as numbers. */
