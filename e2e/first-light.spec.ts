@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { WordedFrame } from '../src/app/worded.ts';
+import type { WordedFrame } from '../src/model/page-api.ts';
 import { libraryList } from '../src/scenario/library/index.ts';
 import {
   choose,

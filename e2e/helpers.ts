@@ -2,7 +2,7 @@ import { test as base, expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 // For the type of `window.raftide`.
 import type {} from '../src/app/api.ts';
-import type { WordedFrame } from '../src/app/worded.ts';
+import type { WordedFrame } from '../src/model/page-api.ts';
 
 export { expect };
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { WrittenInspection as Inspection } from '../src/app/worded.ts';
+import type { WrittenInspection as Inspection } from '../src/model/page-api.ts';
 import { expect, frameOf, openAt, test } from './helpers.ts';
 
 /** What the inspector shows of a Region's raft group, as a person sees it. */

@@ -16,7 +16,7 @@ await build({
     minify: false,
     copyPublicDir: false,
     rolldownOptions: {
-      input: { main: 'src/cli/main.ts', index: 'src/package/index.ts' },
+      input: { main: 'src/cli/main.ts', index: 'src/package/index.ts', window: 'src/package/window.ts' },
       output: { entryFileNames: '[name].js' },
     },
   },

@@ -1,13 +1,10 @@
 import type { Result } from '../base/result.ts';
 import { fail } from '../base/result.ts';
 import type { Action } from '../model/command.ts';
-import type { RunCondition } from '../model/condition.ts';
-import type { EntityRef } from '../model/frame.ts';
-import type { Report } from '../model/report.ts';
+import type { Moment, RaftideApi, TimedText } from '../model/page-api.ts';
 import { parseDuration } from '../model/time.ts';
 import { say, tellStory } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
-import type { StepKind } from '../ui/state/controller.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
 import type { Page } from '../ui/state/page.ts';
 import { forkOf } from '../ui/state/versions.ts';
@@ -15,69 +12,6 @@ import type { Commands } from '../ui/state/versions.ts';
 import type { Refused } from '../worker/protocol.ts';
 import { fresh, readAddress, readDocument, warningOf } from './address.ts';
 import type { Opened } from './address.ts';
-import type { WordedFrame, WrittenInspection } from './worded.ts';
-
-/**
- * `window.raftide`: the page for scripts, tests and embedders. Every call answers with a promise of plain data;
- * what cannot be done is a {@link Result} with one line, never a throw.
- */
-export interface RaftideApi {
-  readonly version: string;
-  /** Resolves when the first run stands on the page. */
-  readonly ready: Promise<true>;
-  /** Resolves when the engine has answered everything that was asked. While a run plays, it waits at most a second for that run. */
-  idle(): Promise<true>;
-  /** A story id, a link, or a scenario document (complete or only what differs from the defaults). */
-  load(spec: string | object): Promise<Result<{ readonly title: string; readonly untilUs: number }>>;
-  play(rate?: number): Promise<true>;
-  pause(): Promise<true>;
-  /** One event, message or tick, or the next thing that concerns the selection. */
-  step(what: StepKind): Promise<Moment>;
-  /**
-   * As fast as it goes until a condition is true: `leader`, `leader region=3`, `violation`, `caption`, `lag checkpoint 500ms`,
-   * `log words`, or the same as an object. Answers with what made it true.
-   */
-  runUntil(condition: string | RunCondition): Promise<Result<Moment & { readonly met: string }>>;
-  /** Takes the last command back, or forward again. */
-  undo(): Promise<Result<Moment>>;
-  redo(): Promise<Result<Moment>>;
-  /** What is done to the run, in order, as text. */
-  commands(): Promise<readonly TimedText[]>;
-  /** Changes, moves or (with null) removes the command at a place of `commands()`. */
-  edit(index: number, command: TimedText | null): Promise<Result<Moment>>;
-  /** Former futures, oldest first. */
-  branches(): Promise<readonly BranchInfo[]>;
-  /** Goes to the former future at a place of `branches()`. */
-  openBranch(index: number): Promise<Result<Moment>>;
-  /** A moment such as `12.5s`, or a number of seconds. */
-  seek(at: string | number): Promise<Result<Moment>>;
-  /** Action text (`splitRegion region=3`) or an action object. */
-  do(action: string | object): Promise<Result<Moment>>;
-  inspect(ref: EntityRef): Promise<WrittenInspection | null>;
-  select(ref: EntityRef | null): Promise<true>;
-  report(): Promise<Report>;
-  link(): Promise<Result<string>>;
-  frame(): Promise<WordedFrame | null>;
-}
-
-export interface Moment {
-  readonly at: number;
-  readonly fingerprint: string;
-  readonly playing: boolean;
-}
-
-/** An action with its moment in seconds: `{at: 12.5, action: 'kill process=store-1'}`. */
-export interface TimedText {
-  readonly at: number;
-  readonly action: string;
-}
-
-export interface BranchInfo {
-  /** Seconds: where it leaves the present run, and how far it was computed. */
-  readonly from: number;
-  readonly newest: number;
-  readonly commands: readonly TimedText[];
-}
 
 declare global {
   interface Window {
@@ -159,8 +93,7 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
     },
     async runUntil(condition) {
       await ready;
-      const read =
-        typeof condition === 'string' ? parseCondition(condition) : { ok: true as const, value: condition };
+      const read = parseCondition(condition);
       if (!read.ok) return read;
       const met = await controller.runUntil(read.value);
       return met.ok ? { ok: true, value: { ...moment(), met: met.value } } : met;
@@ -180,7 +113,8 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
     async edit(index, command) {
       await ready;
       if (command === null) return withMoment(await removeCommand(controller, index));
-      return withMoment(await editCommand(controller, index, Math.round(command.at * 1e6), command.action));
+      const at = readTime(command.at);
+      return at.ok ? withMoment(await editCommand(controller, index, at.value, command.action)) : at;
     },
     async branches() {
       await ready;
@@ -202,9 +136,9 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
     },
     async seek(at) {
       await ready;
-      const us = typeof at === 'number' ? Math.round(at * 1e6) : parseDuration(at);
-      if (us === null || !Number.isFinite(us) || us < 0) return fail(say.errors.unknownTime(String(at)));
-      await controller.seek(us);
+      const us = readTime(at);
+      if (!us.ok) return us;
+      await controller.seek(us.value);
       const { crash } = store.getState();
       return crash === null ? { ok: true, value: moment() } : fail(crash.error);
     },
@@ -239,6 +173,14 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
       return frame === null ? null : (await import('./worded.ts')).wordedFrame(frame);
     },
   };
+}
+
+/** Microseconds from a number of seconds, or from a text with a unit. */
+function readTime(at: string | number): Result<number> {
+  const us = typeof at === 'number' ? Math.round(at * 1e6) : parseDuration(at);
+  return us === null || !Number.isFinite(us) || us < 0
+    ? fail(say.errors.unknownTime(String(at)))
+    : { ok: true, value: us };
 }
 
 async function timedTexts(commands: Commands): Promise<TimedText[]> {

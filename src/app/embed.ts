@@ -3,7 +3,7 @@ import type { EmbedView } from '../ui/state/views.ts';
 import { themeNamed } from '../ui/theme/theme.ts';
 import type { Theme } from '../ui/theme/theme.ts';
 import type { UiStore } from '../ui/state/store.ts';
-import type { RaftideApi } from './api.ts';
+import type { RaftideApi } from '../model/page-api.ts';
 
 /**
  * Raftide inside another page: `?embed=v1&view=map#/first-light`. The two pages talk by `postMessage`, with the words

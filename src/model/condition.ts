@@ -19,6 +19,19 @@ export type RunCondition =
   /** Anything that concerns this Region or this process. */
   | { readonly on: 'thing'; readonly region: RegionId | null; readonly process: ProcessId | null };
 
+/** A condition as programs give it: its text, or an object in which the limit of a lag may be a text such as `'1.5s'`. */
+export type Condition =
+  string | RunCondition | { readonly on: 'lag'; readonly of: WatchedLag; readonly aboveMs: string };
+
+/** Null where a text cannot be read. */
+export function readCondition(given: Condition): RunCondition | null {
+  if (typeof given === 'string') return conditionOf(given);
+  if (given.on !== 'lag' || typeof given.aboveMs !== 'string') return given as RunCondition;
+  // Without a unit it would be seconds, in a field of milliseconds.
+  const aboveUs = /\d\s*$/.test(given.aboveMs) ? null : parseDuration(given.aboveMs);
+  return aboveUs === null ? null : { ...given, aboveMs: aboveUs / US_PER_MS };
+}
+
 export const LAGS: readonly WatchedLag[] = ['write', 'resolved-ts', 'checkpoint'];
 
 /** A condition from text: `leader`, `leader region=3`, `violation`, `lag checkpoint 500ms`, `log split`. Null for anything else. */

@@ -3,6 +3,7 @@ import { fail } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { EntityRef } from '../../model/frame.ts';
+import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LinkOrigin } from '../../scenario/link/view.ts';
@@ -480,8 +481,6 @@ export class Controller {
     return moved;
   }
 }
-
-export type StepKind = 'event' | 'message' | 'tick' | 'selection';
 
 function isThere({ frame }: Moved, target: SimTime): boolean {
   return frame.at >= Math.floor(target) || frame.run !== 'running';

@@ -1,5 +1,5 @@
 import { usePage } from '../../state/context.ts';
-import type { StepKind } from '../../state/controller.ts';
+import type { StepKind } from '../../../model/page-api.ts';
 import { say } from '../../strings/index.ts';
 import { Menu, MenuItem } from './menu.tsx';
 
