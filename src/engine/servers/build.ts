@@ -33,10 +33,10 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
   if (problem !== null) return fail(problem);
   const world = new World({ seed: doc.seed, net: doc.config.net, disk: doc.config.disk });
   const builder = new Builder(doc, world);
-  const { pd, splitKeys, regions, replicas, recovery } = doc.cluster;
+  const { pd, splitKeys, regions, replicas, leaderAz, recovery } = doc.cluster;
   addCluster(builder, 'upstream', upstreamStores(doc), {
     pdAzs: [pd.az, ...pd.otherAzs],
-    ...{ splitKeys, regions, replicas, firstRegionId: 1, firstPeerId: 1 },
+    ...{ splitKeys, regions, replicas, leaderAz, firstRegionId: 1, firstPeerId: 1 },
   });
   addEtcd(builder);
   addCaptures(builder);
@@ -62,6 +62,7 @@ interface ClusterPlan {
   readonly splitKeys: readonly string[];
   readonly regions?: readonly RegionSpec[] | undefined;
   readonly replicas: number;
+  readonly leaderAz?: AzId | undefined;
   readonly firstRegionId: RegionId;
   readonly firstPeerId: number;
 }
@@ -78,6 +79,7 @@ function addCluster(
   const isGiven = plan.regions !== undefined || stores.some(({ offline }) => offline === true);
   addPd(builder, cluster, {
     azs: plan.pdAzs,
+    leaderAz: plan.leaderAz,
     firstRegionId: plan.firstRegionId + placed.length,
     firstPeerId: plan.firstPeerId + placed.reduce((sum, { region }) => sum + region.peers.length, 0),
     regions: placed.map((entry) => entry.region),

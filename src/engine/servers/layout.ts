@@ -26,6 +26,7 @@ export interface LayoutSpec {
   /** User keys, ascending: n keys make n + 1 Regions. */
   readonly splitKeys: readonly string[];
   readonly replicas: number;
+  readonly leaderAz?: AzId | undefined;
   readonly firstRegionId: RegionId;
   readonly firstPeerId: PeerId;
 }
@@ -44,7 +45,7 @@ export function layOut(spec: LayoutSpec): PlacedRegion[] {
   let peerId = spec.firstPeerId;
   const placed: PlacedRegion[] = [];
   for (let i = 0; i + 1 < bounds.length; i++) {
-    const chosen = chooseStores(stores, replicas, i, load);
+    const chosen = chooseStores(stores, replicas, i, load, spec.leaderAz);
     const peers: Peer[] = chosen.map((store) => ({ id: peerId++, storeId: store.id, role: 'voter' }));
     for (const store of learnerStores) peers.push({ id: peerId++, storeId: store.id, role: 'learner' });
     for (const store of chosen) load.set(store.id, (load.get(store.id) ?? 0) + 1);
@@ -67,8 +68,10 @@ function chooseStores(
   replicas: number,
   turn: number,
   load: ReadonlyMap<StoreId, number>,
+  leaderAz: AzId | undefined,
 ): StorePlace[] {
-  const start = turn % stores.length;
+  const leaders = stores.filter(({ az }) => leaderAz === undefined || az === leaderAz);
+  const start = stores.indexOf(leaders[turn % leaders.length] as StorePlace);
   const round = [...stores.slice(start), ...stores.slice(0, start)];
   const chosen: StorePlace[] = [round[0] as StorePlace];
   while (chosen.length < replicas) {

@@ -16,6 +16,7 @@ import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './member
 /** Where PD's ids begin, and what it knows at the start. */
 export interface PdStart {
   readonly azs: readonly AzId[];
+  readonly leaderAz: AzId | undefined;
   readonly firstRegionId: number;
   readonly firstPeerId: number;
   readonly regions: readonly Region[];
@@ -26,8 +27,9 @@ export interface PdStart {
 export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): void {
   const { config: common, rules } = builder.doc;
   const gcLifeTimeUs = cluster === 'recovery' ? builder.doc.cluster.recovery?.gcLifeTimeUs : undefined;
-  const config = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
-  const { firstRegionId, firstPeerId } = start;
+  const { firstRegionId, firstPeerId, leaderAz } = start;
+  const own = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
+  const config = leaderAz === undefined ? own : { ...own, leaderAz };
   const members = membersOf(cluster, builder.doc);
   const hasEtcd = cluster === 'upstream' && builder.doc.cluster.etcd === null;
   members.forEach((process, i) => {

@@ -15,6 +15,7 @@ export type OperatorSentences = {
   'operator.remove-offline-replica': [region: RegionId, store: StoreId];
   'operator.replace-offline-replica': [region: RegionId, from: StoreId, to: StoreId];
   'operator.evict-leader': [region: RegionId, from: StoreId, to: StoreId];
+  'operator.leader-by-rule': [region: RegionId, from: StoreId, to: StoreId];
   'operator.add-missing-replica': [region: RegionId, store: StoreId];
   'operator.remove-extra-replica': [region: RegionId, store: StoreId];
   'operator.isolate-replica': [region: RegionId, from: StoreId, fromAz: AzId, to: StoreId, toAz: AzId];
@@ -105,6 +106,8 @@ export const operatorWords: WordsFor<OperatorSentences> = {
     `replace the replica of Region ${region} on store ${from}, which is leaving, by one on store ${to}`,
   'operator.evict-leader': (region, from, to) =>
     `evict the leader of Region ${region} from store ${from} to store ${to}`,
+  'operator.leader-by-rule': (region, from, to) =>
+    `transfer the leader of Region ${region} from store ${from} to store ${to}, as the placement rules ask`,
   'operator.add-missing-replica': (region, store) =>
     `add the missing replica of Region ${region} on store ${store}`,
   'operator.remove-extra-replica': (region, store) =>

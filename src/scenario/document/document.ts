@@ -51,6 +51,8 @@ export interface ClusterSpec {
   /** The initial Regions in key order, one more than `splitKeys`. Absent: they are empty, and spread evenly. */
   readonly regions?: readonly RegionSpec[];
   readonly replicas: number;
+  /** The zone that leads the Regions whenever it can. It switches PD's rule checker on. */
+  readonly leaderAz?: string;
   /** PD's first member, and where its others are: with any, they elect a leader through etcd. */
   readonly pd: { readonly az: string; readonly otherAzs: readonly string[] };
   /** Where etcd runs as a process of its own, one member; null: inside PD, a member in each of PD's, as it really is. */

@@ -118,6 +118,7 @@ const cluster = section({
   splitKeys: v.optional(list(key, LIMITS.regions - 1), () => [...c.splitKeys]),
   regions: v.exactOptional(list(region, LIMITS.regions, 1)),
   replicas: or(whole(1, LIMITS.replicas), c.replicas),
+  leaderAz: v.exactOptional(name),
   pd: v.optional(
     section({ az: or(name, c.pd.az), otherAzs: v.optional(list(name, LIMITS.pdMembers - 1), () => []) }),
     () => ({ az: c.pd.az, otherAzs: [...c.pd.otherAzs] }),

@@ -29,12 +29,19 @@ function validateCluster(doc: ScenarioDoc): string | null {
     { path: ['cluster', 'clientAz'], az: cluster.clientAz },
   ];
   if (cluster.etcd !== null) places.push({ path: ['cluster', 'etcd', 'az'], az: cluster.etcd.az });
+  if (cluster.leaderAz !== undefined) places.push({ path: ['cluster', 'leaderAz'], az: cluster.leaderAz });
   if (cluster.recovery !== null)
     places.push({ path: ['cluster', 'recovery', 'az'], az: cluster.recovery.az });
   for (const place of places) {
     if (!zones.includes(place.az)) return expected(place.path, `one of ${zones.join(', ')}`, place.az);
   }
   const voting = cluster.stores.filter((store) => store.learners !== true).length;
+  const { leaderAz } = cluster;
+  if (
+    leaderAz !== undefined &&
+    !cluster.stores.some(({ az, learners }) => az === leaderAz && learners !== true)
+  )
+    return expected(['cluster', 'leaderAz'], 'a zone with a store that can lead', leaderAz);
   if (cluster.replicas > voting) {
     return expected(
       ['cluster', 'replicas'],

@@ -2,7 +2,16 @@ import type { PdSchedulerName } from '../../model/config.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { isJoint, peerOnStore } from '../../model/region.ts';
 import type { Advice, ClusterView } from './cluster-view.ts';
-import { canLead, isHealthy, isolation, Load, sizeOf, takesLeaders, takesReplicas } from './cluster-view.ts';
+import {
+  azOf,
+  mayBalanceLeader,
+  isHealthy,
+  isolation,
+  Load,
+  sizeOf,
+  takesLeaders,
+  takesReplicas,
+} from './cluster-view.ts';
 import type { RegionRow } from './operators.ts';
 import { EMPTY_MIB } from './store-book.ts';
 
@@ -35,7 +44,7 @@ const balanceLeader: BalanceScheduler = (view, pick) => {
     for (const to of targets) {
       if (count(from) - count(to) <= tolerance) break;
       const rows = view.regions.filter(
-        (row) => row.leaderStore === from && isFree(view, row) && canLead(view, row, to),
+        (row) => row.leaderStore === from && isFree(view, row) && mayBalanceLeader(view, row, to),
       );
       const row = rows[pick(rows.length)];
       if (row === undefined) continue;
@@ -119,7 +128,7 @@ const balanceHot: BalanceScheduler = (view) => {
       const to = ranked(view, loads, takesLeaders).find(
         (store) =>
           // Only if the two stores end up closer to each other than they are.
-          (loads.get(from) ?? 0) - (loads.get(store) ?? 0) > rate && canLead(view, row, store),
+          (loads.get(from) ?? 0) - (loads.get(store) ?? 0) > rate && mayBalanceLeader(view, row, store),
       );
       if (to === undefined) continue;
       return {
@@ -164,6 +173,7 @@ function mayMove(view: ClusterView, row: RegionRow, from: StoreId, to: StoreId):
   if (view.flow(region.id).hotDegree > 0) return false;
   if (sizeOf(row) <= EMPTY_MIB && view.regions.length >= EMPTY_MOVES_BELOW) return false;
   if (peerOnStore(region, from) === null || peerOnStore(region, to) !== null) return false;
+  if (azOf(view, from) === view.leaderAz && azOf(view, to) !== view.leaderAz) return false;
   const rest = region.peers.map((peer) => peer.storeId).filter((store) => store !== from);
   return isolation(view, to, rest) >= isolation(view, from, rest);
 }

@@ -39,6 +39,8 @@ export interface ClusterView {
   readonly operators: readonly Operator[];
   /** Replicas that a Region should have. */
   readonly maxReplicas: number;
+  /** The zone that should lead. */
+  readonly leaderAz: AzId | undefined;
   flow(region: RegionId): Flow;
   busy(region: RegionId): boolean;
   mayChange(kind: LimitKind, store: StoreId): boolean;
@@ -158,6 +160,11 @@ export function canLead(view: ClusterView, row: RegionRow, store: StoreId): bool
     staysVoter(peer) &&
     !row.pending.includes(peer.id)
   );
+}
+
+/** Balancing takes no leader out of the zone that should lead. */
+export function mayBalanceLeader(view: ClusterView, row: RegionRow, store: StoreId): boolean {
+  return canLead(view, row, store) && (view.leaderAz === undefined || azOf(view, store) === view.leaderAz);
 }
 
 /**

@@ -47,6 +47,7 @@ export class Picture {
   /** As the document has it. */
   private readonly given: PdConfig;
   private readonly splitBytes: number;
+  private readonly leaderAz: string | undefined;
   schedule: Schedule;
   private book = new StoreBook();
   private flow: RegionFlow;
@@ -59,10 +60,13 @@ export class Picture {
   private prepared = false;
 
   /** `splitBytes`: region-split-size of the stores, which PD learns from them. */
-  constructor(given: PdConfig, splitBytes: number, schedule: Schedule | null = null) {
+  constructor(given: PdConfig, splitBytes: number, leaderAz?: string, schedule: Schedule | null = null) {
     this.given = given;
     this.splitBytes = splitBytes;
-    this.schedule = schedule ?? { schedulers: given.schedulers, evicted: [], settings: {} };
+    this.leaderAz = leaderAz;
+    const schedulers =
+      leaderAz === undefined ? given.schedulers : [...given.schedulers, 'rule-checker' as const];
+    this.schedule = schedule ?? { schedulers, evicted: [], settings: {} };
     this.flow = new RegionFlow(given.hotRegionOpsPerS);
   }
 
@@ -172,6 +176,7 @@ export class Picture {
     return {
       ...{ config, stores, leaving },
       maxReplicas: this.maxReplicas,
+      leaderAz: this.leaderAz,
       splitMib: Math.floor(this.splitBytes / MIB),
       regions: apart.length === 0 ? rows : rows.map((row) => withoutPeersOn(apart, row)),
       operators: scheduler.operators(),
@@ -189,7 +194,7 @@ export class Picture {
   }
 
   clone(): Picture {
-    const copy = new Picture(this.given, this.splitBytes, this.schedule);
+    const copy = new Picture(this.given, this.splitBytes, this.leaderAz, this.schedule);
     copy.book = this.book.clone();
     copy.flow = this.flow.clone();
     copy.splitUs = new Map(this.splitUs);
@@ -202,7 +207,7 @@ export class Picture {
 
   /** For whoever leads next: what people have set is kept; what was measured is not. */
   anew(kept: Schedule | null): Picture {
-    const next = new Picture(this.given, this.splitBytes, kept);
+    const next = new Picture(this.given, this.splitBytes, this.leaderAz, kept);
     next.replicas = this.replicas;
     return next;
   }

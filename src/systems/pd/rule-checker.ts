@@ -1,7 +1,16 @@
 import type { StoreId } from '../../model/ids.ts';
 import { isJoint, staysVoter } from '../../model/region.ts';
 import type { Advice, ClusterView, Proposal } from './cluster-view.ts';
-import { azOf, bestTarget, isHealthy, isolation, Load, stateOf, takesReplicas } from './cluster-view.ts';
+import {
+  azOf,
+  bestTarget,
+  canLead,
+  isHealthy,
+  isolation,
+  Load,
+  stateOf,
+  takesReplicas,
+} from './cluster-view.ts';
 import type { RegionRow } from './operators.ts';
 
 /**
@@ -18,6 +27,7 @@ export function checkRules(row: RegionRow, view: ClusterView): Advice {
     checkLearners(row, view) ??
     checkLost(row, view) ??
     checkNumber(row, view) ??
+    checkLeader(row, view) ??
     checkPlacement(row, view) ?? ['rest.nothing-wrong']
   );
 }
@@ -73,6 +83,21 @@ function checkNumber(row: RegionRow, view: ClusterView): Advice | null {
   if (region.peers.length === view.maxReplicas || row.pending.length > 0) return null;
   const store = worst(row, view, new Load(view));
   return propose(row, { type: 'remove-peer', store }, ['operator.remove-extra-replica', region.id, store]);
+}
+
+function checkLeader(row: RegionRow, view: ClusterView): Advice | null {
+  const { region, leaderStore } = row;
+  if (view.leaderAz === undefined || azOf(view, leaderStore) === view.leaderAz) return null;
+  const toStore = region.peers
+    .map(({ storeId }) => storeId)
+    .find((store) => azOf(view, store) === view.leaderAz && canLead(view, row, store));
+  if (toStore === undefined) return ['rest.no-heir', region.id];
+  return propose(row, { type: 'transfer-leader', toStore }, [
+    'operator.leader-by-rule',
+    region.id,
+    leaderStore,
+    toStore,
+  ]);
 }
 
 /** Of too many: the worst isolated, then the one on the fullest store; not the leader if that can be helped. */

@@ -53,6 +53,7 @@ const ROUTE_BYTES = 120;
 /** PD's own settings, and what it learns from its stores: the size at which they split Regions. */
 export type PdSettings = Pick<SystemConfig, 'pd'> & {
   readonly store?: Pick<SystemConfig['store'], 'regionSplitBytes'>;
+  readonly leaderAz?: string;
 };
 
 /** Which PD it is. */
@@ -93,8 +94,8 @@ export class PdService {
   }
 
   static first(config: PdSettings, place: PdPlace, disk: PdDisk): PdService {
-    const { pd, store } = config;
-    const patrol = new Patrol(new Picture(pd, store?.regionSplitBytes ?? 0));
+    const { pd, store, leaderAz } = config;
+    const patrol = new Patrol(new Picture(pd, store?.regionSplitBytes ?? 0, leaderAz));
     return new PdService(disk, place, new Scheduler(pd.operatorTimeoutUs), patrol, new GcWorker(pd));
   }
 
