@@ -4,6 +4,7 @@ import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
 import { earlyWorker } from './scripts/early-worker.mjs';
 import { offline } from './scripts/offline.mjs';
+import { jsonSchemaText } from './src/scenario/document/json-schema.ts';
 
 /** A link whose `#` a mail program has escaped asks for a path. It gets the page, which mends the link. */
 const escapedLinks: Plugin = {
@@ -16,12 +17,20 @@ const escapedLinks: Plugin = {
   },
 };
 
+/** The JSON Schema of documents lies beside the page, where an editor can fetch it. */
+const documentSchema: Plugin = {
+  name: 'raftide-document-schema',
+  generateBundle() {
+    this.emitFile({ type: 'asset', fileName: 'schema.json', source: jsonSchemaText() });
+  },
+};
+
 export default defineConfig({
   // Relative, so that dist/ can be served from any path.
   base: './',
   // A missing file is a 404, as on any static host, and not the page.
   appType: 'mpa',
-  plugins: [react(), tailwindcss(), earlyWorker(), offline(), escapedLinks],
+  plugins: [react(), tailwindcss(), earlyWorker(), offline(), escapedLinks, documentSchema],
   build: {
     target: 'es2023',
     sourcemap: true,

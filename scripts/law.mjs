@@ -27,6 +27,7 @@ const CHECKS = 'src/checks/';
 const SCENARIO = 'src/scenario/';
 const DUMP = 'src/dump/';
 const HUNT = 'src/hunt/';
+const HEADLESS = 'src/headless/';
 const SYSTEMS = 'src/systems/';
 const ENGINE = 'src/engine/';
 const WORKER = 'src/worker/';
@@ -52,7 +53,7 @@ const listed = [
   { path: RAFT, may: [BASE], pure: true },
   { path: FAULTS, may: [BASE, MODEL], pure: true },
   { path: CHECKS, may: [BASE, MODEL], packages: ['sorted-btree'], pure: true },
-  { path: SCENARIO, may: [BASE, MODEL], packages: ['valibot'], pure: true },
+  { path: SCENARIO, may: [BASE, MODEL], packages: ['valibot', '@valibot/to-json-schema'], pure: true },
   // Facts about real clusters share no code with the simulated PD, so a test can hold one against the other.
   { path: DUMP, may: [BASE, MODEL, SCENARIO], pure: true },
   // The search decides what to run and runs nothing, so that the page can steer it without loading the engine.
@@ -119,9 +120,11 @@ const listed = [
     may: [BASE, MODEL, SCENARIO, HUNT, WORKER, UI, 'src/database/'],
     packages: ['react', 'react-dom'],
   },
+  // What the package and the command line share.
+  { path: HEADLESS, may: [BASE, MODEL, FAULTS, CHECKS, SCENARIO, ENGINE, DUMP], pure: true },
   {
     path: 'src/package/',
-    may: [BASE, MODEL, CHECKS, ENGINE, SCENARIO, HUNT],
+    may: [BASE, MODEL, CHECKS, ENGINE, SCENARIO, HUNT, DUMP, HEADLESS],
     packages: ['valibot'],
     pure: true,
   },
@@ -134,6 +137,7 @@ const listed = [
       SCENARIO,
       DUMP,
       HUNT,
+      HEADLESS,
       FAULTS,
       CHECKS,
       'src/raft/script/',
@@ -156,7 +160,7 @@ const plainServers = readdirSync(path.join(root, 'src/systems'), { withFileTypes
 const rooms = [...listed, ...plainServers];
 
 /** A test directly in `src/` checks several layers against each other, so it may import all of them. @type {Room} */
-const crossLayerTests = { path: 'src/', may: [], packages: ['sql.js'] };
+const crossLayerTests = { path: 'src/', may: [], packages: ['sql.js', 'ajv'] };
 
 /** What a test may import on top of what its room may: shared benches, and the oracles to judge by. */
 const tests = {

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './sources.mjs';
 
-/** Source maps and licences are not needed to run. SQLite is large, and is cached when it is first used. */
-const LEFT_OUT = /\.(map|md)$|sqlite|sql-wasm/;
+/** Source maps, licences and the schema are not needed to run. SQLite is large, and is cached when it is first used. */
+const LEFT_OUT = /\.(map|md)$|^schema\.json$|sqlite|sql-wasm/;
 
 /**
  * A build plugin that lists the built files twice: in `sw.js`, the service worker that lets the page open without a network, and in

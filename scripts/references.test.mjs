@@ -8,7 +8,7 @@ const atRoot = readdirSync(root, { withFileTypes: true })
   .map((entry) => entry.name);
 const files = [
   ...atRoot,
-  ...['src', 'docs', 'scripts', 'e2e', 'public'].flatMap((folder) => listFiles(folder, /./)),
+  ...['src', 'docs', 'scripts', 'e2e', 'examples', 'public'].flatMap((folder) => listFiles(folder, /./)),
 ];
 const pages = Object.fromEntries(listFiles('docs', /\.md$/).map((file) => [file, readSource(file)]));
 const protocols = listFiles('docs/protocols', /\.md$/).map(readSource).join('');

@@ -7,6 +7,7 @@ import { fragmentOf } from '../scenario/link/pasted.ts';
 import { isLook, SELECTION } from '../scenario/link/view.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import { plain, toSparse } from '../scenario/document/sparse.ts';
+import { baseOf, DEFAULT_BASE } from '../headless/release.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { readArgs } from './args.ts';
 import { benchCommand } from './bench.ts';
@@ -23,12 +24,12 @@ import { readChecks } from './judged-by.ts';
 import { servePage } from './serve-page.ts';
 import { prepareOut, writeOut } from './sink-out.ts';
 import { MetricsOut } from './metrics-out.ts';
-import { printActions, printChecks, printFaults, printLibrary, printRules } from './lists.ts';
+import { printActions, printChecks, printFaults, printLibrary, printRules, printSchema } from './lists.ts';
 import type { Parts } from './parts.ts';
 import { printOf } from './print.ts';
 import { RAFT_FUZZ_FLAGS, raftFuzz } from './raft-fuzz.ts';
 import { reportText } from './report-text.ts';
-import { DEFAULT_BASE, loadRun, loadSource, ONE_RUN_FLAGS, readMoment } from './source.ts';
+import { loadRun, loadSource, ONE_RUN_FLAGS, readMoment } from './source.ts';
 import { sweep, SWEEP_FLAGS } from './sweep.ts';
 import { traceCommand } from './trace.ts';
 
@@ -64,6 +65,7 @@ const TABLE: Readonly<Record<string, Command>> = {
   checks: { flags: JSON_FLAG, words: [0, 0], run: printChecks },
   faults: { flags: JSON_FLAG, words: [0, 0], run: printFaults },
   actions: { flags: JSON_FLAG, words: [0, 0], run: printActions },
+  schema: { flags: JSON_FLAG, words: [0, 0], run: printSchema },
   show: { flags: { ...ONE_RUN_FLAGS, ...JSON_FLAG, '--full': 'switch' }, words: [1, 1], run: show },
   run: { flags: RUN_FLAGS, words: [1, 1], run },
   open: { flags: RUN_FLAGS, words: [1, 1], run: open },
@@ -225,7 +227,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     printOf(doc, moment, parts),
   );
   if (!link.ok) return link;
-  await io.out(`${(args.value('--base') ?? DEFAULT_BASE).replace(/#.*$/s, '')}${link.value}\n`);
+  await io.out(`${baseOf(args.value('--base'))}${link.value}\n`);
   return ok(EXIT_OK);
 }
 

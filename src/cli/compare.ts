@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { Figure } from '../model/figures.ts';
-import { figuresOf } from '../model/figures.ts';
+import type { CompareReport, Variant } from '../model/figures.ts';
+import { compareReport } from '../model/figures.ts';
 import type { Report } from '../model/report.ts';
 import { splitWords } from '../scenario/document/variant.ts';
 import type { Args, FlagSpec } from './args.ts';
@@ -25,7 +25,7 @@ const VARIANT_FLAGS: FlagSpec = { '--set': 'many', '--off': 'many', '--on': 'man
 
 /** One scenario and seed, two variants, every figure of their reports side by side. */
 export async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
-  const sides: { readonly flags: string; readonly report: Report }[] = [];
+  const sides: Variant[] = [];
   for (const side of ['a', 'b'] as const) {
     const flags = args.value(`--${side}`);
     if (flags === null) return fail(`compare: --${side} is missing; expected flags such as '--off R-SORT'`);
@@ -41,13 +41,8 @@ export async function compare(args: Args, io: Io, parts: Parts): Promise<Result<
   }
   const [a, b] = sides;
   if (a === undefined || b === undefined) return fail('compare: two variants are needed');
-  const figures = figuresOf(a.report, b.report);
-  if (args.has('--json')) {
-    const { scenario, seed } = a.report;
-    await io.out(`${JSON.stringify({ scenario, seed, a, b, figures })}\n`);
-  } else {
-    await io.out(text(a, b, figures));
-  }
+  const report = compareReport(a, b);
+  await io.out(args.has('--json') ? `${JSON.stringify(report)}\n` : text(report));
   return ok(a.report.ok && b.report.ok ? 0 : 1);
 }
 
@@ -67,11 +62,7 @@ function variantArgs(args: Args, flags: string): Result<Args> {
   });
 }
 
-function text(
-  a: { readonly flags: string; readonly report: Report },
-  b: { readonly flags: string; readonly report: Report },
-  figures: readonly Figure[],
-): string {
+function text({ a, b, figures }: CompareReport): string {
   const head = [
     `${a.report.scenario}, seed ${a.report.seed}`,
     `a: ${a.flags === '' ? 'as it is' : a.flags}${verdict(a.report)}`,

@@ -1,5 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import { askedFor, refusalLine } from '../headless/commands.ts';
 import type { Report } from '../model/report.ts';
 import { formatMoment, US_PER_MS, US_PER_S } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
@@ -12,7 +13,6 @@ import type { Io } from './io.ts';
 import type { HeadlessEngine, Parts } from './parts.ts';
 import { ProgressLine } from './progress-line.ts';
 import type { Source } from './source.ts';
-import { askedFor } from './source.ts';
 
 /** Queue items between two looks at the clock: a few tens of milliseconds of work. */
 const SLICE_ITEMS = 20_000;
@@ -61,12 +61,9 @@ export async function drive(
     const nextUs = options.eachSecond === undefined ? doc.untilUs : (second + 1) * US_PER_S;
     const moved = engine.advance(Math.min(doc.untilUs, nextUs), SLICE_ITEMS);
     for (const refusal of engine.refusals.slice(refused)) {
-      const reason = put(refusal.reason, english);
-      if (asked.has(formatTimed(refusal))) {
-        progress.clear();
-        return fail(`impossible at ${formatMoment(refusal.at)}: ${formatAction(refusal.action)}: ${reason}`);
-      }
       progress.clear();
+      if (asked.has(formatTimed(refusal))) return fail(refusalLine(refusal));
+      const reason = put(refusal.reason, english);
       io.err(`note: the story's step ${formatAction(refusal.action)} was not possible: ${reason}\n`);
     }
     refused = engine.refusals.length;

@@ -6,12 +6,12 @@ import { didYouMean } from '../scenario/nearest.ts';
 import { RULES, withRule } from '../scenario/rules/index.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import { setPaths } from '../scenario/document/set.ts';
+import type { Seeds } from '../headless/sweep-report.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { Counter } from './counter.ts';
 import type { Io } from './io.ts';
 import type { Parts } from './parts.ts';
 import { readJobs, readSeeds } from './seeds.ts';
-import type { Seeds } from './seeds.ts';
 import { table } from './table.ts';
 import type { ExhibitAnswer, ExhibitTask } from './tasks.ts';
 

@@ -22,6 +22,7 @@ export const COMMANDS: readonly CommandHelp[] = [
     usage: `show <scenario> [--full] ${OVERRIDES} [--nemesis]`,
     words: 'a scenario document as JSON; --full writes the defaults too',
   },
+  { name: 'schema', usage: 'schema', words: 'the JSON Schema of scenario documents, for editors' },
   { name: 'rules', usage: 'rules [--json]', words: 'the protocol rules that can be switched' },
   { name: 'checks', usage: 'checks [--json]', words: 'what is verified while a run goes on' },
   { name: 'faults', usage: 'faults [--json]', words: 'what can be broken' },

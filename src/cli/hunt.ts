@@ -6,6 +6,7 @@ import type { RunCondition } from '../model/condition.ts';
 import { conditionOf } from '../model/condition.ts';
 import { US_PER_MS } from '../model/time.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
+import { baseOf } from '../headless/release.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { huntReport, huntText } from './hunt-report.ts';
 import type { Io } from './io.ts';
@@ -13,7 +14,7 @@ import type { Parts } from './parts.ts';
 import { Pool } from './pool.ts';
 import { ProgressLine } from './progress-line.ts';
 import { readJobs } from './seeds.ts';
-import { DEFAULT_BASE, loadSource } from './source.ts';
+import { loadSource } from './source.ts';
 
 /** They change a scenario, and so need one. */
 const CHANGES: FlagSpec = { '--until': 'value', '--set': 'many', '--on': 'many', '--do': 'many' };
@@ -58,7 +59,7 @@ export async function huntCommand(args: Args, io: Io, parts: Parts): Promise<Res
     progress.clear();
   }
   if (!state.ok) return state;
-  const base = (args.value('--base') ?? DEFAULT_BASE).replace(/#.*$/s, '');
+  const base = baseOf(args.value('--base'));
   const report = await huntReport(plan.value, state.value, base);
   await io.out(`${args.has('--json') ? JSON.stringify(report) : huntText(report)}\n`);
   return ok(report.found === null ? interrupted : 1);

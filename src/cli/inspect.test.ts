@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { exampleText } from '../dump/example.ts';
 import { changefeedText, dumpFrom, sentencesOf } from '../dump/testing.ts';
-import { inWords } from './inspect.ts';
+import { inWords } from '../headless/inspect.ts';
 import { cli } from './testing.ts';
 
 const files = { dump: exampleText(), feed: changefeedText('warning', 900), prose: 'hello' };

@@ -1,17 +1,12 @@
 import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import { simulationOf } from '../dump/document/index.ts';
-import { dumpOf } from '../dump/dump.ts';
 import type { Dump } from '../dump/dump.ts';
-import { SYMPTOMS } from '../dump/questions/fact.ts';
-import { findingsOf } from '../dump/questions/index.ts';
-import type { Findings } from '../dump/questions/index.ts';
 import { USD_PER_GB } from '../dump/questions/traffic.ts';
 import type { Reading } from '../dump/read/reading.ts';
 import { readText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
-import { english } from '../dump/words/index.ts';
-import type { Sentence } from '../dump/words/index.ts';
-import { put } from '../model/words/statement.ts';
+import type { InspectReport } from '../headless/inspect.ts';
+import { dumpByLabel, inspectReport, inWords } from '../headless/inspect.ts';
 import { toSparse } from '../scenario/document/sparse.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Io } from './io.ts';
@@ -25,8 +20,6 @@ export const INSPECT_FLAGS: FlagSpec = {
   '--keep-names': 'switch',
 };
 
-export const inWords = (sentence: Sentence): string => put(sentence, english);
-
 /** What the files say together; `-` is standard input. */
 export async function readDump(names: readonly string[], args: Args, io: Io): Promise<Result<Dump>> {
   const readings: Reading[] = [];
@@ -35,12 +28,7 @@ export async function readDump(names: readonly string[], args: Args, io: Io): Pr
     if ('problem' in file) return fail(`${name}: ${file.problem}`);
     readings.push(readText(name, file.text));
   }
-  const label = args.value('--zone-label');
-  const dump = dumpOf(readings, label);
-  if (label === null || dump.zoneLabel === label.toLowerCase()) return ok(dump);
-  return fail(
-    `--zone-label: expected a label of the stores (${dump.labels.join(', ') || 'they have none'}), got ${JSON.stringify(label)}`,
-  );
+  return dumpByLabel(readings, args.value('--zone-label'), '--zone-label');
 }
 
 /** The scenario goes to stdout; what it does not carry over goes to stderr. */
@@ -65,30 +53,13 @@ export async function inspectCommand(args: Args, io: Io): Promise<Result<number>
   const dump = await readDump(args.positional, args, io);
   if (!dump.ok) return dump;
   if (args.has('--document')) return printDocument(dump.value, args.has('--keep-names'), io);
-  const report = worded(findingsOf(dump.value, Number(price)));
-  if (report.sections.length === 0) return fail(report.problems.join(' '));
-  await io.out(`${args.has('--json') ? JSON.stringify(report) : asText(report)}\n`);
+  const report = inspectReport(dump.value, Number(price));
+  if (!report.ok) return report;
+  await io.out(`${args.has('--json') ? JSON.stringify(report.value) : asText(report.value)}\n`);
   return ok(0);
 }
 
-function worded({ summary, problems, sections }: Findings) {
-  return {
-    summary: summary.map(inWords).join(', '),
-    problems: problems.map(inWords),
-    sections: sections.map(({ topic, facts }) => ({
-      topic,
-      title: inWords([`topic.${topic}`]),
-      facts: facts.map(({ more, symptom, ...rest }) => ({
-        ...rest,
-        words: inWords(rest.says),
-        more: more.map(inWords),
-        stories: symptom === undefined ? [] : SYMPTOMS[symptom],
-      })),
-    })),
-  };
-}
-
-function asText({ summary, problems, sections }: ReturnType<typeof worded>): string {
+function asText({ summary, problems, sections }: InspectReport): string {
   const blocks = sections.map(({ title, facts }) => [
     title,
     ...facts.map(({ state, words, more, stories }) => {

@@ -1,11 +1,11 @@
-import { FAULTS } from '../faults/index.ts';
+import { checkList, faultList } from '../headless/lists.ts';
 import { ACTIONS } from '../scenario/actions/index.ts';
+import { jsonSchemaText } from '../scenario/document/json-schema.ts';
 import { libraryList } from '../scenario/library/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import type { Args } from './args.ts';
 import type { Io } from './io.ts';
-import type { Parts } from './parts.ts';
 import { wrap } from './table.ts';
 
 const WIDTH = 100;
@@ -52,14 +52,8 @@ export function printRules(args: Args, io: Io): Promise<number> {
   );
 }
 
-export function printChecks(args: Args, io: Io, parts: Parts): Promise<number> {
-  const checks = parts.checks.map(({ id, title, words, source, only }) => ({
-    id,
-    title,
-    words,
-    source,
-    ...(only === undefined ? {} : { only }),
-  }));
+export function printChecks(args: Args, io: Io): Promise<number> {
+  const checks = checkList();
   return print(
     io,
     args,
@@ -75,21 +69,7 @@ export function printChecks(args: Args, io: Io, parts: Parts): Promise<number> {
 }
 
 export function printFaults(args: Args, io: Io): Promise<number> {
-  const faults = FAULTS.map(({ id, about, source, params, example }) => ({
-    id,
-    words: about,
-    source,
-    params: params.map(({ name, type, words, standard, choices }) => ({
-      name,
-      type,
-      words,
-      default: standard,
-      ...(choices.length > 0 ? { choices } : {}),
-    })),
-    example: `fault id=f1 fault=${id} ${Object.entries(example)
-      .map(([name, value]) => `${name}=${value}`)
-      .join(' ')}`,
-  }));
+  const faults = faultList();
   return print(
     io,
     args,
@@ -124,4 +104,9 @@ export function printActions(args: Args, io: Io): Promise<number> {
       ),
     ),
   );
+}
+
+export async function printSchema(_: Args, io: Io): Promise<number> {
+  await io.out(jsonSchemaText());
+  return 0;
 }

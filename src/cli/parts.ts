@@ -1,5 +1,6 @@
 import type { Result } from '../base/result.ts';
 import type { Engine } from '../engine/api.ts';
+import type { CheckEntry } from '../headless/lists.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Thread } from './pool.ts';
@@ -22,15 +23,6 @@ export type HeadlessEngine = Pick<
   | 'clientHistory'
   | 'scrape'
 >;
-
-export interface CheckEntry {
-  readonly id: string;
-  readonly title: string;
-  readonly words: string;
-  readonly source: string;
-  /** What a run must have for the check to judge anything; absent when every run has it. */
-  readonly only?: string;
-}
 
 export interface BenchFigure {
   readonly name: string;

@@ -1,14 +1,8 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import type { Seeds } from '../headless/sweep-report.ts';
+import { SEEDS_MAX } from '../headless/sweep-report.ts';
 
-/** A range of seeds, both ends in it. */
-export interface Seeds {
-  readonly from: number;
-  readonly to: number;
-}
-
-/** A sweep over more would not end in anybody's lifetime; it is a slip of the keyboard. */
-const SEEDS_MAX = 10_000_000;
 const JOBS_MAX = 256;
 
 /** `0..999` or a single seed. */

@@ -3,17 +3,14 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Trial } from '../engine/index.ts';
 import { runTrial } from '../engine/index.ts';
-import { findFault } from '../faults/index.ts';
+import { checkFaults } from '../headless/commands.ts';
 import type { SimTime } from '../model/time.ts';
 import { parseDuration } from '../model/time.ts';
-import { english } from '../model/words/index.ts';
-import { put } from '../model/words/statement.ts';
-import { formatTimed } from '../scenario/actions/index.ts';
 import { decodeLink } from '../scenario/link/codec.ts';
 import { fragmentOf } from '../scenario/link/pasted.ts';
 import type { LinkOrigin, LinkView } from '../scenario/link/view.ts';
 import { NO_ORIGIN, NO_VIEW } from '../scenario/link/view.ts';
-import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { didYouMean } from '../scenario/nearest.ts';
@@ -21,9 +18,6 @@ import { parseScenarioText } from '../scenario/document/parse.ts';
 import { withChanges } from '../scenario/document/variant.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Io } from './io.ts';
-
-/** Where `npm start` serves the page. */
-export const DEFAULT_BASE = 'http://localhost:4173/';
 
 /** Flags of every command that takes a scenario. */
 export const SCENARIO_FLAGS: FlagSpec = {
@@ -133,28 +127,4 @@ export function readMoment(flag: string, args: Args): Result<SimTime | null> {
   if (at === null || at < 1 || at > LIMITS.untilUs)
     return fail(`${flag}: expected a duration such as 60s, at most 1h, got ${JSON.stringify(text)}`);
   return ok(at);
-}
-
-/** Scenario and faults do not know each other, so their agreement is checked here. */
-function checkFaults(doc: ScenarioDoc): string | null {
-  for (const [i, command] of doc.commands.entries()) {
-    if (command.do !== 'fault') continue;
-    const kind = findFault(command.fault);
-    const checked = kind.ok ? kind.value.check(command.with) : kind;
-    if (!checked.ok) return `commands[${i}]: ${put(checked.error, english)}`;
-  }
-  return null;
-}
-
-/**
- * Texts of the commands that somebody asked for, on top of what the library story does by itself: if one of these
- * is impossible the input was bad, while a story's own step may become impossible under another seed.
- */
-export function askedFor(doc: ScenarioDoc): ReadonlySet<string> {
-  const own = new Set((libraryDoc(doc.id)?.commands ?? []).map(timedText));
-  return new Set(doc.commands.map(timedText).filter((text) => !own.has(text)));
-}
-
-function timedText(command: ScenarioCommand): string {
-  return formatTimed({ at: command.at, action: command });
 }

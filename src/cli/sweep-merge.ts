@@ -2,8 +2,9 @@ import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Io } from './io.ts';
-import type { SweepReport } from './sweep-report.ts';
-import { failureText, firstSeed, seedCount, summaryText, Totals, WHOLE } from './sweep-report.ts';
+import type { SweepReport } from '../headless/sweep-report.ts';
+import { firstSeed, seedCount, Totals, WHOLE } from '../headless/sweep-report.ts';
+import { failureText, summaryText } from './sweep-text.ts';
 
 /** A failure with its steps and link has a few kilobytes, and a string holds twice as much as this. */
 const FILE_BYTES = 256 * 1_048_576;

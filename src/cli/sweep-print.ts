@@ -2,13 +2,14 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
+import { RELEASE } from '../headless/release.ts';
 import type { Args } from './args.ts';
 import { flagWords } from './args.ts';
 import type { Io } from './io.ts';
 import { shellLine } from './shell.ts';
 import { SCENARIO_FLAGS } from './source.ts';
 import type { SweepPlan } from './sweep.ts';
-import { digestOf, RELEASE } from './version.ts';
+import { digestOf } from './version.ts';
 
 /** A sweep in shards, for a scheduler. */
 interface Job {

@@ -7,7 +7,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import type { SweepReport } from './sweep-report.ts';
+import type { SweepReport } from '../headless/sweep-report.ts';
 import { cli } from './testing.ts';
 
 /* Sweeps as processes: with signals, and in the hands of real schedulers. */

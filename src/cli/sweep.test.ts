@@ -7,9 +7,9 @@ import { storyOf } from '../engine/testing.ts';
 import type { Report } from '../model/report.ts';
 import { withChanges } from '../scenario/document/variant.ts';
 import { shellLine } from './shell.ts';
-import type { SweepReport } from './sweep-report.ts';
+import type { SweepReport } from '../headless/sweep-report.ts';
 import { cli } from './testing.ts';
-import { RELEASE } from './version.ts';
+import { RELEASE } from '../headless/release.ts';
 
 const STORY = [
   'h9-cas-order',

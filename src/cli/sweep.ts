@@ -1,28 +1,25 @@
-import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Trial } from '../engine/index.ts';
+import type { Shard } from '../headless/sweep-report.ts';
+import { seedCount, Totals, WHOLE } from '../headless/sweep-report.ts';
+import type { Sweep } from '../headless/sweep.ts';
+import { findingsOf, sweepReport, tasksOf } from '../headless/sweep.ts';
 import { withoutSecretsInText } from '../model/secrets.ts';
-import { US_PER_MS } from '../model/time.ts';
-import { formatTimed } from '../scenario/actions/index.ts';
-import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { encodeLink } from '../scenario/link/codec.ts';
+import { baseOf } from '../headless/release.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { flagWords } from './args.ts';
 import { Counter } from './counter.ts';
 import type { Io } from './io.ts';
 import { readChecks } from './judged-by.ts';
 import type { Parts } from './parts.ts';
-import type { Seeds } from './seeds.ts';
 import { readJobs, readSeeds } from './seeds.ts';
 import { shellLine } from './shell.ts';
-import { DEFAULT_BASE, loadSource, SCENARIO_FLAGS } from './source.ts';
+import { loadSource, SCENARIO_FLAGS } from './source.ts';
 import { merge } from './sweep-merge.ts';
 import { printJob } from './sweep-print.ts';
-import type { Coverage, FailedSeed, Findings, Shard } from './sweep-report.ts';
-import { failureText, firstSeed, seedCount, summaryText, Totals, WHOLE } from './sweep-report.ts';
-import type { SweepTask } from './tasks.ts';
-import { digestOf, version } from './version.ts';
+import { failureText, summaryText } from './sweep-text.ts';
+import { version } from './version.ts';
 
 export const SWEEP_FLAGS: FlagSpec = {
   ...SCENARIO_FLAGS,
@@ -42,8 +39,7 @@ export const SWEEP_FLAGS: FlagSpec = {
 };
 
 /** A sweep as its command line asks for it. */
-export interface SweepPlan extends Seeds, Pick<Coverage, 'shard' | 'options' | 'document'> {
-  readonly doc: ScenarioDoc;
+export interface SweepPlan extends Sweep {
   readonly jobs: number;
 }
 
@@ -89,16 +85,10 @@ async function readPlan(args: Args, io: Io, parts: Parts, threads: number): Prom
   const options = {
     checks: checks.value?.toSorted() ?? null,
     shrink: args.has('--shrink'),
-    base: (args.value('--base') ?? DEFAULT_BASE).replace(/#.*$/s, ''),
+    base: baseOf(args.value('--base')),
   };
-  const document = digestOf(JSON.stringify({ ...doc, seed: 0 }, withSortedFields));
-  return ok({ ...seeds.value, shard: shard.value, options, document, doc, jobs: jobs.value });
-}
-
-/** A story, its file and its link have the same fields in different orders. */
-function withSortedFields(_name: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+  const [nemesis, mix] = [args.has('--nemesis'), args.has('--mix')];
+  return ok({ ...seeds.value, shard: shard.value, options, nemesis, mix, doc, jobs: jobs.value });
 }
 
 async function runSweep(
@@ -108,19 +98,13 @@ async function runSweep(
   parts: Parts,
   stop: AbortSignal | undefined,
 ): Promise<Result<number>> {
-  const { doc, from, to, shard, options, document } = plan;
-  const [nemesis, mix, json] = [args.has('--nemesis'), args.has('--mix'), args.has('--json')];
+  const { from, to, shard, options } = plan;
+  const json = args.has('--json');
   // Now, since a long sweep may outlive the file of its build.
   const build = version();
-  const first = firstSeed(from, shard);
   const count = seedCount(plan, shard);
   if (count === 0)
     io.err(`note: shard ${shard.index}/${shard.of} is empty: no seed of ${from}..${to} belongs to it\n`);
-  function* tasks(): Generator<SweepTask> {
-    const how = { nemesis, mix, checks: options.checks ?? undefined, shrink: options.shrink };
-    for (let seed = first; seed <= to; seed += shard.of)
-      yield { kind: 'sweep', doc: { ...doc, seed }, ...how };
-  }
   const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), count, 'seeds');
   const totals = new Totals();
   let problem: string | null = null;
@@ -139,13 +123,11 @@ async function runSweep(
     counter.show(totals.seeds, totals.failures.length);
     return !io.outIsClosed();
   };
-  await parts.runTasks(tasks(), plan.jobs, onAnswer, stop);
+  await parts.runTasks(tasksOf(plan), plan.jobs, onAnswer, stop);
   counter.clear();
   if (problem !== null) return fail(problem);
-  const complete = totals.seeds === count;
-  const next = complete ? null : first + totals.seeds * shard.of;
-  const coverage = { from, to, shard, empty: count === 0, complete, next, options, document, version: build };
-  const report = totals.report({ scenario: doc.id, nemesis, mix, coverage });
+  const report = sweepReport(plan, totals, build);
+  const { complete, next } = report.coverage;
   await io.out(json ? `${JSON.stringify(report)}\n` : summaryText(report));
   if (complete || stop?.aborted !== true) return ok(report.ok ? 0 : 1);
   const flags = Object.keys(SWEEP_FLAGS).filter((flag) => flag !== '--seeds');
@@ -153,32 +135,6 @@ async function runSweep(
   const again = shellLine([...(io.program ?? ['raftide']), ...words.map(withoutSecretsInText)]);
   io.err(`interrupted after ${totals.seeds} of ${count} seeds; go on with:\n    ${again}\n`);
   return ok(Number(stop.reason));
-}
-
-async function findingsOf(trial: Trial, base: string): Promise<Findings> {
-  const { seed, events, deeds, agents, paths } = trial;
-  return {
-    ...{ seeds: 1, events, deeds, agents, paths },
-    failures: trial.failure === null ? [] : [await failedSeed(trial, base)],
-    damage: trial.damage.map((caveat) => ({ seed, ...caveat })),
-    notJudged: trial.notJudged.map((caveat) => ({ seed, ...caveat })),
-    refused: trial.refused.map((command) => ({ seed, command })),
-  };
-}
-
-async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
-  const failure = must(trial.failure, 'the failure of a trial');
-  const doc = must(trial.doc, 'the document of a trial that failed');
-  const link = await encodeLink(doc, { at: failure.at, selection: null }, trial.print);
-  return {
-    seed: trial.seed,
-    failure: failure.id,
-    words: failure.words,
-    atMs: failure.at / US_PER_MS,
-    commands: doc.commands.map(({ at, ...action }) => formatTimed({ at, action })),
-    // Too much for one address: the document is printed by `sweep --json`'s commands.
-    link: link.ok ? `${base}${link.value}` : link.error,
-  };
 }
 
 function readShard(text: string | null): Result<Shard> {

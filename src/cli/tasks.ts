@@ -1,8 +1,9 @@
 import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
-import { ok } from '../base/result.ts';
 import type { Trial } from '../engine/index.ts';
-import { doHuntJob, runTrial, shrink, violatedIn } from '../engine/index.ts';
+import { doHuntJob, violatedIn } from '../engine/index.ts';
+import type { SweepTask } from '../headless/sweep.ts';
+import { doSweep } from '../headless/sweep.ts';
 import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
 import type { FuzzReport, RuleId } from '../raft/fuzz.ts';
 import { fuzz } from '../raft/fuzz.ts';
@@ -16,18 +17,6 @@ export interface FuzzTask {
   readonly from: number;
   readonly to: number;
   readonly off: readonly RuleId[];
-}
-
-/** One run of a scenario with its seed. */
-export interface SweepTask {
-  readonly kind: 'sweep';
-  readonly doc: ScenarioDoc;
-  readonly nemesis: boolean;
-  readonly mix?: boolean;
-  /** Ids of the checks that judge; all when absent. */
-  readonly checks?: readonly string[] | undefined;
-  /** A failure is made as small as possible. */
-  readonly shrink: boolean;
 }
 
 /** One run of a rule's story, at most until one of the `wanted` checks is violated. */
@@ -89,15 +78,4 @@ export function doTask(task: Task): AnswerOf<Task> {
 export function cpuMs(): number {
   const { user, system } = cpuUsage();
   return (user + system) / 1_000;
-}
-
-function doSweep(task: SweepTask): SweepAnswer {
-  const trial = runTrial(task.doc, task);
-  if (!trial.ok || !task.shrink) return trial;
-  const { failure, doc } = trial.value;
-  if (failure === null || doc === null) return trial;
-  const small = shrink(doc, failure, task.checks);
-  const again = runTrial(small.doc, { nemesis: false, checks: task.checks });
-  const { print } = again.ok ? again.value : trial.value;
-  return ok({ ...trial.value, failure: small.failure, doc: small.doc, print });
 }

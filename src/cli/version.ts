@@ -1,8 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-
-/** As in package.json. */
-export const RELEASE = '0.1.0';
+import { RELEASE } from '../headless/release.ts';
 
 /**
  * The release and a digest of this build, since two commits of one release may play a seed differently. In the bundle this file

@@ -9,6 +9,24 @@ export interface Figure {
   readonly ratio: number | null;
 }
 
+/** One side of a comparison: what it changes, as flags of the command line, and what came of it. */
+export interface Variant {
+  readonly flags: string;
+  readonly report: Report;
+}
+
+/** What `compare --json` prints. */
+export interface CompareReport extends Pick<Report, 'scenario' | 'seed'> {
+  readonly a: Variant;
+  readonly b: Variant;
+  readonly figures: readonly Figure[];
+}
+
+export function compareReport(a: Variant, b: Variant): CompareReport {
+  const { scenario, seed } = a.report;
+  return { scenario, seed, a, b, figures: figuresOf(a.report, b.report) };
+}
+
 /** Said of the run as a whole or of this machine: nothing to compare. */
 const APART: readonly string[] = ['seed', 'wallMs'];
 

@@ -2,7 +2,13 @@ import * as v from 'valibot';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { CHECKS } from '../checks/index.ts';
+import { USD_PER_GB } from '../dump/questions/traffic.ts';
+import { TEXT_BYTES_MAX } from '../dump/read/text.ts';
+import { SEEDS_MAX, WHOLE } from '../headless/sweep-report.ts';
+import { conditionOf } from '../model/condition.ts';
 import type { SimTime } from '../model/time.ts';
+import { US_PER_MS } from '../model/time.ts';
+import { LIMITS } from '../scenario/document/limits.ts';
 import {
   flag,
   issueLine,
@@ -20,6 +26,15 @@ import { didYouMean } from '../scenario/nearest.ts';
 
 /** Simulated microseconds, or a text with a unit such as `'1.5s'`. */
 export type Time = SimTime | string;
+
+/** Plain data in which every field that ends in `Us`, and every `at`, may be a {@link Time}. */
+export type WithTimes<T> = T extends readonly (infer Item)[]
+  ? readonly WithTimes<Item>[]
+  : T extends object
+    ? {
+        readonly [Name in keyof T]: Name extends `${string}Us` | 'at' ? T[Name] | string : WithTimes<T[Name]>;
+      }
+    : T;
 
 export const moment = scalar('microseconds or a time such as "1s"', (input) => {
   if (typeof input === 'number') return Number.isNaN(input) ? undefined : input;
@@ -57,14 +72,78 @@ export const engineOptions = v.object({
 const region = v.nullish(numberId, null);
 const process = v.nullish(anyText, null);
 
-export const runCondition = v.variant('on', [
+const millis = scalar('milliseconds or a time such as "1.5s"', (input) => {
+  const parsed = v.safeParse(typeof input === 'string' ? moment : amount, input);
+  return parsed.success ? parsed.output / (typeof input === 'string' ? US_PER_MS : 1) : undefined;
+});
+
+const conditionObject = v.variant('on', [
   v.object({ on: v.literal('leader'), region }),
   v.object({ on: v.literal('violation') }),
-  v.object({ on: v.literal('lag'), of: oneOf(['write', 'resolved-ts', 'checkpoint']), aboveMs: amount }),
+  v.object({ on: v.literal('lag'), of: oneOf(['write', 'resolved-ts', 'checkpoint']), aboveMs: millis }),
   v.object({ on: v.literal('caption') }),
   v.object({ on: v.literal('log'), words: anyText }),
   v.object({ on: v.literal('thing'), region, process }),
 ]);
+
+const conditionText = v.pipe(
+  anyText,
+  v.transform(conditionOf),
+  v.rawTransform(({ dataset, addIssue, NEVER }) => {
+    if (dataset.value === null)
+      addIssue({
+        message: 'expected leader, leader region=3, violation, caption, lag checkpoint 500ms or log WORDS',
+      });
+    return dataset.value ?? NEVER;
+  }),
+);
+
+export const runCondition = v.lazy((input) => (typeof input === 'string' ? conditionText : conditionObject));
+
+export const experimentSpec = v.object({ commands: v.array(whole(0, LIMITS.commands)), horizonUs: moment });
+
+const texts = v.optional(v.array(anyText), []);
+const seed = whole(0, Number.MAX_SAFE_INTEGER);
+const changes = { set: texts, on: texts, off: texts, do: texts };
+const overrides = { ...changes, until: v.optional(time(1)) };
+const variant = v.lazy((input) => (typeof input === 'string' ? anyText : v.strictObject(changes)));
+
+export const compareOptions = v.strictObject({
+  ...overrides,
+  seed: v.optional(seed),
+  a: variant,
+  b: variant,
+});
+
+export const sweepOptions = v.strictObject({
+  ...overrides,
+  seeds: v.pipe(
+    v.strictObject({ from: seed, to: seed }),
+    v.check(
+      ({ from, to }) => from <= to && to - from < SEEDS_MAX,
+      `expected from 1 to ${SEEDS_MAX} seeds, with from at most to`,
+    ),
+  ),
+  shard: v.optional(
+    v.pipe(
+      v.strictObject({ index: seed, of: seed }),
+      v.check(({ index, of }) => index < of, 'expected an index from 0 to of − 1'),
+    ),
+    WHOLE,
+  ),
+  nemesis: v.optional(flag, false),
+  mix: v.optional(flag, false),
+  shrink: v.optional(flag, false),
+  checks: v.optional(v.array(checkId)),
+  base: v.optional(anyText),
+});
+
+export const pastedTexts = v.array(v.strictObject({ name: anyText, text: text(TEXT_BYTES_MAX) }));
+
+export const inspectOptions = v.strictObject({
+  zoneLabel: v.optional(anyText),
+  price: v.optional(v.pipe(amount, v.maxValue(1_000_000, 'expected dollars a GB, such as 0.02')), USD_PER_GB),
+});
 
 export const commandList = v.array(v.looseObject({ at: moment }));
 
@@ -99,4 +178,12 @@ export function need<T>(name: string, schema: v.GenericSchema<unknown, T>, value
   const result = read(name, schema, value);
   if (!result.ok) throw new TypeError(result.error);
   return result.value;
+}
+
+/** In JavaScript a field that is `undefined` usually stands for an absent one. The schemas, made for JSON, would refuse it. */
+export function defined(value: unknown, depth = 8): unknown {
+  if (typeof value !== 'object' || value === null || depth === 0) return value;
+  if (Array.isArray(value)) return value.map((item) => defined(item, depth - 1));
+  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
+  return Object.fromEntries(fields.map(([name, field]) => [name, defined(field, depth - 1)]));
 }

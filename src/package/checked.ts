@@ -2,8 +2,11 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Engine as Inner, EngineOptions } from '../engine/api.ts';
 import { createEngine as createInner } from '../engine/engine.ts';
-import type { Action } from '../model/command.ts';
-import type { RunCondition } from '../model/condition.ts';
+import type { DECLARATIONS } from '../model/actions/index.ts';
+import type { Action, ActionKind, ActionOf } from '../model/command.ts';
+import type { Condition } from '../model/condition.ts';
+import type { ExperimentSpec } from '../model/experiment.ts';
+import type { RegionId } from '../model/ids.ts';
 import { parseAction as parseText, parseActionObject } from '../scenario/actions/parse-action.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
@@ -12,17 +15,47 @@ import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { LinkView } from '../scenario/link/view.ts';
 import { NO_VIEW } from '../scenario/link/view.ts';
 import * as shape from './arguments.ts';
-import { need, read } from './arguments.ts';
-import type { Time } from './arguments.ts';
+import { defined, need, read } from './arguments.ts';
+import type { Time, WithTimes } from './arguments.ts';
 
 /** The engine and the link codec with their arguments checked. Within Raftide, callers are trusted. */
+
+type ParamsOf<Kind extends ActionKind> = (typeof DECLARATIONS)[Kind]['params'];
+
+type TimeFieldOf<Kind extends ActionKind> = {
+  [Field in keyof ParamsOf<Kind>]: ParamsOf<Kind>[Field] extends {
+    readonly type: 'duration' | 'moment' | 'seconds';
+  }
+    ? Field
+    : never;
+}[keyof ParamsOf<Kind>];
+
+/** An action whose times may be texts. */
+export type ActionInput = {
+  [Kind in ActionKind]: {
+    readonly [Field in keyof ActionOf[Kind]]:
+      ActionOf[Kind][Field] | (Field extends TimeFieldOf<Kind> ? string : never);
+  };
+}[ActionKind];
+
+/** A complete document whose times may be texts. */
+export type ScenarioInput = WithTimes<Omit<ScenarioDoc, 'commands'>> & {
+  readonly commands: readonly (ActionInput & { readonly at: Time })[];
+};
 
 /** An engine whose times may be texts. A method without a `Result` throws a `TypeError` for a bad argument. */
 export interface Engine extends Inner {
   advance(until: Time, itemsMax?: number): ReturnType<Inner['advance']>;
   seek(at: Time): void;
-  runUntil(condition: RunCondition, until: Time, itemsMax?: number): ReturnType<Inner['runUntil']>;
-  rewrite(commands: readonly (Action & { readonly at: Time })[]): ReturnType<Inner['rewrite']>;
+  runUntil(condition: Condition, until: Time, itemsMax?: number): ReturnType<Inner['runUntil']>;
+  rewrite(commands: ScenarioInput['commands']): ReturnType<Inner['rewrite']>;
+  /** Takes an action, or its text: `kill process=store-1`. */
+  act(action: ActionInput | string): ReturnType<Inner['act']>;
+  impossible(action: ActionInput | string): ReturnType<Inner['impossible']>;
+  journal(from: Time, to: Time): ReturnType<Inner['journal']>;
+  delivered(after: Time, favourite: RegionId): ReturnType<Inner['delivered']>;
+  experiment(spec: WithTimes<ExperimentSpec>): ReturnType<Inner['experiment']>;
+  followWrite(from: Time, region: RegionId): ReturnType<Inner['followWrite']>;
   series(from: Time, to: Time, points: number): ReturnType<Inner['series']>;
   heat(from: Time, to: Time, columnsMax: number, bandsMax: number): ReturnType<Inner['heat']>;
   trace(
@@ -33,7 +66,7 @@ export interface Engine extends Inner {
 }
 
 /** Builds the cluster of a document and stands at time 0. Fails with one line when the document or an option is wrong. */
-export function createEngine(doc: ScenarioDoc, options: EngineOptions): Result<Engine> {
+export function createEngine(doc: ScenarioInput, options: EngineOptions): Result<Engine> {
   const parsed = parseScenario(defined(doc));
   if (!parsed.ok) return parsed;
   const given = read('options', shape.engineOptions, options);
@@ -57,13 +90,17 @@ function checked(inner: Inner): Engine {
       inner.heat(at('from', from), at('to', to), count('columnsMax', columns), count('bandsMax', bands)),
     trace: (filter) => inner.trace({ ...filter, before: at('filter.before', filter.before) }),
     spaceTime: (from, to) => inner.spaceTime(at('from', from), at('to', to)),
+    journal: (from, to) => inner.journal(at('from', from), at('to', to)),
+    delivered: (after, favourite) => inner.delivered(at('after', after), favourite),
+    experiment: (spec) => inner.experiment(need('spec', shape.experimentSpec, spec)),
+    followWrite: (from, region) => inner.followWrite(at('from', from), region),
     print: (until) => inner.print(at('until', until)),
     act(given) {
-      const action = parseActionObject(defined(given));
+      const action = readAction(given);
       return action.ok ? inner.act(action.value) : fail(['no.argument', action.error]);
     },
     impossible(given) {
-      const action = parseActionObject(defined(given));
+      const action = readAction(given);
       return action.ok ? inner.impossible(action.value) : ['no.argument', action.error];
     },
     rewrite(given) {
@@ -74,6 +111,10 @@ function checked(inner: Inner): Engine {
   return new Proxy(inner, {
     get: (target, name): unknown => Reflect.get(Object.hasOwn(methods, name) ? methods : target, name),
   }) as Engine;
+}
+
+function readAction(given: unknown): Result<Action> {
+  return typeof given === 'string' ? parseText(given) : parseActionObject(defined(given));
 }
 
 function readCommands(given: unknown): Result<ScenarioCommand[]> {
@@ -96,7 +137,7 @@ export function parseAction(source: string): Result<Action> {
 
 /** The part of an address from `#` on, without any secret. Fails rather than make a link that would not open. */
 export async function encodeLink(
-  doc: ScenarioDoc,
+  doc: ScenarioInput,
   view: Omit<LinkView, 'at'> & { readonly at: Time | null } = NO_VIEW,
   print: RunPrint | null = null,
 ): Promise<Result<string>> {
@@ -110,12 +151,4 @@ export async function encodeLink(
 export async function decodeLink(address: string): Promise<Result<codec.DecodedLink>> {
   const text = read('link', shape.anyText, address);
   return text.ok ? await codec.decodeLink(text.value) : text;
-}
-
-/** In JavaScript a field that is `undefined` usually stands for an absent one. The schemas, made for JSON, would refuse it. */
-function defined(value: unknown, depth = 8): unknown {
-  if (typeof value !== 'object' || value === null || depth === 0) return value;
-  if (Array.isArray(value)) return value.map((item) => defined(item, depth - 1));
-  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-  return Object.fromEntries(fields.map(([name, field]) => [name, defined(field, depth - 1)]));
 }

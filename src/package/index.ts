@@ -1,9 +1,14 @@
 export type { Result } from '../base/result.ts';
-export type { EngineOptions } from '../engine/api.ts';
+export type { Violation } from '../checks/index.ts';
+export type { EngineOptions, Refusal, WrittenFile } from '../engine/api.ts';
+export type { InspectReport } from '../headless/inspect.ts';
+export { checkList, faultList, type CheckEntry, type FaultEntry } from '../headless/lists.ts';
+export type { FailedSeed, SweepReport } from '../headless/sweep-report.ts';
 export type { Action } from '../model/command.ts';
 export { describe } from '../model/describe.ts';
 export type { Condition, RunCondition } from '../model/condition.ts';
-export type { EntityRef, Frame } from '../model/frame.ts';
+export type { CompareReport, Figure } from '../model/figures.ts';
+export type { EntityRef, Frame, Inspection } from '../model/frame.ts';
 export type {
   BranchInfo,
   Moment,
@@ -13,10 +18,33 @@ export type {
   WordedFrame,
   WrittenInspection,
 } from '../model/page-api.ts';
-export type { Report } from '../model/report.ts';
+export type * from '../model/report.ts';
+export type { StreamReport } from '../model/streaming/rows.ts';
 export type { TraceEvent, TraceRecord } from '../model/trace.ts';
+export type { Statement } from '../model/words/index.ts';
+export type { ActionSpec } from '../scenario/actions/index.ts';
 export type { ScenarioDoc } from '../scenario/document/document.ts';
 export { parseScenario } from '../scenario/document/parse.ts';
 export { libraryDoc, libraryList } from '../scenario/library/index.ts';
+export type { RuleSpec } from '../scenario/rules/index.ts';
 export type { Time } from './arguments.ts';
-export { createEngine, decodeLink, encodeLink, parseAction, type Engine } from './checked.ts';
+export {
+  createEngine,
+  decodeLink,
+  encodeLink,
+  parseAction,
+  type ActionInput,
+  type Engine,
+  type ScenarioInput,
+} from './checked.ts';
+export {
+  compare,
+  inspect,
+  sweep,
+  type CompareOptions,
+  type InspectOptions,
+  type Scenario,
+  type SweepOptions,
+} from './commands.ts';
+export { explain } from './explain.ts';
+export { actionList, ruleList } from './lists.ts';

@@ -8,6 +8,7 @@ import {
   boundary,
   exactly,
   key,
+  matching,
   name,
   numberId,
   oneOf,
@@ -27,24 +28,29 @@ import { ACTION_KINDS, DECLARATIONS } from '../../model/actions/index.ts';
  */
 
 const TTL_MAX_S = 1_000_000_000;
+const TEXT_OR_WHOLE = { anyOf: [{ type: 'string' }, { type: 'integer' }] };
 
 /** `a=1,b=2`: keys have no `=`, neither has a comma. */
-const pairList = scalar('keys and values such as a=1,b=2', (input) => {
-  if (typeof input !== 'string' || input.length > LIMITS.textChars) return undefined;
-  return input.split(',').every((pair) => /^[\x20-\x7e]*?=/.test(pair)) ? input : undefined;
-});
-
-const keyList = scalar('keys such as a,b,c', (input) =>
-  typeof input === 'string' && input.length <= LIMITS.textChars && /^[\x20-\x7e]*$/.test(input)
-    ? input
-    : undefined,
+const pairList = scalar(
+  'keys and values such as a=1,b=2',
+  (input) => {
+    if (typeof input !== 'string' || input.length > LIMITS.textChars) return undefined;
+    return input.split(',').every((pair) => /^[\x20-\x7e]*?=/.test(pair)) ? input : undefined;
+  },
+  { type: 'string' },
 );
 
-const seconds = scalar('whole seconds such as 10s, at least 1s', (input) => {
-  const us = typeof input === 'string' ? parseDuration(input) : null;
-  const given = typeof input === 'number' ? input : us === null ? NaN : us / US_PER_S;
-  return Number.isSafeInteger(given) && given >= 1 && given <= TTL_MAX_S ? given : undefined;
-});
+const keyList = matching('keys such as a,b,c', /^[\x20-\x7e]*$/, LIMITS.textChars);
+
+const seconds = scalar(
+  'whole seconds such as 10s, at least 1s',
+  (input) => {
+    const us = typeof input === 'string' ? parseDuration(input) : null;
+    const given = typeof input === 'number' ? input : us === null ? NaN : us / US_PER_S;
+    return Number.isSafeInteger(given) && given >= 1 && given <= TTL_MAX_S ? given : undefined;
+  },
+  TEXT_OR_WHOLE,
+);
 
 const FAULT_PARAM_NAME = /^[a-z][A-Za-z0-9]*$/;
 const RESERVED = ['id', 'fault', 'at', 'do'];
@@ -56,6 +62,7 @@ const faultParam = scalar<string | number>(
       return Number.isSafeInteger(input) && !Object.is(input, -0) ? input : undefined;
     return typeof input === 'string' && input.length <= LIMITS.nameChars ? input : undefined;
   },
+  TEXT_OR_WHOLE,
 );
 
 const faultParams = v.pipe(
@@ -81,6 +88,7 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   choice: ({ choices }) =>
     v.pipe(
       v.unknown(),
+      v.metadata({ anyOf: [{ enum: choices }, { type: 'string', pattern: '-scheduler$' }] }),
       v.transform((given) => (typeof given === 'string' ? given.replace(/-scheduler$/, '') : given)),
       oneOf(choices),
     ),
@@ -95,10 +103,14 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   number: ({ min, max }) => whole(min, max),
   duration: ({ min, max }) => time(min, max),
   moment: ({ choices }) =>
-    scalar<string | number>(`${choices.join(', ')} or a moment such as 5s`, (input) => {
-      const us = v.safeParse(time(US_PER_MS), input);
-      return us.success ? us.output : choices.find((choice) => choice === input);
-    }),
+    scalar<string | number>(
+      `${choices.join(', ')} or a moment such as 5s`,
+      (input) => {
+        const us = v.safeParse(time(US_PER_MS), input);
+        return us.success ? us.output : choices.find((choice) => choice === input);
+      },
+      { ...TEXT_OR_WHOLE, examples: choices },
+    ),
   // What was given is not repeated: it may hold a secret.
   storage: () =>
     v.pipe(
@@ -112,14 +124,24 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   faultParams: () => faultParams,
 };
 
-const isTso = (input: unknown): boolean => typeof input === 'string' && tsOfWire(input) !== null;
+const tsoText = scalar(
+  'a timestamp as sinks write it',
+  (input) => (typeof input === 'string' && tsOfWire(input) !== null ? input : undefined),
+  { type: 'string', pattern: '^\\d+$' },
+);
+
+/** A wrong value gets the message of `plain`. JSON Schema is made without a value, and gets both. */
+function orTso(plain: v.GenericSchema): v.GenericSchema {
+  const either = v.union([tsoText, plain]);
+  return v.lazy((input) => (input === undefined || v.is(tsoText, input) ? either : plain));
+}
 
 /** The fields of an action but for `do`: a document adds the moment. */
 export function fieldsOf(kind: ActionKind): v.ObjectEntries {
   return Object.fromEntries(
     Object.entries<Param>(DECLARATIONS[kind].params).map(([field, param]) => {
       const plain = VALUES[param.type](param);
-      const value = param.tso === true ? v.lazy((input) => (isTso(input) ? v.string() : plain)) : plain;
+      const value = param.tso === true ? orTso(plain) : plain;
       return [field, param.optional ? v.exactOptional(value) : value];
     }),
   );

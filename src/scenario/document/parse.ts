@@ -28,8 +28,9 @@ export function parseScenario(json: unknown): ParsedScenario {
   if (!upgraded.ok) return upgraded;
   const parsed = v.safeParse(SCENARIO_SCHEMA, upgraded.value, { abortEarly: true });
   if (!parsed.success) return fail(issueLine(parsed.issues[0], 'scenario', fieldNames()));
+  const { $schema: _, ...fields } = parsed.output;
   const cluster = inOwnZones(parsed.output.cluster, upgraded.value['cluster']);
-  const doc: ScenarioDoc = { ...parsed.output, cluster, commands: inOrder(parsed.output.commands) };
+  const doc: ScenarioDoc = { ...fields, cluster, commands: inOrder(parsed.output.commands) };
   const problem = validate(doc);
   if (problem !== null) return fail(problem);
   return dropped.length === 0 ? ok(doc) : { ...ok(doc), droppedSecrets: dropped };

@@ -16,14 +16,19 @@ export function show(value: unknown): string {
   return text.length > 60 ? `${text.slice(0, 57)}…` : text;
 }
 
-/** A scalar read by `read`, which answers undefined when the input is not what was expected. */
+/**
+ * A scalar read by `read`, which answers undefined when the input is not what was expected. `json` says the same in keywords of
+ * JSON Schema, as far as they can: it must allow all that `read` does.
+ */
 /* @__NO_SIDE_EFFECTS__ */
 export function scalar<T extends string | number | boolean>(
   expected: string,
   read: (input: unknown) => T | undefined,
+  json: Readonly<Record<string, unknown>> = {},
 ) {
   return v.pipe(
     v.unknown(),
+    v.metadata({ description: expected, ...json }),
     v.rawTransform<unknown, T>(({ dataset, addIssue, NEVER }) => {
       const value = read(dataset.value);
       if (value !== undefined) return value;
@@ -35,72 +40,99 @@ export function scalar<T extends string | number | boolean>(
 
 /* @__NO_SIDE_EFFECTS__ */
 export function whole(min: number, max: number) {
-  return scalar(`a whole number from ${min} to ${max}`, (input) =>
-    typeof input === 'number' &&
-    Number.isSafeInteger(input) &&
-    !Object.is(input, -0) &&
-    input >= min &&
-    input <= max
-      ? input
-      : undefined,
+  return scalar(
+    `a whole number from ${min} to ${max}`,
+    (input) =>
+      typeof input === 'number' &&
+      Number.isSafeInteger(input) &&
+      !Object.is(input, -0) &&
+      input >= min &&
+      input <= max
+        ? input
+        : undefined,
+    { type: 'integer', minimum: min, maximum: max },
   );
 }
+
+/** Numbers, each with a unit of time. */
+const DURATION_PATTERN =
+  '^\\s*([\\d.,]+\\s*([u\u00b5\u03bcm]?s|secs?|seconds?|m|mins?|minutes?|h|hours?)\\s*)+$';
 
 /** Whole µs, or a duration with a unit such as `300ms`. */
 /* @__NO_SIDE_EFFECTS__ */
 export function time(min = 0, max: number = LIMITS.untilUs) {
-  return scalar(`µs from ${min} to ${max} or a duration such as "300ms"`, (input) => {
-    const us = typeof input === 'string' && /[a-zµ]\s*$/.test(input) ? parseDuration(input) : input;
-    if (typeof us !== 'number' || !Number.isSafeInteger(us) || Object.is(us, -0)) return undefined;
-    return us >= min && us <= max ? us : undefined;
-  });
+  return scalar(
+    `µs from ${min} to ${max} or a duration such as "300ms"`,
+    (input) => {
+      const us = typeof input === 'string' && /[a-zµ]\s*$/.test(input) ? parseDuration(input) : input;
+      if (typeof us !== 'number' || !Number.isSafeInteger(us) || Object.is(us, -0)) return undefined;
+      return us >= min && us <= max ? us : undefined;
+    },
+    {
+      anyOf: [
+        { type: 'integer', minimum: min, maximum: max },
+        { type: 'string', pattern: DURATION_PATTERN },
+      ],
+    },
+  );
 }
 
-export const flag = scalar('true or false', (input) => (typeof input === 'boolean' ? input : undefined));
+export const flag = scalar('true or false', (input) => (typeof input === 'boolean' ? input : undefined), {
+  type: 'boolean',
+});
 
 /* @__NO_SIDE_EFFECTS__ */
 export function text(max: number = LIMITS.textChars) {
-  return scalar(`text of at most ${max} characters`, (input) =>
-    typeof input === 'string' && input.length <= max ? input : undefined,
+  return scalar(
+    `text of at most ${max} characters`,
+    (input) => (typeof input === 'string' && input.length <= max ? input : undefined),
+    { type: 'string', maxLength: max },
+  );
+}
+
+/** A text that matches `pattern`, which has no flags. */
+/* @__NO_SIDE_EFFECTS__ */
+export function matching(expected: string, pattern: RegExp, max: number) {
+  return scalar(
+    expected,
+    (input) => (typeof input === 'string' && input.length <= max && pattern.test(input) ? input : undefined),
+    { type: 'string', pattern: pattern.source, maxLength: max },
   );
 }
 
 /** Ids of processes, zones, changefeeds, beats: safe in a link, in a selection and in action text. */
-export const name = scalar(`a name of a-z, 0-9, - and _ (at most ${LIMITS.nameChars} characters)`, (input) =>
-  typeof input === 'string' && input.length <= LIMITS.nameChars && /^[A-Za-z0-9][A-Za-z0-9_-]*$/.test(input)
-    ? input
-    : undefined,
+export const name = matching(
+  `a name of a-z, 0-9, - and _ (at most ${LIMITS.nameChars} characters)`,
+  /^[A-Za-z0-9][A-Za-z0-9_-]*$/,
+  LIMITS.nameChars,
 );
 
 /** Of a table or a column. It also becomes the name of a folder. */
-export const sqlName = scalar(
+export const sqlName = matching(
   'a name of a-z, 0-9 and _ that begins with a letter (at most 32 characters)',
-  (input) => (typeof input === 'string' && /^[a-z][a-z0-9_]{0,31}$/.test(input) ? input : undefined),
+  /^[a-z][a-z0-9_]*$/,
+  32,
 );
 
 /** User keys are printable ASCII (model/key.ts). */
-export const key = scalar(`a key of 1 to ${LIMITS.nameChars} printable ASCII characters`, (input) =>
-  typeof input === 'string' && input.length <= LIMITS.nameChars && /^[\x20-\x7e]+$/.test(input)
-    ? input
-    : undefined,
+export const key = matching(
+  `a key of 1 to ${LIMITS.nameChars} printable ASCII characters`,
+  /^[\x20-\x7e]+$/,
+  LIMITS.nameChars,
 );
 
 /** A key typed at the console: also one that the store will refuse, so that its answer can be seen. */
-export const typedKey = scalar(
+export const typedKey = matching(
   `a key of at most ${LIMITS.typedKeyChars} printable ASCII characters`,
-  (input) =>
-    typeof input === 'string' && input.length <= LIMITS.typedKeyChars && /^[\x20-\x7e]*$/.test(input)
-      ? input
-      : undefined,
+  /^[\x20-\x7e]*$/,
+  LIMITS.typedKeyChars,
 );
 
 /** A key, or nothing for the end of the key space. */
-export const boundary = scalar(
+export const boundary = matching(
   `a key of at most ${LIMITS.nameChars} printable ASCII characters, or ""`,
-  (input) =>
-    typeof input === 'string' && input.length <= LIMITS.nameChars && /^[\x20-\x7e]*$/.test(input)
-      ? input
-      : undefined,
+  /^[\x20-\x7e]*$/,
+  LIMITS.nameChars,
 );
 
 /** Region and store ids are numbers. */
@@ -109,12 +141,14 @@ export const numberId = whole(1, 1_000_000_000);
 /** The only literal allowed, for versions. */
 /* @__NO_SIDE_EFFECTS__ */
 export function exactly<T extends string | number>(value: T) {
-  return scalar<T>(JSON.stringify(value), (input) => (input === value ? value : undefined));
+  return scalar<T>(JSON.stringify(value), (input) => (input === value ? value : undefined), { const: value });
 }
 
 /* @__NO_SIDE_EFFECTS__ */
 export function oneOf<const T extends string>(values: readonly T[]) {
-  return scalar<T>(`one of ${values.join(', ')}`, (input) => values.find((value) => value === input));
+  return scalar<T>(`one of ${values.join(', ')}`, (input) => values.find((value) => value === input), {
+    enum: values,
+  });
 }
 
 /** A list with a bound that is said when it is passed. */
@@ -122,6 +156,7 @@ export function oneOf<const T extends string>(values: readonly T[]) {
 export function list<S extends v.GenericSchema>(item: S, max: number, min = 0) {
   return v.pipe(
     v.array(item),
+    v.metadata({ minItems: min, maxItems: max }),
     v.rawCheck(({ dataset, addIssue }) => {
       if (!dataset.typed) return;
       const { length } = dataset.value;

@@ -27,7 +27,8 @@ import {
   time,
   whole,
 } from './schema-parts.ts';
-import { isTraceKind } from './trace-kinds.ts';
+import { isTraceKind, TRACE_KINDS } from './trace-kinds.ts';
+import { RULE_IDS } from '../rules/index.ts';
 import { workloadSchema } from '../workloads/index.ts';
 import { streamingSchema } from './schema-streaming.ts';
 
@@ -159,8 +160,10 @@ const churn = section({
   count: or(whole(1, LIMITS.churnCount), DEFAULT_CHURN.count),
 });
 
-const traceKind = scalar('the kind of a trace event, such as raft.role-changed', (input) =>
-  typeof input === 'string' && isTraceKind(input) ? input : undefined,
+const traceKind = scalar(
+  'the kind of a trace event, such as raft.role-changed',
+  (input) => (typeof input === 'string' && isTraceKind(input) ? input : undefined),
+  { enum: TRACE_KINDS },
 );
 
 const beat = section({
@@ -178,11 +181,18 @@ const beat = section({
   tryNext: v.exactOptional(text()),
 });
 
-const rate = scalar(`simulated seconds per second, above 0 and at most ${LIMITS.rate}`, (input) =>
-  typeof input === 'number' && input > 0 && input <= LIMITS.rate ? input : undefined,
+const rate = scalar(
+  `simulated seconds per second, above 0 and at most ${LIMITS.rate}`,
+  (input) => (typeof input === 'number' && input > 0 && input <= LIMITS.rate ? input : undefined),
+  { type: 'number', exclusiveMinimum: 0, maximum: LIMITS.rate },
 );
 
+/** `validate` refuses an unknown id, with the nearest known one. */
+const ruleIds = list(v.pipe(v.unknown(), v.metadata({ enum: RULE_IDS }), text(LIMITS.nameChars)), 200);
+
 export const SCENARIO_SCHEMA = section({
+  // For editors. It is no part of the run, so reading drops it.
+  $schema: v.exactOptional(text()),
   v: exactly(1),
   id: name,
   title: or(text(LIMITS.nameChars), DEFAULT_RUN.title),
@@ -192,8 +202,8 @@ export const SCENARIO_SCHEMA = section({
   config: v.optional(config, {}),
   rules: v.optional(
     section({
-      off: v.optional(list(text(LIMITS.nameChars), 200), () => []),
-      on: v.exactOptional(list(text(LIMITS.nameChars), 200)),
+      off: v.optional(ruleIds, () => []),
+      on: v.exactOptional(ruleIds),
     }),
     {},
   ),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioDoc } from './document.ts';
-import { libraryDoc } from '../library/index.ts';
+import { libraryDoc, libraryList } from '../library/index.ts';
 import { parseScenario } from './parse.ts';
 import { setPaths } from './set.ts';
 
@@ -101,4 +101,27 @@ describe('a setting that makes no sense gets one line', () => {
 test('a document without tables can be given some', () => {
   const set = setPaths(doc, ['cluster.tables=[{"name":"journal"}]', 'cluster.tables.rows=5']);
   expect(set.ok && set.value.cluster.tables).toEqual([{ name: 'journal', rows: 5 }]);
+});
+
+test('every optional field can be set on a document that lacks it', () => {
+  const streaming = libraryList()
+    .map(({ id }) => libraryDoc(id) as ScenarioDoc)
+    .find(({ cluster }) => cluster.streaming !== undefined) as ScenarioDoc;
+  const { streaming: clusters, ...cluster } = streaming.cluster;
+  const without = { ...streaming, cluster };
+  expect(setPaths(without, [`cluster.streaming=${JSON.stringify(clusters)}`])).toEqual({
+    ok: true,
+    value: streaming,
+  });
+  expect(errorOf('cluster.streaming.scope=view')).toBe(
+    'cluster.streaming: this scenario has none, so scope cannot be set',
+  );
+  expect(errorOf('cluster.streming=[]')).toContain('did you mean streaming');
+  expect(after('cluster.stores.0.realId=7').cluster.stores[0]?.realId).toBe(7);
+  expect(after('cluster.changefeeds.splitKeys=g,m').cluster.changefeeds[0]?.splitKeys).toEqual(['g', 'm']);
+  const bare = parseScenario({ v: 1, id: 'x' });
+  expect(bare.ok && setPaths(bare.value, ['cluster.recovery.az=az-1'])).toHaveProperty(
+    'value.cluster.recovery.stores',
+    1,
+  );
 });

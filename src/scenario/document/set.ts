@@ -4,15 +4,29 @@ import type { ScenarioDoc } from './document.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseEdited } from './parse.ts';
 import { pathText } from './path-text.ts';
+import { SCENARIO_SCHEMA } from './schema.ts';
 import type { Json } from './sparse.ts';
 import { plain } from './sparse.ts';
 
 type Mutable = null | boolean | number | string | Mutable[] | MutableObject;
 type MutableObject = { [name: string]: Mutable };
 
+/** The parts of a Valibot schema by which a path is followed. */
+interface Shape {
+  readonly type: string;
+  readonly wrapped?: Shape;
+  readonly entries?: Readonly<Record<string, Shape>>;
+  readonly item?: Shape;
+  readonly value?: Shape;
+  readonly options?: readonly Shape[];
+  readonly key?: unknown;
+  readonly literal?: unknown;
+}
+
 /**
  * Changes fields in order: `config.raft.tickUs=300ms`, `workload.0.threads=400`. A name where a list stands means its first entry,
- * so `workload.threads=400` is the first workload's. Only the final result is checked, like any document.
+ * so `workload.threads=400` is the first workload's. A field that the document lacks is added. Only the final
+ * result is checked, like any document.
  */
 export function setPaths(doc: ScenarioDoc, assignments: readonly string[]): Result<ScenarioDoc> {
   const root = plain(doc) as MutableObject;
@@ -32,12 +46,14 @@ function assign(root: MutableObject, assignment: string): string | null {
   const steps = pathSource.replaceAll(/\[(\d+)\]/g, '.$1').split('.');
   const path: (string | number)[] = [];
   let parent: Mutable = root;
+  let shape: Shape | undefined = SCENARIO_SCHEMA;
   for (const [i, step] of steps.entries()) {
     const last = i === steps.length - 1;
     if (Array.isArray(parent) && !/^\d+$/.test(step)) {
       const first: Mutable | undefined = parent[0];
       if (first === undefined) return `${pathText(path)}: this scenario has none, so ${step} cannot be set`;
       parent = first;
+      shape = inner(shape)?.item;
       path.push(0);
     }
     if (Array.isArray(parent)) {
@@ -47,31 +63,48 @@ function assign(root: MutableObject, assignment: string): string | null {
         return `${pathText(path)}: expected an index below ${parent.length}, got ${step}`;
       if (last) parent[index] = readValue(assignment.slice(equals + 1), item, step);
       else parent = item;
+      shape = inner(shape)?.item;
       path.push(index);
       continue;
     }
     if (typeof parent !== 'object' || parent === null) {
       return `${pathText(path)}: is ${JSON.stringify(parent)}, it has no field ${JSON.stringify(step)}`;
     }
-    if (!Object.hasOwn(parent, step) && !(last && mayBeAbsent([...path, step])))
-      return unknownPath(root, parent, path, step);
-    const current: Mutable = parent[step] ?? null;
-    if (last) parent[step] = readValue(assignment.slice(equals + 1), current, step);
-    else parent = current;
+    const fields = fieldsIn(shape, parent);
+    // A record takes any name, and the validator judges it.
+    shape =
+      fields.get(step) ??
+      (/^[a-z]\w*$/.test(step) && !(step in Object.prototype) ? inner(shape)?.value : undefined);
+    if (shape === undefined && !Object.hasOwn(parent, step))
+      return unknownPath(root, [...fields.keys()], path, step);
+    const current: Mutable = parent[step] ?? emptyOf(shape);
+    parent[step] = last ? readValue(assignment.slice(equals + 1), current, step) : current;
+    parent = current;
     path.push(step);
   }
   return null;
 }
 
-/** Optional fields exist only in these parts; the schema judges them. */
-function mayBeAbsent(path: readonly (string | number)[]): boolean {
-  return (
-    pathText(path) === 'cluster.tables' ||
-    (path.length > 2 &&
-      ['commands', 'beats', 'changefeeds', 'recovery', 'tables'].some((list) =>
-        path.slice(0, -1).includes(list),
-      ))
+function inner(shape: Shape | undefined): Shape | undefined {
+  return shape?.wrapped === undefined ? shape : inner(shape.wrapped);
+}
+
+/** The fields that the validator allows in `value`, whether it has them or not. */
+function fieldsIn(wrapped: Shape | undefined, value: MutableObject): ReadonlyMap<string, Shape> {
+  const shape = inner(wrapped);
+  const tag = shape?.type === 'variant' ? String(shape.key) : null;
+  const options = shape?.options?.filter(
+    ({ entries }) => tag === null || entries?.[tag]?.literal === value[tag],
   );
+  const fields = (options ?? [shape]).flatMap((each) => Object.entries(each?.entries ?? {}));
+  return new Map(fields.filter(([name]) => name !== '$schema'));
+}
+
+/** What a field stands as while the document lacks it. */
+function emptyOf(shape: Shape | undefined): Mutable {
+  const { item, entries, value } = inner(shape) ?? {};
+  if (item !== undefined) return [];
+  return entries === undefined && value === undefined ? null : {};
 }
 
 /** The text as JSON where it is JSON, else as it stands; durations are left to the schema. */
@@ -91,12 +124,11 @@ function readValue(text: string, current: Mutable, name: string): Mutable {
 
 function unknownPath(
   root: Json,
-  parent: { readonly [name: string]: Json },
+  siblings: readonly string[],
   path: readonly (string | number)[],
   step: string,
 ): string {
   const where = pathText([...path, step]);
-  const siblings = Object.keys(parent);
   const near = didYouMean(step, siblings);
   if (near !== '') return `${where}: there is no such field${near}`;
   const elsewhere = leafPaths(root, [])
@@ -112,5 +144,5 @@ function leafPaths(value: Json, path: readonly (string | number)[]): (string | n
   const fields: [string | number, Json][] = Array.isArray(value)
     ? [...value.entries()]
     : Object.entries(value);
-  return fields.flatMap(([name, inner]) => leafPaths(inner, [...path, name]));
+  return fields.flatMap(([name, field]) => leafPaths(field, [...path, name]));
 }

@@ -1,0 +1,36 @@
+import type { Refusal } from '../engine/api.ts';
+import { findFault } from '../faults/index.ts';
+import { formatMoment } from '../model/time.ts';
+import { english } from '../model/words/index.ts';
+import { put } from '../model/words/statement.ts';
+import { formatAction, formatTimed } from '../scenario/actions/index.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import { libraryDoc } from '../scenario/library/index.ts';
+
+/** Scenario and faults do not know each other, so their agreement is checked here. */
+export function checkFaults(doc: ScenarioDoc): string | null {
+  for (const [i, command] of doc.commands.entries()) {
+    if (command.do !== 'fault') continue;
+    const kind = findFault(command.fault);
+    const checked = kind.ok ? kind.value.check(command.with) : kind;
+    if (!checked.ok) return `commands[${i}]: ${put(checked.error, english)}`;
+  }
+  return null;
+}
+
+/**
+ * Texts of the commands that somebody asked for, on top of what the library story does by itself: if one of these
+ * is impossible the input was bad, while a story's own step may become impossible under another seed.
+ */
+export function askedFor(doc: ScenarioDoc): ReadonlySet<string> {
+  const own = new Set((libraryDoc(doc.id)?.commands ?? []).map(timedText));
+  return new Set(doc.commands.map(timedText).filter((text) => !own.has(text)));
+}
+
+function timedText(command: ScenarioCommand): string {
+  return formatTimed({ at: command.at, action: command });
+}
+
+export function refusalLine({ at, action, reason }: Refusal): string {
+  return `impossible at ${formatMoment(at)}: ${formatAction(action)}: ${put(reason, english)}`;
+}

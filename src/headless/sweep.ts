@@ -1,0 +1,99 @@
+import { must } from '../base/assert.ts';
+import { Fingerprint } from '../base/hash.ts';
+import type { Result } from '../base/result.ts';
+import { ok } from '../base/result.ts';
+import type { Trial } from '../engine/index.ts';
+import { runTrial, shrink } from '../engine/index.ts';
+import { US_PER_MS } from '../model/time.ts';
+import { formatTimed } from '../scenario/actions/index.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { encodeLink } from '../scenario/link/codec.ts';
+import type { Coverage, FailedSeed, Findings, Seeds, SweepReport, Totals } from './sweep-report.ts';
+import { firstSeed, seedCount } from './sweep-report.ts';
+
+/** A sweep as it was asked for. */
+export interface Sweep extends Seeds, Pick<Coverage, 'shard' | 'options'> {
+  readonly doc: ScenarioDoc;
+  readonly nemesis: boolean;
+  readonly mix: boolean;
+}
+
+/** One run of a scenario with its seed. */
+export interface SweepTask {
+  readonly kind: 'sweep';
+  readonly doc: ScenarioDoc;
+  readonly nemesis: boolean;
+  readonly mix?: boolean;
+  /** Ids of the checks that judge; all when absent. */
+  readonly checks?: readonly string[] | undefined;
+  /** A failure is made as small as possible. */
+  readonly shrink: boolean;
+}
+
+/** Made one by one: a sweep may have millions. */
+export function* tasksOf({ doc, from, to, shard, nemesis, mix, options }: Sweep): Generator<SweepTask> {
+  const how = { nemesis, mix, checks: options.checks ?? undefined, shrink: options.shrink };
+  for (let seed = firstSeed(from, shard); seed <= to; seed += shard.of)
+    yield { kind: 'sweep', doc: { ...doc, seed }, ...how };
+}
+
+/** A failure means that the cluster cannot be built. */
+export function doSweep(task: SweepTask): Result<Trial> {
+  const trial = runTrial(task.doc, task);
+  if (!trial.ok || !task.shrink) return trial;
+  const { failure, doc } = trial.value;
+  if (failure === null || doc === null) return trial;
+  const small = shrink(doc, failure, task.checks);
+  const again = runTrial(small.doc, { nemesis: false, checks: task.checks });
+  const { print } = again.ok ? again.value : trial.value;
+  return ok({ ...trial.value, failure: small.failure, doc: small.doc, print });
+}
+
+export async function findingsOf(trial: Trial, base: string): Promise<Findings> {
+  const { seed, events, deeds, agents, paths } = trial;
+  return {
+    ...{ seeds: 1, events, deeds, agents, paths },
+    failures: trial.failure === null ? [] : [await failedSeed(trial, base)],
+    damage: trial.damage.map((caveat) => ({ seed, ...caveat })),
+    notJudged: trial.notJudged.map((caveat) => ({ seed, ...caveat })),
+    refused: trial.refused.map((command) => ({ seed, command })),
+  };
+}
+
+async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
+  const failure = must(trial.failure, 'the failure of a trial');
+  const doc = must(trial.doc, 'the document of a trial that failed');
+  const link = await encodeLink(doc, { at: failure.at, selection: null }, trial.print);
+  return {
+    seed: trial.seed,
+    failure: failure.id,
+    words: failure.words,
+    atMs: failure.at / US_PER_MS,
+    commands: doc.commands.map(({ at, ...action }) => formatTimed({ at, action })),
+    // Too much for one address: the document is printed by `sweep --json`'s commands.
+    link: link.ok ? `${base}${link.value}` : link.error,
+  };
+}
+
+/** `totals` has the first seeds of the sweep, or all. */
+export function sweepReport(sweep: Sweep, totals: Totals, version: string): SweepReport {
+  const { doc, from, to, shard, nemesis, mix, options } = sweep;
+  const count = seedCount(sweep, shard);
+  const complete = totals.seeds === count;
+  const next = complete ? null : firstSeed(from, shard) + totals.seeds * shard.of;
+  const document = digestOf(doc);
+  const coverage = { from, to, shard, empty: count === 0, complete, next, options, document, version };
+  return totals.report({ scenario: doc.id, nemesis, mix, coverage });
+}
+
+function digestOf(doc: ScenarioDoc): string {
+  const digest = new Fingerprint();
+  for (const char of JSON.stringify({ ...doc, seed: 0 }, withSortedFields)) digest.string(char);
+  return digest.hex().slice(0, 12);
+}
+
+/** A story, its file and its link have the same fields in different orders. */
+function withSortedFields(_name: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+}

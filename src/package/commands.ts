@@ -1,0 +1,164 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import { readText } from '../dump/read/text.ts';
+import { createEngine } from '../engine/engine.ts';
+import { askedFor, checkFaults, refusalLine } from '../headless/commands.ts';
+import type { InspectReport } from '../headless/inspect.ts';
+import { dumpByLabel, inspectReport } from '../headless/inspect.ts';
+import { baseOf, RELEASE } from '../headless/release.ts';
+import type { Seeds, Shard, SweepReport } from '../headless/sweep-report.ts';
+import { Totals } from '../headless/sweep-report.ts';
+import { doSweep, findingsOf, sweepReport, tasksOf } from '../headless/sweep.ts';
+import type { CompareReport, Variant } from '../model/figures.ts';
+import { compareReport } from '../model/figures.ts';
+import type { SimTime } from '../model/time.ts';
+import { formatTimed } from '../scenario/actions/index.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { parseScenario } from '../scenario/document/parse.ts';
+import type { Changes } from '../scenario/document/variant.ts';
+import { formatChanges, parseChanges, withChanges } from '../scenario/document/variant.ts';
+import { libraryDoc, libraryList } from '../scenario/library/index.ts';
+import { didYouMean } from '../scenario/nearest.ts';
+import * as shape from './arguments.ts';
+import { defined, read } from './arguments.ts';
+import type { Time } from './arguments.ts';
+
+/** Commands of the command line as functions. Each runs on the caller's thread, and returns what `--json` prints. */
+
+/** The id of a story, or a document: complete, or only what differs from the defaults. */
+export type Scenario = string | object;
+
+/** The flags `--set`, `--on`, `--off`, `--do` and `--until`. */
+export interface Overrides extends Partial<Changes> {
+  readonly until?: Time;
+}
+
+export interface CompareOptions extends Overrides {
+  readonly seed?: number;
+  /** What each side changes on top of the overrides: `{ off: ['R-SORT'] }`, or the same as flags. */
+  readonly a: Partial<Changes> | string;
+  readonly b: Partial<Changes> | string;
+}
+
+export interface SweepOptions extends Overrides {
+  readonly seeds: Seeds;
+  readonly shard?: Shard;
+  /** Adds random faults and operations, and then heals. */
+  readonly nemesis?: boolean;
+  /** Replaces the script with any actions in any order. */
+  readonly mix?: boolean;
+  /** Makes each failure as small as possible. */
+  readonly shrink?: boolean;
+  /** The ids of the checks to run; all of them by default. */
+  readonly checks?: readonly string[];
+  /** The address that the links of failures begin with. */
+  readonly base?: string;
+}
+
+export interface InspectOptions {
+  /** The label of the stores that names their zone. */
+  readonly zoneLabel?: string;
+  /** Dollars for a GB between zones. */
+  readonly price?: number;
+}
+
+/** Runs two variants of a scenario with the same seed, and puts every figure of their reports side by side. */
+export function compare(scenario: Scenario, options: CompareOptions): Result<CompareReport> {
+  const given = read('options', shape.compareOptions, defined(options));
+  if (!given.ok) return given;
+  const found = find(scenario);
+  if (!found.ok) return found;
+  const start = { ...found.value, seed: given.value.seed ?? found.value.seed };
+  const a = runVariant(start, given.value, given.value.a);
+  if (!a.ok) return fail(`a: ${a.error}`);
+  const b = runVariant(start, given.value, given.value.b);
+  return b.ok ? ok(compareReport(a.value, b.value)) : fail(`b: ${b.error}`);
+}
+
+/** Runs a scenario with many seeds. Each failure comes with a link that replays it. */
+export async function sweep(scenario: Scenario, options: SweepOptions): Promise<Result<SweepReport>> {
+  const given = read('options', shape.sweepOptions, defined(options));
+  if (!given.ok) return given;
+  const { seeds, shard, nemesis, mix, shrink, checks } = given.value;
+  if (nemesis && mix) return fail('options: expected mix or nemesis, not both');
+  const found = find(scenario);
+  const doc = found.ok ? overridden(found.value, given.value) : found;
+  if (!doc.ok) return doc;
+  const base = baseOf(given.value.base ?? null);
+  const plan = {
+    ...seeds,
+    doc: doc.value,
+    shard,
+    nemesis,
+    mix,
+    options: { checks: checks?.toSorted() ?? null, shrink, base },
+  };
+  const totals = new Totals();
+  for (const task of tasksOf(plan)) {
+    const trial = doSweep(task);
+    if (!trial.ok) return trial;
+    totals.add(await findingsOf(trial.value, base));
+  }
+  return ok(sweepReport(plan, totals, RELEASE));
+}
+
+/** The facts in what a real cluster says of itself: one text, or several with the names that problems are reported under. */
+export function inspect(
+  texts: string | readonly { readonly name: string; readonly text: string }[],
+  options: InspectOptions = {},
+): Result<InspectReport> {
+  const files = read(
+    'texts',
+    shape.pastedTexts,
+    typeof texts === 'string' ? [{ name: 'text', text: texts }] : texts,
+  );
+  if (!files.ok) return files;
+  if (files.value.length === 0) return fail('texts: expected at least one');
+  const given = read('options', shape.inspectOptions, options);
+  if (!given.ok) return given;
+  const readings = files.value.map(({ name, text }) => readText(name, text));
+  const dump = dumpByLabel(readings, given.value.zoneLabel ?? null, 'options.zoneLabel');
+  return dump.ok ? inspectReport(dump.value, given.value.price) : dump;
+}
+
+type ReadOverrides = Changes & { readonly until?: SimTime | undefined };
+
+function find(scenario: Scenario): Result<ScenarioDoc> {
+  if (typeof scenario !== 'string') return parseScenario(defined(scenario));
+  const story = libraryDoc(scenario);
+  if (story !== null) return ok(story);
+  const ids = libraryList().map(({ id }) => id);
+  return fail(`scenario: no story ${JSON.stringify(scenario.slice(0, 60))}${didYouMean(scenario, ids)}`);
+}
+
+function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<ScenarioDoc> {
+  const doc = withChanges(start, overrides);
+  if (!doc.ok) return doc;
+  const faulty = checkFaults(doc.value);
+  return faulty === null ? ok({ ...doc.value, untilUs: overrides.until ?? doc.value.untilUs }) : fail(faulty);
+}
+
+function runVariant(start: ScenarioDoc, common: ReadOverrides, variant: Changes | string): Result<Variant> {
+  const own = typeof variant === 'string' ? parseChanges(variant) : ok(variant);
+  if (!own.ok) return own;
+  const both = (kind: keyof Changes) => [...common[kind], ...own.value[kind]];
+  const doc = overridden(start, {
+    ...common,
+    set: both('set'),
+    on: both('on'),
+    off: both('off'),
+    do: both('do'),
+  });
+  if (!doc.ok) return doc;
+  const built = createEngine(doc.value, { history: false });
+  if (!built.ok) return built;
+  const engine = built.value;
+  engine.advance(doc.value.untilUs);
+  const asked = askedFor(doc.value);
+  const refused = engine.refusals.find((refusal) => asked.has(formatTimed(refusal)));
+  if (refused !== undefined) return fail(refusalLine(refused));
+  return ok({
+    flags: typeof variant === 'string' ? variant : formatChanges(variant),
+    report: engine.report(),
+  });
+}

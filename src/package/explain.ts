@@ -1,0 +1,25 @@
+import type { Violation } from '../checks/index.ts';
+import type { Refusal } from '../engine/api.ts';
+import { refusalLine } from '../headless/commands.ts';
+import type { Statement } from '../model/words/index.ts';
+import { english } from '../model/words/index.ts';
+import { put } from '../model/words/statement.ts';
+import { show } from '../scenario/document/schema-parts.ts';
+
+/**
+ * In English: the `error` of any result, an entry of `engine.violations` or `engine.refusals`, or a statement of a frame.
+ * A text stays as it is.
+ */
+export function explain(what: string | Statement | Violation | Refusal): string {
+  if (typeof what === 'string') return what;
+  if (isKnown(what)) return put(what, english);
+  if (typeof what === 'object' && what !== null) {
+    if ('says' in what && isKnown(what.says)) return put(what.says, english);
+    if ('reason' in what && 'action' in what && isKnown(what.reason)) return refusalLine(what);
+  }
+  throw new TypeError(`explain: expected an error, a refusal, a violation or a statement, got ${show(what)}`);
+}
+
+function isKnown(value: unknown): value is Statement {
+  return Array.isArray(value) && typeof value[0] === 'string' && Object.hasOwn(english, value[0]);
+}
