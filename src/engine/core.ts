@@ -56,7 +56,7 @@ interface History {
   readonly delivered: Delivered;
 }
 
-/** Builds the cluster of a document and stands at time 0. Fails with one line when it cannot be built. */
+/** Builds the cluster of a document whose parts have been fetched, and stands at time 0. Fails with one line when it cannot be built. */
 export function createCore(doc: ScenarioDoc, options: EngineOptions): Result<EngineCore> {
   const started = startRun(doc, options.history, options.memoryBytes);
   return started.ok ? ok(new EngineCore(started.value, options)) : started;

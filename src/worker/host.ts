@@ -3,6 +3,7 @@ import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
 import { createCore } from '../engine/core.ts';
 import type { EngineCore } from '../engine/core.ts';
+import { fetchPartsFor, fetchPartsOf } from '../engine/parts/fetch.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame, MarkRow } from '../model/frame.ts';
@@ -46,6 +47,7 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     print: RunPrint | null = null,
     keptKinds: readonly TraceKind[] = [],
   ): Promise<Result<Loaded<F>>> {
+    await fetchPartsOf(doc);
     const built = createCore(doc, { history: true, keptKinds });
     if (!built.ok) return built;
     this.compared = print;
@@ -90,11 +92,13 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   }
 
   async act(action: Action): Promise<Result<Changed<F, M>, Refused>> {
+    await fetchPartsFor([action]);
     const done = this.engine.act(action);
     return done.ok ? ok(this.changed()) : done;
   }
 
   async rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed<F, M>, Refused>> {
+    await fetchPartsFor(commands);
     const done = this.engine.rewrite(commands);
     return done.ok ? ok(this.changed()) : done;
   }

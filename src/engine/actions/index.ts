@@ -16,7 +16,7 @@ import { RAW_HANDLERS } from './raw.ts';
 import { REGION_HANDLERS } from './regions.ts';
 import { SCHEMA_HANDLERS } from './schemas.ts';
 import { STORE_HANDLERS } from './stores.ts';
-import { STREAM_HANDLERS } from '../streaming/index.ts';
+import { STREAM_HANDLERS } from './streaming.ts';
 
 /** What the engine knows of every kind of action. */
 const HANDLERS: Handlers = {

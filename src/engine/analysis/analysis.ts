@@ -1,5 +1,5 @@
-import { Basis, checksFor } from '../../checks/index.ts';
-import type { Violation } from '../../checks/index.ts';
+import { Basis, COMMON_CHECKS, named } from '../../checks/common.ts';
+import type { CheckSpec, Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { MarkRow } from '../../model/frame.ts';
 import { hasPrecautions } from '../../model/recovery.ts';
@@ -25,7 +25,8 @@ import type { Lags } from '../run/watch.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
-import { StreamStats } from '../streaming/index.ts';
+import { part } from '../parts/index.ts';
+import type { StreamStats } from '../streaming/index.ts';
 
 /** Marks and incidents kept: more do not fit on any timeline; what comes after is in the trace. */
 const MARKS_MAX = 2_000;
@@ -71,11 +72,13 @@ export class Analysis {
     this.doc = doc;
     this.forPage = forPage;
     const hasStreams = doc.cluster.streaming !== undefined;
-    this.streams = from?.streams?.clone() ?? (hasStreams ? new StreamStats(doc) : null);
-    const wanted = checks ?? checksFor({ streaming: hasStreams, tables: doc.cluster.tables !== undefined });
+    this.streams = from?.streams?.clone() ?? (hasStreams ? new (part('streaming').StreamStats)(doc) : null);
     this.judges =
       from?.judges.clone() ??
-      Judges.of(Basis.of(doc.config, hasPoints(doc), doc.cluster.changefeeds, doc.cluster.tables), wanted);
+      Judges.of(
+        Basis.of(doc.config, hasPoints(doc), doc.cluster.changefeeds, doc.cluster.tables),
+        checksOf(doc, checks),
+      );
     this.beats = from?.beats.clone() ?? new Beats(doc.beats);
     this.series = from?.series.clone() ?? new Series();
     this.heat = from?.heat.clone() ?? new Heat();
@@ -301,6 +304,17 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
   restart: 'heal',
   resume: 'heal',
 };
+
+/** The checks that are named, or else those that the document can give something to judge. */
+function checksOf({ cluster }: ScenarioDoc, ids: readonly string[] | undefined): readonly CheckSpec[] {
+  const specs = [
+    ...COMMON_CHECKS,
+    ...((ids ?? cluster.tables) === undefined ? [] : part('schemaChecks').SCHEMA_CHECKS),
+    ...((ids ?? cluster.streaming) === undefined ? [] : part('streaming').STREAM_CHECKS),
+  ];
+  return ids === undefined ? specs : named(specs, ids);
+}
+
 /** A moment may come at which the tables of both clusters are compared as of the past. */
 function hasPoints({ cluster, workload }: ScenarioDoc): boolean {
   return cluster.changefeeds.some(hasPrecautions) || (cluster.recovery !== null && workload.some(writesRows));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Basis, createChecks } from '../../checks/index.ts';
+import { Basis, CHECKS, createChecks } from '../../checks/index.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { english } from '../../model/words/index.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
@@ -24,7 +24,7 @@ test.each([
     engine.advance(8 * S);
 
     const { config } = engine.doc;
-    const usual = Judges.of(Basis.of(config, true));
+    const usual = Judges.of(Basis.of(config, true), CHECKS);
     const basis = Basis.of(config, true);
     const curious = createChecks(undefined, basis).map((check) =>
       Object.assign(check, { kinds: TRACE_KINDS }),

@@ -1,5 +1,4 @@
-import type { Basis, Check, Comparison, TargetComparison, Violation } from '../../checks/index.ts';
-import { createChecks } from '../../checks/index.ts';
+import type { Basis, Check, CheckSpec, Comparison, TargetComparison, Violation } from '../../checks/index.ts';
 import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
 import type { CheckRow, TablesRow } from '../../model/frame.ts';
 import type { CheckReport } from '../../model/report.ts';
@@ -47,9 +46,11 @@ export class Judges {
     this.waiters = checks.filter((check) => check.waits !== undefined);
   }
 
-  /** The checks named, or all. */
-  static of(basis: Basis, ids?: readonly string[]): Judges {
-    return new Judges(basis, createChecks(ids, basis));
+  static of(basis: Basis, specs: readonly CheckSpec[]): Judges {
+    return new Judges(
+      basis,
+      specs.map((spec) => spec.create(basis)),
+    );
   }
 
   observe(record: TraceRecord): void {

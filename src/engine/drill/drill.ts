@@ -11,6 +11,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { impossible } from '../actions/index.ts';
 import { Analysis } from '../analysis/analysis.ts';
 import { violationEvent } from '../analysis/judges.ts';
+import '../parts/all.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';

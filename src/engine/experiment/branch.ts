@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Run } from '../run/run.ts';
-import { streamRows } from '../streaming/index.ts';
+import { part } from '../parts/index.ts';
 
 /** The age of every materialized view at one moment, by its name. */
 export interface Ages {
@@ -36,7 +36,7 @@ export class Branch {
   sampleAges(): void {
     const { doc, world } = this.run;
     if (doc.cluster.streaming === undefined) return;
-    const clusters = streamRows(doc, world);
+    const clusters = part('streaming').streamRows(doc, world);
     const us = new Map<string, number>();
     for (const { id, views } of clusters)
       for (const { name, ageUs } of views)

@@ -10,6 +10,7 @@ import { DEFAULT_SINK, parseSinkUri, sameDownstream, writesToTikv } from '../../
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
+import { part } from '../parts/index.ts';
 import { captureActor, captures } from '../servers/captures.ts';
 import { objectStoreActor } from '../servers/targets.ts';
 import {
@@ -18,8 +19,6 @@ import {
   feedWithRedo,
   flashbackJob,
   SECOND_CLIENT,
-  startBr,
-  startRecovery,
   toolsOf,
 } from './tools.ts';
 import { endsWithUpstream } from '../servers/zones.ts';
@@ -47,7 +46,7 @@ export const DISASTER_HANDLERS = {
       const { doc, standing } = on;
       const moves = standing.lost && doc.cluster.recovery !== null;
       standing.failover = { ...(standing.failover ?? idleFailover()), moves };
-      startRecovery(action, on);
+      part('recoveryTools').startRecovery(action, on);
     },
   },
   redoMeta: {
@@ -67,12 +66,12 @@ export const DISASTER_HANDLERS = {
       standing.lost ? ['no.upstream-left'] : (whyNoRawRange(action) ?? whyNoSecondTool(world)),
     perform: (action, { doc, world, standing }) => {
       standing.failover ??= idleFailover();
-      startBr(action, doc, world);
+      part('recoveryTools').startBr(action, doc, world);
     },
   },
   restore: {
     whyNot: (action, at) => whyNoRawRange(action) ?? whyNotRestore(at),
-    perform: (action, { doc, world }) => startBr(action, doc, world),
+    perform: (action, { doc, world }) => part('recoveryTools').startBr(action, doc, world),
   },
 } satisfies Partial<Handlers>;
 

@@ -7,8 +7,11 @@ export { Prospects } from './prospects.ts';
 export {
   feedIntoDatabase,
   feedWithPoints,
+  feedWithRedo,
+  flashbackJob,
   startReversedFeed,
   startSecondClient,
   toolsOf,
   undoSqlOf,
+  zoneOf,
 } from './tools.ts';

@@ -21,7 +21,7 @@ import {
   upstreamStores,
 } from './stores.ts';
 import { addTargets } from './targets.ts';
-import { addStreams } from '../streaming/index.ts';
+import { part } from '../parts/index.ts';
 
 /**
  * The world of a scenario at time 0, processes in a fixed order: PD, stores, etcd, captures, clients, then the
@@ -53,7 +53,7 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
   addTargets(builder);
   for (const { id, bdrMode } of doc.cluster.changefeeds)
     if (bdrMode === true) addSecondDirection(id, builder);
-  const unbuilt = doc.cluster.streaming === undefined ? null : addStreams(builder);
+  const unbuilt = doc.cluster.streaming === undefined ? null : part('streaming').addStreams(builder);
   return unbuilt === null ? ok(world) : fail(unbuilt);
 }
 

@@ -21,14 +21,10 @@ function handler<K extends ActionKind>(
   ordersOf: (action: ActionOf[K], at: Situation) => readonly Order[],
 ): Handler<K> {
   return {
-    whyNot: (action, at) => {
-      if (at.doc.cluster.streaming === undefined) return ['no.streaming'];
-      return (
-        ordersOf(action, at)
-          .map((order) => (order.ok ? whyDown(order.value[0], at.world) : order.error))
-          .find((reason) => reason !== null) ?? null
-      );
-    },
+    whyNot: (action, at) =>
+      ordersOf(action, at)
+        .map((order) => (order.ok ? whyDown(order.value[0], at.world) : order.error))
+        .find((reason) => reason !== null) ?? null,
     perform: (action, at) => {
       for (const order of ordersOf(action, at))
         if (order.ok) at.world.inject(order.value[0], sized(order.value[1]));

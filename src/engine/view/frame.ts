@@ -31,7 +31,7 @@ import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
 import { lagUs } from '../run/watch.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
 import type { Standing } from '../analysis/findings.ts';
-import { streamRows } from '../streaming/index.ts';
+import { part } from '../parts/index.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -58,7 +58,7 @@ export function frameOf(run: Run): Frame {
     targets: targetRows(run, standing?.targets ?? []),
     tables: tablesRow(run, standing),
     changefeeds,
-    streams: doc.cluster.streaming === undefined ? [] : streamRows(doc, world),
+    streams: doc.cluster.streaming === undefined ? [] : part('streaming').streamRows(doc, world),
     workloads: clients(world).flatMap((client) => client.view()),
     downstream:
       standing === null || standing.comparison === null

@@ -1,0 +1,8 @@
+import * as schemaChecks from '../../checks/schemas/index.ts';
+import * as recoveryTools from '../servers/recovery-tools.ts';
+import * as streaming from '../streaming/index.ts';
+import type { Parts } from './index.ts';
+import { provide } from './index.ts';
+
+/** Whoever imports this file can run any document without waiting. */
+provide({ streaming, schemaChecks, recoveryTools } satisfies Parts);

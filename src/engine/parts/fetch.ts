@@ -1,0 +1,21 @@
+import type { Action, ActionKind } from '../../model/command.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { provide } from './index.ts';
+
+const STARTS_A_TOOL: readonly ActionKind[] = ['recover', 'backup', 'restore'];
+
+/** Fetches the parts that a document needs before it is built. */
+export async function fetchPartsOf({ cluster, commands }: ScenarioDoc): Promise<void> {
+  await Promise.all([
+    cluster.streaming && import('../streaming/index.ts').then((streaming) => provide({ streaming })),
+    cluster.tables &&
+      import('../../checks/schemas/index.ts').then((schemaChecks) => provide({ schemaChecks })),
+    fetchPartsFor(commands),
+  ]);
+}
+
+/** Fetches the parts that actions need before they are added to a run. */
+export async function fetchPartsFor(actions: readonly Action[]): Promise<void> {
+  if (actions.some((action) => STARTS_A_TOOL.includes(action.do)))
+    provide({ recoveryTools: await import('../servers/recovery-tools.ts') });
+}

@@ -1,0 +1,95 @@
+import { must } from '../../base/assert.ts';
+import { redoFolder } from '../../formats/redo-log.ts';
+import { initialTables } from '../../model/catalogue.ts';
+import type { ActionOf } from '../../model/command.ts';
+import type { ClusterName } from '../../model/ids.ts';
+import { folderOf, REDO_STORE } from '../../model/recovery.ts';
+import { sqlTargetOf } from '../../model/sink-uri.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Actor } from '../../sim/actor.ts';
+import type { World } from '../../sim/world.ts';
+import { Backup } from '../../systems/recovery/backup.ts';
+import { Flashback } from '../../systems/recovery/flashback.ts';
+import { RedoApply } from '../../systems/recovery/redo-apply.ts';
+import { SqlRedoApply } from '../../systems/recovery/redo-apply-sql.ts';
+import { Restore } from '../../systems/recovery/restore.ts';
+import type { ToolOptions } from '../../systems/recovery/tool.ts';
+import { Undo } from '../../systems/recovery/undo.ts';
+import { makeSpan } from '../../systems/ticdc/span.ts';
+import type { Stage } from '../actions/handler.ts';
+import { feedWithPoints, feedWithRedo, flashbackJob, zoneOf } from '../recovery/index.ts';
+import { Builder } from './builder.ts';
+import { membersOf } from './members.ts';
+import { addObjectStore } from './targets.ts';
+
+/** Starts the tools of recovery and backup. The page loads this file with the first action that needs one. */
+
+const MIB = 1_048_576;
+
+export function startRecovery(
+  { way, mode = 'collapse', tso, storage = '', sink }: ActionOf['recover'],
+  { doc, world, standing }: Stage,
+): void {
+  const {
+    id: changefeed,
+    startKey,
+    endKey,
+    sink: ownSink,
+  } = must(way === 'redo' ? feedWithRedo(doc) : feedWithPoints(doc), 'changefeed');
+  startTool('recovery', doc, world, (options) => {
+    if (way === 'redo') {
+      const redo = { ...options, folder: folderOf(storage) ?? redoFolder(changefeed), drill: !standing.lost };
+      const database = sqlTargetOf(sink ?? ownSink);
+      return database === null ? new RedoApply(redo) : new SqlRedoApply({ ...redo, database });
+    }
+    const span = makeSpan(startKey, endKey);
+    const rewind = { ...options, changefeed, span, schemaVersion: standing.schema.version };
+    if (way === 'undo') return new Undo({ ...rewind, mode, tables: initialTables(doc.cluster.tables) });
+    return new Flashback({
+      ...rewind,
+      tso: (tso ?? null) as Ts | null,
+      job: flashbackJob(world),
+    });
+  });
+}
+
+/** The defaults are those of tikv-br (migration: br/pkg/utils/safe_point.go). */
+export function startBr(action: ActionOf['backup' | 'restore'], doc: ScenarioDoc, world: World): void {
+  const { storage, startKey = '', endKey = '', ratelimit = Infinity, checksum } = action;
+  const br = {
+    folder: must(folderOf(storage), 'folder'),
+    startKey,
+    endKey,
+    bytesPerS: ratelimit * MIB,
+    checksum: checksum === 'yes',
+  };
+  addObjectStore(REDO_STORE, new Builder(doc, world));
+  if (action.do === 'restore') {
+    startTool('recovery', doc, world, (options) => new Restore({ ...options, ...br }));
+    return;
+  }
+  const { safeInterval: safeIntervalUs = 60 * US_PER_S, gcttl: gcTtlUs = 300 * US_PER_S } = action;
+  startTool('upstream', doc, world, (options) => new Backup({ ...options, ...br, safeIntervalUs, gcTtlUs }));
+}
+
+/** A tool stands beside the cluster that it works on, and is lost with it. */
+function startTool(
+  cluster: ClusterName,
+  doc: ScenarioDoc,
+  world: World,
+  make: (options: ToolOptions) => Actor,
+): void {
+  let n = 1;
+  while (world.hasProcess(`tool-${n}`)) n++;
+  const process = `tool-${n}`;
+  const { config, rules } = doc;
+  new Builder(doc, world).add(
+    process,
+    'recovery-tool',
+    cluster,
+    zoneOf(cluster, doc),
+    make({ process, pd: membersOf(cluster, doc), config, rules }),
+  );
+}
