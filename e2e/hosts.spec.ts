@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import process from 'node:process';
+import type { Page } from '@playwright/test';
 import { expect, frameOf, momentOf, open, pause, seek, test } from './helpers.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -49,6 +50,17 @@ async function fileServer(): Promise<Host> {
   };
 }
 
+/** Each step needs a part of the engine that the first story does not. */
+async function expectEveryPartToLoad(page: Page) {
+  const answers = await page.evaluate(async () => [
+    await window.raftide.do('backup storage=s3://backups/one'),
+    await window.raftide.load('ddl-every-kind'),
+    await window.raftide.load('ckpt-slow-view'),
+    await window.raftide.seek('0.2s'),
+  ]);
+  expect(answers.filter(({ ok }) => !ok)).toEqual([]);
+}
+
 for (const [name, start] of Object.entries({ 'raftide serve': raftideServe, 'a file server': fileServer }))
   test(`from ${name}, the page works offline and saves itself as one file`, async ({
     page,
@@ -87,6 +99,7 @@ for (const [name, start] of Object.entries({ 'raftide serve': raftideServe, 'a f
       await alone.goto(`file://${info.outputPath('run.html')}`);
       await alone.waitForFunction(() => 'raftide' in window);
       expect(await frameOf(alone)).toEqual(await frameOf(page));
+      await expectEveryPartToLoad(alone);
       expect(asked).toEqual([]);
       await alone.close();
     });
@@ -94,10 +107,12 @@ for (const [name, start] of Object.entries({ 'raftide serve': raftideServe, 'a f
     await test.step('the page opens with the server gone, and has what is fetched on demand', async () => {
       expect(await visit()).toEqual(online);
       await save();
+      await expectEveryPartToLoad(page);
     });
   });
 
 test('the server of `npm start` has every listed file, and answers 404 for another', async ({ request }) => {
+  expect(await (await request.get('schema.json')).json()).toHaveProperty('title', 'Raftide scenario');
   const names: readonly string[] = await (await request.get('files.json')).json();
   for (const name of names) expect((await request.get(name)).status(), name).toBe(200);
   expect((await request.get('assets/missing.js')).status()).toBe(404);
