@@ -1,5 +1,5 @@
 import type { Result } from '../base/result.ts';
-import { fail } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
 import type { Action } from '../model/command.ts';
 import type { Moment, RaftideApi, TimedText } from '../model/page-api.ts';
 import { parseDuration } from '../model/time.ts';
@@ -24,6 +24,8 @@ export function createApi(page: Page, ready: Promise<true>): RaftideApi {
   for (const name of [
     'load',
     'runUntil',
+    'playUntil',
+    'show',
     'undo',
     'redo',
     'edit',
@@ -98,6 +100,20 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
       const met = await controller.runUntil(read.value);
       return met.ok ? { ok: true, value: { ...moment(), met: met.value } } : met;
     },
+    async playUntil(goal) {
+      await ready;
+      const isTime = typeof goal === 'number' || (typeof goal === 'string' && /^\d/.test(goal));
+      const read =
+        goal === 'outcome' ? ok('outcome' as const) : isTime ? readTime(goal) : parseCondition(goal);
+      if (!read.ok) return read;
+      const met = await (await import('./presenting.ts')).playUntil(page, read.value);
+      return met.ok ? ok({ ...moment(), met: met.value }) : met;
+    },
+    async show(wanted) {
+      await ready;
+      return (await import('./presenting.ts')).show(page, wanted);
+    },
+    moment: () => ready.then(moment),
     async undo() {
       await ready;
       return withMoment(await undo(controller));

@@ -48,6 +48,13 @@ const CALLS = [
   'report',
   'link',
   'frame',
+  'runUntil',
+  'playUntil',
+  'show',
+  'moment',
+  'commands',
+  'undo',
+  'redo',
 ] as const satisfies readonly (keyof RaftideApi)[];
 
 const EVENT_EVERY_MS = 100;

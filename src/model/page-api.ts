@@ -35,6 +35,15 @@ export interface RaftideApi {
    * `log words`, or the same as an object. Answers with what made it true.
    */
   runUntil(condition: Condition): Promise<Result<Moment & { readonly met: string }>>;
+  /**
+   * Plays at the run's speed, and stops exactly at a condition, at a moment such as `12.5s`, or at `outcome`: where the page has
+   * measured what the last action cost. Answers with what made the condition true, else with the page's sentence.
+   */
+  playUntil(goal: Condition | number): Promise<Result<Moment & { readonly met: string }>>;
+  /** Changes how the run is shown, for this visit only. */
+  show(wanted: Showing): Promise<Result<true>>;
+  /** Where the playhead is. */
+  moment(): Promise<Moment>;
   /** Takes the last command back, or forward again. */
   undo(): Promise<Result<Moment>>;
   redo(): Promise<Result<Moment>>;
@@ -58,6 +67,20 @@ export interface RaftideApi {
   report(): Promise<Report>;
   link(): Promise<Result<string>>;
   frame(): Promise<WordedFrame | null>;
+}
+
+/** What is left out stays as it is. */
+export interface Showing {
+  readonly look?: 'story' | 'instruments';
+  readonly theme?: 'system' | 'light' | 'dark' | 'contrast';
+  /** The story view opens the last four in its drawer, and gives way to the instruments for the others. */
+  readonly view?:
+    | ('map' | 'spacetime' | 'heat' | 'streams' | 'recovery' | 'tide' | 'latency')
+    | ('inspector' | 'log' | 'checks' | 'console');
+  /** Stands in place of the page's sentence, until it is null or another run is opened. */
+  readonly caption?: string | null;
+  /** Simulated seconds per second. */
+  readonly rate?: number;
 }
 
 export interface Moment {

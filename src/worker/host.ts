@@ -74,14 +74,14 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     return this.advance(at, budgetMs);
   }
 
-  async runUntil(condition: RunCondition, budgetMs: number): Promise<Met<F, M>> {
+  async runUntil(condition: RunCondition, budgetMs: number, until = Infinity): Promise<Met<F, M>> {
     const { describe } = await readings();
     const { engine } = this;
     const endMs = performance.now() + budgetMs;
     let met: string | null = null;
     while (met === null && !engine.ended) {
-      ({ met } = engine.advanceUntil(condition, describe, engine.doc.untilUs, SLICE_ITEMS));
-      if (performance.now() >= endMs) break;
+      ({ met } = engine.advanceUntil(condition, describe, Math.min(until, engine.doc.untilUs), SLICE_ITEMS));
+      if (engine.at >= until || performance.now() >= endMs) break;
     }
     return { ...this.moved(), met };
   }

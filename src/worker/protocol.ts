@@ -48,10 +48,10 @@ export interface EngineDoor<F = Frame, M = readonly MarkRow[]> {
   /** Steps exactly one queue item, one message delivery, or one raft tick. */
   step(what: 'event' | 'message' | 'tick'): Promise<Moved<F, M>>;
   /**
-   * Runs until `condition` becomes true (`met` says by what), to the end of the run, or until about `budgetMs` of the
+   * Runs until `condition` becomes true (`met` says by what), to `until` or the end of the run, or until about `budgetMs` of the
    * worker's time is spent: then ask again.
    */
-  runUntil(condition: RunCondition, budgetMs: number): Promise<Met<F, M>>;
+  runUntil(condition: RunCondition, budgetMs: number, until?: SimTime): Promise<Met<F, M>>;
   /**
    * Carries out an action at the cursor. In the past this discards what came after (it is a new future); whoever wants
    * to go back to the former one keeps its commands and hands them to `rewrite`.

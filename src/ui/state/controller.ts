@@ -50,6 +50,9 @@ const TOASTS_MAX = 4;
  *     paused ──play──▶ playing ──(pause │ end │ violation │ any seek, step or act keeps playing)──▶ paused
  */
 export class Controller {
+  /** While it is set, playing pauses where its condition becomes true, and notes by what. */
+  watch: { readonly condition: RunCondition; met: string | null } | null = null;
+
   private frameRequest: number | null = null;
   private lastTick = 0;
   private advancing = false;
@@ -454,18 +457,24 @@ export class Controller {
     const session = this.session;
     this.advancing = true;
     try {
-      const moved = await this.door.advance(Math.floor(target), this.behind ? BUDGET_BEHIND_MS : BUDGET_MS);
+      const { watch } = this;
+      const budgetMs = this.behind ? BUDGET_BEHIND_MS : BUDGET_MS;
+      const moved: Moved & { readonly met?: string | null } = await (watch === null
+        ? this.door.advance(Math.floor(target), budgetMs)
+        : this.door.runUntil(watch.condition, budgetMs, Math.floor(target)));
       this.behind = moved.frame.at < Math.floor(target);
       // A seek, a step or a new run that came meanwhile has the last word.
       if (session !== this.session || this.turns.taken || !this.store.getState().playing) return;
-      this.picture.take(moved, target);
+      const met = moved.met ?? null;
+      if (watch !== null) watch.met = met;
+      this.picture.take(moved, met === null ? target : null);
       this.picture.measureRate();
       // In slow motion events are rare, and each is what the visitor is waiting for.
       const { pace, rate } = this.store.getState();
       this.picture.show(rateAt(pace, target, rate) < Math.min(rate, SLOW_MOTION_RATE));
       this.story.refreshSometimes();
       this.questions.refreshSometimes();
-      if (this.atEnd()) this.pause();
+      if (met !== null || this.atEnd()) this.pause();
     } catch (error) {
       this.crashed(error);
     } finally {

@@ -143,6 +143,8 @@ export interface UiState {
   readonly episode: Episode | null;
   readonly experiment: ExperimentView | null;
   readonly followed: FollowedWrite | null;
+  /** A script's caption, shown in place of the page's sentence. */
+  readonly ownCaption: string | null;
   /** The verb that was clicked, until the engine has answered. */
   readonly clicked: Action | null;
   readonly journal: JournalWindow | null;
@@ -204,6 +206,7 @@ export const UNTOLD = {
   episode: null,
   experiment: null,
   followed: null,
+  ownCaption: null,
   clicked: null,
   journal: null,
   delivered: [],

@@ -65,6 +65,7 @@ export function ActionsList({
             <MenuItem
               key={offer.words}
               className="menu-item"
+              data-action={offer.asks === null ? JSON.stringify(offer.action) : undefined}
               disabled={offer.impossible !== ''}
               onSelect={() => takeOffer(page, offer)}
             >

@@ -127,7 +127,7 @@ export function Palette() {
 /** An action with a parameter, or one that has none. */
 function isActionText(text: string): boolean {
   return (
-    /^[a-zA-Z]+ +[a-z]+=/.test(text) ||
+    /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text) ||
     ACTIONS.some(({ id, params }) => params.length === 0 && text.startsWith(id))
   );
 }

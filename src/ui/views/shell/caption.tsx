@@ -82,9 +82,10 @@ const Told = memo(function Told({ caption, tryNext, at }: ReturnType<typeof told
 
 /** The story's own caption as long as it holds, else the newest that the trace gives. */
 function toldIn(
-  { caption, tryNext, marks, doc, original, commands, shownAt }: UiState,
+  { caption, tryNext, marks, doc, original, commands, shownAt, ownCaption }: UiState,
   narrative: Narrative,
 ): { caption: string; tryNext: string; at: SimTime | null } {
+  if (ownCaption !== null) return { caption: plainOf(ownCaption), tryNext: '', at: null };
   const until = doc === null || original === null ? Infinity : holdsUntil(original, doc, commands);
   const at = marks.findLast((mark) => mark.kind === 'caption' && mark.says === caption)?.at ?? null;
   if (shownAt < until || (at === 0 && until === 0))

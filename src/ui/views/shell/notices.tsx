@@ -68,6 +68,7 @@ export function Toasts() {
       {toasts.map((toast) => (
         <div
           key={toast.id}
+          data-toast={toast.id}
           className={`pointer-events-auto flex max-w-full items-center gap-2 rounded-xl border bg-raised py-2 pr-2 pl-3 text-xs shadow-float ${toast.tone === 'problem' ? 'border-bad' : 'border-line'}`}
         >
           {toast.tone === 'problem' ? (

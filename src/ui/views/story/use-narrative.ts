@@ -20,6 +20,7 @@ export function useShown(): UiState {
     state.episode,
     state.followed,
     state.clicked,
+    state.ownCaption,
     state.experiment === null,
     state.playing ? null : state.experiment,
     state.playing ? null : state.journal,
@@ -50,5 +51,8 @@ function withClick(state: UiState): Narrated {
 
 export function useNarrative(state: UiState): Narrative {
   // An episode begins in the picture in which the playhead reaches it, which may be later than the one that React shows.
-  return useMemo(() => narrate(withClick(state), state.frame, state.cursor), [state]);
+  return useMemo(() => {
+    const told = narrate(withClick(state), state.frame, state.cursor);
+    return { ...told, words: state.ownCaption ?? told.words };
+  }, [state]);
 }

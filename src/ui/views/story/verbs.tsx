@@ -73,6 +73,8 @@ export function Verbs({
           key={verb.id}
           type="button"
           className="story-verb"
+          data-verb={verb.id}
+          data-action={JSON.stringify(verb.action)}
           aria-disabled={verb.action === null}
           title={verb.action === null ? verb.why : undefined}
           onClick={() => take(verb)}

@@ -1,0 +1,87 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import type { RunCondition } from '../model/condition.ts';
+import type { Showing } from '../model/page-api.ts';
+import type { SimTime } from '../model/time.ts';
+import { LOOKS } from '../scenario/link/view.ts';
+import { applyTheme } from '../ui/state/page.ts';
+import type { Page } from '../ui/state/page.ts';
+import { showView } from '../ui/state/show-view.ts';
+import type { UiState } from '../ui/state/store.ts';
+import { offeredOf, VIEWS } from '../ui/state/views.ts';
+import { plainOf } from '../ui/story/markup.ts';
+import { narrate } from '../ui/story/narrate.ts';
+import { say } from '../ui/strings/index.ts';
+import { THEME_CHOICES } from '../ui/theme/theme.ts';
+
+/** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
+
+/** A script's choices are not the visitor's, so none is stored. One bad field changes nothing. */
+export async function show({ store, controller }: Page, wanted: Showing): Promise<Result<true>> {
+  const { look, theme, view, caption, rate } = wanted;
+  const lists = { look: LOOKS, theme: THEME_CHOICES, view: offeredOf(VIEWS, store.getState().doc) };
+  for (const name of ['look', 'theme', 'view'] as const) {
+    const value = wanted[name];
+    if (value !== undefined && !lists[name].some((each) => each === value))
+      return fail(`${name}: expected one of ${lists[name].join(', ')}, got ${JSON.stringify(value)}`);
+  }
+  if (typeof (caption ?? '') !== 'string') return fail('caption: expected a text or null');
+  if (rate !== undefined && !(Number.isFinite(rate) && rate > 0))
+    return fail(`rate: expected a number above 0, got ${String(rate)}`);
+
+  if (look !== undefined) store.setState({ look });
+  if (theme !== undefined) applyTheme(store, theme, false);
+  if (view !== undefined) showView(controller, view);
+  if (caption !== undefined) store.setState({ ownCaption: caption });
+  if (rate !== undefined) controller.setRate(rate);
+  controller.refresh();
+  await controller.idle();
+  return ok(true);
+}
+
+/** Plays in view and stops exactly at the goal, however slow the machine is. Answers with the sentence or the event there. */
+export async function playUntil(
+  page: Page,
+  goal: RunCondition | SimTime | 'outcome',
+): Promise<Result<string>> {
+  const { store, controller } = page;
+  controller.pause();
+  await controller.idle();
+  if (typeof goal === 'object') {
+    const watch = { condition: goal, met: null as string | null };
+    controller.watch = watch;
+    await playWhile(page, () => true);
+    if (controller.watch === watch) controller.watch = null;
+    return watch.met === null ? whyNot(page) : ok(watch.met);
+  }
+  if (goal === 'outcome' && store.getState().episode === null) return fail('nothing was done to the run yet');
+  const end = (state: UiState) => (goal === 'outcome' ? (state.experiment?.closedAt ?? Infinity) : goal);
+  const { holdAt } = store.getState();
+  await playWhile(page, (state) => {
+    const at = end(state);
+    // On a slow machine the playhead could overtake the experiment, and would have to jump back to its close.
+    const known = at < Infinity ? at : (state.experiment?.reached ?? state.cursor);
+    if (state.holdAt !== known) store.setState({ holdAt: known });
+    return state.cursor < at;
+  });
+  store.setState({ holdAt });
+  const at = end(store.getState());
+  if (store.getState().cursor >= at) await controller.seek(at);
+  // The end of a run, as at a violation, is an outcome too.
+  else if (goal !== 'outcome' || !controller.atEnd()) return whyNot(page);
+  await controller.idle();
+  const state = store.getState();
+  return ok(plainOf(narrate(state, state.frame, state.cursor).words));
+}
+
+/** Also ends when anybody else pauses the run. */
+async function playWhile({ store, controller }: Page, goesOn: (state: UiState) => boolean): Promise<void> {
+  if (goesOn(store.getState())) controller.play();
+  while (store.getState().playing && goesOn(store.getState())) await new Promise(requestAnimationFrame);
+  controller.pause();
+  await controller.idle();
+}
+
+function whyNot({ controller }: Page): Result<never> {
+  return fail(controller.atEnd() ? say.until.never : say.until.stopped);
+}
