@@ -1,5 +1,5 @@
 import { chromium, defineConfig } from '@playwright/test';
-import { browserPath } from './scripts/browser.mjs';
+import { browserPath } from './src/playwright/chromium.mjs';
 
 const port = Number(process.env['E2E_PORT'] ?? 4187);
 const executablePath = browserPath(chromium.executablePath());

@@ -1,5 +1,6 @@
+import { openDemo } from '../src/playwright/index.ts';
 import { libraryDoc } from '../src/scenario/library/index.ts';
-import { playStory } from './demos/demo.ts';
+import { playStory } from './demos/play-story.ts';
 import { expect, test } from './helpers.ts';
 
 /** One of timestamps, one of captures, one of transactions; `npm run demos` plays all. */
@@ -7,6 +8,7 @@ for (const id of ['h5-merge-without-flush', 'owner-switch', 'txn-bank']) {
   test(`the story ${id} is told by its captions, in order, to its verdict`, async ({ page }) => {
     const doc = libraryDoc(id);
     expect(doc).not.toBeNull();
-    if (doc !== null) await playStory(page, doc, { pictures: null, readingMs: 0 });
+    const demo = await openDemo(id, { page, url: './', look: 'instruments', pace: 0 });
+    if (doc !== null) await playStory(demo, doc, { pictures: null });
   });
 }

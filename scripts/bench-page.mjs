@@ -7,7 +7,7 @@ import { measureVerbs, measureVisit } from './bench-page/first-visit.mjs';
 import { measureLink, measureStart } from './bench-page/opening.mjs';
 import { measureStories } from './bench-page/playing.mjs';
 import { line } from './bench-page/table.mjs';
-import { browserPath } from './browser.mjs';
+import { browserPath } from '../src/playwright/chromium.mjs';
 import { root } from './sources.mjs';
 
 /**

@@ -5,7 +5,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { chromium } from '@playwright/test';
 import { preview } from 'vite';
-import { browserPath } from './browser.mjs';
+import { browserPath } from '../src/playwright/chromium.mjs';
 import { root } from './sources.mjs';
 
 /**

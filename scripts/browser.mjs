@@ -1,29 +1,11 @@
 import { existsSync } from 'node:fs';
 import process from 'node:process';
+import { systemBrowsers } from '../src/playwright/chromium.mjs';
 import { run, runNode } from './run.mjs';
 
-/** Where distributions put a Chromium that Playwright can drive. The headless shell opens a page with 60 % of the work, but shows no window. */
-const SYSTEM = [
-  ...(process.argv.includes('--headed') ? [] : ['/usr/bin/chromium-headless-shell']),
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-];
+const SYSTEM = systemBrowsers(process.argv.includes('--headed'));
 
 const PLAYWRIGHT = 'node_modules/playwright/cli.js';
-
-/**
- * The browser that tests use, without trying it: `CHROMIUM_PATH`, else Playwright's own where it is
- * installed (`undefined` stands for it), else the system's.
- *
- * @param {string} own where Playwright would have its own
- * @returns {string | undefined}
- */
-export function browserPath(own) {
-  const set = process.env.CHROMIUM_PATH;
-  if (set !== undefined && set !== '') return set;
-  return existsSync(own) ? undefined : SYSTEM.find((file) => existsSync(file));
-}
 
 /**
  * Finds a browser that starts, installing one when there is none.

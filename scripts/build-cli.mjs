@@ -16,7 +16,12 @@ await build({
     minify: false,
     copyPublicDir: false,
     rolldownOptions: {
-      input: { main: 'src/cli/main.ts', index: 'src/package/index.ts', window: 'src/package/window.ts' },
+      input: {
+        main: 'src/cli/main.ts',
+        index: 'src/package/index.ts',
+        window: 'src/package/window.ts',
+        playwright: 'src/playwright/index.ts',
+      },
       output: { entryFileNames: '[name].js' },
     },
   },

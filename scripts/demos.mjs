@@ -10,6 +10,7 @@ import { root } from './sources.mjs';
  * `npm run demos [-- --story id[,id…]] [--screens] [--video] [--headed] [--out folder]`: plays each story of the library in a real
  * browser by its captions, checks that they come in order and that the verdict is as told, and takes a picture per
  * caption; with `--video` also a film of each. `--screens` takes the story view instead, in three sizes and both themes.
+ * `--readme` records the README's animation and nothing else.
  */
 const HOUR_MS = 3_600_000;
 
@@ -19,6 +20,7 @@ async function main() {
       story: { type: 'string', default: '' },
       screens: { type: 'boolean', default: false },
       video: { type: 'boolean', default: false },
+      readme: { type: 'boolean', default: false },
       headed: { type: 'boolean', default: false },
       out: { type: 'string', default: 'test-results/demos/pictures' },
     },
@@ -39,6 +41,7 @@ async function main() {
     DEMO_STORY: values.story,
     ...(values.screens ? { DEMO_SCREENS: '1' } : {}),
     ...(values.video ? { DEMO_VIDEO: '1' } : {}),
+    ...(values.readme ? { DEMO_README: '1' } : {}),
     ...(values.headed ? { DEMO_HEADED: '1' } : {}),
     ...(browser.path === undefined ? {} : { CHROMIUM_PATH: browser.path }),
   };
@@ -51,7 +54,7 @@ async function main() {
     ],
     { env, timeoutMs: 4 * HOUR_MS },
   );
-  process.stdout.write(`pictures: ${path.relative(process.cwd(), env.DEMO_PICTURES)}\n`);
+  if (!values.readme) process.stdout.write(`pictures: ${path.relative(process.cwd(), env.DEMO_PICTURES)}\n`);
   if (values.video) process.stdout.write('films: test-results/demos/films\n');
   return ended.code === 0 && !ended.timedOut ? 0 : 1;
 }

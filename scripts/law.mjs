@@ -128,6 +128,12 @@ const listed = [
     packages: ['valibot'],
     pure: true,
   },
+  // The driver of demos runs in Node, and reaches the page only through a browser.
+  {
+    path: 'src/playwright/',
+    may: [BASE, MODEL, SCENARIO, 'src/cli/page-server.ts', 'src/package/window.ts'],
+    packages: ['node:*', 'playwright-core'],
+  },
   {
     path: 'src/cli/',
     may: [

@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { Demo } from '../../src/playwright/index.ts';
 import { expect } from '../helpers.ts';
 import { unreadable } from '../unreadable.ts';
 
@@ -10,13 +10,13 @@ const SCREENS = [
 ];
 
 /** The story view as it stands, on each screen and in both themes: nothing may scroll, overlap or be cut. `name` begins the files. */
-export async function onAllScreens(page: Page, name: string): Promise<void> {
+export async function onAllScreens(demo: Demo, name: string): Promise<void> {
+  const { page } = demo;
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   for (const size of SCREENS) {
-    await page.setViewportSize(size);
-    for (const colorScheme of ['dark', 'light'] as const) {
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-      await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
-      await page.screenshot({ path: `${name}-${size.width}-${colorScheme}.jpg` });
+    for (const theme of ['dark', 'light'] as const) {
+      await demo.show({ size, theme });
+      await demo.picture(`${name}-${size.width}-${theme}.jpg`);
     }
     const scrolls = await page.evaluate(() =>
       [...document.querySelectorAll('html, main *')]

@@ -1,0 +1,96 @@
+import { openDemo } from '../src/playwright/index.ts';
+import { expect, test } from './helpers.ts';
+
+/** The driver on a page that it is given. `scripts/pack.test.mjs` has it start its own browser and server, and record. */
+const QUICKLY = { url: './', pace: 0, rate: 5, timeout: '1m' } as const;
+
+test('the driver clicks the verbs under a visible pointer, and stops at exact moments', async ({ page }) => {
+  const demo = await openDemo('first-light', { ...QUICKLY, page, at: '2s', theme: 'dark' });
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await demo.caption('Watch [[region:2|this one]].');
+  expect(await demo.sentence()).toBe('Watch this one.');
+
+  expect(await demo.split({ region: 2, wait: false })).toMatch(/^You .*split Region 2/);
+  const tip = await page.locator('[data-pointer]').boundingBox();
+  const under = await page.evaluate(
+    (at) => document.elementFromPoint(at?.x ?? 0, at?.y ?? 0)?.closest('button')?.textContent,
+    tip,
+  );
+  expect(under).toMatch(/^Split/);
+  expect(await demo.raftide.moment()).toMatchObject({ at: 2_000_000, playing: false });
+
+  expect(await demo.waitFor('leader region=7')).toContain('Region 7');
+  const { at } = await demo.raftide.moment();
+  await demo.seek('2s');
+  expect(await demo.raftide.runUntil('leader region=7')).toMatchObject({ value: { at } });
+
+  await demo.seek('4s');
+  await demo.play('250ms');
+  const closing = await demo.moveLeader({ region: 1, store: 2 });
+  expect(closing).toMatch(/^You moved .*\. .*\d ms/);
+  expect(await demo.sentence()).toBe(closing);
+  await demo.choose('store:3', /^Kill/, { wait: false });
+  expect(await demo.waitForSentence('store 3')).toMatch(/^You /);
+  expect(await demo.raftide.commands()).toEqual([
+    { at: 2, action: 'splitRegion region=2' },
+    { at: 4.25, action: 'transferLeader region=1 store=2' },
+    { at: expect.any(Number), action: 'kill process=store-3' },
+  ]);
+  expect(await page.evaluate(() => localStorage.getItem('raftide.theme'))).toBeNull();
+});
+
+test('in the instruments the driver uses menus and the palette', async ({ page }) => {
+  const demo = await openDemo('#/first-light?t=2s&look=instruments', { ...QUICKLY, page });
+  await demo.caption('Mine.');
+  expect(await demo.sentence()).toBe('Mine.');
+  await demo.merge({ region: 2, wait: false });
+  await demo.killCapture({ capture: 'capture-b', wait: false });
+  await demo.do('put key=a value=b', { wait: false });
+  expect((await demo.raftide.commands()).slice(0, 3).map(({ action }) => action)).toEqual([
+    'mergeRegion region=2 target=3',
+    'kill process=capture-b',
+    'put key=a value=b',
+  ]);
+  await expect(demo.split()).rejects.toThrow('split: the instruments have no button for it');
+  await demo.show({ look: 'story' });
+  await demo.select('store:2');
+  await demo.show({ view: 'inspector' });
+  await expect(page.locator('.story-drawer')).toContainText('Store 2');
+});
+
+test('a mistake in a demo is one line, and the demo can go on', async ({ page }) => {
+  const demo = await openDemo('first-light', { ...QUICKLY, page, at: '2s' });
+  const mistakes: [() => Promise<unknown>, RegExp][] = [
+    [
+      () => demo.open('first-lihgt'),
+      /^open: there is no story "first-lihgt" \(did you mean first-light\?\)$/,
+    ],
+    [() => demo.open({ v: 1, id: 'mine', sed: 3 }), /^open: .*sed.*$/],
+    [() => demo.select('store-1'), /^select: "store-1" names nothing \(did you mean store:1.*$/],
+    [() => demo.split({ region: 99 }), /^split: "region:99" names nothing.*$/],
+    [() => demo.moveLeader({ region: 1, store: 1 }), /^moveLeader: refused: .*lead.*$/],
+    [
+      () => demo.choose('store:1', 'Explode'),
+      /^choose: store:1 does not offer "Explode"; it offers: .*Kill.*$/,
+    ],
+    [() => demo.do('kil process=store-1'), /^do: .*did you mean kill.*$/],
+    [() => demo.do('restart process=store-1'), /^do: .*store-1.*$/],
+    [() => demo.seek(2 as never), /^seek: expected a time with a unit, such as "1.5s", got 2$/],
+    [() => demo.waitFor('leeder'), /^waitFor "leeder": .*$/],
+    [() => demo.show({ theme: 'blue' as never }), /^theme: expected one of system, light, dark, contrast.*$/],
+    [() => demo.record('talk.avi'), /^record: expected a file that ends in .mp4.*$/],
+  ];
+  for (const [mistake, line] of mistakes) await expect(mistake()).rejects.toThrow(line);
+  expect(await demo.raftide.moment()).toMatchObject({ at: 2_000_000 });
+
+  await demo.open({ v: 1, id: 'short', untilUs: '300ms' });
+  await expect(demo.killCapture()).rejects.toThrow('killCapture: refused: none here');
+  await expect(demo.waitFor('violation')).rejects.toThrow('The run ended before that happened.');
+  await expect(demo.waitForSentence('never')).rejects.toThrow(/: the run has stopped; the page says ".*"$/);
+
+  const hasty = await openDemo('first-light', { page, pace: 0, rate: 0.001, timeout: '300ms' });
+  await expect(hasty.waitFor('violation')).rejects.toThrow(
+    /: not within the timeout of 0.3 s; the run is at/,
+  );
+  await expect(hasty.waitForSentence('never')).rejects.toThrow('not within 0.3 s');
+});

@@ -1,0 +1,40 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { listen } from './serve.ts';
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.css': 'text/css',
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript',
+  '.json': 'application/json',
+  '.svg': 'image/svg+xml',
+  '.wasm': 'application/wasm',
+  '.webmanifest': 'application/manifest+json',
+  '.woff2': 'font/woff2',
+};
+
+/** Serves the built page in `folder` to this machine. */
+export function listenWithPage(folder: string, port: number): ReturnType<typeof listen> {
+  const files = filesIn(folder);
+  return listen(port, ({ url = '/' }, response) => {
+    const [asked = '/'] = url.split('?');
+    // The page mends a link whose `#` somebody has escaped.
+    const name = asked === '/' || asked.startsWith('/%23') ? '/index.html' : asked;
+    const body = files.get(name);
+    response.writeHead(body === undefined ? 404 : 200, {
+      'content-type': TYPES[path.extname(name)] ?? 'text/plain; charset=utf-8',
+      'cache-control': 'no-cache',
+    });
+    response.end(body);
+  });
+}
+
+/** Read at the start, so no request ever names a file on the disk. */
+function filesIn(folder: string): ReadonlyMap<string, Uint8Array> {
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => path.extname(name) !== '',
+  );
+  return new Map(
+    names.map((name) => [`/${name.replaceAll(path.sep, '/')}`, readFileSync(path.join(folder, name))]),
+  );
+}

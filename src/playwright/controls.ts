@@ -1,0 +1,157 @@
+import type { Locator, Page } from 'playwright-core';
+import type { Action } from '../model/command.ts';
+import type { EntityRef } from '../model/frame.ts';
+import { didYouMean } from '../scenario/nearest.ts';
+import { DemoError, firstLine } from './errors.ts';
+import type { Pointer } from './pointer.ts';
+import type { RemoteApi } from './remote.ts';
+
+/** Something that carries out an action when it is clicked. */
+export interface Offer {
+  readonly element: Locator;
+  readonly words: string;
+  /** Null where something has to be typed first, or nothing can be done. */
+  readonly action: Action | null;
+  /** '' when it can be clicked, else why not. */
+  readonly impossible: string;
+}
+
+/** Finds and works the page's controls by their `data-` attributes, which are the same in every language. */
+export class Controls {
+  constructor(
+    private readonly page: Page,
+    private readonly raftide: RemoteApi,
+    private readonly pointer: Pointer,
+    private readonly timeoutMs: number,
+  ) {}
+
+  /** Resolves when the engine has answered, and the page has painted that. */
+  async settle(): Promise<void> {
+    await this.raftide.idle();
+    await this.page.evaluate(async () => {
+      await document.fonts.ready;
+      await new Promise(requestAnimationFrame);
+      await new Promise(requestAnimationFrame);
+    });
+  }
+
+  async isStoryView(): Promise<boolean> {
+    return (await this.page.locator('[data-view="story"]').count()) > 0;
+  }
+
+  async click(step: string, target: Locator, button: 'left' | 'right' = 'left'): Promise<void> {
+    try {
+      await this.pointer.click(target, button);
+    } catch (error) {
+      throw new DemoError(`${step}: it is hidden or covered, so it cannot be clicked (${firstLine(error)})`);
+    }
+  }
+
+  async select(step: string, ref: EntityRef): Promise<void> {
+    const thing = await this.thing(step, ref);
+    // A second click would open its menu.
+    if ((await thing.getAttribute('aria-pressed')) !== 'true') await this.click(step, thing);
+    await this.settle();
+  }
+
+  async verb(id: string): Promise<Offer> {
+    const element = this.page.locator(`[data-verb="${id}"]`);
+    const { title, action } = await element.evaluate((button: HTMLElement) => ({
+      title: button.title,
+      action: button.dataset['action'] ?? 'null',
+    }));
+    return { element, words: id, action: JSON.parse(action) as Action | null, impossible: title };
+  }
+
+  /** Opens the menu of a thing with a right click. */
+  async menu(step: string, ref: EntityRef): Promise<readonly Offer[]> {
+    await this.click(step, await this.thing(step, ref), 'right');
+    const items = this.page.getByRole('menuitem');
+    await items
+      .first()
+      .waitFor({ timeout: this.timeoutMs })
+      .catch(() => Promise.reject(new DemoError(`${step}: ${ref} has no menu in this view`)));
+    const read = await items.evaluateAll((all: HTMLElement[]) =>
+      all.map((item) => ({
+        words: item.firstChild?.textContent ?? '',
+        action: item.dataset['action'] ?? 'null',
+        impossible: item.querySelector('span')?.textContent ?? '',
+      })),
+    );
+    return read.map((item, i) => ({
+      ...item,
+      element: items.nth(i),
+      action: JSON.parse(item.action) as Action | null,
+    }));
+  }
+
+  async closeMenu(): Promise<void> {
+    const menu = this.page.getByRole('menu');
+    if ((await menu.count()) === 0) return;
+    await menu.press('Escape');
+    await menu.waitFor({ state: 'detached', timeout: this.timeoutMs });
+  }
+
+  async typeIntoPalette(text: string): Promise<void> {
+    await this.closeMenu();
+    await this.page.keyboard.press('ControlOrMeta+k');
+    await this.page.locator('[cmdk-input]:focus').waitFor({ timeout: this.timeoutMs });
+    await this.pointer.type(text);
+  }
+
+  /** Does `gesture`, and waits until the run has one more command or the page says why not. The run then stands at that command. */
+  async command(step: string, gesture: () => Promise<void>): Promise<void> {
+    const before = (await this.raftide.commands()).map((command) => JSON.stringify(command));
+    const told = await this.page
+      .locator('[data-toast]')
+      .evaluateAll((all: HTMLElement[]) => all.map(({ dataset }) => dataset['toast']));
+    await gesture();
+    const answer = await this.page.evaluate(
+      async ({ known, toasts, timeoutMs }) => {
+        for (const end = performance.now() + timeoutMs; performance.now() < end;) {
+          const left = [...known];
+          for (const command of await window.raftide.commands()) {
+            const i = left.indexOf(JSON.stringify(command));
+            // A click in the story view starts the run.
+            if (i < 0) return window.raftide.pause().then(() => command.at);
+            left.splice(i, 1);
+          }
+          for (const toast of document.querySelectorAll<HTMLElement>('[data-toast]'))
+            if (!toasts.includes(toast.dataset['toast'])) return toast.textContent;
+          await new Promise(requestAnimationFrame);
+        }
+        return `the page did not answer within ${timeoutMs / 1_000} s`;
+      },
+      { known: before, toasts: told, timeoutMs: this.timeoutMs },
+    );
+    if (typeof answer === 'string') throw new DemoError(`${step}: ${answer}`);
+    await this.raftide.seek(answer);
+  }
+
+  private async thing(step: string, ref: EntityRef): Promise<Locator> {
+    await this.closeMenu();
+    await this.settle();
+    const things = this.page.locator('[data-ref]:visible');
+    const drawn = await things.evaluateAll((all) => all.map((each) => each.getAttribute('data-ref') ?? ''));
+    const name = [ref, ...(await this.standIns(ref))].find((each) => drawn.includes(each));
+    if (name !== undefined) return this.page.locator(`[data-ref=${JSON.stringify(name)}]:visible`).first();
+    if ((await this.raftide.inspect(ref)) !== null)
+      throw new DemoError(`${step}: ${ref} is not drawn in this view, so it cannot be clicked`);
+    const hint =
+      didYouMean(ref, [...new Set(drawn)]) || ` (a reference looks like ${drawn[0] ?? 'region:3'})`;
+    throw new DemoError(`${step}: ${JSON.stringify(ref)} names nothing${hint}`);
+  }
+
+  /** The two looks name captures differently, and the cluster map has a Region only as its replicas. */
+  private async standIns(ref: EntityRef): Promise<readonly EntityRef[]> {
+    const [kind, id = ''] = ref.split(':');
+    const frame = await this.raftide.frame();
+    if (kind === 'region') {
+      const region = frame?.regions.find((row) => String(row.id) === id);
+      return region === undefined ? [] : [region.leader, ...region.stores].map((at) => `peer:${id}@${at}`);
+    }
+    if (kind !== 'process' && kind !== 'capture') return [];
+    const store = frame?.stores.find(({ process }) => process === id);
+    return [`process:${id}`, `capture:${id}`, ...(store === undefined ? [] : [`store:${store.id}`])];
+  }
+}

@@ -1,0 +1,329 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Page } from 'playwright-core';
+import type { Action } from '../model/command.ts';
+import type { Condition } from '../model/condition.ts';
+import type { EntityRef } from '../model/frame.ts';
+import type { Showing } from '../model/page-api.ts';
+import { formatMoment } from '../model/time.ts';
+import { formatAction } from '../scenario/actions/index.ts';
+import { parseAction, parseActionObject } from '../scenario/actions/parse-action.ts';
+import { libraryList } from '../scenario/library/index.ts';
+import { didYouMean } from '../scenario/nearest.ts';
+import { Controls } from './controls.ts';
+import type { Offer } from './controls.ts';
+import { DemoError, microseconds, positive, valueOf } from './errors.ts';
+import { Pointer } from './pointer.ts';
+import { startRecording } from './recorder.ts';
+import type { Recording, VideoOptions } from './recorder.ts';
+import { remoteApi } from './remote.ts';
+import type { RemoteApi } from './remote.ts';
+import type { Launched } from './launch.ts';
+
+/** How long an audience gets for a sentence. */
+const READING_MS = { first: 800, perLetter: 35 };
+
+export interface Appearance extends Omit<Showing, 'caption'> {
+  /** Of the page, in CSS pixels. */
+  readonly size?: { readonly width: number; readonly height: number };
+}
+
+export interface ActionOptions {
+  /** By default the run plays until the page has measured what the action cost. With `false` it stands at the action. */
+  readonly wait?: boolean;
+}
+
+/** Drives one page. Between two steps the run stands still, so a script gives the same run on a fast machine and a slow one. */
+export class Demo {
+  readonly page: Page;
+  /** For what needs no pointer: `await demo.raftide.report()`. */
+  readonly raftide: RemoteApi;
+  private readonly controls: Controls;
+  private recording: Recording | null = null;
+
+  /** `openDemo` makes it. */
+  constructor(
+    private readonly launched: Launched,
+    private readonly pace: number,
+    private readonly timeoutMs: number,
+  ) {
+    this.page = launched.page;
+    this.raftide = remoteApi(this.page);
+    const pointer = new Pointer(this.page, pace, timeoutMs);
+    this.controls = new Controls(this.page, this.raftide, pointer, timeoutMs);
+  }
+
+  /* ---- what is shown ------------------------------------------------------------------------------------ */
+
+  /** Opens a story by its id, a link or a document, at the story's own speed. */
+  async open(run: string | object): Promise<void> {
+    const loaded = await this.raftide.load(run);
+    if (!loaded.ok && typeof run === 'string' && /^[\w -]*$/.test(run)) {
+      const ids = libraryList().map(({ id }) => id);
+      throw new DemoError(
+        `open: there is no story "${run}"${didYouMean(run, ids) || ' (raftide list has all)'}`,
+      );
+    }
+    valueOf('open', loaded);
+    await this.controls.settle();
+  }
+
+  async show({ size, ...wanted }: Appearance): Promise<void> {
+    if (size !== undefined) {
+      if (this.recording !== null) throw new DemoError('size: it cannot change during a recording');
+      const [width, height] = [positive('size.width', size.width), positive('size.height', size.height)];
+      await this.page.setViewportSize({ width: Math.ceil(width), height: Math.ceil(height) });
+    }
+    const shown = await this.raftide.show(wanted);
+    if (!shown.ok) throw new DemoError(shown.error);
+    // The instruments are fetched when they are first shown.
+    if (wanted.look === 'instruments')
+      await this.page
+        .locator('[data-caption]:not([data-view="story"] *)')
+        .waitFor({ timeout: this.timeoutMs });
+    await this.controls.settle();
+  }
+
+  /** Shows your words in place of the page's sentence, until the next action or `null`, and leaves time to read them. */
+  async caption(words: string | null): Promise<void> {
+    const shown = await this.raftide.show({ caption: words });
+    if (!shown.ok) throw new DemoError(shown.error);
+    if (words !== null) await this.read(words);
+  }
+
+  /** The sentence on the page. */
+  async sentence(): Promise<string> {
+    await this.controls.settle();
+    return (await this.page.locator('[data-caption]').first().textContent()) ?? '';
+  }
+
+  /* ---- acting: each answers with the page's sentence ---------------------------------------------------------- */
+
+  /** Without a Region, these three take the one that the button names. */
+  split({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
+    return this.verb('split', 'split', refs('region', region), { do: 'splitRegion', region }, options);
+  }
+
+  /** Into its right neighbour; the last Region goes into its left one. */
+  merge({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
+    return this.verb('merge', 'merge', refs('region', region), { do: 'mergeRegion', region }, options);
+  }
+
+  moveLeader({
+    region,
+    store,
+    ...options
+  }: ActionOptions & { readonly region?: number; readonly store?: number } = {}): Promise<string> {
+    const things =
+      region === undefined || store === undefined
+        ? [...refs('region', region), ...refs('store', store)]
+        : [`peer:${region}@${store}`];
+    return this.verb('moveLeader', 'move', things, { do: 'transferLeader', region, store }, options);
+  }
+
+  /** A capture is named like `capture-a`. */
+  killCapture({ capture, ...options }: ActionOptions & { readonly capture?: string } = {}): Promise<string> {
+    return this.verb(
+      'killCapture',
+      'kill',
+      refs('capture', capture),
+      { do: 'kill', process: capture },
+      options,
+    );
+  }
+
+  /** Opens the menu of a thing, and clicks the first action that has these words. */
+  async choose(ref: EntityRef, words: string | RegExp, options: ActionOptions = {}): Promise<string> {
+    await this.raftide.pause();
+    const offers = (await this.controls.menu('choose', ref)).filter(({ action }) => action !== null);
+    const offer = offers.find((each) => contains(each.words, words));
+    if (offer !== undefined) return this.take('choose', offer, options);
+    await this.controls.closeMenu();
+    const all = offers.map((each) => each.words).join('; ') || 'no action';
+    throw new DemoError(`choose: ${ref} does not offer ${quoted(words)}; it offers: ${all}`);
+  }
+
+  /** Types any action into the palette: `'kill process=store-1'`, or the same as an object. */
+  async do(action: string | Action, options: ActionOptions = {}): Promise<string> {
+    const parsed = valueOf(
+      'do',
+      typeof action === 'string' ? parseAction(action) : parseActionObject(action),
+    );
+    await this.raftide.pause();
+    return this.act('do', () => this.controls.typeIntoPalette(formatAction(parsed)), options);
+  }
+
+  /** Clicks a thing, such as `region:3` or `store:1`. */
+  select(ref: EntityRef): Promise<void> {
+    return this.controls.select('select', ref);
+  }
+
+  /* ---- time ------------------------------------------------------------------------------------------------- */
+
+  /** Jumps to a moment of the run, such as `'12.5s'`. */
+  async seek(at: string): Promise<void> {
+    const us = microseconds('seek', at);
+    const there = valueOf('seek', await this.raftide.seek(us / 1e6));
+    if (there.at < us) throw new DemoError(`seek: the run ends at ${formatMoment(there.at)}, before ${at}`);
+    await this.controls.settle();
+  }
+
+  /** Plays for a span of simulated time. */
+  async play(span: string): Promise<void> {
+    const us = microseconds('play', span);
+    await this.playUntil('play', ((await this.raftide.moment()).at + us) / 1e6);
+  }
+
+  /** Plays up to an event, such as `'leader region=3'` or `'log split'`, and answers with its words. */
+  waitFor(condition: Condition): Promise<string> {
+    return this.playUntil(`waitFor ${JSON.stringify(condition)}`, condition);
+  }
+
+  /** Plays until the page's sentence has these words, and answers with all of it. The run stops within a frame of that. */
+  async waitForSentence(words: string | RegExp): Promise<string> {
+    await this.caption(null);
+    const { sentence, why } = await this.page.evaluate(
+      async ({ wanted, timeoutMs }) => {
+        const read = () => document.querySelector('[data-caption]')?.textContent ?? '';
+        const isThere = () =>
+          typeof wanted === 'string' ? read().includes(wanted) : read().search(wanted) >= 0;
+        const end = performance.now() + timeoutMs;
+        await new Promise(requestAnimationFrame);
+        if (!isThere()) await window.raftide.play();
+        while (!isThere() && performance.now() < end && (await window.raftide.moment()).playing)
+          await new Promise(requestAnimationFrame);
+        const seen = isThere() ? read() : null;
+        const { playing } = await window.raftide.moment();
+        await window.raftide.pause();
+        await new Promise(requestAnimationFrame);
+        if (seen !== null || isThere()) return { sentence: seen ?? read(), why: null };
+        return {
+          sentence: read(),
+          why: playing ? `not within ${timeoutMs / 1_000} s` : 'the run has stopped',
+        };
+      },
+      { wanted: words, timeoutMs: this.timeoutMs },
+    );
+    if (why !== null)
+      throw new DemoError(`waitForSentence ${quoted(words)}: ${why}; the page says "${sentence}"`);
+    return sentence;
+  }
+
+  /** Leaves the picture standing, for a span of the audience's time. */
+  async hold(span: string): Promise<void> {
+    await sleep((microseconds('hold', span) / 1_000) * this.pace);
+  }
+
+  /* ---- what is kept ----------------------------------------------------------------------------------------- */
+
+  /** Writes a `.png` or `.jpg`. */
+  async picture(file: string): Promise<void> {
+    if (!/\.(png|jpe?g)$/.test(file))
+      throw new DemoError(`picture: expected a file that ends in .png or .jpg, got ${file}`);
+    await this.controls.settle();
+    await this.page.screenshot({ path: file, timeout: this.timeoutMs });
+  }
+
+  /** Starts an `.mp4`, `.webm`, `.gif` or `.webp`. `stopRecording` or `close` writes it. Needs ffmpeg. */
+  async record(file: string, options: VideoOptions = {}): Promise<void> {
+    if (this.recording !== null)
+      throw new DemoError('record: a recording is running; call stopRecording first');
+    await this.controls.settle();
+    this.recording = await startRecording(this.page, file, options);
+  }
+
+  async stopRecording(): Promise<void> {
+    const { recording } = this;
+    this.recording = null;
+    await recording?.stop();
+  }
+
+  /** Writes the video, and ends the browser and the server if the demo started them. */
+  async close(): Promise<void> {
+    try {
+      await this.stopRecording();
+    } finally {
+      await this.launched.close();
+    }
+  }
+
+  /** The story view has a button for each verb. The instruments have the same actions in a thing's menu. */
+  private async verb(
+    step: string,
+    id: string,
+    things: readonly EntityRef[],
+    wanted: Readonly<Record<string, unknown>>,
+    options: ActionOptions,
+  ): Promise<string> {
+    const isWanted = ({ action }: Offer) =>
+      action !== null &&
+      Object.entries(wanted).every(
+        ([name, value]) => value === undefined || Reflect.get(action, name) === value,
+      );
+    await this.raftide.pause();
+    await this.controls.closeMenu();
+    if (await this.controls.isStoryView()) {
+      for (const ref of things) await this.controls.select(step, ref);
+      await this.controls.settle();
+      const button = await this.controls.verb(id);
+      if (button.action === null || isWanted(button)) return this.take(step, button, options);
+      // The button has chosen another target, and the menu knows why.
+    }
+    const [ref] = things;
+    if (ref === undefined)
+      throw new DemoError(`${step}: the instruments have no button for it, so name the Region or capture`);
+    const offers = (await this.controls.menu(step, ref)).filter(isWanted);
+    const offer = offers.find(({ impossible }) => impossible === '') ?? offers[0];
+    if (offer !== undefined) return this.take(step, offer, options);
+    await this.controls.closeMenu();
+    throw new DemoError(`${step}: ${ref} does not offer it now`);
+  }
+
+  private async take(step: string, { element, impossible }: Offer, options: ActionOptions): Promise<string> {
+    if (impossible === '') return this.act(step, () => this.controls.click(step, element), options);
+    await this.controls.closeMenu();
+    throw new DemoError(`${step}: refused: ${impossible}`);
+  }
+
+  private async act(
+    step: string,
+    gesture: () => Promise<void>,
+    { wait = true }: ActionOptions,
+  ): Promise<string> {
+    await this.controls.command(step, gesture);
+    await this.caption(null);
+    if (!wait) return this.sentence();
+    const sentence = await this.playUntil(step, 'outcome');
+    await this.read(sentence);
+    return sentence;
+  }
+
+  private async playUntil(step: string, goal: Condition | number): Promise<string> {
+    let isLate = false;
+    // Repeated, because a pause has no effect on a run that has not begun to play.
+    const timer = setInterval(() => {
+      isLate = true;
+      this.raftide.pause().catch(() => undefined);
+    }, this.timeoutMs);
+    const done = await this.raftide.playUntil(goal).finally(() => clearInterval(timer));
+    if (isLate && !done.ok) {
+      const at = formatMoment((await this.raftide.moment()).at);
+      throw new DemoError(
+        `${step}: not within the timeout of ${this.timeoutMs / 1_000} s; the run is at ${at}`,
+      );
+    }
+    return valueOf(step, done).met;
+  }
+
+  private async read(words: string): Promise<void> {
+    await this.controls.settle();
+    await sleep((READING_MS.first + READING_MS.perLetter * words.length) * this.pace);
+  }
+}
+
+const refs = (kind: string, id: number | string | undefined) => (id === undefined ? [] : [`${kind}:${id}`]);
+
+const quoted = (words: string | RegExp) =>
+  typeof words === 'string' ? JSON.stringify(words) : String(words);
+
+const contains = (text: string, words: string | RegExp) =>
+  typeof words === 'string' ? text.toLowerCase().includes(words.toLowerCase()) : text.search(words) >= 0;

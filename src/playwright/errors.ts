@@ -1,0 +1,31 @@
+import type { Result } from '../base/result.ts';
+import { parseDuration } from '../model/time.ts';
+
+/** A mistake in a demo, or a program that it lacks. Its message is one line. */
+export class DemoError extends Error {
+  override readonly name = 'DemoError';
+}
+
+export function valueOf<T>(step: string, result: Result<T>): T {
+  if (!result.ok) throw new DemoError(`${step}: ${result.error}`);
+  return result.value;
+}
+
+/** Playwright's messages go on with a log of its calls. */
+export function firstLine(error: unknown): string {
+  return (error instanceof Error ? error.message : String(error)).trim().split('\n', 1)[0] ?? '';
+}
+
+/** A bare number is refused: documents would read it as microseconds, the page as seconds and Playwright as milliseconds. */
+export function microseconds(step: string, time: unknown): number {
+  const us = typeof time === 'string' && /[^\d\s.,]/.test(time) ? parseDuration(time) : null;
+  if (us === null)
+    throw new DemoError(`${step}: expected a time with a unit, such as "1.5s", got ${JSON.stringify(time)}`);
+  return us;
+}
+
+export function positive(name: string, value: number): number {
+  if (!(Number.isFinite(value) && value > 0))
+    throw new DemoError(`${name}: expected a number above 0, got ${String(value)}`);
+  return value;
+}

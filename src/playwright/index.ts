@@ -1,0 +1,38 @@
+import { Demo } from './demo.ts';
+import type { Appearance } from './demo.ts';
+import { DemoError, microseconds } from './errors.ts';
+import { launchPage } from './launch.ts';
+import type { LaunchOptions } from './launch.ts';
+
+export type { ActionOptions, Appearance, Demo } from './demo.ts';
+export { DemoError } from './errors.ts';
+export type { VideoOptions } from './recorder.ts';
+export type { RemoteApi } from './remote.ts';
+
+export interface DemoOptions extends Appearance, LaunchOptions {
+  /** The moment to start at, such as `'3s'`. Default: that of the link, else the beginning. */
+  readonly at?: string;
+  /** Multiplies the time that the pointer takes, and all pauses for the audience. With 0 there are none. Default: 1. */
+  readonly pace?: number;
+  /** The longest that one step may wait, in real time. Default: `'2m'`. */
+  readonly timeout?: string;
+}
+
+/** Opens a story, a link or a document in a browser, paused. Default: the story view at 1440 × 900. */
+export async function openDemo(run: string | object, options: DemoOptions = {}): Promise<Demo> {
+  const { at, pace = 1, timeout = '2m', url: _url, page: _page, headed: _headed, ...appearance } = options;
+  if (!(Number.isFinite(pace) && pace >= 0))
+    throw new DemoError(`pace: expected a number from 0 on, got ${String(pace)}`);
+  const timeoutMs = microseconds('timeout', timeout) / 1_000;
+  const demo = new Demo(await launchPage(options, { width: 1440, height: 900 }), pace, timeoutMs);
+  try {
+    await demo.open(run);
+    if (at !== undefined) await demo.seek(at);
+    const asksForInstruments = typeof run === 'string' && /[?&]look=instruments\b/.test(run);
+    await demo.show({ look: asksForInstruments ? 'instruments' : 'story', ...appearance });
+    return demo;
+  } catch (error) {
+    await demo.close();
+    throw error;
+  }
+}

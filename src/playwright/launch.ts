@@ -1,0 +1,102 @@
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type * as Playwright from 'playwright-core';
+import { listenWithPage } from '../cli/page-server.ts';
+import { browserPath } from './chromium.mjs';
+import { DemoError, firstLine } from './errors.ts';
+
+/** Required, not imported: a missing package must give our message, and a top-level `await` would shut out CommonJS projects. */
+function requirePlaywright(): typeof Playwright {
+  const require = createRequire(import.meta.url);
+  try {
+    require.resolve('playwright-core');
+  } catch {
+    const error = new DemoError(
+      'raftide/playwright needs Playwright: npm install --save-dev playwright-core',
+    );
+    // Its stack would only show Node's loader.
+    error.stack = String(error);
+    throw error;
+  }
+  return require('playwright-core') as typeof Playwright;
+}
+
+const { chromium } = requirePlaywright();
+
+export interface LaunchOptions {
+  /** Where Raftide is served. Default: what `page` shows, if that is Raftide; else the package's own page, on a free port. */
+  readonly url?: string;
+  /** A page of yours, which stays open after the demo. Default: a new Chromium. */
+  readonly page?: Playwright.Page;
+  /** Shows the browser's window. */
+  readonly headed?: boolean;
+}
+
+/** A browser page with Raftide on it. `close` ends only what was started for it. */
+export interface Launched {
+  readonly page: Playwright.Page;
+  close(): Promise<void>;
+}
+
+export async function launchPage(options: LaunchOptions, size: Playwright.ViewportSize): Promise<Launched> {
+  const started: { close(): void | Promise<void> }[] = [];
+  const close = async () => {
+    for (const each of started.splice(0)) await each.close();
+  };
+  try {
+    let { page, url } = options;
+    if (page === undefined) {
+      const browser = await launchChromium(options.headed ?? false);
+      started.push(browser);
+      // The service worker would fetch every file of the page during the demo.
+      page = await browser.newPage({ viewport: size, locale: 'en-US', serviceWorkers: 'block' });
+    }
+    if (url === undefined && !(await hasRaftide(page))) {
+      const served = await serveOwnPage();
+      started.push(served);
+      url = `http://127.0.0.1:${served.port}/`;
+    }
+    if (url !== undefined) await visit(page, url);
+    return { page, close };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+async function launchChromium(headed: boolean): Promise<Playwright.Browser> {
+  const executablePath = browserPath(chromium.executablePath(), headed);
+  try {
+    return await chromium.launch({
+      headless: !headed,
+      // Without a window, a GPU is emulated, which is slower than none.
+      args: headed ? [] : ['--disable-gpu'],
+      ...(executablePath === undefined ? {} : { executablePath }),
+    });
+  } catch (error) {
+    throw new DemoError(
+      `Chromium does not start (${firstLine(error)}): set CHROMIUM_PATH, or run npx playwright-core install chromium`,
+    );
+  }
+}
+
+async function serveOwnPage(): Promise<{ readonly port: number; close(): void }> {
+  const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'page');
+  if (!existsSync(folder)) throw new DemoError('url: required, since only an installed package has the page');
+  const served = await listenWithPage(folder, 0);
+  if ('problem' in served) throw new DemoError(`the page cannot be served: its port ${served.problem}`);
+  return served;
+}
+
+const hasRaftide = (page: Playwright.Page) => page.evaluate(() => typeof window.raftide?.load === 'function');
+
+async function visit(page: Playwright.Page, url: string): Promise<void> {
+  try {
+    await page.goto(url, { timeout: 120_000 });
+  } catch (error) {
+    throw new DemoError(`url: ${url} does not open (${firstLine(error)})`);
+  }
+  if (!(await hasRaftide(page))) throw new DemoError(`url: ${url} is not Raftide's page`);
+}

@@ -1,0 +1,69 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Locator, Page } from 'playwright-core';
+
+const GLIDE_MS = 550;
+/** Long enough to see what the page previews under the pointer. */
+const HOVER_MS = 250;
+const KEY_MS = 35;
+
+/** A mouse and a keyboard that an audience can follow. Pictures and videos do not show the real pointer, so the page draws one. */
+export class Pointer {
+  private at: { x: number; y: number } | null = null;
+
+  constructor(
+    private readonly page: Page,
+    private readonly pace: number,
+    private readonly timeoutMs: number,
+  ) {}
+
+  async click(target: Locator, button: 'left' | 'right' = 'left'): Promise<void> {
+    const timeout = this.timeoutMs;
+    await target.scrollIntoViewIfNeeded({ timeout });
+    const box = await target.boundingBox({ timeout });
+    // Right of the middle, where the pointer hides less of a label.
+    const position = { x: (box?.width ?? 0) * 0.75, y: (box?.height ?? 0) * 0.5 };
+    if (box !== null) await this.glideTo(box.x + position.x, box.y + position.y);
+    await target.click({ button, position, timeout });
+  }
+
+  async type(text: string): Promise<void> {
+    await this.page.keyboard.type(text, { delay: KEY_MS * this.pace });
+    await sleep(HOVER_MS * this.pace);
+    await this.page.keyboard.press('Enter');
+  }
+
+  private async glideTo(x: number, y: number): Promise<void> {
+    await this.page.evaluate(drawPointer);
+    const from = this.at ?? { x: x + 160, y: y - 120 };
+    const start = performance.now();
+    // By the clock, not in counted steps: a slow machine makes fewer of them.
+    for (let part = 0; part < 1;) {
+      part = this.pace === 0 ? 1 : Math.min(1, (performance.now() - start) / (GLIDE_MS * this.pace));
+      const eased = part * part * (3 - 2 * part);
+      await this.page.mouse.move(from.x + (x - from.x) * eased, from.y + (y - from.y) * eased);
+    }
+    this.at = { x, y };
+    await sleep(HOVER_MS * this.pace);
+  }
+}
+
+/** Runs in the page. */
+function drawPointer(): void {
+  if (document.querySelector('[data-pointer]') !== null) return;
+  const pointer = document.createElement('div');
+  pointer.dataset['pointer'] = '';
+  pointer.ariaHidden = 'true';
+  pointer.style.cssText = 'position:fixed;left:-99px;top:-99px;z-index:2147483647;pointer-events:none';
+  pointer.innerHTML = `<svg width="64" height="64" viewBox="-32 -32 64 64" style="position:absolute;left:-32px;top:-32px;max-width:none">
+    <circle r="24" fill="#f5a623" opacity="0"/>
+    <path d="M0 0v25l6-5.5 4.5 10 4.5-2-4.5-9.5h8z" fill="#111" stroke="#fff" stroke-width="2" stroke-linejoin="round"/></svg>`;
+  document.body.append(pointer);
+  const follow = ({ clientX, clientY }: PointerEvent) =>
+    Object.assign(pointer.style, { left: `${clientX}px`, top: `${clientY}px` });
+  const ripple = [
+    { opacity: 0.9, scale: 0.4 },
+    { opacity: 0, scale: 1.3 },
+  ];
+  window.addEventListener('pointermove', follow, true);
+  window.addEventListener('pointerdown', () => pointer.querySelector('circle')?.animate(ripple, 600), true);
+}
