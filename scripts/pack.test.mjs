@@ -1,11 +1,10 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   cpSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
-  readFileSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -15,13 +14,18 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
-import { root } from './sources.mjs';
+import { chromium } from '@playwright/test';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { ensureBrowser } from './browser.mjs';
+import { readSource, root } from './sources.mjs';
 
 const BUILD_MS = 600_000;
 const scratch = mkdtempSync(path.join(tmpdir(), 'raftide-pack-'));
 // Vitest sets it to `test`, with which React would be built for development.
+/** @type {NodeJS.ProcessEnv} */
 const env = { ...process.env, NODE_ENV: undefined };
+const lacksFfmpeg =
+  process.env.NEEDS_PROGRAMS === undefined && spawnSync('ffprobe', ['-version']).status !== 0;
 
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
@@ -32,6 +36,7 @@ function run(cwd, program, ...args) {
     env,
     encoding: 'utf8',
     stdio: 'pipe',
+    timeout: BUILD_MS,
     shell: process.platform === 'win32',
   });
 }
@@ -46,79 +51,174 @@ function checkout(name) {
   return folder;
 }
 
-/** @param {string} name @param {string} from */
-async function expectToWork(name, from) {
-  const folder = path.join(scratch, name);
-  mkdirSync(folder);
-  writeFileSync(path.join(folder, 'package.json'), '{ "type": "module" }');
-  run(folder, 'npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', from);
-  expect(readdirSync(path.join(folder, 'node_modules')).filter((each) => !each.startsWith('.'))).toEqual([
-    'raftide',
-  ]);
+function tarball() {
+  const folder = checkout('packed');
+  symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
+  const file = path.join(folder, run(folder, 'npm', 'pack', '--silent').trim());
+  expect(statSync(file).size).toBeLessThan(4_000_000);
+  return file;
+}
 
-  expect(run(folder, 'npx', '--no', 'raftide', 'run', 'first-light', '--until', '5s')).toContain(
-    'ok: every check held',
-  );
+function gitUrl() {
+  const folder = checkout('repository');
+  run(folder, 'git', 'init');
+  run(folder, 'git', 'add', '.');
+  const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.org'];
+  run(folder, 'git', ...author, 'commit', '--no-gpg-sign', '-qm', 'all');
+  return `git+${pathToFileURL(folder).href}`;
+}
 
-  const [, example] =
-    /```ts\n(.*?)```/s.exec(readFileSync(path.join(root, 'docs/interfaces.md'), 'utf8')) ?? [];
-  const typed = 'export const typed: 0 extends 1 & typeof engine.doc.workload ? never : true = true;';
-  writeFileSync(path.join(folder, 'mine.ts'), `${example}${typed}`);
-  run(
-    folder,
-    process.execPath,
-    path.join(root, 'node_modules/typescript/bin/tsc'),
-    '--strict',
-    '--module',
-    'nodenext',
-    'mine.ts',
-  );
-  expect(run(folder, process.execPath, 'mine.js')).toMatch(/^\d+ .*lead.*\nno promise was broken\n$/);
+/** The first program on a page of the docs. @param {string} page */
+const programIn = (page) => /```ts\n(.*?)```/s.exec(readSource(page))?.[1] ?? '';
 
-  const server = spawn(process.execPath, ['node_modules/raftide/scripts/bin.mjs'], {
-    cwd: folder,
-    env: { ...env, PORT: '0' },
-  });
+/** Runs a server on a free port while `visit` lasts. @param {string} folder @param {string} script @param {(address: string) => Promise<void>} visit */
+async function whileServed(folder, script, visit) {
+  const server = spawn(process.execPath, [script], { cwd: folder, env: { ...env, PORT: '0' } });
   try {
-    const [address = ''] = /http\S+/.exec(String(await once(server.stdout, 'data'))) ?? [];
-    const [, script = ''] = /src="(.*?\.js)"/.exec(await (await fetch(address)).text()) ?? [];
-    const answer = await fetch(new URL(script, address));
-    expect([answer.status, answer.headers.get('content-type')]).toEqual([200, 'text/javascript']);
-    for (const name of await (await fetch(`${address}files.json`)).json())
-      expect((await fetch(`${address}${name}`)).status, name).toBe(200);
-    expect((await fetch(`${address}main.js`)).status).toBe(404);
+    await visit(/http\S+/.exec(String(await once(server.stdout, 'data')))?.[0] ?? '');
   } finally {
     server.kill();
   }
 }
 
-test(
-  'installed from a tarball, it serves the page, runs headless and can be imported',
-  { timeout: BUILD_MS },
-  async () => {
-    const folder = checkout('packed');
-    symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
-    const tarball = path.join(folder, run(folder, 'npm', 'pack', '--silent').trim());
-    expect(statSync(tarball).size).toBeLessThan(4_000_000);
-    await expectToWork('from-tarball', tarball);
-  },
-);
+/** @type {string | undefined} */
+let executablePath;
+beforeAll(async () => {
+  const browser = await ensureBrowser();
+  if ('error' in browser) throw new Error(browser.error);
+  executablePath = env.CHROMIUM_PATH = browser.path;
+}, 2 * BUILD_MS);
 
-test('so it does from a git URL', { timeout: BUILD_MS }, async () => {
-  const folder = checkout('repository');
-  run(folder, 'git', 'init');
-  run(folder, 'git', 'add', '.');
-  run(
-    folder,
-    'git',
-    '-c',
-    'user.name=test',
-    '-c',
-    'user.email=test@example.org',
-    'commit',
-    '--no-gpg-sign',
-    '-qm',
-    'all',
-  );
-  await expectToWork('from-git', `git+${pathToFileURL(folder).href}`);
+// The tests of each are the steps of one user, in one folder.
+describe.each([
+  { from: 'a tarball', source: tarball },
+  { from: 'a git URL', source: gitUrl },
+])('installed from $from', { timeout: BUILD_MS }, ({ source }) => {
+  const folder = path.join(scratch, source.name);
+  const node = (/** @type {string[]} */ ...args) => run(folder, process.execPath, ...args);
+
+  beforeAll(() => {
+    mkdirSync(folder);
+    writeFileSync(path.join(folder, 'package.json'), '{ "type": "module" }');
+    run(folder, 'npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', source());
+  }, BUILD_MS);
+
+  test('it brings no other package, and its driver says that it needs Playwright', () => {
+    expect(readdirSync(path.join(folder, 'node_modules')).filter((each) => !each.startsWith('.'))).toEqual([
+      'raftide',
+    ]);
+    expect(node('-e', "import('raftide/playwright').catch((error) => console.log(error.stack))")).toBe(
+      'DemoError: raftide/playwright needs Playwright: npm install --save-dev playwright-core\n',
+    );
+  });
+
+  test('it runs headless, and serves the page', async () => {
+    expect(run(folder, 'npx', '--no', 'raftide', 'run', 'first-light', '--until', '5s')).toContain(
+      'ok: every check held',
+    );
+    await whileServed(folder, 'node_modules/raftide/scripts/bin.mjs', async (address) => {
+      const [, script = ''] = /src="(.*?\.js)"/.exec(await (await fetch(address)).text()) ?? [];
+      const answer = await fetch(new URL(script, address));
+      expect([answer.status, answer.headers.get('content-type')]).toEqual([200, 'text/javascript']);
+      for (const name of await (await fetch(`${address}files.json`)).json())
+        expect((await fetch(`${address}${name}`)).status, name).toBe(200);
+      expect((await fetch(`${address}main.js`)).status).toBe(404);
+    });
+  });
+
+  test('the examples and the programs in the docs compile strictly', () => {
+    for (const tool of ['playwright-core', '@types/node']) {
+      const link = path.join(folder, 'node_modules', tool);
+      mkdirSync(path.dirname(link), { recursive: true });
+      symlinkSync(path.join(root, 'node_modules', tool), link, 'junction');
+    }
+    cpSync(path.join(root, 'examples'), folder, { recursive: true });
+    const isTyped = (/** @type {string} */ value) =>
+      `export const typed: 0 extends 1 & typeof ${value} ? never : true = true;`;
+    writeFileSync(
+      path.join(folder, 'mine.ts'),
+      programIn('docs/interfaces.md') + isTyped('engine.doc.workload'),
+    );
+    writeFileSync(path.join(folder, 'demo.ts'), programIn('docs/demos.md') + isTyped('demo.page'));
+    const tsc = path.join(root, 'node_modules/typescript/bin/tsc');
+    const { stdout, status } = spawnSync(process.execPath, [tsc], { cwd: folder, encoding: 'utf8' });
+    expect({ stdout, status }).toEqual({ stdout: '', status: 0 });
+  });
+
+  test('the engine runs in a program', () => {
+    expect(node('mine.js')).toMatch(/^\d+ .*lead.*\nno promise was broken\n$/);
+  });
+
+  test('the sweep finds failures without its rule, and replays one', () => {
+    const said = node('sweep/sweep.js');
+    expect(said).toMatch(/^with the rule, 0 of 3 seeds fail\nwithout it, [1-3] of 3 seeds fail$/m);
+    expect(said).toMatch(/^seed \d, at [\d.]+ s: \S+/m);
+  });
+
+  test.skipIf(lacksFfmpeg)('the talk tells what each verb cost, and leaves a video that moves', () => {
+    expect(node('talk/talk.js', '--rehearse').split('\n')).toEqual([
+      expect.stringMatching(/^You split Region 2 in two\. \S/),
+      expect.stringMatching(/^You merged Region 4 into 5\. \S/),
+      expect.stringMatching(/^You moved the leader of Region 3 to store 1\. \S/),
+      expect.stringMatching(/^You killed capture B\. .* s behind\.$/),
+      'Every check held.',
+      '',
+    ]);
+    const probe = (/** @type {string} */ file) =>
+      run(
+        folder,
+        'ffprobe',
+        '-v',
+        'error',
+        '-show_entries',
+        'stream=codec_name,width,height',
+        '-of',
+        'csv=p=0',
+        file,
+      ).trim();
+    expect([probe('talk.mp4'), probe('talk.png')]).toEqual(['h264,1280,720', 'png,1280,720']);
+    // Of frames that look alike, `mpdecimate` keeps the first. A still video would have one or two.
+    const frames = run(
+      folder,
+      'ffmpeg',
+      '-v',
+      'error',
+      '-i',
+      'talk.mp4',
+      '-vf',
+      'mpdecimate',
+      '-f',
+      'framecrc',
+      '-',
+    );
+    expect(frames.match(/^0,/gm)?.length).toBeGreaterThanOrEqual(9);
+  });
+
+  test('the article steers its two runs, and quotes each', async () => {
+    const browser = await chromium.launch({
+      args: ['--disable-gpu'],
+      ...(executablePath === undefined ? {} : { executablePath }),
+    });
+    try {
+      await whileServed(folder, 'embed/serve.js', async (address) => {
+        const page = await browser.newPage({ viewport: { width: 1400, height: 1600 } });
+        page.setDefaultTimeout(BUILD_MS / 2);
+        await page.goto(address);
+        await page.getByRole('button', { name: 'Crash both' }).click();
+        await page.locator('output:not(:empty)').nth(1).waitFor();
+        const quoted = await page.locator('output').allTextContents();
+        expect(quoted).toEqual([
+          expect.stringMatching(/^You killed store 1\. .*waited/),
+          expect.stringMatching(/^You killed capture B\. .* s behind\.$/),
+        ]);
+        for (const [i, sentence] of quoted.entries()) {
+          const section = page.locator('section').nth(i);
+          await section.frameLocator('iframe').locator('[data-caption]', { hasText: sentence }).waitFor();
+          await section.locator('time', { hasText: /^(?!3\.0 )[\d.]+ s$/ }).waitFor();
+        }
+      });
+    } finally {
+      await browser.close();
+    }
+  });
 });

@@ -16,7 +16,7 @@ jobs:
         include:
           - script: test
           - script: test:long
-            programs: mariadb-server prometheus firefox-esr webkit2gtk-driver xvfb xauth
+            programs: mariadb-server prometheus firefox-esr webkit2gtk-driver xvfb xauth ffmpeg
     name: npm run ${{ matrix.script }}
     runs-on: ubuntu-latest
     # Debian packages every browser and server that the tests need. Node 20 is the oldest that we support.
