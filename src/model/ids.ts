@@ -19,3 +19,8 @@ export type AzId = string;
 export function clusterOf(process: ProcessId): ClusterName {
   return process.startsWith('r-') ? 'recovery' : 'upstream';
 }
+
+/** `capture-a` … `capture-z`, then `capture-27` … */
+export function captureProcess(index: number): ProcessId {
+  return index < 26 ? `capture-${String.fromCharCode(97 + index)}` : `capture-${index + 1}`;
+}

@@ -20,7 +20,7 @@ export function lossReason(
   if (direction.dead) return ['loss.connection-stalled'];
   if (item.fate === 'discarded') return ['loss.discarded'];
   if (to.health === 'down') {
-    scheduleBreak(world, direction, from, to, baseLatencyUs(net, to, from));
+    scheduleBreak(world, direction, from, to, baseLatencyUs(world.config, to, from));
     return ['loss.receiver-down'];
   }
   if (world.conditions.link(from.id, from.az, to.id, to.az).cut) {
@@ -30,7 +30,7 @@ export function lossReason(
   }
   if (item.fate === 'lost') {
     direction.dead = true;
-    scheduleBreak(world, direction, from, to, baseLatencyUs(net, to, from));
+    scheduleBreak(world, direction, from, to, baseLatencyUs(world.config, to, from));
     return ['loss.on-the-way'];
   }
   return null;
@@ -66,7 +66,7 @@ export function resetConnections(world: World, died: Process): void {
     const back = other.out.get(died.id);
     if (out === undefined && back === undefined) continue;
     // What it sent before it died still arrives; the reset comes behind it.
-    const resetAt = Math.max(out?.lastDueAt ?? 0, world.now + baseLatencyUs(world.config.net, died, other));
+    const resetAt = Math.max(out?.lastDueAt ?? 0, world.now + baseLatencyUs(world.config, died, other));
     back?.end();
     if (other.health !== 'down') world.pushLocal('disconnected', other, resetAt, died.id, null);
   }

@@ -14,7 +14,7 @@ import { asReceived, breakConnection, lossReason, onDisconnected, resetConnectio
 import type { Delivery, Item, LocalItem } from './item.ts';
 import { onDiskDone, onLaneDone, recallAside, serve } from './mailboxes.ts';
 import { mixEvent } from './mix-event.ts';
-import { arrivalAt, baseLatencyUs, Direction } from './network.ts';
+import { arrivalAt, baseLatencyUs, Direction, type ZoneLatencies } from './network.ts';
 import { Process } from './process.ts';
 import type { ProcessSpec } from './process.ts';
 import { Traffic } from './traffic.ts';
@@ -23,6 +23,8 @@ import { WorldContext } from './world-context.ts';
 export interface WorldConfig {
   readonly seed: number;
   readonly net: NetConfig;
+  /** Absent: all zones are `net.crossAzUs` apart. */
+  readonly zoneLatencies?: ZoneLatencies;
   readonly disk: DiskConfig;
 }
 
@@ -396,7 +398,7 @@ export class World {
     const to = asked.successor === null ? asked : this.process(asked.successor);
     const direction = this.direction(from, to);
     const condition = this.conditions.link(from.id, from.az, to.id, to.az);
-    const latency = baseLatencyUs(this.config.net, from, to);
+    const latency = baseLatencyUs(this.config, from, to);
     const dueAt = arrivalAt(this.config.net, direction, latency, condition, message.bytes, this.now);
     const lost = direction.rng.below(1_000_000) < condition.lossPpm;
     this.traffic.count(from.az, to.az, message.kind, message.bytes);

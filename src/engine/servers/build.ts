@@ -1,8 +1,9 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { AzId, ClusterName, RegionId } from '../../model/ids.ts';
-import type { RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
+import type { ClusterSpec, Distance, RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { whyNotCluster } from '../../scenario/document/validate-cluster.ts';
+import type { ZoneLatencies } from '../../sim/network.ts';
 import { World } from '../../sim/world.ts';
 import { addSecondDirection } from './bdr.ts';
 import { Builder } from './builder.ts';
@@ -31,7 +32,13 @@ import { part } from '../parts/index.ts';
 export function buildWorld(doc: ScenarioDoc): Result<World> {
   const problem = whyNotCluster(doc);
   if (problem !== null) return fail(problem);
-  const world = new World({ seed: doc.seed, net: doc.config.net, disk: doc.config.disk });
+  const { azs, distances } = doc.cluster;
+  const world = new World({
+    seed: doc.seed,
+    net: doc.config.net,
+    disk: doc.config.disk,
+    ...(distances === undefined ? {} : { zoneLatencies: latenciesOf(azs, distances) }),
+  });
   const builder = new Builder(doc, world);
   const { pd, splitKeys, regions, replicas, leaderAz, recovery } = doc.cluster;
   addCluster(builder, 'upstream', upstreamStores(doc), {
@@ -55,6 +62,18 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
     if (bdrMode === true) addSecondDirection(id, builder);
   const unbuilt = doc.cluster.streaming === undefined ? null : part('streaming').addStreams(builder);
   return unbuilt === null ? ok(world) : fail(unbuilt);
+}
+
+function latenciesOf(azs: ClusterSpec['azs'], distances: readonly Distance[]): ZoneLatencies {
+  const latencies = new Map(azs.map(({ id }) => [id, new Map<AzId, number>()]));
+  for (const {
+    between: [a = '', b = ''],
+    roundTripUs,
+  } of distances) {
+    latencies.get(a)?.set(b, Math.floor(roundTripUs / 2));
+    latencies.get(b)?.set(a, Math.floor(roundTripUs / 2));
+  }
+  return latencies;
 }
 
 interface ClusterPlan {

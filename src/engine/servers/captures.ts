@@ -1,6 +1,6 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { CaptureRow } from '../../model/frame.ts';
-import type { AzId, ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { type AzId, captureProcess, type ChangefeedId, type ProcessId } from '../../model/ids.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Process } from '../../sim/process.ts';
@@ -10,11 +10,6 @@ import type { CaptureOptions } from '../../systems/ticdc/options.ts';
 import type { Builder } from './builder.ts';
 import { etcdMembersOf, membersOf, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
 import { tablesOf } from './tables.ts';
-
-/** `capture-a` … `capture-z`, then `capture-27` … */
-function captureProcess(index: number): ProcessId {
-  return index < 26 ? `capture-${String.fromCharCode(97 + index)}` : `capture-${index + 1}`;
-}
 
 /** Created by the captures themselves when they start; the others are the conductor's business. */
 export function fromTheStart(changefeed: ScenarioDoc['cluster']['changefeeds'][number]): boolean {

@@ -41,6 +41,8 @@ export interface ScenarioDoc {
 
 export interface ClusterSpec {
   readonly azs: readonly { readonly id: string; readonly name: string }[];
+  /** Pairs of zones that are not `config.net.crossAzUs` apart; absent when there are none. */
+  readonly distances?: readonly Distance[];
   /**
    * Upstream stores, in id order; store ids are 1, 2, 3 … One with `learners` holds a learner of every Region and no voter, as
    * columnar replicas (TiFlash) do.
@@ -80,6 +82,13 @@ export interface ClusterSpec {
    * per table. It cannot follow from the commands, since a click would then change the past.
    */
   readonly tables?: readonly TableSpec[];
+}
+
+export interface Distance {
+  /** The ids of two zones, in any order. */
+  readonly between: readonly string[];
+  /** What ping reports. A message takes half of it. */
+  readonly roundTripUs: number;
 }
 
 export interface StoreSpec {

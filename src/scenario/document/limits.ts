@@ -8,6 +8,8 @@ import { US_PER_S } from '../../model/time.ts';
 export const LIMITS = {
   /** Zones are columns of the map: more do not fit on a screen. */
   azs: 9,
+  /** Beyond any path on Earth or by satellite. */
+  roundTripUs: 2 * US_PER_S,
   /** The page draws a card per store, and every store ticks its own clock, disk and endpoint. */
   stores: 100,
   /** Each Region costs replicas × (raft state + log + ticks); a thousand with three replicas stays interactive. */

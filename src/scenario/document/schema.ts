@@ -113,8 +113,14 @@ const changefeed = section({
   ),
 });
 
+const distance = section({
+  between: list(name, 2, 2),
+  roundTripUs: time(2, LIMITS.roundTripUs),
+});
+
 const cluster = section({
   azs: v.optional(list(section({ id: name, name: text(LIMITS.nameChars) }), LIMITS.azs, 1), () => [...c.azs]),
+  distances: v.exactOptional(list(distance, (LIMITS.azs * (LIMITS.azs - 1)) / 2)),
   stores: v.optional(list(store, LIMITS.stores, 1), () => [...c.stores]),
   splitKeys: v.optional(list(key, LIMITS.regions - 1), () => [...c.splitKeys]),
   regions: v.exactOptional(list(region, LIMITS.regions, 1)),

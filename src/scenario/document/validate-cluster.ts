@@ -13,7 +13,13 @@ export function expected(path: Path, what: string, got: unknown): string {
 
 /** What the cluster of a document lacks to be built, as one line; null when it can be. */
 export function whyNotCluster(doc: ScenarioDoc): string | null {
-  return validateCluster(doc) ?? validateRegions(doc) ?? validateTables(doc) ?? validateChangefeeds(doc);
+  return (
+    validateCluster(doc) ??
+    validateDistances(doc) ??
+    validateRegions(doc) ??
+    validateTables(doc) ??
+    validateChangefeeds(doc)
+  );
 }
 
 function validateCluster(doc: ScenarioDoc): string | null {
@@ -60,6 +66,18 @@ function validateCluster(doc: ScenarioDoc): string | null {
     validateAscending(['cluster', 'splitKeys'], cluster.splitKeys) ??
     validateAscending(['cluster', 'recovery', 'splitKeys'], cluster.recovery?.splitKeys ?? [])
   );
+}
+
+function validateDistances({ cluster: { azs, distances = [] } }: ScenarioDoc): string | null {
+  const zones = azs.map(({ id }) => id);
+  const twice = firstDuplicate(distances.map(({ between }) => between.toSorted().join(' ')));
+  for (const [i, { between }] of distances.entries()) {
+    const path = ['cluster', 'distances', i, 'between'];
+    if (between[0] === between[1] || between.some((az) => !zones.includes(az)))
+      return expected(path, `two different zones of ${zones.join(', ')}`, between);
+    if (i === twice) return expected(path, 'each pair of zones once', between);
+  }
+  return null;
 }
 
 function validateAscending(path: Path, keys: readonly string[]): string | null {
