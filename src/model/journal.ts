@@ -73,6 +73,8 @@ export interface JournalWindow {
   readonly keptFrom: SimTime;
   /** The slowest write that ended in each quarter of a second, sampled or not. */
   readonly slowest: readonly LagPoint[];
+  /** The median of all acknowledged writes, which a sample would overstate; null without any. */
+  readonly medianUs: number | null;
   readonly lags: readonly LagCurve[];
   readonly copies: readonly CopyRow[];
   /** The encoded key of every split so far, in the order in which they were proposed. */

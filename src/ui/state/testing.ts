@@ -152,6 +152,7 @@ class FakeDoor implements EngineDoor {
       isSample: false,
       keptFrom: 0,
       slowest: [],
+      medianUs: null,
       lags: [],
       copies: [],
       splitKeys: [],

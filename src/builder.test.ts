@@ -1,0 +1,218 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { must } from './base/assert.ts';
+import { engineAt } from './engine/testing.ts';
+import { US_PER_MS, US_PER_S } from './model/time.ts';
+import { GEOGRAPHIES, geographyOf, roundTripUs, zonesOf } from './scenario/builder/distances.ts';
+import { applyEdit, type Edit, refusalOf } from './scenario/builder/edits.ts';
+import { TARGETS } from './scenario/builder/feeds.ts';
+import { LOADS } from './scenario/builder/load.ts';
+import { ownCopy, presetDoc, PRESETS } from './scenario/builder/presets.ts';
+import { SERVER_KINDS } from './scenario/builder/servers.ts';
+import type { ScenarioDoc } from './scenario/document/document.ts';
+import { parseScenario } from './scenario/document/parse.ts';
+import { sinkWarnings } from './scenario/document/sinks.ts';
+import { toSparse } from './scenario/document/sparse.ts';
+import { libraryDoc, libraryList } from './scenario/library/index.ts';
+import { decodeLink, encodeLink } from './scenario/link/codec.ts';
+
+const MS = US_PER_MS;
+
+function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
+  return edits.reduce((doc, edit) => {
+    const next = applyEdit(doc, edit);
+    if (!next.ok) throw new Error(`${JSON.stringify(edit)}: ${JSON.stringify(next.error)}`);
+    return next.value;
+  }, start);
+}
+
+/** Every edit that a control of the page could make to this document, in groups so that each kind is drawn equally often. */
+function editsOf({ cluster, commands }: ScenarioDoc): readonly (readonly Edit[])[] {
+  const zones = zonesOf(cluster).map(({ id }) => id);
+  const feeds = cluster.changefeeds.map(({ id }) => id);
+  const distances = [1 * MS, 60 * MS, 300 * MS];
+  const counts = {
+    store: cluster.stores.length,
+    capture: cluster.captures.length,
+    pd: 1 + cluster.pd.otherAzs.length,
+  };
+  const groups: readonly (readonly Edit[])[] = [
+    [{ do: 'addZone' }],
+    [{ do: 'addFeed' }],
+    zones.map((az) => ({ do: 'removeZone', az })),
+    zones.map((az) => ({ do: 'clients', az })),
+    [...zones, null].map((az) => ({ do: 'leaders', az })),
+    zones.flatMap((az) => SERVER_KINDS.map((kind): Edit => ({ do: 'addServer', kind, az }))),
+    (['store', 'capture', 'pd'] as const).flatMap((kind) =>
+      Array.from({ length: counts[kind] }, (_, index): Edit => ({ do: 'removeServer', kind, index })),
+    ),
+    [1, 2, 7, 24].map((value) => ({ do: 'regions', value })),
+    [-1, 1].map((by) => ({ do: 'replicas', value: cluster.replicas + by })),
+    [1, 4, 32].map((value) => ({ do: 'threads', value })),
+    [0, 50, 100].map((value) => ({ do: 'reads', value })),
+    GEOGRAPHIES.map((geography) => ({ do: 'geography', geography })),
+    zones.flatMap((az) => distances.map((us): Edit => ({ do: 'moveZone', az, us }))),
+    zones.slice(1).map((az) => ({ do: 'distance', between: [zones[0] ?? '', az], us: 12_345 })),
+    distances.map((us) => ({ do: 'targetDistance', us })),
+    LOADS.map((load) => ({ do: 'load', load })),
+    feeds.map((feed) => ({ do: 'removeFeed', feed })),
+    feeds.flatMap((feed) => TARGETS.map((target): Edit => ({ do: 'target', feed, target }))),
+    feeds.map((feed) => ({ do: 'spans', feed, value: 3 })),
+    feeds.flatMap((feed) =>
+      [true, false].flatMap((isOn): Edit[] => [
+        { do: 'redo', feed, isOn },
+        { do: 'syncpoints', feed, isOn },
+      ]),
+    ),
+    cluster.stores.map((_, i) => ({
+      do: 'addCommand',
+      command: { at: 900 * MS, do: 'kill', process: `store-${i + 1}` },
+    })),
+    zones.map((az) => ({
+      do: 'addCommand',
+      command: { at: 700 * MS, do: 'fault', id: az, fault: 'partition-az', with: { az } },
+    })),
+    commands.map((_, index) => ({ do: 'moveCommand', index, at: 800 * MS })),
+    commands.map((_, index) => ({ do: 'removeCommand', index })),
+  ];
+  return groups.filter((group) => group.length > 0);
+}
+
+test(
+  'any sequence of edits gives documents that open from a link and run',
+  { timeout: 300_000 },
+  async () => {
+    const stories = libraryList()
+      .map(({ id }) => must(libraryDoc(id), id))
+      .filter(({ cluster }) => cluster.splitKeys.length < 50);
+    const starts = fc.oneof(
+      fc.constantFrom(...PRESETS.map((preset) => presetDoc(preset, ''))),
+      fc.constantFrom(...stories),
+    );
+    const draws = fc.array(fc.tuple(fc.noBias(fc.nat()), fc.noBias(fc.nat())), {
+      minLength: 4,
+      maxLength: 14,
+    });
+    const made = new Set<string>();
+    await fc.assert(
+      fc.asyncProperty(fc.noBias(starts), draws, async (start, sequence) => {
+        let doc = ownCopy(start, 'Mine');
+        const warned = sinkWarnings(doc, 0).length;
+        for (const [kind, which] of sequence) {
+          const groups = editsOf(doc);
+          const group = must(groups[kind % groups.length], 'group');
+          const edit = must(group[which % group.length], 'edit');
+          // What the page does not refuse beforehand must work.
+          if (refusalOf(doc, edit) !== null) continue;
+          doc = edited(doc, edit);
+          made.add(edit.do);
+          const link = await encodeLink(doc);
+          const opened = link.ok ? await decodeLink(link.value) : link;
+          expect(opened.ok ? opened.value.doc : opened.error).toEqual(doc);
+          expect(sinkWarnings(doc, 0).length).toBeLessThanOrEqual(warned);
+          const engine = engineAt(doc, 1_200 * MS);
+          expect(engine.events).toBeGreaterThan(0);
+          // Some stories are about a rule that is off, or a known hole.
+          if (start.beats.length === 0) expect(engine.violations).toEqual([]);
+        }
+      }),
+      { seed: 40, numRuns: 40 },
+    );
+    expect(made.size).toBeGreaterThan(20);
+  },
+);
+
+describe('distances', () => {
+  const city = presetDoc('one-city', '');
+  const medianMs = (doc: ScenarioDoc) =>
+    must(engineAt(doc, 4 * US_PER_S).journal(0, 4 * US_PER_S).medianUs, 'a write') / MS;
+
+  test('a write waits for the nearest majority, and for the way to its leader', () => {
+    const far = edited(city, { do: 'moveZone', az: 'az-3', us: 60 * MS });
+    expect(medianMs(edited(far, { do: 'leaders', az: 'az-1' }))).toBeLessThan(6);
+    const ledFromAfar = medianMs(edited(far, { do: 'leaders', az: 'az-3' }));
+    expect(ledFromAfar).toBeGreaterThan(120);
+    expect(ledFromAfar).toBeLessThan(130);
+  });
+
+  test('a moved zone is far from all others, and no detour is shorter', () => {
+    const doc = edited(
+      city,
+      { do: 'moveZone', az: 'az-3', us: 60 * MS },
+      { do: 'moveZone', az: 'az-2', us: 10 * MS },
+      { do: 'addZone' },
+    );
+    expect([
+      roundTripUs(doc, 'az-2', 'az-3'),
+      roundTripUs(doc, 'az-4', 'az-3'),
+      roundTripUs(doc, 'az-1', 'az-4'),
+    ]).toEqual([60 * MS, 60 * MS, 1 * MS]);
+    expect(geographyOf(doc)).toBeUndefined();
+    expect(edited(doc, { do: 'geography', geography: 'one-city' }).cluster).not.toHaveProperty('distances');
+  });
+
+  test.each(GEOGRAPHIES)('the preset %s is recognised, and serves writes', (geography) => {
+    const doc = presetDoc(geography, '');
+    expect(geographyOf(doc)).toBe(geography);
+    expect(medianMs(doc)).toBeLessThan(400);
+  });
+
+  test.each([
+    [
+      [['az-1', 'az-9']],
+      'cluster.distances[0].between: expected two different zones of az-1, az-2, az-3, got ["az-1","az-9"]',
+    ],
+    [
+      [
+        ['az-1', 'az-2'],
+        ['az-2', 'az-1'],
+      ],
+      'cluster.distances[1].between: expected each pair of zones once, got ["az-2","az-1"]',
+    ],
+  ])('%j is refused', (pairs, error) => {
+    const distances = pairs.map((between) => ({ between, roundTripUs: '60ms' }));
+    expect(parseScenario({ v: 1, id: 'far', cluster: { distances } })).toEqual({ ok: false, error });
+  });
+});
+
+describe('edits', () => {
+  const city = presetDoc('one-city', '');
+
+  test('commands follow their stores when one is removed, and go with it', () => {
+    const commands: ScenarioDoc['commands'] = [
+      { at: 1, do: 'fault', id: 'f', fault: 'slow-disk', with: { process: 'store-2' } },
+      { at: 2, do: 'heal', id: 'f' },
+      { at: 3, do: 'kill', process: 'store-3' },
+      { at: 4, do: 'transferLeader', region: 3, store: 4 },
+      { at: 5, do: 'killAz', az: 'az-2' },
+    ];
+    expect(
+      edited({ ...city, commands }, { do: 'addZone' }, { do: 'removeZone', az: 'az-2' }).commands,
+    ).toEqual([
+      { at: 3, do: 'kill', process: 'store-2' },
+      { at: 4, do: 'transferLeader', region: 3, store: 3 },
+    ]);
+  });
+
+  test('the protocol of a topic follows the load, so that its changes arrive', () => {
+    const raw = edited(city, { do: 'target', feed: 'cf-1', target: 'kafka' });
+    for (const doc of [raw, edited(raw, { do: 'load', load: 'bank' })]) {
+      const [target] = engineAt(doc, 4 * US_PER_S).frame().targets;
+      expect(target?.difference?.keys).toBeGreaterThan(20);
+      expect(sinkWarnings(doc, 0)).toEqual([]);
+    }
+    expect(refusalOf(raw, { do: 'target', feed: 'cf-1', target: 'mysql' })).toBe('needs-tables');
+  });
+
+  test.each(['mixed', 'bank', 'ycsb'] as const)('the load %s reaches every Region', (load) => {
+    const { regions } = engineAt(edited(city, { do: 'load', load }), 3 * US_PER_S).frame();
+    expect(regions.filter(({ cluster, keys }) => cluster === 'upstream' && keys > 0)).toHaveLength(6);
+  });
+
+  test('an edited story loses its captions and its name, and nothing else', () => {
+    const story = must(libraryDoc('a-store-dies'), 'story');
+    expect(toSparse(ownCopy(story, 'Mine'))).toEqual(
+      toSparse({ ...story, id: 'my-scenario', title: 'Mine', shows: '', beats: [] }),
+    );
+  });
+});

@@ -1,0 +1,114 @@
+import { US_PER_MS } from '../../model/time.ts';
+import type { ScenarioDoc, WorkloadSpec } from '../document/document.ts';
+import { LIMITS } from '../document/limits.ts';
+import { keyAt } from '../library/many-regions.ts';
+import { DEFAULT_BANK } from '../workloads/bank.ts';
+import { DEFAULT_MIXED } from '../workloads/mixed.ts';
+import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
+import { feedsForLoad } from './feeds.ts';
+import { type Edited, withCluster } from './refusal.ts';
+import { withCommands } from './renaming.ts';
+
+export const LOADS = ['none', 'mixed', 'bank', 'ycsb'] as const;
+export type Load = (typeof LOADS)[number];
+
+/** Every load offers each thread this much work, so that loads can be compared. */
+const THINK_US = 200 * US_PER_MS;
+const OPS_PER_THREAD = 5;
+/** Far more accounts than threads: otherwise most transfers conflict. */
+const ACCOUNTS = 60;
+/** The first elections are over by then, at any distance that the presets have. */
+const START_US = 600 * US_PER_MS;
+
+/** Null for a story whose load is none of those that the builder makes. */
+export function loadOf({ workload }: ScenarioDoc): Load | null {
+  return workload.length > 1 ? null : (LOADS.find((load) => load === (workload[0]?.kind ?? 'none')) ?? null);
+}
+
+/** The share of reads in the first workload; null where its kind decides that. */
+export function readPercentOf({ workload: [spec] }: ScenarioDoc): number | null {
+  return spec?.kind === 'mixed' ? spec.readPercent : spec?.kind === 'bank' ? spec.sumPercent : null;
+}
+
+/** The Regions and the changefeeds follow the keys of the new load. Tables and their schema changes belonged to the former one. */
+export function setLoad(doc: ScenarioDoc, load: Load): Edited {
+  const threads = Math.min(doc.workload[0]?.threads ?? 8, DEFAULT_MIXED.keys);
+  const common = { id: 'load', threads, startAtUs: START_US };
+  const workloads: Readonly<Record<Load, readonly WorkloadSpec[]>> = {
+    none: [],
+    mixed: [
+      {
+        ...DEFAULT_MIXED,
+        ...common,
+        kind: 'mixed',
+        keys: 1_000,
+        thinkUs: THINK_US,
+        readPercent: 0,
+        valueBytes: 128,
+      },
+    ],
+    bank: [
+      { ...DEFAULT_BANK, ...common, kind: 'bank', accounts: ACCOUNTS, thinkUs: THINK_US, sumPercent: 5 },
+    ],
+    ycsb: [
+      {
+        ...DEFAULT_YCSB,
+        ...common,
+        kind: 'ycsb',
+        records: 100,
+        targetOpsPerS: threads * OPS_PER_THREAD,
+        arrivals: 'random',
+      },
+    ],
+  };
+  const plain = withCommands(
+    doc,
+    doc.commands.map((command) => (command.do === 'ddl' ? null : command)),
+  );
+  const next = feedsForLoad({ ...withCluster(plain, { tables: undefined }), workload: workloads[load] });
+  return typeof next === 'string' || load === 'none'
+    ? next
+    : setRegions(next, doc.cluster.splitKeys.length + 1);
+}
+
+export function setThreads(doc: ScenarioDoc, threads: number): Edited {
+  const [spec] = doc.workload;
+  if (spec === undefined) return 'no-load';
+  if (threads < 1 || threads > LIMITS.threads) return 'limit';
+  // YCSB's target is that of all threads together, and a thread of a mixed load needs a key of its own.
+  const next =
+    spec.kind === 'ycsb'
+      ? { ...spec, threads, targetOpsPerS: Math.ceil((spec.targetOpsPerS * threads) / spec.threads) }
+      : spec.kind === 'mixed'
+        ? { ...spec, threads, keys: Math.max(spec.keys, threads) }
+        : { ...spec, threads };
+  return { ...doc, workload: doc.workload.with(0, next) };
+}
+
+export function setReads(doc: ScenarioDoc, percent: number): Edited {
+  const [spec] = doc.workload;
+  if (spec === undefined) return 'no-load';
+  if (spec.kind === 'bank')
+    return { ...doc, workload: doc.workload.with(0, { ...spec, sumPercent: percent }) };
+  if (spec.kind !== 'mixed') return 'fixed-mix';
+  const deletePercent = Math.min(spec.deletePercent, 100 - percent);
+  return { ...doc, workload: doc.workload.with(0, { ...spec, readPercent: percent, deletePercent }) };
+}
+
+/** Divides the keys of the first workload evenly. A bank gets at least one account for each Region. */
+export function setRegions(doc: ScenarioDoc, count: number): Edited {
+  if (count < 1 || count > LIMITS.regions) return 'limit';
+  const [first] = doc.workload;
+  const spec = first?.kind === 'bank' ? { ...first, accounts: Math.max(first.accounts, count) } : first;
+  const splitKeys = Array.from({ length: count - 1 }, (_, i) => boundaryOf(spec, i + 1, count));
+  const next = withCluster(doc, { splitKeys, regions: undefined });
+  return spec === undefined ? next : { ...next, workload: doc.workload.with(0, spec) };
+}
+
+function boundaryOf(spec: WorkloadSpec | undefined, index: number, count: number): string {
+  if (spec?.kind === 'bank')
+    return `t1_r${(spec.firstAccount ?? 0) + Math.floor((index * spec.accounts) / count)}`;
+  // YCSB's keys are `user` and a hash below 2^63, whose leading digits lie between 1000 and 9223.
+  if (spec?.kind === 'ycsb') return `user${1_000 + Math.floor((index * 8_223) / count)}`;
+  return keyAt(index / count);
+}

@@ -1,0 +1,67 @@
+import { assert } from '../../base/assert.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import type { ScenarioDoc } from '../document/document.ts';
+import { libraryDoc } from '../library/index.ts';
+import { story } from '../library/story.ts';
+import { GEOGRAPHIES } from './distances.ts';
+import { applyEdit, type Edit } from './edits.ts';
+
+export const PRESETS = ['empty', ...GEOGRAPHIES] as const;
+export type Preset = (typeof PRESETS)[number];
+
+const OWN_ID = 'my-scenario';
+
+const EMPTY = story({
+  id: OWN_ID,
+  title: '',
+  shows: '',
+  cluster: { azs: [{ id: 'az-1', name: 'AZ 1' }], stores: [{ az: 'az-1' }], replicas: 1, etcd: null },
+  config: WATCHABLE_CONFIG,
+  untilUs: 60 * US_PER_S,
+  rate: 0.5,
+});
+
+const THREE_ZONES: readonly Edit[] = [
+  { do: 'addZone' },
+  { do: 'addZone' },
+  { do: 'addServer', kind: 'pd', az: 'az-2' },
+  { do: 'addServer', kind: 'pd', az: 'az-3' },
+  { do: 'replicas', value: 3 },
+  { do: 'regions', value: 6 },
+  { do: 'load', load: 'mixed' },
+  { do: 'addFeed' },
+  { do: 'addServer', kind: 'capture', az: 'az-2' },
+];
+
+/** A preset is the empty cluster after a few edits. */
+export function presetDoc(preset: Preset, title: string): ScenarioDoc {
+  const edits: readonly Edit[] =
+    preset === 'empty' ? [] : [...THREE_ZONES, { do: 'geography', geography: preset }];
+  return edits.reduce(
+    (doc, edit) => {
+      const next = applyEdit(doc, edit);
+      assert(next.ok, `the edit ${edit.do} of the preset ${preset}`);
+      return next.value;
+    },
+    { ...EMPTY, title },
+  );
+}
+
+/**
+ * A story of the library, ready to be edited: the same run under another name, without the captions, which an edit would make untrue.
+ * It no longer ends when its load does, since an edit may take that away. Any other document stays as it is.
+ */
+export function ownCopy(doc: ScenarioDoc, title: string): ScenarioDoc {
+  const original = libraryDoc(doc.id);
+  if (original === null) return doc;
+  const beats = doc.beats.filter(({ caption }) => !original.beats.some((beat) => beat.caption === caption));
+  return {
+    ...doc,
+    id: OWN_ID,
+    title: doc.title === original.title ? title : doc.title,
+    shows: doc.shows === original.shows ? '' : doc.shows,
+    beats,
+    stopWhenDrained: false,
+  };
+}

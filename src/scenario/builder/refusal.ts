@@ -1,0 +1,37 @@
+import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
+
+/** Why an edit cannot work. The page has a sentence for each. */
+export type Refusal =
+  | 'limit'
+  | 'last-zone'
+  | 'too-few-zones'
+  | 'too-few-stores'
+  | 'no-voter-there'
+  | 'last-pd'
+  | 'last-capture'
+  | 'needs-tables'
+  | 'feed-needs-tables'
+  | 'views-read-it'
+  | 'second-cluster-taken'
+  | 'needs-second-cluster'
+  | 'needs-database'
+  | 'whole-tables'
+  | 'no-load'
+  | 'fixed-mix';
+
+export type Edited = ScenarioDoc | Refusal;
+
+/** A field that is `undefined` is taken out, since a document has no such values. */
+type Changes<T> = {
+  readonly [Field in keyof T]?: undefined extends T[Field] ? T[Field] | undefined : T[Field];
+};
+
+export function changed<T extends object>(value: T, changes: Changes<T>): T {
+  return Object.fromEntries(
+    Object.entries({ ...value, ...changes }).filter(([, field]) => field !== undefined),
+  ) as T;
+}
+
+export function withCluster(doc: ScenarioDoc, changes: Changes<ClusterSpec>): ScenarioDoc {
+  return { ...doc, cluster: changed(doc.cluster, changes) };
+}
