@@ -17,6 +17,8 @@ export interface Opened {
   readonly chapter?: number;
   /** The rule without which a hunt starts, in front of this run. */
   readonly huntWithout?: string;
+  /** It is a new scenario, and opens in the builder. */
+  readonly isNew?: boolean;
   /** Parts of the link that were left out. */
   readonly ignored: readonly string[];
   readonly origin: LinkOrigin;
@@ -31,6 +33,7 @@ export async function readAddress(href: string): Promise<Result<Opened>> {
   if (rest === '' || rest === '#' || rest === '#/') return { ok: true, value: defaultRun() };
   const course = /^#\/course(?:\/([^?]*))?(?:\?|$)/.exec(rest);
   if (course !== null) return readChapter(course[1] ?? '');
+  if (/^#\/new(?:\?|$)/.test(rest)) return readNew();
   const hunt = /^#\/hunt\/([^?]*)/.exec(rest);
   if (hunt !== null) return readHunt(hunt[1] ?? '');
   // Only an address that says something needs the codec and the library.
@@ -51,6 +54,18 @@ async function readChapter(text: string): Promise<Result<Opened>> {
     ...fresh(doc),
     view: { ...NO_VIEW, at: stagingOf(doc.id).opensAt, look: 'story' },
     chapter: Number(text),
+  });
+}
+
+async function readNew(): Promise<Result<Opened>> {
+  const [{ presetDoc }, { say: all }] = await Promise.all([
+    import('../scenario/builder/presets.ts'),
+    import('../ui/strings/later.ts'),
+  ]);
+  return ok({
+    ...fresh(presetDoc('one-city', all.builder.ownTitle)),
+    view: { ...NO_VIEW, at: 0, look: 'story' },
+    isNew: true,
   });
 }
 

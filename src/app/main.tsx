@@ -70,6 +70,10 @@ const page: Page = {
     if (await copyText(link.value)) controller.toast('info', say.header.copied);
     else controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
   },
+  async rememberRun() {
+    const link = await page.link();
+    if (link.ok) rememberAddress(link.value);
+  },
   async openDocument(doc, view = NO_VIEW, play = false) {
     store.setState({ banner: '', dialog: null });
     await open({ ...fresh(doc), view, play });
@@ -120,6 +124,7 @@ async function open(run: Opened): Promise<void> {
     holdAt: null,
     hunt: run.huntWithout === undefined ? null : { rule: run.huntWithout },
     huntLeft: null,
+    building: null,
     ...(run.chapter === undefined ? {} : { breaking: null, dialog: null }),
   });
   const loaded = await controller.load(run.doc, { ...run.view, play }, run.origin);
@@ -131,6 +136,7 @@ async function open(run: Opened): Promise<void> {
   // A chapter starts its story itself, once it holds the playhead at its question.
   if (run.chapter !== undefined)
     store.setState(run.chapter === 0 ? { dialog: 'stories' } : { chapter: run.chapter });
+  if (run.isNew === true) store.setState({ building: 'open-run' });
   const { versus } = run.view;
   if (versus !== undefined) store.setState({ compared: versus, dialog: 'compare' });
   document.title = say.app.pageTitle(tellStory(run.doc.id, store.getState().title));

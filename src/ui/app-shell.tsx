@@ -19,6 +19,9 @@ const Instruments = late(async () => (await import('./views/shell/instruments.ts
 const BreakView = late(async () => (await import('./views/breaking/break-view.tsx')).BreakView);
 const Chapter = lazy(async () => ({ default: (await import('./views/course/chapter.tsx')).Chapter }));
 const HuntView = lazy(async () => ({ default: (await import('./views/hunt/hunt-view.tsx')).HuntView }));
+const BuilderView = lazy(async () => ({
+  default: (await import('./views/builder/builder-view.tsx')).BuilderView,
+}));
 const Embedded = lazy(async () => ({ default: (await import('./views/shell/embedded.tsx')).Embedded }));
 
 const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
@@ -47,7 +50,8 @@ export function AppShell({ page }: { page: Page }) {
 /** Built anew when the language changes: no view keeps words of its own. */
 function Everything() {
   const page = usePage();
-  const { language, embed, look, breaking, chapter, hunt } = useUi((state) => ({
+  const { language, embed, look, breaking, chapter, hunt, building } = useUi((state) => ({
+    building: state.building,
     language: state.language,
     embed: state.embed,
     look: state.look,
@@ -76,6 +80,12 @@ function Everything() {
           <Guard page={page}>
             <Suspense fallback={null}>
               <HuntView request={hunt} />
+            </Suspense>
+          </Guard>
+        ) : building !== null ? (
+          <Guard page={page}>
+            <Suspense fallback={<StoryHeader />}>
+              <BuilderView from={building} />
             </Suspense>
           </Guard>
         ) : chapter !== null && look === 'story' ? (

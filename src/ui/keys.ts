@@ -4,6 +4,7 @@ import type { Page } from './state/page.ts';
 import { redo, undo } from './state/command-edits.ts';
 import { selectMessage } from './state/messages.ts';
 import { showView } from './state/show-view.ts';
+import type { UiState } from './state/store.ts';
 import type { PanelId } from './state/views.ts';
 import { toggleFullScreen } from './full-screen.ts';
 
@@ -16,8 +17,7 @@ export function installKeys(page: Page): () => void {
   };
   const panel = (id: PanelId) => showView(controller, id);
   const free = (action: (event: KeyboardEvent) => void) => (event: KeyboardEvent) => {
-    // Behind a hunt the run cannot be seen.
-    if (busy(event) || store.getState().hunt !== null) return;
+    if (busy(event) || isCovered(store.getState())) return;
     event.preventDefault();
     action(event);
   };
@@ -68,13 +68,18 @@ export function installKeys(page: Page): () => void {
       store.setState((state) => ({ paletteOpen: !state.paletteOpen, paletteText: '' }));
     },
     Escape: (event) => {
-      if (busy(event) || store.getState().hunt !== null) return;
+      if (busy(event) || isCovered(store.getState())) return;
       const { breaking, drawerOpen, look } = store.getState();
       if (breaking !== null) store.setState({ breaking: null });
       else if (drawerOpen && look === 'story') store.setState({ drawerOpen: false });
       else controller.select(null);
     },
   });
+}
+
+/** Behind a hunt or the builder the run cannot be seen. */
+function isCovered({ hunt, building }: UiState): boolean {
+  return hunt !== null || building !== null;
 }
 
 /** Shows the story on the page without the rule that it is about. */

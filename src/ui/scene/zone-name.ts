@@ -16,3 +16,10 @@ export function zoneNameIn({ azs }: Pick<Frame, 'azs'>, id: string): string {
 export function zoneInSentence(frame: Pick<Frame, 'azs'>, id: string): string {
   return say.story.inSentence(zoneNameIn(frame, id));
 }
+
+/** Statements name a zone by its id, as `zone az-1` or `az:az-1`. This gives it the name that the page shows. */
+export function withZoneNames(words: string, frame: Pick<Frame, 'azs'>): string {
+  return words.replaceAll(/(?:zone |可用区 ?|az:)([\w-]+)/g, (whole, id: string) =>
+    frame.azs.some((zone) => zone.id === id) ? zoneInSentence(frame, id) : whole,
+  );
+}

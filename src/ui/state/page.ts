@@ -34,6 +34,8 @@ export interface Page {
   link(): Promise<Result<string>>;
   /** Copies the link to this run, or to the one that `fragment` encodes. */
   copyLink(fragment?: Result<string>): Promise<void>;
+  /** Puts the link to this run into the address bar, so that a reload keeps it. */
+  rememberRun(): Promise<void>;
   /** A scenario document from a file of the person's; what is wrong with it is said in one line. */
   openFile(file: File): Promise<Result<true>>;
   /** The page and this run at this moment as one document that opens without a server. */

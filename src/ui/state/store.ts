@@ -133,6 +133,8 @@ export interface UiState {
   readonly breaking: string | null;
   /** The hunt that is shown in place of the run; null: none. */
   readonly hunt: HuntRequest | null;
+  /** The builder is shown in place of the run, and what it begins with; null: it is closed. */
+  readonly building: 'new' | 'open-run' | null;
   /** The hunt that the open run came from. */
   readonly huntLeft: HuntRequest | null;
   /** What the subject of the story is drawn from. */
@@ -259,6 +261,7 @@ export const INITIAL: UiState = {
   breaking: null,
   hunt: null,
   huntLeft: null,
+  building: null,
   chapter: null,
   holdAt: null,
   ...UNTOLD,

@@ -1,6 +1,7 @@
 import type { Said } from '../said.ts';
 import { acting } from './acting.ts';
 import { breaking } from './breaking.ts';
+import { builder } from './builder.ts';
 import { captures } from './captures.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
@@ -35,6 +36,7 @@ export const enLater = {
   ...pictures,
   ...result,
   ...course,
+  ...builder,
 } as const;
 
 export type AllStrings = Strings & Said<typeof enLater>;

@@ -14,6 +14,8 @@ export const shell = {
     huntHere: 'Hunt for a failure in this scenario',
     backToHunt: 'Back to the hunt',
     inspect: 'Your cluster',
+    newScenario: 'New scenario',
+    editScenario: 'Edit this scenario',
     checksHold: (count: number) => `${count} ${count === 1 ? 'check holds' : 'checks hold'}`,
     checksBroken: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'} violated`,
     damage: 'Data damaged by choice',

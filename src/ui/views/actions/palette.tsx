@@ -8,6 +8,7 @@ import { allOffers, offersFor } from '../../offers/offers.ts';
 import type { Offer } from '../../offers/offer.ts';
 import { isReady, textToFinish } from '../../offers/offer.ts';
 import { refTo } from '../../refs.ts';
+import { openBuilder } from '../../state/build.ts';
 import { usePage } from '../../state/context.ts';
 import { huntHere } from '../../state/hunt-here.ts';
 import { resetLayout } from '../../state/layout.ts';
@@ -198,6 +199,8 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('page', say.header.copyLink, 'Y', () => void page.copyLink()),
     plain('page', say.share.open, '', () => store.setState({ dialog: 'share' })),
     plain('page', say.stories.title, 'G', () => store.setState({ dialog: 'stories' })),
+    plain('page', say.header.newScenario, say.builder.makeYourOwn, () => openBuilder(store, 'new')),
+    plain('page', say.header.editScenario, say.builder.makeYourOwn, () => openBuilder(store, 'open-run')),
     plain('page', say.author.title, 'E', () => store.setState({ dialog: 'author' })),
     plain('page', say.compare.open, 'V', () => store.setState({ dialog: 'compare' })),
     plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),

@@ -5,6 +5,7 @@ import { CATALOGUE, GROUPS, groupOf, keywordsOf } from '../../../scenario/librar
 import type { GroupId } from '../../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import { search } from '../../gallery/search.ts';
+import { openBuilder } from '../../state/build.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
@@ -31,6 +32,15 @@ export function StoriesDialog() {
   );
   return (
     <Sheet title={say.stories.title} width="gallery" onClose={close}>
+      <div className="mb-4 flex flex-wrap items-center gap-2">
+        <h3 className="mr-2 text-sm font-semibold">{say.builder.makeYourOwn}</h3>
+        <button type="button" className="btn" onClick={() => openBuilder(page.store, 'new')}>
+          {say.header.newScenario}
+        </button>
+        <button type="button" className="btn" onClick={() => openBuilder(page.store, 'open-run')}>
+          {say.header.editScenario}
+        </button>
+      </div>
       <Chapters />
       <div className="sticky top-0 z-10 -mx-6 mt-6 mb-4 flex flex-wrap items-center gap-x-4 gap-y-2 border-b border-hairline bg-panel px-6 py-3">
         <label className="relative w-[260px] max-w-full max-[599px]:w-full">

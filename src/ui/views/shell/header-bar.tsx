@@ -1,5 +1,6 @@
-import { ChevronDown, Link2, Share2 } from 'lucide-react';
+import { ChevronDown, Link2, PencilRuler, Share2 } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { openBuilder } from '../../state/build.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say, tellStory } from '../../strings/index.ts';
 import { HuntButton } from '../hunt/hunt-button.tsx';
@@ -55,6 +56,16 @@ export function HeaderBar({
         {children}
         {hasLink && (
           <>
+            <button
+              type="button"
+              className="btn btn-ghost px-[6px] max-md:hidden"
+              aria-label={say.header.editScenario}
+              title={say.header.editScenario}
+              disabled={!ready}
+              onClick={() => openBuilder(page.store, 'open-run')}
+            >
+              <PencilRuler size={16} />
+            </button>
             <HuntButton />
             <button
               type="button"

@@ -1,6 +1,7 @@
 import type { AllStrings } from '../../en/later.ts';
 import { acting } from './acting.ts';
 import { breaking } from './breaking.ts';
+import { builder } from './builder.ts';
 import { captures } from './captures.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
@@ -44,4 +45,5 @@ export const zh: AllStrings = {
   ...pictures,
   ...result,
   ...course,
+  ...builder,
 };

@@ -14,6 +14,8 @@ export const shell: Said<typeof english> = {
     huntHere: '在这个场景中寻找故障',
     backToHunt: '回到故障搜索',
     inspect: '你的集群',
+    newScenario: '新建场景',
+    editScenario: '编辑这个场景',
     checksHold: (count) => `${count} 项检查成立`,
     checksBroken: (count) => `${count} 项检查被违反`,
     damage: '操作造成了数据损失',

@@ -1,0 +1,140 @@
+import { execFileSync } from 'node:child_process';
+import process from 'node:process';
+import type { Page } from '@playwright/test';
+import { axeOn } from './axe.ts';
+import { copiedBy, expect, frameOf, momentOf, open, test } from './helpers.ts';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const sentence = (page: Page) => page.locator('[data-view=builder] [data-caption]');
+
+async function ran(page: Page): Promise<void> {
+  await expect(page.locator('[data-view=builder]')).toHaveAttribute('data-running', 'false', {
+    timeout: 60_000,
+  });
+}
+
+async function click(page: Page, ...names: readonly string[]): Promise<void> {
+  for (const name of names) await button(page, name).click();
+}
+
+async function boxOf(locator: ReturnType<Page['locator']>) {
+  const box = await locator.boundingBox();
+  if (box === null) throw new Error('not on the page');
+  return box;
+}
+
+test('five zones with one far away, a bank and Kafka are built with the mouse, and the link runs the same headless', async ({
+  page,
+}) => {
+  await open(page, '');
+  await page.getByRole('link', { name: /Raftide/ }).click();
+  await click(
+    page,
+    'New scenario',
+    '+ zone',
+    '+ zone',
+    'More replicas',
+    'More replicas',
+    'Bank transfers',
+    'Kafka',
+  );
+  await ran(page);
+
+  const slider = await boxOf(page.getByRole('slider', { name: 'Round trip from the clients to Zone 5' }));
+  const y = slider.y + slider.height / 2;
+  await page.mouse.move(slider.x + 12, y);
+  await page.mouse.down();
+  await page.mouse.move(slider.x + 12 + ((slider.width - 24) * 8) / 13, y, { steps: 5 });
+  await page.mouse.up();
+  await expect(sentence(page)).toHaveText(
+    'Five zones, up to 60 ms apart, hold six Regions; eight threads move money; changes go to Kafka.',
+  );
+  await ran(page);
+  await expect(page.locator('[data-curve=former] path').first()).toHaveCSS('stroke-dasharray', '5px, 4px');
+  await expect(page.locator('[data-figure=write]')).toContainText('was');
+
+  const plot = await boxOf(page.locator('.builder-plot rect'));
+  await button(page, 'kill').hover();
+  await page.mouse.down();
+  await page.mouse.move(plot.x + plot.width * 0.6, plot.y + 60, { steps: 5 });
+  await page.mouse.up();
+  await page.getByRole('menuitem', { name: 'Kill store 2' }).click();
+  await expect(button(page, /^At 6 s: .*store.2/)).toBeVisible();
+  await ran(page);
+
+  const link = await copiedBy(page, button(page, 'Copy link'));
+  const { at, fingerprint } = await momentOf(page);
+  expect(at).toBe(10_000_000);
+  const frame = await frameOf(page);
+  expect(frame.stores.map(({ health }) => health)).toEqual(['up', 'down', 'up', 'up', 'up']);
+  expect(frame.targets[0]?.reader?.rows).toBe(60);
+  const printed = execFileSync(
+    process.execPath,
+    ['scripts/raftide.mjs', 'open', link, '--until', '10s', '--json'],
+    {
+      encoding: 'utf8',
+    },
+  );
+  expect(JSON.parse(printed)).toMatchObject({ fingerprint });
+
+  // A reload loses nothing.
+  await page.reload();
+  await open(page, page.url());
+  expect(await momentOf(page)).toEqual({ at, fingerprint });
+});
+
+test('a story is edited by keyboard, what cannot work says why, and undo gives the story back', async ({
+  page,
+}) => {
+  await open(page, '#/a-store-dies?t=9s&look=story');
+  await button(page, 'Edit this scenario').press('Enter');
+  await ran(page);
+  const story = await momentOf(page);
+
+  await button(page, 'MySQL').press('Enter');
+  await expect(page.getByText('This works only with rows of tables').first()).toBeVisible();
+  await page.getByRole('slider', { name: 'Round trip from the clients to Zone 3' }).press('End');
+  await expect(sentence(page)).toContainText('up to 300 ms apart');
+  await button(page, /^At 7 s/).press('Shift+ArrowRight');
+  await expect(button(page, /^At 8 s/)).toBeFocused();
+  await button(page, /^At 3.8 s/).press('Delete');
+  await expect(button(page, /^At 8 s.*Refused/)).toBeVisible();
+  await button(page, 'cut off').press('Enter');
+  await page.getByRole('menuitem').first().press('Enter');
+  await expect(button(page, /^At 8.8 s/)).toBeVisible();
+  await ran(page);
+  expect((await axeOn(page).analyze()).violations).toEqual([]);
+
+  for (let i = 0; i < 4; i++) await page.keyboard.press('Control+z');
+  await ran(page);
+  expect(await momentOf(page)).toEqual(story);
+  await click(page, 'Watch it');
+  await expect(page.locator('[data-view=story]')).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('A store dies');
+});
+
+test('on a phone a cluster grows from nothing, with the chart in sight', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, '#/new');
+  await page.getByLabel('Start from…').selectOption('Empty cluster');
+  await expect(sentence(page)).toHaveText(
+    'One zone holds one Region; there is no load; there is no changefeed.',
+  );
+  await click(page, '+ zone', 'More replicas', 'Key-value', '+ changefeed', 'Each pair…');
+  await page.getByRole('spinbutton').fill('25');
+  await page.keyboard.press('Escape');
+  await expect(sentence(page)).toContainText('Two zones, up to 25 ms apart');
+  await ran(page);
+  await expect(page.locator('[data-figure=write] b')).toHaveText(/^2\d ms$/);
+  await expect(page.locator('.builder-plot')).toBeInViewport();
+  expect(
+    await page.locator('[data-view=builder]').evaluate((main) => main.scrollWidth - main.clientWidth),
+  ).toBe(0);
+
+  await click(page, 'Add a caption');
+  await page.getByRole('textbox', { name: 'Title' }).fill('Two sites');
+  await page.getByRole('textbox', { name: 'Title' }).press('Enter');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await click(page, 'More Regions', 'Show the JSON');
+  await expect(page.getByRole('textbox')).toHaveValue(/"title": "Two sites"[^]*"roundTripUs": 25000/);
+});

@@ -1,0 +1,30 @@
+import type { Action } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import { isReady, type ReadyOffer } from '../offers/offer.ts';
+import { allOffers } from '../offers/offers.ts';
+
+/** What can be dropped on the timeline, each with the actions and faults that it stands for. `more` has all others. */
+const CHIPS = {
+  kill: ['kill', 'killAz'],
+  cut: ['partition-az', 'cut-link'],
+  slow: ['slow-link', 'lossy-link', 'slow-disk', 'stall-disk', 'pause'],
+  split: ['splitRegion', 'mergeRegion'],
+  leader: ['transferLeader'],
+  repair: ['restart', 'restartAz', 'resume', 'heal'],
+  more: [],
+} as const satisfies Record<string, readonly string[]>;
+
+export type Chip = keyof typeof CHIPS;
+export const CHIP_IDS: readonly Chip[] = ['kill', 'cut', 'slow', 'split', 'leader', 'repair', 'more'];
+
+/** What a chip can do at the moment of `frame`. What is impossible then is left out. */
+export function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {
+  return allOffers(frame)
+    .filter(isReady)
+    .filter(({ action, impossible }) => impossible === '' && chipOf(action) === chip);
+}
+
+function chipOf(action: Action): Chip {
+  const kind = action.do === 'fault' ? action.fault : action.do;
+  return CHIP_IDS.find((chip) => CHIPS[chip].some((each: string) => each === kind)) ?? 'more';
+}

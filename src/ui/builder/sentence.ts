@@ -1,0 +1,35 @@
+import { roundTripUs, zonesOf } from '../../scenario/builder/distances.ts';
+import { targetOf } from '../../scenario/builder/feeds.ts';
+import { loadOf } from '../../scenario/builder/load.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { say } from '../strings/later.ts';
+import { distanceWords } from './steps.ts';
+
+/** Zones that are nearer than this are in one city, and the sentence does not mention their distance. */
+const FAR_US = 5_000;
+
+/** The document in one sentence. Each marked part names the card that changes it: `[[zones|Three zones]]`. */
+export function sentenceOf(doc: ScenarioDoc): string {
+  const { cluster, workload } = doc;
+  const words = say.builder.sentence;
+  const zones = zonesOf(cluster).map(({ id }) => id);
+  const farthest = Math.max(
+    0,
+    ...zones.flatMap((a) => zones.filter((b) => b !== a).map((b) => roundTripUs(doc, a, b))),
+  );
+  const threads = workload.reduce((sum, spec) => sum + spec.threads, 0);
+  const [feed, other] = cluster.changefeeds;
+  return words.whole(
+    words.cluster(
+      zones.length,
+      farthest < FAR_US ? '' : distanceWords(farthest),
+      cluster.splitKeys.length + 1,
+    ),
+    threads === 0 ? words.idle : words.load(threads, words.does[loadOf(doc) ?? 'other']),
+    feed === undefined
+      ? words.uncopied
+      : other === undefined
+        ? words.copied(words.targets[targetOf(feed)])
+        : words.feeds(cluster.changefeeds.length),
+  );
+}

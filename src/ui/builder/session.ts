@@ -1,0 +1,148 @@
+import { createStore } from 'zustand/vanilla';
+import type { JournalWindow } from '../../model/journal.ts';
+import { type SimTime, US_PER_S } from '../../model/time.ts';
+import { applyEdit, type Edit } from '../../scenario/builder/edits.ts';
+import { ownCopy } from '../../scenario/builder/presets.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Page } from '../state/page.ts';
+import { UNDO_MAX } from '../state/versions.ts';
+import { say } from '../strings/later.ts';
+
+/** A run is shown at least this far: sooner, there is little to compare. */
+const FIRST_MOMENT_US = 10 * US_PER_S;
+
+export interface Building {
+  readonly doc: ScenarioDoc;
+  /** Every edit runs again to this moment. */
+  readonly moment: SimTime;
+  readonly undo: readonly ScenarioDoc[];
+  readonly redo: readonly ScenarioDoc[];
+  /** What clients and changefeeds experienced in the newest finished run, and in that of the document before it. */
+  readonly curve: JournalWindow | null;
+  readonly former: JournalWindow | null;
+  readonly isRunning: boolean;
+}
+
+/** The document that is being edited, with its history. It runs in the page's own engine, so links, hunts and captions work as for any run. */
+export class BuilderSession {
+  readonly store;
+  /** The document that `curve` is of. */
+  private drawn: ScenarioDoc | null = null;
+  private isClosed = false;
+  /** The moment that was asked for, which a short story may not reach. */
+  private wanted: SimTime;
+
+  constructor(
+    private readonly page: Pick<Page, 'store' | 'controller' | 'door' | 'rememberRun'>,
+    doc: ScenarioDoc,
+  ) {
+    this.wanted = Math.max(FIRST_MOMENT_US, Math.floor(page.store.getState().cursor));
+    const moment = Math.min(doc.untilUs, this.wanted);
+    const start: Building = { doc, moment, undo: [], redo: [], curve: null, former: null, isRunning: false };
+    this.store = createStore<Building>(() => start);
+  }
+
+  /** Runs the document, and takes over what the palette or a dialog does to the run meanwhile. Returns a function that ends it. */
+  start(): () => void {
+    this.isClosed = false;
+    void this.run();
+    const unsubscribe = this.page.store.subscribe(({ doc, commands }, before) => {
+      const isNew = doc !== before.doc || commands !== before.commands;
+      if (doc !== null && isNew && !this.store.getState().isRunning) this.replace({ ...doc, commands });
+    });
+    return () => {
+      this.isClosed = true;
+      unsubscribe();
+    };
+  }
+
+  /** Says why, if it cannot be done. */
+  edit(edit: Edit): void {
+    const { doc } = this.store.getState();
+    const next = applyEdit(ownCopy(doc, say.builder.ownTitle), edit);
+    if (next.ok) this.replace(next.value);
+    else
+      this.page.controller.toast(
+        'info',
+        'line' in next.error ? next.error.line : say.builder.why[next.error.refusal],
+      );
+  }
+
+  /** Another scenario altogether, shown to the usual moment. Undo still leads back. */
+  startFrom(doc: ScenarioDoc): void {
+    this.wanted = FIRST_MOMENT_US;
+    this.replace(doc);
+  }
+
+  private replace(next: ScenarioDoc): void {
+    const { doc, undo } = this.store.getState();
+    this.show(next, [...undo, doc].slice(-UNDO_MAX), []);
+  }
+
+  undo(): void {
+    const { doc, undo, redo } = this.store.getState();
+    const before = undo.at(-1);
+    if (before !== undefined) this.show(before, undo.slice(0, -1), [...redo, doc]);
+  }
+
+  redo(): void {
+    const { doc, undo, redo } = this.store.getState();
+    const after = redo.at(-1);
+    if (after !== undefined) this.show(after, [...undo, doc], redo.slice(0, -1));
+  }
+
+  /** A moment beyond the end makes the run that long. */
+  runTo(moment: SimTime): void {
+    this.wanted = moment;
+    if (moment > this.store.getState().doc.untilUs) this.edit({ do: 'length', us: moment });
+    this.store.setState({ moment });
+    this.runAgain();
+  }
+
+  /** Resolves when the engine has the document that is shown. */
+  async settled(): Promise<void> {
+    while (this.store.getState().isRunning)
+      await new Promise<void>((resolve) => {
+        const unsubscribe = this.store.subscribe(() => {
+          unsubscribe();
+          resolve();
+        });
+      });
+  }
+
+  private show(doc: ScenarioDoc, undo: Building['undo'], redo: Building['redo']): void {
+    this.store.setState({ doc, undo, redo, moment: Math.min(this.wanted, doc.untilUs) });
+    this.runAgain();
+  }
+
+  private runAgain(): void {
+    // A pause ends the seek of a run that is no longer wanted.
+    this.page.controller.pause();
+    void this.run();
+  }
+
+  private async run(): Promise<void> {
+    if (this.store.getState().isRunning) return;
+    this.store.setState({ isRunning: true });
+    try {
+      while (!this.isClosed && !(await this.runOnce()));
+    } finally {
+      this.store.setState({ isRunning: false });
+    }
+  }
+
+  /** False if there was another edit meanwhile. */
+  private async runOnce(): Promise<boolean> {
+    const { controller, door } = this.page;
+    const { doc, moment } = this.store.getState();
+    const loaded = await controller.load(doc, { at: moment, selection: null });
+    const curve = loaded.ok ? await door.journal(0, Math.floor(this.page.store.getState().cursor)) : null;
+    if (!loaded.ok) controller.toast('problem', loaded.error);
+    else if (this.drawn !== null) await this.page.rememberRun();
+    const now = this.store.getState();
+    if (now.doc !== doc || now.moment !== moment) return false;
+    this.store.setState({ curve, former: doc === this.drawn ? now.former : now.curve });
+    this.drawn = doc;
+    return true;
+  }
+}

@@ -1,0 +1,27 @@
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+
+/* The values at which the builder's sliders and steppers stop. A document may have any value between them. */
+
+export const DISTANCES_US = [1, 2, 3, 5, 10, 20, 30, 40, 60, 80, 100, 150, 200, 300].map(
+  (ms) => ms * US_PER_MS,
+);
+export const THREADS = [1, 2, 4, 8, 16, 32, 64, 128];
+export const PERCENTS = [0, 5, 10, 25, 50, 75, 90, 100];
+export const REGIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 16, 24, 50, 100, 200, 500, 1_000];
+export const MOMENTS_US = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600].map((s) => s * US_PER_S);
+
+/** The index of the step that is nearest to `value`. */
+export function nearest(steps: readonly number[], value: number): number {
+  const off = steps.map((step) => Math.abs(step - value));
+  return off.indexOf(Math.min(...off));
+}
+
+/** The next step above or below `value`; undefined at the end. */
+export function beyond(steps: readonly number[], value: number, way: 1 | -1): number | undefined {
+  return way === 1 ? steps.find((step) => step > value) : steps.findLast((step) => step < value);
+}
+
+/** `60 ms`, `0.5 ms`. */
+export function distanceWords(us: number): string {
+  return `${Math.round(us / 10) / 100} ms`;
+}
