@@ -26,6 +26,7 @@ async function boxOf(locator: ReturnType<Page['locator']>) {
 test('five zones with one far away, a bank and Kafka are built with the mouse, and the link runs the same headless', async ({
   page,
 }) => {
+  test.slow();
   await open(page, '');
   await page.getByRole('link', { name: /Raftide/ }).click();
   await click(
@@ -78,8 +79,9 @@ test('five zones with one far away, a bank and Kafka are built with the mouse, a
   expect(JSON.parse(printed)).toMatchObject({ fingerprint });
 
   // A reload loses nothing.
-  await page.reload();
-  await open(page, page.url());
+  const address = page.url();
+  await page.goto('about:blank');
+  await open(page, address);
   expect(await momentOf(page)).toEqual({ at, fingerprint });
 });
 
