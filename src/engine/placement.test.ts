@@ -1,7 +1,10 @@
+import type { TraceEvent } from '../model/trace.ts';
+import { english } from '../model/words/index.ts';
+import { put } from '../model/words/statement.ts';
 import { describe, expect, it } from 'vitest';
 import { parseTimed } from '../scenario/actions/parse-action.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
-import { engineOf, storyOf } from './testing.ts';
+import { engineOf, storyOf, told } from './testing.ts';
 
 const S = 1_000_000;
 const SIX_STORES = [1, 1, 2, 2, 3, 3].map((zone) => ({ az: `az-${zone}` }));
@@ -26,13 +29,33 @@ function started(doc: ReturnType<typeof parsed>, ...script: string[]) {
     return { at: timed.value.at, ...timed.value.action };
   });
   const engine = engineOf({ ...doc.value, commands }, false);
+  const events: TraceEvent[] = [];
+  engine.onRecord = ({ event }) => void events.push(event);
+  const operators = () =>
+    events.flatMap((event) => (event.kind === 'pd.operator-created' ? [put(event.says, english)] : []));
   const at = (seconds: number) => {
     engine.advance(seconds * S);
     expect([...engine.refusals, ...engine.violations]).toEqual([]);
     return engine.frame().regions;
   };
-  const leadersAt = (seconds: number) => [...new Set(at(seconds).map((row) => row.leader))].sort();
-  return { engine, at, leadersAt };
+  const leadersAt = (seconds: number) =>
+    [...new Set(at(seconds).map((row) => row.leader))].sort((a, b) => a - b);
+  /** Of each Region: `*` leads, `L` is a learner. */
+  const layoutAt = (seconds: number) =>
+    at(seconds).map(({ id, leader, stores }) => {
+      const learners = engine.frame().peers.filter(({ region, learner }) => region === id && learner);
+      const mark = (store: number) =>
+        store === leader ? '*' : learners.some((each) => each.store === store) ? 'L' : '';
+      return stores
+        .toSorted((a, b) => a - b)
+        .map((store) => `${store}${mark(store)}`)
+        .join(' ');
+    });
+  const reasons = (region: number) =>
+    (engine.inspect(`region:${region}`)?.facts ?? [])
+      .filter(({ name }) => name.endsWith('-checker'))
+      .map(({ value }) => value);
+  return { engine, events, operators, at, leadersAt, layoutAt, reasons };
 }
 
 describe('a zone that should lead', () => {
@@ -44,6 +67,16 @@ describe('a zone that should lead', () => {
     expect(leadersAt(10)).toEqual([3, 4]);
   });
 
+  it('keeps one voter in each zone when a store leaves, and follows max-replicas', () => {
+    const run = started(
+      parsed({ leaderAz: 'az-3' }),
+      '1s deleteStore store=5',
+      '4s pdConfig name=max-replicas value=4',
+    );
+    for (const layout of run.layoutAt(3.9)) expect(layout).toMatch(/^[12] [34] 6\*$/);
+    for (const layout of run.layoutAt(7)) expect(layout).toMatch(/^(1 2 [34]|[12] 3 4) 6\*$/);
+  });
+
   it('must have a store', () => {
     expect(parsed({ leaderAz: 'moon' })).toEqual({
       ok: false,
@@ -53,5 +86,199 @@ describe('a zone that should lead', () => {
       ok: false,
       error: 'cluster.leaderAz: expected a zone with a store that can lead, got "az-3"',
     });
+  });
+});
+
+const voters = (count: number, more: object = {}) => ({
+  id: 'default',
+  role: 'voter',
+  count,
+  locationLabels: ['zone'],
+  ...more,
+});
+const inZones = (...values: string[]) => [{ key: 'zone', op: 'in', values }];
+const TIFLASH = {
+  ...{ group: 'tiflash', id: 'table', role: 'learner', count: 2 },
+  constraints: [{ key: 'engine', op: 'in', values: ['tiflash'] }],
+};
+const WITH_TIFLASH = [
+  ...SIX_STORES,
+  ...['az-1', 'az-2'].map((az) => ({ az, labels: { engine: 'tiflash' } })),
+];
+
+/** So many Regions of one size, all on the same stores. */
+function regionsOn(stores: readonly number[], count: number, mib: number) {
+  return {
+    splitKeys: Array.from({ length: count - 1 }, (_, i) => `k${10 + i}`),
+    regions: Array.from({ length: count }, () => ({ voters: stores, leader: stores[1], mib })),
+  };
+}
+
+describe('a store that leaves', () => {
+  it('hands its replicas to the best isolated store, however long that takes', () => {
+    const doc = parsed(regionsOn([1, 3, 5], 5, 30), { storeLimitPerMinute: 60 });
+    const run = started(doc, '1s deleteStore store=1');
+    run.at(1.5);
+    expect(run.reasons(5)).toContain('Region 5 waits for store 2, whose store limit is used up');
+    expect(run.layoutAt(8)).toEqual(Array(5).fill('2 3* 5'));
+    expect(run.operators()).toHaveLength(5);
+  });
+
+  it('waits for a disconnected store, but not for one that is down', () => {
+    const doc = parsed(regionsOn([1, 3, 5], 1, 0), { maxStoreDownUs: 6 * S });
+    const run = started(doc, '0.1s kill process=store-2', '3s deleteStore store=1');
+    expect(run.layoutAt(5)).toEqual(['1 3* 5']);
+    expect(run.reasons(1)[0]).toMatch(/waits for store 2, .* disconnected/);
+    expect(run.layoutAt(8)).toEqual(['3* 4 5']);
+  });
+
+  it('waits for the first heartbeat of a store that has just joined', () => {
+    const doc = parsed(
+      { stores: SIX_STORES.slice(1), ...regionsOn([1, 2, 4], 1, 0) },
+      { maxStoreDownUs: 3 * S },
+    );
+    const run = started(doc, '3.5s addStore az=az-1', '3.5s deleteStore store=1');
+    expect(run.layoutAt(5.5)).toEqual(['2* 4 6']);
+    expect(run.operators()).toHaveLength(1);
+  });
+
+  it('is not held to its limit of removals', () => {
+    const stores = [...SIX_STORES, { az: 'az-1' }, { az: 'az-1' }];
+    const doc = parsed({ stores, ...regionsOn([1, 3, 5], 3, 30) }, { storeLimitPerMinute: 1 });
+    expect(started(doc, '1s deleteStore store=1').layoutAt(4)).toEqual(['2 3* 5', '3* 5 7', '3* 5 8']);
+  });
+
+  it('stays rather than give up the isolation level, and the report says so', () => {
+    const doc = parsed({ stores: SIX_STORES.slice(1), placement: { isolationLevel: 'zone' } });
+    const run = started(doc, '1s deleteStore store=1', '3s addStore az=az-4', '6s killAz az=az-4');
+    run.at(2.9);
+    expect(run.engine.report().warnings.join()).toMatch(
+      /store 1 is Offline and has made no progress since .*, with 6 replicas left: no store can take a replica of Region 1/,
+    );
+    for (const layout of run.layoutAt(5.9)) expect(layout).toMatch(/^[23]\*? [45]\*? 6\*?$/);
+    expect(run.engine.report().warnings).toEqual([]);
+    run.at(6.1);
+    expect(run.engine.frame().azs.map(({ id }) => id)).toEqual(['az-1', 'az-2', 'az-3', 'az-4']);
+  });
+});
+
+describe('a snapshot', () => {
+  const sent = (events: readonly TraceEvent[]) =>
+    events.filter(({ kind }) => kind === 'raft.snapshot-sent').length;
+
+  it('is sent once, however long it waits in the queue', () => {
+    const run = started(parsed(regionsOn([1, 3, 5], 6, 200)), '1s deleteStore store=1');
+    expect(run.layoutAt(15)).toEqual(Array(6).fill('2 3* 5'));
+    expect(sent(run.events)).toBe(6);
+    expect(run.events.filter(({ kind }) => kind === 'pd.operator-cancelled')).toEqual([]);
+  });
+
+  it.each([
+    ['its receiver is down', '2s kill process=store-2', '3.5s restart process=store-2'],
+    ['its sender crashes', '2s kill process=store-3', '2.2s restart process=store-3'],
+    ['the link is cut', '2s fault id=f fault=partition-az az=az-1', '3.5s heal id=f'],
+  ])('is sent again when %s', (_, ...script) => {
+    const run = started(parsed(regionsOn([1, 3, 5], 1, 200)), '1s deleteStore store=1', ...script);
+    expect(run.layoutAt(10).join().replace('*', '')).toBe('2 3 5');
+    expect(sent(run.events)).toBe(2);
+  });
+});
+
+describe('placement rules', () => {
+  it('hold from the start, so that PD has nothing to do', () => {
+    const rules = [
+      voters(2, { constraints: inZones('az-1') }),
+      { id: 'far', role: 'follower', count: 1, constraints: inZones('az-2') },
+      { id: 'copy', role: 'learner', count: 1, constraints: inZones('az-3') },
+      { ...TIFLASH, startKey: 'd', endKey: 'm' },
+    ];
+    const pd = { schedulers: ['balance-leader', 'balance-region'], tolerantSizeRatio: 1 };
+    const run = started(parsed({ stores: WITH_TIFLASH, splitKeys: ['f', 'q'], placement: { rules } }, pd));
+    const layouts = run.layoutAt(3);
+    for (const layout of layouts) expect(layout).toMatch(/^(1\* 2|1 2\*) [34] [56]L( 7L 8L)?$/);
+    expect(layouts.map((layout) => layout.includes('7L'))).toEqual([false, true, true, false, false]);
+    expect(run.operators()).toEqual([]);
+  });
+
+  it('split, add, demote and transfer until Regions meet them', () => {
+    const rules = [
+      voters(3),
+      { group: 'x', id: 'a', role: 'leader', count: 1, constraints: inZones('az-1'), startKey: 'm' },
+      { group: 'x', id: 'b', role: 'follower', count: 2, constraints: inZones('az-2'), startKey: 'm' },
+      { group: 'x', id: 'c', role: 'learner', count: 1, constraints: inZones('az-3'), startKey: 'm' },
+    ];
+    const placement = { rules, groups: [{ id: 'x', index: 1, override: true }] };
+    const run = started(
+      parsed({ ...regionsOn([1, 3, 5], 1, 0), placement }, { schedulers: ['merge-checker'] }),
+    );
+    expect(run.layoutAt(8)).toEqual(['1 3* 5', '1* 3 4 5L']);
+    expect(run.reasons(run.at(8)[0]?.id ?? 0)[1]).toMatch(/another range of the placement rules/);
+  });
+
+  it('replace TiFlash learners only on TiFlash stores, which get nothing else', () => {
+    const doc = parsed({ stores: WITH_TIFLASH, splitKeys: [], placement: { rules: [voters(3), TIFLASH] } });
+    const run = started(
+      doc,
+      '1s deleteStore store=8',
+      '3s addStore az=az-3 labels=engine=tiflash',
+      '3.1s addStore az=az-1 labels=engine=tiflash,host=h1',
+      '5s pdConfig name=max-replicas value=7',
+    );
+    expect(run.layoutAt(2.9)).toEqual(['1* 3 5 7L 8L']);
+    expect(run.reasons(1)[0]).toBe('no store can take a replica of Region 1');
+    expect(run.layoutAt(4.9)).toEqual(['1* 3 5 7L 9L']);
+    expect(run.engine.inspect('store:10')?.facts.map(({ value }) => value)).toContain(
+      'engine=tiflash, host=h1',
+    );
+    expect(run.layoutAt(9)).toEqual(['1* 2 3 4 5 6 7L 9L']);
+    expect(told(run.engine.impossible({ do: 'addPeer', region: 1, store: 10 }))).toMatch(
+      /takes only learners/,
+    );
+    expect(told(run.engine.impossible({ do: 'addStore', az: 'az-1', labels: 'zone=x' }))).toMatch(
+      /^expected labels/,
+    );
+  });
+
+  it('move a replica out of the way of a rule that has no other store', () => {
+    const stores = SIX_STORES.map((store, i) => (i === 0 ? { ...store, labels: { disk: 'hdd' } } : store));
+    const rules = [
+      voters(3),
+      { id: 'z', role: 'learner', count: 1, constraints: [{ key: 'disk', op: 'exists' }] },
+    ];
+    expect(
+      started(parsed({ stores, ...regionsOn([1, 3, 5], 1, 0), placement: { rules } })).layoutAt(4),
+    ).toEqual(['1L 2 3* 5']);
+  });
+
+  it('keep replicas on different hosts', () => {
+    const stores = ['a', 'a', 'b', 'b', 'c', 'c'].map((host) => ({ az: 'az-1', labels: { host } }));
+    const placement = { locationLabels: ['zone', 'host'] };
+    const doc = parsed(
+      { stores, ...regionsOn([1, 2, 3], 1, 0), placement },
+      { schedulers: ['rule-checker'] },
+    );
+    expect(started(doc).layoutAt(3)).toEqual(['2* 3 5']);
+  });
+
+  it('leave max-replicas nothing to change without the default rule', () => {
+    const run = started(parsed({ placement: { rules: [voters(5, { id: 'five' })] } }));
+    expect(run.at(1).map(({ stores }) => stores.length)).toEqual(Array(6).fill(5));
+    expect(told(run.engine.impossible({ do: 'pdConfig', name: 'max-replicas', value: '3' }))).toMatch(
+      /pd\/default/,
+    );
+  });
+
+  it.each([
+    [{ rules: [TIFLASH] }, 'rules: expected at least one leader or voter'],
+    [{ rules: [voters(3, { endKey: 'm' })] }, 'leader or voter for the keys from "m" on'],
+    [{ rules: [voters(2, { role: 'leader' })] }, 'at most one leader, got 2'],
+    [{ rules: [voters(3), voters(1)] }, 'rules[1].id: expected an id of its own'],
+    [{ rules: [voters(4, { isolationLevel: 'zone' })] }, 'the 4 replicas of rule pd/default, got 3'],
+    [{ rules: [voters(3), { ...TIFLASH, role: 'voter' }] }, 'the role learner in tiflash/table'],
+    [{ rules: [voters(3, { constraints: [{ key: 'zone', op: 'in' }] })] }, 'expected values'],
+    [{ isolationLevel: 'rack' }, 'isolationLevel: expected one of its locationLabels'],
+  ])('are refused in one line: %j', (placement, line) => {
+    const doc = parsed({ stores: WITH_TIFLASH, placement });
+    expect(doc.ok ? '' : doc.error).toContain(line);
   });
 });

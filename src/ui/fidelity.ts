@@ -101,7 +101,7 @@ export const FIDELITY = {
     ],
     balancing: [
       'Balancing',
-      'PD’s schedulers (balance-leader, balance-region, hot-region, evict-slow-store) and checkers (replicas by zone, merge, joint state) have the real tolerances and limits, and are off unless a story or a person switches them on. Witnesses and placement rules beyond one zone label are not there.',
+      'PD’s schedulers (balance-leader, balance-region, hot-region, evict-slow-store) and checkers (placement rules, merge, joint state) have the real tolerances and limits, and are off unless a story or a person switches them on. There are no witnesses, and Regions with learners are not merged.',
     ],
     yourOwnCluster: [
       'Your own cluster',

@@ -25,6 +25,7 @@ import { infoOfFeed, ownerRow, sinkOfFeed, stateOfFeed } from '../servers/change
 import { pdOf } from '../servers/pd.ts';
 import { addTarget } from '../servers/targets.ts';
 import { toolsOf } from '../recovery/index.ts';
+import { zoneIds } from '../servers/zones.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
 import { creationOrder, ORDER_BYTES } from './orders.ts';
 import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
@@ -165,10 +166,8 @@ export const CHANGEFEED_HANDLERS = {
       if (length === 0) return ['no.captures'];
       if (standing.lost) return ['no.upstream', nextCapture(world)];
       return (
-        whyNoZone(
-          az,
-          doc.cluster.azs.map(({ id }) => id),
-        ) ?? (length < LIMITS.captures ? null : ['no.more-captures', LIMITS.captures])
+        whyNoZone(az, zoneIds(doc, world)) ??
+        (length < LIMITS.captures ? null : ['no.more-captures', LIMITS.captures])
       );
     },
     perform: ({ az }, { doc, world }) => joinCapture(az, new Builder(doc, world)),

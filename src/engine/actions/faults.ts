@@ -2,7 +2,7 @@ import { AssertionError } from '../../base/assert.ts';
 import type { FaultKind, FaultParams } from '../../faults/index.ts';
 import { findFault } from '../../faults/index.ts';
 import type { ActionOf } from '../../model/command.ts';
-import { zoneOfEndpoint } from '../servers/zones.ts';
+import { zoneIds, zoneOfEndpoint } from '../servers/zones.ts';
 import type { Handlers } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
 
@@ -15,7 +15,7 @@ export const FAULT_HANDLERS = {
       if (!kind.ok) return kind.error;
       const params = kind.value.check(action.with);
       if (!params.ok) return params.error;
-      const zones = doc.cluster.azs.map((az) => az.id);
+      const zones = zoneIds(doc, world);
       for (const param of kind.value.params) {
         const value = params.value[param.name];
         if (typeof value !== 'string') continue;
@@ -33,7 +33,7 @@ export const FAULT_HANDLERS = {
       const says = kind.says(params);
       standing.faults = [...standing.faults, { id, fault, says, since: world.now }];
       world.trace('', { kind: 'fault.began', id, fault, says });
-      world.beginFault(id, kind.effects(params, { azs: doc.cluster.azs.map((az) => az.id) }));
+      world.beginFault(id, kind.effects(params, { azs: zoneIds(doc, world) }));
     },
     says: (action) => {
       const { kind, params } = checked(action);

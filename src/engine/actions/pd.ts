@@ -44,7 +44,9 @@ export const PD_HANDLERS = {
   },
   pdConfig: {
     whyNot: ({ name, value }, { world }) =>
-      whyNoPd(world) ?? (readPdOption(name, value) === null ? ['no.option-value', name, value] : null),
+      whyNoPd(world) ??
+      (name === 'max-replicas' && !pdOf(world).service.followsMaxReplicas ? ['no.default-rule'] : null) ??
+      (readPdOption(name, value) === null ? ['no.option-value', name, value] : null),
     perform: ({ name, value }, { world }) => {
       const settings = must(readPdOption(name, value), 'a value that was judged');
       const order: SetPdConfig = { kind: 'pd.set-config', bytes: ORDER_BYTES, settings };

@@ -3,7 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { isGivenUp } from '../servers/pd.ts';
 import { hasDisk } from '../servers/stores.ts';
-import { endsWithUpstream, processesToKill, processesToRestart } from '../servers/zones.ts';
+import { endsWithUpstream, processesToKill, processesToRestart, zoneIds } from '../servers/zones.ts';
 import { whyNotToolAgain } from '../recovery/index.ts';
 import type { Handlers, Situation } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
@@ -43,7 +43,7 @@ export const PROCESS_HANDLERS = {
   },
   killAz: {
     whyNot: ({ az }, at) =>
-      whyNoZone(az, zonesOf(at)) ??
+      whyNoZone(az, zoneIds(at.doc, at.world)) ??
       (processesToKill(az, at.world).length === 0 ? ['no.zone-all-down', az] : null),
     perform: ({ az }, { world }) => {
       for (const { id } of processesToKill(az, world)) world.kill(id);
@@ -51,7 +51,8 @@ export const PROCESS_HANDLERS = {
   },
   restartAz: {
     whyNot: ({ az }, at) =>
-      whyNoZone(az, zonesOf(at)) ?? (comingBack(az, at).length === 0 ? ['no.zone-none-down', az] : null),
+      whyNoZone(az, zoneIds(at.doc, at.world)) ??
+      (comingBack(az, at).length === 0 ? ['no.zone-none-down', az] : null),
     perform: ({ az }, at) => {
       for (const { id } of comingBack(az, at)) at.world.restart(id);
     },
@@ -67,8 +68,4 @@ function comingBack(az: AzId, { doc, world, standing }: Situation): readonly Pro
 
 function healthOf(process: ProcessId, world: World): string {
   return world.process(process).health;
-}
-
-function zonesOf({ doc }: Situation): readonly AzId[] {
-  return doc.cluster.azs.map(({ id }) => id);
 }

@@ -74,7 +74,9 @@ describe('a store that leaves', () => {
     engine.advance(6 * S);
     expect(placed(engine, 2)).toBe(4);
     const told = engine.inspect('store:2')?.facts.filter(({ group }) => group === 'still there') ?? [];
-    expect(told.map(({ value }) => value)).toContain('no store can take a replica of Region 1');
+    expect(told.map(({ value }) => value)).toContain(
+      'Region 1 waits for store 4, which is the best isolated, but disconnected',
+    );
     expect(engine.act({ do: 'cancelDeleteStore', store: 2 }).ok).toBe(true);
     engine.act({ do: 'restart', process: 'store-4' });
     engine.advance(9 * S);

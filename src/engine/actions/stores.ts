@@ -1,4 +1,5 @@
 import type { AzId, StoreId } from '../../model/ids.ts';
+import { labelOf, parseLabels } from '../../model/placement/labels.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { handAddressOver } from '../../sim/connections.ts';
@@ -6,9 +7,10 @@ import type { World } from '../../sim/world.ts';
 import type { RemoveFailedStores, SetLeaving } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { joinStore, storeIds, storeOf, storeProcess } from '../servers/stores.ts';
+import { zoneIds } from '../servers/zones.ts';
 import type { Handlers } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
-import { whyNoPd, whyNoZone } from './refusals.ts';
+import { whyNoPd } from './refusals.ts';
 import { beginRolling, evictLeaders } from './rolling-restart.ts';
 
 /** Stores that come and go, as `pd-ctl` and `tiup` have it. */
@@ -22,25 +24,27 @@ export const STORE_HANDLERS = {
     perform: ({ store }, { world }) => setLeaving(store, false, world),
   },
   addStore: {
-    whyNot: ({ az, addressOf }, { doc, world }) => {
-      const zones = doc.cluster.azs.map(({ id }) => id);
+    whyNot: ({ az, labels, addressOf }, { doc, world }) => {
+      const zones = zoneIds(doc, world);
       const full = storeIds(world).length >= LIMITS.stores;
       return (
-        whyNoZone(az, zones) ??
+        (zones.includes(az) || zones.length < LIMITS.azs ? null : ['no.zones-left', LIMITS.azs]) ??
+        (labels === undefined ? null : whyNoLabels(labels)) ??
         (full ? ['no.store-ids-left', LIMITS.stores] : whyNoPd(world)) ??
         (addressOf === undefined ? null : whyNoAddress(addressOf, az, world))
       );
     },
-    perform: ({ az, addressOf }, { doc, world }) => {
+    perform: ({ az, labels, addressOf }, { doc, world }) => {
+      const place = { az, labels: parseLabels(labels ?? '') ?? undefined };
       if (addressOf === undefined) {
-        joinStore(az, doc, world);
+        joinStore(place, doc, world);
         return;
       }
       // As tiup cluster prune does.
       wipe(addressOf, world);
       const gone = storeProcess(addressOf);
       const first = [...world.allProcesses()].find(({ successor }) => successor === gone)?.id ?? gone;
-      handAddressOver(world, gone, joinStore(az, doc, world, first));
+      handAddressOver(world, gone, joinStore({ ...place, address: first }, doc, world));
     },
   },
   evictLeader: {
@@ -83,6 +87,11 @@ function wipe(store: StoreId, world: World): void {
   const process = world.process(storeProcess(store));
   if (process.health !== 'down') world.kill(process.id);
   process.actor = storeOf(world, store).withoutDisk();
+}
+
+function whyNoLabels(text: string): RefusalStatement | null {
+  const labels = parseLabels(text);
+  return labels === null || labelOf({ labels }, 'zone') !== '' ? ['no.labels', text] : null;
 }
 
 /** PD registers no second store at the address of one that is not Tombstone (pd: server/cluster/cluster.go). */

@@ -10,6 +10,7 @@ import { sinkWarnings } from '../../scenario/document/sinks.ts';
 import { futile } from '../actions/futile.ts';
 import { withRolesFilled } from '../actions/roles.ts';
 import type { Run } from '../run/run.ts';
+import { pdOf } from '../servers/pd.ts';
 import type { Outage } from './outages.ts';
 
 /** What breaks no promise, and what the reader of "every check held" would yet want to know. */
@@ -28,6 +29,12 @@ export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: b
         `${formatTimed({ at: command.at, action: command })} changed nothing: ${put(reason, english)}`,
       );
   }
+  for (const { store, replicas, sinceUs, reason } of conductor.lost
+    ? []
+    : pdOf(world).service.stalled(world.now))
+    warnings.push(
+      `store ${store} is Offline and has made no progress since ${formatMoment(sinceUs)}, with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} left${reason === null ? '' : `: ${put(reason, english)}`}`,
+    );
   if (isRecovering)
     warnings.push('the unsafe recovery has not finished: some keys may have no Region with a majority');
   warnings.push(...sinkWarnings(doc, conductor.executed));

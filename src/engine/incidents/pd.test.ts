@@ -134,7 +134,7 @@ describe('scheduling', () => {
     expect(run.all('region.updated').filter((each) => !each.stores.includes(3))).toEqual([]);
   });
 
-  test('tikv#9918: no replica is made up where a snapshot takes longer than PD waits', () => {
+  test('tikv#9918: a snapshot that takes longer than PD waits is not begun again', () => {
     const run = replay({
       seconds: 16,
       cluster: stores(1, 2, 3, 3),
@@ -142,7 +142,8 @@ describe('scheduling', () => {
       set: [REPAIRS, 'pd.operatorTimeoutUs=300ms', 'store.snapshotBytesPerS=1000'],
       script: ['2s kill process=store-3'],
     });
-    expect(run.all('pd.operator-cancelled').length).toBeGreaterThan(1);
+    expect(run.all('pd.operator-cancelled')).toHaveLength(1);
+    expect(run.all('raft.snapshot-sent')).toHaveLength(1);
     expect(run.all('raft.snapshot-applied', 1)).toEqual([]);
   });
 

@@ -2,6 +2,8 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { AzId, ClusterName, RegionId } from '../../model/ids.ts';
 import type { ClusterSpec, Distance, RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
+import type { RuleList } from '../../model/placement/rules.ts';
+import { firstRules } from '../../scenario/document/placement.ts';
 import { whyNotCluster } from '../../scenario/document/validate-cluster.ts';
 import type { ZoneLatencies } from '../../sim/network.ts';
 import { World } from '../../sim/world.ts';
@@ -40,10 +42,10 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
     ...(distances === undefined ? {} : { zoneLatencies: latenciesOf(azs, distances) }),
   });
   const builder = new Builder(doc, world);
-  const { pd, splitKeys, regions, replicas, leaderAz, recovery } = doc.cluster;
+  const { pd, splitKeys, regions, replicas, recovery } = doc.cluster;
   addCluster(builder, 'upstream', upstreamStores(doc), {
     pdAzs: [pd.az, ...pd.otherAzs],
-    ...{ splitKeys, regions, replicas, leaderAz, firstRegionId: 1, firstPeerId: 1 },
+    ...{ splitKeys, regions, replicas, rules: firstRules(doc.cluster), firstRegionId: 1, firstPeerId: 1 },
   });
   addEtcd(builder);
   addCaptures(builder);
@@ -53,6 +55,7 @@ export function buildWorld(doc: ScenarioDoc): Result<World> {
       pdAzs: [recovery.az],
       splitKeys: recovery.splitKeys ?? [],
       replicas: recovery.replicas,
+      rules: null,
       firstRegionId: firstRecoveryRegion(doc),
       firstPeerId: FIRST_RECOVERY_PEER,
     });
@@ -81,7 +84,7 @@ interface ClusterPlan {
   readonly splitKeys: readonly string[];
   readonly regions?: readonly RegionSpec[] | undefined;
   readonly replicas: number;
-  readonly leaderAz?: AzId | undefined;
+  readonly rules: RuleList | null;
   readonly firstRegionId: RegionId;
   readonly firstPeerId: number;
 }
@@ -95,10 +98,11 @@ function addCluster(
 ): void {
   const placed =
     plan.regions === undefined ? layOut({ stores, ...plan }) : explicitLayout(plan.splitKeys, plan.regions);
-  const isGiven = plan.regions !== undefined || stores.some(({ offline }) => offline === true);
+  const isGiven =
+    plan.regions !== undefined || plan.rules !== null || stores.some(({ offline }) => offline === true);
   addPd(builder, cluster, {
     azs: plan.pdAzs,
-    leaderAz: plan.leaderAz,
+    rules: plan.rules,
     firstRegionId: plan.firstRegionId + placed.length,
     firstPeerId: plan.firstPeerId + placed.reduce((sum, { region }) => sum + region.peers.length, 0),
     regions: placed.map((entry) => entry.region),

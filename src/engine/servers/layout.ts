@@ -1,8 +1,13 @@
 import { assert } from '../../base/assert.ts';
 import type { AzId, PeerId, RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
+import { placeRegion } from '../../model/placement/choose.ts';
+import type { Labels } from '../../model/placement/labels.ts';
+import type { PlacementRule, RuleList } from '../../model/placement/rules.ts';
+import { RULE_ROLES, rulesFor } from '../../model/placement/rules.ts';
 import type { Peer, Region } from '../../model/region.ts';
 import type { RawResolvedTs } from '../../model/settings/cdc.ts';
+import { labelled } from '../../scenario/document/placement.ts';
 
 /** A Region of the new cluster and the store whose peer campaigns first. */
 export interface PlacedRegion {
@@ -15,6 +20,7 @@ export interface PlacedRegion {
 export interface StorePlace {
   readonly id: StoreId;
   readonly az: AzId;
+  readonly labels?: Labels;
   /** It holds a learner of every Region, and no voter. */
   readonly learners?: boolean;
   readonly rawResolvedTs?: RawResolvedTs;
@@ -26,41 +32,81 @@ export interface LayoutSpec {
   /** User keys, ascending: n keys make n + 1 Regions. */
   readonly splitKeys: readonly string[];
   readonly replicas: number;
-  readonly leaderAz?: AzId | undefined;
+  /** In place of `replicas`, spread over zones. */
+  readonly rules?: RuleList | null;
   readonly firstRegionId: RegionId;
   readonly firstPeerId: PeerId;
 }
 
 /**
  * The Regions a cluster starts with: first peers go round the stores (so leaders balance), the others to the
- * store with the fewest peers in a zone that the Region does not have yet, as long as there is one.
+ * store with the fewest peers in a zone that the Region does not have yet, as long as there is one. Where there are
+ * rules, those decide, and their bounds divide Regions too.
  */
 export function layOut(spec: LayoutSpec): PlacedRegion[] {
-  const { replicas } = spec;
+  const { replicas, rules = null } = spec;
   const stores = spec.stores.filter((store) => store.learners !== true);
   const learnerStores = spec.stores.filter((store) => store.learners === true);
   assert(replicas >= 1 && replicas <= stores.length, `${replicas} replicas on ${stores.length} stores`);
   const load = new Map<StoreId, number>(stores.map((store) => [store.id, 0]));
-  const bounds = ['', ...spec.splitKeys.map(encodeRawKey), ''];
+  const led = new Map<StoreId, number>();
+  const starts = new Set([
+    '',
+    ...spec.splitKeys.map(encodeRawKey),
+    ...(rules ?? []).map(({ startKey }) => startKey),
+  ]);
+  const bounds = [...[...starts].sort(), ''];
   let peerId = spec.firstPeerId;
   const placed: PlacedRegion[] = [];
   for (let i = 0; i + 1 < bounds.length; i++) {
-    const chosen = chooseStores(stores, replicas, i, load, spec.leaderAz);
-    const peers: Peer[] = chosen.map((store) => ({ id: peerId++, storeId: store.id, role: 'voter' }));
+    const range = { startKey: bounds[i] as string, endKey: bounds[i + 1] as string };
+    const chosen: readonly Chosen[] =
+      rules === null
+        ? chooseStores(stores, replicas, i, load)
+        : chooseByRules(rulesFor(rules, range), inTurn(stores, i), load, led);
+    const peers: Peer[] = chosen.map(({ id, role = 'voter' }) => ({ id: peerId++, storeId: id, role }));
     for (const store of learnerStores) peers.push({ id: peerId++, storeId: store.id, role: 'learner' });
     for (const store of chosen) load.set(store.id, (load.get(store.id) ?? 0) + 1);
     placed.push({
       region: {
         id: spec.firstRegionId + i,
-        startKey: bounds[i] as string,
-        endKey: bounds[i + 1] as string,
+        ...range,
         epoch: { confVer: 1, version: 1 },
         peers,
       },
-      leaderStore: (chosen[0] as StorePlace).id,
+      leaderStore: (chosen[0] as Chosen).id,
     });
   }
   return placed;
+}
+
+/** The store of a replica; the first of a Region leads. */
+interface Chosen {
+  readonly id: StoreId;
+  readonly role?: 'voter' | 'learner';
+}
+
+function inTurn(stores: readonly StorePlace[], turn: number): StorePlace[] {
+  const start = turn % stores.length;
+  return [...stores.slice(start), ...stores.slice(0, start)];
+}
+
+/** The emptiest stores that the rules allow. Of those that may lead, the one does that leads least; `led` counts it. */
+function chooseByRules(
+  rules: readonly PlacementRule[],
+  stores: readonly StorePlace[],
+  load: ReadonlyMap<StoreId, number>,
+  led: Map<StoreId, number>,
+): Chosen[] {
+  const emptiest = stores.map(labelled).sort((a, b) => (load.get(a.id) ?? 0) - (load.get(b.id) ?? 0));
+  const chosen = placeRegion(rules, emptiest)
+    .flatMap(({ rule, store }) =>
+      store === null ? [] : [{ id: store.id, rank: RULE_ROLES.indexOf(rule.role), rule }],
+    )
+    .sort((a, b) => a.rank - b.rank || (led.get(a.id) ?? 0) - (led.get(b.id) ?? 0));
+  const leader = chosen[0]?.id ?? 0;
+  led.set(leader, (led.get(leader) ?? 0) + 1);
+  return chosen.map(({ id, rule }) => ({ id, role: rule.role === 'learner' ? 'learner' : 'voter' }));
 }
 
 function chooseStores(
@@ -68,11 +114,8 @@ function chooseStores(
   replicas: number,
   turn: number,
   load: ReadonlyMap<StoreId, number>,
-  leaderAz: AzId | undefined,
 ): StorePlace[] {
-  const leaders = stores.filter(({ az }) => leaderAz === undefined || az === leaderAz);
-  const start = stores.indexOf(leaders[turn % leaders.length] as StorePlace);
-  const round = [...stores.slice(start), ...stores.slice(0, start)];
+  const round = inTurn(stores, turn);
   const chosen: StorePlace[] = [round[0] as StorePlace];
   while (chosen.length < replicas) {
     let best: StorePlace | null = null;

@@ -1,14 +1,18 @@
 import { AssertionError } from '../../base/assert.ts';
+import type { SystemConfig } from '../../model/config.ts';
 import type { PdRow } from '../../model/frame.ts';
 import type { AzId, ClusterName, ProcessId, StoreId } from '../../model/ids.ts';
+import type { RuleList } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
+import type { ClusterSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
+import { isolationOf } from '../../scenario/document/placement.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 import { EtcdMember } from '../../systems/etcd/member.ts';
 import { PdServer } from '../../systems/pd-server/index.ts';
 import { PdActor } from '../../systems/pd/index.ts';
-import type { Known } from '../../systems/pd/index.ts';
+import type { Known, PdOptions } from '../../systems/pd/index.ts';
 import { StatusTap } from '../../systems/ticdc/index.ts';
 import type { Builder } from './builder.ts';
 import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
@@ -16,7 +20,8 @@ import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './member
 /** Where PD's ids begin, and what it knows at the start. */
 export interface PdStart {
   readonly azs: readonly AzId[];
-  readonly leaderAz: AzId | undefined;
+  /** Null: the default rule, by zone. */
+  readonly rules: RuleList | null;
   readonly firstRegionId: number;
   readonly firstPeerId: number;
   readonly regions: readonly Region[];
@@ -27,9 +32,9 @@ export interface PdStart {
 export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): void {
   const { config: common, rules } = builder.doc;
   const gcLifeTimeUs = cluster === 'recovery' ? builder.doc.cluster.recovery?.gcLifeTimeUs : undefined;
-  const { firstRegionId, firstPeerId, leaderAz } = start;
+  const { firstRegionId, firstPeerId } = start;
   const own = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
-  const config = leaderAz === undefined ? own : { ...own, leaderAz };
+  const config = start.rules === null ? own : withPlacement(own, builder.doc.cluster, start.rules);
   const members = membersOf(cluster, builder.doc);
   const hasEtcd = cluster === 'upstream' && builder.doc.cluster.etcd === null;
   members.forEach((process, i) => {
@@ -39,6 +44,16 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
     const actor: Actor = hasEtcd ? new PdServer(pd, etcdMember(process, members, builder)) : pd;
     builder.add(process, 'pd', cluster, start.azs[i] ?? '', actor);
   });
+}
+
+/** Rules would mean nothing without the checker that holds Regions to them. */
+function withPlacement(config: SystemConfig, cluster: ClusterSpec, first: RuleList): PdOptions['config'] {
+  const { leaderAz } = cluster;
+  const rules = cluster.placement?.rules === undefined ? undefined : first;
+  const schedulers = new Set(config.pd.schedulers);
+  if ((rules ?? leaderAz) !== undefined) schedulers.add('rule-checker');
+  const placement = { rules, leaderAz, isolation: isolationOf(cluster) };
+  return { store: config.store, pd: { ...config.pd, schedulers: [...schedulers] }, placement };
 }
 
 function etcdMember(process: ProcessId, members: readonly ProcessId[], { doc, chance }: Builder): EtcdMember {

@@ -50,11 +50,12 @@ export function addStores(
   const sizes = new Map(
     placed.flatMap(({ region, given }) => (given === undefined ? [] : [[region.id, given]])),
   );
-  for (const { id: storeId, az, learners, rawResolvedTs } of stores) {
+  for (const { id: storeId, az, labels, learners, rawResolvedTs } of stores) {
     const process = storeProcess(storeId);
     const options: StoreOptions = {
       ...{ process, storeId, cluster, az, config, rules, pd, storeProcesses, strings },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
+      ...(labels === undefined ? {} : { labels }),
       ...(learners === true ? { learners } : {}),
       ...(rawResolvedTs === undefined ? {} : { rawResolvedTs }),
       ...(sizes.size > 0 ? { sizes } : {}),
@@ -83,14 +84,18 @@ export function storeIds(world: World): StoreId[] {
 }
 
 /** A new store joins the running upstream cluster; it has nothing yet. */
-export function joinStore(az: AzId, doc: ScenarioDoc, world: World, address?: ProcessId): ProcessId {
+export function joinStore(
+  place: Pick<StoreOptions, 'az' | 'labels' | 'address'>,
+  doc: ScenarioDoc,
+  world: World,
+): ProcessId {
   const ids = storeIds(world);
   const storeId = Math.max(...ids) + 1;
   const process = storeProcess(storeId);
   const builder = new Builder(doc, world);
   const rng = builder.chance.fork(`${process}/raft`);
-  const actor = storeOf(world, ids[0] ?? 0).newcomer({ process, storeId, az, rng, address });
-  builder.add(process, 'store', 'upstream', az, actor);
+  const actor = storeOf(world, ids[0] ?? 0).newcomer({ ...place, process, storeId, rng });
+  builder.add(process, 'store', 'upstream', place.az, actor);
   return process;
 }
 

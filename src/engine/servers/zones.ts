@@ -1,9 +1,21 @@
 import type { AzId } from '../../model/ids.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isGivenUp } from './pd.ts';
 import { hasDisk } from './stores.ts';
+
+/** Those of the document, and those that stores have joined since. */
+export function zonesOf({ cluster: { azs } }: ScenarioDoc, world: World): ClusterSpec['azs'] {
+  let zones = azs;
+  for (const { az } of world.allProcesses())
+    if (!zones.some(({ id }) => id === az)) zones = [...zones, { id: az, name: az }];
+  return zones;
+}
+
+export function zoneIds(doc: ScenarioDoc, world: World): AzId[] {
+  return zonesOf(doc, world).map(({ id }) => id);
+}
 
 /** What a power cut in a zone stops: clients stand outside of zones. */
 export function processesToKill(az: AzId, world: World): Process[] {

@@ -32,6 +32,7 @@ import { lagUs } from '../run/watch.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
 import type { Standing } from '../analysis/findings.ts';
 import { part } from '../parts/index.ts';
+import { zonesOf } from '../servers/zones.ts';
 
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
@@ -46,7 +47,7 @@ export function frameOf(run: Run): Frame {
     traceLength: world.traceLength,
     fingerprint: world.fingerprint.hex(),
     run: run.state,
-    azs: doc.cluster.azs,
+    azs: zonesOf(doc, world),
     processes: processRows(world),
     stores: stores.map((shown) => storeRow(shown, world)),
     peers: stores.flatMap(peerRows),

@@ -44,6 +44,8 @@ function standingFacts(process: Process, { world, doc }: Run): InspectionFact[] 
   const standing = service.storeStanding(store.id);
   if (standing === null) return [];
   const facts = [...realFacts(doc.cluster.stores[store.id - 1]), fact('pd', 'state', standing.state)];
+  const labels = Object.entries(standing.labels).map(([key, value]) => `${key}=${value}`);
+  if (labels.length > 0) facts.push(fact('pd', 'labels', labels.join(', ')));
   if (standing.evicted) facts.push(fact('pd', 'mayLead', label('no')));
   if (!hasDisk(process)) facts.push(fact('disk', 'lost', label('yes')));
   if (standing.state !== 'Offline') return facts;

@@ -27,10 +27,11 @@ export const STORE_ACTIONS = {
   addStore: action({
     words: 'Add a new, empty store to a zone (tiup cluster scale-out).',
     params: {
-      az: param('az', 'the zone, for example az-2'),
+      az: param('az', 'the zone, for example az-2; it may be a new one'),
       addressOf: optional(
         param('store', 'a Tombstone store of that zone, whose machine it gets; a new machine when omitted'),
       ),
+      labels: optional(param('text', 'its other labels, for example host=h7,engine=tiflash')),
     },
     says: ({ az, addressOf }) =>
       addressOf === undefined ? ['do.add-store', az] : ['do.add-store-at', addressOf],

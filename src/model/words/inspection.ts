@@ -94,6 +94,7 @@ const LABELS = {
   locks: 'locks',
   log: 'log',
   lost: 'lost',
+  labels: 'labels',
   mayLead: 'may lead',
   mayStampWrites: 'may stamp writes',
   members: 'members',

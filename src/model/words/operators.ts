@@ -19,6 +19,9 @@ export type OperatorSentences = {
   'operator.add-missing-replica': [region: RegionId, store: StoreId];
   'operator.remove-extra-replica': [region: RegionId, store: StoreId];
   'operator.isolate-replica': [region: RegionId, from: StoreId, fromAz: AzId, to: StoreId, toAz: AzId];
+  'operator.demote-voter': [region: RegionId, store: StoreId];
+  'operator.make-room': [region: RegionId, from: StoreId, to: StoreId, rule: string];
+  'operator.split-by-rule': [region: RegionId];
   'operator.merge-small-region': [region: RegionId, target: RegionId];
   'operator.change-peers': [region: RegionId];
   'operator.leave-joint-state': [region: RegionId];
@@ -114,6 +117,11 @@ export const operatorWords: WordsFor<OperatorSentences> = {
     `remove the extra replica of Region ${region} from store ${store}`,
   'operator.isolate-replica': (region, from, fromAz, to, toAz) =>
     `move the replica of Region ${region} from store ${from} (${fromAz}) to store ${to} (${toAz}): better isolated`,
+  'operator.demote-voter': (region, store) =>
+    `demote the voter of Region ${region} on store ${store}, as the placement rules ask`,
+  'operator.make-room': (region, from, to, rule) =>
+    `move the replica of Region ${region} from store ${from} to store ${to}, to make room for rule ${rule}`,
+  'operator.split-by-rule': (region) => `split Region ${region} where placement rules begin or end`,
   'operator.merge-small-region': (region, target) => `merge small Region ${region} into Region ${target}`,
   'operator.change-peers': (region) => `change the peers of Region ${region}`,
   'operator.leave-joint-state': (region) => `lead Region ${region} out of its joint state`,

@@ -9,6 +9,10 @@ import type { SqlErrors, StreamRefusals } from './streaming.ts';
 export type RefusalSentences = {
   'no.etcd-process': [members: string];
   'no.process': [process: ProcessId, all: string];
+  'no.zones-left': [most: number];
+  'no.labels': [text: string];
+  'no.default-rule': [];
+  'no.voter-on-tiflash': [store: StoreId];
   'no.zone': [az: AzId, all: string];
   'no.process-health': [process: ProcessId, health: string];
   'no.process-already': [process: ProcessId, health: string];
@@ -158,6 +162,12 @@ export type ExpectationStatement = StatementOf<ExpectationSentences>;
 export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.etcd-process': (members) => `etcd is inside PD here: ${members}`,
   'no.process': (process, all) => `there is no process ${JSON.stringify(process)}; there are ${all}`,
+  'no.zones-left': (most) => `a run has at most ${most} zones`,
+  'no.labels': (text) =>
+    `expected labels such as host=h7,engine=tiflash, each once and without zone, got ${JSON.stringify(text)}`,
+  'no.default-rule':
+    'max-replicas is the count of the rule pd/default, and no such rule is in force for all keys',
+  'no.voter-on-tiflash': (store) => `store ${store} is a TiFlash store: it takes only learners`,
   'no.zone': (az, all) => `there is no zone ${JSON.stringify(az)}; there are ${all}`,
   'no.process-health': (process, health) => `${process} is ${health}`,
   'no.process-already': (process, health) => `${process} is ${health} already`,

@@ -22,6 +22,10 @@ export type RestSentences = {
   'rest.no-leader': [region: RegionId];
   'rest.joint-state': [region: RegionId];
   'rest.learner-behind': [region: RegionId, store: StoreId];
+  'rest.store-limit': [region: RegionId, store: StoreId];
+  'rest.store-silent': [region: RegionId, store: StoreId];
+  'rest.spare-replica': [region: RegionId, store: StoreId];
+  'rest.cannot-lead': [region: RegionId, store: StoreId];
   'rest.no-store': [region: RegionId];
 
   // Merges.
@@ -30,6 +34,9 @@ export type RestSentences = {
   'rest.too-large': [region: RegionId, size: number, keys: number];
   'rest.unhealthy': [region: RegionId];
   'rest.replicas': [region: RegionId, replicas: number, wanted: number];
+  'rest.rules-unmet': [region: RegionId];
+  'rest.other-rules': [region: RegionId];
+  'rest.learner': [region: RegionId];
   'rest.hot': [region: RegionId];
   'rest.no-neighbour': [];
   'rest.neighbour': [why: RestStatement];
@@ -70,6 +77,14 @@ export const restWords: WordsFor<RestSentences> = {
   'rest.no-leader': (region) => `Region ${region} has no leader: PD can change only Regions that have one`,
   'rest.joint-state': (region) => `Region ${region} is in a joint state`,
   'rest.learner-behind': (region, store) => `the learner of Region ${region} on store ${store} is behind`,
+  'rest.store-limit': (region, store) =>
+    `Region ${region} waits for store ${store}, whose store limit is used up`,
+  'rest.store-silent': (region, store) =>
+    `Region ${region} waits for store ${store}, which is the best isolated, but disconnected`,
+  'rest.spare-replica': (region, store) =>
+    `Region ${region} keeps its extra replica on store ${store} while another is silent or behind`,
+  'rest.cannot-lead': (region, store) =>
+    `store ${store} should lead Region ${region}, but is disconnected, behind or kept free of leaders`,
   'rest.no-store': (region) => `no store can take a replica of Region ${region}`,
 
   'rest.pd-started': (leftUs) =>
@@ -81,6 +96,9 @@ export const restWords: WordsFor<RestSentences> = {
   'rest.unhealthy': (region) => `a replica of Region ${region} is down or behind`,
   'rest.replicas': (region, replicas, wanted) =>
     `Region ${region} has ${replicas} of ${wanted} replicas that it should have`,
+  'rest.rules-unmet': (region) => `Region ${region} does not meet its placement rules`,
+  'rest.other-rules': (region) => `Region ${region} lies in another range of the placement rules`,
+  'rest.learner': (region) => `Region ${region} has a learner, and the simulated PD merges only voters`,
   'rest.hot': (region) => `Region ${region} is hot`,
   'rest.no-neighbour': 'it has no neighbour',
   'rest.neighbour': (why) => `no neighbour can take it: ${why}`,

@@ -1,6 +1,8 @@
 import type { TableSpec } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
+import type { Labels } from '../../model/placement/labels.ts';
+import type { Isolation, PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
 import type { Precautions } from '../../model/recovery.ts';
 import type { TraceKind } from '../../model/trace.ts';
 import type { WorkloadSpec } from '../workloads/index.ts';
@@ -55,6 +57,7 @@ export interface ClusterSpec {
   readonly replicas: number;
   /** The zone that leads the Regions whenever it can. It switches PD's rule checker on. */
   readonly leaderAz?: string;
+  readonly placement?: PlacementSpec;
   /** PD's first member, and where its others are: with any, they elect a leader through etcd. */
   readonly pd: { readonly az: string; readonly otherAzs: readonly string[] };
   /** Where etcd runs as a process of its own, one member; null: inside PD, a member in each of PD's, as it really is. */
@@ -91,8 +94,19 @@ export interface Distance {
   readonly roundTripUs: number;
 }
 
+/** Without `rules`, PD makes its default rule of `replicas` and the isolation given here (`locationLabels` absent: zone). */
+export interface PlacementSpec extends Isolation {
+  /** All rules, the default one included, over user keys. They switch PD's rule checker on. */
+  readonly rules?: readonly PlacementRule[];
+  /** Those with an index, or that override. */
+  readonly groups?: readonly RuleGroup[];
+}
+
 export interface StoreSpec {
+  /** Also its label `zone`. */
   readonly az: string;
+  /** Its other labels, such as `host`, or `engine: 'tiflash'`. */
+  readonly labels?: Labels;
   readonly learners?: boolean;
   /** In place of `config.cdc.rawResolvedTs`. */
   readonly rawResolvedTs?: RawResolvedTs;

@@ -18,6 +18,14 @@ export const LIMITS = {
   regionMib: 4 * 1_048_576,
   /** Raft groups are at most seven wide in practice; wider only slows every commit. */
   replicas: 7,
+  /** What the rules of one Region may ask for together: fitting replicas to rules tries their combinations. */
+  ruleReplicas: 10,
+  /** A few for each table. */
+  placementRules: 1_000,
+  /** Of one store, and constraints of one rule. */
+  labels: 16,
+  /** Each level multiplies the isolation score by 100, and it stays a safe integer. */
+  locationLabels: 6,
   /** A cluster runs three or five; more only slows etcd. */
   pdMembers: 7,
   captures: 100,

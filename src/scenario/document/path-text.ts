@@ -5,3 +5,14 @@ export function pathText(path: readonly unknown[]): string {
     text += typeof step === 'number' ? `[${step}]` : text === '' ? String(step) : `.${String(step)}`;
   return text;
 }
+
+export type Path = readonly (string | number)[];
+
+export function expected(path: Path, what: string, got: unknown): string {
+  return `${pathText(path)}: expected ${what}, got ${JSON.stringify(got)}`;
+}
+
+/** Index of the first value that stood before, −1 when all differ. */
+export function firstDuplicate(values: readonly string[]): number {
+  return values.findIndex((value, i) => values.indexOf(value) < i);
+}

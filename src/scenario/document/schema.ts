@@ -1,3 +1,4 @@
+import { labelsSchema, placementSchema } from './schema-placement.ts';
 import * as v from 'valibot';
 import type { SystemConfig } from '../../model/config.ts';
 import { RAW_RESOLVED_TS } from '../../model/settings/cdc.ts';
@@ -72,6 +73,7 @@ const az = section({ az: name });
 const amount = whole(0, Number.MAX_SAFE_INTEGER);
 const store = section({
   az: name,
+  labels: v.exactOptional(labelsSchema),
   learners: v.exactOptional(flag),
   offline: v.exactOptional(flag),
   rawResolvedTs: v.exactOptional(oneOf(RAW_RESOLVED_TS)),
@@ -126,6 +128,7 @@ const cluster = section({
   regions: v.exactOptional(list(region, LIMITS.regions, 1)),
   replicas: or(whole(1, LIMITS.replicas), c.replicas),
   leaderAz: v.exactOptional(name),
+  placement: v.exactOptional(placementSchema),
   pd: v.optional(
     section({ az: or(name, c.pd.az), otherAzs: v.optional(list(name, LIMITS.pdMembers - 1), () => []) }),
     () => ({ az: c.pd.az, otherAzs: [...c.pd.otherAzs] }),

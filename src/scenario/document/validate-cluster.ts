@@ -3,19 +3,16 @@ import { serverKind } from '../../model/servers.ts';
 import type { ProcessKind } from '../../model/servers.ts';
 import { DEFAULT_SINK, parseSinkUri, serverOf, sinkTraits } from '../../model/sink-uri.ts';
 import type { ScenarioDoc } from './document.ts';
-import { pathText } from './path-text.ts';
-
-export type Path = readonly (string | number)[];
-
-export function expected(path: Path, what: string, got: unknown): string {
-  return `${pathText(path)}: expected ${what}, got ${JSON.stringify(got)}`;
-}
+import type { Path } from './path-text.ts';
+import { expected, firstDuplicate, pathText } from './path-text.ts';
+import { validatePlacement } from './validate-placement.ts';
 
 /** What the cluster of a document lacks to be built, as one line; null when it can be. */
 export function whyNotCluster(doc: ScenarioDoc): string | null {
   return (
     validateCluster(doc) ??
     validateDistances(doc) ??
+    validatePlacement(doc.cluster) ??
     validateRegions(doc) ??
     validateTables(doc) ??
     validateChangefeeds(doc)
@@ -42,12 +39,6 @@ function validateCluster(doc: ScenarioDoc): string | null {
     if (!zones.includes(place.az)) return expected(place.path, `one of ${zones.join(', ')}`, place.az);
   }
   const voting = cluster.stores.filter((store) => store.learners !== true).length;
-  const { leaderAz } = cluster;
-  if (
-    leaderAz !== undefined &&
-    !cluster.stores.some(({ az, learners }) => az === leaderAz && learners !== true)
-  )
-    return expected(['cluster', 'leaderAz'], 'a zone with a store that can lead', leaderAz);
   if (cluster.replicas > voting) {
     return expected(
       ['cluster', 'replicas'],
@@ -104,7 +95,12 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
     const all = [...voters, ...learners];
     if (all.some((store, k) => store > stores.length || all.indexOf(store) < k))
       return expected(path, `stores from 1 to ${stores.length}, each once`, all);
-    if (voters.some((store) => stores[store - 1]?.learners === true))
+    if (
+      voters.some(
+        (store) =>
+          stores[store - 1]?.learners === true || stores[store - 1]?.labels?.['engine'] === 'tiflash',
+      )
+    )
       return expected([...path, 'voters'], 'no store of learners', voters);
     if (leader !== 0 && !voters.includes(leader))
       return expected([...path, 'leader'], 'a voter, or 0', leader);
@@ -195,9 +191,4 @@ function validateChangefeeds(doc: ScenarioDoc): string | null {
     }
   }
   return null;
-}
-
-/** Index of the first value that stood before, −1 when all differ. */
-export function firstDuplicate(values: readonly string[]): number {
-  return values.findIndex((value, i) => values.indexOf(value) < i);
 }

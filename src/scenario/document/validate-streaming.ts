@@ -9,8 +9,7 @@ import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import { put } from '../../model/words/statement.ts';
 import { streamWords } from '../../model/words/streaming.ts';
 import type { ChangefeedSpec, ScenarioDoc } from './document.ts';
-import { pathText } from './path-text.ts';
-import { expected } from './validate-cluster.ts';
+import { expected, pathText } from './path-text.ts';
 
 interface ResolvedStream {
   readonly spec: StreamingSpec;

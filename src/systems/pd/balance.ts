@@ -1,12 +1,13 @@
 import type { PdSchedulerName } from '../../model/config.ts';
 import type { StoreId } from '../../model/ids.ts';
+import { isSatisfied, mayReplace } from '../../model/placement/fit.ts';
 import { isJoint, peerOnStore } from '../../model/region.ts';
 import type { Advice, ClusterView } from './cluster-view.ts';
 import {
-  azOf,
+  factsOf,
   mayBalanceLeader,
   isHealthy,
-  isolation,
+  memberOn,
   Load,
   sizeOf,
   takesLeaders,
@@ -63,7 +64,7 @@ const balanceLeader: BalanceScheduler = (view, pick) => {
   return ['rest.leaders-even', from, count(from), to, count(to), tolerance];
 };
 
-/** Replicas go from the fullest store to the emptiest, where that isolates them no worse. */
+/** Replicas go from the fullest store to the emptiest, where that fits their rules and isolates them no worse. */
 const balanceRegion: BalanceScheduler = (view, pick) => {
   const { sizes, peers, moving } = new Load(view);
   const tolerance = 2 * sizeTolerance(view, Math.max(0, ...peers.values()));
@@ -169,11 +170,13 @@ function isFree(view: ClusterView, { region }: RegionRow): boolean {
 
 function mayMove(view: ClusterView, row: RegionRow, from: StoreId, to: StoreId): boolean {
   const { region } = row;
-  if (!isFree(view, row) || !isHealthy(view, row) || region.peers.length !== view.maxReplicas) return false;
+  if (!isFree(view, row) || !isHealthy(view, row)) return false;
   if (view.flow(region.id).hotDegree > 0) return false;
   if (sizeOf(row) <= EMPTY_MIB && view.regions.length >= EMPTY_MOVES_BELOW) return false;
   if (peerOnStore(region, from) === null || peerOnStore(region, to) !== null) return false;
-  if (azOf(view, from) === view.leaderAz && azOf(view, to) !== view.leaderAz) return false;
-  const rest = region.peers.map((peer) => peer.storeId).filter((store) => store !== from);
-  return isolation(view, to, rest) >= isolation(view, from, rest);
+  const fit = view.fit(row);
+  const [replica, target] = [memberOn(fit, from), factsOf(view, to)];
+  return (
+    isSatisfied(fit) && replica !== undefined && target !== undefined && mayReplace(fit, replica, target)
+  );
 }

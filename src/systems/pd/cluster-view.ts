@@ -1,5 +1,10 @@
 import type { PdConfig } from '../../model/config.ts';
-import type { AzId, RegionId, StoreId } from '../../model/ids.ts';
+import type { PeerId, RegionId, StoreId } from '../../model/ids.ts';
+import type { RegionFit, Replica } from '../../model/placement/fit.ts';
+import { fitRegion, mayReplace } from '../../model/placement/fit.ts';
+import { isTiFlash } from '../../model/placement/labels.ts';
+import type { RuleList } from '../../model/placement/rules.ts';
+import { allowsLeader, replicasOf, rulesFor } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
 import { peerOnStore, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
@@ -26,6 +31,13 @@ export function isProposal(advice: Advice): advice is Proposal {
   return 'step' in advice;
 }
 
+/** A replica of a Region, with what PD knows of its store. */
+export interface Member extends Replica, StoreFacts {
+  readonly peer: PeerId;
+  /** The leader has reported it as behind. */
+  readonly pending: boolean;
+}
+
 /** Everything schedulers and checkers may look at: one moment, nothing to change. */
 export interface ClusterView {
   readonly config: PdConfig;
@@ -37,10 +49,9 @@ export interface ClusterView {
   /** In key order. */
   readonly regions: readonly RegionRow[];
   readonly operators: readonly Operator[];
-  /** Replicas that a Region should have. */
-  readonly maxReplicas: number;
-  /** The zone that should lead. */
-  readonly leaderAz: AzId | undefined;
+  readonly rules: RuleList;
+  /** Which replica serves which rule. */
+  fit(row: RegionRow): RegionFit<Member>;
   flow(region: RegionId): Flow;
   busy(region: RegionId): boolean;
   mayChange(kind: LimitKind, store: StoreId): boolean;
@@ -104,17 +115,43 @@ function add(counts: Map<StoreId, number>, store: StoreId, by: number): void {
   if (count !== undefined) counts.set(store, count + by);
 }
 
-export function azOf(view: ClusterView, store: StoreId): AzId {
-  return factsOf(view, store)?.az ?? '';
+/** Where replicas are equally well placed, those are kept that answer, stay and are not behind; then the leader, then those on emptier stores. */
+export function fitOf(view: ClusterView, row: RegionRow): RegionFit<Member> {
+  const rules = rulesFor(view.rules, row.region);
+  const members = row.region.peers.map((peer): Member => {
+    const store = peer.storeId;
+    const facts = factsOf(view, store) ?? { ...UNKNOWN_STORE, store };
+    const role = store === row.leaderStore ? 'leader' : staysVoter(peer) ? 'follower' : 'learner';
+    return { ...facts, role, peer: peer.id, pending: row.pending.includes(peer.id) };
+  });
+  const trouble = ({ state, leaving, pending }: Member): number =>
+    state !== 'up' ? 3 : leaving ? 2 : Number(pending);
+  const sizes = members.length > replicasOf(rules) ? new Load(view).sizes : null;
+  const keepsRather = (a: Member, b: Member): number =>
+    sizes === null
+      ? 0
+      : Number(b.role === 'leader') - Number(a.role === 'leader') ||
+        (sizes.get(a.store) ?? 0) - (sizes.get(b.store) ?? 0) ||
+        b.store - a.store;
+  return fitRegion(
+    members.sort((a, b) => trouble(a) - trouble(b) || keepsRather(a, b)),
+    rules,
+  );
 }
 
-/**
- * How well a store keeps its distance from the others of a Region: how many of them stand in another zone (PD's
- * distinct score with `zone` as the only location label).
- */
-export function isolation(view: ClusterView, store: StoreId, others: readonly StoreId[]): number {
-  const az = azOf(view, store);
-  return others.filter((other) => azOf(view, other) !== az).length;
+/** One that has not announced itself. */
+const UNKNOWN_STORE = {
+  az: '',
+  labels: {},
+  state: 'down',
+  leaving: false,
+  evicted: false,
+  slowScore: 1,
+} as const;
+
+/** The replica on a store, where a rule needs it. */
+export function memberOn({ fits }: RegionFit<Member>, store: StoreId): Member | undefined {
+  return fits.flatMap(({ replicas }) => replicas).find((each) => each.store === store);
 }
 
 /** Peers that are neither behind nor on a store without heartbeats. */
@@ -122,11 +159,11 @@ export function isHealthy(view: ClusterView, row: RegionRow): boolean {
   return (
     row.leaderStore !== 0 &&
     row.pending.length === 0 &&
-    row.region.peers.every((peer) => staysVoter(peer) && stateOf(view, peer.storeId) === 'up')
+    row.region.peers.every((peer) => stateOf(view, peer.storeId) === 'up')
   );
 }
 
-function factsOf(view: ClusterView, store: StoreId): StoreFacts | undefined {
+export function factsOf(view: ClusterView, store: StoreId): StoreFacts | undefined {
   return view.stores.find((each) => each.store === store);
 }
 
@@ -145,7 +182,13 @@ export function takesReplicas({ state, leaving }: StoreFacts): boolean {
 }
 
 export function takesLeaders(facts: StoreFacts): boolean {
-  return takesReplicas(facts) && !facts.evicted;
+  return takesReplicas(facts) && !facts.evicted && !isTiFlash(facts);
+}
+
+/** Whether a store takes leaders, and the Region's rules allow it one. A Region that is yet to be split has no rules. */
+export function mayLead(list: RuleList, region: Region, facts: StoreFacts): boolean {
+  const rules = rulesFor(list, region);
+  return takesLeaders(facts) && (rules.length === 0 || allowsLeader(rules, facts));
 }
 
 /** Whether leadership of the Region may go to `store`. */
@@ -154,37 +197,18 @@ export function canLead(view: ClusterView, row: RegionRow, store: StoreId): bool
   const peer = peerOnStore(row.region, store);
   return (
     facts !== undefined &&
-    takesLeaders(facts) &&
     row.leaderStore !== store &&
     peer !== null &&
     staysVoter(peer) &&
-    !row.pending.includes(peer.id)
+    !row.pending.includes(peer.id) &&
+    mayLead(view.rules, row.region, facts)
   );
 }
 
-/** Balancing takes no leader out of the zone that should lead. */
+/** Balancing moves a leader only where the Region fits its rules no worse. */
 export function mayBalanceLeader(view: ClusterView, row: RegionRow, store: StoreId): boolean {
-  return canLead(view, row, store) && (view.leaderAz === undefined || azOf(view, store) === view.leaderAz);
-}
-
-/**
- * The store that should get a replica of the Region in place of `instead` (0: in addition): up, without one, free by
- * the store limit; of those the best isolated, then the emptiest. Null when there is none.
- */
-export function bestTarget(view: ClusterView, region: Region, instead: StoreId): StoreId | null {
-  // Counted only when a store is in question: it takes a pass over all Regions.
-  let load: Load | null = null;
-  const rest = region.peers.map((peer) => peer.storeId).filter((store) => store !== instead);
-  let best: { readonly store: StoreId; readonly score: number; readonly size: number } | null = null;
-  for (const facts of view.stores) {
-    const { store } = facts;
-    if (!takesReplicas(facts) || peerOnStore(region, store) !== null || !view.mayChange('add', store))
-      continue;
-    const score = isolation(view, store, rest);
-    load ??= new Load(view);
-    const size = load.sizes.get(store) ?? 0;
-    if (best !== null && (score < best.score || (score === best.score && size >= best.size))) continue;
-    best = { store, score, size };
-  }
-  return best?.store ?? null;
+  if (!canLead(view, row, store)) return false;
+  const fit = view.fit(row);
+  const [from, to] = [memberOn(fit, row.leaderStore), memberOn(fit, store)];
+  return from !== undefined && to !== undefined && mayReplace(fit, from, to);
 }

@@ -1,5 +1,6 @@
 import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { Labels } from '../../model/placement/labels.ts';
 import type { Region } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -10,6 +11,8 @@ export interface StoreRecord {
   readonly store: StoreId;
   readonly process: ProcessId;
   readonly az: string;
+  /** Beside its zone. */
+  readonly labels?: Labels | undefined;
   /** The first process that listened at its address; absent: the address is new. */
   readonly address?: ProcessId | undefined;
   /** It is being emptied, or is gone for good; absent: it serves. */

@@ -1,4 +1,5 @@
 import type { RegionId } from '../../model/ids.ts';
+import { peerOnStore } from '../../model/region.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
 import { balancers } from './balance.ts';
 import type { Advice } from './cluster-view.ts';
@@ -8,6 +9,7 @@ import { checkMerge } from './merge-checker.ts';
 import { rowToCheck } from './picture.ts';
 import type { Around, Picture } from './picture.ts';
 import { checkRules } from './rule-checker.ts';
+import type { Emptying } from './store-registry.ts';
 
 /** Who does nothing, and why. */
 export type Idle = readonly [scheduler: string, reason: RestStatement];
@@ -44,6 +46,31 @@ export function idleCheckers(
     ask('rule-checker', rules, () => checkRules(rowToCheck(row, around), view)),
     ask('merge-checker', picture.isOn('merge-checker'), () => checkMerge(rowToCheck(row, around), view)),
   ]);
+}
+
+/** An Offline store that is not getting emptier; `reason` is null where PD is trying. */
+export interface Stalled extends Emptying {
+  readonly reason: RestStatement | null;
+}
+
+/** Those that have lost no replica for as long as a step of an operator may take, and those whose replicas no store can take. */
+export function stalledStores(
+  offline: readonly Emptying[],
+  picture: Picture,
+  around: Around,
+  nowUs: number,
+): Stalled[] {
+  if (offline.length === 0) return [];
+  const view = picture.view(around, nowUs);
+  return offline.flatMap((each) => {
+    const reasons = view.regions
+      .filter(({ region }) => peerOnStore(region, each.store) !== null)
+      .map((row) => (view.busy(row.region.id) ? null : checkRules(row, view)))
+      .map((advice) => (advice === null || isProposal(advice) ? null : advice));
+    const isStuck = reasons.length > 0 && reasons.every((reason) => reason?.[0] === 'rest.no-store');
+    if (!isStuck && nowUs - each.sinceUs < view.config.operatorTimeoutUs) return [];
+    return [{ ...each, reason: reasons.includes(null) ? null : (reasons[0] ?? null) }];
+  });
 }
 
 function resting(advice: readonly (readonly [string, Advice])[]): readonly Idle[] {

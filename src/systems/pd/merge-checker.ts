@@ -1,4 +1,6 @@
 import { decodeRawKey } from '../../model/key.ts';
+import { isSatisfied } from '../../model/placement/fit.ts';
+import { replicasOf, rulesFor } from '../../model/placement/rules.ts';
 import { tableOfBoundary } from '../../model/record-key.ts';
 import { isJoint, peerOnStore, rangesTouch, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
@@ -60,6 +62,8 @@ function whyNotMerge(row: RegionRow, view: ClusterView): RestStatement | null {
 function whyNotInto(target: RegionRow, row: RegionRow, view: ClusterView): RestStatement | null {
   const { id, peers } = target.region;
   if (view.splitLeftUs(id) > 0) return ['rest.split-lately', id, view.splitLeftUs(id)];
+  if (rulesFor(view.rules, target.region) !== rulesFor(view.rules, row.region))
+    return ['rest.other-rules', id];
   if (!view.config.crossTableMerge && tableOf(target) !== tableOf(row)) return ['rest.other-table', id];
   // Else the source would bring a replica to a store that is being emptied.
   const leaving = peers.find(
@@ -80,10 +84,12 @@ function whyUnfit(row: RegionRow, view: ClusterView): RestStatement | null {
   if (row.leaderStore === 0) return ['rest.no-leader', region.id];
   if (row.pending.length > 0 || region.peers.some(({ storeId }) => stateOf(view, storeId) !== 'up'))
     return ['rest.unhealthy', region.id];
-  const voters = region.peers.filter(staysVoter).length;
-  if (voters < view.maxReplicas) return ['rest.replicas', region.id, voters, view.maxReplicas];
-  if (region.peers.length !== view.maxReplicas)
-    return ['rest.replicas', region.id, region.peers.length, view.maxReplicas];
+  const rules = rulesFor(view.rules, region);
+  const wanted = replicasOf(rules);
+  if (rules.length > 0 && region.peers.length !== wanted)
+    return ['rest.replicas', region.id, region.peers.length, wanted];
+  if (!isSatisfied(view.fit(row))) return ['rest.rules-unmet', region.id];
+  if (!region.peers.every(staysVoter)) return ['rest.learner', region.id];
   return view.flow(region.id).hotDegree > 0 ? ['rest.hot', region.id] : null;
 }
 

@@ -1,5 +1,6 @@
 import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { Labels } from '../../model/placement/labels.ts';
 import type { Region, RegionEpoch } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { StepFailure } from '../../model/words/operators.ts';
@@ -59,6 +60,8 @@ export interface RegisterStore extends Message {
   readonly store: StoreId;
   readonly process: ProcessId;
   readonly az: string;
+  /** Beside its zone. */
+  readonly labels?: Labels;
   /** The first process that listened at its address; absent: the address is new. */
   readonly address?: ProcessId | undefined;
   /** It takes learners only, as stores of columnar replicas do (TiFlash announces itself by the label engine=tiflash). */
@@ -102,7 +105,7 @@ export interface Placed {
 
 /** What takes several steps: PD plans them. */
 export type Order =
-  | { readonly type: 'add-peer'; readonly store: StoreId }
+  | { readonly type: 'add-peer'; readonly store: StoreId; readonly learner?: true }
   | { readonly type: 'remove-peer'; readonly store: StoreId }
   | { readonly type: 'move-peer'; readonly from: StoreId; readonly to: StoreId };
 

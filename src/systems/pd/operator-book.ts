@@ -6,6 +6,10 @@ export class OperatorBook {
   private running = new Map<number, Operator>();
   private byRegion = new Map<RegionId, number>();
 
+  get size(): number {
+    return this.running.size;
+  }
+
   get(id: number): Operator | null {
     return this.running.get(id) ?? null;
   }

@@ -106,7 +106,12 @@ export class Patrol {
       return;
     }
     picture.refresh(around, nowUs);
-    const view = (): ClusterView => picture.view(around, nowUs);
+    // Within a round only operators change what there is to see.
+    let seen = picture.view(around, nowUs);
+    const view = (): ClusterView => {
+      if (seen.operators.length !== around.scheduler.running) seen = picture.view(around, nowUs);
+      return seen;
+    };
     const { leaving } = view();
     if (picture.keepsReplicas || leaving.length > 0)
       this.showRegions(around, (row) => {

@@ -1,13 +1,18 @@
 import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { RegionFit } from '../../model/placement/fit.ts';
+import type { RuleList } from '../../model/placement/rules.ts';
+import type { Region } from '../../model/region.ts';
 import { peerOnStore } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import type { ClusterView } from './cluster-view.ts';
-import { takesLeaders } from './cluster-view.ts';
+import type { ClusterView, Member } from './cluster-view.ts';
+import { fitOf, mayLead } from './cluster-view.ts';
 import type { Schedule, StoreRecord } from './disk.ts';
 import type { SlowStore } from './evict-leaders.ts';
 import { slowStoreAfter } from './evict-leaders.ts';
 import type { RegionHeartbeat, StoreHeartbeat } from './msg.ts';
+import type { Placement } from './placement-rules.ts';
+import { rulesNow } from './placement-rules.ts';
 import { RegionFlow } from './region-flow.ts';
 import type { RegionRow } from './operators.ts';
 import type { Scheduler, SchedulerWorld } from './scheduler.ts';
@@ -47,7 +52,7 @@ export class Picture {
   /** As the document has it. */
   private readonly given: PdConfig;
   private readonly splitBytes: number;
-  private readonly leaderAz: string | undefined;
+  readonly placement: Placement;
   schedule: Schedule;
   private book = new StoreBook();
   private flow: RegionFlow;
@@ -60,13 +65,11 @@ export class Picture {
   private prepared = false;
 
   /** `splitBytes`: region-split-size of the stores, which PD learns from them. */
-  constructor(given: PdConfig, splitBytes: number, leaderAz?: string, schedule: Schedule | null = null) {
+  constructor(given: PdConfig, splitBytes: number, placement: Placement, schedule: Schedule | null = null) {
     this.given = given;
     this.splitBytes = splitBytes;
-    this.leaderAz = leaderAz;
-    const schedulers =
-      leaderAz === undefined ? given.schedulers : [...given.schedulers, 'rule-checker' as const];
-    this.schedule = schedule ?? { schedulers, evicted: [], settings: {} };
+    this.placement = placement;
+    this.schedule = schedule ?? { schedulers: given.schedulers, evicted: [], settings: {} };
     this.flow = new RegionFlow(given.hotRegionOpsPerS);
   }
 
@@ -98,6 +101,10 @@ export class Picture {
   start(nowUs: number): void {
     this.startedUs = nowUs;
     this.book.start(nowUs);
+  }
+
+  onStoreJoined(store: StoreId, nowUs: number): void {
+    this.book.onJoined(store, nowUs);
   }
 
   onStoreHeartbeat(beat: StoreHeartbeat, nowUs: number): void {
@@ -153,9 +160,15 @@ export class Picture {
       : null;
   }
 
-  /** Whether leaders may be sent to a store. */
-  mayLead(store: StoreId, records: readonly StoreRecord[], nowUs: number): boolean {
-    return this.facts(records, nowUs).some((each) => each.store === store && takesLeaders(each));
+  /** Whether the leadership of a Region may be sent to a store. */
+  mayLead(region: Region, store: StoreId, records: readonly StoreRecord[], nowUs: number): boolean {
+    const stores = this.facts(records, nowUs);
+    const facts = stores.find((each) => each.store === store);
+    return facts !== undefined && mayLead(this.rules(stores), region, facts);
+  }
+
+  private rules(stores: ClusterView['stores']): RuleList {
+    return rulesNow(this.placement, this.maxReplicas, (this.schedule.settings.maxReplicas ?? 0) > 0, stores);
   }
 
   stateOf(store: StoreId, nowUs: number): StoreState {
@@ -163,20 +176,26 @@ export class Picture {
   }
 
   private facts(records: readonly StoreRecord[], nowUs: number): ClusterView['stores'] {
-    return this.book.facts(records, this.withoutLeaders, nowUs, this.config);
+    const placed = records.filter(({ learners }) => learners !== true);
+    return this.book.facts(placed, this.withoutLeaders, nowUs, this.config);
   }
 
   view({ scheduler, records, world }: Around, nowUs: number): ClusterView {
     const { config, flow, book } = this;
     const apart = storesApart(records);
-    const stores = this.facts(records, nowUs).filter(({ store }) => !apart.includes(store));
+    const stores = this.facts(records, nowUs);
     const rows = world.regions.table.all();
     const leaving = stores.filter((each) => each.leaving).map(({ store }) => store);
     const { splitMergeIntervalUs } = config;
-    return {
+    const fits = new Map<RegionRow, RegionFit<Member>>();
+    const view: ClusterView = {
       ...{ config, stores, leaving },
-      maxReplicas: this.maxReplicas,
-      leaderAz: this.leaderAz,
+      rules: this.rules(stores),
+      fit: (row) => {
+        const fit = fits.get(row) ?? fitOf(view, row);
+        fits.set(row, fit);
+        return fit;
+      },
       splitMib: Math.floor(this.splitBytes / MIB),
       regions: apart.length === 0 ? rows : rows.map((row) => withoutPeersOn(apart, row)),
       operators: scheduler.operators(),
@@ -191,10 +210,11 @@ export class Picture {
         return at === undefined ? 0 : Math.max(0, at + splitMergeIntervalUs - nowUs);
       },
     };
+    return view;
   }
 
   clone(): Picture {
-    const copy = new Picture(this.given, this.splitBytes, this.leaderAz, this.schedule);
+    const copy = new Picture(this.given, this.splitBytes, this.placement, this.schedule);
     copy.book = this.book.clone();
     copy.flow = this.flow.clone();
     copy.splitUs = new Map(this.splitUs);
@@ -207,7 +227,7 @@ export class Picture {
 
   /** For whoever leads next: what people have set is kept; what was measured is not. */
   anew(kept: Schedule | null): Picture {
-    const next = new Picture(this.given, this.splitBytes, this.leaderAz, kept);
+    const next = new Picture(this.given, this.splitBytes, this.placement, kept);
     next.replicas = this.replicas;
     return next;
   }

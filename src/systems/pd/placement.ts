@@ -16,7 +16,7 @@ import type { Order, Placed, Step } from './msg.ts';
  * not use it.
  */
 
-/** Whether a store may be given leaders: it is there, stays, and nobody keeps it free of them. */
+/** Whether a store may be given leaders: it is there, stays, the rules allow it, and nobody keeps it free of them. */
 export type MayLead = (store: StoreId) => boolean;
 
 export function isOrder(step: Step | Order): step is Order {
@@ -46,16 +46,25 @@ export function orderRefusal(
   return null;
 }
 
+/** The store on which a step would put a voter; null where it makes none. */
+export function newVoterOf(region: Region, step: Step | Order): StoreId | null {
+  if (step.type === 'add-peer') return step.learner === true ? null : step.store;
+  if (step.type === 'move-peer') return peerOnStore(region, step.from)?.role === 'learner' ? null : step.to;
+  return step.type === 'change-peer' && step.change === 'promote' ? step.store : null;
+}
+
 /** Which replicas come and go. */
 export interface PeerChanges {
   readonly come: readonly StoreId[];
   readonly go: readonly StoreId[];
+  /** Those that come stay learners. */
+  readonly learners?: boolean;
 }
 
 export function changesOf(order: Order): PeerChanges {
   switch (order.type) {
     case 'add-peer':
-      return { come: [order.store], go: [] };
+      return { come: [order.store], go: [], learners: order.learner === true };
     case 'remove-peer':
       return { come: [], go: [order.store] };
     case 'move-peer':
@@ -74,13 +83,13 @@ export function changesTowards(region: Region, like: Region): PeerChanges {
 export function planChanges(
   region: Region,
   leader: StoreId,
-  { come, go }: PeerChanges,
+  { come, go, learners: asLearners = false }: PeerChanges,
   ids: readonly PeerId[],
   mayLead: MayLead,
 ): readonly Step[] | null {
   const leaving = go.flatMap((store) => peerOnStore(region, store) ?? []);
   const demoted = leaving.filter(staysVoter);
-  const learners = leaving.length > 0 && demoted.length === 0;
+  const learners = asLearners || (leaving.length > 0 && demoted.length === 0);
   const arriving = come.map((store, i): Placed => ({ peer: ids[i] ?? 0, store }));
   const adds = arriving.map(({ peer, store }): Step => {
     return { type: 'change-peer', change: 'add-learner', store, peer };

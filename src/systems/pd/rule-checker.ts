@@ -1,144 +1,222 @@
 import type { StoreId } from '../../model/ids.ts';
-import { isJoint, staysVoter } from '../../model/region.ts';
-import type { Advice, ClusterView, Proposal } from './cluster-view.ts';
-import {
-  azOf,
-  bestTarget,
-  canLead,
-  isHealthy,
-  isolation,
-  Load,
-  stateOf,
-  takesReplicas,
-} from './cluster-view.ts';
+import { storesToAdd, storesToImprove, storesToReplace } from '../../model/placement/choose.ts';
+import type { RegionFit, RuleFit } from '../../model/placement/fit.ts';
+import { isRuleSatisfied, mayReplace } from '../../model/placement/fit.ts';
+import { keepsIsolationLevel } from '../../model/placement/labels.ts';
+import { ruleBoundsIn, ruleName } from '../../model/placement/rules.ts';
+import { isJoint, peerOnStore } from '../../model/region.ts';
+import type { Advice, ClusterView, Member, Proposal } from './cluster-view.ts';
+import { canLead, isHealthy, isProposal, Load, takesReplicas } from './cluster-view.ts';
 import type { RegionRow } from './operators.ts';
+import type { StoreFacts } from './store-book.ts';
+
+/** What the checks of one Region share. */
+interface Check {
+  readonly row: RegionRow;
+  readonly view: ClusterView;
+  readonly fit: RegionFit<Member>;
+  /** Stores that could get a replica, now or once they are free and heard of again. */
+  readonly stores: readonly StoreFacts[];
+}
 
 /**
  * Checkers put one Region right; PD asks them in turn and takes the first proposal. They look and propose; the scheduler
- * carries out. This one sees to the replicas: what is lost or leaves is made up elsewhere, what is too many is removed, and each moves where
- * it is better isolated from the others (pd: pkg/schedule/checker/rule_checker.go; before placement rules
- * replica_checker.go did the same).
+ * carries out. This one holds the replicas to their rules: what no rule needs is removed, what is missing, lost or leaving is made up,
+ * roles are changed, and each replica moves where it is better isolated (pd: pkg/schedule/checker/rule_checker.go; before
+ * placement rules replica_checker.go did the same).
  */
 export function checkRules(row: RegionRow, view: ClusterView): Advice {
   const { region, leaderStore } = row;
   if (leaderStore === 0) return ['rest.no-leader', region.id];
   if (isJoint(region)) return ['rest.joint-state', region.id];
-  return (
-    checkLearners(row, view) ??
-    checkLost(row, view) ??
-    checkNumber(row, view) ??
-    checkLeader(row, view) ??
-    checkPlacement(row, view) ?? ['rest.nothing-wrong']
+  const splitKeys = ruleBoundsIn(view.rules, region);
+  if (splitKeys.length > 0)
+    return propose(row, { type: 'split', splitKeys }, ['operator.split-by-rule', region.id]);
+  const fit = view.fit(row);
+  const stores = view.stores.filter(
+    ({ store, state, leaving }) => state !== 'down' && !leaving && peerOnStore(region, store) === null,
   );
+  const check = { row, view, fit, stores };
+  const orphans = checkOrphans(check);
+  if (orphans !== null && isProposal(orphans)) return orphans;
+  // A rule that cannot be met keeps no other from being met.
+  let reason: Advice | null = null;
+  for (const own of fit.fits) {
+    const advice =
+      checkLearners(check, own) ??
+      checkLost(check, own) ??
+      checkCount(check, own) ??
+      checkRoles(check, own) ??
+      checkIsolation(check, own);
+    if (advice !== null && isProposal(advice)) return advice;
+    reason ??= advice;
+  }
+  return reason ?? orphans ?? ['rest.nothing-wrong'];
 }
 
 function propose(row: RegionRow, step: Proposal['step'], says: Proposal['says']): Proposal {
   return { kind: 'replica', region: row.region.id, step, says };
 }
 
-/** An operator that was cancelled half-way left one. */
-function checkLearners(row: RegionRow, view: ClusterView): Advice | null {
-  const { region } = row;
-  const learner = region.peers.find((peer) => !staysVoter(peer));
+/** Proposes something for the emptiest of the best stores. While they are all busy or silent, PD waits for them. */
+function onBest({ row, view }: Check, best: readonly StoreFacts[], act: (to: StoreFacts) => Advice): Advice {
+  const [first] = best;
+  if (first === undefined) return ['rest.no-store', row.region.id];
+  const free = best.filter((each) => takesReplicas(each) && view.mayChange('add', each.store));
+  // Counted only where there is a choice: it takes a pass over all Regions.
+  const sizes = free.length > 1 ? new Load(view).sizes : null;
+  const [to] = free.sort((a, b) => (sizes?.get(a.store) ?? 0) - (sizes?.get(b.store) ?? 0));
+  if (to !== undefined) return act(to);
+  return [first.state === 'up' ? 'rest.store-limit' : 'rest.store-silent', row.region.id, first.store];
+}
+
+function remove(row: RegionRow, { store, role, state, leaving }: Member): Proposal {
+  const what =
+    role === 'learner'
+      ? 'operator.remove-orphaned-learner'
+      : state === 'down'
+        ? 'operator.remove-down-replica'
+        : leaving
+          ? 'operator.remove-offline-replica'
+          : 'operator.remove-extra-replica';
+  return propose(row, { type: 'remove-peer', store }, [what, row.region.id, store]);
+}
+
+function promote(row: RegionRow, { store, peer, pending }: Member): Advice {
+  if (pending) return ['rest.learner-behind', row.region.id, store];
+  const step = { type: 'change-peer', change: 'promote', store, peer } as const;
+  return propose(row, step, ['operator.promote-learner', row.region.id, store]);
+}
+
+/** A replica that no rule needs stays as long as one that is needed is missing, silent or behind. */
+function checkOrphans({ row, fit }: Check): Advice | null {
+  const { fits, orphans } = fit;
+  const last = orphans.at(-1);
+  if (last === undefined) return null;
+  const isWell = ({ state, pending }: Member): boolean => state === 'up' && !pending;
+  if (fits.every((own) => isRuleSatisfied(own) && own.replicas.every(isWell))) return remove(row, last);
+  // An operator that was cancelled half-way may have left the very learner that is needed.
+  const silent = fits
+    .flatMap(({ replicas }) => replicas)
+    .find(({ state, role }) => state !== 'up' && role !== 'learner');
+  const spare = orphans.find(
+    (each) =>
+      silent !== undefined && each.role === 'learner' && takesReplicas(each) && mayReplace(fit, silent, each),
+  );
+  if (spare !== undefined && !spare.pending) return promote(row, spare);
+  // One spare is enough (tikv/pd#4045), and a learner that leaves or is down is none.
+  const useless = orphans.find(
+    ({ role, leaving, state }) => role === 'learner' && (leaving || state === 'down'),
+  );
+  if (useless !== undefined) return remove(row, useless);
+  return orphans.length > 1 ? remove(row, last) : ['rest.spare-replica', row.region.id, last.store];
+}
+
+/** A learner where a voter should be: a cancelled operator or an unsafe recovery left it. */
+function checkLearners({ row }: Check, { wrongRole }: RuleFit<Member>): Advice | null {
+  const learner = wrongRole.find(({ role }) => role === 'learner');
   if (learner === undefined) return null;
-  const { id, storeId: store } = learner;
-  const voters = region.peers.filter(staysVoter);
-  const host = view.stores.find((each) => each.store === store);
-  if (voters.length >= view.maxReplicas || host === undefined || !takesReplicas(host))
-    return propose(row, { type: 'remove-peer', store }, [
-      'operator.remove-orphaned-learner',
-      region.id,
-      store,
-    ]);
-  if (row.pending.includes(id)) return ['rest.learner-behind', region.id, store];
-  const step = { type: 'change-peer', change: 'promote', store, peer: id } as const;
-  return propose(row, step, ['operator.promote-learner', region.id, store]);
+  return takesReplicas(learner) ? promote(row, learner) : remove(row, learner);
 }
 
 /** A replica whose store has been silent for long, or is leaving, gets another one in its place. */
-function checkLost(row: RegionRow, view: ClusterView): Advice | null {
-  const { region } = row;
-  const stores = region.peers.map((peer) => peer.storeId);
-  const down = stores.find((store) => stateOf(view, store) === 'down');
-  const lost = down ?? stores.find((store) => view.leaving.includes(store));
+function checkLost(check: Check, own: RuleFit<Member>): Advice | null {
+  const { row, stores } = check;
+  const down = own.replicas.find(({ state }) => state === 'down');
+  const lost = down ?? own.replicas.find(({ leaving }) => leaving);
   if (lost === undefined) return null;
-  const isDown = lost === down;
-  if (stores.length > view.maxReplicas) {
-    const what = isDown ? 'operator.remove-down-replica' : 'operator.remove-offline-replica';
-    return propose(row, { type: 'remove-peer', store: lost }, [what, region.id, lost]);
-  }
-  const to = bestTarget(view, region, lost);
-  if (to === null) return ['rest.no-store', region.id];
-  const what = isDown ? 'operator.replace-down-replica' : 'operator.replace-offline-replica';
-  return propose(row, { type: 'move-peer', from: lost, to }, [what, region.id, lost, to]);
+  const from = lost.store;
+  const what = lost === down ? 'operator.replace-down-replica' : 'operator.replace-offline-replica';
+  return onBest(check, storesToReplace(own, lost, stores), ({ store: to }) =>
+    propose(row, { type: 'move-peer', from, to }, [what, row.region.id, from, to]),
+  );
 }
 
-function checkNumber(row: RegionRow, view: ClusterView): Advice | null {
-  const { region } = row;
-  if (region.peers.length < view.maxReplicas) {
-    const store = bestTarget(view, region, 0);
-    if (store === null) return ['rest.no-store', region.id];
-    return propose(row, { type: 'add-peer', store }, ['operator.add-missing-replica', region.id, store]);
-  }
-  if (region.peers.length === view.maxReplicas || row.pending.length > 0) return null;
-  const store = worst(row, view, new Load(view));
-  return propose(row, { type: 'remove-peer', store }, ['operator.remove-extra-replica', region.id, store]);
-}
-
-function checkLeader(row: RegionRow, view: ClusterView): Advice | null {
-  const { region, leaderStore } = row;
-  if (view.leaderAz === undefined || azOf(view, leaderStore) === view.leaderAz) return null;
-  const toStore = region.peers
-    .map(({ storeId }) => storeId)
-    .find((store) => azOf(view, store) === view.leaderAz && canLead(view, row, store));
-  if (toStore === undefined) return ['rest.no-heir', region.id];
-  return propose(row, { type: 'transfer-leader', toStore }, [
-    'operator.leader-by-rule',
-    region.id,
-    leaderStore,
-    toStore,
-  ]);
-}
-
-/** Of too many: the worst isolated, then the one on the fullest store; not the leader if that can be helped. */
-function worst(row: RegionRow, view: ClusterView, load: Load): StoreId {
-  const stores = row.region.peers.map((peer) => peer.storeId);
-  const ranked = stores
-    .map((store) => ({
-      store,
-      leads: store === row.leaderStore ? 1 : 0,
-      isolated: isolation(
-        view,
+function checkCount(check: Check, own: RuleFit<Member>): Advice | null {
+  const { row, stores } = check;
+  const { rule, replicas } = own;
+  if (replicas.length >= rule.count) return null;
+  const best = storesToAdd(rule, replicas, stores);
+  const role = rule.role === 'learner' ? ({ learner: true } as const) : {};
+  return (
+    (best.length === 0 ? makeRoom(check, own) : null) ??
+    onBest(check, best, ({ store }) =>
+      propose(row, { type: 'add-peer', store, ...role }, [
+        'operator.add-missing-replica',
+        row.region.id,
         store,
-        stores.filter((other) => other !== store),
-      ),
-      size: load.sizes.get(store) ?? 0,
-    }))
-    .sort((a, b) => a.isolated - b.isolated || a.leads - b.leads || b.size - a.size || a.store - b.store);
-  return ranked[0]?.store ?? 0;
+      ]),
+    )
+  );
 }
 
-/** Placement by zone: a replica moves where it is better isolated from the others (location label `zone`). */
-function checkPlacement(row: RegionRow, view: ClusterView): Advice | null {
-  const { region } = row;
-  if (!isHealthy(view, row)) return null;
-  const stores = region.peers.map((peer) => peer.storeId);
-  // The leader last: moving it costs a transfer.
-  const order = [...stores].sort((a, b) => Number(a === row.leaderStore) - Number(b === row.leaderStore));
-  for (const from of order) {
-    if (!view.mayChange('remove', from)) continue;
-    const rest = stores.filter((store) => store !== from);
-    const now = isolation(view, from, rest);
-    if (view.stores.every(({ store }) => isolation(view, store, rest) <= now)) continue;
-    const to = bestTarget(view, region, from);
-    if (to === null || isolation(view, to, rest) <= now) continue;
-    const says: Proposal['says'] = [
-      'operator.isolate-replica',
-      region.id,
-      ...([from, azOf(view, from)] as const),
-      ...([to, azOf(view, to)] as const),
-    ];
-    return propose(row, { type: 'move-peer', from, to }, says);
-  }
+/** The only stores that a rule allows hold replicas of other rules, which may be able to move (tikv/pd#7185). */
+function makeRoom(check: Check, { rule, replicas }: RuleFit<Member>): Advice | null {
+  const { row, fit, stores } = check;
+  for (const other of fit.fits.filter(isRuleSatisfied))
+    for (const inTheWay of storesToAdd(rule, replicas, other.replicas.filter(takesReplicas))) {
+      const best = storesToReplace(other, inTheWay, stores);
+      const from = inTheWay.store;
+      if (best.length > 0)
+        return onBest(check, best, ({ store: to }) =>
+          propose(row, { type: 'move-peer', from, to }, [
+            'operator.make-room',
+            row.region.id,
+            from,
+            to,
+            ruleName(rule),
+          ]),
+        );
+    }
   return null;
+}
+
+function checkRoles({ row, view }: Check, { rule, wrongRole }: RuleFit<Member>): Advice | null {
+  const { region, leaderStore } = row;
+  const transfer = (toStore: StoreId): Advice =>
+    propose(row, { type: 'transfer-leader', toStore }, [
+      'operator.leader-by-rule',
+      region.id,
+      leaderStore,
+      toStore,
+    ]);
+  const wrong = wrongRole.find(({ role }) => role !== 'leader') ?? wrongRole[0];
+  if (wrong === undefined) return null;
+  const { store, peer } = wrong;
+  if (rule.role === 'leader')
+    return canLead(view, row, store) ? transfer(store) : ['rest.cannot-lead', region.id, store];
+  if (wrong.role === 'leader') {
+    const heir = region.peers.find(({ storeId }) => canLead(view, row, storeId));
+    return heir === undefined ? ['rest.no-heir', region.id] : transfer(heir.storeId);
+  }
+  const step = { type: 'enter-joint', promote: [], demote: [{ peer, store }] } as const;
+  return propose(row, step, ['operator.demote-voter', region.id, store]);
+}
+
+/** A replica moves where it is better isolated from the others. */
+function checkIsolation(check: Check, own: RuleFit<Member>): Advice | null {
+  const { row, view, fit, stores } = check;
+  const { id } = row.region;
+  let reason: Advice | null = null;
+  // The leader last: moving it costs a transfer.
+  for (const from of own.replicas.toSorted(
+    (a, b) => Number(a.role === 'leader') - Number(b.role === 'leader') || a.peer - b.peer,
+  )) {
+    const best = storesToImprove(fit, own, from, stores);
+    if (best.length === 0) continue;
+    if (!isHealthy(view, row)) return ['rest.unhealthy', id];
+    const advice: Advice = !view.mayChange('remove', from.store)
+      ? ['rest.store-limit', id, from.store]
+      : onBest(check, best, (to) => {
+          const says = ['operator.isolate-replica', id, from.store, from.az, to.store, to.az] as const;
+          return propose(row, { type: 'move-peer', from: from.store, to: to.store }, says);
+        });
+    if (isProposal(advice)) return advice;
+    reason ??= advice;
+  }
+  const { locationLabels, isolationLevel } = own.rule;
+  const isApart = own.replicas.every((each, i) =>
+    keepsIsolationLevel(each, own.replicas.slice(0, i), locationLabels, isolationLevel),
+  );
+  return reason ?? (isApart ? null : ['rest.no-store', id]);
 }

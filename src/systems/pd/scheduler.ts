@@ -1,6 +1,7 @@
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import { isJoint, sameEpoch } from '../../model/region.ts';
+import { MIB } from '../../model/settings/setting.ts';
 import type { CancelStatement, OperatorStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Context } from '../../sim/actor.ts';
@@ -10,8 +11,8 @@ import type { AdminRequest, Order, OperatorStep, OperatorStepFailed, Step } from
 import { OperatorBook } from './operator-book.ts';
 import { progress, refusal, requested } from './operators.ts';
 import type { Operator, OperatorKind, RegionRow } from './operators.ts';
-import { changesOf, changesTowards, isOrder, planChanges, planLeave } from './placement.ts';
-import type { MayLead, PeerChanges } from './placement.ts';
+import { changesOf, changesTowards, isOrder, newVoterOf, planChanges, planLeave } from './placement.ts';
+import type { PeerChanges } from './placement.ts';
 import type { RegionService } from './region-service.ts';
 
 const STEP_BYTES = 160;
@@ -25,6 +26,8 @@ export interface OperatorTimer {
 
 /** A step that moves data, and a merge, may take this many times as long (PD: 10 min against 1 min). */
 const SLOW_STEP_FACTOR = 10;
+/** For a large Region, once for every so many bytes (PD: 6 s for each MiB; pd: pkg/schedule/operator/step.go). */
+const SLOW_STEP_BYTES = 10 * MIB;
 
 /** What the scheduler needs of the rest of PD. */
 export interface SchedulerWorld {
@@ -32,7 +35,8 @@ export interface SchedulerWorld {
   readonly ids: IdAllocator;
   /** The joint state checker is on. */
   readonly leavesJointStates: boolean;
-  readonly mayLead: MayLead;
+  mayLead(region: Region, store: StoreId): boolean;
+  isTiFlash(store: StoreId): boolean;
   /** It is gone for good. */
   isGone(store: StoreId): boolean;
   processOf(store: StoreId): ProcessId | null;
@@ -70,6 +74,11 @@ export class Scheduler {
     return this.book.all();
   }
 
+  /** How many there are. */
+  get running(): number {
+    return this.book.size;
+  }
+
   /** Why the request would be refused now; null when it would not. */
   refusal(region: RegionId, step: Step | Order, world: SchedulerWorld): RefusalStatement | null {
     const involved = step.type === 'merge' ? [region, step.target.id] : [region];
@@ -81,6 +90,9 @@ export class Scheduler {
       const gone = changesOf(step).come.find((store) => world.isGone(store));
       if (gone !== undefined) return ['no.store-gone', gone];
     }
+    const row = world.regions.table.byId(region);
+    const voter = row === null ? null : newVoterOf(row.region, step);
+    if (voter !== null && world.isTiFlash(voter)) return ['no.voter-on-tiflash', voter];
     return refusal(region, step, world.regions.table, (store) => world.processOf(store) !== null);
   }
 
@@ -145,17 +157,19 @@ export class Scheduler {
     const operator: Operator = { id, kind, origin, step, then, says };
     this.book.add(operator);
     ctx.trace({ kind: 'pd.operator-created', pd: ctx.self, operator: id, region: origin.id, says });
-    this.watch(operator, ctx);
+    this.watch(operator, world, ctx);
     this.onRegion(origin.id, world, ctx);
   }
 
   /** Each step has its own time. */
-  private watch(operator: Operator, ctx: Context): void {
-    const { id, step, then } = operator;
+  private watch(operator: Operator, world: SchedulerWorld, ctx: Context): void {
+    const { id, kind, origin, step, then } = operator;
     const timer: OperatorTimer = { kind: 'pd.operator-timeout', operator: id, left: then.length };
-    const movesData = step.type === 'change-peer' && step.change === 'add-learner' && then.length > 0;
+    const movesData =
+      step.type === 'change-peer' && step.change === 'add-learner' && (then.length > 0 || kind !== 'admin');
     const slow = movesData || step.type === 'merge';
-    ctx.setTimer(this.timeoutUs * (slow ? SLOW_STEP_FACTOR : 1), timer);
+    const bySize = Math.ceil((world.regions.table.byId(origin.id)?.bytes ?? 0) / SLOW_STEP_BYTES);
+    ctx.setTimer(this.timeoutUs * (slow ? Math.max(SLOW_STEP_FACTOR, bySize) : 1), timer);
   }
 
   /** The picture of this Region is new: go on with, finish, cancel or push again what concerns it. */
@@ -176,7 +190,7 @@ export class Scheduler {
       }
       operator = { ...operator, origin: row.region, step, then };
       this.book.replace(operator);
-      this.watch(operator, ctx);
+      this.watch(operator, world, ctx);
       now = progress(operator, world.regions.table);
     }
     if (now.state === 'cancelled') this.cancel(operator, now.reason, ctx);
@@ -254,7 +268,11 @@ export class Scheduler {
       if (peer === null) return ['cancel.no-peer-id'];
       ids.push(peer);
     }
-    return planChanges(region, leaderStore, changes, ids, world.mayLead) ?? ['cancel.no-heir'];
+    return (
+      planChanges(region, leaderStore, changes, ids, (store) => world.mayLead(region, store)) ?? [
+        'cancel.no-heir',
+      ]
+    );
   }
 
   /** Sends the step to the leader. Once the Region changed (a merge was prepared) there is nothing left to ask. */

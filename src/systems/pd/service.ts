@@ -29,12 +29,14 @@ import type {
   ValidatePeer,
   ValidatePeerResponse,
 } from './msg.ts';
-import { idleCheckers, idleSchedulers } from './idle.ts';
-import type { Idle } from './idle.ts';
+import { idleCheckers, idleSchedulers, stalledStores } from './idle.ts';
+import type { Idle, Stalled } from './idle.ts';
 import { Patrol } from './patrol.ts';
 import type { PatrolTimer } from './patrol.ts';
 import { Picture } from './picture.ts';
 import type { Around } from './picture.ts';
+import type { Placement } from './placement-rules.ts';
+import { BY_ZONE, followsMaxReplicas } from './placement-rules.ts';
 import { RegionService, storesOf } from './region-service.ts';
 import { SafePoints } from './safe-points.ts';
 import { Scheduler } from './scheduler.ts';
@@ -53,7 +55,7 @@ const ROUTE_BYTES = 120;
 /** PD's own settings, and what it learns from its stores: the size at which they split Regions. */
 export type PdSettings = Pick<SystemConfig, 'pd'> & {
   readonly store?: Pick<SystemConfig['store'], 'regionSplitBytes'>;
-  readonly leaderAz?: string;
+  readonly placement?: Placement;
 };
 
 /** Which PD it is. */
@@ -94,8 +96,8 @@ export class PdService {
   }
 
   static first(config: PdSettings, place: PdPlace, disk: PdDisk): PdService {
-    const { pd, store, leaderAz } = config;
-    const patrol = new Patrol(new Picture(pd, store?.regionSplitBytes ?? 0, leaderAz));
+    const { pd, store, placement = BY_ZONE } = config;
+    const patrol = new Patrol(new Picture(pd, store?.regionSplitBytes ?? 0, placement));
     return new PdService(disk, place, new Scheduler(pd.operatorTimeoutUs), patrol, new GcWorker(pd));
   }
 
@@ -170,7 +172,11 @@ export class PdService {
     const record = this.stores.get(store);
     if (record === null) return null;
     const evicted = this.patrol.picture.withoutLeaders.includes(store);
-    return { state: record.leaving === undefined ? 'Up' : STATES[record.leaving], evicted };
+    return {
+      state: record.leaving === undefined ? 'Up' : STATES[record.leaving],
+      evicted,
+      labels: record.labels ?? {},
+    };
   }
 
   /** Stores that a person keeps free of leaders. */
@@ -182,6 +188,10 @@ export class PdService {
   whyNotLeave(store: StoreId): RefusalStatement | null {
     const { maxReplicas, withoutLeaders } = this.patrol.picture;
     return this.stores.whyNotLeave(store, maxReplicas, withoutLeaders);
+  }
+
+  get followsMaxReplicas(): boolean {
+    return followsMaxReplicas(this.patrol.picture.placement);
   }
 
   whyNotStay(store: StoreId): RefusalStatement | null {
@@ -229,6 +239,10 @@ export class PdService {
     return idleCheckers(region, this.patrol.picture, this.around(nowUs), nowUs);
   }
 
+  stalled(nowUs: number): readonly Stalled[] {
+    return stalledStores(this.stores.offline, this.patrol.picture, this.around(nowUs), nowUs);
+  }
+
   /* ---- requests ------------------------------------------------------------------------------------ */
 
   serve(from: ProcessId, request: PdMessage, ctx: Context): void {
@@ -246,6 +260,8 @@ export class PdService {
           this.scheduler.onRegion(region.id, this.world(ctx.monotonicUs()), ctx);
         return;
       case 'pd.register-store':
+        if (this.stores.get(request.store) === null)
+          this.patrol.picture.onStoreJoined(request.store, ctx.monotonicUs());
         this.stores.register(request, ctx);
         return;
       case 'pd.label-store':
@@ -483,7 +499,8 @@ export class PdService {
       ids: this.ids,
       leavesJointStates: picture.isOn('joint-state-checker'),
       isGone: (store) => this.stores.get(store)?.leaving === 'tombstone',
-      mayLead: (store) => picture.mayLead(store, this.stores.all(), nowUs),
+      isTiFlash: (store) => this.stores.isTiFlash(store),
+      mayLead: (region, store) => picture.mayLead(region, store, this.stores.all(), nowUs),
       processOf: (store) => this.processOf(store),
     };
   }

@@ -1,5 +1,6 @@
 import type { PdConfig } from '../../model/config.ts';
 import type { AzId, StoreId } from '../../model/ids.ts';
+import type { Labels } from '../../model/placement/labels.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { StoreRecord } from './disk.ts';
 import type { StoreHeartbeat } from './msg.ts';
@@ -18,6 +19,8 @@ export type StoreState = 'up' | 'disconnected' | 'down';
 export interface StoreFacts {
   readonly store: StoreId;
   readonly az: AzId;
+  /** With its zone. */
+  readonly labels: Labels;
   readonly state: StoreState;
   /** Offline: it is being emptied and gets nothing new. */
   readonly leaving: boolean;
@@ -38,8 +41,10 @@ const SMALL_SHARE = 5;
 
 /** What PD knows of stores beyond their names. In memory: a PD that starts believes in all of them for a while. */
 export class StoreBook {
-  /** Last heartbeat (monotonic µs), or when PD first heard of the store. */
+  /** Last heartbeat (monotonic µs). */
   private seenUs = new Map<StoreId, number>();
+  /** When a store announced itself. Until its first heartbeat it gets nothing, but is not down: PD waits for it. */
+  private joinedUs = new Map<StoreId, number>();
   private slowScores = new Map<StoreId, number>();
   /** When all that may be added to, or removed from, a store in one go may be again. */
   private fullUs = new Map<string, number>();
@@ -47,6 +52,10 @@ export class StoreBook {
 
   start(nowUs: number): void {
     this.startedUs = nowUs;
+  }
+
+  onJoined(store: StoreId, nowUs: number): void {
+    this.joinedUs.set(store, nowUs);
   }
 
   onHeartbeat(beat: StoreHeartbeat, nowUs: number): void {
@@ -57,7 +66,7 @@ export class StoreBook {
 
   state(store: StoreId, nowUs: number, config: PdConfig): StoreState {
     const silentUs = nowUs - (this.seenUs.get(store) ?? this.startedUs);
-    if (silentUs > config.maxStoreDownUs) return 'down';
+    if (Math.min(silentUs, nowUs - (this.joinedUs.get(store) ?? 0)) > config.maxStoreDownUs) return 'down';
     return silentUs > config.storeDisconnectedUs ? 'disconnected' : 'up';
   }
 
@@ -70,7 +79,8 @@ export class StoreBook {
   ): StoreFacts[] {
     return records
       .filter(({ leaving, failed }) => leaving !== 'tombstone' || failed === true)
-      .map(({ store, az, leaving }) => ({
+      .map(({ store, az, labels, leaving }) => ({
+        labels: { ...labels, zone: az },
         ...{ store, az, state: this.state(store, nowUs, config), leaving: leaving !== undefined },
         ...{ evicted: evicted.includes(store), slowScore: this.slowScores.get(store) ?? 1 },
       }))
@@ -95,6 +105,7 @@ export class StoreBook {
   clone(): StoreBook {
     const copy = new StoreBook();
     copy.seenUs = new Map(this.seenUs);
+    copy.joinedUs = new Map(this.joinedUs);
     copy.slowScores = new Map(this.slowScores);
     copy.fullUs = new Map(this.fullUs);
     copy.startedUs = this.startedUs;

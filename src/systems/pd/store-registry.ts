@@ -1,4 +1,7 @@
 import type { ProcessId, StoreId } from '../../model/ids.ts';
+import { isTiFlash } from '../../model/placement/labels.ts';
+import type { Labels } from '../../model/placement/labels.ts';
+import { peerOnStore } from '../../model/region.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { PdWork, StoreRecord } from './disk.ts';
@@ -6,6 +9,14 @@ import type { RegisterStore } from './msg.ts';
 import type { RegionRow } from './operators.ts';
 
 const STORE_BYTES = 64;
+
+/** How far an Offline store is. Frozen. */
+export interface Emptying {
+  readonly store: StoreId;
+  readonly replicas: number;
+  /** When it last had fewer than before, or this PD first counted them (monotonic µs). */
+  readonly sinceUs: number;
+}
 
 /**
  * The stores of the cluster, as they announced themselves, and whether they stay (pd: server/cluster/cluster.go):
@@ -16,6 +27,7 @@ const STORE_BYTES = 64;
  */
 export class StoreRegistry {
   private readonly records: Map<StoreId, StoreRecord>;
+  private emptying = new Map<StoreId, Emptying>();
 
   constructor(records: ReadonlyMap<StoreId, StoreRecord>) {
     this.records = new Map(records);
@@ -34,6 +46,10 @@ export class StoreRegistry {
     return this.records.get(store) ?? null;
   }
 
+  isTiFlash(store: StoreId): boolean {
+    return isTiFlash({ labels: this.records.get(store)?.labels ?? {} });
+  }
+
   /** Stores that are not gone for good. */
   get living(): readonly StoreId[] {
     return this.all().flatMap(({ store, leaving }) => (leaving === 'tombstone' ? [] : [store]));
@@ -44,16 +60,23 @@ export class StoreRegistry {
     return this.all().flatMap(({ store, failed }) => (failed === true ? [store] : []));
   }
 
+  get offline(): readonly Emptying[] {
+    return [...this.emptying.values()];
+  }
+
   /** Some store's replicas are to go elsewhere. */
   get leaving(): boolean {
     return [...this.records.values()].some(({ leaving, failed }) => leaving === 'offline' || failed === true);
   }
 
-  register({ store, process, az, learners, address }: RegisterStore, ctx: Context): void {
+  register({ store, process, az, labels, learners, address }: RegisterStore, ctx: Context): void {
     const known = this.records.get(store);
     if (known?.failed === true) return;
     if (known !== undefined && known.process === process && known.az === az) return;
-    this.keep({ store, process, az, address, ...(learners === true ? { learners } : {}) }, ctx);
+    this.keep(
+      { ...known, store, process, az, labels, address, ...(learners === true ? { learners } : {}) },
+      ctx,
+    );
   }
 
   /** pd-ctl `store label`: where the store counts as being, until it announces itself anew. */
@@ -101,7 +124,11 @@ export class StoreRegistry {
     for (const record of [...this.records.values()]) {
       if (record.leaving !== 'offline') continue;
       const { store } = record;
-      if (regions.some(({ region }) => region.peers.some((peer) => peer.storeId === store))) continue;
+      const replicas = regions.filter(({ region }) => peerOnStore(region, store) !== null).length;
+      const before = this.emptying.get(store);
+      const sinceUs = before === undefined || replicas < before.replicas ? ctx.monotonicUs() : before.sinceUs;
+      this.emptying.set(store, { store, replicas, sinceUs });
+      if (replicas > 0) continue;
       this.keep({ ...record, leaving: 'tombstone' }, ctx);
       ctx.trace({ kind: 'pd.store-state', pd: ctx.self, store, state: 'Tombstone' });
     }
@@ -109,12 +136,15 @@ export class StoreRegistry {
 
   private keep(record: StoreRecord, ctx: Context): void {
     this.records.set(record.store, record);
+    if (record.leaving !== 'offline') this.emptying.delete(record.store);
     const work: PdWork = { kind: 'pd.save-store', record };
     ctx.write(work, STORE_BYTES);
   }
 
   clone(): StoreRegistry {
-    return new StoreRegistry(this.records);
+    const copy = new StoreRegistry(this.records);
+    copy.emptying = new Map(this.emptying);
+    return copy;
   }
 }
 
@@ -122,6 +152,8 @@ export interface StoreStanding {
   readonly state: 'Up' | 'Offline' | 'Tombstone';
   /** Kept free of leaders. */
   readonly evicted: boolean;
+  /** Beside its zone. */
+  readonly labels: Labels;
 }
 
 /** As PD names them. */

@@ -142,7 +142,9 @@ export function onReports(
 
 /** Each with one replica. Without ids it is left to the next round. */
 function create(holes: readonly KeyRange[], living: readonly StoreId[], pd: Recovering, ctx: Context): void {
-  const ordinary = living.filter((store) => pd.stores.get(store)?.learners !== true);
+  const ordinary = living.filter(
+    (store) => pd.stores.get(store)?.learners !== true && !pd.stores.isTiFlash(store),
+  );
   const hosts = ordinary.length > 0 ? ordinary : living;
   const ids = pd.ids.allocate(holes.length, 1);
   if (ids === null) return;

@@ -36,7 +36,7 @@ import { onSnapshotRead, onWritten, poll } from './raftstore/poll.ts';
 import type { StorageWork } from './raftstore/command.ts';
 import { askZones, onLogRead, onZones } from './raftstore/relaying.ts';
 import { checkStale, onCheckStalePeer, onPeerValidated } from './raftstore/stale-peers.ts';
-import { checkSnapshots, installSnapshot } from './raftstore/snapshot.ts';
+import { checkSnapshots, failSnapshot, installSnapshot } from './raftstore/snapshot.ts';
 import { Store } from './raftstore/state.ts';
 import type {
   ApplyWork,
@@ -393,7 +393,9 @@ export class StoreActor implements Actor {
       for (const group of s.peers.values()) {
         if (!group.isLeader) continue;
         const other = group.region.peers.find((p) => p.storeId === store);
-        if (other !== undefined) group.raft.reportUnreachable(other.id);
+        if (other === undefined) continue;
+        failSnapshot(group, other.id);
+        group.raft.reportUnreachable(other.id);
       }
     }
     this.cdc.onDisconnected(peer, ctx);
@@ -434,9 +436,11 @@ export class StoreActor implements Actor {
   }
 
   /** A store that joins the cluster of this one, with nothing yet. */
-  newcomer(place: Pick<StoreOptions, 'process' | 'storeId' | 'az' | 'rng' | 'address'>): StoreActor {
-    const { diskLost: _ownDisk, rawResolvedTs: _ownSetting, ...options } = this.s.options;
-    return new StoreActor({ ...options, ...place, bootstrap: [], campaign: [] });
+  newcomer(
+    place: Pick<StoreOptions, 'process' | 'storeId' | 'az' | 'labels' | 'rng' | 'address'>,
+  ): StoreActor {
+    const { diskLost: _ownDisk, rawResolvedTs: _ownSetting, learners: _ownRole, ...options } = this.s.options;
+    return new StoreActor({ ...options, labels: undefined, ...place, bootstrap: [], campaign: [] });
   }
 
   /** Its disk is gone, and with it everything that it was: its process is not to start again. */

@@ -80,6 +80,15 @@ export interface SyncStatus {
 
 const NOT_SYNCED: SyncStatus = { term: 0, version: 0, synced: false };
 
+/** Frozen. */
+export interface SentSnapshot {
+  readonly term: number;
+  /** When it left the store (monotonic µs); null while it waits in the queue or is being sent. */
+  readonly leftUs: number | null;
+  /** A neighbour of the receiver was asked to send it, and does not say how far it is. */
+  readonly delegated?: true;
+}
+
 /**
  * One replica of a Region on this store: its raft node, what it has applied, and what waits for it.
  *
@@ -98,8 +107,8 @@ export class Peer {
   /** Ticks that this follower slept through. */
   missedTicks = 0;
   raft: RawNode;
-  /** Snapshots on their way, by peer: when they were sent (monotonic µs). */
-  snapshotsSent: Map<PeerId, number> | null = null;
+  /** Snapshots on their way, by peer. */
+  snapshotsSent: Map<PeerId, SentSnapshot> | null = null;
   readonly id: PeerId;
   region: Region;
   readonly storage: MemoryStorage;
@@ -239,6 +248,10 @@ export class Peer {
   }
 
   /** The snapshot for `id` has arrived, or is given up. */
+  noteSnapshot(id: PeerId, sent: SentSnapshot): void {
+    (this.snapshotsSent ??= new Map()).set(id, sent);
+  }
+
   forgetSnapshot(id: PeerId): void {
     this.snapshotsSent?.delete(id);
     if (this.snapshotsSent?.size === 0) this.snapshotsSent = null;

@@ -14,7 +14,7 @@ import { proposeWrites } from './propose.ts';
 import { committedUnapplied, failReads, onReadStates } from './reads.ts';
 import { maxTsFromLog } from './region-max-ts.ts';
 import { onPosting, readLog, tellZones } from './relaying.ts';
-import { makeWantedSnapshot } from './snapshot.ts';
+import { makeWantedSnapshot, onSnapshotLeft } from './snapshot.ts';
 import type { ApplyWork, RaftWrite, SnapshotWork, Store, WriteBatch } from './state.ts';
 import { onBecomeLeader, onCampaign } from './sync.ts';
 import { commitLazily } from './urgent.ts';
@@ -173,7 +173,6 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
   }
   if (message.type === 'MsgSnap' && message.snapshot !== null) {
     peer.lastSnapshotSent = message.snapshot.index;
-    (peer.snapshotsSent ??= new Map()).set(message.to, ctx.monotonicUs());
     ctx.trace({
       kind: 'raft.snapshot-sent',
       region: peer.region.id,
@@ -204,6 +203,8 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
       message.type === 'MsgBroadcast' ? message.responses.map((head) => peer.storeOf(head.to)) : undefined,
   };
   const bytes = message.snapshot?.data?.bytes ?? 0;
+  if (message.type === 'MsgSnap')
+    peer.noteSnapshot(message.to, { term: message.term, leftUs: bytes > 0 ? null : ctx.monotonicUs() });
   if (message.type === 'MsgSnap' && bytes > 0) {
     // Read from the engine and sent at a limited rate, one after the other: it must not starve the rest.
     const work: SnapshotWork = { kind: 'snapshot', to, item };
@@ -219,6 +220,7 @@ function toOutbox(s: Store, to: StoreId, item: RegionRaftMessage): void {
 
 /** A snapshot has been read: it leaves with the next batch. */
 export function onSnapshotRead(s: Store, work: SnapshotWork, ctx: Context): void {
+  onSnapshotLeft(s, work.item, ctx);
   toOutbox(s, work.to, work.item);
   flushOutbox(s, ctx);
 }

@@ -87,7 +87,7 @@ export function onPosting(
   const [head] = message.responses;
   if (message.type === 'MsgBroadcast' && head?.type === 'MsgSnap') {
     // Whether or not the neighbour sends it: what does not arrive is tried again.
-    (peer.snapshotsSent ??= new Map()).set(head.to, ctx.monotonicUs());
+    peer.noteSnapshot(head.to, { term: head.term, leftUs: ctx.monotonicUs(), delegated: true });
   } else if (message.type === 'MsgBroadcastResp') s.meter.countDeed('snapshot-refused');
   else if (message.type === 'MsgSnap' && from !== s.storeId) s.meter.countDeed('snapshot');
   else meterAppend(s, peer, message, from, to);

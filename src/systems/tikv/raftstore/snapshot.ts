@@ -1,8 +1,10 @@
 import { EMPTY } from '../../../base/lists.ts';
+import type { PeerId } from '../../../model/ids.ts';
 import { rangeCovers, rangesOverlap } from '../../../model/region.ts';
 import type { KeyRange, Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Snapshot } from '../../../raft/index.ts';
+import type { RegionRaftMessage } from '../msg.ts';
 import { destroyPeer } from './destroy.ts';
 import { isPastMerge } from './gc-peers.ts';
 import { confStateOf } from './peer-storage.ts';
@@ -108,14 +110,31 @@ function outside(before: KeyRange, after: KeyRange): KeyRange[] {
   return parts;
 }
 
-/** A snapshot that was not confirmed for this long is taken for lost, so that the leader tries again. */
-const SNAPSHOT_TIMEOUT_TICKS = 30;
+/**
+ * However long a snapshot waits for its turn, it is not lost: only a failed transfer is (tikv: src/server/raft_client.rs). A receiver
+ * may still drop one that has arrived, so after this long without an answer the leader asks, and sends another only if it is missing.
+ */
+const SNAPSHOT_PROBE_TICKS = 30;
+
+export function onSnapshotLeft(s: Store, { region, message }: RegionRaftMessage, ctx: Context): void {
+  const peer = s.peers.get(region);
+  const { to, term } = message;
+  if (peer?.snapshotsSent?.get(to)?.term === term) peer.noteSnapshot(to, { term, leftUs: ctx.monotonicUs() });
+}
 
 export function checkSnapshots(s: Store, peer: Peer, ctx: Context): void {
-  const limitUs = SNAPSHOT_TIMEOUT_TICKS * s.options.config.raft.tickUs;
-  for (const [id, sentUs] of peer.snapshotsSent ?? []) {
-    if (ctx.monotonicUs() - sentUs < limitUs) continue;
+  const limitUs = SNAPSHOT_PROBE_TICKS * s.options.config.raft.tickUs;
+  for (const [id, { leftUs, delegated }] of peer.snapshotsSent ?? []) {
+    if (leftUs === null || ctx.monotonicUs() - leftUs < limitUs) continue;
     peer.forgetSnapshot(id);
-    peer.raft.reportSnapshot(id, false);
+    peer.raft.reportSnapshot(id, delegated !== true);
   }
+}
+
+/** The connection to a peer broke, and took with it a snapshot that had left. */
+export function failSnapshot(peer: Peer, id: PeerId): void {
+  const sent = peer.snapshotsSent?.get(id);
+  if (sent === undefined || sent.leftUs === null || sent.delegated === true) return;
+  peer.forgetSnapshot(id);
+  peer.raft.reportSnapshot(id, false);
 }

@@ -6,6 +6,7 @@ import type { StringPool } from '../../../base/string-pool.ts';
 import type { RuleSet, SystemConfig } from '../../../model/config.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { AzId, ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
+import type { Labels } from '../../../model/placement/labels.ts';
 import type { Region, RegionEpoch } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { RawResolvedTs } from '../../../model/settings/cdc.ts';
@@ -56,6 +57,8 @@ export interface StoreOptions {
   readonly storeProcesses: ReadonlyMap<StoreId, ProcessId>;
   /** The first process that listened at its address; absent: the address is new. */
   readonly address?: ProcessId | undefined;
+  /** Beside its zone. */
+  readonly labels?: Labels | undefined;
   /** It holds learners only. */
   readonly learners?: true;
   /** In place of the cluster's setting. */

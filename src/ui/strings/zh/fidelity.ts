@@ -84,7 +84,7 @@ export const FIDELITY_ZH: typeof FIDELITY = {
     ],
     balancing: [
       '均衡',
-      'PD 的调度器（balance-leader、balance-region、hot-region、evict-slow-store）与检查器（按可用区放置副本、合并、联合状态）用真实的容差和上限，除非故事或人打开，否则关闭。没有 witness，也没有超出一个可用区标签的放置规则。',
+      'PD 的调度器（balance-leader、balance-region、hot-region、evict-slow-store）与检查器（放置规则、合并、联合状态）用真实的容差和上限，除非故事或人打开，否则关闭。没有 witness，带 learner 的 Region 不会合并。',
     ],
     yourOwnCluster: [
       '你自己的集群',

@@ -92,6 +92,7 @@ const LABELS: Readonly<Record<Label, string>> = {
   locks: '锁',
   log: '日志',
   lost: '已丢失',
+  labels: '标签',
   mayLead: '可以领导',
   mayStampWrites: '可给写盖时间戳',
   members: '成员',

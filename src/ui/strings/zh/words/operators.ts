@@ -42,6 +42,11 @@ export const operatorsZh: WordsFor<OperatorSentences & CancelSentences & Recover
   'operator.remove-extra-replica': (region, store) => `移除 Region ${region} 在 store ${store} 上多余的副本`,
   'operator.isolate-replica': (region, from, fromAz, to, toAz) =>
     `把 Region ${region} 的副本从 store ${from}（${fromAz}）移到 store ${to}（${toAz}）：隔离得更好`,
+  'operator.demote-voter': (region, store) =>
+    `按放置规则把 Region ${region} 在 store ${store} 上的 voter 降为 learner`,
+  'operator.make-room': (region, from, to, rule) =>
+    `把 Region ${region} 的副本从 store ${from} 移到 store ${to}，为规则 ${rule} 腾出位置`,
+  'operator.split-by-rule': (region) => `在放置规则的边界处分裂 Region ${region}`,
   'operator.merge-small-region': (region, target) => `把小的 Region ${region} 并入 Region ${target}`,
   'operator.change-peers': (region) => `变更 Region ${region} 的 peer`,
   'operator.leave-joint-state': (region) => `让 Region ${region} 离开联合状态`,

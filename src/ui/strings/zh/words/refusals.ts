@@ -8,6 +8,11 @@ const HEALTH: Readonly<Record<string, string>> = { up: '在运行', down: '已�
 export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.etcd-process': (members) => `这里的 etcd 内嵌在 PD 中：${members}`,
   'no.process': (process, all) => `没有进程 ${JSON.stringify(process)}；现有 ${all}`,
+  'no.zones-left': (most) => `一次运行最多有 ${most} 个可用区`,
+  'no.labels': (text) =>
+    `标签应形如 host=h7,engine=tiflash，不能重复，也不含 zone；收到的是 ${JSON.stringify(text)}`,
+  'no.default-rule': 'max-replicas 是规则 pd/default 的副本数，但没有这样一条覆盖所有键的规则生效',
+  'no.voter-on-tiflash': (store) => `store ${store} 是 TiFlash store：只接收 learner`,
   'no.zone': (az, all) => `没有可用区 ${JSON.stringify(az)}；现有 ${all}`,
   'no.process-health': (process, health) => `${process} ${HEALTH[health] ?? health}`,
   'no.process-already': (process, health) => `${process} ${HEALTH[health] ?? health}`,

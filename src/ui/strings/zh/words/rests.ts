@@ -23,6 +23,12 @@ export const restsZh: WordsFor<RestSentences> = {
   'rest.no-leader': (region) => `Region ${region} 没有 leader：PD 只能变更有 leader 的 Region`,
   'rest.joint-state': (region) => `Region ${region} 处于联合状态`,
   'rest.learner-behind': (region, store) => `Region ${region} 在 store ${store} 上的 learner 落后`,
+  'rest.store-limit': (region, store) => `Region ${region} 在等 store ${store}：它的 store limit 已用完`,
+  'rest.store-silent': (region, store) => `Region ${region} 在等 store ${store}：它隔离得最好，但已失联`,
+  'rest.spare-replica': (region, store) =>
+    `Region ${region} 有副本失联或落后，因此保留 store ${store} 上多余的副本`,
+  'rest.cannot-lead': (region, store) =>
+    `store ${store} 应当担任 Region ${region} 的 leader，但它已失联、落后或正被驱逐 leader`,
   'rest.no-store': (region) => `没有 store 能接收 Region ${region} 的副本`,
 
   'rest.pd-started': (leftUs) => `PD 启动后的 split-merge-interval 内不合并：还剩 ${formatDuration(leftUs)}`,
@@ -32,6 +38,9 @@ export const restsZh: WordsFor<RestSentences> = {
   'rest.unhealthy': (region) => `Region ${region} 有副本宕机或落后`,
   'rest.replicas': (region, replicas, wanted) =>
     `Region ${region} 应有 ${wanted} 个副本，现有 ${replicas} 个`,
+  'rest.rules-unmet': (region) => `Region ${region} 不满足其放置规则`,
+  'rest.other-rules': (region) => `Region ${region} 位于放置规则的另一个范围`,
+  'rest.learner': (region) => `Region ${region} 有 learner，而模拟的 PD 只合并 voter`,
   'rest.hot': (region) => `Region ${region} 是热点`,
   'rest.no-neighbour': '它没有相邻的 Region',
   'rest.neighbour': (why) => `相邻的 Region 都不能接收它：${why}`,

@@ -1,0 +1,95 @@
+import type { RegionFit, Replica, RuleFit } from './fit.ts';
+import type { Labelled } from './labels.ts';
+import { distinctScore, keepsIsolationLevel, labelOf, meetsConstraints } from './labels.ts';
+import type { PlacementRule } from './rules.ts';
+
+/**
+ * The best isolated of the stores that a rule allows beside `others` (pd: pkg/schedule/checker/replica_strategy.go). `stores` are
+ * those without a replica of the Region that are not down, leaving or full. Pass the busy and the disconnected ones too: PD waits
+ * for them, and takes no worse store meanwhile.
+ */
+export function storesToAdd<S extends Labelled>(
+  { constraints, locationLabels, isolationLevel }: PlacementRule,
+  others: readonly Labelled[],
+  stores: readonly S[],
+): S[] {
+  let best: S[] = [];
+  let bestScore = 0;
+  for (const store of stores) {
+    const score = distinctScore(store, others, locationLabels);
+    if (score < bestScore || !meetsConstraints(store, constraints)) continue;
+    if (!keepsIsolationLevel(store, others, locationLabels, isolationLevel)) continue;
+    if (score > bestScore) [best, bestScore] = [[], score];
+    best.push(store);
+  }
+  return best;
+}
+
+/** The same in place of a replica that is lost or leaves. The only replica of a rule goes far from where it was, as in PD. */
+export function storesToReplace<R extends Replica, S extends Labelled>(
+  { rule, replicas }: RuleFit<R>,
+  old: R,
+  stores: readonly S[],
+): S[] {
+  return storesToAdd(rule, replicas.length > 1 ? replicas.filter((each) => each !== old) : replicas, stores);
+}
+
+/** The same where they are better isolated than `old` is from the replicas that rules of its role could use. */
+export function storesToImprove<R extends Replica, S extends Labelled>(
+  { fits, orphans }: RegionFit<R>,
+  { rule }: RuleFit<R>,
+  old: R,
+  stores: readonly S[],
+): S[] {
+  const alike = fits.map((each) => each.rule).filter(({ role }) => role === rule.role);
+  const others = [...fits.flatMap(({ replicas }) => replicas), ...orphans].filter(
+    (each) =>
+      each !== old &&
+      labelOf(each, 'engine') === labelOf(old, 'engine') &&
+      alike.some(({ constraints }) => meetsConstraints(each, constraints)),
+  );
+  const now = distinctScore(old, others, rule.locationLabels);
+  const better = stores.filter((store) => distinctScore(store, others, rule.locationLabels) > now);
+  return storesToAdd(rule, others, better);
+}
+
+/** A replica that a rule asks for, and its store; null where there is none for it. */
+export interface Placed<S> {
+  readonly rule: PlacementRule;
+  readonly store: S | null;
+}
+
+/** Where the replicas of a new Region lie. Isolation counts within a rule, then among all; of equals the earlier store is taken. */
+export function placeRegion<S extends Labelled>(
+  rules: readonly PlacementRule[],
+  stores: readonly S[],
+): readonly Placed<S>[] {
+  const slots = rules.flatMap((rule) =>
+    Array.from({ length: rule.count }, () => ({ rule, store: null as S | null })),
+  );
+  const fill = (slot: (typeof slots)[number], asked: Set<S>): boolean => {
+    const others = slots.flatMap((each) =>
+      each !== slot && each.rule === slot.rule ? (each.store ?? []) : [],
+    );
+    const holder = (store: S) => slots.find((each) => each.store === store);
+    const best = storesToAdd(
+      slot.rule,
+      others,
+      stores.filter((store) => holder(store) === undefined),
+    );
+    const all = slots.flatMap((each) => (each === slot ? [] : (each.store ?? [])));
+    const [free] = storesToAdd({ ...slot.rule, isolationLevel: '' }, all, best);
+    // Else another rule may be able to do with another store.
+    const found =
+      free ??
+      stores.find((store) => {
+        const other = holder(store);
+        if (other === undefined || other.rule === slot.rule || asked.has(store)) return false;
+        return storesToAdd(slot.rule, others, [store]).length > 0 && fill(other, asked.add(store));
+      });
+    if (found !== undefined) slot.store = found;
+    return found !== undefined;
+  };
+  for (const slot of slots) fill(slot, new Set());
+  return slots;
+}

@@ -1,0 +1,114 @@
+import type { Labelled } from './labels.ts';
+import { isolationScore, meetsConstraints } from './labels.ts';
+import type { PlacementRule } from './rules.ts';
+
+/** A replica of a Region, with the labels of its store. */
+export interface Replica extends Labelled {
+  readonly role: 'leader' | 'follower' | 'learner';
+}
+
+export interface RuleFit<R extends Replica> {
+  readonly rule: PlacementRule;
+  /** At most as many as the rule's count. */
+  readonly replicas: readonly R[];
+  /** Those of them that are in the right place, but have another role. */
+  readonly wrongRole: readonly R[];
+  readonly isolation: number;
+}
+
+export interface RegionFit<R extends Replica> {
+  /** One for each rule, in their order. */
+  readonly fits: readonly RuleFit<R>[];
+  /** What no rule needs. */
+  readonly orphans: readonly R[];
+}
+
+/**
+ * Deals the replicas of a Region out to its rules (pd: pkg/schedule/placement/fit.go). An earlier rule comes first, and for each
+ * the number counts, then the roles, then the isolation. Of equals the earlier replicas are taken: PD lists the healthy ones first.
+ */
+export function fitRegion<R extends Replica>(
+  replicas: readonly R[],
+  rules: readonly PlacementRule[],
+): RegionFit<R> {
+  // Many choices leave the same replicas to the later rules.
+  const known = new Map<number, RegionFit<R>>();
+  const fitFrom = (at: number, free: readonly R[]): RegionFit<R> => {
+    const rule = rules[at];
+    if (rule === undefined) return { fits: [], orphans: free };
+    const key = free.reduce((bits, each) => bits | (1 << replicas.indexOf(each)), 0) * rules.length + at;
+    let best = known.get(key);
+    if (best !== undefined) return best;
+    const candidates = free.filter((each) => meetsConstraints(each, rule.constraints));
+    for (const chosen of subsets(candidates, Math.min(rule.count, candidates.length))) {
+      const own = fitOf(rule, chosen);
+      if (best !== undefined && compareFits([own], best.fits) < 0) continue;
+      const rest = fitFrom(
+        at + 1,
+        free.filter((each) => !chosen.includes(each)),
+      );
+      const fits = [own, ...rest.fits];
+      if (best === undefined || compareFits(fits, best.fits) > 0) best = { fits, orphans: rest.orphans };
+    }
+    best ??= { fits: [], orphans: free };
+    known.set(key, best);
+    return best;
+  };
+  return fitFrom(0, replicas);
+}
+
+/** The rule has its replicas, each in its role. */
+export function isRuleSatisfied({ rule, replicas, wrongRole }: RuleFit<Replica>): boolean {
+  return replicas.length === rule.count && wrongRole.length === 0;
+}
+
+/** Every rule is satisfied, and no replica is left over. */
+export function isSatisfied({ fits, orphans }: RegionFit<Replica>): boolean {
+  return fits.length > 0 && fits.every(isRuleSatisfied) && orphans.length === 0;
+}
+
+export function ruleFitOf<R extends Replica>({ fits }: RegionFit<R>, replica: R): RuleFit<R> | undefined {
+  return fits.find(({ replicas }) => replicas.includes(replica));
+}
+
+/**
+ * Whether the Region fits its rules no worse with `to` in the place of `from`: what balancing asks before it moves a replica to
+ * another store, or the leadership to another replica.
+ */
+export function mayReplace<R extends Replica>(fit: RegionFit<R>, from: R, to: Labelled): boolean {
+  const own = ruleFitOf(fit, from);
+  if (own === undefined) return false;
+  const { role, constraints, locationLabels } = own.rule;
+  if (fit.fits.some(({ rule, replicas }) => rule.role === role && replicas.some((each) => each === to)))
+    return true;
+  const after = own.replicas.map((each) => (each === from ? to : each));
+  return meetsConstraints(to, constraints) && isolationScore(after, locationLabels) >= own.isolation;
+}
+
+function fitOf<R extends Replica>(rule: PlacementRule, replicas: readonly R[]): RuleFit<R> {
+  const wrongRole = replicas.filter(({ role }) =>
+    rule.role === 'voter' ? role === 'learner' : role !== rule.role,
+  );
+  return { rule, replicas, wrongRole, isolation: isolationScore(replicas, rule.locationLabels) };
+}
+
+/** Positive where `a` is the better, by the first of its rules that makes a difference. */
+function compareFits(a: readonly RuleFit<Replica>[], b: readonly RuleFit<Replica>[]): number {
+  for (const [i, x] of a.entries()) {
+    const y = b[i] ?? x;
+    const order =
+      x.replicas.length - y.replicas.length ||
+      y.wrongRole.length - x.wrongRole.length ||
+      x.isolation - y.isolation;
+    if (order !== 0) return order;
+  }
+  return 0;
+}
+
+/** Those without the last item come first. */
+function subsets<T>(items: readonly T[], size: number): (readonly T[])[] {
+  if (size === 0) return [[]];
+  if (size === items.length) return [items];
+  const [others, last] = [items.slice(0, -1), items.slice(-1)];
+  return [...subsets(others, size), ...subsets(others, size - 1).map((some) => [...some, ...last])];
+}

@@ -1,0 +1,164 @@
+import type { KeyRange } from '../region.ts';
+import type { LabelConstraint, Labelled } from './labels.ts';
+import { labelOf, meetsConstraints } from './labels.ts';
+
+export const RULE_ROLES = ['leader', 'voter', 'follower', 'learner'] as const;
+
+/** How far apart replicas should be, and must be. */
+export interface Isolation {
+  /** Labels from the largest unit to the smallest, such as zone, rack, host. */
+  readonly locationLabels?: readonly string[];
+  /** One of them: no two replicas are placed in the same such unit, even if one is missing then. */
+  readonly isolationLevel?: string;
+}
+
+/** So many replicas of one role, on stores that meet the constraints (pd: pkg/schedule/placement/rule.go). */
+export interface PlacementRule extends Isolation {
+  /** Absent: `pd`. */
+  readonly group?: string;
+  readonly id: string;
+  /** Its order in its group; absent: 0. */
+  readonly index?: number;
+  /** It replaces the rules before it in its group. */
+  readonly override?: boolean;
+  readonly startKey?: string;
+  readonly endKey?: string;
+  /** A `voter` may lead or follow. */
+  readonly role: (typeof RULE_ROLES)[number];
+  readonly count: number;
+  readonly constraints?: readonly LabelConstraint[];
+}
+
+export interface RuleGroup {
+  readonly id: string;
+  /** Its order among the groups; absent: 0. */
+  readonly index?: number;
+  /** It replaces the groups before it, in the ranges where it has a rule. */
+  readonly override?: boolean;
+}
+
+/** The key space in ascending ranges, each with the rules that apply to it, in their order. The first begins at `''`. */
+export type RuleList = readonly { readonly startKey: string; readonly rules: readonly PlacementRule[] }[];
+
+export function groupOf(rule: PlacementRule): string {
+  return rule.group ?? 'pd';
+}
+
+/** As PD names it: `pd/default`. */
+export function ruleName(rule: PlacementRule): string {
+  return `${groupOf(rule)}/${rule.id}`;
+}
+
+/** The rule that PD makes of max-replicas, location-labels and isolation-level. */
+export function defaultRule(count: number, isolation: Isolation = {}): PlacementRule {
+  return { ...isolation, id: 'default', role: 'voter', count };
+}
+
+/** Whether max-replicas is this rule's count. */
+export function isDefaultRule(rule: PlacementRule): boolean {
+  return ruleName(rule) === 'pd/default' && (rule.startKey ?? '') === '' && (rule.endKey ?? '') === '';
+}
+
+/**
+ * The rules that keep the leader in one zone and leave the voters spread as the default rule would. PD isolates replicas only
+ * within a rule, so the zone's share of them has to be spelled out. `stores`: those that can hold replicas.
+ */
+export function leaderZoneRules(
+  zone: string,
+  usual: PlacementRule,
+  stores: readonly Labelled[],
+): readonly PlacementRule[] {
+  const room = new Map([[zone, 0]]);
+  for (const store of stores.filter((each) => meetsConstraints(each))) {
+    const name = labelOf(store, 'zone');
+    room.set(name, usual.isolationLevel === 'zone' ? 1 : (room.get(name) ?? 0) + 1);
+  }
+  let inside = 0;
+  for (let round = 0, left = usual.count; round < usual.count; round++)
+    for (const [name, size] of room) if (size > round && left-- > 0 && name === zone) inside++;
+  if (inside === 0) return [usual];
+  const where = (op: 'in' | 'notIn') => [{ key: 'zone', op, values: [zone] }];
+  const rules: PlacementRule[] = [
+    { id: 'leader', role: 'leader', count: 1, constraints: where('in') },
+    { ...usual, id: 'leader-zone', count: inside - 1, constraints: where('in') },
+    { ...usual, id: 'other-zones', count: usual.count - inside, constraints: where('notIn') },
+  ];
+  return rules.filter(({ count }) => count > 0);
+}
+
+/** Sorts rules by group and index, cuts the key space at their bounds and drops what is overridden (pd: pkg/schedule/placement/rule_list.go). */
+export function buildRuleList(rules: readonly PlacementRule[], groups: readonly RuleGroup[] = []): RuleList {
+  const byId = new Map(groups.map((group) => [group.id, group]));
+  const groupIndex = (rule: PlacementRule): number => byId.get(groupOf(rule))?.index ?? 0;
+  const sorted = rules.toSorted(
+    (a, b) =>
+      groupIndex(a) - groupIndex(b) ||
+      compare(groupOf(a), groupOf(b)) ||
+      (a.index ?? 0) - (b.index ?? 0) ||
+      compare(a.id, b.id),
+  );
+  const bounds = new Set(['', ...rules.flatMap(({ startKey = '', endKey = '' }) => [startKey, endKey])]);
+  const list = [...bounds].sort(compare).map((startKey) => ({ startKey, rules: [] as PlacementRule[] }));
+  for (const rule of sorted) {
+    const { startKey = '', endKey = '' } = rule;
+    const group = groupOf(rule);
+    const overridesGroups = byId.get(group)?.override === true;
+    const stays = (earlier: PlacementRule): boolean =>
+      groupOf(earlier) === group ? rule.override !== true : !overridesGroups;
+    for (let at = indexOf(list, startKey); ; at++) {
+      const range = list[at];
+      if (range === undefined || (endKey !== '' && range.startKey >= endKey)) break;
+      range.rules = [...range.rules.filter(stays), rule];
+    }
+  }
+  return list;
+}
+
+/** The rules of a Region. None where it reaches across the bound of a rule: PD splits it there first. */
+export function rulesFor(list: RuleList, range: KeyRange): readonly PlacementRule[] {
+  const at = indexOf(list, range.startKey);
+  const next = list[at + 1];
+  return next !== undefined && isBeforeEnd(next.startKey, range) ? [] : (list[at]?.rules ?? []);
+}
+
+/** The bounds of rules that lie inside a range. */
+export function ruleBoundsIn(list: RuleList, range: KeyRange): string[] {
+  const bounds: string[] = [];
+  for (let at = indexOf(list, range.startKey) + 1; ; at++) {
+    const key = list[at]?.startKey;
+    if (key === undefined || !isBeforeEnd(key, range)) return bounds;
+    bounds.push(key);
+  }
+}
+
+/** How many replicas the rules ask for. */
+export function replicasOf(rules: readonly PlacementRule[]): number {
+  return rules.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** Whether PD may hand the leadership to a replica on this store. */
+export function allowsLeader(rules: readonly PlacementRule[], store: Labelled): boolean {
+  return rules.some(
+    ({ role, constraints }) =>
+      (role === 'leader' || role === 'voter') && meetsConstraints(store, constraints),
+  );
+}
+
+function isBeforeEnd(key: string, { endKey }: KeyRange): boolean {
+  return endKey === '' || key < endKey;
+}
+
+/** Of the range that holds the key. */
+function indexOf(list: RuleList, key: string): number {
+  let [low, high] = [0, list.length - 1];
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if ((list[middle]?.startKey ?? '') <= key) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+function compare(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}

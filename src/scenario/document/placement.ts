@@ -1,0 +1,39 @@
+import { encodeRawKey } from '../../model/key.ts';
+import type { Labelled } from '../../model/placement/labels.ts';
+import type { Isolation, RuleList } from '../../model/placement/rules.ts';
+import { buildRuleList, defaultRule, leaderZoneRules } from '../../model/placement/rules.ts';
+import type { ClusterSpec, StoreSpec } from './document.ts';
+
+/** A store's labels with its zone. */
+export function labelled<S extends Pick<StoreSpec, 'az' | 'labels'>>(store: S): S & Labelled {
+  return { ...store, labels: { ...store.labels, zone: store.az } };
+}
+
+/** Of the default rule. Replicas are spread over zones unless the document names other labels. */
+export function isolationOf({ placement = {} }: ClusterSpec): Isolation {
+  const { locationLabels = ['zone'], isolationLevel = '' } = placement;
+  return { locationLabels, isolationLevel };
+}
+
+/** The rules that hold at the start, over encoded keys; null where the document says nothing about placement. */
+export function firstRules(cluster: ClusterSpec): RuleList | null {
+  const { placement, leaderAz, replicas, stores } = cluster;
+  if (placement?.rules !== undefined) {
+    const encoded = (key = ''): string => (key === '' ? '' : encodeRawKey(key));
+    return buildRuleList(
+      placement.rules.map((rule) => ({
+        ...rule,
+        startKey: encoded(rule.startKey),
+        endKey: encoded(rule.endKey),
+      })),
+      placement.groups,
+    );
+  }
+  if (placement === undefined && leaderAz === undefined && stores.every(({ labels }) => labels === undefined))
+    return null;
+  const usual = defaultRule(replicas, isolationOf(cluster));
+  const voting = stores.filter(({ learners }) => learners !== true).map(labelled);
+  return [
+    { startKey: '', rules: leaderAz === undefined ? [usual] : leaderZoneRules(leaderAz, usual, voting) },
+  ];
+}
