@@ -2,13 +2,15 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { engineAt } from './engine/testing.ts';
+import { latencyOf } from './model/journal.ts';
 import { US_PER_MS, US_PER_S } from './model/time.ts';
-import { GEOGRAPHIES, geographyOf, roundTripUs, zonesOf } from './scenario/builder/distances.ts';
+import { GEOGRAPHIES, geographyOf, zonesOf } from './scenario/builder/distances.ts';
 import { applyEdit, type Edit, refusalOf } from './scenario/builder/edits.ts';
 import { TARGETS } from './scenario/builder/feeds.ts';
 import { LOADS } from './scenario/builder/load.ts';
 import { ownCopy, presetDoc, PRESETS } from './scenario/builder/presets.ts';
 import { SERVER_KINDS } from './scenario/builder/servers.ts';
+import { roundTripUs } from './scenario/document/distances.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { parseScenario } from './scenario/document/parse.ts';
 import { sinkWarnings } from './scenario/document/sinks.ts';
@@ -133,6 +135,18 @@ describe('distances', () => {
     const ledFromAfar = medianMs(edited(far, { do: 'leaders', az: 'az-3' }));
     expect(ledFromAfar).toBeGreaterThan(120);
     expect(ledFromAfar).toBeLessThan(130);
+  });
+
+  test('distance alone does not count as waiting, and an election does', () => {
+    const far = presetDoc('three-continents', '');
+    const waited = (doc: ScenarioDoc) => {
+      const { writes, waitsUs, to } = engineAt(doc, 6 * US_PER_S).journal(2 * US_PER_S, 6 * US_PER_S);
+      return writes.filter((write) => latencyOf(write, to) > waitsUs).length;
+    };
+    expect(waited(far)).toBe(0);
+    expect(
+      waited({ ...far, commands: [{ at: 3 * US_PER_S, do: 'kill', process: 'store-2' }] }),
+    ).toBeGreaterThan(0);
   });
 
   test('a moved zone is far from all others, and no detour is shorter', () => {

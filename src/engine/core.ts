@@ -14,6 +14,7 @@ import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
+import { waitsUsOf } from '../scenario/document/distances.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { firstDifference, inOrder } from '../scenario/document/commands.ts';
 import type { Advanced, Caption, Engine, EngineOptions, Refusal, TraceFilter, TraceWindow } from './api.ts';
@@ -91,7 +92,7 @@ export class EngineCore implements Omit<
           replayCheck: new ReplayCheck(),
           trace: new TraceHistory(options.recordsMax, options.keptKinds),
           selfTest: new ReplaySelfTest(),
-          journal: new Journal(),
+          journal: new Journal(waitsUsOf(run.doc)),
           delivered: new Delivered(),
         }
       : null;

@@ -19,7 +19,7 @@ export interface ExperimentSpec {
 /** What one of the two runs did since the first command. */
 export interface Figures {
   readonly writes: number;
-  /** Writes that took longer than `WAITS_US`; of these, the ones still under way, and the ones that ended without success. */
+  /** Writes that took longer than the journal's `waitsUs`; of these, the ones still under way, and the ones that ended without success. */
   readonly waited: number;
   readonly waiting: number;
   readonly unanswered: number;

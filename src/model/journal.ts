@@ -2,7 +2,7 @@ import type { ChangefeedId, ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
 
-/** A write that takes longer than this has had to wait for something. */
+/** Within one city, a write that takes longer than this has had to wait for something. */
 export const WAITS_US = 50_000;
 
 /** One write of a client, from its request to its answer. A transaction counts as one write. */
@@ -65,6 +65,8 @@ export interface CopyRow {
 /** What clients and changefeeds experienced between two moments. Nothing in it is later than `to`. */
 export interface JournalWindow {
   readonly to: SimTime;
+  /** `WAITS_US`, and what the distances of this run add. */
+  readonly waitsUs: number;
   /** In the order of their requests. A busy run gives a sample, which favours writes that waited. */
   readonly writes: readonly WriteRow[];
   /** Some writes that waited were left out, too. */

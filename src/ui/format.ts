@@ -117,3 +117,8 @@ export function sentenceCase(words: string): string {
 export function unbrokenTs(ts: Ts): string {
   return shortTs(ts).replaceAll(/\s/g, '\u202f');
 }
+
+/** A round trip: `60 ms`, `0.5 ms`. */
+export function distanceWords(us: number): string {
+  return `${Math.round(us / 10) / 100} ms`;
+}

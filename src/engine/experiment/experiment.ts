@@ -1,7 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { OBSERVED_US } from '../../model/experiment.ts';
 import type { Before, ExperimentSpec, ExperimentView } from '../../model/experiment.ts';
-import { WAITS_US } from '../../model/journal.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
@@ -203,7 +202,7 @@ export class Experiment {
     const isOlder = [...(runs.with.ages.at(-1)?.us ?? [])].some(
       ([view, us]) => us > (otherAges?.get(view) ?? Infinity) + OLDER_US,
     );
-    const waits = now - (runs.with.journal.writes.oldestOpenAt ?? now) > WAITS_US;
+    const waits = now - (runs.with.journal.writes.oldestOpenAt ?? now) > runs.with.journal.waitsUs;
     return !(isBehind || hasStalled || isOlder || waits || this.isPending);
   }
 }

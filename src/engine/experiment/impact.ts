@@ -1,5 +1,5 @@
 import type { Figures, Impact, Twins } from '../../model/experiment.ts';
-import { lagAt, latencyOf, WAITS_US } from '../../model/journal.ts';
+import { lagAt, latencyOf } from '../../model/journal.ts';
 import type { LagCurve, WriteRow } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
@@ -21,7 +21,7 @@ export function impactOf(
   const changefeed = mostDifferent(a.worstLags, b.worstLags);
   const view = mostDifferent(a.worstAges, b.worstAges);
   const figures = (side: Measured): Figures => ({
-    ...countWrites(side.writes, from, to),
+    ...countWrites(side.writes, from, to, runs.with.journal.waitsUs),
     worstLagUs: side.worstLags.get(changefeed ?? '') ?? null,
     lagUs: presentLag(
       side.lags.find((curve) => curve.changefeed === changefeed),
@@ -67,8 +67,8 @@ function mostDifferent(a: ReadonlyMap<string, number>, b: ReadonlyMap<string, nu
   return ranked.sort((x, y) => y.by - x.by || y.us - x.us)[0]?.name ?? null;
 }
 
-function countWrites(writes: readonly WriteRow[], from: SimTime, now: SimTime) {
-  const waited = writes.filter((write) => latencyOf(write, now) > WAITS_US);
+function countWrites(writes: readonly WriteRow[], from: SimTime, now: SimTime, waitsUs: number) {
+  const waited = writes.filter((write) => latencyOf(write, now) > waitsUs);
   return {
     writes: writes.length,
     waited: waited.length,

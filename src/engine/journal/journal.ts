@@ -1,4 +1,4 @@
-import { latencyOf, WAITS_US } from '../../model/journal.ts';
+import { latencyOf } from '../../model/journal.ts';
 import type { CopyRow, JournalWindow, LagPoint, WriteRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -24,6 +24,7 @@ export class Journal {
   private splits: Numbered<{ readonly at: SimTime; readonly key: string }>[] = [];
 
   constructor(
+    readonly waitsUs: number,
     readonly writes = new WriteLog(),
     readonly checkpoints = new CheckpointLog(),
   ) {}
@@ -48,7 +49,7 @@ export class Journal {
 
   /** The journal for a copy of the run that stands before record `length`: it knows what was under way then. */
   branch(length: number): Journal {
-    return new Journal(this.writes.branch(length), this.checkpoints.branch(length));
+    return new Journal(this.waitsUs, this.writes.branch(length), this.checkpoints.branch(length));
   }
 
   window(from: SimTime, to: SimTime): JournalWindow {
@@ -56,7 +57,8 @@ export class Journal {
     const copied = this.copies.findLastIndex(({ at }) => at <= to) + 1;
     return {
       to,
-      ...sampleOf(writes, to),
+      waitsUs: this.waitsUs,
+      ...sampleOf(writes, to, this.waitsUs),
       keptFrom: this.writes.keptFrom,
       slowest: slowestOf(writes),
       medianUs: medianOf(writes),
@@ -67,9 +69,13 @@ export class Journal {
   }
 }
 
-function sampleOf(writes: readonly WriteRow[], now: SimTime): Pick<JournalWindow, 'writes' | 'isSample'> {
+function sampleOf(
+  writes: readonly WriteRow[],
+  now: SimTime,
+  waitsUs: number,
+): Pick<JournalWindow, 'writes' | 'isSample'> {
   if (writes.length <= WRITES_SHOWN) return { writes, isSample: false };
-  const waits = (write: WriteRow): boolean => latencyOf(write, now) > WAITS_US;
+  const waits = (write: WriteRow): boolean => latencyOf(write, now) > waitsUs;
   const everyWaiter = strideFor(writes.filter(waits).length, WAITERS_SHOWN);
   const every = strideFor(writes.length, WRITES_SHOWN);
   // By start, not by place in the window: a write stays in the sample while the window slides over it.

@@ -1,5 +1,6 @@
 import type { AzId } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { type Edited, withCluster } from './refusal.ts';
 
@@ -41,12 +42,6 @@ export function zonesOf({
     clientAz,
   ]);
   return azs.filter(({ id }) => used.has(id) || (id !== RECOVERY_ZONE.id && id !== recovery?.az));
-}
-
-export function roundTripUs({ cluster, config }: ScenarioDoc, a: AzId, b: AzId): number {
-  if (a === b) return 2 * config.net.intraAzUs;
-  const own = cluster.distances?.find(({ between }) => between.includes(a) && between.includes(b));
-  return own?.roundTripUs ?? 2 * config.net.crossAzUs;
 }
 
 /** Asks `distance` for every pair, and writes down those that differ from `config.net.crossAzUs`. */

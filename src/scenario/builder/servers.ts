@@ -1,7 +1,8 @@
 import { type AzId, captureProcess } from '../../model/ids.ts';
+import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { roundTripUs, withDistances, zonesOf } from './distances.ts';
+import { withDistances, zonesOf } from './distances.ts';
 import { type Edited, withCluster } from './refusal.ts';
 import { afterRemoving, renamed } from './renaming.ts';
 

@@ -7,7 +7,7 @@ import { allOffers } from '../offers/offers.ts';
 const CHIPS = {
   kill: ['kill', 'killAz'],
   cut: ['partition-az', 'cut-link'],
-  slow: ['slow-link', 'lossy-link', 'slow-disk', 'stall-disk', 'pause'],
+  slow: ['slow-disk', 'stall-disk', 'slow-link', 'lossy-link', 'pause'],
   split: ['splitRegion', 'mergeRegion'],
   leader: ['transferLeader'],
   repair: ['restart', 'restartAz', 'resume', 'heal'],
@@ -19,12 +19,21 @@ export const CHIP_IDS: readonly Chip[] = ['kill', 'cut', 'slow', 'split', 'leade
 
 /** What a chip can do at the moment of `frame`. What is impossible then is left out. */
 export function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {
+  const rank = ({ action }: ReadyOffer): number => kindsOf(chip).indexOf(kindOf(action));
   return allOffers(frame)
     .filter(isReady)
-    .filter(({ action, impossible }) => impossible === '' && chipOf(action) === chip);
+    .filter(({ action, impossible }) => impossible === '' && chipOf(action) === chip)
+    .sort((a, b) => rank(a) - rank(b));
 }
 
 function chipOf(action: Action): Chip {
-  const kind = action.do === 'fault' ? action.fault : action.do;
-  return CHIP_IDS.find((chip) => CHIPS[chip].some((each: string) => each === kind)) ?? 'more';
+  return CHIP_IDS.find((chip) => kindsOf(chip).includes(kindOf(action))) ?? 'more';
+}
+
+function kindsOf(chip: Chip): readonly string[] {
+  return CHIPS[chip];
+}
+
+function kindOf(action: Action): string {
+  return action.do === 'fault' ? action.fault : action.do;
 }

@@ -1,12 +1,10 @@
-import { roundTripUs, zonesOf } from '../../scenario/builder/distances.ts';
+import { zonesOf } from '../../scenario/builder/distances.ts';
 import { targetOf } from '../../scenario/builder/feeds.ts';
 import { loadOf } from '../../scenario/builder/load.ts';
+import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { distanceWords } from '../format.ts';
 import { say } from '../strings/later.ts';
-import { distanceWords } from './steps.ts';
-
-/** Zones that are nearer than this are in one city, and the sentence does not mention their distance. */
-const FAR_US = 5_000;
 
 /** The document in one sentence. Each marked part names the card that changes it: `[[zones|Three zones]]`. */
 export function sentenceOf(doc: ScenarioDoc): string {

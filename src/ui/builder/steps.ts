@@ -20,8 +20,3 @@ export function nearest(steps: readonly number[], value: number): number {
 export function beyond(steps: readonly number[], value: number, way: 1 | -1): number | undefined {
   return way === 1 ? steps.find((step) => step > value) : steps.findLast((step) => step < value);
 }
-
-/** `60 ms`, `0.5 ms`. */
-export function distanceWords(us: number): string {
-  return `${Math.round(us / 10) / 100} ms`;
-}

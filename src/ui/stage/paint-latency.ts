@@ -1,4 +1,4 @@
-import { latencyOf, WAITS_US } from '../../model/journal.ts';
+import { latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { brief, tickMs } from '../format.ts';
@@ -10,7 +10,7 @@ import { paintFigure, paintGhostKey, plot } from './paint-chart.ts';
 import { DASHES, dot, faded, level, stroke, trace, upright, write } from './pen.ts';
 import { latencyTicks } from './scales.ts';
 import type { LatencyRange } from './scales.ts';
-import { isWaiting } from './scene.ts';
+import { waitingIn } from './scene.ts';
 import type { Picture } from './scene.ts';
 
 const CLIMBERS_MAX = 40;
@@ -29,9 +29,7 @@ export interface LatencyScales {
 export function latenciesIn(journal: JournalWindow | null, from: SimTime, now: SimTime) {
   const shown = (journal?.writes ?? []).filter(({ until }) => (until ?? now) >= from);
   const sorted = shown.flatMap(({ at, until }) => (until === null ? [] : [until - at])).sort((a, b) => a - b);
-  const waiting = shown
-    .filter((each) => isWaiting(each, journal?.to ?? now))
-    .map((each) => latencyOf(each, now));
+  const waiting = waitingIn(journal).map((each) => latencyOf(each, now));
   const slowest = (journal?.slowest ?? []).flatMap(({ at, us }) => (at >= from ? [us] : []));
   return {
     medianUs: sorted[Math.floor(sorted.length / 2)] ?? null,
@@ -53,7 +51,7 @@ export function paintLatency(picture: Picture, box: Rect, scales: LatencyScales)
     if (journal === null) return;
     paintBand(picture, journal.keptFrom, scales);
     const waited = journal.writes.filter(
-      (each) => latencyOf(each, journal.to) > Math.max(WAITS_US, 5 * (medianUs ?? 0)),
+      (each) => latencyOf(each, journal.to) > Math.max(journal.waitsUs, 5 * (medianUs ?? 0)),
     );
     faded(picture, 0.42, () => {
       const radius = Math.max(1.5, 2.1 * layout.unit);
@@ -84,7 +82,7 @@ export function paintLatency(picture: Picture, box: Rect, scales: LatencyScales)
       });
   }
   paintGhostKey(picture, box);
-  const longest = journal?.writes.find((each) => isWaiting(each, journal.to));
+  const [longest] = waitingIn(journal);
   const room = Math.max(18, 44 * layout.unit);
   const risingY =
     longest === undefined

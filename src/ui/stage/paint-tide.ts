@@ -1,6 +1,7 @@
 import { lagAt } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import { waitsUsOf } from '../../scenario/document/distances.ts';
 import { brief, shortTs } from '../format.ts';
 import { clamp } from '../scene/geometry.ts';
 import type { Point, Rect } from '../scene/geometry.ts';
@@ -34,7 +35,9 @@ export function paintTide(picture: Picture, box: Rect, waters: readonly Water[],
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const checkpoint = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
   const checkpointY = checkpoint === null ? null : yOf(lagAt(checkpoint, now));
-  const stuckUs = STUCK_TURNS * (state.doc?.config.cdc.minTsIntervalUs ?? 0) + 100_000;
+  const { doc } = state;
+  // A turn fetches a timestamp and asks a majority, and a write in flight holds it back for as long as that takes.
+  const stuckUs = doc === null ? 0 : STUCK_TURNS * doc.config.cdc.minTsIntervalUs + 2 * waitsUsOf(doc);
   level(picture, box.x, box.x + box.w, box.y, colours.line);
   for (const water of waters)
     paintWater(picture, box, water, yOf(water.ageUs), checkpointY, water.ageUs > stuckUs);

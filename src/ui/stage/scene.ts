@@ -1,6 +1,6 @@
 import type { Frame, RegionRow } from '../../model/frame.ts';
-import type { LagCurve, WriteRow } from '../../model/journal.ts';
-import { latencyOf, WAITS_US } from '../../model/journal.ts';
+import type { JournalWindow, LagCurve, WriteRow } from '../../model/journal.ts';
+import { latencyOf } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Brush } from '../scene/canvas.ts';
@@ -39,9 +39,13 @@ export function curveOf(
   return lags?.find((curve) => curve.changefeed === changefeed);
 }
 
-/** `knownUntil` is the journal's end: what was under way then may have been answered since. */
-export function isWaiting(write: WriteRow, knownUntil: SimTime): boolean {
-  return write.until === null && latencyOf(write, knownUntil) > WAITS_US;
+/** As of the journal's end: what was under way then may have been answered since. */
+export function waitingIn(journal: JournalWindow | null): readonly WriteRow[] {
+  return (
+    journal?.writes.filter(
+      (write) => write.until === null && latencyOf(write, journal.to) > journal.waitsUs,
+    ) ?? []
+  );
 }
 
 export function xOfWrite({ key }: { readonly key: string }, axis: KeyAxis): number {

@@ -153,6 +153,7 @@ class FakeDoor implements EngineDoor {
       keptFrom: 0,
       slowest: [],
       medianUs: null,
+      waitsUs: 0,
       lags: [],
       copies: [],
       splitKeys: [],

@@ -52,6 +52,7 @@ export const stage = {
     restart: 'restart',
     resume: 'resume',
     cutOff: 'cut off',
+    away: (roundTrip: string) => `A round trip from the clients takes ${roundTrip}.`,
     reconnect: 'cut off · reconnect',
     resolvedTs: 'Resolved ts',
     resolvedMeans: 'the tide: final below it',

@@ -158,7 +158,7 @@ function Body() {
       <p
         className="story-caption chart-voice"
         data-caption=""
-        data-length={lettersOf(plainOf(sentence)) > 90 ? 'middling' : 'short'}
+        data-length={lettersOf(plainOf(sentence)) > 84 ? 'middling' : 'short'}
       >
         <span>
           {pieces.map(({ words, refs: [card] }, i) =>

@@ -1,6 +1,7 @@
 import { targetOf, TARGETS } from '../../../scenario/builder/feeds.ts';
 import type { ChangefeedSpec } from '../../../scenario/document/document.ts';
-import { DISTANCES_US, distanceWords } from '../../builder/steps.ts';
+import { DISTANCES_US } from '../../builder/steps.ts';
+import { distanceWords } from '../../format.ts';
 import { say } from '../../strings/later.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Slider, Stepper, Toggle } from './controls.tsx';

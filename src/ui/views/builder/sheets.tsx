@@ -1,5 +1,6 @@
 import { US_PER_MS } from '../../../model/time.ts';
-import { roundTripUs, zonesOf } from '../../../scenario/builder/distances.ts';
+import { zonesOf } from '../../../scenario/builder/distances.ts';
+import { roundTripUs } from '../../../scenario/document/distances.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import { toSparse } from '../../../scenario/document/sparse.ts';
 import { zoneName } from '../../scene/zone-name.ts';

@@ -7,7 +7,7 @@ import { clamp, rect } from '../../scene/geometry.ts';
 import { regionsById, upstreamRegions } from '../../scene/lookup.ts';
 import { zoneName } from '../../scene/zone-name.ts';
 import type { Column } from '../../stage/key-axis.ts';
-import { isWaiting, xOfWrite } from '../../stage/scene.ts';
+import { waitingIn, xOfWrite } from '../../stage/scene.ts';
 import { say } from '../../strings/index.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
@@ -119,7 +119,7 @@ function Pills({ state, layout, axis, narrative, chosen, doc }: RowProps) {
   const words = say.story.stage;
   const waitingW = (isCompact ? 7 : 14) * letter + 20;
   const groups: { x: number; count: number }[] = [];
-  const waiting = (journal?.writes ?? []).filter((write) => isWaiting(write, journal?.to ?? 0));
+  const waiting = waitingIn(journal);
   const middles = waiting.map((write) => {
     const x = xOfWrite(write, axis);
     const column = axis.columns.findLast((each) => each.x <= x);

@@ -2,7 +2,8 @@ import { Fragment } from 'react';
 import type { Action } from '../../../model/command.ts';
 import type { PeerRow, RegionRow, StoreRow } from '../../../model/frame.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import { lettersOf, shortTs } from '../../format.ts';
+import { FAR_US, roundTripUs } from '../../../scenario/document/distances.ts';
+import { distanceWords, lettersOf, shortTs } from '../../format.ts';
 import { refTo } from '../../refs.ts';
 import { cutOf } from '../../scene/cut-zones.ts';
 import { rect } from '../../scene/geometry.ts';
@@ -89,6 +90,7 @@ function Labels(props: RowProps & { band: Band; isFirst: boolean }) {
   const rows = isCrowded ? 1 : (isTall ? 3 : box.h >= 2 * lineH ? 2 : 1) + (hasHint ? 0.8 : 0);
   const top = box.y + (box.h - rows * lineH) / 2;
   const ref = refTo.az(zone.id);
+  const awayUs = doc.cluster.distances === undefined ? 0 : roundTripUs(doc, doc.cluster.clientAz, zone.id);
   const mend = cut !== undefined && (
     <Mend
       words={words.reconnect}
@@ -111,6 +113,15 @@ function Labels(props: RowProps & { band: Band; isFirst: boolean }) {
         <span className="truncate">{zoneName(zone)}</span>
       </Spot>
       {mend}
+      {cut === undefined && awayUs >= FAR_US && (
+        <small
+          className="stage-away"
+          title={words.away(distanceWords(awayUs))}
+          style={place(rect(header.x - 52, box.y - 7, 48, 14))}
+        >
+          {distanceWords(awayUs)}
+        </small>
+      )}
       {lines.map((line) => {
         const [row] = line.stores;
         if (row === undefined) return null;

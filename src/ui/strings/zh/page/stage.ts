@@ -56,6 +56,7 @@ export const stage: Said<typeof english> = {
     restart: '重启',
     resume: '恢复',
     cutOff: '已隔离',
+    away: (roundTrip) => `到客户端的往返时延为 ${roundTrip}。`,
     reconnect: '已隔离 · 重新连接',
     resolvedTs: 'Resolved ts',
     resolvedMeans: '潮水：其下不再改变',
