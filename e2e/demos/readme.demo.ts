@@ -17,7 +17,7 @@ test("the README's animation", async ({ page }) => {
     pace: 0.8,
   });
   await demo.caption('Click, and see what it costs.');
-  await demo.record(FILE, { speed: 1.7 });
+  await demo.record(FILE, { length: '16s' });
   await demo.hold('1s');
   await demo.split();
   await demo.merge();

@@ -17,7 +17,7 @@ import { THEME_CHOICES } from '../ui/theme/theme.ts';
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
 
 /** A script's choices are not the visitor's, so none is stored. One bad field changes nothing. */
-export async function show({ store, controller }: Page, wanted: Showing): Promise<Result<true>> {
+export function show({ store, controller }: Page, wanted: Showing): Result<true> {
   const { look, theme, view, caption, rate } = wanted;
   const lists = { look: LOOKS, theme: THEME_CHOICES, view: offeredOf(VIEWS, store.getState().doc) };
   for (const name of ['look', 'theme', 'view'] as const) {
@@ -35,7 +35,6 @@ export async function show({ store, controller }: Page, wanted: Showing): Promis
   if (caption !== undefined) store.setState({ ownCaption: caption });
   if (rate !== undefined) controller.setRate(rate);
   controller.refresh();
-  await controller.idle();
   return ok(true);
 }
 
@@ -45,8 +44,6 @@ export async function playUntil(
   goal: RunCondition | SimTime | 'outcome',
 ): Promise<Result<string>> {
   const { store, controller } = page;
-  controller.pause();
-  await controller.idle();
   if (typeof goal === 'object') {
     const watch = { condition: goal, met: null as string | null };
     controller.watch = watch;

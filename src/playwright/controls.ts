@@ -99,8 +99,8 @@ export class Controls {
     await this.pointer.type(text);
   }
 
-  /** Does `gesture`, and waits until the run has one more command or the page says why not. The run then stands at that command. */
-  async command(step: string, gesture: () => Promise<void>): Promise<void> {
+  /** Does `gesture`, and waits until the run has one more command or the page says why not. Answers with the command's moment in seconds. */
+  async command(step: string, gesture: () => Promise<void>): Promise<number> {
     const before = (await this.raftide.commands()).map((command) => JSON.stringify(command));
     const told = await this.page
       .locator('[data-toast]')
@@ -112,8 +112,7 @@ export class Controls {
           const left = [...known];
           for (const command of await window.raftide.commands()) {
             const i = left.indexOf(JSON.stringify(command));
-            // A click in the story view starts the run.
-            if (i < 0) return window.raftide.pause().then(() => command.at);
+            if (i < 0) return command.at;
             left.splice(i, 1);
           }
           for (const toast of document.querySelectorAll<HTMLElement>('[data-toast]'))
@@ -125,7 +124,7 @@ export class Controls {
       { known: before, toasts: told, timeoutMs: this.timeoutMs },
     );
     if (typeof answer === 'string') throw new DemoError(`${step}: ${answer}`);
-    await this.raftide.seek(answer);
+    return answer;
   }
 
   private async thing(step: string, ref: EntityRef): Promise<Locator> {

@@ -289,9 +289,14 @@ export class Demo {
     gesture: () => Promise<void>,
     { wait = true }: ActionOptions,
   ): Promise<string> {
-    await this.controls.command(step, gesture);
+    const at = await this.controls.command(step, gesture);
     await this.caption(null);
-    if (!wait) return this.sentence();
+    if (!wait) {
+      // A click in the story view has started the run.
+      await this.raftide.pause();
+      await this.raftide.seek(at);
+      return this.sentence();
+    }
     const sentence = await this.playUntil(step, 'outcome');
     await this.read(sentence);
     return sentence;

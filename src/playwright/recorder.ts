@@ -5,15 +5,15 @@ import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
-import { DemoError, firstLine, positive } from './errors.ts';
+import { DemoError, firstLine, microseconds, positive } from './errors.ts';
 
 export interface VideoOptions {
   /** In pixels. Default: the page's. */
   readonly width?: number;
   /** Default: 30, and 10 for a GIF or WebP. */
   readonly fps?: number;
-  /** With 2, the video takes half as long as the demo did. */
-  readonly speed?: number;
+  /** Speeds the video up or slows it down to this length, such as `'15s'`. Default: as long as the demo took. */
+  readonly length?: string;
 }
 
 export interface Recording {
@@ -52,7 +52,8 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
     throw new DemoError(
       `record: expected a file that ends in ${Object.keys(FORMATS).join(', ')}, got ${file}`,
     );
-  const speed = positive('speed', options.speed ?? 1);
+  const lengthMs =
+    options.length === undefined ? null : positive('length', microseconds('length', options.length)) / 1_000;
   const fps = positive('fps', options.fps ?? format.fps);
   const width = options.width === undefined ? 'iw' : positive('width', options.width);
   // What is missing is said now, not after the talk.
@@ -85,7 +86,7 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
       await session.detach().catch(() => undefined);
       try {
         const list = path.join(folder, 'frames.txt');
-        writeFileSync(list, concatList(frames, endMs, speed));
+        writeFileSync(list, concatList(frames, endMs, lengthMs));
         const filter = `fps=${fps},scale=trunc(${width}/2)*2:-2:flags=lanczos,${format.filter}`;
         const input = ['-y', '-v', 'error', '-f', 'concat', '-i', list];
         await ffmpeg([...input, '-filter_complex', filter, ...format.args.split(' '), path.resolve(file)]);
@@ -98,8 +99,13 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
 }
 
 /** Chromium sends a frame only when the picture changes, so each lasts until the next. ffmpeg ignores the last entry's duration. */
-function concatList(frames: readonly { name: string; ms: number }[], endMs: number, speed: number): string {
+function concatList(
+  frames: readonly { name: string; ms: number }[],
+  endMs: number,
+  lengthMs: number | null,
+): string {
   const inOrder = frames.toSorted((a, b) => a.ms - b.ms);
+  const speed = lengthMs === null ? 1 : Math.max(1, endMs - (inOrder[0]?.ms ?? 0)) / lengthMs;
   const entries = inOrder.map(({ name, ms }, i) => {
     const seconds = Math.max(1, (inOrder[i + 1]?.ms ?? endMs) - ms) / 1_000 / speed;
     return `file ${name}\nduration ${seconds.toFixed(6)}\n`;
