@@ -1,4 +1,6 @@
+import { MIB } from '../model/settings/setting.ts';
 import { ascending, bestOfEach, commonest, compareText, groupBy, highest, idsOf, unique } from './lists.ts';
+import { replicationModeOf, rulesOf, storeLimitsOf } from './placement.ts';
 import type { LogKind, LogLine, Reading, Region, Store } from './read/reading.ts';
 import { settingsOf } from './settings.ts';
 import { MINUTE } from './time.ts';
@@ -43,7 +45,11 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
   const voters = whole.has('region') ? commonest(regions.map((region) => region.voters.length)) : undefined;
   const settings = settingsOf(config, version, voters ?? 3);
   const labels = unique(tikv.flatMap((store) => [...store.labels.keys()])).sort();
-  const places = [...settings.locationLabels, ...ZONE_LABELS, ...LOCAL_LABELS].filter((label) =>
+  const placement = rulesOf(readings, settings);
+  const replicationMode = replicationModeOf(readings);
+  const ofRules = placement.rules.flatMap(({ locationLabels = [] }) => locationLabels);
+  const named = [replicationMode?.labelKey ?? '', ...settings.locationLabels];
+  const places = [...named, ...ZONE_LABELS, ...ofRules, ...LOCAL_LABELS].filter((label) =>
     labels.includes(label),
   );
   const zoneLabel =
@@ -56,6 +62,13 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
     readings.findLast((each) => each.whole.has('scheduler'))?.schedulers ?? all((each) => each.schedulers);
   return {
     ...{ readings, whole, version, config, settings, labels, zoneLabel, schedulers },
+    ...placement,
+    replicationMode,
+    storeLimits: storeLimitsOf(
+      readings,
+      stores.map((store) => ({ id: store.id, isTiflash: isTiflash(store) })),
+      config,
+    ),
     kinds: new Set(all((each) => each.kinds)),
     /** The newest heartbeat or log line: the "now" of all facts. */
     nowMs: highest(times, (ms) => ms ?? 0) ?? null,
@@ -176,11 +189,12 @@ export function hasMajority(
 export const silentOf = (region: Region, dump: Dump): number[] =>
   replicasOf(region).filter((store) => region.down.includes(store) || isDead(store, dump));
 
-/** PD scores a full store with 2^30 less its free MiB. The sizes that it prints are rounded. */
-const FULL_SCORE = 1_000_000_000;
+const ENOUGH_BYTES = 8 * 1_024 * MIB;
 
-export function isFull({ available, capacity, regionScore }: Store, dump: Dump): boolean {
-  return regionScore > FULL_SCORE || available < capacity * (1 - dump.settings.lowSpaceRatio);
+/** By the free share alone: on a small disk, even an empty store has a huge score (pd: pkg/core/store.go, IsLowSpace). */
+export function isFull({ available, capacity, replicas }: Store, { settings }: Dump): boolean {
+  if (replicas < settings.fewReplicas && available > ENOUGH_BYTES) return false;
+  return available < capacity * (1 - settings.lowSpaceRatio);
 }
 
 /** Without the whole list, PD is taken to run its default schedulers. */

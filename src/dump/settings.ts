@@ -19,6 +19,7 @@ export function settingsOf(config: ReadonlyMap<string, string>, version: string,
       .split(',')
       .map((label) => label.trim()),
     isolationLevel: (config.get('isolation-level') ?? '').toLowerCase(),
+    usesRules: flag('enable-placement-rules', true),
     mergeMib,
     mergeKeys: figure('max-merge-region-keys', 0) || mergeMib * KEYS_PER_MIB,
     // TiKV's, and in no answer of PD. It grew in the release in which the merge size did.
@@ -29,6 +30,12 @@ export function settingsOf(config: ReadonlyMap<string, string>, version: string,
     splitMergeMs: durationMs(config.get('split-merge-interval')) ?? HOUR,
     storeDownMs: durationMs(config.get('max-store-down-time')) ?? 30 * MINUTE,
     lowSpaceRatio: figure('low-space-ratio', 0.8),
+    /** A store with fewer replicas is not full while it has 8 GiB free. */
+    fewReplicas: from(6, 5) ? 100 : from(6, 2) ? 50 : from(5, 0) ? 30 : 0,
+    maxSnapshots: figure('max-snapshot-count', from(5, 3) ? 64 : 3),
+    maxPendingPeers: figure('max-pending-peer-count', from(5, 3) ? 64 : 16),
+    /** With `v2`, the speed of snapshots sets the pace, and store limits do not count. */
+    usesStoreLimits: config.get('store-limit-version') !== 'v2',
     tolerantSizeRatio: figure('tolerant-size-ratio', 0),
     leadersBySize: (config.get('leader-schedule-policy') ?? (from(3, 1) ? 'count' : 'size')) === 'size',
     leaderLimit: figure('leader-schedule-limit', 4),

@@ -3,6 +3,7 @@ import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
 import { readJsonLog, readLogLine } from './logs.ts';
 import { readOperator } from './operators.ts';
+import { readPlacement } from './placement.ts';
 import { complain, misread } from './reading.ts';
 import type { Reading } from './reading.ts';
 import { readRegion } from './regions.ts';
@@ -20,6 +21,7 @@ export interface Source {
 
 /** Recognises a JSON value by what is in it, and reads it. */
 export function readAnswer(value: Json | undefined, source: Source): void {
+  if (readPlacement(value, source)) return;
   if (Array.isArray(value)) return readList(value, source);
   const { into, command, isWhole } = source;
   const fields = fieldsOf(value);

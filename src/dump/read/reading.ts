@@ -1,4 +1,5 @@
 import type { Sentence } from '../words/index.ts';
+import type { Placement } from './placement.ts';
 
 /** What texts hold, as plain data. Times are milliseconds since 1970. Sink addresses are never read. */
 
@@ -121,6 +122,11 @@ export type Kind =
   | 'store'
   | 'region'
   | 'config'
+  | 'rules'
+  | 'rule-groups'
+  | 'policies'
+  | 'store-limit'
+  | 'replication-mode'
   | 'scheduler'
   | 'operator'
   | 'service-gc-safepoint'
@@ -141,6 +147,7 @@ export interface Reading {
   /** Answers to `region check`. */
   readonly checks: { readonly what: string; readonly found: number }[];
   readonly config: Map<string, string>;
+  readonly placement: Placement;
   readonly schedulers: string[];
   readonly paused: string[];
   readonly evicted: number[];
@@ -163,6 +170,7 @@ export function emptyReading(name: string): Reading {
     ...{ name, kinds: new Set(), whole: new Set(), problems: [], stores: [], regions: [], checks: [] },
     ...{ config: new Map(), schedulers: [], paused: [], evicted: [], granted: [], operators: [] },
     ...{ safePoints: [], changefeeds: [], heat: [], logs: [], actors: [] },
+    placement: { rules: [], groups: [], policies: [], limits: new Map(), mode: new Map() },
     ...{ gcSafePoint: '', loggedMs: null, version: '' },
   };
 }

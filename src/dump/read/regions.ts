@@ -15,6 +15,12 @@ const NONE: readonly number[] = [];
 export function readRegion(element: Json, path: string, into: Reading): void {
   const region = regionOf(fieldsOf(element), path, into);
   if (region !== null) into.regions.push(region);
+  // Only in this mode do Regions report a state of their replication.
+  if (
+    numberOf(fieldsOf(fieldsOf(element)['replication_status'])['state_id']) &&
+    into.placement.mode.size === 0
+  )
+    into.placement.mode.set('mode', 'dr-auto-sync');
   into.kinds.add('region');
 }
 

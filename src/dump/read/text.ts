@@ -3,6 +3,7 @@ import { readAnswer } from './answers.ts';
 import { JsonReader } from './json.ts';
 import { readLogLine } from './logs.ts';
 import { readOperator } from './operators.ts';
+import { readPolicyLine } from './placement.ts';
 import { complain, emptyReading } from './reading.ts';
 import type { Reading } from './reading.ts';
 import { readRegion } from './regions.ts';
@@ -83,6 +84,7 @@ class Scanner {
     const { into } = this;
     if (readLogLine(line, into) || this.treeLine(line)) return;
     const words = line.trim();
+    if (readPolicyLine(words, into)) return;
     if (words.startsWith('|')) this.tableRow(words, at);
     else if (words.includes('(kind:')) readOperator(words, into);
     else if (/^(?:Failed to |\[[45]\d\d\] |Error: |curl: \()/.test(words))

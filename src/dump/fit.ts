@@ -1,0 +1,88 @@
+import { fitRegion } from '../model/placement/fit.ts';
+import type { RegionFit, Replica } from '../model/placement/fit.ts';
+import type { Labelled } from '../model/placement/labels.ts';
+import { rulesFor } from '../model/placement/rules.ts';
+import type { PlacementRule } from '../model/placement/rules.ts';
+import { isTiflash, replicasOf, silentOf } from './dump.ts';
+import type { Dump } from './dump.ts';
+import type { Region } from './read/reading.ts';
+
+/** The Regions of a dump, measured against its placement rules. */
+
+export interface StoreReplica extends Replica {
+  readonly id: number;
+}
+
+/** Fitting tries subsets, and no real Region has more. */
+const REPLICAS_MAX = 12;
+
+/** A store as the functions of `model/placement` take it. */
+export function labelled(id: number, dump: Dump): Labelled & { readonly id: number } {
+  return { id, labels: Object.fromEntries(dump.stores.get(id)?.labels ?? []) };
+}
+
+/**
+ * Empty where they cannot be told: the Region has no keys and the rules differ by range, or it lies across the bound of a rule.
+ * Where the rules were not pasted, its learners on TiFlash show how many TiDB has asked for.
+ */
+export function rulesOfRegion(region: Region, dump: Dump): readonly PlacementRule[] {
+  const rules = rulesFor(dump.ruleList, { startKey: region.start ?? '', endKey: region.end ?? '' });
+  if (dump.hasRules || rules.length === 0 || rules.some(({ group }) => group === 'tiflash')) return rules;
+  const learners = region.learners.filter((id) => isTiflash(dump.stores.get(id)));
+  if (learners.length === 0) return rules;
+  // A learner that is still catching up beside one that leaves is its replacement.
+  const isMoving =
+    learners.some((id) => dump.stores.get(id)?.state === 'Offline') &&
+    learners.some((id) => dump.stores.get(id)?.state === 'Up' && region.pending.includes(id));
+  return [...rules, tiflashRule(learners.length - Number(isMoving))];
+}
+
+export function tiflashRule(count: number): PlacementRule {
+  const constraints = [{ key: 'engine', op: 'in', values: ['tiflash'] }] as const;
+  return { group: 'tiflash', id: 'learners', role: 'learner', count, constraints };
+}
+
+/**
+ * Gives the fit of a Region; null where its rules are not known, or the labels of a store that they ask about. Regions that
+ * lie alike share one result.
+ */
+export function fitter(dump: Dump): (region: Region) => RegionFit<StoreReplica> | null {
+  const known = new Map<string, RegionFit<StoreReplica> | null>();
+  const shapes = new Map<PlacementRule, number>();
+  const numbers = new Map<string, number>();
+  for (const rule of dump.rules) {
+    const shape = JSON.stringify([rule.role, rule.constraints, rule.locationLabels, rule.isolationLevel]);
+    numbers.set(shape, numbers.get(shape) ?? numbers.size);
+    shapes.set(rule, numbers.get(shape) ?? 0);
+  }
+  return (region) => {
+    const rules = rulesOfRegion(region, dump);
+    const silent = silentOf(region, dump);
+    const { voters, learners, leader } = region;
+    const key = [
+      rules.map((rule) => `${shapes.get(rule)}*${rule.count}`),
+      voters,
+      learners,
+      leader,
+      silent,
+    ].join(' ');
+    if (!known.has(key)) known.set(key, fit(region, rules, silent, dump));
+    return known.get(key) ?? null;
+  };
+}
+
+function fit(region: Region, rules: readonly PlacementRule[], silent: readonly number[], dump: Dump) {
+  const ids = replicasOf(region);
+  const needsLabels = rules.some(({ constraints = [] }) => constraints.length > 0);
+  if (rules.length === 0 || ids.length > REPLICAS_MAX) return null;
+  if (needsLabels && !dump.whole.has('store') && ids.some((id) => !dump.stores.has(id))) return null;
+  const rank = (id: number): number =>
+    2 * Number(silent.includes(id)) + Number(dump.stores.get(id)?.state === 'Offline');
+  const replicas = ids
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map((id): StoreReplica => ({
+      ...labelled(id, dump),
+      role: id === region.leader ? 'leader' : region.voters.includes(id) ? 'follower' : 'learner',
+    }));
+  return fitRegion(replicas, rules);
+}

@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest';
+import { ruleName } from '../model/placement/rules.ts';
+import { answerText, regionText, rowKey, storeText } from './compose.ts';
+import { isFull } from './dump.ts';
+import { EXAMPLE } from './example.ts';
+import { rulesOfRegion } from './fit.ts';
+import { dumpFrom, storesWith } from './testing.ts';
+
+const SHOW = 'config placement-rules show';
+const USUAL = { group_id: 'pd', id: 'default', start_key: '', end_key: '', role: 'voter', count: 3 };
+const RANGE = { start_key: rowKey(108).toUpperCase(), end_key: rowKey(110) };
+const CLUSTER = storeText(EXAMPLE) + regionText(EXAMPLE);
+
+/** The rules of a Region outside of `RANGE`, and of one inside. */
+function inForce(...texts: string[]): string[] {
+  const dump = dumpFrom(CLUSTER, ...texts);
+  return dump.regions
+    .filter(({ id }) => id === 48 || id === 52)
+    .map((region) => rulesOfRegion(region, dump).map(ruleName).join());
+}
+
+test('without rules, the settings make the default rule', () => {
+  const replication = { 'max-replicas': 5, 'location-labels': 'zone,host', 'isolation-level': 'zone' };
+  expect(dumpFrom(answerText('config show', { replication }))).toMatchObject({
+    hasRules: false,
+    rules: [{ id: 'default', count: 5, locationLabels: ['zone', 'host'], isolationLevel: 'zone' }],
+  });
+});
+
+test('a policy of TiDB overrides the default rule in its range, and TiFlash adds to both', () => {
+  const policy = { ...USUAL, ...RANGE, group_id: 'TiDB_DDL_108', id: 'table', index: 40 };
+  const tiflash = { ...USUAL, group_id: 'tiflash', id: 'r', role: 'learner' };
+  expect(inForce(answerText(SHOW, [policy, USUAL, tiflash]))).toEqual([
+    'pd/default,tiflash/r',
+    'TiDB_DDL_108/table,tiflash/r',
+  ]);
+});
+
+test('bundles and groups say which group overrides', () => {
+  const own = { ...USUAL, ...RANGE, group_id: 'own', id: 'a' };
+  const rules = answerText(SHOW, [own, USUAL]);
+  const groups = JSON.stringify([{ id: 'pd' }, { id: 'own', index: 2, override: true }]);
+  const bundles = JSON.stringify([
+    { group_id: 'pd', rules: [USUAL] },
+    { group_id: 'own', group_index: 2, group_override: true, rules: [own] },
+  ]);
+  expect(dumpFrom(rules).unknownGroups).toEqual(['own']);
+  for (const texts of [[rules, groups], [bundles]]) {
+    expect(inForce(...texts)).toEqual(['pd/default', 'own/a']);
+    expect(dumpFrom(...texts)).toMatchObject({ hasRules: true, unknownGroups: [] });
+  }
+});
+
+test.each([
+  ['one group', answerText(`${SHOW} --group pd`, [USUAL])],
+  ['a cut list', answerText(SHOW, [USUAL, USUAL]).slice(0, -20)],
+  ['a list that leaves keys without a voter', answerText(SHOW, [{ ...USUAL, ...RANGE }])],
+  ['a rule with an unknown role', answerText(SHOW, [USUAL, { ...USUAL, role: 'witness' }])],
+])('%s is not all rules', (_, text) => {
+  expect(dumpFrom(text).hasRules).toBe(false);
+});
+
+test('store limits come from their command or from the settings, else they are the default', () => {
+  const limits = { 2: { 'add-peer': 40, 'remove-peer': 50 } };
+  for (const value of [limits, { schedule: { 'store-limit': limits } }])
+    expect([...dumpFrom(storesWith({}, {}), JSON.stringify(value)).storeLimits.values()]).toEqual([
+      { addPeer: 15, removePeer: 15, isPasted: false },
+      { addPeer: 40, removePeer: 50, isPasted: true },
+    ]);
+});
+
+test('DR auto-sync is read from its own answer and from all settings', () => {
+  const sites = { 'label-key': 'DC', primary: 'east', dr: 'west', 'wait-store-timeout': '30s' };
+  const mode = { 'replication-mode': 'dr-auto-sync', 'dr-auto-sync': sites };
+  for (const value of [mode, { schedule: {}, 'replication-mode': mode }])
+    expect(dumpFrom(JSON.stringify(value)).replicationMode).toMatchObject({
+      labelKey: 'dc',
+      dr: 'west',
+      waitStoreMs: 30_000,
+    });
+  expect(dumpFrom(JSON.stringify({ ...mode, 'replication-mode': 'majority' })).replicationMode).toBeNull();
+});
+
+test('a store is full by its free share, unless it is nearly empty', () => {
+  const dump = dumpFrom(
+    storesWith(
+      { capacity: '40GiB', available: '30GiB', region_score: 4e9 },
+      { capacity: '100GiB', available: '10GiB', region_count: 20 },
+      { capacity: '100GiB', available: '10GiB' },
+      { capacity: '100GiB', available: '7GiB', region_count: 20 },
+    ),
+  );
+  expect(dump.tikv.map((store) => isFull(store, dump))).toEqual([false, false, true, true]);
+});

@@ -1,0 +1,158 @@
+import { CONSTRAINT_OPS } from '../../model/placement/labels.ts';
+import type { LabelConstraint } from '../../model/placement/labels.ts';
+import { RULE_ROLES } from '../../model/placement/rules.ts';
+import type { PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
+import { readKey } from '../keys.ts';
+import type { Source } from './answers.ts';
+import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
+import type { Fields, Json } from './json.ts';
+import { misread } from './reading.ts';
+import type { Reading } from './reading.ts';
+
+/** What a text says about where replicas belong, and how fast they may get there. */
+export interface Placement {
+  /** Keys in hexadecimal and names of labels in lower case, as those of Regions and stores. */
+  readonly rules: PlacementRule[];
+  readonly groups: RuleGroup[];
+  /** Rows of `SHOW PLACEMENT`. They name tables but no keys, so they give no rules. */
+  readonly policies: { readonly target: string; readonly state: string }[];
+  readonly limits: Map<number, Partial<StoreLimit>>;
+  /** The replication mode, and the settings and the state of DR auto-sync. */
+  readonly mode: Map<string, string>;
+}
+
+/** Replicas a minute. */
+export interface StoreLimit {
+  readonly addPeer: number;
+  readonly removePeer: number;
+}
+
+/** Far more than any rule asks for. Fitting tries subsets of the replicas. */
+const COUNT_MAX = 16;
+/** Commands and addresses that ask for some of the rules only. */
+const SOME_RULES = /--(?:group|id|region)\b|rule-bundle get|rules\/(?:group|region|key)|rule\/\w/;
+
+const isRule = (fields: Fields): boolean => 'group_id' in fields && ('role' in fields || 'count' in fields);
+const isBundle = (fields: Fields): boolean => 'group_id' in fields && 'rules' in fields;
+/** PD leaves out an index of 0 and an override that is off, so only the command tells `{"id": "pd"}` from other answers. */
+const isGroup = (fields: Fields, command: string): boolean =>
+  typeof fields['id'] === 'string' &&
+  Object.keys(fields).every((name) => ['id', 'index', 'override'].includes(name)) &&
+  ('index' in fields || 'override' in fields || /rule.group/.test(command));
+
+/** Reads rules, rule bundles, rule groups, store limits and the replication mode. False when the value is none of them. */
+export function readPlacement(value: Json | undefined, source: Source): boolean {
+  const { into, command, isWhole } = source;
+  const items = (Array.isArray(value) ? value : [value]).map(fieldsOf);
+  const isList = Array.isArray(value) && isWhole(value);
+  if (items.some((each) => isRule(each) || isBundle(each))) {
+    into.kinds.add('rules');
+    const read = items.map((each, i) =>
+      isBundle(each) ? readBundle(each, into) : isWhole(each) && readRule(each, `rules.${i}`, into),
+    );
+    if (isList && read.every(Boolean) && !SOME_RULES.test(command)) into.whole.add('rules');
+    return true;
+  }
+  if (items.some((each) => isGroup(each, command))) {
+    into.kinds.add('rule-groups');
+    if (isList) into.whole.add('rule-groups');
+    for (const { id, index, override } of items.filter((each) => isWhole(each)))
+      into.placement.groups.push(groupOf(id, index, override));
+    return true;
+  }
+  const fields = fieldsOf(value);
+  // `config show all` has these among the other settings.
+  readMode(fieldsOf(fields['replication-mode']), into);
+  readLimits(fieldsOf(fields['schedule'])['store-limit'] ?? fields['store-limit'], source);
+  return readMode(fields, into) || readLimits(value, source);
+}
+
+function groupOf(id: Json | undefined, index: Json | undefined, override: Json | undefined): RuleGroup {
+  return { id: textOf(id), index: Number(textOf(index)) || 0, override: override === true };
+}
+
+function readBundle(bundle: Fields, into: Reading): boolean {
+  const { group_id: id, group_index: index, group_override: override, rules } = bundle;
+  into.placement.groups.push(groupOf(id, index, override));
+  return listOf(rules)
+    .map((rule, i) => readRule({ group_id: id, ...fieldsOf(rule) }, `${textOf(id)}.rules.${i}`, into))
+    .every(Boolean);
+}
+
+function readRule(fields: Fields, path: string, into: Reading): boolean {
+  const refuse = (name: string, expected: string): false =>
+    misread(into, `${path}.${name}`, expected, fields[name]) ?? false;
+  const role = RULE_ROLES.find((each) => each === textOf(fields['role']).toLowerCase());
+  if (role === undefined) return refuse('role', RULE_ROLES.join(', '));
+  const count = numberOf(fields['count']) ?? 0;
+  if (!Number.isInteger(count) || count < 1 || count > COUNT_MAX) return refuse('count', `1 to ${COUNT_MAX}`);
+  const [startKey, endKey] = [readKey(textOf(fields['start_key'])), readKey(textOf(fields['end_key']))];
+  if (startKey === null) return refuse('start_key', 'hexadecimal digits');
+  if (endKey === null) return refuse('end_key', 'hexadecimal digits');
+  const constraints: LabelConstraint[] = [];
+  for (const { key, op: named, values } of listOf(fields['label_constraints']).map(fieldsOf)) {
+    const op = CONSTRAINT_OPS.find((each) => each === named);
+    if (op === undefined) return refuse('label_constraints', `an op of ${CONSTRAINT_OPS.join(', ')}`);
+    constraints.push({ key: textOf(key).toLowerCase(), op, values: listOf(values).map(textOf) });
+  }
+  into.placement.rules.push({
+    ...groupOf(fields['id'], fields['index'], fields['override']),
+    ...{ group: textOf(fields['group_id']), startKey, endKey, role, count, constraints },
+    locationLabels: listOf(fields['location_labels']).map((label) => textOf(label).toLowerCase()),
+    isolationLevel: textOf(fields['isolation_level']).toLowerCase(),
+  });
+  return true;
+}
+
+/** `config show replication-mode`, or the status in PD's API. */
+function readMode(fields: Fields, into: Reading): boolean {
+  const name = textOf(fields['replication-mode'] ?? fields['mode']).replaceAll('_', '-');
+  if (name !== 'majority' && name !== 'dr-auto-sync') return false;
+  const { mode } = into.placement;
+  into.kinds.add('replication-mode');
+  mode.set('mode', name);
+  for (const [key, value] of Object.entries(fieldsOf(fields['dr-auto-sync'])))
+    mode.set(key.replaceAll('_', '-'), textOf(value));
+  return true;
+}
+
+/** By store. Up to v4.0.1 there is one rate for both directions. */
+function readLimits(value: Json | undefined, { into, isWhole }: Source): boolean {
+  let found = false;
+  for (const [store, limit] of Object.entries(fieldsOf(value))) {
+    const fields = fieldsOf(limit);
+    const addPeer = numberOf(fields['add-peer'] ?? fields['rate']);
+    const removePeer = numberOf(fields['remove-peer'] ?? fields['rate']);
+    if (!/^\d+$/.test(store) || !isWhole(limit) || (addPeer ?? removePeer) === null) continue;
+    found = true;
+    into.kinds.add('store-limit');
+    into.placement.limits.set(Number(store), {
+      ...(addPeer === null ? {} : { addPeer }),
+      ...(removePeer === null ? {} : { removePeer }),
+    });
+  }
+  return found;
+}
+
+const POLICY_ROW =
+  /^\|?\s*((?:POLICY|DATABASE|TABLE|RANGE) [^\s|,]+(?: PARTITION [^\s|,]+)?)[\s|,]+"?[A-Z_]+=/;
+const POLICY_FIELD = /^Target: ((?:POLICY|DATABASE|TABLE|RANGE) .+)/;
+const POLICY_STATEMENT = /\b(?:CREATE|ALTER) PLACEMENT POLICY (?:IF NOT EXISTS )?`?([\w-]+)/i;
+
+/** A row of `SHOW PLACEMENT` in any of its layouts, or the statement of a policy. False for other lines. */
+export function readPolicyLine(line: string, into: Reading): boolean {
+  const { policies } = into.placement;
+  const state = /\b(SCHEDULED|INPROGRESS|PENDING)[\s|"]*$/.exec(line)?.[1] ?? '';
+  const last = policies.at(-1);
+  if (line.startsWith('Scheduling_State:') && last !== undefined) {
+    policies[policies.length - 1] = { ...last, state };
+    return true;
+  }
+  const stated = POLICY_STATEMENT.exec(line)?.[1];
+  const target =
+    stated === undefined ? (POLICY_ROW.exec(line) ?? POLICY_FIELD.exec(line))?.[1] : `POLICY ${stated}`;
+  if (target === undefined) return false;
+  into.kinds.add('policies');
+  policies.push({ target, state });
+  return true;
+}
