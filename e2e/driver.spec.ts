@@ -46,10 +46,12 @@ test('in the instruments the driver uses menus and the palette', async ({ page }
   await demo.merge({ region: 2, wait: false });
   await demo.killCapture({ capture: 'capture-b', wait: false });
   await demo.do('put key=a value=b', { wait: false });
-  expect((await demo.raftide.commands()).slice(0, 3).map(({ action }) => action)).toEqual([
+  await demo.do({ do: 'scan' }, { wait: false });
+  expect((await demo.raftide.commands()).slice(0, 4).map(({ action }) => action)).toEqual([
     'mergeRegion region=2 target=3',
     'kill process=capture-b',
     'put key=a value=b',
+    'scan',
   ]);
   await expect(demo.split()).rejects.toThrow('split: the instruments have no button for it');
   await demo.show({ look: 'story' });

@@ -14,7 +14,7 @@ test("the README's animation", async ({ page }) => {
     size,
     theme: 'light',
     rate: 1,
-    pace: 0.8,
+    pace: 1.2,
   });
   await demo.caption('Click, and see what it costs.');
   await demo.record(FILE, { length: '16s' });

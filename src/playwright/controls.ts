@@ -96,7 +96,8 @@ export class Controls {
     await this.closeMenu();
     await this.page.keyboard.press('ControlOrMeta+k');
     await this.page.locator('[cmdk-input]:focus').waitFor({ timeout: this.timeoutMs });
-    await this.pointer.type(text);
+    // Without the space, a name alone would search the palette's list.
+    await this.pointer.type(`${text} `);
   }
 
   /** Does `gesture`, and waits until the run has one more command or the page says why not. Answers with the command's moment in seconds. */

@@ -47,7 +47,8 @@ export function Palette() {
   // What is offered is the moment at which the palette was opened: a list that changes under the eyes cannot be read.
   const [actions] = useState(() => makeEntries(page, close, setText));
   const typed = parseAction(text.trim());
-  const looksTyped = isActionText(text.trim());
+  // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
+  const looksTyped = isActionText(text.trim()) || (typed.ok && text.endsWith(' '));
   const groups = Object.keys(say.palette.groups) as (keyof typeof say.palette.groups)[];
 
   return (
