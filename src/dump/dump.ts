@@ -1,5 +1,15 @@
 import { MIB } from '../model/settings/setting.ts';
-import { ascending, bestOfEach, commonest, compareText, groupBy, highest, idsOf, unique } from './lists.ts';
+import {
+  ascending,
+  bestOfEach,
+  commonest,
+  compareText,
+  groupBy,
+  highest,
+  idsOf,
+  sum,
+  unique,
+} from './lists.ts';
 import { replicationModeOf, rulesOf, storeLimitsOf } from './placement.ts';
 import type { LogKind, LogLine, Reading, Region, Store } from './read/reading.ts';
 import { settingsOf } from './settings.ts';
@@ -42,7 +52,11 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
     ...readings.map((each) => each.version),
   ];
   const version = (versions.find((each) => /\d\.\d/.test(each ?? '')) ?? '').replace(/^v/, '');
-  const voters = whole.has('region') ? commonest(regions.map((region) => region.voters.length)) : undefined;
+  const voters = whole.has('region')
+    ? commonest(regions.map((region) => region.voters.length))
+    : whole.has('store')
+      ? countedVoters(tikv)
+      : undefined;
   const settings = settingsOf(config, version, voters ?? 3);
   const labels = unique(tikv.flatMap((store) => [...store.labels.keys()])).sort();
   const placement = rulesOf(readings, settings);
@@ -60,6 +74,7 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
   const times = [...stores.map((store) => store.heartbeatMs), ...readings.map((each) => each.loggedMs)];
   const schedulers =
     readings.findLast((each) => each.whole.has('scheduler'))?.schedulers ?? all((each) => each.schedulers);
+  const zones = zonesBy(zoneLabel ?? '', tikv);
   return {
     ...{ readings, whole, version, config, settings, labels, zoneLabel, schedulers },
     ...placement,
@@ -78,7 +93,9 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
     /** The stores that can hold voters. */
     tikv,
     /** By name; '' has the stores without the label. */
-    zones: zonesBy(zoneLabel ?? '', tikv),
+    zones,
+    /** By the name in lower case. */
+    zoneNames: new Map([...zones.keys()].map((name) => [name.toLowerCase(), name])),
     /** In key order. */
     regions,
     holes,
@@ -112,10 +129,29 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
   };
 }
 
+/** PD compares places without case. A zone is spelt as its first store spells it. */
 function zonesBy(label: string, stores: readonly Store[]): ReadonlyMap<string, readonly Store[]> {
+  const nameOf = (store: Store): string => store.labels.get(label) ?? '';
   return new Map(
-    [...groupBy(stores, (store) => store.labels.get(label) ?? '')].sort(([a], [b]) => compareText(a, b)),
+    [...groupBy(stores, (store) => nameOf(store).toLowerCase()).values()]
+      .map((members) => [nameOf(members[0]), members] as const)
+      .sort(([a], [b]) => compareText(a, b)),
   );
+}
+
+/** How far the stores' counts may be from a whole number of replicas for each Region. */
+export const COUNT_NOISE = 0.25;
+
+/** Each Region has one leader, so the counts of all stores tell it. Null where they cannot be right. */
+export function replicasPerRegion(stores: readonly Store[]): number | null {
+  const each = sum(stores, ({ replicas }) => replicas) / sum(stores, ({ leaders }) => leaders);
+  return each >= 1 && each <= stores.length ? each : null;
+}
+
+/** An even number is likelier three voters and a learner. */
+function countedVoters(stores: readonly Store[]): number | undefined {
+  const each = replicasPerRegion(stores) ?? 0;
+  return [5, 7].find((voters) => Math.abs(each - voters) <= COUNT_NOISE);
 }
 
 /** Where ranges overlap, a split or merge came between two answers: the higher version holds. */
@@ -157,7 +193,8 @@ export function isDead(id: number, dump: Dump): boolean {
 }
 
 export function zoneOf(store: number, dump: Dump): string {
-  return dump.stores.get(store)?.labels.get(dump.zoneLabel ?? '') ?? '';
+  const name = dump.stores.get(store)?.labels.get(dump.zoneLabel ?? '') ?? '';
+  return dump.zoneNames.get(name.toLowerCase()) ?? name;
 }
 
 /** Says which stores have no known zone; false when all have one. */

@@ -5,6 +5,7 @@ import { rulesFor } from '../model/placement/rules.ts';
 import type { PlacementRule } from '../model/placement/rules.ts';
 import { isTiflash, replicasOf, silentOf } from './dump.ts';
 import type { Dump } from './dump.ts';
+import { bestOfEach } from './lists.ts';
 import type { Region } from './read/reading.ts';
 
 /** The Regions of a dump, measured against its placement rules. */
@@ -37,6 +38,26 @@ export function rulesOfRegion(region: Region, dump: Dump): readonly PlacementRul
   return [...rules, tiflashRule(learners.length - Number(isMoving))];
 }
 
+/** The same for rules that differ only in name and range. */
+export function shapeOf({
+  role,
+  count,
+  constraints = [],
+  locationLabels,
+  isolationLevel,
+}: PlacementRule): string {
+  return JSON.stringify([role, count, constraints, locationLabels, isolationLevel]);
+}
+
+/** The sets of rules that hold somewhere, each once. */
+export function ruleSetsOf({ ruleList }: Dump): (readonly PlacementRule[])[] {
+  return bestOfEach(
+    ruleList.map(({ rules }) => rules).toReversed(),
+    (rules) => rules.map(shapeOf).join(),
+    () => 0,
+  );
+}
+
 export function tiflashRule(count: number): PlacementRule {
   const constraints = [{ key: 'engine', op: 'in', values: ['tiflash'] }] as const;
   return { group: 'tiflash', id: 'learners', role: 'learner', count, constraints };
@@ -51,7 +72,7 @@ export function fitter(dump: Dump): (region: Region) => RegionFit<StoreReplica> 
   const shapes = new Map<PlacementRule, number>();
   const numbers = new Map<string, number>();
   for (const rule of dump.rules) {
-    const shape = JSON.stringify([rule.role, rule.constraints, rule.locationLabels, rule.isolationLevel]);
+    const shape = shapeOf(rule);
     numbers.set(shape, numbers.get(shape) ?? numbers.size);
     shapes.set(rule, numbers.get(shape) ?? 0);
   }

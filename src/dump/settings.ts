@@ -31,7 +31,7 @@ export function settingsOf(config: ReadonlyMap<string, string>, version: string,
     storeDownMs: durationMs(config.get('max-store-down-time')) ?? 30 * MINUTE,
     lowSpaceRatio: figure('low-space-ratio', 0.8),
     /** A store with fewer replicas is not full while it has 8 GiB free. */
-    fewReplicas: from(6, 5) ? 100 : from(6, 2) ? 50 : from(5, 0) ? 30 : 0,
+    fewReplicas: from(7, 0) ? 100 : from(6, 2) ? 50 : from(5, 0) ? 30 : 0,
     maxSnapshots: figure('max-snapshot-count', from(5, 3) ? 64 : 3),
     maxPendingPeers: figure('max-pending-peer-count', from(5, 3) ? 64 : 16),
     /** With `v2`, the speed of snapshots sets the pace, and store limits do not count. */

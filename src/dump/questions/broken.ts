@@ -1,7 +1,9 @@
 import { MIB } from '../../model/settings/setting.ts';
+import { doubtOf } from '../doubt.ts';
 import { hasMajority, isDead, isFull, silentOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
-import { ascending, highest, idsOf } from '../lists.ts';
+import { rulesOfRegion } from '../fit.ts';
+import { ascending, groupBy, highest, sum, idsOf } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact, holding } from './fact.ts';
@@ -32,11 +34,10 @@ export function broken(dump: Dump): Maybe<Fact> {
 }
 
 function brokenRegions(dump: Dump): Maybe<Fact> {
-  const { maxReplicas, storeDownMs } = dump.settings;
+  const { storeDownMs } = dump.settings;
   const lost = idsOf(dump.regions.filter((region) => !hasMajority(region, dump)));
   const others = dump.regions.filter((region) => hasMajority(region, dump));
   const unled = idsOf(others.filter(({ leader }) => leader === 0));
-  const few = idsOf(others.filter(({ voters }) => voters.length < maxReplicas));
   const holes = dump.whole.has('region') ? idsOf(dump.holes.filter(({ start }) => start !== null)) : [];
   const having = (of: (region: Region) => readonly number[]) => ({
     regions: idsOf(others.filter((region) => of(region).length > 0)),
@@ -52,7 +53,7 @@ function brokenRegions(dump: Dump): Maybe<Fact> {
       fact('broken', ['region.no-majority', lost], [['region.recover']], { regions: lost, symptom: 'down' }),
     unled.length > 0 && fact('broken', ['region.no-leader', unled], [], { regions: unled }),
     holes.length > 0 && fact('risk', ['all.holes', holes], [], { regions: holes }),
-    few.length > 0 && fact('risk', ['region.few-voters', few, maxReplicas], [], { regions: few }),
+    ...fewVoters(others, dump),
     down.regions.length > 0 &&
       fact(
         'risk',
@@ -63,6 +64,19 @@ function brokenRegions(dump: Dump): Maybe<Fact> {
     pending.regions.length > 0 &&
       fact('risk', ['region.pending', pending.regions, pending.stores], [], pending),
   ];
+}
+
+function fewVoters(all: readonly Region[], dump: Dump): Fact[] {
+  const wantedOf = (region: Region): number =>
+    sum(rulesOfRegion(region, dump), ({ role, count }) => (role === 'learner' ? 0 : count));
+  const doubt = doubtOf(dump);
+  const few = all.filter((region) => region.voters.length < wantedOf(region));
+  return [...groupBy(few, wantedOf)].map(([wanted, group]) => {
+    const regions = idsOf(group);
+    return doubt === false
+      ? fact('risk', ['region.few-voters', regions, wanted], [], { regions })
+      : fact('unknown', ['region.counted', regions], [doubt], { regions });
+  });
 }
 
 function brokenStore(store: Store, dump: Dump): Fact | false {

@@ -4,6 +4,7 @@ import { unique } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { barrier } from './barrier.ts';
 import { broken } from './broken.ts';
+import { underReplicationMode } from './dr-auto-sync.ts';
 import { fact, holding, STATES } from './fact.ts';
 import type { Fact } from './fact.ts';
 import { gc } from './gc.ts';
@@ -14,6 +15,7 @@ import { loss } from './loss.ts';
 import { merges } from './merges.ts';
 import { offline } from './offline.ts';
 import { operators } from './operators.ts';
+import { placement } from './placement.ts';
 import { restart } from './restart.ts';
 import { slow } from './slow.ts';
 import { traffic, USD_PER_GB } from './traffic.ts';
@@ -22,7 +24,8 @@ import { traffic, USD_PER_GB } from './traffic.ts';
 const TOPICS = {
   broken,
   offline,
-  loss,
+  loss: (dump: Dump) => underReplicationMode(loss(dump), dump),
+  placement,
   lag,
   gc,
   barrier,
@@ -88,10 +91,11 @@ function missing(dump: Dump, isAnswered: boolean): Sentence[] {
     !isAnswered && kinds.size > 0 && ['missing.answer'],
     ofCluster && !whole.has('store') && ['missing.store'],
     (ofCluster || kinds.has('config')) && !whole.has('region') && ['missing.region'],
-    ofCluster && !whole.has('config') && ['missing.config', settings.maxReplicas, settings.mergeMib],
+    ofCluster &&
+      !whole.has('config') && ['missing.config', dump.hasRules ? 0 : settings.maxReplicas, settings.mergeMib],
     (kinds.has('store') || kinds.has('scheduler')) && !whole.has('scheduler') && ['missing.scheduler'],
     whole.has('store') && unplaced(dump),
     dump.changefeeds.length > 0 && dump.nowMs === null && ['missing.time'],
-    whole.has('region') && ['missing.rules'],
+    whole.has('region') && ['missing.rules', dump.hasRules || !settings.usesRules],
   ]);
 }

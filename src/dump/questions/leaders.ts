@@ -1,6 +1,9 @@
-import { runs } from '../dump.ts';
+import { allowsLeader } from '../../model/placement/rules.ts';
+import { doubtOf } from '../doubt.ts';
+import { runs, zoneOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
-import { highest, idsOf, sum, unique } from '../lists.ts';
+import { labelled, ruleSetsOf } from '../fit.ts';
+import { groupBy, highest, idsOf, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
@@ -20,7 +23,7 @@ export function leaders(dump: Dump): Maybe<Fact> {
   const ordered = holding(orders(dump));
   return [
     ...ordered,
-    balance(dump),
+    ...byRules(dump),
     largeRegions(dump),
     dump.whole.has('scheduler') && ordered.length === 0 && fact('fine', ['leaders.schedulers']),
   ];
@@ -48,9 +51,36 @@ function orders(dump: Dump): Maybe<Fact> {
   ];
 }
 
-function balance(dump: Dump): Fact | false {
+/** Only stores that the rules let lead the same ranges can be compared. */
+function byRules(dump: Dump): Maybe<Fact> {
+  if (!dump.hasRules || doubtOf(dump) !== false) return [balance(dump.tikv, dump)];
+  const sets = ruleSetsOf(dump).map((rules) => {
+    const leading = rules.filter(({ role }) => role === 'leader');
+    return leading.length > 0 ? leading : rules;
+  });
+  const groups = groupBy(dump.tikv, ({ id }) =>
+    sets.map((rules) => Number(allowsLeader(rules, labelled(id, dump)))).join(''),
+  );
+  return [...groups].map(([leads, stores]) =>
+    leads.includes('1')
+      ? balance(stores, dump)
+      : fact('note', ['leaders.by-rule', idsOf(stores)], [], { stores: idsOf(stores) }),
+  );
+}
+
+/** A whole zone without leaders looks like a rule, unless it is one store that a scheduler may be emptying. */
+function doubtAbout({ id }: Store, dump: Dump): Sentence | false {
+  const zone = zoneOf(id, dump);
+  const members = (zone === '' ? undefined : dump.zones.get(zone)) ?? [];
+  const isEvicting =
+    !dump.whole.has('scheduler') || dump.schedulers.some((name) => name.startsWith('evict-leader'));
+  const isBare = members.length > Number(isEvicting) && members.every(({ leaders: count }) => count === 0);
+  return doubtOf(dump) || (isBare && !dump.hasRules && dump.settings.usesRules && ['doubt.leaders', zone]);
+}
+
+function balance(among: readonly Store[], dump: Dump): Fact | false {
   const { settings } = dump;
-  const stores = dump.tikv.filter(
+  const stores = among.filter(
     ({ id, state, slowScore, replicas, leaderWeight }) =>
       state === 'Up' &&
       replicas > 0 &&
@@ -85,10 +115,12 @@ function balance(dump: Dump): Fact | false {
     [bySize ? 'leaders.by-size' : 'leaders.by-count', difference, tolerance],
     stores.some(({ leaderWeight }) => leaderWeight !== 1) && ['leaders.weights'],
   ];
-  const about = { stores: idsOf(dump.tikv), symptom: 'leaders' } as const;
+  const about = { stores: idsOf(among), symptom: 'leaders' } as const;
   if (difference <= tolerance)
     return dump.whole.has('store') && fact('fine', ['leaders.rests', ...ends], rule, about);
   const uptimeMs = least.uptimeMs ?? Infinity;
+  const doubt = uptimeMs >= YOUNG_MS && doubtAbout(least, dump);
+  if (doubt !== false) return fact('unknown', ['leaders.unknown', ...ends], [doubt], about);
   const cause: Sentence =
     uptimeMs < YOUNG_MS ? ['leaders.young', least.id, uptimeMs] : ['leaders.kept-away', least.id];
   return fact(

@@ -1,6 +1,8 @@
+import { doubtOf } from '../doubt.ts';
 import { isDead } from '../dump.ts';
 import type { Dump } from '../dump.ts';
-import { idsOf, sum } from '../lists.ts';
+import { ruleSetsOf } from '../fit.ts';
+import { idsOf, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
@@ -8,9 +10,10 @@ import type { Fact } from './fact.ts';
 
 /** What the counts of all stores say about losses when the Regions are not there. */
 export function lossBounds(dump: Dump): Fact[] {
-  const replicas = dump.settings.maxReplicas;
+  const replicas = votersOfAll(dump);
   const holders = dump.tikv.filter((store) => store.replicas > 0);
-  if (!dump.whole.has('store') || holders.length < replicas) return [];
+  if (!dump.whole.has('store') || holders.length < (replicas ?? 1)) return [];
+  if (replicas === null) return [fact('unknown', ['loss.unknown'])];
   const all = Math.round(sum(holders, (store) => store.replicas) / replicas);
   const fatal = Math.ceil(replicas / 2);
 
@@ -44,4 +47,12 @@ export function lossBounds(dump: Dump): Fact[] {
       estimate([store], (least, most) => ['loss.store-bounds', store.id, least, most, all]),
     ),
   ];
+}
+
+/** Null unless every replica on TiKV is a voter, and all Regions have equally many. */
+function votersOfAll(dump: Dump): number | null {
+  const sets = ruleSetsOf(dump).map((rules) => rules.filter(({ group }) => group !== 'tiflash'));
+  const [voters = null, ...others] = unique(sets.map((rules) => sum(rules, ({ count }) => count)));
+  const hasLearners = sets.flat().some(({ role }) => role === 'learner');
+  return doubtOf(dump) !== false || hasLearners || others.length > 0 ? null : voters;
 }

@@ -1,12 +1,16 @@
+import { isSatisfied } from '../../model/placement/fit.ts';
+import { ruleBoundsIn } from '../../model/placement/rules.ts';
+import { doubtOf } from '../doubt.ts';
 import { isTiflash, replicasOf, silentOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
+import { fitter } from '../fit.ts';
 import { decoded, tableKey, tableOf } from '../keys.ts';
 import { highest, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { KEYS_PER_MIB } from '../settings.ts';
 import type { Settings } from '../settings.ts';
 
-/** The simulated PD has the same names, but for the last two: it always knows the neighbours. */
+/** The simulated PD has the same names, but for the last three: it always knows the neighbours and the rules. */
 type Reason =
   | 'no-leader'
   | 'too-large'
@@ -16,10 +20,12 @@ type Reason =
   | 'hot'
   | 'no-neighbour'
   | 'other-table'
+  | 'other-rule'
   | 'offline-peer'
   | 'target-too-large'
   | 'split-again'
   | 'whole-table'
+  | 'rules'
   | 'unknown';
 
 export interface Verdict {
@@ -37,8 +43,9 @@ const TARGET_MAX_REGIONS = 4;
 export function mergeVerdicts(dump: Dump): Verdict[] {
   const { regions, settings } = dump;
   const hot = new Set(dump.heat.flatMap((each) => idsOf(each.regions ?? [])));
+  const fitOf = fitter(dump);
   const whyNot = (region: Region): Reason | null =>
-    whyUnfit(region, dump) ?? (hot.has(region.id) ? 'hot' : null);
+    whyUnfit(region, fitOf, dump) ?? (hot.has(region.id) ? 'hot' : null);
   return regions.map((region, i): Verdict => {
     if (region.leader === 0) return { region, why: 'no-leader' };
     const why = isSmall(region, settings) ? whyNot(region) : 'too-large';
@@ -75,23 +82,36 @@ export const isSmall = ({ mib, keys }: Region, { mergeMib, mergeKeys }: Settings
   mib <= mergeMib && keys <= mergeKeys;
 const sizeOf = ({ mib }: Region): number => Math.max(1, mib);
 
-function whyUnfit(region: Region, dump: Dump): Reason | null {
+function whyUnfit(region: Region, fitOf: ReturnType<typeof fitter>, dump: Dump): Reason | null {
   if (region.outgoing.length > 0) return 'joint-state';
   if (region.leader === 0) return 'no-leader';
   if (region.pending.length > 0 || silentOf(region, dump).length > 0) return 'unhealthy';
-  const hasStray = region.learners.some(
-    (store) => dump.stores.has(store) && !isTiflash(dump.stores.get(store)),
-  );
-  return hasStray || region.voters.length !== dump.settings.maxReplicas ? 'replicas' : null;
+  // A learner on a store that is not listed is most likely TiFlash's.
+  const isListed = dump.hasRules || region.learners.every((store) => dump.stores.has(store));
+  const fit = fitOf(isListed ? region : { ...region, learners: [] });
+  if (fit !== null && isSatisfied(fit)) return null;
+  return fit === null || doubtOf(dump) !== false ? 'rules' : 'replicas';
 }
 
 function whyApart(region: Region, neighbour: Region, dump: Dump): Reason | null {
   if (!dump.settings.crossTableMerge && tableOf(region.start ?? '') !== tableOf(neighbour.start ?? ''))
     return 'other-table';
+  if (isRuleBetween(region, neighbour, dump)) return 'other-rule';
   const isLeaving = (store: number): boolean => dump.stores.get(store)?.state === 'Offline';
   return replicasOf(neighbour).some((store) => isLeaving(store) && !replicasOf(region).includes(store))
     ? 'offline-peer'
     : null;
+}
+
+/** TiDB gives the rows of each table on TiFlash a rule of their own. */
+function isRuleBetween(a: Region, b: Region, dump: Dump): boolean {
+  const [left, right] = a.end === b.start && a.end !== '' ? [a, b] : [b, a];
+  if (ruleBoundsIn(dump.ruleList, { startKey: left.start ?? '', endKey: right.end ?? '' }).length > 0)
+    return true;
+  const [here, there] = [a, b].map(({ learners }) => learners.some((id) => isTiflash(dump.stores.get(id))));
+  return (
+    !dump.hasRules && (here !== there || (here === true && tableOf(a.start ?? '') !== tableOf(b.start ?? '')))
+  );
 }
 
 function whyTooLarge(

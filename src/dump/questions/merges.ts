@@ -46,7 +46,7 @@ export function merges(dump: Dump): Maybe<Fact> {
         return why === null
           ? fact('fine', ['merge.may', regions], [['merge.into', region.id, target], waits], { regions })
           : fact(
-              why === 'unknown' ? why : 'note',
+              why === 'unknown' || why === 'rules' ? 'unknown' : 'note',
               ['merge.stays', regions, isEmpty(region)],
               [ofNeighbour && ['merge.neighbour'], [`why.${why}`]],
               { regions },

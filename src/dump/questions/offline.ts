@@ -1,11 +1,15 @@
-import { hasMajority, isFull, isTiflash, replicasOf, zoneOf } from '../dump.ts';
+import { isDefaultRule, ruleName } from '../../model/placement/rules.ts';
+import { doubtOf, MOVING_SHARE } from '../doubt.ts';
+import { hasMajority, isTiflash, replicasOf, zoneOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { highest, idsOf } from '../lists.ts';
-import type { Region, Store } from '../read/reading.ts';
+import type { Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
-import type { Fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+import { costOf, leastTime, likelyTargets, movesOf, ruleThatNeeds } from './offline-targets.ts';
+import type { Move } from './offline-targets.ts';
 
 /** Why a store is still Offline: PD buries it only when its last replica has left. */
 export function offline(dump: Dump): Fact[] {
@@ -16,7 +20,6 @@ export function offline(dump: Dump): Fact[] {
 
 function leaving(store: Store, dump: Dump): Fact {
   const { id } = store;
-  const { maxReplicas, replicaLimit } = dump.settings;
   const held = dump.regions.filter((region) => replicasOf(region).includes(id));
   const about = { stores: [id], regions: idsOf(held), symptom: 'offline' } as const;
   const unled = idsOf(held.filter((region) => region.leader === 0 || !hasMajority(region, dump)));
@@ -26,28 +29,40 @@ function leaving(store: Store, dump: Dump): Fact {
       regions: unled,
     });
 
-  // Where TiFlash's learners may go is up to placement rules.
-  const knowsTargets = dump.whole.has('store') && !isTiflash(store);
-  const up = dump.tikv.filter(({ state }) => state === 'Up').length;
-  if (knowsTargets && up < maxReplicas)
-    return fact('broken', ['offline.few-stores', id, up, maxReplicas], [], about);
-  const moving = held.filter(
-    ({ voters }) => knowsTargets && voters.includes(id) && voters.length <= maxReplicas,
-  );
-  const stuck = idsOf(moving.filter((region) => targetOf(region, id, dump) === undefined));
-  if (stuck.length > 0)
-    return fact('broken', ['offline.no-target', id, stuck], [], { ...about, regions: stuck });
-  if (replicaLimit === 0) return fact('broken', ['offline.no-limit', id], [], about);
-
+  const doubt = isTiflash(store) && !dump.kinds.has('rules') ? false : doubtOf(dump);
+  const knowsTargets = dump.whole.has('store') && doubt === false;
   const replicas = store.replicas || held.length;
+  const obstacle = knowsTargets && (replicas > 0 || !isTiflash(store)) && obstacleOf(store, dump);
+  if (obstacle !== false) return fact('broken', obstacle, [], about);
+  const moves = knowsTargets ? movesOf(id, held, dump) : [];
+  const stuck = moves.filter(({ targets }) => targets.length === 0).map(({ region }) => region);
+  // Without rules, a learner that has just been added looks like one more that TiDB has asked for.
+  const isGuessed = isTiflash(store) && !dump.hasRules;
+  if (stuck.length > (isGuessed ? MOVING_SHARE * moves.length : 0)) {
+    const says: Sentence = isTiflash(store) ? ['offline.tiflash', id] : ['offline.no-target', id, stuck];
+    return fact('broken', says, [], { ...about, regions: stuck });
+  }
+  if (dump.settings.replicaLimit === 0) return fact('broken', ['offline.no-limit', id], [], about);
   if (replicas === 0) return fact('note', ['offline.empty', id], [], about);
-  const [first] = moving;
+
   const pace = paceOf(store, dump);
+  const open: Sentence | false =
+    doubt || (isGuessed && (held.length === 0 || stuck.length > 0) && ['doubt.tiflash']);
+  if (open !== false && pace[0] === 'offline.again')
+    return fact('unknown', ['offline.unknown', id], [open, pace], about);
+  const isCounted = !dump.whole.has('region') && held.length < replicas;
+  const targets = knowsTargets && isCounted ? likelyTargets(store, dump) : null;
+  if (targets?.length === 0 && pace[0] !== 'offline.rate')
+    return fact('broken', ['offline.full', id], [], about);
+  const first = moves.find((move) => move.targets.length > 0);
+  const near = first?.targets.find((target) => zoneOf(target, dump) === zoneOf(id, dump));
+  const all = targets === null ? moves : [{ targets, cost: replicas * costOf(store.replicaMib / replicas) }];
   return fact(
     pace[0] === 'offline.still' ? 'risk' : 'note',
     ['offline.left', id, replicas, store.replicaMib, store.leaders],
     [
-      first !== undefined && ['offline.target', first.id, targetOf(first, id, dump)?.id ?? 0],
+      ...timeLeft(all, isCounted, dump),
+      first !== undefined && ['offline.target', first.region, near ?? first.targets[0] ?? 0],
       store.sendingSnapshots > 0 && ['offline.sending', store.sendingSnapshots],
       pace,
     ],
@@ -55,27 +70,30 @@ function leaving(store: Store, dump: Dump): Fact {
   );
 }
 
-/** Of the stores that may take the replica on `from`, one that shares its zone with the fewest other voters. */
-function targetOf(region: Region, from: number, dump: Dump): Store | undefined {
-  const { locationLabels, isolationLevel } = dump.settings;
-  const levels =
-    isolationLevel === '' ? [] : locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);
-  const staying = region.voters.filter((store) => store !== from);
-  const isTooClose = ({ labels }: Store): boolean =>
-    levels.length > 0 &&
-    staying.some((other) =>
-      levels.every((level) => dump.stores.get(other)?.labels.get(level) === labels.get(level)),
-    );
-  return highest(
-    dump.tikv.filter(
-      (store) =>
-        store.state === 'Up' &&
-        !region.voters.includes(store.id) &&
-        !isFull(store, dump) &&
-        !isTooClose(store),
-    ),
-    ({ id }) => staying.filter((other) => zoneOf(other, dump) !== zoneOf(id, dump)).length,
-  );
+/** What the list of stores alone shows. */
+function obstacleOf(store: Store, dump: Dump): Sentence | false {
+  const { id } = store;
+  const needed = ruleThatNeeds(store, dump);
+  if (needed === undefined) return false;
+  const { rule, room } = needed;
+  if (isTiflash(store)) return ['offline.tiflash', id];
+  if (dump.hasRules || !isDefaultRule(rule)) return ['offline.rule', id, ruleName(rule), rule.count, room];
+  const up = dump.tikv.filter(({ state }) => state === 'Up').length;
+  if (up < rule.count) return ['offline.few-stores', id, up, rule.count];
+  // Its Regions say it more exactly.
+  const isListed = dump.regions.some((region) => replicasOf(region).includes(id));
+  return !isListed && ['offline.isolation', id, rule.isolationLevel ?? ''];
+}
+
+/** PD lifts the limit on removals from an Offline store, so those of the targets decide (pd: server/cluster/cluster.go). */
+function timeLeft(moves: readonly Move[], isCounted: boolean, dump: Dump): Maybe<Sentence> {
+  const { ms, stores, perMinute } = leastTime(moves, dump);
+  if (ms === 0 || !dump.settings.usesStoreLimits) return [];
+  return [
+    ['offline.least', ms, stores, perMinute],
+    stores.some((id) => dump.storeLimits.get(id)?.isPasted === false) && ['offline.usual-limit'],
+    isCounted && ['offline.by-count'],
+  ];
 }
 
 function paceOf(store: Store, dump: Dump): Sentence {

@@ -5,7 +5,8 @@ import { does, have, n, regions, stores } from './grammar.ts';
 
 /** Stores and Regions: what is broken, what would be, and what crosses zones. */
 export const clusterWords = {
-  'all.healthy': (count: number) => `Every Region has a leader and all its replicas (${num(count)} checked).`,
+  'all.healthy': (count: number) =>
+    `Every Region has a leader and enough voters, and no replica is down or lags (${num(count)} checked).`,
   'all.holes': (ids: Ids) => `PD knows no Region for the keys next to ${regions(ids)}.`,
   'region.no-majority': (ids: Ids) => `${have(ids)} lost the majority of voters: reads and writes stop.`,
   'region.no-leader': (ids: Ids) => `${have(ids)} no leader that PD knows of.`,
@@ -34,7 +35,7 @@ export const clusterWords = {
   'offline.few-stores': (id: number, up: number, wanted: number) =>
     `Store ${id} stays Offline: no store can take its replicas. It needs ${n(wanted, 'other store')} Up, and has ${up}.`,
   'offline.no-target': (id: number, ids: Ids) =>
-    `Store ${id} stays Offline: no store can take ${regions(ids)}. The others have a replica already, are full, or break \`isolation-level\`.`,
+    `Store ${id} stays Offline: no store can take ${regions(ids)}. The others have a replica already, are full, or break a constraint or the \`isolation-level\`.`,
   'offline.no-limit': (id: number) => `Store ${id} stays Offline: \`replica-schedule-limit\` is 0.`,
   'offline.empty': (id: number) =>
     `Store ${id} is Offline and counts 0 replicas. If it stays so, \`region store ${id}\` shows what keeps it.`,

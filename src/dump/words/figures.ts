@@ -3,7 +3,7 @@ import { DAY, HOUR, MINUTE, SECOND } from '../time.ts';
 /** How figures are written in every language. */
 
 export const num = (value: number): string => String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, ',');
-const tenths = (value: number): string => String(Math.round(value * 10) / 10);
+export const tenths = (value: number): string => String(Math.round(value * 10) / 10);
 export const share = (part: number, all: number): string => `${tenths(all === 0 ? 0 : (100 * part) / all)} %`;
 export const dollars = (usd: number): string => `$${usd < 100 ? usd.toFixed(2) : num(usd)}`;
 

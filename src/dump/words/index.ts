@@ -1,10 +1,17 @@
 import { captureWords } from './capture.ts';
 import { clusterWords } from './cluster.ts';
+import { placementWords } from './placement.ts';
 import { schedulingWords } from './scheduling.ts';
 import { textWords } from './texts.ts';
 
 /** Commands and settings stand in backquotes. A sentence named `all.…` speaks of all Regions, and needs all of them. */
-export const english = { ...textWords, ...clusterWords, ...schedulingWords, ...captureWords };
+export const english = {
+  ...textWords,
+  ...clusterWords,
+  ...schedulingWords,
+  ...captureWords,
+  ...placementWords,
+};
 
 export type Words = typeof english;
 

@@ -74,7 +74,7 @@ export const schedulingWords = {
   'why.too-large': 'There are more keys than `max-merge-region-keys`.',
   'why.joint-state': 'A change of voters is under way.',
   'why.unhealthy': 'A replica is down or lags.',
-  'why.replicas': 'A replica is missing, or there is one too many.',
+  'why.replicas': 'A replica is missing, misplaced or one too many.',
   'why.hot': 'PD counts it as hot.',
   'why.no-neighbour': 'There is no neighbour to merge into.',
   'why.other-table': 'It lies in another table, and `enable-cross-table-merge` is off.',

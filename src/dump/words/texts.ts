@@ -56,7 +56,7 @@ export const textWords = {
   'missing.store': 'Which stores live, and in which zones: paste all of `pd-ctl store`.',
   'missing.region': 'What holds for the whole cluster, Region by Region: paste all of `pd-ctl region`.',
   'missing.config': (replicas: number, mib: number) =>
-    `PD’s settings: paste \`config show\`. Until then Raftide assumes ${n(replicas, 'replica')} and merges up to ${size(mib)}.`,
+    `PD’s settings: paste \`config show\`. Until then Raftide assumes ${replicas === 0 ? '' : `${n(replicas, 'replica')} and `}merges up to ${size(mib)}.`,
   'missing.scheduler': 'Which schedulers run: paste all of `scheduler show`.',
   'missing.zones': (labels: string) =>
     `Where the stores stand: ${labels === '' ? 'they carry no labels' : `choose the label that names a zone (${labels})`}.`,
@@ -64,7 +64,8 @@ export const textWords = {
     `The zone of ${stores(ids)}: the label \`${label}\` is missing there. No zone’s outage counts such a store.`,
   'missing.time':
     'How far a changefeed lags: its answer carries no time. Add a log line or `pd-ctl store` of the same moment.',
-  'missing.rules': 'Placement rules, `merge_option=deny`, and where PD’s members and clients run.',
+  'missing.rules': (hasRules: boolean) =>
+    `${hasRules ? '' : 'Placement rules (paste `config placement-rules show`), '}\`merge_option=deny\`, and where PD’s members and clients run.`,
   'run.needs-stores': 'A simulation needs every store: give the output of `pd-ctl store`, without a number.',
   'run.needs-regions':
     'A simulation needs the whole key space: give the output of `pd-ctl region`, without a number or a subcommand such as `topwrite`.',

@@ -4,7 +4,8 @@ import type { clusterWords } from '../../../../dump/words/cluster.ts';
 import { regions } from './grammar.ts';
 
 export const clusterZh: typeof clusterWords = {
-  'all.healthy': (count) => `每个 Region 都有 leader 且副本齐全（已检查 ${num(count)} 个）。`,
+  'all.healthy': (count) =>
+    `每个 Region 都有 leader 和足够的 voter，没有副本失联或落后（已检查 ${num(count)} 个）。`,
   'all.holes': (ids) => `PD 不知道紧邻 ${regions(ids)} 的键属于哪个 Region。`,
   'region.no-majority': (ids) => `${regions(ids)} 失去了多数 voter：读写停止。`,
   'region.no-leader': (ids) => `${regions(ids)} 没有 PD 已知的 leader。`,
@@ -31,7 +32,7 @@ export const clusterZh: typeof clusterWords = {
   'offline.few-stores': (id, up, wanted) =>
     `store ${id} 停在 Offline：没有 store 能接收其副本。需要另有 ${wanted} 个 Up 的 store，现有 ${up} 个。`,
   'offline.no-target': (id, ids) =>
-    `store ${id} 停在 Offline：没有 store 能接收 ${regions(ids)}。其余 store 已有副本、已满或违反 \`isolation-level\`。`,
+    `store ${id} 停在 Offline：没有 store 能接收 ${regions(ids)}。其余 store 已有副本、已满，或违反约束或 \`isolation-level\`。`,
   'offline.no-limit': (id) => `store ${id} 停在 Offline：\`replica-schedule-limit\` 为 0。`,
   'offline.empty': (id) =>
     `store ${id} 处于 Offline，副本数为 0。若一直如此，\`region store ${id}\` 可显示原因。`,

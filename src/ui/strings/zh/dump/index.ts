@@ -1,8 +1,9 @@
 import type { Words } from '../../../../dump/words/index.ts';
 import { captureZh } from './capture.ts';
 import { clusterZh } from './cluster.ts';
+import { placementZh } from './placement.ts';
 import { schedulingZh } from './scheduling.ts';
 import { textsZh } from './texts.ts';
 
 /** Chinese for the facts of a real cluster. It is fetched with their page. */
-export const dumpZh: Words = { ...textsZh, ...clusterZh, ...schedulingZh, ...captureZh };
+export const dumpZh: Words = { ...textsZh, ...clusterZh, ...schedulingZh, ...captureZh, ...placementZh };

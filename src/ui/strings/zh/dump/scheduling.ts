@@ -63,7 +63,7 @@ export const schedulingZh: typeof schedulingWords = {
   'why.too-large': '键数超过 `max-merge-region-keys`。',
   'why.joint-state': 'voter 变更正在进行。',
   'why.unhealthy': '有副本失联或落后。',
-  'why.replicas': '副本缺失或多余。',
+  'why.replicas': '副本缺失、位置不对或多余。',
   'why.hot': 'PD 视其为热点。',
   'why.no-neighbour': '没有可并入的相邻 Region。',
   'why.other-table': '它属于另一张表，而 `enable-cross-table-merge` 已关闭。',

@@ -47,14 +47,15 @@ export const textsZh: typeof textWords = {
   'missing.store': '哪些 store 存活、位于哪个可用区：请粘贴完整的 `pd-ctl store`。',
   'missing.region': '整个集群逐个 Region 的情况：请粘贴完整的 `pd-ctl region`。',
   'missing.config': (replicas, mib) =>
-    `PD 的配置：请粘贴 \`config show\`。在此之前按 ${replicas} 副本、合并上限 ${size(mib)} 计算。`,
+    `PD 的配置：请粘贴 \`config show\`。在此之前按${replicas === 0 ? '' : ` ${replicas} 副本、`}合并上限 ${size(mib)} 计算。`,
   'missing.scheduler': '哪些调度器在运行：请粘贴完整的 `scheduler show`。',
   'missing.zones': (labels) =>
     `store 的位置：${labels === '' ? '它们没有标签' : `请选择表示可用区的标签（${labels}）`}。`,
   'missing.label': (ids, label) =>
     `store ${some(ids)} 的可用区：缺少标签 \`${label}\`。任何可用区的宕机都不计入这样的 store。`,
   'missing.time': 'changefeed 落后多少：输出不带时间。请加上同一时刻的日志行或 `pd-ctl store`。',
-  'missing.rules': '放置规则、`merge_option=deny`，以及 PD 成员和客户端的位置。',
+  'missing.rules': (hasRules) =>
+    `${hasRules ? '' : '放置规则（请粘贴 `config placement-rules show`）、'}\`merge_option=deny\`，以及 PD 成员和客户端的位置。`,
   'run.needs-stores': '模拟需要全部 store：请给出 `pd-ctl store` 的输出，不带编号。',
   'run.needs-regions':
     '模拟需要完整的键空间：请给出 `pd-ctl region` 的输出，不带编号或 `topwrite` 之类的子命令。',

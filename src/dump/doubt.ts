@@ -1,0 +1,50 @@
+import { meetsConstraints } from '../model/placement/labels.ts';
+import { COUNT_NOISE, isTiflash, replicasPerRegion } from './dump.ts';
+import type { Dump } from './dump.ts';
+import { labelled } from './fit.ts';
+import { idsOf } from './lists.ts';
+import type { Region } from './read/reading.ts';
+import type { Sentence } from './words/index.ts';
+
+/** A move adds one replica for a while, and PD moves few Regions at a time: fewer than this share. */
+export const MOVING_SHARE = 0.05;
+
+const known = new WeakMap<Dump, Sentence | false>();
+
+/** What in the texts points to placement rules that they do not give, with the command that would. False when nothing does. */
+export function doubtOf(dump: Dump): Sentence | false {
+  const doubt = known.get(dump) ?? findDoubt(dump);
+  known.set(dump, doubt);
+  return doubt;
+}
+
+function findDoubt(dump: Dump): Sentence | false {
+  const { settings, regions, unknownGroups } = dump;
+  if (!settings.usesRules) return false;
+  if (unknownGroups.length > 0) return ['doubt.groups', unknownGroups.join(', ')];
+  if (dump.hasRules) return false;
+  if (dump.kinds.has('rules')) return ['doubt.part'];
+  if (dump.policies.length > 0) return ['doubt.policies'];
+  if (dump.replicationMode !== null) return ['doubt.dr'];
+
+  const { maxReplicas } = settings;
+  const isCommon = (some: readonly Region[]): boolean =>
+    some.length > Math.max(1, MOVING_SHARE * regions.length);
+  const settled = regions.filter(
+    ({ outgoing, pending, down }) => outgoing.length + pending.length + down.length === 0,
+  );
+  // Too few voters are a fault as likely as a rule, unless what is left is a sound group.
+  const other = settled.filter(
+    ({ voters: { length } }) => length > maxReplicas || (length >= 3 && length <= maxReplicas - 2),
+  );
+  if (isCommon(other) || other.some(({ voters }) => Math.abs(voters.length - maxReplicas) > 1))
+    return ['doubt.voters', idsOf(other), maxReplicas];
+  const learning = settled.filter(({ learners }) =>
+    learners.some((id) => dump.stores.has(id) && !isTiflash(dump.stores.get(id))),
+  );
+  if (isCommon(learning)) return ['doubt.learners', idsOf(learning)];
+  const each = dump.whole.has('store') && !dump.whole.has('region') ? replicasPerRegion(dump.tikv) : null;
+  if (each !== null && each > maxReplicas + COUNT_NOISE) return ['doubt.counts', each, maxReplicas];
+  const reserved = dump.tikv.filter(({ id }) => !meetsConstraints(labelled(id, dump)));
+  return reserved.length > 0 && ['doubt.reserved', idsOf(reserved)];
+}

@@ -1,0 +1,56 @@
+import { isDead } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { idsOf, unique } from '../lists.ts';
+import type { DrAutoSync } from '../placement.ts';
+import type { Sentence } from '../words/index.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+
+/** While the sites are in sync, a write needs a voter in each of them besides its majority. */
+
+export function drAutoSync({ replicationMode: mode }: Dump): Fact | false {
+  if (mode === null) return false;
+  const { primary, dr, state, waitStoreMs } = mode;
+  if (state !== '' && state !== 'sync') return fact('risk', ['dr.behind', state]);
+  return primary === '' || dr === ''
+    ? fact('unknown', ['dr.sites'])
+    : fact('note', ['dr.mode', primary, dr], [['dr.waits', waitStoreMs]]);
+}
+
+/** Corrects the losses that are harmless by majority alone. */
+export function underReplicationMode(losses: Maybe<Fact>, dump: Dump): Maybe<Fact> {
+  const mode = dump.replicationMode;
+  if (mode === null || mode.state === 'async') return losses;
+  const sites = sitesOf(mode, dump);
+  // For each way in which Regions lie, their living voters in one site. Without Regions: the stores of a site.
+  const needed = sites.flatMap((site) =>
+    dump.whole.has('region')
+      ? unique(dump.regions.map(({ voters }) => voters.filter((id) => site.includes(id)).join()))
+          .filter(Boolean)
+          .map((ids) => ids.split(',').map(Number))
+      : [site],
+  );
+  return losses.map((loss) => {
+    if (loss === false || loss.state !== 'fine' || loss.says[0] === 'region.answers') return loss;
+    if (sites.length === 0) return { ...loss, state: 'unknown', says: ['dr.unknown'], more: [loss.says] };
+    const [id] = loss.says;
+    const any = id === 'all.any-store' ? 1 : id === 'all.any-pair' ? 2 : 0;
+    const hit = needed.filter((ids) => ids.length <= any || ids.every((each) => loss.stores.includes(each)));
+    if (hit.length === 0)
+      return dump.whole.has('region') ? loss : { ...loss, state: 'unknown', more: [['dr.maybe']] };
+    const zone = [...dump.zones].find(([, stores]) => idsOf(stores).join() === loss.stores.join())?.[0];
+    const stores = any === 0 ? loss.stores : (hit[0] ?? []);
+    const says: Sentence =
+      zone === undefined ? ['dr.stores', stores, mode.waitStoreMs] : ['dr.zone', zone, mode.waitStoreMs];
+    // The simulation knows only majorities, and would show no wait.
+    return fact('risk', says, [['dr.then']], { stores });
+  });
+}
+
+/** The living stores of each site; none where the texts do not tell the sites apart. */
+function sitesOf({ labelKey, primary, dr }: DrAutoSync, dump: Dump): number[][] {
+  const sites = [primary, dr].map((name) =>
+    idsOf(dump.tikv.filter(({ id, labels }) => labels.get(labelKey) === name && !isDead(id, dump))),
+  );
+  return sites.every(({ length }) => length === 0) ? [] : sites.filter(({ length }) => length > 0);
+}

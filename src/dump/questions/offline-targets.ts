@@ -1,0 +1,113 @@
+import { placeRegion, storesToReplace } from '../../model/placement/choose.ts';
+import { ruleFitOf } from '../../model/placement/fit.ts';
+import { labelOf, meetsConstraints } from '../../model/placement/labels.ts';
+import type { PlacementRule } from '../../model/placement/rules.ts';
+import { isDead, isFull, isTiflash, replicasOf } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { fitter, labelled, ruleSetsOf, tiflashRule } from '../fit.ts';
+import { ascending, groupBy, idsOf, sum, unique } from '../lists.ts';
+import type { Region, Store } from '../read/reading.ts';
+import { MINUTE } from '../time.ts';
+
+/** Where the replicas of a store that is leaving can go, and how fast. */
+
+export interface Move {
+  /** The stores among which PD chooses; none: the replica stays. */
+  readonly targets: readonly number[];
+  /** In replicas, as store limits count them. */
+  readonly cost: number;
+}
+
+/** A small Region counts a fifth against a store limit, an empty one nothing (pd: pkg/schedule/operator/influence.go). */
+const SMALL_MIB = 20;
+export const costOf = (mib: number): number => (mib > SMALL_MIB ? 1 : mib > 1 ? 0.2 : 0);
+
+/** PD waits for a store that is only disconnected. */
+const staying = (dump: Dump): Store[] =>
+  [...dump.stores.values()].filter(({ state }) => state === 'Up' || state === 'Disconnected');
+const withRoom = (dump: Dump) =>
+  staying(dump)
+    .filter((store) => !isFull(store, dump))
+    .map(({ id }) => labelled(id, dump));
+
+/** Leaves out the Regions whose rules are not known, and those that have the replacement already. */
+export function movesOf(from: number, held: readonly Region[], dump: Dump): (Move & { region: number })[] {
+  const fitOf = fitter(dump);
+  const stores = withRoom(dump);
+  const known = new Map<unknown, number[]>();
+  return held.flatMap((region) => {
+    const fit = fitOf(region);
+    const replica = fit?.fits.flatMap(({ replicas }) => replicas).find(({ id }) => id === from);
+    const own = fit && replica && ruleFitOf(fit, replica);
+    if (
+      !own ||
+      fit.orphans.some((each) => !isDead(each.id, dump) && meetsConstraints(each, own.rule.constraints))
+    )
+      return [];
+    const free = (): typeof stores => stores.filter(({ id }) => !replicasOf(region).includes(id));
+    const targets = known.get(fit) ?? idsOf(storesToReplace(own, replica, free()));
+    known.set(fit, targets);
+    return [{ region: region.id, targets, cost: costOf(region.mib) }];
+  });
+}
+
+/** The sets of rules under which the store can hold a replica. Without rules, a TiFlash store holds at least one learner. */
+function ruleSetsFor(store: Store, dump: Dump): (readonly PlacementRule[])[] {
+  const own = labelled(store.id, dump);
+  const sets = isTiflash(store) && !dump.hasRules ? [[tiflashRule(1)]] : ruleSetsOf(dump);
+  return sets.filter((rules) => rules.some(({ constraints }) => meetsConstraints(own, constraints)));
+}
+
+/** A rule that the store serves and that the other stores cannot meet, with the number of replicas that they can take. */
+export function ruleThatNeeds(store: Store, dump: Dump): { rule: PlacementRule; room: number } | undefined {
+  const own = labelled(store.id, dump);
+  const others = staying(dump).map(({ id }) => labelled(id, dump));
+  for (const rules of ruleSetsFor(store, dump)) {
+    const slots = placeRegion(rules, others);
+    const rule = slots.find(
+      (slot) => slot.store === null && meetsConstraints(own, slot.rule.constraints),
+    )?.rule;
+    if (rule !== undefined)
+      return { rule, room: slots.filter((slot) => slot.rule === rule && slot.store !== null).length };
+  }
+  return undefined;
+}
+
+/** Without the Regions: every store that may take one of its replicas. With as many zones as replicas, they stay in their zone. */
+export function likelyTargets(store: Store, dump: Dump): number[] {
+  const own = labelled(store.id, dump);
+  const rules = ruleSetsFor(store, dump)
+    .flat()
+    .filter(({ constraints }) => meetsConstraints(own, constraints));
+  const stores = withRoom(dump);
+  return ascending(
+    rules.flatMap(({ constraints, count, locationLabels: [widest = ''] = [] }) => {
+      const allowed = stores.filter((each) => meetsConstraints(each, constraints));
+      const placeOf = (each: typeof own): string => labelOf(each, widest).toLowerCase();
+      const near = allowed.filter((each) => placeOf(each) === placeOf(own));
+      const places = unique(allowed.map(placeOf));
+      return idsOf(
+        count > 1 && places.length === count && !places.includes('') && near.length > 0 ? near : allowed,
+      );
+    }),
+  );
+}
+
+/** Some stores must take all replicas that can go nowhere else: the slowest such set decides. Each takes its first at once. */
+export function leastTime(moves: readonly Move[], dump: Dump) {
+  const groups = [...groupBy(moves, ({ targets }) => targets.join()).values()].map((group) => ({
+    targets: group[0].targets,
+    cost: sum(group, ({ cost }) => cost),
+  }));
+  const sets = [ascending(groups.flatMap(({ targets }) => targets)), ...groups.map(({ targets }) => targets)];
+  return sets
+    .map((stores) => {
+      const cost = sum(groups, (group) =>
+        group.targets.every((id) => stores.includes(id)) ? group.cost : 0,
+      );
+      const perMinute = sum(stores, (id) => dump.storeLimits.get(id)?.addPeer ?? 0);
+      const ms = perMinute === 0 ? 0 : (Math.max(0, cost - stores.length) * MINUTE) / perMinute;
+      return { stores, perMinute, ms };
+    })
+    .reduce((slowest, each) => (each.ms > slowest.ms ? each : slowest));
+}

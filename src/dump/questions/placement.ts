@@ -1,0 +1,127 @@
+import { placeRegion } from '../../model/placement/choose.ts';
+import { isRuleSatisfied } from '../../model/placement/fit.ts';
+import { ruleName } from '../../model/placement/rules.ts';
+import type { PlacementRule } from '../../model/placement/rules.ts';
+import { doubtOf } from '../doubt.ts';
+import { hasMajority } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { fitter, labelled, ruleSetsOf, shapeOf } from '../fit.ts';
+import { groupBy, idsOf, unique } from '../lists.ts';
+import type { Sentence } from '../words/index.ts';
+import { drAutoSync } from './dr-auto-sync.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+
+const LISTED_MAX = 6;
+
+/** What the rules ask for, and whether the stores and Regions meet it. */
+export function placement(dump: Dump): Maybe<Fact> {
+  const doubt = doubtOf(dump);
+  const isRead = dump.kinds.has('rules');
+  return [
+    doubt !== false && fact('unknown', ['rules.withheld'], [doubt]),
+    isRead && (dump.settings.usesRules ? asked(dump) : fact('note', ['rules.off'])),
+    ...(doubt === false && dump.hasRules && dump.whole.has('store') ? unmet(dump) : []),
+    ...(doubt === false ? misfits(dump) : []),
+    ...policies(dump),
+    drAutoSync(dump),
+    limits(dump),
+  ];
+}
+
+/** TiDB makes the same rule for each table, so rules that differ only in their range are said once. */
+function asked({ ruleList, rules, hasRules, readings }: Dump): Fact {
+  const pasted = new Set(readings.flatMap(({ placement: { rules: own } }) => own));
+  const inForce = unique(ruleList.flatMap((range) => range.rules)).filter((rule) => pasted.has(rule));
+  const alike = [...groupBy(inForce, shapeOf).values()];
+  const overridden = rules.filter((rule) => pasted.has(rule)).length - inForce.length;
+  return fact(
+    'note',
+    ['rules.read', inForce.length, overridden, hasRules],
+    [
+      ...alike.slice(0, LISTED_MAX).map(([rule, ...others]) => describe(rule, others.length)),
+      alike.length > LISTED_MAX && ['more', alike.length - LISTED_MAX],
+    ],
+  );
+}
+
+function describe(rule: PlacementRule, others: number): Sentence {
+  const { count, role, constraints = [], isolationLevel = '', startKey = '', endKey = '' } = rule;
+  const where = constraints
+    .map(({ key, op, values = [] }) => `${key} ${op}${values.length === 0 ? '' : ` (${values.join(', ')})`}`)
+    .join(', ');
+  const isEverywhere = startKey === '' && endKey === '';
+  return ['rules.asks', ruleName(rule), others, count, role, where, isolationLevel, isEverywhere];
+}
+
+/** Rules for which there are too few stores, even if every store that is not leaving answers. */
+function unmet(dump: Dump): Fact[] {
+  const stores = [...dump.stores.values()]
+    .filter(({ state }) => state !== 'Offline' && state !== 'Tombstone')
+    .map(({ id }) => labelled(id, dump));
+  return ruleSetsOf(dump).flatMap((rules) => {
+    const empty = placeRegion(rules, stores).filter(({ store }) => store === null);
+    return [...groupBy(empty, ({ rule }) => rule)].map(([rule, { length }]) =>
+      fact('risk', ['rules.unmet', ruleName(rule), rule.count, rule.count - length], [['rules.needs']]),
+    );
+  });
+}
+
+/** Missing voters are among the facts of health. */
+function misfits(dump: Dump): Maybe<Fact> {
+  const fitOf = fitter(dump);
+  const fits = dump.regions.flatMap((region) => {
+    const isSettled = region.outgoing.length === 0 && region.leader !== 0 && hasMajority(region, dump);
+    const fit = isSettled ? fitOf(region) : null;
+    return fit === null
+      ? []
+      : [{ id: region.id, fit, broken: fit.fits.find((each) => !isRuleSatisfied(each)) }];
+  });
+  const byRule = groupBy(
+    fits.filter(({ broken }) => dump.hasRules && broken !== undefined),
+    ({ broken }) => broken && `${shapeOf(broken.rule)} ${broken.replicas.length < broken.rule.count}`,
+  );
+  const extra = idsOf(fits.filter(({ fit, broken }) => broken === undefined && fit.orphans.length > 0));
+  const isKnown = dump.hasRules || dump.config.has('max-replicas') || dump.whole.has('region');
+  return [
+    ...[...byRule.values()].map((group) => {
+      const [{ broken }] = group;
+      if (broken === undefined) return false;
+      const { rule, replicas } = broken;
+      const regions = idsOf(group);
+      const says = replicas.length < rule.count ? 'rules.missing' : 'rules.role';
+      return fact('risk', [says, regions, rule.count, rule.role], [['rules.repair']], { regions });
+    }),
+    isKnown && extra.length > 0 && fact('note', ['rules.extra', extra], [], { regions: extra }),
+    dump.hasRules &&
+      dump.whole.has('region') &&
+      fits.length === dump.regions.length &&
+      byRule.size + extra.length === 0 &&
+      fact('fine', ['all.fit', fits.length]),
+  ];
+}
+
+function policies(dump: Dump): Maybe<Fact> {
+  return (['PENDING', 'INPROGRESS', 'SCHEDULED'] as const).map((state) => {
+    const targets = dump.policies.filter((each) => each.state === state).map(({ target }) => target);
+    return (
+      targets[0] !== undefined &&
+      fact(state === 'PENDING' ? 'risk' : state === 'SCHEDULED' ? 'fine' : 'note', [
+        `policy.${state}`,
+        targets[0],
+        targets.length - 1,
+      ])
+    );
+  });
+}
+
+/** Only where nothing else uses them: with stores, they go into the time of a move. */
+function limits({ readings, stores }: Dump): Fact | false {
+  const rates = readings
+    .flatMap(({ placement: own }) => [...own.limits.values()])
+    .flatMap(({ addPeer }) => addPeer ?? [])
+    .sort((a, b) => a - b);
+  return (
+    stores.size === 0 && rates[0] !== undefined && fact('note', ['limits.read', rates[0], rates.at(-1) ?? 0])
+  );
+}

@@ -1,0 +1,97 @@
+import { num, span, tenths } from './figures.ts';
+import type { Ids } from './figures.ts';
+import { have, n, regions, stores } from './grammar.ts';
+
+const PASTE = 'Paste `pd-ctl config placement-rules show`.';
+const andOthers = (target: string, others: number): string =>
+  `\`${target}\`${others === 0 ? '' : ` and ${n(others, 'other')}`}`;
+
+/** Placement rules, DR auto-sync and store limits. */
+export const placementWords = {
+  'topic.placement': 'Placement rules and replication',
+  'rules.withheld':
+    'The texts point to placement rules that they do not give. Verdicts that depend on the rules are withheld.',
+  'doubt.groups': (names: string) =>
+    `A list of rules does not say whether a group (${names}) overrides others. Paste \`pd-ctl config placement-rules rule-group show\`.`,
+  'doubt.part': `Only some of the rules were read. ${PASTE}`,
+  'doubt.policies': `Placement policies name tables, not their keys. ${PASTE}`,
+  'doubt.dr': `DR auto-sync places replicas by rules. ${PASTE}`,
+  'doubt.voters': (ids: Ids, wanted: number) =>
+    `${have(ids)} another number of voters than ${wanted}. ${PASTE}`,
+  'doubt.learners': (ids: Ids) => `${have(ids)} a learner on a TiKV store. ${PASTE}`,
+  'doubt.counts': (each: number, wanted: number) =>
+    `The stores count ${tenths(each)} replicas for each leader, not ${wanted}. ${PASTE}`,
+  'doubt.reserved': (ids: Ids) => `A label reserves ${stores(ids)} for rules that name it. ${PASTE}`,
+  'doubt.leaders': (zone: string) =>
+    `No store in ${zone} has a leader, as if a rule allowed only followers there. ${PASTE}`,
+  'doubt.tiflash': `That depends on how many TiFlash replicas the tables have. ${PASTE}`,
+  'rules.off': 'PD ignores the pasted rules: `enable-placement-rules` is off.',
+  'rules.read': (count: number, overridden: number, isAll: boolean) =>
+    `${n(count, 'placement rule')} ${isAll ? 'in force' : 'read'}${overridden === 0 ? '' : `, and ${num(overridden)} overridden`}.`,
+  'rules.asks': (
+    name: string,
+    others: number,
+    count: number,
+    role: string,
+    where: string,
+    level: string,
+    isEverywhere: boolean,
+  ) =>
+    `${andOthers(name, others)}: ${n(count, role)} for ${isEverywhere ? 'all keys' : 'a range of keys'}${where === '' ? '' : `, on stores with \`${where}\``}${level === '' ? '' : `, at most one in each ${level}`}.`,
+  'rules.unmet': (name: string, count: number, room: number) =>
+    `The rule \`${name}\` cannot be met: it asks for ${n(count, 'replica')}, and the stores that stay can hold ${room}.`,
+  'rules.needs': 'Add a store that meets its constraints and its isolation level, or change the rule.',
+  'rules.missing': (ids: Ids, count: number, role: string) =>
+    `${have(ids)} fewer than the ${n(count, role)} that a rule asks for, on the stores that it allows.`,
+  'rules.role': (ids: Ids, count: number, role: string) =>
+    `${have(ids)} a replica in the wrong role, where a rule asks for ${n(count, role)}.`,
+  'rules.repair': 'PD repairs that by itself, if a store can take the replica.',
+  'rules.extra': (ids: Ids) =>
+    `${have(ids)} more replicas than asked for. That is usual during a move, and PD removes the extra ones.`,
+  'all.fit': (count: number) => `Every Region meets its placement rules (${num(count)} checked).`,
+  'policy.PENDING': (target: string, others: number) =>
+    `PD is not moving ${andOthers(target, others)} to where the policy asks. If that lasts, compare the policy with \`SHOW PLACEMENT LABELS\`: too few stores may meet it.`,
+  'policy.INPROGRESS': (target: string, others: number) =>
+    `PD is moving ${andOthers(target, others)} to where the policy asks.`,
+  'policy.SCHEDULED': (target: string, others: number) =>
+    `PD has placed ${andOthers(target, others)} as the policy asks.`,
+  'limits.read': (least: number, most: number) =>
+    `Store limits let a store take ${least === most ? '' : `${num(least)} to `}${n(most, 'replica')} a minute. With \`pd-ctl store\`, they give the time of a move.`,
+  'dr.mode': (primary: string, dr: string) =>
+    `DR auto-sync is on: a write needs a voter in ${primary} and one in ${dr}.`,
+  'dr.waits': (ms: number) =>
+    `If the voters of one site are lost, writes wait for ${span(ms)} (\`wait-store-timeout\`).`,
+  'dr.sites':
+    'DR auto-sync is on. For its sites and its timeout, paste `pd-ctl config show replication-mode`.',
+  'dr.behind': (state: string) =>
+    `DR auto-sync is in the state \`${state}\`, not \`sync\`: the DR site may lack acknowledged writes.`,
+  'dr.zone': (zone: string, ms: number) => `If ${zone} dies, writes wait for at least ${span(ms)}.`,
+  'dr.stores': (ids: Ids, ms: number) => `Without ${stores(ids)}, writes wait for at least ${span(ms)}.`,
+  'dr.then':
+    'Majorities hold, but DR auto-sync needs a voter in each site. After `wait-store-timeout`, PD switches to asynchronous replication.',
+  'dr.maybe':
+    'Under DR auto-sync, writes wait if a Region loses all its voters in one site. Paste `pd-ctl region`.',
+  'dr.unknown':
+    'Under DR auto-sync, writes may wait although majorities hold. Paste `pd-ctl config show replication-mode`.',
+  'offline.rule': (id: number, name: string, count: number, room: number) =>
+    `Store ${id} stays Offline: the rule \`${name}\` asks for ${n(count, 'replica')}, and the other stores can hold ${room}.`,
+  'offline.isolation': (id: number, level: string) =>
+    `Store ${id} stays Offline: \`isolation-level\` allows one replica in each ${level}, and too few are left without it.`,
+  'offline.tiflash': (id: number) =>
+    `Store ${id} stays Offline: no other TiFlash store can take its replicas. Add one, or lower the tables’ replicas with \`ALTER TABLE … SET TIFLASH REPLICA\`.`,
+  'offline.full': (id: number) =>
+    `Store ${id} stays Offline: the stores that could take its replicas are full.`,
+  'offline.unknown': (id: number) =>
+    `Store ${id} is Offline. The texts do not say whether other stores can take its replicas.`,
+  'offline.least': (ms: number, ids: Ids, perMinute: number) =>
+    `That takes at least ${span(ms)}: \`store limit\` lets ${stores(ids)} take ${n(perMinute, 'replica')} a minute.`,
+  'offline.usual-limit': 'That assumes the default limits. Paste `pd-ctl store limit` for yours.',
+  'offline.by-count': 'It is less if many Regions are small: up to 20 MiB, one counts a fifth.',
+  'leaders.by-rule': (ids: Ids) => `Placement rules keep leaders off ${stores(ids)}.`,
+  'leaders.unknown': (most: number, count: number, least: number, others: number) =>
+    `Leaders are uneven, perhaps by rule: store ${most} has ${num(count)}, store ${least} has ${num(others)}.`,
+  'loss.unknown': 'What stops when stores die cannot be told from their counts alone. Paste `pd-ctl region`.',
+  'region.counted': (ids: Ids) => `${regions(ids)} may have too few voters.`,
+  'why.other-rule': 'Another placement rule begins between the two, as for each table on TiFlash.',
+  'why.rules': 'The reason depends on placement rules that are not in the texts.',
+};
