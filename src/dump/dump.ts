@@ -144,7 +144,7 @@ export const COUNT_NOISE = 0.25;
 
 /** Each Region has one leader, so the counts of all stores tell it. Null where they cannot be right. */
 export function replicasPerRegion(stores: readonly Store[]): number | null {
-  const each = sum(stores, ({ replicas }) => replicas) / sum(stores, ({ leaders }) => leaders);
+  const each = sum(stores, ({ replicas }) => replicas ?? NaN) / sum(stores, ({ leaders }) => leaders ?? NaN);
   return each >= 1 && each <= stores.length ? each : null;
 }
 
@@ -230,7 +230,7 @@ const ENOUGH_BYTES = 8 * 1_024 * MIB;
 
 /** By the free share alone: on a small disk, even an empty store has a huge score (pd: pkg/core/store.go, IsLowSpace). */
 export function isFull({ available, capacity, replicas }: Store, { settings }: Dump): boolean {
-  if (replicas < settings.fewReplicas && available > ENOUGH_BYTES) return false;
+  if ((replicas ?? Infinity) < settings.fewReplicas && available > ENOUGH_BYTES) return false;
   return available < capacity * (1 - settings.lowSpaceRatio);
 }
 

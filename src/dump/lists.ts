@@ -36,6 +36,11 @@ export function commonest<T>(values: readonly T[]): T | undefined {
   return highest([...groupBy(values, (value) => value).values()], ({ length }) => length)?.[0];
 }
 
+/** The items that have all these figures. */
+export function knowing<T, K extends keyof T>(items: readonly T[], ...names: K[]) {
+  return items.filter((item): item is T & Record<K, number> => names.every((name) => item[name] !== null));
+}
+
 export function add<K>(counts: Map<K, number>, key: K, by: number): void {
   counts.set(key, (counts.get(key) ?? 0) + by);
 }

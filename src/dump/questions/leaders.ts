@@ -3,7 +3,7 @@ import { doubtOf } from '../doubt.ts';
 import { runs, zoneOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { labelled, ruleSetsOf } from '../fit.ts';
-import { groupBy, highest, idsOf, sum, unique } from '../lists.ts';
+import { groupBy, highest, idsOf, knowing, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
@@ -80,10 +80,10 @@ function doubtAbout({ id }: Store, dump: Dump): Sentence | false {
 
 function balance(among: readonly Store[], dump: Dump): Fact | false {
   const { settings } = dump;
-  const stores = among.filter(
+  const stores = knowing(among, 'leaders').filter(
     ({ id, state, slowScore, replicas, leaderWeight }) =>
       state === 'Up' &&
-      replicas > 0 &&
+      replicas !== 0 &&
       leaderWeight > 0 &&
       slowScore < SLOW_SCORE &&
       !dump.evicted.includes(id),
@@ -91,23 +91,26 @@ function balance(among: readonly Store[], dump: Dump): Fact | false {
   // Without a version or settings, the scores tell what PD compares.
   const bySize =
     settings.leadersBySize ||
-    stores.some(
+    knowing(stores, 'leaderMib').some(
       (store) =>
         store.leaderWeight === 1 && store.leaderScore === store.leaderMib && store.leaderMib > store.leaders,
     );
-  const score = (store: Store): number => (bySize ? store.leaderMib : store.leaders) / store.leaderWeight;
+  if (bySize && stores.some(({ leaderMib }) => leaderMib === null)) return false;
+  const score = (store: Store): number =>
+    ((bySize ? store.leaderMib : store.leaders) ?? 0) / store.leaderWeight;
   const [most, ...others] = stores.toSorted((a, b) => score(b) - score(a));
   const least = others.at(-1);
   if (most === undefined || least === undefined) return false;
   const meanMib =
-    sum(stores, (store) => store.leaderMib) /
+    sum(stores, (store) => store.leaderMib ?? 0) /
     Math.max(
       1,
       sum(stores, (store) => store.leaders),
     );
-  const fullest = highest(stores, (store) => store.replicas) ?? most;
+  const fullest = highest(stores, (store) => store.replicas ?? 0) ?? most;
   const regions =
-    settings.tolerantSizeRatio || (bySize ? Math.max(1, fullest.replicas * SIZE_TOLERANCE) : TOLERANCE);
+    settings.tolerantSizeRatio ||
+    (bySize ? Math.max(1, (fullest.replicas ?? 0) * SIZE_TOLERANCE) : TOLERANCE);
   const tolerance = regions * (bySize ? meanMib : 1) * (1 / most.leaderWeight + 1 / least.leaderWeight);
   const difference = score(most) - score(least);
   const ends = [most.id, most.leaders, least.id, least.leaders] as const;
@@ -133,9 +136,10 @@ function balance(among: readonly Store[], dump: Dump): Fact | false {
 
 /** Counts may be even while one store leads nearly all data, in Regions that are larger than TiKV makes them. */
 function largeRegions({ tikv, whole, settings }: Dump): Fact | false {
-  const store = highest(tikv, ({ leaderMib }) => leaderMib);
-  if (store === undefined || !whole.has('store') || tikv.length < 2) return false;
-  const all = sum(tikv, ({ leaderMib }) => leaderMib);
+  const sized = knowing(tikv, 'leaders', 'leaderMib');
+  const store = highest(sized, ({ leaderMib }) => leaderMib);
+  if (store === undefined || !whole.has('store') || sized.length < Math.max(2, tikv.length)) return false;
+  const all = sum(sized, ({ leaderMib }) => leaderMib);
   return (
     store.leaderMib > Math.max(0.8 * all, store.leaders * settings.splitMib) &&
     fact('risk', ['leaders.data', store.id, store.leaderMib, all], [], { stores: [store.id] })

@@ -2,7 +2,7 @@ import { doubtOf } from '../doubt.ts';
 import { isDead } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { ruleSetsOf } from '../fit.ts';
-import { idsOf, sum, unique } from '../lists.ts';
+import { idsOf, knowing, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
@@ -11,8 +11,10 @@ import type { Fact } from './fact.ts';
 /** What the counts of all stores say about losses when the Regions are not there. */
 export function lossBounds(dump: Dump): Fact[] {
   const replicas = votersOfAll(dump);
-  const holders = dump.tikv.filter((store) => store.replicas > 0);
-  if (!dump.whole.has('store') || holders.length < (replicas ?? 1)) return [];
+  const counted = knowing(dump.tikv, 'replicas');
+  const holders = counted.filter((store) => store.replicas > 0);
+  if (!dump.whole.has('store') || counted.length < dump.tikv.length || holders.length < (replicas ?? 1))
+    return [];
   if (replicas === null) return [fact('unknown', ['loss.unknown'])];
   const all = Math.round(sum(holders, (store) => store.replicas) / replicas);
   const fatal = Math.ceil(replicas / 2);

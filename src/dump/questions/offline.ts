@@ -2,7 +2,7 @@ import { isDefaultRule, ruleName } from '../../model/placement/rules.ts';
 import { doubtOf, MOVING_SHARE } from '../doubt.ts';
 import { hasMajority, isTiflash, replicasOf, zoneOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
-import { highest, idsOf } from '../lists.ts';
+import { highest, idsOf, knowing } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
@@ -43,6 +43,8 @@ function leaving(store: Store, dump: Dump): Fact {
     return fact('broken', says, [], { ...about, regions: stuck });
   }
   if (dump.settings.replicaLimit === 0) return fact('broken', ['offline.no-limit', id], [], about);
+  if (replicas === 0 && store.replicas === null && !dump.whole.has('region'))
+    return fact('unknown', ['offline.uncounted', id], [], about);
   if (replicas === 0) return fact('note', ['offline.empty', id], [], about);
 
   const pace = paceOf(store, dump);
@@ -56,7 +58,10 @@ function leaving(store: Store, dump: Dump): Fact {
     return fact('broken', ['offline.full', id], [], about);
   const first = moves.find((move) => move.targets.length > 0);
   const near = first?.targets.find((target) => zoneOf(target, dump) === zoneOf(id, dump));
-  const all = targets === null ? moves : [{ targets, cost: replicas * costOf(store.replicaMib / replicas) }];
+  const all =
+    targets === null
+      ? moves
+      : [{ targets, cost: replicas * costOf((store.replicaMib ?? Infinity) / replicas) }];
   return fact(
     pace[0] === 'offline.still' ? 'risk' : 'note',
     ['offline.left', id, replicas, store.replicaMib, store.leaders],
@@ -99,11 +104,11 @@ function timeLeft(moves: readonly Move[], isCounted: boolean, dump: Dump): Maybe
 function paceOf(store: Store, dump: Dump): Sentence {
   const age = ({ heartbeatMs }: Store): number =>
     heartbeatMs === null ? 0 : (store.heartbeatMs ?? 0) - heartbeatMs;
-  const first =
-    highest(
-      dump.reports.filter(({ id, state }) => id === store.id && state === 'Offline'),
-      age,
-    ) ?? store;
+  const first = highest(
+    knowing(dump.reports, 'replicas').filter(({ id, state }) => id === store.id && state === 'Offline'),
+    age,
+  );
+  if (first === undefined || store.replicas === null) return ['offline.again'];
   const moved = first.replicas - store.replicas;
   const ms = age(first);
   if (ms < MINUTE) return ['offline.again'];

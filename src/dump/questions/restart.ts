@@ -1,6 +1,6 @@
 import { linesByRegion } from '../dump.ts';
 import type { Dump } from '../dump.ts';
-import { highest, idsOf } from '../lists.ts';
+import { highest, idsOf, knowing } from '../lists.ts';
 import { durationMs, SECOND } from '../time.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
@@ -17,7 +17,7 @@ export function restart(dump: Dump): Maybe<Fact> {
   });
   const slowest = highest(scans, ({ ms }) => ms);
   const store = highest(
-    dump.tikv.filter(({ leaders }) => leaders > 0),
+    knowing(dump.tikv, 'leaders').filter(({ leaders }) => leaders > 0),
     ({ leaders }) => leaders,
   );
   const regions = idsOf(scans);
@@ -36,7 +36,11 @@ export function restart(dump: Dump): Maybe<Fact> {
         ['restart.rounds', store.id, store.leaders, Math.ceil(store.leaders / SCANS) * SECOND],
         [
           slowest === undefined && ['restart.queue', SCANS],
-          ['restart.bytes', store.leaderMib, (store.leaderMib / MIB_PER_S) * SECOND],
+          store.leaderMib !== null && [
+            'restart.bytes',
+            store.leaderMib,
+            (store.leaderMib / MIB_PER_S) * SECOND,
+          ],
         ],
         { stores: [store.id], symptom: 'scans' },
       ),

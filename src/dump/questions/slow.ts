@@ -38,7 +38,7 @@ export function slow(dump: Dump): Fact[] {
         fact(
           'risk',
           ['slow.score', id, slowScore, leaders],
-          [leaders > 0 && ['slow.everybody'], ['slow.evicts']],
+          [leaders !== 0 && ['slow.everybody'], ['slow.evicts']],
           { stores: [id], symptom: 'slow' },
         ),
       ),

@@ -19,12 +19,13 @@ export interface Store {
   /** Bytes; 0: not reported. */
   readonly capacity: number;
   readonly available: number;
-  readonly leaders: number;
+  /** Null, here and below: the text does not have the figure. */
+  readonly leaders: number | null;
   readonly leaderWeight: number;
-  readonly leaderScore: number;
-  readonly leaderMib: number;
-  readonly replicas: number;
-  readonly replicaMib: number;
+  readonly leaderScore: number | null;
+  readonly leaderMib: number | null;
+  readonly replicas: number | null;
+  readonly replicaMib: number | null;
   readonly regionScore: number;
   readonly slowScore: number;
   readonly sendingSnapshots: number;

@@ -19,7 +19,7 @@ export function readStores(elements: readonly Json[], into: Reading): readonly S
 export function readStoreRow(row: Fields, into: Reading): void {
   const labels = new JsonReader(textOf(row['label']), 0, () => undefined).read();
   const store = { ...row, id: row['store_id'], state_name: row['store_state_name'], labels };
-  readStores([{ store, status: row }], into);
+  readStores([{ store, status: row, row }], into);
 }
 
 function readStore(element: Fields, path: string, into: Reading): Store | null {
@@ -30,8 +30,11 @@ function readStore(element: Fields, path: string, into: Reading): Store | null {
   const named = textOf(store['state_name']) || ['Up', 'Offline', 'Tombstone'][numberOf(store['state']) ?? 0];
   const state = STORE_STATES.find((each) => each.toLowerCase() === named?.toLowerCase());
   if (state === undefined) return misread(into, `${path}.state_name`, STORE_STATES.join(', '), named);
-  // Up to v3, PD leaves out every figure that is 0.
-  const figure = (name: string): number => numberOf(status[name]) ?? 0;
+  // Up to v3, PD leaves out every figure that is 0. The weights show that its status is complete.
+  const omitsZeros =
+    'leader_weight' in status && 'region_weight' in status && /^v?[0-3]\.|^$/.test(textOf(store['version']));
+  const figure = (name: string): number | null =>
+    numberOf(status[name]) ?? (omitsZeros && status !== element['row'] ? 0 : null);
   const labels = listOf(store['labels']).map(fieldsOf);
   return {
     ...{ id, state, address: textOf(store['address']), version: textOf(store['version']), silentMs: 0 },
@@ -48,9 +51,9 @@ function readStore(element: Fields, path: string, into: Reading): Store | null {
     leaderMib: figure('leader_size'),
     replicas: figure('region_count'),
     replicaMib: figure('region_size'),
-    regionScore: figure('region_score'),
-    slowScore: figure('slow_score'),
-    sendingSnapshots: figure('sending_snap_count'),
+    regionScore: figure('region_score') ?? 0,
+    slowScore: figure('slow_score') ?? 0,
+    sendingSnapshots: figure('sending_snap_count') ?? 0,
   };
 }
 

@@ -3,6 +3,15 @@ import { bytes, dollars, num, size, span } from './figures.ts';
 import type { Ids } from './figures.ts';
 import { does, have, n, regions, stores } from './grammar.ts';
 
+/** `60 replicas (12 GiB) and 20 leaders`, as far as the figures are known. */
+const held = (replicas: number | null, mib: number | null, leaders: number | null): string =>
+  [
+    replicas !== null && n(replicas, 'replica') + (mib === null ? '' : ` (${size(mib)})`),
+    leaders !== null && n(leaders, 'leader'),
+  ]
+    .filter(Boolean)
+    .join(' and ');
+
 /** Stores and Regions: what is broken, what would be, and what crosses zones. */
 export const clusterWords = {
   'all.healthy': (count: number) =>
@@ -22,8 +31,8 @@ export const clusterWords = {
   'region.check-late':
     'A leader reports a replica as down only after 10 min of silence. Regions without a leader report nothing.',
   'store.up': (count: number) => `Every store is Up (${count} checked).`,
-  'store.state': (id: number, state: string, replicas: number, leaders: number) =>
-    `Store ${id} is ${state}. PD counts ${n(replicas, 'replica')} and ${n(leaders, 'leader')} on it.`,
+  'store.state': (id: number, state: string, replicas: number | null, leaders: number | null) =>
+    `Store ${id} is ${state}.${(replicas ?? leaders) === null ? '' : ` PD counts ${held(replicas, null, leaders)} on it.`}`,
   'store.silent': (ms: number) => `The silence has lasted ${span(ms)}.`,
   'store.replaced': (ms: number) =>
     `PD replaces the replicas of a store after ${span(ms)} of silence (\`max-store-down-time\`), if another store can take them.`,
@@ -39,8 +48,10 @@ export const clusterWords = {
   'offline.no-limit': (id: number) => `Store ${id} stays Offline: \`replica-schedule-limit\` is 0.`,
   'offline.empty': (id: number) =>
     `Store ${id} is Offline and counts 0 replicas. If it stays so, \`region store ${id}\` shows what keeps it.`,
-  'offline.left': (id: number, replicas: number, mib: number, leaders: number) =>
-    `Store ${id} is being emptied: ${n(replicas, 'replica')} (${size(mib)}) and ${n(leaders, 'leader')} to go. Keep it running until it is Tombstone.`,
+  'offline.uncounted': (id: number) =>
+    `Store ${id} is Offline. The text does not say how many replicas it still has: paste all of \`store ${id}\`.`,
+  'offline.left': (id: number, replicas: number, mib: number | null, leaders: number | null) =>
+    `Store ${id} is being emptied: ${held(replicas, mib, leaders)} to go. Keep it running until it is Tombstone.`,
   'offline.target': (region: number, store: number) => `Region ${region} can go to store ${store}.`,
   'offline.sending': (count: number) => `It is sending ${n(count, 'snapshot')}.`,
   'offline.again': 'Paste the store again in ten minutes: the difference gives the time left.',
@@ -78,8 +89,8 @@ export const clusterWords = {
     `Store ${id} took ${span(ms)} for one batch of ${num(entries)} log entries: it may be overloaded.`,
   'slow.look': (ms: number) => `Look at its disk latency just before ${utc(ms)}.`,
   'slow.everybody': 'Regions that it leads wait, and so does each request that touches one of them.',
-  'slow.score': (id: number, score: number, leaders: number) =>
-    `Store ${id} has a slow score of ${score} and leads ${n(leaders, 'Region')}.`,
+  'slow.score': (id: number, score: number, leaders: number | null) =>
+    `Store ${id} has a slow score of ${score}${leaders === null ? '' : ` and leads ${n(leaders, 'Region')}`}.`,
   'slow.evicts':
     '`evict-slow-store-scheduler` takes leaders away only at a score of 100, and only if a single store is slow.',
 };

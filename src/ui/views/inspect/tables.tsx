@@ -61,7 +61,7 @@ export function RegionTable({ regions, dump }: { regions: readonly Region[]; dum
         voters: ({ voters }) => placed(voters),
         learners: ({ learners }) => placed(learners),
         leader: ({ leader }) => leader || '—',
-        size: ({ mib }) => size(mib),
+        size: ({ mib }) => (mib === 0 ? '?' : size(mib)),
         written: ({ written }) => bytes(written),
       }}
     />
@@ -77,9 +77,9 @@ export function StoreTable({ stores, dump }: { stores: readonly Store[]; dump: D
         address: ({ address }) => address,
         zone: ({ id }) => zoneOf(id, dump) || '—',
         state: ({ state }) => state,
-        leaders: ({ leaders }) => num(leaders),
-        replicas: ({ replicas }) => num(replicas),
-        size: ({ replicaMib }) => size(replicaMib),
+        leaders: ({ leaders }) => (leaders === null ? '?' : num(leaders)),
+        replicas: ({ replicas }) => (replicas === null ? '?' : num(replicas)),
+        size: ({ replicaMib }) => (replicaMib === null ? '?' : size(replicaMib)),
       }}
     />
   );

@@ -3,6 +3,14 @@ import { bytes, dollars, num, size, some, span } from '../../../../dump/words/fi
 import type { clusterWords } from '../../../../dump/words/cluster.ts';
 import { regions } from './grammar.ts';
 
+const held = (replicas: number | null, mib: number | null, leaders: number | null): string =>
+  [
+    replicas !== null && `${num(replicas)} 个副本${mib === null ? '' : `（${size(mib)}）`}`,
+    leaders !== null && `${num(leaders)} 个 leader`,
+  ]
+    .filter(Boolean)
+    .join('、');
+
 export const clusterZh: typeof clusterWords = {
   'all.healthy': (count) =>
     `每个 Region 都有 leader 和足够的 voter，没有副本失联或落后（已检查 ${num(count)} 个）。`,
@@ -20,7 +28,7 @@ export const clusterZh: typeof clusterWords = {
   'region.check-late': '副本失联 10 分钟后 leader 才会上报。没有 leader 的 Region 不会上报。',
   'store.up': (count) => `所有 store 均为 Up（已检查 ${count} 个）。`,
   'store.state': (id, state, replicas, leaders) =>
-    `store ${id} 处于 ${state}。PD 记录其上有 ${num(replicas)} 个副本、${num(leaders)} 个 leader。`,
+    `store ${id} 处于 ${state}。${(replicas ?? leaders) === null ? '' : `PD 记录其上有 ${held(replicas, null, leaders)}。`}`,
   'store.silent': (ms) => `已失联 ${span(ms)}。`,
   'store.replaced': (ms) =>
     `store 失联 ${span(ms)}（\`max-store-down-time\`）后，若有其他 store 可接收，PD 会补上其副本。`,
@@ -36,8 +44,10 @@ export const clusterZh: typeof clusterWords = {
   'offline.no-limit': (id) => `store ${id} 停在 Offline：\`replica-schedule-limit\` 为 0。`,
   'offline.empty': (id) =>
     `store ${id} 处于 Offline，副本数为 0。若一直如此，\`region store ${id}\` 可显示原因。`,
+  'offline.uncounted': (id) =>
+    `store ${id} 处于 Offline。文本没有给出它还剩多少副本：请粘贴完整的 \`store ${id}\`。`,
   'offline.left': (id, replicas, mib, leaders) =>
-    `store ${id} 正在清空：还剩 ${num(replicas)} 个副本（${size(mib)}）和 ${num(leaders)} 个 leader。变为 Tombstone 之前请勿关闭。`,
+    `store ${id} 正在清空：还剩 ${held(replicas, mib, leaders)}。变为 Tombstone 之前请勿关闭。`,
   'offline.target': (region, store) => `Region ${region} 可以迁往 store ${store}。`,
   'offline.sending': (count) => `它正在发送 ${count} 个快照。`,
   'offline.again': '十分钟后再粘贴一次该 store：由差值可得剩余时间。',
@@ -71,6 +81,6 @@ export const clusterZh: typeof clusterWords = {
   'slow.look': (ms) => `请查看 ${utc(ms)} 之前片刻的磁盘延迟。`,
   'slow.everybody': '由它担任 leader 的 Region 都在等待，涉及其中任何一个的请求也是如此。',
   'slow.score': (id, score, leaders) =>
-    `store ${id} 的 slow score 为 ${score}，有 ${num(leaders)} 个 leader。`,
+    `store ${id} 的 slow score 为 ${score}${leaders === null ? '' : `，有 ${num(leaders)} 个 leader`}。`,
   'slow.evicts': '`evict-slow-store-scheduler` 只在分数达到 100 且仅有一个慢 store 时才驱逐 leader。',
 };
