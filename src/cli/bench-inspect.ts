@@ -4,8 +4,10 @@ import { randomSketch, regionText, storeText } from '../dump/compose.ts';
 import { simulationOf } from '../dump/document/index.ts';
 import { dumpOf } from '../dump/dump.ts';
 import type { Dump } from '../dump/dump.ts';
+import type { Plan } from '../dump/plan/index.ts';
 import { findingsOf } from '../dump/questions/index.ts';
 import { readText } from '../dump/read/text.ts';
+import { inspectReport, planBy } from '../headless/inspect.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { Io } from './io.ts';
 import type { BenchFigure, Parts } from './parts.ts';
@@ -24,6 +26,11 @@ export function benchInspect(runs: number, io: Io, parts: Parts): readonly Bench
       }),
     );
   };
+  const planned = (dump: Dump): Plan => {
+    const plan = planBy(dump, 'remove 11 14; add 4; replicas 5', 'plan');
+    if (!plan.ok) throw new AssertionError(plan.error);
+    return plan.value;
+  };
   const simulate = (dump: Dump): void => {
     const engine = parts.createEngine(must(simulationOf(dump).doc, 'a scenario'), { history: false });
     if (!engine.ok) throw new AssertionError(engine.error);
@@ -31,6 +38,11 @@ export function benchInspect(runs: number, io: Io, parts: Parts): readonly Bench
   };
   return [
     { name: 'inspect: facts of 100,000 Regions', value: measure(100_000, findingsOf), unit: 'ms' },
+    {
+      name: 'inspect: a plan for 100,000 Regions',
+      value: measure(100_000, (dump) => inspectReport(dump, 0, planned(dump))),
+      unit: 'ms',
+    },
     {
       name: 'inspect: peak memory, with writing the text',
       value: process.resourceUsage().maxRSS / 1_024,

@@ -4,6 +4,7 @@ import type { Report } from '../model/report.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { Args } from './args.ts';
+import { benchPlans } from './bench-plans.ts';
 import { RAFT_BENCHES } from './bench-raft.ts';
 import { benchCheckpoint } from './bench-checkpoint.ts';
 import { benchFailover } from './bench-failover.ts';
@@ -60,6 +61,7 @@ const STUDIES: Readonly<Record<string, Study>> = {
 
 /** Reading a large cluster: it reports the memory of the whole process, so it runs only when named. */
 const INSPECT = 'inspect';
+const PLANS = 'plans';
 /** Which rules a hunt finds: it takes rules and flags of its own, and runs only when named. */
 const HUNT = 'hunt';
 export const BENCH_NAMES: readonly string[] = [
@@ -68,6 +70,7 @@ export const BENCH_NAMES: readonly string[] = [
   ...Object.keys(STUDIES),
   SEEK,
   INSPECT,
+  PLANS,
   HUNT,
 ];
 
@@ -116,6 +119,7 @@ export async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Re
     figures.push(...measured.value);
   }
   if (only === INSPECT) figures.push(...benchInspect(runs, io, parts));
+  if (only === PLANS) figures.push(...benchPlans(io));
   if (only === SEEK) {
     const measured = await parts.benchSeek(io.now, seconds, (words) => io.err(`${words}\n`));
     if (!measured.ok) return measured;

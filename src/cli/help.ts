@@ -79,9 +79,10 @@ export const COMMANDS: readonly CommandHelp[] = [
   },
   {
     name: 'inspect',
-    usage: 'inspect <file>… [--json] [--zone-label LABEL] [--price 0.02] [--document [--keep-names]]',
+    usage:
+      'inspect <file>… [--json] [--zone-label LABEL] [--price 0.02] [--plan STEPS] [--document [--keep-names]]',
     words:
-      'the facts in output of pd-ctl and cdc cli, log lines and await-trees; - is standard input; --document prints the cluster as a scenario, with names and keys replaced',
+      'the facts in output of pd-ctl and cdc cli, log lines and await-trees; - is standard input; --plan says what a change would move and how long it takes (remove 1 4; add 2 zone=east; replicas 5; limit 60, or restart 30s); --document prints the cluster, or the rehearsal of the plan, as a scenario, with names and keys replaced',
   },
   {
     name: 'import',

@@ -2,20 +2,23 @@ import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import { simulationOf } from '../dump/document/index.ts';
 import type { Dump } from '../dump/dump.ts';
+import type { Plan } from '../dump/plan/index.ts';
 import { USD_PER_GB } from '../dump/questions/traffic.ts';
 import type { Reading } from '../dump/read/reading.ts';
 import { readText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
+import { num, size } from '../dump/words/figures.ts';
 import type { InspectReport } from '../headless/inspect.ts';
-import { dumpByLabel, inspectReport, inWords } from '../headless/inspect.ts';
+import { dumpByLabel, inspectReport, inWords, planBy } from '../headless/inspect.ts';
 import { toSparse } from '../scenario/document/sparse.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Io } from './io.ts';
-import { wrap } from './table.ts';
+import { table, wrap } from './table.ts';
 
 export const INSPECT_FLAGS: FlagSpec = {
   '--json': 'switch',
   '--zone-label': 'value',
   '--price': 'value',
+  '--plan': 'value',
   '--document': 'switch',
   '--keep-names': 'switch',
 };
@@ -32,9 +35,14 @@ export async function readDump(names: readonly string[], args: Args, io: Io): Pr
 }
 
 /** The scenario goes to stdout; what it does not carry over goes to stderr. */
-export async function printDocument(dump: Dump, keepNames: boolean, io: Io): Promise<Result<number>> {
+export async function printDocument(
+  dump: Dump,
+  keepNames: boolean,
+  io: Io,
+  plan?: Plan,
+): Promise<Result<number>> {
   const problems = dump.readings.flatMap((reading) => reading.problems);
-  const made = simulationOf(dump, { keepNames });
+  const made = simulationOf(dump, { keepNames, plan });
   if (made.doc === null) {
     const names = dump.readings.map(({ name }) => name).join(', ');
     return fail(problems[0] === undefined ? `${names}: ${inWords(made.why)}` : inWords(problems[0]));
@@ -52,14 +60,17 @@ export async function inspectCommand(args: Args, io: Io): Promise<Result<number>
   if (args.has('--keep-names') && !args.has('--document')) return fail('--keep-names: needs --document');
   const dump = await readDump(args.positional, args, io);
   if (!dump.ok) return dump;
-  if (args.has('--document')) return printDocument(dump.value, args.has('--keep-names'), io);
-  const report = inspectReport(dump.value, Number(price));
+  const text = args.value('--plan');
+  const plan = text === null ? null : planBy(dump.value, text, '--plan');
+  if (plan?.ok === false) return plan;
+  if (args.has('--document')) return printDocument(dump.value, args.has('--keep-names'), io, plan?.value);
+  const report = inspectReport(dump.value, Number(price), plan?.value);
   if (!report.ok) return report;
   await io.out(`${args.has('--json') ? JSON.stringify(report.value) : asText(report.value)}\n`);
   return ok(0);
 }
 
-function asText({ summary, problems, sections }: InspectReport): string {
+function asText({ summary, problems, sections, plan }: InspectReport): string {
   const blocks = sections.map(({ title, facts }) => [
     title,
     ...facts.map(({ state, words, more, stories }) => {
@@ -67,8 +78,28 @@ function asText({ summary, problems, sections }: InspectReport): string {
       return `  ${state.padEnd(9)}${wrap(said.join(' '), 100, 11)}`;
     }),
   ]);
-  return [[summary, ...problems], ...blocks]
+  return [
+    [summary, ...problems],
+    ...blocks.slice(0, 1),
+    plan === undefined ? [] : storeTable(plan),
+    ...blocks.slice(1),
+  ]
     .map((lines) => lines.filter(Boolean).join('\n'))
     .filter(Boolean)
     .join('\n\n');
+}
+
+/** The stores whose replicas change. */
+function storeTable({ stores }: NonNullable<InspectReport['plan']>): readonly string[] {
+  const percent = (used: number | null): string => (used === null ? '?' : `${Math.round(100 * used)} %`);
+  const rows = stores
+    .filter(({ gets, before, after }) => gets > 0 || before.replicas !== after.replicas)
+    .map(({ id, zone, is, before, after }) => [
+      `  ${id}${is === 'staying' ? '' : ` (${is})`}`,
+      zone,
+      `${num(before.replicas)} → ${num(after.replicas)}`,
+      `${size(before.mib)} → ${size(after.mib)}`,
+      `${percent(before.used)} → ${percent(after.used)}`,
+    ]);
+  return rows.length === 0 ? [] : [table([['  store', 'zone', 'replicas', 'size', 'disk'], ...rows])];
 }

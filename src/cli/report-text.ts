@@ -1,3 +1,4 @@
+import { span } from '../dump/words/figures.ts';
 import type { Quantiles, Report } from '../model/report.ts';
 import { grouped, table } from './table.ts';
 import type { StreamReport } from '../model/streaming/rows.ts';
@@ -34,6 +35,7 @@ export function reportText(report: Report): string {
         `${bytesText(traffic.intraAzBytes)} within zones, ${bytesText(traffic.crossAzBytes)} between zones`,
       ],
       ['replication', replicationText(report.replication)],
+      ...(report.rehearsal === null ? [] : [['rehearsal', rehearsalText(report.rehearsal)]]),
       ...(report.recovery === null ? [] : [['recovery', recoveryText(report.recovery)]]),
     ]),
     table(
@@ -127,6 +129,29 @@ function downstreamText(downstream: Report['downstream'], drained: boolean): str
   const { compared, missing, extra, stale, equal } = downstream;
   const differences = `${grouped(missing)} missing, ${grouped(extra)} extra, ${grouped(stale)} stale`;
   return `${equal ? 'equal' : 'different'}: ${grouped(compared)} keys compared, ${differences}${drained ? '' : ' (not drained yet)'}`;
+}
+
+function rehearsalText({
+  state,
+  realS,
+  moved,
+  dropped,
+  bytes,
+  crossZoneBytes,
+  restarted,
+  plan,
+}: NonNullable<Report['rehearsal']>): string {
+  const outcome = {
+    done: 'done after',
+    stalled: 'stalled after',
+    moving: 'not done; the last step came after',
+  }[state];
+  const parts = [
+    `moved ${grouped(moved)} replicas (planned: ${grouped(plan.replicas)}) with ${bytesText(bytes)}, of which ${bytesText(crossZoneBytes)} between zones`,
+    ...(dropped > 0 ? [`removed ${grouped(dropped)}`] : []),
+    ...(restarted > 0 ? [`restarted ${grouped(restarted)} stores`] : []),
+  ];
+  return `${outcome} ${span(realS * 1_000)} on your clock (planned: at least ${span(plan.leastS * 1_000)}); ${parts.join('; ')}`;
 }
 
 function recoveryText({ way, rpoMs, rtoMs, lostTxns, tornTxns }: NonNullable<Report['recovery']>): string {

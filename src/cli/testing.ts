@@ -128,6 +128,7 @@ class FakeEngine implements HeadlessEngine {
       traffic: { intraAzBytes: 500, crossAzBytes: 2_097_152, byKind: {} },
       replication: NO_REPLICATION,
       recovery: null,
+      rehearsal: null,
       operations: { splits: 1, merges: 0, transfers: 2, whileWriting: 3 },
       drained: true,
       incidents: [{ atMs: 8_000, words: 'store-2 was killed' }],

@@ -130,7 +130,7 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
 }
 
 /** PD compares places without case. A zone is spelt as its first store spells it. */
-function zonesBy(label: string, stores: readonly Store[]): ReadonlyMap<string, readonly Store[]> {
+export function zonesBy(label: string, stores: readonly Store[]): ReadonlyMap<string, readonly Store[]> {
   const nameOf = (store: Store): string => store.labels.get(label) ?? '';
   return new Map(
     [...groupBy(stores, (store) => nameOf(store).toLowerCase()).values()]

@@ -2,6 +2,8 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Dump } from '../dump/dump.ts';
 import { dumpOf } from '../dump/dump.ts';
+import { planFacts, trafficUsd } from '../dump/plan/facts.ts';
+import { type Figures, type Plan, planOf } from '../dump/plan/index.ts';
 import { SYMPTOMS } from '../dump/questions/fact.ts';
 import type { Findings } from '../dump/questions/index.ts';
 import { findingsOf } from '../dump/questions/index.ts';
@@ -11,7 +13,10 @@ import { english } from '../dump/words/index.ts';
 import { put } from '../model/words/statement.ts';
 
 /** What `inspect --json` prints. */
-export type InspectReport = ReturnType<typeof worded>;
+export type InspectReport = ReturnType<typeof worded> & {
+  /** With a plan: its figures. */
+  readonly plan?: Figures & { readonly usd: number };
+};
 
 export const inWords = (sentence: Sentence): string => put(sentence, english);
 
@@ -28,10 +33,53 @@ export function dumpByLabel(
   );
 }
 
-/** Fails when nothing could be read. */
-export function inspectReport(dump: Dump, usdPerGb: number): Result<InspectReport> {
-  const report = worded(findingsOf(dump, usdPerGb));
-  return report.sections.length === 0 ? fail(report.problems.join(' ')) : ok(report);
+/** `option` is what the caller calls the text. What could not be read is the likelier cause of what a plan lacks. */
+export function planBy(dump: Dump, text: string, option: string): Result<Plan> {
+  const plan = planOf(dump, text);
+  if (plan.ok) return plan;
+  const [problem] =
+    plan.error[0] === 'plan.needs-all' ? dump.readings.flatMap(({ problems }) => problems) : [];
+  return fail(`${option}: ${inWords(plan.error)}${problem === undefined ? '' : ` ${inWords(problem)}`}`);
+}
+
+/** Fails when nothing could be read. Beside a plan it says only what is broken already. */
+export function inspectReport(dump: Dump, usdPerGb: number, plan: Plan | null = null): Result<InspectReport> {
+  const findings = findingsOf(dump, usdPerGb);
+  if (plan === null) {
+    const report = worded(findings);
+    return report.sections.length === 0 ? fail(report.problems.join(' ')) : ok(report);
+  }
+  const broken = findings.sections.filter(({ facts }) => facts[0]?.state === 'broken');
+  const sections = [{ topic: 'plan', facts: planFacts(plan, usdPerGb) } as const, ...broken];
+  const {
+    replicas,
+    mib,
+    range,
+    reasons,
+    dropped,
+    crossZoneMib,
+    least,
+    stuck,
+    obstacle,
+    stores,
+    zones,
+    restart,
+  } = plan;
+  const figures = {
+    replicas,
+    mib,
+    range,
+    reasons,
+    dropped,
+    crossZoneMib,
+    least,
+    stuck,
+    obstacle,
+    stores,
+    zones,
+    restart,
+  };
+  return ok({ ...worded({ ...findings, sections }), plan: { ...figures, usd: trafficUsd(plan, usdPerGb) } });
 }
 
 function worded({ summary, problems, sections }: Findings) {

@@ -11,6 +11,7 @@ import type {
   StoreId,
 } from './ids.ts';
 import type { PeerRole } from './region.ts';
+import type { RehearsalProgress } from './rehearsal.ts';
 import type { RecoveryReport } from './report.ts';
 import type { Schema } from './schema.ts';
 import type { ProcessKind } from './servers.ts';
@@ -67,6 +68,8 @@ export interface Frame {
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster has cost so far; null without one. */
   readonly recovery: RecoveryReport | null;
+  /** Null in a document that rehearses no plan. */
+  readonly rehearsal: RehearsalProgress | null;
   readonly faults: readonly FaultRow[];
   /** Bytes per second over the last second of simulated time, for each ordered AZ pair with traffic. */
   readonly links: readonly LinkRow[];

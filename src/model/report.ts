@@ -1,4 +1,5 @@
 import type { ClaimingWay } from './recovery.ts';
+import type { RehearsalProgress, RehearsalSpec } from './rehearsal.ts';
 import type { Ts } from './ts.ts';
 import type { StreamReport } from './streaming/rows.ts';
 import type { Caveat } from './verdict.ts';
@@ -71,6 +72,9 @@ export interface Report {
   };
   /** What a disaster cost; null without one. */
   readonly recovery: RecoveryReport | null;
+  /** How far the rehearsal of a plan has come; null in any other run. `realS`: until its last step, on the real cluster's clock. */
+  readonly rehearsal:
+    (Omit<RehearsalProgress, 'lastAt'> & { readonly realS: number; readonly plan: RehearsalSpec }) | null;
   /** One for each streaming cluster; null without any. */
   readonly streaming: readonly StreamReport[] | null;
   readonly drained: boolean;

@@ -142,6 +142,7 @@ export const pastedTexts = v.array(v.strictObject({ name: anyText, text: text(TE
 
 export const inspectOptions = v.strictObject({
   zoneLabel: v.optional(anyText),
+  plan: v.optional(anyText),
   price: v.optional(v.pipe(amount, v.maxValue(1_000_000, 'expected dollars a GB, such as 0.02')), USD_PER_GB),
 });
 

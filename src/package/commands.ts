@@ -4,7 +4,7 @@ import { readText } from '../dump/read/text.ts';
 import { createEngine } from '../engine/engine.ts';
 import { askedFor, checkFaults, refusalLine } from '../headless/commands.ts';
 import type { InspectReport } from '../headless/inspect.ts';
-import { dumpByLabel, inspectReport } from '../headless/inspect.ts';
+import { dumpByLabel, inspectReport, planBy } from '../headless/inspect.ts';
 import { baseOf, RELEASE } from '../headless/release.ts';
 import type { Seeds, Shard, SweepReport } from '../headless/sweep-report.ts';
 import { Totals } from '../headless/sweep-report.ts';
@@ -56,6 +56,8 @@ export interface SweepOptions extends Overrides {
 }
 
 export interface InspectOptions {
+  /** A change to plan, as for `--plan`: `remove 1 4; add 2 zone=east`. */
+  readonly plan?: string;
   /** The label of the stores that names their zone. */
   readonly zoneLabel?: string;
   /** Dollars for a GB between zones. */
@@ -118,7 +120,9 @@ export function inspect(
   if (!given.ok) return given;
   const readings = files.value.map(({ name, text }) => readText(name, text));
   const dump = dumpByLabel(readings, given.value.zoneLabel ?? null, 'options.zoneLabel');
-  return dump.ok ? inspectReport(dump.value, given.value.price) : dump;
+  if (!dump.ok) return dump;
+  const plan = given.value.plan === undefined ? null : planBy(dump.value, given.value.plan, 'options.plan');
+  return plan?.ok === false ? plan : inspectReport(dump.value, given.value.price, plan?.value);
 }
 
 type ReadOverrides = Changes & { readonly until?: SimTime | undefined };

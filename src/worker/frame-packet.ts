@@ -65,6 +65,7 @@ export const SINGLE_NAMES = [
   'etcd',
   'downstream',
   'recovery',
+  'rehearsal',
   'replication',
   'tables',
 ] as const satisfies readonly (keyof Frame)[];

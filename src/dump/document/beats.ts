@@ -1,3 +1,4 @@
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { hasMajority } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import type { Outage } from '../questions/fact.ts';
@@ -6,11 +7,23 @@ import { UNTOUCHED_US } from './config.ts';
 import type { Group } from './reduce.ts';
 
 /** The captions of the run. They tie its Regions to the real ones, which have other numbers. */
-export function beatsOf(dump: Dump, groups: readonly Group[], each: number, words: Words, outage?: Outage) {
+export function beatsOf(
+  dump: Dump,
+  groups: readonly Group[],
+  each: number,
+  words: Words,
+  outage?: Outage,
+  rehearsal?: ScenarioDoc['rehearsal'],
+) {
   const start = {
     id: 'start',
     on: { at: 0 },
-    caption: each > 1 ? words['story.reduced'](each) : words['story.start'],
+    caption:
+      rehearsal !== undefined
+        ? words['story.rehearsal'](rehearsal.replicas, rehearsal.speedup)
+        : each > 1
+          ? words['story.reduced'](each)
+          : words['story.start'],
   };
   if (outage === undefined) return [start];
   // In a run, replicas on living stores answer, and joint changes are over.

@@ -1,16 +1,18 @@
+import type { PdSchedulerName, SystemConfig } from '../../model/config.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { runs } from '../dump.ts';
 import type { Dump } from '../dump.ts';
+import { commonest } from '../lists.ts';
 import { holding } from '../questions/fact.ts';
 
-const SCHEDULERS = {
-  'balance-leader': 'balance-leader-scheduler',
-  'balance-region': 'balance-region-scheduler',
-  'hot-region': 'balance-hot-region-scheduler',
-};
+const SCHEDULERS = [
+  ['balance-leader', 'balance-leader-scheduler'],
+  ['balance-region', 'balance-region-scheduler'],
+  ['hot-region', 'balance-hot-region-scheduler'],
+] as const;
 /** From here on idle Regions hibernate, as real ones do: their heartbeats would be most of the work. */
 const HIBERNATE_FROM = 200;
 
@@ -18,7 +20,7 @@ const HIBERNATE_FROM = 200;
 export const UNTOUCHED_US = US_PER_S;
 
 /** The settings of the dump, with the fast clocks of stories. Joined Regions have sizes and counts that PD must not act on. */
-export function configOf(dump: Dump, isReduced: boolean) {
+export function configOf(dump: Dump, isReduced: boolean): SystemConfig {
   const { settings } = dump;
   const { pd, store, raft } = WATCHABLE_CONFIG;
   // Without sizes every Region would look empty.
@@ -30,8 +32,8 @@ export function configOf(dump: Dump, isReduced: boolean) {
     store: { ...store, regionSplitBytes: isReduced ? 0 : settings.splitMib * MIB },
     pd: {
       ...pd,
-      schedulers: holding([
-        ...Object.entries(SCHEDULERS).map(([ours, real]) => !isReduced && runs(real, dump) && ours),
+      schedulers: holding<PdSchedulerName>([
+        ...SCHEDULERS.map(([ours, real]) => !isReduced && runs(real, dump) && ours),
         dump.schedulers.includes('evict-slow-store-scheduler') && 'evict-slow-store',
         'rule-checker',
         !isReduced && settings.mergeMib > 0 && hasSizes && 'merge-checker',
@@ -45,6 +47,13 @@ export function configOf(dump: Dump, isReduced: boolean) {
         Math.max(US_PER_S, Math.round(settings.storeDownMs * US_PER_MS)),
       ),
       maxReplicas: settings.maxReplicas,
+      // A run has one limit for all stores.
+      storeLimitPerMinute: settings.usesStoreLimits
+        ? Math.max(
+            1,
+            limit(commonest(dump.tikv.map(({ id }) => dump.storeLimits.get(id)?.addPeer ?? 0)) ?? 0),
+          )
+        : limit(Infinity),
       maxMergeRegionBytes: settings.mergeMib * MIB,
       maxMergeRegionKeys: settings.mergeKeys,
       crossTableMerge: settings.crossTableMerge,

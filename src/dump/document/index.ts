@@ -2,8 +2,9 @@ import { US_PER_S } from '../../model/time.ts';
 import type { RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { hasMajority, isDead, isTiflash, replicasOf, silentOf, unplaced, zoneOf } from '../dump.ts';
+import { hasMajority, isDead, replicasOf, silentOf, unplaced, zoneOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
+import type { Plan } from '../plan/index.ts';
 import { holding } from '../questions/fact.ts';
 import type { Maybe, Outage } from '../questions/fact.ts';
 import { ascending, idsOf, sum } from '../lists.ts';
@@ -12,13 +13,17 @@ import type { Sentence, Words } from '../words/index.ts';
 import { beatsOf } from './beats.ts';
 import { numberedKeys, spelledKeys } from './boundaries.ts';
 import { configOf, UNTOUCHED_US } from './config.ts';
+import { placementOf } from './placement.ts';
 import { reduce } from './reduce.ts';
 import type { Group } from './reduce.ts';
+import { rehearsalOf } from './rehearsal.ts';
 
 export interface Wishes {
   /** Names of zones and keys stay. Addresses and changefeeds never enter a document. */
   readonly keepNames?: boolean;
   readonly outage?: Outage | undefined;
+  /** The run rehearses this plan, which was made from the same dump. */
+  readonly plan?: Plan | undefined;
   /** The language of the title and the captions. */
   readonly words?: Words;
 }
@@ -35,11 +40,13 @@ const WEIGHTS = 100_000;
 
 /** The cluster of a dump as a scenario: replicas and leaders stand where they are. */
 export function simulationOf(
-  dump: Dump,
-  { keepNames = false, outage, words = english }: Wishes = {},
+  pasted: Dump,
+  { keepNames = false, outage, plan, words = english }: Wishes = {},
 ): Simulation {
+  const dump = plan?.changed ?? pasted;
   const voting = ascending(dump.regions.flatMap(({ voters }) => voters));
-  const stores = ascending([...idsOf(dump.tikv), ...voting]);
+  const listed = [...dump.stores.values()].filter(({ state }) => state !== 'Tombstone');
+  const stores = ascending([...idsOf(listed), ...voting]);
   const why = whyNoSimulation(dump, voting, stores);
   if (why !== null) return { doc: null, why };
 
@@ -58,7 +65,21 @@ export function simulationOf(
   const kills = (at: number, ids: readonly number[]) =>
     here(ids).map((id) => ({ at, do: 'kill', process: `store-${id}` }));
   const dead = stores.filter((id) => isDead(id, dump));
-  const leaving = idsOf(dump.tikv.filter(({ state }) => state === 'Offline'));
+  // A plan counts replicas on stores that PD has removed as lost, and a rolling restart is rehearsed without any move.
+  const leaving =
+    plan === undefined
+      ? idsOf(listed.filter(({ state }) => state === 'Offline'))
+      : plan.restart === null
+        ? idsOf(plan.stores.filter(({ is }) => is === 'leaving'))
+        : [];
+  const hasOwnZones = zones.length === dump.zones.size && !zones.includes('');
+  const { labelsOf, ...placement } = placementOf(dump, groups, splitKeys, hasOwnZones ? azOf : null);
+  const config = configOf(dump, each > 1);
+  const {
+    notes: ofPlan = [],
+    commands: planned = [],
+    ...rehearsed
+  } = plan === undefined ? {} : rehearsalOf(plan, groups, config);
 
   const parsed = parseScenario({
     v: 1,
@@ -69,12 +90,14 @@ export function simulationOf(
       azs: zones.map((zone) => ({ id: azOf(zone), name: nameOf(zone) })),
       stores: stores.map((id) => ({
         az: azOf(zoneOf(id, dump)),
-        realId: id,
+        ...(Object.keys(labelsOf(id)).length > 0 ? { labels: labelsOf(id) } : {}),
+        ...(dump.stores.has(id) && !pasted.stores.has(id) ? {} : { realId: id }),
         ...(leaving.includes(id) ? { offline: true } : {}),
       })),
       splitKeys,
       regions: groups.map((group) => regionOf(group, here, dump)),
       replicas: Math.min(dump.settings.maxReplicas, stores.length),
+      ...placement,
       pd: {
         az: homes[0],
         otherAzs: Array.from({ length: members - 1 }, (_, i) => homes[(i + 1) % homes.length]),
@@ -82,29 +105,39 @@ export function simulationOf(
       etcd: null,
       clientAz: homes[0],
     },
-    config: configOf(dump, each > 1),
+    config,
     workload: [
       {
         kind: 'ranges',
         id: 'load',
         ranges: rangesOf(groups, splitKeys, dump),
-        endAtUs: UNTIL_US - 5 * US_PER_S,
+        endAtUs: plan === undefined ? UNTIL_US - 5 * US_PER_S : 0,
       },
     ],
     commands: [
       ...kills(0, dead),
+      ...planned,
       ...here(dump.evicted).map((store) => ({ at: 0.9 * UNTOUCHED_US, do: 'evictLeader', store })),
       ...(outage?.zone !== undefined && zones.length > 1
         ? [{ at: UNTOUCHED_US, do: 'killAz', az: azOf(outage.zone) }]
         : kills(UNTOUCHED_US, outage?.stores.filter((id) => !dead.includes(id)) ?? [])),
     ],
-    beats: beatsOf(dump, groups, each, words, outage),
+    beats: beatsOf(
+      dump,
+      groups,
+      each,
+      words,
+      outage,
+      'rehearsal' in rehearsed ? rehearsed.rehearsal : undefined,
+    ),
     untilUs: UNTIL_US,
     rate: 0.25,
+    ...rehearsed,
   });
   if (!parsed.ok) return { doc: null, why: ['run.invalid', parsed.error] };
   const named = zones.filter((zone) => zone !== '' && !keepNames);
   const notes = holding<Sentence>([
+    ...ofPlan,
     each > 1 && ['run.reduced', dump.regions.length, groups.length, alone, each],
     ['run.renumbered', stores.flatMap((id, i) => (id === i + 1 ? [] : `${id} → ${i + 1}`)).join(', ')],
     named.length > 0 && ['run.renamed', named.map((zone) => `${zone} → ${nameOf(zone)}`).join(', ')],
@@ -165,8 +198,8 @@ function rangesOf(groups: readonly Group[], splitKeys: readonly string[], dump: 
 /** What a simulation leaves out or has to assume. */
 function departures(dump: Dump, stores: readonly number[]): Maybe<Sentence> {
   const leftOut = [...dump.stores.values()].filter(({ id }) => !stores.includes(id));
-  const tiflash = leftOut.filter(isTiflash).length;
-  const removed = stores.filter((id) => !idsOf(dump.tikv).includes(id));
+
+  const removed = stores.filter((id) => (dump.stores.get(id)?.state ?? 'Tombstone') === 'Tombstone');
   const recovering = dump.regions.filter(
     (region) =>
       hasMajority({ ...region, down: [], outgoing: [] }, dump) &&
@@ -177,7 +210,7 @@ function departures(dump: Dump, stores: readonly number[]): Maybe<Sentence> {
   return [
     unplaced(dump),
     dump.zones.size > LIMITS.azs && ['run.one-zone', dump.zones.size, LIMITS.azs],
-    leftOut.length > 0 && ['run.left-out', tiflash, leftOut.length - tiflash],
+    leftOut.length > 0 && ['run.left-out', leftOut.length],
     removed.length > 0 && ['run.removed', removed],
     recovering.length > 0 && ['run.recovers', idsOf(recovering)],
     dump.regions.every(({ written, read }) => written + read === 0) && ['run.even-load'],

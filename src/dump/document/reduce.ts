@@ -56,13 +56,14 @@ function arranged(runs: readonly Group['members'][], all: readonly Region[]): Gr
   const meanWritten = sum(all, ({ written }) => written) / all.length || 1;
   const meanRead = sum(all, ({ read }) => read) / all.length || 1;
   /** What stores get when a Region's arrangement stands for so many Regions, with so much flow. */
-  const shares = ({ leader, voters }: Region, count: number, written: number, read: number) => {
+  const shares = ({ leader, voters, learners }: Region, count: number, written: number, read: number) => {
     const list: [string, number][] = [
       [`leads ${leader}`, count],
       [`writes ${leader}`, written / meanWritten],
       [`reads ${leader}`, read / meanRead],
     ];
     for (const a of voters) for (const b of voters) if (a <= b) list.push([`${a} ${b}`, count]);
+    for (const store of learners) list.push([`learns ${store}`, count]);
     return list;
   };
   const owed = new Map<string, number>();

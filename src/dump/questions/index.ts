@@ -42,7 +42,7 @@ const TOPICS = {
 const FACTS_MAX = 24;
 
 export interface Section {
-  readonly topic: keyof typeof TOPICS | 'missing';
+  readonly topic: keyof typeof TOPICS | 'missing' | 'plan';
   readonly facts: readonly Fact[];
 }
 

@@ -1,12 +1,14 @@
 import { captureWords } from './capture.ts';
 import { clusterWords } from './cluster.ts';
 import { placementWords } from './placement.ts';
+import { planWords } from './plan.ts';
 import { schedulingWords } from './scheduling.ts';
 import { textWords } from './texts.ts';
 
 /** Commands and settings stand in backquotes. A sentence named `all.…` speaks of all Regions, and needs all of them. */
 export const english = {
   ...textWords,
+  ...planWords,
   ...clusterWords,
   ...schedulingWords,
   ...captureWords,

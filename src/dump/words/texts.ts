@@ -79,8 +79,7 @@ export const textWords = {
   'run.renamed': (pairs: string) => `Zones get new names: ${pairs}.`,
   'run.one-zone': (count: number, max: number) =>
     `The map draws at most ${max} zones, not ${count}: all stores stand in one.`,
-  'run.left-out': (tiflash: number, tombstones: number) =>
-    `Left out: ${n(tiflash, 'TiFlash store')} and ${n(tombstones, 'tombstone')}.`,
+  'run.left-out': (tombstones: number) => `Left out: ${n(tombstones, 'tombstone')}.`,
   'run.dead': (ids: Ids) => `Dead from the start, as in the dump: ${stores(ids)}.`,
   'run.removed': (ids: Ids) =>
     `Voters are left on ${stores(ids)}, which PD has removed. They count in their majorities and never answer.`,
@@ -88,9 +87,9 @@ export const textWords = {
   'run.recovers': (ids: Ids) =>
     `${regions(ids)} will recover in the simulation: a dump does not say why a leader is missing, a replica lags or a change hangs.`,
   'run.reduced': (all: number, kept: number, alone: number, each: number) =>
-    `${n(all, 'Region')} become ${num(kept)}. Up to ${each} neighbours are joined, and stores keep their shares of leaders, replicas and load. PD neither balances nor merges them.${alone === 0 ? '' : ` Kept apart as endangered or busy: ${n(alone, 'Region')}.`}`,
+    `${n(all, 'Region')} become ${num(kept)}. Up to ${each} neighbours are joined, and stores keep their shares of leaders, replicas and load. PD does not merge them, and balances them only for a plan.${alone === 0 ? '' : ` Kept apart as endangered or busy: ${n(alone, 'Region')}.`}`,
   'run.keys-replaced': 'Keys are replaced by numbers. Their order and the borders of tables stay.',
   'run.even-load': 'The dump reports no flow: load falls evenly on the Regions.',
   'run.assumed':
-    'PD’s members are spread over the zones. Elections and heartbeats run ten times faster than in production.',
+    'PD’s members are spread over the zones. Elections and heartbeats run ten times faster than in production. Store limits and snapshots run at their real rates, unless a plan says otherwise.',
 };

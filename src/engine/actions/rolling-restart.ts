@@ -20,6 +20,8 @@ export interface RollingRestart {
   readonly left: readonly StoreId[];
   readonly phase: 'next' | 'evicting' | 'stopped';
   readonly since: SimTime;
+  /** How long each store is down; null: `AWAY_TICKS`. */
+  readonly downUs: number | null;
   readonly nextAt: SimTime;
 }
 
@@ -28,8 +30,12 @@ const PATIENCE = 10;
 /** A process is away for so many ticks of raft, seconds in production. */
 const AWAY_TICKS = 3;
 
-export function beginRolling(stores: readonly StoreId[], now: SimTime): RollingRestart {
-  return { left: stores, phase: 'next', since: now, nextAt: now };
+export function beginRolling(
+  stores: readonly StoreId[],
+  now: SimTime,
+  downUs: number | null,
+): RollingRestart {
+  return { downUs, left: stores, phase: 'next', since: now, nextAt: now };
 }
 
 /** Its next step; null when it is over. Call inside `world.external`. */
@@ -42,7 +48,7 @@ export function roll(rolling: RollingRestart, doc: ScenarioDoc, world: World): R
   const process = world.process(storeProcess(store));
   const later = { ...rolling, nextAt: now + tickUs };
   const onTo = (next: RollingRestart['phase'], inUs: number): RollingRestart => ({
-    ...{ left, phase: next, since: now, nextAt: now + inUs },
+    ...{ ...rolling, phase: next, since: now, nextAt: now + inUs },
   });
   if (phase === 'stopped' && process.health === 'down' && hasDisk(process) && !isGivenUp(process.id, world))
     world.restart(process.id);
@@ -59,7 +65,7 @@ export function roll(rolling: RollingRestart, doc: ScenarioDoc, world: World): R
         .some(({ leaderStore }) => leaderStore === store);
       if (leads && now - since < PATIENCE * doc.config.pd.operatorTimeoutUs) return later;
       if (process.health === 'up') world.kill(process.id);
-      return onTo('stopped', AWAY_TICKS * tickUs);
+      return onTo('stopped', rolling.downUs ?? AWAY_TICKS * tickUs);
     }
     case 'stopped':
       evictLeaders(store, false, world);

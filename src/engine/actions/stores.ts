@@ -60,8 +60,8 @@ export const STORE_HANDLERS = {
   },
   rollingRestart: {
     whyNot: (_, { world, standing }) => (standing.rolling === null ? whyNoPd(world) : ['no.rolling-twice']),
-    perform: (_, { world, standing }) => {
-      standing.rolling = beginRolling(storeIds(world), world.now);
+    perform: ({ downUs = null }, { world, standing }) => {
+      standing.rolling = beginRolling(storeIds(world), world.now, downUs);
     },
   },
   removeFailedStores: {

@@ -2,9 +2,10 @@ import type { Sketch } from '../../base/sketch.ts';
 import { describe } from '../../model/describe.ts';
 import type { Quantiles, Report } from '../../model/report.ts';
 import { caveatLines, caveatsWhile } from '../../model/verdict.ts';
-import { US_PER_MS } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import type { World } from '../../sim/world.ts';
+import { progressOf } from '../run/rehearsal.ts';
 import type { Analysis } from './analysis.ts';
 import type { Run } from '../run/run.ts';
 import { clients, unansweredIn } from '../servers/clients.ts';
@@ -69,6 +70,7 @@ export function reportOf(
     replication: replicationOf(doc, world, quantiles(totals.targetLag)),
     operations: progress.operations,
     recovery: losses.report(world.now, judges.holds('point-in-time')),
+    rehearsal: rehearsalOf(run),
     streaming: streams?.report(world, english) ?? null,
     drained: progress.drained,
     incidents: incidents.map(({ at, event }) => ({ atMs: at / US_PER_MS, words: describe(event) })),
@@ -77,6 +79,13 @@ export function reportOf(
       ...caveatLines({ damage, notJudged }),
     ],
   };
+}
+
+function rehearsalOf({ doc: { rehearsal: plan }, watch }: Run): Report['rehearsal'] {
+  const progress = progressOf(watch.rehearsal);
+  if (plan === undefined || progress === null) return null;
+  const { lastAt, ...figures } = progress;
+  return { ...figures, realS: (lastAt * plan.speedup) / US_PER_S, plan };
 }
 
 function lagsOf({ world, watch, conductor }: Run): Report['changefeeds'] {

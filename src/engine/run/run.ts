@@ -8,6 +8,7 @@ import { isRecovering } from '../recovery/index.ts';
 import { Conductor } from './conductor.ts';
 import type { Standing } from '../analysis/findings.ts';
 import { SAMPLE_US } from './rates.ts';
+import { judgeRehearsal } from './rehearsal.ts';
 import type { Watch } from './watch.ts';
 
 /** Judges what a run does; not part of its state. */
@@ -144,7 +145,13 @@ export class Run {
   }
 
   private sample(): void {
-    this.watch.sample(this.world);
+    const { watch, world, doc, conductor } = this;
+    watch.sample(world);
+    if (watch.rehearsal !== null) {
+      watch.rehearsal = judgeRehearsal(watch.rehearsal, world, doc, conductor.rolling !== null);
+      if (watch.rehearsal.state === 'done' && conductor.executed === doc.commands.length)
+        this.state = 'ended';
+    }
     this.nextSampleAt += SAMPLE_US;
     this.witness?.sample(this);
     this.onSampled?.();

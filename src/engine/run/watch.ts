@@ -12,6 +12,7 @@ import { pdLeader } from '../servers/pd.ts';
 import { Memory } from './memory.ts';
 import { Progress } from './progress.ts';
 import { Rates } from './rates.ts';
+import { followRehearsal, type Rehearsal, REHEARSAL_START } from './rehearsal.ts';
 
 /** µs; −1 while there is nothing to measure. */
 export interface Lags {
@@ -34,6 +35,8 @@ export class Watch {
   readonly beats: Beats;
   readonly rates: Rates;
   readonly memory: Memory;
+  /** Null in a document that rehearses no plan. */
+  rehearsal: Rehearsal | null;
   private readonly doc: ScenarioDoc;
   private readonly forPage: boolean;
   private readonly positions: Map<ChangefeedId, Position>;
@@ -54,6 +57,7 @@ export class Watch {
     this.beats = from?.beats.clone() ?? new Beats(doc.beats);
     this.rates = from?.rates.clone() ?? new Rates();
     this.memory = from?.memory.clone() ?? new Memory(doc, memoryBytes);
+    this.rehearsal = from?.rehearsal ?? (doc.rehearsal === undefined ? null : REHEARSAL_START);
     this.positions = new Map(from?.positions);
     this.sinks = new Map(from?.sinks ?? doc.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
     if (from !== null) this.sampled = from.sampled;
@@ -69,6 +73,7 @@ export class Watch {
     const { kind } = event;
     this.beats.observe(record);
     this.memory.observe(event);
+    if (this.rehearsal !== null) this.rehearsal = followRehearsal(this.rehearsal, record, this.doc);
     if (kind === 'changefeed.checkpoint')
       this.positions.set(event.changefeed, { checkpoint: event.checkpoint, resolved: event.resolved });
     if (kind === 'recovery.reversed') this.positions.clear();

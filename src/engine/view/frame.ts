@@ -1,3 +1,4 @@
+import { progressOf } from '../run/rehearsal.ts';
 import type { Position } from '../run/watch.ts';
 import { targetRows } from '../servers/targets.ts';
 import type {
@@ -70,6 +71,7 @@ export function frameOf(run: Run): Frame {
     alerts: standing?.alerts ?? [],
     alertGauges: standing?.alertGauges ?? [],
     recovery: standing?.recovery ?? null,
+    rehearsal: progressOf(watch.rehearsal),
     faults: conductor.faults,
     links: watch.rates.links().map((link) => ({
       ...link,

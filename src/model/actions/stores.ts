@@ -1,6 +1,6 @@
 import type { AzId, StoreId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam, optional, param } from './declaration.ts';
+import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** Stores that come and go, and what is done to them as a whole. */
 
@@ -51,7 +51,11 @@ export const STORE_ACTIONS = {
   }),
   rollingRestart: action({
     words: 'Restart every store, one after the other, each without leaders (tiup cluster reload).',
-    params: {},
+    params: {
+      downUs: optional(
+        rangeParam('duration', 1, 3_600_000_000, 'how long each is down; three Raft ticks when omitted'),
+      ),
+    },
     says: () => ['do.rolling-restart'],
     example: 'rollingRestart',
     source: `${TIUP}/reload.go`,

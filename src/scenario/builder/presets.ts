@@ -6,6 +6,7 @@ import { libraryDoc } from '../library/index.ts';
 import { story } from '../library/story.ts';
 import { GEOGRAPHIES } from './distances.ts';
 import { applyEdit, type Edit } from './edits.ts';
+import { changed } from './refusal.ts';
 
 export const PRESETS = ['empty', ...GEOGRAPHIES] as const;
 export type Preset = (typeof PRESETS)[number];
@@ -50,11 +51,13 @@ export function presetDoc(preset: Preset, title: string): ScenarioDoc {
 
 /**
  * A story of the library, ready to be edited: the same run under another name, without the captions, which an edit would make untrue.
- * It no longer ends when its load does, since an edit may take that away. Any other document stays as it is.
+ * It no longer ends when its load does, since an edit may take that away. Other documents keep theirs.
  */
 export function ownCopy(doc: ScenarioDoc, title: string): ScenarioDoc {
   const original = libraryDoc(doc.id);
-  if (original === null) return doc;
+  // After an edit, a rehearsal is no longer that of its plan.
+  if (original === null)
+    return doc.rehearsal === undefined ? doc : changed(doc, { rehearsal: undefined, beats: [] });
   const beats = doc.beats.filter(({ caption }) => !original.beats.some((beat) => beat.caption === caption));
   return {
     ...doc,

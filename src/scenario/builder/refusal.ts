@@ -7,6 +7,7 @@ export type Refusal =
   | 'too-few-zones'
   | 'too-few-stores'
   | 'no-voter-there'
+  | 'rules-decide'
   | 'last-pd'
   | 'last-capture'
   | 'needs-tables'

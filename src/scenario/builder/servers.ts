@@ -87,13 +87,17 @@ export function removeServer(doc: ScenarioDoc, kind: ServerKind, index: number):
 }
 
 export function setReplicas(doc: ScenarioDoc, replicas: number): Edited {
+  if (doc.cluster.placement?.rules !== undefined) return 'rules-decide';
   if (replicas < 1 || replicas > LIMITS.replicas) return 'limit';
   if (replicas > votingStores(doc.cluster.stores).length) return 'too-few-stores';
-  return withCluster(doc, { replicas, regions: undefined });
+  // An imported cluster has the number in PD's settings too.
+  const config = { ...doc.config, pd: { ...doc.config.pd, maxReplicas: 0 } };
+  return withCluster({ ...doc, config }, { replicas, regions: undefined });
 }
 
 /** Null: leaders may be anywhere. */
 export function setLeaderZone(doc: ScenarioDoc, az: AzId | null): Edited {
+  if (az !== null && doc.cluster.placement?.rules !== undefined) return 'rules-decide';
   if (az !== null && !votingStores(doc.cluster.stores).some((store) => store.az === az))
     return 'no-voter-there';
   return withCluster(doc, { leaderAz: az ?? undefined });

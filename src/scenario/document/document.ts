@@ -4,6 +4,7 @@ import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { Labels } from '../../model/placement/labels.ts';
 import type { Isolation, PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
 import type { Precautions } from '../../model/recovery.ts';
+import type { RehearsalSpec } from '../../model/rehearsal.ts';
 import type { TraceKind } from '../../model/trace.ts';
 import type { WorkloadSpec } from '../workloads/index.ts';
 import type { RawResolvedTs } from '../../model/settings/cdc.ts';
@@ -31,6 +32,8 @@ export interface ScenarioDoc {
   /** Repeats an operation on a rhythm while writes are in flight (case 3 of the matrix). */
   readonly churn: readonly ChurnSpec[];
   readonly beats: readonly Beat[];
+  /** The run rehearses a plan: it counts PD's moves, and ends when they are done. */
+  readonly rehearsal?: RehearsalSpec;
   /** µs; the run ends here at the latest. */
   readonly untilUs: number;
   /** End as soon as the workload finished and the changefeeds caught up. */

@@ -220,6 +220,7 @@ export const SCENARIO_SCHEMA = section({
   commands: v.optional(list(command, LIMITS.commands), () => []),
   churn: v.optional(list(churn, LIMITS.churn), () => []),
   beats: v.optional(list(beat, LIMITS.beats), () => []),
+  rehearsal: v.exactOptional(section({ speedup: count, replicas: amount, dropped: amount, leastS: amount })),
   untilUs: or(time(1), DEFAULT_RUN.untilUs),
   stopWhenDrained: or(flag, DEFAULT_RUN.stopWhenDrained),
   stopOnViolation: or(flag, DEFAULT_RUN.stopOnViolation),

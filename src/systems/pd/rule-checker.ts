@@ -89,12 +89,16 @@ function promote(row: RegionRow, { store, peer, pending }: Member): Advice {
 }
 
 /** A replica that no rule needs stays as long as one that is needed is missing, silent or behind. */
-function checkOrphans({ row, fit }: Check): Advice | null {
+function checkOrphans({ row, view, fit }: Check): Advice | null {
   const { fits, orphans } = fit;
   const last = orphans.at(-1);
   if (last === undefined) return null;
+  const dropLast = (): Advice =>
+    last.state === 'down' || view.mayChange('remove', last.store)
+      ? remove(row, last)
+      : ['rest.store-limit', row.region.id, last.store];
   const isWell = ({ state, pending }: Member): boolean => state === 'up' && !pending;
-  if (fits.every((own) => isRuleSatisfied(own) && own.replicas.every(isWell))) return remove(row, last);
+  if (fits.every((own) => isRuleSatisfied(own) && own.replicas.every(isWell))) return dropLast();
   // An operator that was cancelled half-way may have left the very learner that is needed.
   const silent = fits
     .flatMap(({ replicas }) => replicas)
@@ -109,7 +113,7 @@ function checkOrphans({ row, fit }: Check): Advice | null {
     ({ role, leaving, state }) => role === 'learner' && (leaving || state === 'down'),
   );
   if (useless !== undefined) return remove(row, useless);
-  return orphans.length > 1 ? remove(row, last) : ['rest.spare-replica', row.region.id, last.store];
+  return orphans.length > 1 ? dropLast() : ['rest.spare-replica', row.region.id, last.store];
 }
 
 /** A learner where a voter should be: a cancelled operator or an unsafe recovery left it. */

@@ -1,5 +1,6 @@
 import type { PdSchedulerName, SystemConfig } from '../../model/config.ts';
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import { isSatisfied } from '../../model/placement/fit.ts';
 import type { Region } from '../../model/region.ts';
 import { staysVoter } from '../../model/region.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -7,6 +8,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Context } from '../../sim/actor.ts';
+import { touchesLeaving } from './cluster-view.ts';
 import type { Known, PdDisk, PdWork, Schedule } from './disk.ts';
 import { GC_WORKER, GC_WORKER_TTL_US, GcWorker } from './gc-worker.ts';
 import type { GcTimer } from './gc-worker.ts';
@@ -227,6 +229,17 @@ export class PdService {
 
   operators(): readonly OperatorStatement[] {
     return this.scheduler.operators().map(({ says }) => says);
+  }
+
+  /** Whether a store is yet to be emptied, or the rule checker has a Region that does not meet its rules. */
+  hasWorkLeft(nowUs: number): boolean {
+    const { picture } = this.patrol;
+    const view = picture.view(this.around(nowUs), nowUs);
+    return view.regions.some(
+      (row) =>
+        touchesLeaving(view, row) ||
+        (picture.keepsReplicas && row.leaderStore !== 0 && !isSatisfied(view.fit(row))),
+    );
   }
 
   /** Why schedulers that are on do nothing now. */

@@ -134,6 +134,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
     replication: null,
     tables: null,
     alertGauges: [],
+    rehearsal: null,
     links: [
       {
         from: 'az-1',

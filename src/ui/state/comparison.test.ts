@@ -50,6 +50,7 @@ class FakeEngine implements SpareEngine {
       v: 1,
       unanswered: null,
       streaming: null,
+      rehearsal: null,
       changefeeds: [],
       warnings: [],
       damage: [],

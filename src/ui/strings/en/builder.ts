@@ -116,6 +116,7 @@ export const builder = {
       'too-few-stores':
         'Each replica of a Region needs its own store. Add a store, or choose fewer replicas.',
       'no-voter-there': 'That zone has no store that can lead.',
+      'rules-decide': 'This scenario has placement rules, which decide that.',
       'last-pd': 'A cluster needs at least one PD member. Add another one first.',
       'last-capture': 'A changefeed needs at least one capture. Add another one first.',
       'needs-tables': 'This works only with rows of tables. Choose the load “Bank transfers” first.',

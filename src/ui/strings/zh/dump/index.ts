@@ -2,8 +2,16 @@ import type { Words } from '../../../../dump/words/index.ts';
 import { captureZh } from './capture.ts';
 import { clusterZh } from './cluster.ts';
 import { placementZh } from './placement.ts';
+import { planZh } from './plan.ts';
 import { schedulingZh } from './scheduling.ts';
 import { textsZh } from './texts.ts';
 
 /** Chinese for the facts of a real cluster. It is fetched with their page. */
-export const dumpZh: Words = { ...textsZh, ...clusterZh, ...schedulingZh, ...captureZh, ...placementZh };
+export const dumpZh: Words = {
+  ...textsZh,
+  ...planZh,
+  ...clusterZh,
+  ...schedulingZh,
+  ...captureZh,
+  ...placementZh,
+};

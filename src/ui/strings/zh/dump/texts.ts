@@ -68,16 +68,16 @@ export const textsZh: typeof textWords = {
     `${pairs === '' ? '' : `store 重新编号：${pairs}。`}Region 按键序从 1 编号。检查器会显示真实 id。`,
   'run.renamed': (pairs) => `可用区改名：${pairs}。`,
   'run.one-zone': (count, max) => `地图最多画 ${max} 个可用区，而不是 ${count} 个：所有 store 放在同一个里。`,
-  'run.left-out': (tiflash, tombstones) =>
-    `未包含：${tiflash} 个 TiFlash store 和 ${tombstones} 个 Tombstone。`,
+  'run.left-out': (tombstones) => `未包含：${tombstones} 个 Tombstone。`,
   'run.dead': (ids) => `与导出数据一致，一开始即宕机：store ${some(ids)}。`,
   'run.removed': (ids) => `PD 已移除的 store ${some(ids)} 上仍留有 voter。它们计入多数派，但永不应答。`,
   'run.offline': (ids) => `PD 继续清空 store ${some(ids)}。`,
   'run.recovers': (ids) =>
     `${regions(ids)} 在模拟中会自行恢复：导出数据不说明为何缺少 leader、副本落后或变更卡住。`,
   'run.reduced': (all, kept, alone, each) =>
-    `${num(all)} 个 Region 缩减为 ${num(kept)} 个。${alone === 0 ? '' : `最危险或最繁忙的 ${alone} 个保持独立，其余`}每至多 ${each} 个相邻者合为一个，各 store 的 leader、副本与负载份额保持不变。PD 不再均衡或合并它们。`,
+    `${num(all)} 个 Region 缩减为 ${num(kept)} 个。${alone === 0 ? '' : `最危险或最繁忙的 ${alone} 个保持独立，其余`}每至多 ${each} 个相邻者合为一个，各 store 的 leader、副本与负载份额保持不变。PD 不再合并它们，只在演练计划时做均衡。`,
   'run.keys-replaced': '键被替换为编号，顺序与表的边界保持不变。',
   'run.even-load': '导出数据没有流量：负载均匀落在各 Region 上。',
-  'run.assumed': 'PD 成员分散在各可用区。选举与心跳比生产环境快十倍。',
+  'run.assumed':
+    'PD 成员分散在各可用区。选举与心跳比生产环境快十倍。除非计划另有说明，store limit 和 snapshot 按实际速率运行。',
 };

@@ -100,6 +100,7 @@ export const builder: Said<typeof english> = {
       'too-few-zones': '可用区数量不够。请先添加可用区。',
       'too-few-stores': 'Region 的每个副本都需要单独的 store。请添加 store，或减少副本数。',
       'no-voter-there': '该可用区没有能担任 leader 的 store。',
+      'rules-decide': '此场景带有 placement rules，这一项由规则决定。',
       'last-pd': '集群至少需要一个 PD 成员。请先添加另一个。',
       'last-capture': 'changefeed 至少需要一个 capture。请先添加另一个。',
       'needs-tables': '这只适用于表中的行。请先选择“银行转账”负载。',

@@ -1,0 +1,113 @@
+import { AssertionError, must } from '../base/assert.ts';
+import { simulationOf } from '../dump/document/index.ts';
+import { dumpOf } from '../dump/dump.ts';
+import { sum } from '../dump/lists.ts';
+import { planOf } from '../dump/plan/index.ts';
+import { randomChange } from '../dump/plan/random.ts';
+import { readText } from '../dump/read/text.ts';
+import { createEngine } from '../engine/index.ts';
+import type { Frame } from '../model/frame.ts';
+import { US_PER_S } from '../model/time.ts';
+import type { Io } from './io.ts';
+import type { BenchFigure } from './parts.ts';
+
+const SIZES = [10, 20, 50, 100, 200, 400, 1_000];
+/** Each size meets each kind of change once. */
+const CLUSTERS = 63;
+
+export interface Agreement {
+  readonly change: string;
+  readonly state: string;
+  /** Replicas that are copied or removed. `range`: the plan's own, where PD's dice decide. */
+  readonly planned: number;
+  readonly range: readonly [number, number];
+  readonly rehearsed: number;
+  readonly leastS: number;
+  readonly tookS: number;
+  /** The most Regions at any moment that a zone's loss would stop, beyond those that the plan names. */
+  readonly unforeseen: number;
+}
+
+/** Plans a random change to a random cluster, and runs its rehearsal. */
+export function agreementOf(regions: number, seed: number): Agreement {
+  const { text, plan: change } = randomChange(regions, seed);
+  const dump = dumpOf([readText('random', text)]);
+  const plan = planOf(dump, change);
+  if (!plan.ok) throw new AssertionError(`${change}: ${plan.error.join(' ')}`);
+  const { replicas, dropped, range, least, zones, changed } = plan.value;
+  const { doc } = simulationOf(dump, { plan: plan.value });
+  const engine = createEngine(must(doc, 'a rehearsal'), { history: false });
+  if (!engine.ok) throw new AssertionError(engine.error);
+  const names = [...changed.zones.keys()];
+  let unforeseen = 0;
+  for (
+    let at = US_PER_S;
+    !engine.value.ended && engine.value.frame().rehearsal?.state !== 'stalled';
+    at += US_PER_S
+  ) {
+    engine.value.advance(at);
+    const frame = engine.value.frame();
+    const beyond = zones.map(
+      ({ zone, meanwhile }) => crowdedIn(frame, `az-${names.indexOf(zone) + 1}`) - meanwhile,
+    );
+    unforeseen = Math.max(unforeseen, ...beyond);
+  }
+  const { state, moved, dropped: removed, realS } = must(engine.value.report().rehearsal, 'its figures');
+  return {
+    ...{ change, state, unforeseen, leastS: least.ms / 1_000, tookS: realS },
+    ...{
+      planned: replicas + dropped,
+      range: [range[0] + dropped, range[1] + dropped],
+      rehearsed: moved + removed,
+    },
+  };
+}
+
+/** Regions whose leaders count half of their voters or more in this zone. A joint change counts as finished. */
+function crowdedIn({ regions, peers, stores }: Frame, az: string): number {
+  const inZone = new Set(stores.filter((store) => store.az === az).map(({ id }) => id));
+  const voting = new Set(
+    peers
+      .filter(({ member }) => member === 'voter' || member === 'incoming')
+      .map(({ region, store }) => `${region} ${store}`),
+  );
+  return sum(regions, ({ id, stores: held }) => {
+    const voters = held.filter((store) => voting.has(`${id} ${store}`));
+    return Number(
+      voters.length >= 3 && 2 * voters.filter((store) => inZone.has(store)).length >= voters.length,
+    );
+  });
+}
+
+export function isWithinATenth({ planned, rehearsed }: Agreement): boolean {
+  return Math.abs(planned - rehearsed) <= planned / 10;
+}
+
+export function isInRange({ range, rehearsed }: Agreement): boolean {
+  return rehearsed >= range[0] && rehearsed <= range[1];
+}
+
+/** Plans against their rehearsals. Each cluster is one line on stderr. */
+export function benchPlans(io: Io): readonly BenchFigure[] {
+  const all = Array.from({ length: CLUSTERS }, (_, seed) => {
+    const regions = SIZES[seed % SIZES.length] ?? 0;
+    const found = agreementOf(regions, seed);
+    const { change, state, planned, range, rehearsed, leastS, tookS, unforeseen } = found;
+    io.err(
+      `${regions} Regions, ${change}: ${state}, ${rehearsed} of ${planned} (${range.join(' to ')}) in ${tookS.toFixed(0)} s of at least ${leastS.toFixed(0)} s, ${unforeseen} less isolated\n`,
+    );
+    return found;
+  });
+  const count = (name: string, holds: (each: Agreement) => boolean): BenchFigure => ({
+    name: `plans: ${name}, of ${CLUSTERS}`,
+    value: all.filter(holds).length,
+    unit: '',
+  });
+  return [
+    count('rehearsals that finish', ({ state }) => state === 'done'),
+    count('the same moves within a tenth', isWithinATenth),
+    count('within a tenth, or in the plan’s range', (each) => isWithinATenth(each) || isInRange(each)),
+    count('quicker than the least time', ({ leastS, tookS }) => tookS < leastS),
+    count('less isolated than planned', ({ unforeseen }) => unforeseen > 0),
+  ];
+}

@@ -1,0 +1,112 @@
+import type { Labels } from '../../model/placement/labels.ts';
+import type { PlacementRule } from '../../model/placement/rules.ts';
+import type { PlacementSpec } from '../../scenario/document/document.ts';
+import type { Dump } from '../dump.ts';
+import { unique } from '../lists.ts';
+import { simulatedRules } from '../simulated-rules.ts';
+import type { Group } from './reduce.ts';
+
+/** Names of labels that tell nothing about their owner. */
+const COMMON_LABELS = ['region', 'dc', 'rack', 'host', 'disk', 'engine', 'exclusive'];
+
+interface Placement {
+  /** Absent where PD's default rule over zones says it all. */
+  readonly placement?: PlacementSpec;
+  /** Those that the rules ask about. */
+  labelsOf(store: number): Labels;
+}
+
+/**
+ * The rules in force, over the boundaries of the document. Each is written once for every run of Regions that it applies to, so groups
+ * and overrides are resolved. Names and values of labels are replaced by numbers. `azOf` is null where the document's zones are not those of the label.
+ */
+export function placementOf(
+  dump: Dump,
+  groups: readonly Group[],
+  splitKeys: readonly string[],
+  azOf: ((zone: string) => string) | null,
+): Placement {
+  const rulesOf = simulatedRules(dump);
+  const runs: { readonly rule: PlacementRule; readonly index: number; readonly from: number; to: number }[] =
+    [];
+  let open: typeof runs = [];
+  for (const [at, { like }] of groups.entries()) {
+    open = rulesOf(like).map((rule, index) => {
+      const run = open[index]?.rule === rule ? open[index] : undefined;
+      if (run !== undefined) return Object.assign(run, { to: at });
+      const begun = { rule, index, from: at, to: at };
+      runs.push(begun);
+      return begun;
+    });
+  }
+
+  const asked = runs.flatMap(({ rule }) => [
+    ...(rule.locationLabels ?? []),
+    ...(rule.constraints ?? []).map(({ key }) => key),
+  ]);
+  const exclusive = [...dump.stores.values()].flatMap(({ labels }) =>
+    [...labels.keys()].filter((key) => /^(?:engine|exclusive|\$.*)$/.test(key)),
+  );
+  const keys = unique([...asked.map((key) => key.toLowerCase()), ...exclusive]);
+  const isZone = (key: string): boolean => azOf !== null && key === dump.zoneLabel;
+  const keyOf = (given: string): string => {
+    const key = given.toLowerCase();
+    if (isZone(key)) return 'zone';
+    return COMMON_LABELS.includes(key)
+      ? key
+      : `${key.startsWith('$') ? '$' : ''}label-${keys.indexOf(key) + 1}`;
+  };
+  const numbers = new Map<string, number>();
+  const valueOf = (key: string, given: string): string => {
+    const value = given.toLowerCase();
+    if (key === 'engine' && /^(?:tiflash|tiflash_compute|tikv)$/.test(value)) return value;
+    const zone = isZone(key.toLowerCase())
+      ? [...dump.zones.keys()].find((name) => name.toLowerCase() === value)
+      : undefined;
+    if (zone !== undefined && azOf !== null) return azOf(zone);
+    numbers.set(value, numbers.get(value) ?? numbers.size + 1);
+    return `v${numbers.get(value)}`;
+  };
+  const labelsOf = (id: number): Labels => {
+    const labels = [...(dump.stores.get(id)?.labels ?? [])].filter(
+      ([key, value]) => keys.includes(key) && !isZone(key) && value !== '',
+    );
+    return Object.fromEntries(labels.map(([key, value]) => [keyOf(key), valueOf(key, value)]));
+  };
+
+  const rules = runs.map(({ rule, index, from, to }, i): PlacementRule => {
+    const { role, count, constraints = [], locationLabels = [], isolationLevel = '' } = rule;
+    const isDefault = i === 0 && role === 'voter' && from === 0 && to === groups.length - 1;
+    return {
+      ...{ id: isDefault ? 'default' : `rule-${i + 1}`, index, role, count },
+      ...(from === 0 ? {} : { startKey: splitKeys[from - 1] ?? '' }),
+      ...(to === groups.length - 1 ? {} : { endKey: splitKeys[to] ?? '' }),
+      ...(constraints.length === 0
+        ? {}
+        : {
+            constraints: constraints.map(({ key, op, values = [] }) => ({
+              key: keyOf(key),
+              op,
+              values: values.map((value) => valueOf(key, value)),
+            })),
+          }),
+      locationLabels: locationLabels.map(keyOf),
+      ...(locationLabels.includes(isolationLevel) ? { isolationLevel: keyOf(isolationLevel) } : {}),
+    };
+  });
+  const [only, other] = rules;
+  const isPlain =
+    only?.id === 'default' &&
+    other === undefined &&
+    only.constraints === undefined &&
+    only.count === dump.settings.maxReplicas;
+  if (!isPlain) return { placement: { rules }, labelsOf };
+  const { locationLabels = [], isolationLevel } = only;
+  // In a single zone, isolation by zones is none.
+  const isByZone = locationLabels.join() === 'zone' || (locationLabels.length === 0 && dump.zones.size === 1);
+  if (isByZone && isolationLevel === undefined) return { labelsOf };
+  return {
+    placement: { locationLabels, ...(isolationLevel === undefined ? {} : { isolationLevel }) },
+    labelsOf,
+  };
+}

@@ -1,0 +1,111 @@
+import type { SystemConfig } from '../../model/config.ts';
+import { PD_SCHEDULERS } from '../../model/settings/pd.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import { sum, unique } from '../lists.ts';
+import type { Plan } from '../plan/index.ts';
+import { costOf } from '../plan/layout.ts';
+import { holding } from '../questions/fact.ts';
+import { SECOND } from '../time.ts';
+import type { Sentence } from '../words/index.ts';
+import { UNTOUCHED_US } from './config.ts';
+import type { Group } from './reduce.ts';
+
+/** A rehearsal is sped up until it takes about this long. */
+const AIM_S = 15;
+/** Balancing begins one move a round. A rehearsal leaves it two rounds for each, so that the limits decide and not the rounds. */
+const ROUND_MS = 50;
+const ROUNDS_PER_MOVE = 2;
+/** A restart is sped up as elections and heartbeats are, unless it would then take more than half of a run. */
+const RESTART_SPEEDUP = 10;
+const RESTART_AIM_S = 1_800;
+/** How many seconds one second may stand for: figures that an operator converts at a glance. */
+const SPEEDUPS = [
+  1, 2, 3, 5, 10, 15, 20, 30, 60, 120, 180, 300, 600, 900, 1_200, 1_800, 3_600, 7_200, 14_400, 43_200, 86_400,
+];
+
+type Parts = Pick<ScenarioDoc, 'config' | 'commands' | 'untilUs' | 'rate'> & {
+  readonly rehearsal: NonNullable<ScenarioDoc['rehearsal']>;
+  readonly notes: readonly Sentence[];
+};
+
+/**
+ * What makes the scenario of a changed cluster a rehearsal of its plan. Store limits and the rates of snapshots, disks and links are all
+ * `speedup` times higher, so whatever decides in the real cluster decides here too.
+ */
+export function rehearsalOf(
+  plan: Plan,
+  groups: readonly Group[],
+  { pd, store, net, disk, ...others }: SystemConfig,
+): Parts {
+  const { changed, change, least, isBalanced } = plan;
+  const leastS = least.ms / SECOND;
+  const moves = ((plan.replicas + plan.dropped) * groups.length) / changed.regions.length;
+  const aimS = Math.max(AIM_S, isBalanced ? (moves * ROUNDS_PER_MOVE * ROUND_MS) / SECOND : 0);
+  const speedup =
+    change.restartMs === null
+      ? (SPEEDUPS.findLast((each) => each <= leastS / aimS) ?? 1)
+      : (SPEEDUPS.find((each) => each >= Math.max(RESTART_SPEEDUP, leastS / RESTART_AIM_S)) ?? 1);
+  const faster = (rate: number): number => Math.min(Number.MAX_SAFE_INTEGER, rate * speedup);
+
+  const limits = unique(
+    plan.stores.flatMap(({ id, is, gets, before, after }) => {
+      const own = changed.storeLimits.get(id);
+      const gives = is !== 'leaving' && before.replicas + gets > after.replicas;
+      return own === undefined ? [] : holding([gets > 0 && own.addPeer, gives && own.removePeer]);
+    }),
+  );
+  // A joined Region uses the limit once for all its members.
+  const share =
+    sum(groups, ({ members }) => costOf(sum(members, ({ mib }) => mib))) /
+      sum(changed.regions, ({ mib }) => costOf(mib)) || 1;
+  const perMinute = changed.settings.usesStoreLimits ? Math.min(...limits) * speedup * share : Infinity;
+  const downUs = change.restartMs === null ? null : Math.ceil((change.restartMs * US_PER_MS) / speedup);
+  const kept =
+    downUs === null
+      ? ['balance-leader', 'rule-checker', 'joint-state-checker']
+      : ['balance-leader', 'joint-state-checker'];
+
+  // PD's first round comes after a second, as much as a store limit saves up. No run is therefore quicker than its plan.
+  const at = 0.9 * UNTOUCHED_US;
+  const commands = holding<ScenarioCommand>([
+    {
+      at,
+      do: 'pdConfig',
+      name: 'patrol-region-interval',
+      value: `${isBalanced || downUs !== null ? ROUND_MS : 2 * ROUND_MS}ms`,
+    },
+    downUs !== null && { at: UNTOUCHED_US, do: 'rollingRestart', downUs },
+  ]);
+  return {
+    config: {
+      ...others,
+      pd: {
+        ...pd,
+        schedulers: PD_SCHEDULERS.filter((name) =>
+          name === 'balance-region' ? isBalanced : kept.includes(name) && pd.schedulers.includes(name),
+        ),
+        storeLimitPerMinute: Math.max(1, Math.floor(Math.min(1_000_000, perMinute))),
+        maxStoreDownUs: Math.max(2 * pd.storeDisconnectedUs, Math.round(pd.maxStoreDownUs / speedup)),
+      },
+      store: { ...store, regionSplitBytes: 0, snapshotBytesPerS: faster(store.snapshotBytesPerS) },
+      net: { ...net, bandwidthBytesPerS: faster(net.bandwidthBytesPerS) },
+      disk: { ...disk, bytesPerS: faster(disk.bytesPerS) },
+    },
+    commands,
+    untilUs: Math.min(
+      LIMITS.untilUs,
+      Math.ceil(60 + (6 * leastS) / speedup + moves / 2 + (downUs === null ? 0 : groups.length / 5)) *
+        US_PER_S,
+    ),
+    rate: 1,
+    rehearsal: { speedup, replicas: plan.replicas, dropped: plan.dropped, leastS: Math.floor(leastS) },
+    notes: holding<Sentence>([
+      ['run.clock', speedup],
+      ['run.only-plan'],
+      limits.length > 1 && ['run.one-limit', Math.min(...limits)],
+      plan.obstacle?.[0] === 'plan.full' && ['run.cannot-finish'],
+    ]),
+  };
+}

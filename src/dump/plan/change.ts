@@ -1,0 +1,162 @@
+import { fail, ok, type Result } from '../../base/result.ts';
+import { LABEL_TEXT } from '../../model/placement/labels.ts';
+import { parseDuration, US_PER_MS } from '../../model/time.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import type { Dump } from '../dump.ts';
+import { ascending, commonest, idsOf } from '../lists.ts';
+import type { Sentence } from '../words/index.ts';
+
+/** What an operator plans to do, all at once. */
+export interface Change {
+  readonly remove: readonly number[];
+  readonly add: readonly NewStore[];
+  /** `max-replicas`; null: as it is. */
+  readonly replicas: number | null;
+  /** `store limit all`, per minute; null: as it is. */
+  readonly limit: number | null;
+  /** For how long each store is down in a rolling restart; null without one. */
+  readonly restartMs: number | null;
+}
+
+export interface NewStore {
+  /** Names in lower case. */
+  readonly labels: ReadonlyMap<string, string>;
+  /** Null: that of most stores. */
+  readonly capacityMib: number | null;
+}
+
+/** Assumed: a dump does not tell how long a TiKV takes to start. */
+export const RESTART_MS = 30_000;
+const NEW_STORES_MAX = 1_000;
+const NO_CHANGE: Change = { remove: [], add: [], replicas: null, limit: null, restartMs: null };
+const MIB_OF: Readonly<Record<string, number>> = { g: 1_024, t: 1_048_576 };
+
+type Step = (words: readonly string[], before: Change, dump: Dump) => Result<Change, Sentence>;
+
+/** With the names that pd-ctl, tiup and Raftide's own actions have for the same thing. */
+const VERBS: readonly (readonly [RegExp, Step])[] = [
+  [/^(?:remove|delete|deletestore|scale-in|take[ -]out)\b/, removal],
+  [/^(?:add|addstore|scale-out)\b/, addition],
+  [/^(?:set )?(?:max-)?replicas\b/, replicas],
+  [/^(?:set )?(?:store[ -])?limit\b/, limit],
+  [/^(?:rolling[ -]?)?(?:restart|reload)\b/, restart],
+];
+const FILLERS = /^(?:stores?|nodes?|a|an|the|new|and|in|to|of|all|each|for|turn|down|--node|-n)$/i;
+const NEXT_STEP =
+  /\s*(?:[;\n]|(?:,|\band\b|\bthen\b)\s*(?=(?:remove|delete|add|set|max-replicas|replicas|limit|rolling|restart)\b))\s*/i;
+
+/** Reads `remove 1 4; add 2 zone=east; replicas 5; limit 60`, or `restart 45s`. */
+export function parseChange(text: string, dump: Dump): Result<Change, Sentence> {
+  let change = NO_CHANGE;
+  const steps = text.replaceAll('\u00a0', ' ').trim().split(NEXT_STEP).filter(Boolean);
+  if (steps.length === 0) return fail(['plan.no-step', '']);
+  for (const step of steps) {
+    const lower = step.toLowerCase().replaceAll(/\s+/g, ' ');
+    const [verb, read] = VERBS.find(([pattern]) => pattern.test(lower)) ?? [];
+    if (verb === undefined || read === undefined) return fail(['plan.no-step', step.slice(0, 60)]);
+    const rest = step.replaceAll(/\s+/g, ' ').slice(verb.exec(lower)?.[0].length);
+    // "zone east" is `zone=east`. It is joined first, since a zone may be called "a".
+    const words = rest
+      .replaceAll(/\b(?:zone|az)(?: |=)(?=\S)/gi, 'zone=')
+      .split(/[\s,]+/)
+      .map((word) => word.replace(/^(?:stores?)?=/i, ''));
+    const next = read(
+      words.filter((word) => word !== '' && !FILLERS.test(word)),
+      change,
+      dump,
+    );
+    if (!next.ok) return next;
+    change = next.value;
+  }
+  return change.restartMs !== null && steps.length > 1 ? fail(['plan.restart-alone']) : ok(change);
+}
+
+/** Stores by id, address or machine, or all that have a label. */
+function removal(words: readonly string[], before: Change, dump: Dump): Result<Change, Sentence> {
+  const stores = [...dump.stores.values()].filter(({ state }) => state !== 'Tombstone');
+  const remove = [...before.remove];
+  if (words.length === 0) return fail(['plan.no-store', '', idsOf(stores)]);
+  for (const word of words) {
+    const [key, value] = labelIn(word, dump);
+    const found = stores.filter(({ id, address, labels }) =>
+      value === undefined
+        ? [String(id), address, address.replace(/:\d+$/, '')].includes(word)
+        : labels.get(key)?.toLowerCase() === value.toLowerCase(),
+    );
+    if (found.length === 0) return fail(['plan.no-store', word.slice(0, 60), idsOf(stores)]);
+    remove.push(...idsOf(found));
+  }
+  return ok({ ...before, remove: ascending(remove) });
+}
+
+/** Without a number: one store, or for a new zone as many as most zones have. Without a zone they are dealt to the smallest zones. */
+function addition(words: readonly string[], before: Change, dump: Dump): Result<Change, Sentence> {
+  const { zoneLabel, zones } = dump;
+  const known = [...zones.keys()].filter(Boolean);
+  const labels = new Map<string, string>();
+  let count: number | null = null;
+  let capacityMib: number | null = null;
+  for (const word of words) {
+    const [key, value] = labelIn(known.includes(word) ? `zone=${word}` : word, dump);
+    const [, amount, unit = ''] = /^capacity=(\d{1,6}(?:\.\d+)?)([gt])i?b?$/i.exec(word) ?? [];
+    if (/^\d{1,4}$/.test(word) && count === null) count = Number(word);
+    else if (Number(amount) > 0) capacityMib = Number(amount) * (MIB_OF[unit.toLowerCase()] ?? 1);
+    else if (value === undefined || key === 'capacity' || !LABEL_TEXT.test(key) || !LABEL_TEXT.test(value))
+      return fail(['plan.bad-addition', word.slice(0, 60)]);
+    else if (key === 'zone' && zoneLabel === null) return fail(['plan.no-zones']);
+    else labels.set(key, value);
+  }
+  const zone = labels.get(zoneLabel ?? '');
+  const same = known.find((name) => name.toLowerCase() === zone?.toLowerCase());
+  if (same !== undefined) labels.set(zoneLabel ?? '', same);
+  count ??=
+    zone === undefined || same !== undefined
+      ? 1
+      : (commonest([...zones.values()].map(({ length }) => length)) ?? 1);
+  if (count < 1 || before.add.length + count > NEW_STORES_MAX)
+    return fail(['plan.bad-number', 'add', 1, NEW_STORES_MAX, String(count)]);
+  const add = [...before.add];
+  const sizeOf = (name: string): number =>
+    (zones.get(name) ?? []).filter(({ id, state }) => state === 'Up' && !before.remove.includes(id)).length +
+    add.filter((store) => store.labels.get(zoneLabel ?? '') === name).length;
+  for (let i = 0; i < count; i++) {
+    const [smallest] = known.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+    const isDealt = zone === undefined && zoneLabel !== null && smallest !== undefined;
+    add.push({ labels: isDealt ? new Map([...labels, [zoneLabel, smallest]]) : labels, capacityMib });
+  }
+  return ok({ ...before, add });
+}
+
+function replicas(words: readonly string[], before: Change): Result<Change, Sentence> {
+  // "replicas 3 to 5" means the last.
+  const count = wholeIn(words.length === 2 ? words.slice(1) : words, 'replicas', LIMITS.replicas);
+  return count.ok ? ok({ ...before, replicas: count.value }) : count;
+}
+
+function limit(words: readonly string[], before: Change): Result<Change, Sentence> {
+  const count = wholeIn(words, 'limit', 100_000);
+  return count.ok ? ok({ ...before, limit: count.value }) : count;
+}
+
+function restart(words: readonly string[], before: Change): Result<Change, Sentence> {
+  if (words.length === 0) return ok({ ...before, restartMs: RESTART_MS });
+  // A bare number could be a store.
+  const text = words.join(' ');
+  const us = /[a-z]$/.test(text) ? parseDuration(text) : null;
+  return us === null || us < 1_000 * US_PER_MS || us > LIMITS.untilUs
+    ? fail(['plan.bad-restart', text.slice(0, 60)])
+    : ok({ ...before, restartMs: Math.round(us / US_PER_MS) });
+}
+
+function wholeIn(words: readonly string[], verb: string, max: number): Result<number, Sentence> {
+  const text = words.join(' ');
+  return /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= max
+    ? ok(Number(text))
+    : fail(['plan.bad-number', verb, 1, max, text.slice(0, 60)]);
+}
+
+/** `zone` stands for the label that names zones in this cluster. */
+function labelIn(word: string, { zoneLabel }: Dump): readonly [key: string, value: string | undefined] {
+  const [key = '', value] = word.split('=');
+  return [key.toLowerCase() === 'zone' ? (zoneLabel ?? 'zone') : key.toLowerCase(), value];
+}

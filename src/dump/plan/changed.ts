@@ -1,0 +1,76 @@
+import { buildRuleList, isDefaultRule } from '../../model/placement/rules.ts';
+import { MIB } from '../../model/settings/setting.ts';
+import { type Dump, isTiflash, zonesBy } from '../dump.ts';
+import { commonest, highest, sum, unique } from '../lists.ts';
+import { storeLimitsOf } from '../placement.ts';
+import type { Store } from '../read/reading.ts';
+import type { Change, NewStore } from './change.ts';
+
+/** The dump that PD would give right after the operator's commands, before it has moved anything. Every Region in it has a size. */
+export function changedDump(dump: Dump, change: Change): Dump {
+  const lastId = highest([...dump.stores.keys()], Number) ?? 0;
+  const added = change.add.map((store, i) => newStore(store, lastId + i + 1, i + 1, dump));
+  const stores = [...dump.stores.values(), ...added].map((store): Store => {
+    // PD replaces the replicas of a store that is Down, and sends it no others. One that is only Disconnected is taken to come back.
+    if (change.remove.includes(store.id) || store.state === 'Down')
+      return { ...store, state: 'Offline', silentMs: store.state === 'Down' ? Infinity : store.silentMs };
+    return store.state === 'Disconnected' ? { ...store, state: 'Up' } : store;
+  });
+  const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
+  const maxReplicas = change.replicas ?? dump.settings.maxReplicas;
+  const rules = dump.rules.map((rule) =>
+    change.replicas !== null && isDefaultRule(rule) ? { ...rule, count: maxReplicas } : rule,
+  );
+  const limits = storeLimitsOf(
+    dump.readings,
+    stores.map((store) => ({ id: store.id, isTiflash: isTiflash(store) })),
+    dump.config,
+  );
+  // `store limit all` also sets the limit of stores that join later.
+  const usual = commonest(dump.tikv.map(({ id }) => dump.storeLimits.get(id)?.addPeer));
+  const limitOf = (id: number) => change.limit ?? (id > lastId ? usual : undefined);
+  const mib = usualMib(dump);
+  return {
+    ...dump,
+    stores: new Map(stores.map((store) => [store.id, store])),
+    tikv,
+    zones: zonesBy(dump.zoneLabel ?? '', tikv),
+    regions: dump.regions.map((region) => (region.mib > 0 ? region : { ...region, mib })),
+    settings: { ...dump.settings, maxReplicas },
+    rules,
+    ruleList: buildRuleList(rules, dump.ruleGroups),
+    storeLimits: new Map(
+      [...limits].map(([id, own]) => [
+        id,
+        { ...own, addPeer: limitOf(id) ?? own.addPeer, removePeer: limitOf(id) ?? own.removePeer },
+      ]),
+    ),
+  };
+}
+
+/** For a Region whose size the texts lack: the average of the others, or of the stores' replicas, or the size at which Regions split. */
+export function usualMib({ regions, tikv, settings }: Dump): number {
+  const sized = regions.filter(({ mib }) => mib > 0);
+  const ofStores = sum(tikv, ({ replicaMib }) => replicaMib) / sum(tikv, ({ replicas }) => replicas);
+  return Math.round(sum(sized, ({ mib }) => mib) / sized.length || ofStores) || settings.splitMib;
+}
+
+/** Above its zone it stands where the zone's other stores do. Below, it has a rack and a machine of its own. */
+function newStore({ labels: given, capacityMib }: NewStore, id: number, number: number, dump: Dump): Store {
+  const { zoneLabel, zones, tikv } = dump;
+  const levels = unique(dump.rules.flatMap(({ locationLabels = [] }) => locationLabels));
+  const [neighbour] = zones.get(given.get(zoneLabel ?? '') ?? '') ?? [];
+  const above = levels.slice(0, Math.max(0, levels.indexOf(zoneLabel ?? '')));
+  const placed = levels.map(
+    (level) =>
+      [level, (above.includes(level) ? neighbour?.labels.get(level) : undefined) ?? `new-${number}`] as const,
+  );
+  const capacity =
+    capacityMib === null ? (commonest(tikv.map((store) => store.capacity)) ?? 0) : capacityMib * MIB;
+  return {
+    ...{ id, address: '', state: 'Up', labels: new Map([...placed, ...given]), version: dump.version },
+    ...{ heartbeatMs: dump.nowMs, silentMs: 0, uptimeMs: 0, capacity, available: capacity },
+    ...{ leaders: 0, leaderWeight: 1, leaderScore: 0, leaderMib: 0 },
+    ...{ replicas: 0, replicaMib: 0, regionScore: 0, slowScore: 1, sendingSnapshots: 0 },
+  };
+}

@@ -1,0 +1,107 @@
+import { storesToAdd, storesToImprove, storesToReplace } from '../../model/placement/choose.ts';
+import { isRuleSatisfied, type RuleFit } from '../../model/placement/fit.ts';
+import { labelOf } from '../../model/placement/labels.ts';
+import { allowsLeader, type PlacementRule } from '../../model/placement/rules.ts';
+import { type Copy, isLed, type Layout, type Placed } from './layout.ts';
+
+/** More steps than any Region needs; rules that undo each other's work end here. */
+const STEPS_MAX = 40;
+
+/** Does to each Region what PD's rule checker would, until it is content (pd: pkg/schedule/checker/rule_checker.go). */
+export function repair(layout: Layout): void {
+  const isolated = new Map<PlacementRule, Set<string>>();
+  for (const placed of layout.regions) {
+    if (!isLed(placed)) continue;
+    for (let steps = 0; steps < STEPS_MAX && step(layout, placed, isolated); steps++);
+  }
+}
+
+/** False when there is nothing to do, or nothing can be done. */
+function step(layout: Layout, placed: Placed, isolated: Map<PlacementRule, Set<string>>): boolean {
+  const { fits, orphans } = layout.fitOf(placed);
+  const spare = orphans.at(-1);
+  const isWell = fits.every((own) => isRuleSatisfied(own) && own.replicas.every(({ site }) => !site.isDead));
+  if (spare !== undefined && (isWell || orphans.length > 1)) {
+    layout.drop(placed, spare);
+    return true;
+  }
+  return fits.some(
+    (own) =>
+      replaceLost(layout, placed, own) ||
+      addMissing(layout, placed, own) ||
+      changeRole(layout, placed, own) ||
+      isolate(layout, placed, own, isolated),
+  );
+}
+
+function replaceLost(layout: Layout, placed: Placed, own: RuleFit<Copy>): boolean {
+  const lost = own.replicas.filter(({ site }) => site.isLost);
+  const old = lost.find(({ site }) => site.isDead) ?? lost[0];
+  if (old === undefined) return false;
+  const choices = storesToReplace(own, old, layout.openTo(placed));
+  if (choices.length > 0) layout.copy(placed, choices, old.role, old.site.isDead ? 'down' : 'leaving', old);
+  return choices.length > 0;
+}
+
+function addMissing(layout: Layout, placed: Placed, { rule, replicas }: RuleFit<Copy>): boolean {
+  const choices = replicas.length < rule.count ? storesToAdd(rule, replicas, layout.openTo(placed)) : [];
+  if (choices.length > 0)
+    layout.copy(placed, choices, rule.role === 'learner' ? 'learner' : 'follower', 'missing', null);
+  return choices.length > 0;
+}
+
+/** It moves no data, but decides who sends the snapshots and who counts in a majority. */
+function changeRole(layout: Layout, placed: Placed, { rule, wrongRole: [wrong] }: RuleFit<Copy>): boolean {
+  if (wrong === undefined || wrong.site.isLost) return false;
+  const heir =
+    wrong.role === 'leader'
+      ? placed.copies.find(
+          (copy) => copy.role === 'follower' && !copy.site.isLost && allowsLeader(placed.rules, copy),
+        )
+      : wrong.role === 'follower' && rule.role === 'leader'
+        ? wrong
+        : null;
+  if (heir === undefined) return false;
+  const roleOf = (copy: Copy): Copy['role'] => {
+    if (heir !== null) return copy === heir ? 'leader' : copy.role === 'leader' ? 'follower' : copy.role;
+    return copy !== wrong ? copy.role : copy.role === 'learner' ? 'follower' : 'learner';
+  };
+  layout.set(
+    placed,
+    placed.copies.map((copy) => ({ ...copy, role: roleOf(copy) })),
+  );
+  return true;
+}
+
+/** `isolated` remembers the arrangements that no store improves, since trying all stores for all Regions would take minutes. */
+function isolate(
+  layout: Layout,
+  placed: Placed,
+  own: RuleFit<Copy>,
+  isolated: Map<PlacementRule, Set<string>>,
+): boolean {
+  const { rule, replicas } = own;
+  const known = isolated.get(rule) ?? new Set();
+  const key = arrangementOf(own);
+  if (known.has(key) || placed.copies.some(({ site }) => site.isLost)) return false;
+  const open = layout.openTo(placed);
+  for (const old of replicas.toSorted((a, b) => Number(a.role === 'leader') - Number(b.role === 'leader'))) {
+    const choices = storesToImprove(layout.fitOf(placed), own, old, open);
+    if (choices.length === 0) continue;
+    layout.copy(placed, choices, old.role, 'isolation', old);
+    return true;
+  }
+  isolated.set(rule, known.add(key));
+  return false;
+}
+
+/** Where the replicas lie. The names at the lowest level matter only if two are the same. */
+function arrangementOf({ rule: { locationLabels = [] }, replicas }: RuleFit<Copy>): string {
+  const paths = replicas.map((copy) => locationLabels.map((label) => labelOf(copy, label).toLowerCase()));
+  const areApart =
+    new Set(paths.map(String)).size === paths.length && paths.every((path) => path.at(-1) !== '');
+  return paths
+    .map((path) => String(areApart ? path.slice(0, -1) : path))
+    .sort()
+    .join('\n');
+}

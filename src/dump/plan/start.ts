@@ -1,0 +1,90 @@
+import { MIB } from '../../model/settings/setting.ts';
+import { type Dump, hasMajority, isDead, replicasOf, zoneOf } from '../dump.ts';
+import { labelled } from '../fit.ts';
+import { add, ascending, sum } from '../lists.ts';
+import { simulatedRules } from '../simulated-rules.ts';
+import { type Copy, Layout, type Placed, type Site, zonesThatStop } from './layout.ts';
+
+/** What every store holds by the list of Regions, which is of one moment with them, as its own counts may not be. */
+export interface Holdings {
+  readonly mib: ReadonlyMap<number, number>;
+  readonly replicas: ReadonlyMap<number, number>;
+  /** Bytes on disk for each byte that PD counts: its sizes are before compression. At most 1, since a disk holds other files too. */
+  readonly onDisk: number;
+}
+
+export function holdingsOf(dump: Dump): Holdings {
+  const mib = new Map<number, number>();
+  const replicas = new Map<number, number>();
+  for (const region of dump.regions)
+    for (const id of replicasOf(region)) {
+      add(mib, id, region.mib);
+      add(replicas, id, 1);
+    }
+  const measured = dump.tikv.filter(({ id }) => diskOf(id, dump) !== null && mib.has(id));
+  const usedMib = sum(measured, ({ id }) => diskOf(id, dump)?.usedMib ?? 0);
+  return { mib, replicas, onDisk: Math.min(1, usedMib / sum(measured, ({ id }) => mib.get(id) ?? 0) || 1) };
+}
+
+/** Null where the texts do not tell. */
+export function diskOf(
+  id: number,
+  dump: Dump,
+): { readonly capacityMib: number; readonly usedMib: number } | null {
+  const { capacity = 0, available = 0 } = dump.stores.get(id) ?? {};
+  return capacity > 0 ? { capacityMib: capacity / MIB, usedMib: (capacity - available) / MIB } : null;
+}
+
+/** The replicas where the dump has them. A Region without a majority has no leader, and nothing is done to it. */
+export function firstLayout(dump: Dump, { mib, replicas, onDisk }: Holdings): Layout {
+  const listed = [...dump.stores.values()].filter(({ state }) => state !== 'Tombstone').map(({ id }) => id);
+  const sites = ascending([...listed, ...mib.keys()]).map((id): Site => {
+    const disk = diskOf(id, dump);
+    const { addPeer = 0, removePeer = 0 } = dump.storeLimits.get(id) ?? {};
+    const isLimited = dump.settings.usesStoreLimits;
+    const held = mib.get(id) ?? 0;
+    return {
+      ...labelled(id, dump),
+      zone: zoneOf(id, dump),
+      isLost: dump.stores.get(id)?.state !== 'Up',
+      isDead: isDead(id, dump),
+      addLimit: isLimited ? addPeer : NO_LIMIT,
+      removeLimit: isLimited ? removePeer : NO_LIMIT,
+      roomMib:
+        disk === null
+          ? Infinity
+          : held + (disk.capacityMib * dump.settings.lowSpaceRatio - disk.usedMib) / onDisk,
+      mib: held,
+      replicas: replicas.get(id) ?? 0,
+      gets: { replicas: 0, mib: 0, cost: 0 },
+      gives: { replicas: 0, mib: 0, cost: 0 },
+    };
+  });
+  const byId = new Map(sites.map((site) => [site.id, site]));
+  const rulesOf = simulatedRules(dump);
+  const regions = dump.regions.map((region): Placed => {
+    const { voters, learners } = region;
+    const works = hasMajority({ ...region, down: [], outgoing: [] }, dump);
+    const leader = works
+      ? [region.leader, ...voters].find((id) => voters.includes(id) && !isDead(id, dump))
+      : undefined;
+    const copies = [...voters, ...learners].flatMap((id): Copy[] => {
+      const site = byId.get(id);
+      const role = id === leader ? 'leader' : voters.includes(id) ? 'follower' : 'learner';
+      return site === undefined ? [] : [{ site, labels: site.labels, role }];
+    });
+    const stopped = works ? zonesThatStop(copies) : [];
+    return {
+      region,
+      rules: rulesOf(region),
+      copies,
+      fit: null,
+      stoppedAtFirst: stopped,
+      stoppedEver: stopped,
+    };
+  });
+  return new Layout(sites, regions);
+}
+
+/** Replicas a minute: more than any store can take. */
+const NO_LIMIT = 1_000_000;

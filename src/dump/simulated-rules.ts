@@ -1,0 +1,33 @@
+import { isDefaultRule, type PlacementRule } from '../model/placement/rules.ts';
+import type { Dump } from './dump.ts';
+import { rulesOfRegion } from './fit.ts';
+import type { Region } from './read/reading.ts';
+
+/** Whether the texts say by which labels PD isolates replicas. */
+export function knowsIsolation({ config, hasRules }: Dump): boolean {
+  return hasRules || config.has('location-labels');
+}
+
+/**
+ * Gives the rules that plans and simulations go by, where facts would rather say nothing. A Region across the bound of a rule has
+ * those of its first key, and replicas are spread over zones unless the texts say otherwise. Equal rules are one object.
+ */
+export function simulatedRules(dump: Dump): (region: Region) => readonly PlacementRule[] {
+  const byShape = new Map<string, PlacementRule>();
+  const known = new Map<PlacementRule, PlacementRule>();
+  const assumed = knowsIsolation(dump) || dump.zoneLabel === null ? [] : [dump.zoneLabel];
+  const canonical = (rule: PlacementRule): PlacementRule => {
+    const { role, count, constraints = [], locationLabels = [], isolationLevel = '' } = rule;
+    const labels = locationLabels.length === 0 && isDefaultRule(rule) ? assumed : locationLabels;
+    const plain = { id: '', role, count, constraints, locationLabels: labels, isolationLevel };
+    const shape = JSON.stringify(plain);
+    const same = byShape.get(shape) ?? plain;
+    byShape.set(shape, same);
+    known.set(rule, same);
+    return same;
+  };
+  return (region) =>
+    rulesOfRegion({ ...region, end: `${region.start ?? ''}\0` }, dump).map(
+      (rule) => known.get(rule) ?? canonical(rule),
+    );
+}

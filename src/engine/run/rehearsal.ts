@@ -1,0 +1,94 @@
+import type { RehearsalProgress } from '../../model/rehearsal.ts';
+import { type SimTime, US_PER_S } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { OperatorStatement } from '../../model/words/operators.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { World } from '../../sim/world.ts';
+import { whyNoPd } from '../actions/refusals.ts';
+import { pdOf } from '../servers/pd.ts';
+import { storeIds, storeProcess } from '../servers/stores.ts';
+
+/** Frozen: each step makes a new one. */
+export interface Rehearsal extends RehearsalProgress {
+  /** When PD last had a replica on its way, or a store was restarting. */
+  readonly busyAt: SimTime;
+}
+
+export const REHEARSAL_START: Rehearsal = {
+  ...{ state: 'moving', moved: 0, dropped: 0, bytes: 0, crossZoneBytes: 0, restarted: 0 },
+  ...{ lastAt: 0, busyAt: US_PER_S },
+};
+
+const EFFECTS: Partial<Record<OperatorStatement[0], 'moved' | 'dropped'>> = {
+  'operator.balance-replicas': 'moved',
+  'operator.replace-down-replica': 'moved',
+  'operator.replace-offline-replica': 'moved',
+  'operator.add-missing-replica': 'moved',
+  'operator.isolate-replica': 'moved',
+  'operator.make-room': 'moved',
+  'operator.remove-orphaned-learner': 'dropped',
+  'operator.remove-down-replica': 'dropped',
+  'operator.remove-offline-replica': 'dropped',
+  'operator.remove-extra-replica': 'dropped',
+};
+
+/** PD counts as idle after this long, and after the wait that its store limit can cause. */
+const IDLE_US = 1.5 * US_PER_S;
+
+export function followRehearsal(
+  before: Rehearsal,
+  { at, event }: TraceRecord,
+  { cluster }: ScenarioDoc,
+): Rehearsal {
+  if (event.kind === 'raft.snapshot-sent') {
+    const crosses = cluster.stores[event.store - 1]?.az !== cluster.stores[event.to - 1]?.az;
+    return {
+      ...before,
+      bytes: before.bytes + event.bytes,
+      crossZoneBytes: before.crossZoneBytes + (crosses ? event.bytes : 0),
+    };
+  }
+  if (event.kind === 'process.started' && event.incarnation > 1 && event.process.startsWith('store-'))
+    return { ...before, restarted: before.restarted + 1, lastAt: at, busyAt: at };
+  const effect = event.kind === 'pd.operator-finished' ? EFFECTS[event.says[0]] : undefined;
+  if (event.kind !== 'pd.operator-finished' || effect === undefined) return before;
+  const count = cluster.regions?.[event.region - 1]?.standsFor ?? 1;
+  return { ...before, state: 'moving', [effect]: before[effect] + count, lastAt: at, busyAt: at };
+}
+
+/** Called with each sample. `isRolling`: a rolling restart is under way. */
+export function judgeRehearsal(
+  before: Rehearsal,
+  world: World,
+  doc: ScenarioDoc,
+  isRolling: boolean,
+): Rehearsal {
+  const { now } = world;
+  const { service } = pdOf(world);
+  const hasPd = whyNoPd(world) === null;
+  if (isRolling || (hasPd && service.operators().some(([kind]) => kind in EFFECTS)))
+    return { ...before, state: 'moving', busyAt: now };
+  if (now - before.busyAt < IDLE_US + (60 * US_PER_S) / doc.config.pd.storeLimitPerMinute) return before;
+  // While a store is away, PD may only be waiting for it.
+  const isWhole = storeIds(world).every(
+    (id) =>
+      world.process(storeProcess(id)).health === 'up' ||
+      doc.cluster.stores[id - 1]?.offline === true ||
+      isKilledAtOnce(id, doc),
+  );
+  const state = hasPd && isWhole && !service.hasWorkLeft(now) ? 'done' : 'stalled';
+  return state === before.state ? before : { ...before, state };
+}
+
+function isKilledAtOnce(store: number, { commands }: ScenarioDoc): boolean {
+  return commands.some(
+    (command) => command.at === 0 && command.do === 'kill' && command.process === storeProcess(store),
+  );
+}
+
+/** Without what changes with every sample. */
+export function progressOf(rehearsal: Rehearsal | null): RehearsalProgress | null {
+  if (rehearsal === null) return null;
+  const { busyAt: _, ...progress } = rehearsal;
+  return progress;
+}

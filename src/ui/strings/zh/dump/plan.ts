@@ -1,0 +1,117 @@
+import { dollars, num, size, some, span } from '../../../../dump/words/figures.ts';
+import type { planWords } from '../../../../dump/words/plan.ts';
+import { regions } from './grammar.ts';
+
+const percent = (part: number): string => `${Math.round(100 * part)} %`;
+
+export const planZh: typeof planWords = {
+  'topic.plan': '计划中的变更',
+
+  'plan.no-step': (got) =>
+    `应为 \`remove 1 4; add 2 zone=east; replicas 5; limit 60\` 这样的步骤，或 \`restart 30s\`，实际为 ${JSON.stringify(got)}`,
+  'plan.no-store': (got, ids) =>
+    `remove：应为 store 的 id 或地址（${some(ids)}），或 \`zone=east\` 这样的 label，实际为 ${JSON.stringify(got)}`,
+  'plan.bad-addition': (got) =>
+    `add：应为数量、\`zone=east\` 这样的 label 或 \`capacity=2TiB\`，实际为 ${JSON.stringify(got)}`,
+  'plan.no-zones': 'add：没有表示可用区的 label；请选择可用区 label，或不指定可用区',
+  'plan.bad-number': (verb, min, max, got) =>
+    `${verb}：应为 ${min} 到 ${num(max)} 的整数，实际为 ${JSON.stringify(got)}`,
+  'plan.bad-restart': (got) =>
+    `restart：应为每个 store 的停机时长（\`1s\` 到 \`1h\`），实际为 ${JSON.stringify(got)}`,
+  'plan.restart-alone': 'restart：滚动重启需要单独计划，不能与其他步骤同时给出',
+  'plan.no-default-rule':
+    'replicas：placement rules 中没有覆盖全部 key 的 `pd/default`，`max-replicas` 不起作用；请改为粘贴修改后的规则',
+  'plan.needs-all': '计划需要全部 store 和全部 Region：请粘贴 `pd-ctl store` 和 `pd-ctl region`。',
+  'plan.needs-rules': (ids) =>
+    `${regions(ids)}的副本无法用 \`max-replicas\` 解释。计划需要规则：请粘贴 \`pd-ctl config placement-rules show\`。`,
+
+  'plan.stays': (ids, stuck) => `无法完成：store ${some(ids)} 上仍会留有 ${regions(stuck)}的副本。`,
+  'plan.unmet': (stuck) => `无法完成：PD 无法为 ${regions(stuck)}配齐所要求的副本。`,
+  'plan.no-limit': '`replica-schedule-limit` 为 0，PD 不会修复任何副本。',
+  'plan.few-stores': (up, replicas, isConstrained) =>
+    `某条规则要求 ${replicas} 个副本，各占一个 store，而届时${isConstrained ? '带有所需 label 且' : ''}处于 Up 的只有 ${num(up)} 个。`,
+  'plan.full': (ids) => `store ${some(ids)} 没有剩余空间。`,
+  'plan.isolation-level': (level, replicas) =>
+    `\`isolation-level\` 为 ${level} 时，${replicas} 个副本各需一个单独的 ${level}，而届时数量不够。`,
+  'plan.no-majority': (region) => `Region ${region} 没有多数派来同意变更。`,
+  'plan.no-store-fits': (region) => `规则允许 Region ${region} 使用的 store 已被它的其他副本占用。`,
+
+  'plan.moves': (replicas, mib, varies) =>
+    replicas === 0
+      ? '没有副本需要迁移。'
+      : `${varies ? '约' : ''}迁移 ${num(replicas)} 个副本，共 ${size(mib)}。`,
+  'plan.drops': (count) => `移除 ${num(count)} 个多余的副本。`,
+  'plan.to': (ids, fewest, most) =>
+    ids.length === 1
+      ? `全部迁往 store ${some(ids)}。`
+      : `迁往 store ${some(ids)}，每个 ${fewest === most ? num(most) : `${num(fewest)} 到 ${num(most)}`} 个。`,
+  'plan.why.leaving': (count) => `来自下线的 store：${num(count)}。`,
+  'plan.why.down': (count) => `替换宕机 store 上的副本：${num(count)}。`,
+  'plan.why.missing': (count) => `新增副本：${num(count)}。`,
+  'plan.why.isolation': (count) => `为提高隔离性：${num(count)}。`,
+  'plan.why.balance': (count) => `为均衡各 store：${num(count)}。`,
+  'plan.range': (fewest, most) =>
+    `PD 随机挑选 Region；多次试算的结果为 ${num(fewest)} 到 ${num(most)} 次迁移。`,
+  'plan.no-balancing': (isListed) =>
+    `PD 不会把副本均衡到新 store：${isListed ? '`region-schedule-limit` 为 0' : '`balance-region-scheduler` 未运行'}。`,
+
+  'plan.no-disks': (ids) => `副本是否放得下：文本中缺少 store ${some(ids)} 的磁盘大小。`,
+  'plan.fits': (id, before, after) =>
+    `放得下。增长的磁盘中最满的在 store ${id}，从 ${percent(before)} 升到 ${percent(after)}。`,
+  'plan.fullest': (id, before, after) =>
+    `增长的磁盘中最满的在 store ${id}，从 ${percent(before)} 升到 ${percent(after)}。`,
+  'plan.fills': (id, before, after) =>
+    `store ${id} 会被写满：磁盘从 ${percent(before)} 升到 ${percent(after)}。`,
+  'plan.low-space': (ratio) =>
+    `达到 ${percent(ratio)} 后，PD 不再向该 store 发送副本；规则允许时会改用隔离性较差的 store。`,
+
+  'plan.least': (ms) => `至少需要 ${span(ms)}。`,
+  'plan.at-once': '不受 PD 任何限速的制约。',
+  'plan.store-limit': (limit, ids, perMinute) =>
+    `取决于 store limit（\`${limit}\`）：store ${some(ids)} 合计每分钟 ${num(perMinute)} 个副本。在计划中加上 \`limit N\` 可以试其他值。`,
+  'plan.schedule-limit': (count) => `取决于 \`replica-schedule-limit\`：同时最多 ${num(count)} 次迁移。`,
+  'plan.snapshot-rate': (mib) =>
+    `取决于 TiKV 的 snapshot 速率：默认每个 store 每秒 ${size(mib)}（\`snap-io-max-bytes-per-sec\`）。`,
+
+  'plan.traffic': (mib, usd, price) =>
+    `${size(mib)} 跨可用区传输，按每 GB $${price} 计最多 ${dollars(usd)}。`,
+  'plan.from-leaders':
+    '每个 snapshot 都由该 Region 的 leader 发出。PD 统计的是压缩前的大小，实际传输可能更少。',
+
+  'plan.zones-safe': '无论变更之前、期间还是之后，任何一个可用区故障都不会使 Region 停止服务。',
+  'plan.dr-auto-sync': '在 DR auto-sync 下，写入仍会等待故障站点，直到 PD 切换为 async。',
+  'plan.zone': (zone, before, meanwhile, after) =>
+    `如果 ${zone} 故障：现在有 ${num(before)} 个 Region 停止服务，变更期间最多 ${num(meanwhile)} 个，变更之后 ${num(after)} 个。`,
+  'plan.passing': '副本是逐个增删的，其间某个 Region 会短暂地有一半 voter 位于该可用区。',
+  'plan.less-isolated': '变更之后 voter 的隔离性比现在差。',
+
+  'plan.restart-stops': (ids, vital) => `重启会使 ${regions(ids)}停止服务：它们离不开 store ${some(vital)}。`,
+  'plan.restart-safe': '任何一个 store 停机时，每个 Region 都仍有多数派。',
+  'plan.restart-moves': (leaders) => `没有副本需要迁移。${num(leaders)} 个 leader 各至少转移一次。`,
+  'plan.restart-too-long': (ms) =>
+    `store 的停机时间超过 \`max-store-down-time\`（${span(ms)}），PD 会开始替换它的副本。`,
+  'plan.restart-time': (count, ms) =>
+    `取决于重启本身：${num(count)} 个 store，各自在 leader 迁出后停机 ${span(ms)}。`,
+  'plan.restart-assumed': '可以用 `restart 90s` 给出实际时长。',
+  'plan.restart-zone': (zone, store, stop) =>
+    `最坏情况：store ${store} 重启时 ${zone} 故障，${num(stop)} 个 Region 停止服务，直到该 store 恢复。`,
+
+  'plan.assumed': '文本未说明的部分，计划作了如下假设。',
+  'plan.default-limits': 'store limit 为 PD 的默认值；请粘贴 `pd-ctl store limit`。',
+  'plan.default-rule': (count) =>
+    `只有一条 ${count} 个 voter 的规则，TiFlash 保持现有的 learner；请粘贴 \`config placement-rules show\`。`,
+  'plan.default-isolation': (label) => `副本按 label \`${label}\` 分散；请粘贴 \`config show\`。`,
+  'plan.default-size': (count, mib) => `${num(count)} 个没有大小的 Region 各按 ${size(mib)} 计。`,
+  'plan.disconnected': (ids) => `处于 Disconnected 的 store ${some(ids)} 会先恢复。`,
+
+  'story.rehearsal': (replicas, speedup) =>
+    `你计划的变更${replicas === 0 ? '' : `：PD 需要迁移 ${num(replicas)} 个副本`}。${speedup === 1 ? '这里的时钟就是你的时钟。' : `这里的一秒相当于你的集群中的 ${span(speedup * 1_000)}。`}`,
+  'run.clock': (speedup) =>
+    speedup === 1
+      ? 'store limit 和 snapshot 按实际速率运行，模拟的时钟就是你的时钟。'
+      : `store limit 和 snapshot 加快 ${num(speedup)} 倍：模拟中的一秒相当于你的集群中的 ${span(speedup * 1_000)}。`,
+  'run.only-plan': 'PD 只做计划中计入的事：不合并，只在新增 store 后均衡副本。磁盘不会写满。',
+  'run.one-limit': (perMinute) =>
+    `所有 store 都使用相关 store 中最低的 store limit：每分钟 ${num(perMinute)} 个。`,
+  'run.cannot-finish': '计划会耗尽磁盘空间。模拟中的磁盘不会写满，因此仍会完成。',
+};
