@@ -11,7 +11,8 @@ import {
   unique,
 } from './lists.ts';
 import { replicationModeOf, rulesOf, storeLimitsOf } from './placement.ts';
-import type { LogKind, LogLine, Reading, Region, Store } from './read/reading.ts';
+import type { LogKind } from './read/log-kinds.ts';
+import type { LogLine, Reading, Region, Store } from './read/reading.ts';
 import { settingsOf } from './settings.ts';
 import { MINUTE } from './time.ts';
 import type { Sentence } from './words/index.ts';
@@ -72,6 +73,10 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
     places[0] ??
     null;
   const times = [...stores.map((store) => store.heartbeatMs), ...readings.map((each) => each.loggedMs)];
+  const stamps = [
+    ...all((each) => each.changefeeds).flatMap((feed) => [feed.checkpointMs, feed.resolvedMs, feed.errorMs]),
+    ...all((each) => each.safePoints).map(({ atMs }) => atMs),
+  ];
   const schedulers =
     readings.findLast((each) => each.whole.has('scheduler'))?.schedulers ?? all((each) => each.schedulers);
   const zones = zonesBy(zoneLabel ?? '', tikv);
@@ -87,6 +92,8 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
     kinds: new Set(all((each) => each.kinds)),
     /** The newest heartbeat or log line: the "now" of all facts. */
     nowMs: highest(times, (ms) => ms ?? 0) ?? null,
+    /** The newest time of any kind: it is at least so late, even where no text says when it was taken. */
+    latestMs: highest([...times, ...stamps], (ms) => ms ?? 0) ?? null,
     stores: new Map(stores.map((store) => [store.id, store])),
     /** Every report of a store: two of them give a rate. */
     reports,
@@ -243,6 +250,14 @@ export function runs(scheduler: string, dump: Dump): boolean {
 
 export const linesOf = (kind: LogKind, dump: Dump): LogLine[] =>
   dump.logs.filter((line) => line.kind === kind);
+
+/** Of the lines of one kind, the newest for each value of these fields. */
+export const newestLines = (kind: LogKind, names: readonly string[], dump: Dump): LogLine[] =>
+  bestOfEach(
+    linesOf(kind, dump),
+    ({ fields }) => names.map((name) => fields[name]).join(),
+    ({ atMs }) => atMs ?? 0,
+  );
 
 /** Of the lines of one kind, the newest about each Region. */
 export function linesByRegion(kind: LogKind, dump: Dump): Map<number, LogLine> {

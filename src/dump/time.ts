@@ -25,6 +25,12 @@ export function tsoMs(digits: string | undefined): number | null {
   return plausible(ms);
 }
 
+/** How old a timestamp was at a moment. */
+export function ageOf(tso: string | undefined, atMs: number | null): number | null {
+  const ms = tsoMs(tso);
+  return ms === null || atMs === null ? null : Math.max(0, atMs - ms);
+}
+
 /** Days from 1970 to a month of a year, right up to 2099. Months count from 0 and may exceed 11. */
 function daysTo(year: number, month: number): number {
   const years = year - 1970 + Math.floor(month / 12);

@@ -1,11 +1,16 @@
 import type { Dump } from '../dump.ts';
+import { ascending, idsOf, unique } from '../lists.ts';
 import type { StreamActor } from '../read/reading.ts';
+import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
 /** Calls in which an actor only waits for another one: for input, or for room in its output. */
 const WAITS_FOR_OTHERS = /Input|Output|^Merge|^Receiver|^dispatch|receive_barrier|^Epoch|^Subtask/;
 const EXECUTOR = /^(?!Epoch)[A-Z]\w+ [\dA-F]+\b/;
+const STATE_STORE = /store|hummock/;
+/** A barrier reaches the actors at slightly different times: a lead of this share means nothing. */
+const TIE = 0.02;
 
 /** In an await-tree a line waits for the lines below it. Of the actors that are busy themselves, the one in the oldest epoch holds the barrier. */
 export function barrier({ actors }: Dump): Fact[] {
@@ -15,7 +20,16 @@ export function barrier({ actors }: Dump): Fact[] {
     .sort((a, b) => a.epoch - b.epoch || b.ms - a.ms);
   if (busy[0] === undefined) return [fact('unknown', ['barrier.elsewhere'], [], { symptom: 'barrier' })];
   const { id, ms, executor, call } = busy[0];
-  const isShared = busy.length > 1 && /store|hummock/.test(call) && busy.every((each) => each.call === call);
+  const { epoch } = busy[0];
+  const tied = busy.filter((each) => each.epoch === epoch && each.ms >= ms * (1 - TIE));
+  if (tied.length > 1) {
+    const says: Sentence = tied.every((each) => STATE_STORE.test(each.call))
+      ? ['barrier.shared', tied.length, ms]
+      : ['barrier.several', ascending(idsOf(tied)), ms];
+    const calls: Sentence = ['barrier.calls', unique(tied.map((each) => each.call)).join(', ')];
+    return [fact('risk', says, [calls, ['barrier.among', actors.length]], { symptom: 'barrier' })];
+  }
+  const isShared = busy.length > 1 && busy.every((each) => STATE_STORE.test(each.call));
   return [
     fact(
       'risk',

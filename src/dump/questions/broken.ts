@@ -1,11 +1,12 @@
 import { MIB } from '../../model/settings/setting.ts';
 import { doubtOf } from '../doubt.ts';
-import { hasMajority, isDead, isFull, silentOf } from '../dump.ts';
+import { hasMajority, isDead, isFull, linesByRegion, silentOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { rulesOfRegion } from '../fit.ts';
 import { ascending, groupBy, highest, sum, idsOf } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
+import { dated } from './dated.ts';
 import { fact, holding } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
@@ -19,6 +20,7 @@ export function broken(dump: Dump): Maybe<Fact> {
   return [
     ...ofRegions,
     ...ofStores,
+    leaderless(dump),
     allUp && fact('fine', ['store.up', stores.length], [], { stores: idsOf(stores) }),
     whole.has('region') &&
       ofRegions.length === 0 &&
@@ -31,6 +33,17 @@ export function broken(dump: Dump): Maybe<Fact> {
       ),
     ),
   ];
+}
+
+function leaderless(dump: Dump): Fact | false {
+  const lines = linesByRegion('leaderless', dump);
+  const regions = ascending([...lines.keys()]);
+  const atMs = highest([...lines.values()], (line) => line.atMs ?? 0)?.atMs ?? null;
+  const found = fact('risk', ['log.leaderless', regions], [['log.leaderless-why']], {
+    regions,
+    symptom: 'down',
+  });
+  return regions.length > 0 && dated(found, atMs, dump);
 }
 
 function brokenRegions(dump: Dump): Maybe<Fact> {

@@ -4,21 +4,27 @@ import { compareText, groupBy } from '../lists.ts';
 import type { Changefeed, LogLine } from '../read/reading.ts';
 import { DAY, MINUTE, plausible, SECOND, tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact } from './fact.ts';
+import { fact, holding } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
+import { gcLog, lostFeed, TIDB, USUAL_AGE_MS } from './gc-log.ts';
+import { hasRecovered } from './lag.ts';
 
 /** Defaults of TiCDC's gc-ttl and of tidb_gc_life_time. */
 const TTL_MS = DAY;
 const LIFE_TIME_MS = 10 * MINUTE;
-const TIDB = 'gc_worker';
 const LAPSES_MAX = 3;
 
 /** Who keeps old versions from being collected, and until when. */
 export function gc(dump: Dump): Maybe<Fact> {
   const logged = groupBy(linesOf('safe-point', dump), ({ fields }) => fields['serviceid'] ?? '?');
+  const ofLog = holding(gcLog(dump));
   return [
-    ...safePoints(dump),
-    ...dump.changefeeds.map((feed) => changefeed(feed, dump.nowMs ?? 0)),
+    ...ofLog,
+    ...safePoints(
+      dump,
+      ofLog.some(({ state }) => state !== 'note'),
+    ),
+    ...dump.changefeeds.map((feed) => changefeed(feed, dump)),
     ...[...logged].map(([service, lines]) => renewals(service, lines)),
   ];
 }
@@ -26,15 +32,19 @@ export function gc(dump: Dump): Maybe<Fact> {
 const expiry = (ms: number | null): Sentence => (ms === null ? ['gc.for-ever'] : ['gc.expires', ms]);
 
 /** The lowest safe point that has not expired counts. Two of them may differ in their last digit only. */
-function safePoints({ safePoints: all, gcSafePoint, nowMs, whole }: Dump): Maybe<Fact> {
+function safePoints(
+  { safePoints: all, gcSafePoint, latestMs, whole }: Dump,
+  isExplained: boolean,
+): Maybe<Fact> {
   if (!whole.has('service-gc-safepoint'))
     return all.map(({ service, atMs }) => fact('unknown', ['gc.point', service, atMs], [['gc.part']]));
-  const expired = all.filter(({ expiresMs }) => (expiresMs ?? Infinity) < (nowMs ?? 0));
+  const expired = all.filter(({ expiresMs }) => (expiresMs ?? Infinity) < (latestMs ?? 0));
   const points = all
     .filter((point) => !expired.includes(point))
     .sort((a, b) => a.atMs - b.atMs || compareText(a.tso, b.tso));
   const [lowest] = points;
   const holders = points.filter(({ tso, service }) => tso === lowest?.tso && service !== TIDB);
+  const ageMs = (latestMs ?? 0) - (lowest?.atMs || Infinity);
   return [
     ...holders.map(({ service, atMs, expiresMs }) =>
       fact('risk', ['gc.holder', service, atMs], [expiry(expiresMs)], { symptom: 'gc' }),
@@ -42,7 +52,15 @@ function safePoints({ safePoints: all, gcSafePoint, nowMs, whole }: Dump): Maybe
     lowest === undefined
       ? fact('fine', ['gc.nobody'])
       : holders.length === 0 &&
-        fact('fine', ['gc.tidb', lowest.atMs], [['gc.life-time'], gcSafePoint === '0' && ['gc.not-run']]),
+        !isExplained &&
+        fact(
+          ageMs > USUAL_AGE_MS ? 'unknown' : 'fine',
+          ['gc.tidb', lowest.atMs],
+          [
+            ageMs > USUAL_AGE_MS ? ['gc.old', ageMs] : ['gc.life-time'],
+            gcSafePoint === '0' && ['gc.not-run'],
+          ],
+        ),
     ...points
       .filter(({ tso }) => tso !== lowest?.tso)
       .map(({ service, atMs, expiresMs }) =>
@@ -59,16 +77,27 @@ function safePoints({ safePoints: all, gcSafePoint, nowMs, whole }: Dump): Maybe
   ];
 }
 
-function changefeed({ id, state, checkpointMs }: Changefeed, nowMs: number): Fact | false {
-  const holds =
-    state === 'normal'
-      ? nowMs - checkpointMs > LIFE_TIME_MS
-      : ['stopped', 'warning', 'pending', 'error'].includes(state);
+/** A failed changefeed holds garbage collection too, unless that made it fail (tiflow: cdc/model/changefeed.go, NeedBlockGC). */
+function changefeed(feed: Changefeed, dump: Dump): Fact | false {
+  const { id, state, checkpointMs, error } = feed;
+  if (state === 'finished' || state === 'removed') return false;
+  const nowMs = dump.latestMs ?? 0;
+  const runs = state === 'normal' || hasRecovered(feed);
+  const collectedMs = tsoMs(dump.gcSafePoint);
+  if (!runs && /GCTTLExceeded|LostByGC|BeforeGC/.test(error)) return lostFeed(id, error, checkpointMs);
+  // The answer of a running changefeed may simply be the older paste.
+  if (!runs && (collectedMs ?? 0) > checkpointMs) return lostFeed(id, '', checkpointMs);
+  const holds = runs
+    ? nowMs - checkpointMs > LIFE_TIME_MS
+    : ['stopped', 'warning', 'pending', 'error', 'failed'].includes(state);
   if (!holds) return false;
   const untilMs = checkpointMs + TTL_MS;
-  return nowMs > untilMs
-    ? fact('broken', ['gc.feed-late', id, untilMs], [['gc.ttl']], { symptom: 'gc' })
-    : fact('risk', ['gc.feed', id, checkpointMs, untilMs], [['gc.ttl']], { symptom: 'gc' });
+  const more: Maybe<Sentence> = [['gc.ttl'], state === 'failed' && ['gc.failed-holds']];
+  if (nowMs <= untilMs) return fact('risk', ['gc.feed', id, checkpointMs, untilMs], more, { symptom: 'gc' });
+  const isKept = collectedMs !== null && collectedMs <= checkpointMs;
+  return fact('broken', ['gc.feed-late', id, untilMs], [isKept && ['gc.not-yet', collectedMs], ...more], {
+    symptom: 'gc',
+  });
 }
 
 /** PD logs each renewal of a safe point. */

@@ -19,6 +19,7 @@ import { placement } from './placement.ts';
 import { restart } from './restart.ts';
 import { slow } from './slow.ts';
 import { traffic, USD_PER_GB } from './traffic.ts';
+import { warnings } from './warnings.ts';
 
 /** One file for each, the most important first. */
 const TOPICS = {
@@ -36,6 +37,7 @@ const TOPICS = {
   operators,
   merges,
   traffic,
+  warnings,
 };
 
 /** A log of a day has thousands of one kind. */
@@ -88,6 +90,7 @@ function missing(dump: Dump, isAnswered: boolean): Sentence[] {
   const { kinds, whole, settings } = dump;
   const ofCluster = kinds.has('store') || kinds.has('region');
   return holding<Sentence>([
+    !isAnswered && kinds.has('log') && dump.logs.length === 0 && ['log.quiet'],
     !isAnswered && kinds.size > 0 && ['missing.answer'],
     ofCluster && !whole.has('store') && ['missing.store'],
     (ofCluster || kinds.has('config')) && !whole.has('region') && ['missing.region'],

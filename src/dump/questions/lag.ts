@@ -1,25 +1,23 @@
-import { linesByRegion, linesOf } from '../dump.ts';
+import { linesByRegion, linesOf, newestLines } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { decoded, describeKey, tableKey } from '../keys.ts';
 import { bestOfEach, highest } from '../lists.ts';
 import type { Changefeed, LogLine } from '../read/reading.ts';
-import { durationMs, SECOND, tsoMs } from '../time.ts';
+import { ageOf, durationMs, tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
+import { dated, datedByCheckpoints } from './dated.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
+import { feedOf, SLOW_MS, tableFinder, waits } from './lag-waits.ts';
 
-/** TiCDC calls a table slow from here on. */
-const SLOW_MS = 30 * SECOND;
 /** `mDDLJob`: the keys that every changefeed follows. */
 const DDL_JOBS = '6d44444c4a6f62';
+/** From v6.2 on, DDL jobs are rows of tables whose ids lie just below 2^48. */
+const DDL_TABLES = /^28147497671065\d$/;
 
 /** Who holds a checkpoint back. An age is the time of a line less the timestamp in it. */
 export function lag(dump: Dump): Maybe<Fact> {
-  const tables = bestOfEach(
-    linesOf('slow-table', dump),
-    (line) => `${line.fields['changefeed']} ${tableIn(line)}`,
-    ({ atMs }) => atMs ?? 0,
-  );
+  const tables = newestLines('slow-table', ['changefeed', 'tableid'], dump);
   const gaps = bestOfEach(
     linesOf('gap', dump),
     ({ message }) => message,
@@ -28,33 +26,30 @@ export function lag(dump: Dump): Maybe<Fact> {
   return [
     ...tables
       .sort((a, b) => Number(a.fields['checkpointts']) - Number(b.fields['checkpointts']))
-      .map(slowTable),
+      .map((line) => datedByCheckpoints(slowTable(line), line, dump)),
     ...stuckRegions(dump),
-    ...[...linesByRegion('fell-back', dump)].map(([region, { fields }]) => {
+    ...scans(dump),
+    ...waits(dump),
+    ...[...linesByRegion('fell-back', dump)].map(([region, { fields, atMs }]) => {
       const ms = ageOf(fields['resolvedts'], tsoMs(fields['lastresolvedts']));
-      return ms !== null && fact('risk', ['lag.fell-back', region, ms], [], { regions: [region] });
+      return (
+        ms !== null &&
+        dated(fact('risk', ['lag.fell-back', region, ms], [], { regions: [region] }), atMs, dump)
+      );
     }),
-    ...gaps.map(gap),
-    ...dump.changefeeds.map((feed) => changefeed(feed, dump.nowMs)),
+    ...gaps.map((line) => dated(gap(line), line.atMs, dump)),
+    ...dump.changefeeds.map((feed) => changefeed(feed, dump.latestMs)),
     dump.whole.has('changefeed') && dump.changefeeds.length === 0 && fact('fine', ['feed.none']),
   ];
 }
-
-function ageOf(tso: string | undefined, atMs: number | null): number | null {
-  const ms = tsoMs(tso);
-  return ms === null || atMs === null ? null : Math.max(0, atMs - ms);
-}
-
-const tableIn = ({ fields }: LogLine): string =>
-  fields['tableid'] ?? /table_id:(\d+)/.exec(fields['span'] ?? '')?.[1] ?? '?';
 
 function slowTable(line: LogLine): Fact | false {
   const { fields, atMs } = line;
   const ms = ageOf(fields['checkpointts'], atMs);
   const resolved = ageOf(fields['resolvedts'], atMs);
   if (ms === null || resolved === null) return false;
-  const table = tableIn(line);
-  const feed: Sentence | false = fields['changefeed'] !== undefined && ['lag.of', fields['changefeed']];
+  const table = fields['tableid'] ?? '?';
+  const feed = feedOf(line);
   const stages = [
     ...(fields['tablestatus'] ?? '').matchAll(/key:\\?"([\w-]+)\\?" value:<[^>]*?resolved_ts:(\d+)/g),
   ];
@@ -79,30 +74,84 @@ function slowTable(line: LogLine): Fact | false {
   );
 }
 
+/** The Region that is furthest behind comes first. */
 function stuckRegions(dump: Dump): Maybe<Fact> {
   const silent = linesByRegion('silent', dump);
   const locks = linesByRegion('locks', dump);
-  return [...new Map([...silent, ...linesByRegion('unresolved', dump)])].map(
-    ([region, { kind, fields, atMs }]) => {
-      const key = decoded(/[\da-f]{18,}/.exec(fields['span']?.toLowerCase() ?? '')?.[0] ?? '');
-      const about = { regions: [region], symptom: key.startsWith(DDL_JOBS) ? 'ddl' : 'unresolved' } as const;
-      const table = tableKey(key)?.table;
-      const holds: Sentence | false = key.startsWith(DDL_JOBS)
-        ? ['lag.ddl']
-        : table !== undefined && ['lag.table', table];
-      const ms =
-        kind === 'silent' ? null : (ageOf(fields['resolvedts'], atMs) ?? durationMs(fields['duration']));
-      const old: Sentence | false = ms !== null && ['lag.unresolved', region, ms];
-      const quietMs = durationMs(fields['lastevent'] ?? silent.get(region)?.fields['duration']);
-      if (quietMs !== null && (quietMs > SLOW_MS || old === false))
-        return fact('broken', ['lag.silent', region, quietMs], [holds, old], about);
-      const foundNone = locks.get(region)?.fields['lockcount'] === '0';
-      return (
-        old &&
-        fact('broken', old, [holds, foundNone ? ['lag.no-lock'] : quietMs !== null && ['lag.events']], about)
+  const tableOf = tableFinder(dump);
+  const stuck = (region: number, line: LogLine): Fact => {
+    const { kind, fields, atMs } = line;
+    const key = decoded(/[\da-f]{18,}/.exec(fields['span']?.toLowerCase() ?? '')?.[0] ?? '');
+    const isDdl = key.startsWith(DDL_JOBS) || DDL_TABLES.test(tableOf(line) ?? '');
+    const about = { regions: [region], symptom: isDdl ? 'ddl' : 'unresolved' } as const;
+    const table = tableKey(key)?.table ?? Number(tableOf(line));
+    const holds: Sentence | false = isDdl ? ['lag.ddl'] : table > 0 && ['lag.table', table];
+    const ms =
+      kind === 'silent' ? null : (ageOf(fields['resolvedts'], atMs) ?? durationMs(fields['duration']));
+    const old: Sentence | false = ms !== null && ['lag.unresolved', region, ms];
+    const quietMs = durationMs(fields['lastevent'] ?? silent.get(region)?.fields['duration']);
+    if (quietMs !== null && (quietMs > SLOW_MS || old === false))
+      return fact('broken', ['lag.silent', region, quietMs], [holds, old], about);
+    const foundNone = locks.get(region)?.fields['lockcount'] === '0';
+    const why: Sentence | false =
+      quietMs === null ? 'slowregion' in fields && ['lag.scanned'] : ['lag.events'];
+    return fact(
+      ms === null || ms > SLOW_MS ? 'broken' : 'risk',
+      old || ['lag.named', region],
+      [holds, foundNone ? ['lag.no-lock'] : why, feedOf(line)],
+      about,
+    );
+  };
+  const since = ({ fields }: LogLine): number => tsoMs(fields['resolvedts']) ?? 0;
+  return [...new Map([...silent, ...linesByRegion('unresolved', dump)])]
+    .sort(([, a], [, b]) => since(a) - since(b))
+    .map(([region, line]) => datedByCheckpoints(stuck(region, line), line, dump));
+}
+
+/** Incremental scans that have not ended, unless a later line of their Region says that they have. */
+function scans(dump: Dump): Maybe<Fact> {
+  const tableOf = tableFinder(dump);
+  const ends = [linesByRegion('scanned', dump), linesByRegion('unresolved', dump)];
+  const open = (kind: LogLine['kind']) =>
+    [...linesByRegion(kind, dump)].filter(([region, { atMs }]) =>
+      ends.every((lines) => (lines.get(region)?.atMs ?? 0) <= (atMs ?? 0)),
+    );
+  const long = open('long-scan');
+  const regions = long.map(([region]) => region);
+  const takesMs =
+    highest(
+      long.map(([, { fields }]) => durationMs(fields['takes']) ?? 0),
+      Number,
+    ) ?? 0;
+  const lastMs =
+    highest(
+      long.map(([, { atMs }]) => atMs),
+      Number,
+    ) ?? null;
+  return [
+    ...open('unscanned').map(([region, line]) => {
+      const ms = (line.atMs ?? 0) - Number(line.fields['createdms']);
+      const table = Number(tableOf(line));
+      const found = fact(
+        'broken',
+        ['lag.unscanned', region],
+        [
+          ms > 0 && ['lag.subscribed', ms],
+          table > 0 && ['lag.table', table],
+          ['lag.scan-queue'],
+          feedOf(line),
+        ],
+        { regions: [region], symptom: 'scans' },
       );
-    },
-  );
+      return datedByCheckpoints(found, line, dump);
+    }),
+    takesMs > 0 &&
+      dated(
+        fact('risk', ['lag.long-scan', regions, takesMs], [], { regions, symptom: 'scans' }),
+        lastMs,
+        dump,
+      ),
+  ];
 }
 
 /** TiKV names the one Region that is furthest behind. */
@@ -121,11 +170,16 @@ function gap({ message, fields }: LogLine): Fact | false {
   );
 }
 
-function changefeed({ id, state, checkpointMs, resolvedMs, error }: Changefeed, nowMs: number | null): Fact {
-  const ms = nowMs === null || nowMs < checkpointMs ? null : nowMs - checkpointMs;
+/** The error stays in the answer for a while after the retry has worked. */
+export const hasRecovered = ({ state, checkpointMs, errorMs }: Changefeed): boolean =>
+  (state === 'warning' || state === 'normal') && checkpointMs > (errorMs ?? Infinity);
+
+function changefeed(feed: Changefeed, nowMs: number | null): Fact {
+  const { id, state, checkpointMs, resolvedMs, error, errorMs } = feed;
+  const ms = nowMs === null || nowMs <= checkpointMs ? null : nowMs - checkpointMs;
   const sinkMs = resolvedMs === null ? null : resolvedMs - checkpointMs;
   const isSlow = !['finished', 'removed'].includes(state) && Math.max(ms ?? 0, sinkMs ?? 0) > SLOW_MS;
-  const isHeld = ['stopped', 'warning', 'pending'].includes(state);
+  const isHeld = ['stopped', 'warning', 'pending'].includes(state) && !hasRecovered(feed);
   return fact(
     state === 'failed' || state === 'error' ? 'broken' : isSlow || isHeld ? 'risk' : 'note',
     ['feed.state', id, state, checkpointMs],
@@ -134,6 +188,8 @@ function changefeed({ id, state, checkpointMs, resolvedMs, error }: Changefeed, 
       sinkMs !== null && ['feed.sink', sinkMs],
       state === 'normal' && ['feed.normal'],
       error === '' ? state === 'warning' && ['feed.hidden-error'] : ['feed.error', error],
+      errorMs !== null && ['feed.error-at', errorMs],
+      hasRecovered(feed) && ['feed.recovered'],
     ],
     isSlow && state !== 'stopped' && sinkMs !== null
       ? { symptom: 2 * sinkMs > (ms ?? 0) ? 'sink' : 'unresolved' }

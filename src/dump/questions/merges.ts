@@ -3,6 +3,7 @@ import type { Dump } from '../dump.ts';
 import { groupBy, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
+import { dated } from './dated.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 import { isSmall, mergeVerdicts } from './merge-checker.ts';
@@ -60,14 +61,15 @@ export function merges(dump: Dump): Maybe<Fact> {
         ['merge.settings', settings.mergeMib, settings.mergeKeys, settings.crossTableMerge],
         [waits],
       ),
-    ...[...linesByRegion('merge-gap', dump)].map(([region, { message }]) => {
+    ...[...linesByRegion('merge-gap', dump)].map(([region, { message, atMs }]) => {
       const found = /matched: (\d+).*last index: (\d+)/.exec(message);
-      return fact(
+      const putOff = fact(
         'risk',
         ['merge.log-gap', region],
         [found !== null && ['merge.matched', Number(found[1]), Number(found[2])]],
         { regions: [region], symptom: 'merges' },
       );
+      return dated(putOff, atMs, dump);
     }),
   ];
 }

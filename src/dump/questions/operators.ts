@@ -1,6 +1,7 @@
 import type { Dump } from '../dump.ts';
 import { ascending, bestOfEach, groupBy, highest, unique } from '../lists.ts';
 import type { Operator } from '../read/reading.ts';
+import { dated } from './dated.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
@@ -16,9 +17,14 @@ export function operators(dump: Dump): Maybe<Fact> {
   );
   const isMerging = (each: Operator): boolean =>
     each.end === 'running' && stepOf(each, -1).startsWith('merge region');
+  const finished = new Map(
+    all.filter(({ end }) => end === 'finished').map(({ name, region, atMs }) => [`${name} ${region}`, atMs]),
+  );
+  const isRedone = ({ name, region, atMs }: Operator): boolean =>
+    (finished.get(`${name} ${region}`) ?? 0) > (atMs ?? Infinity);
   const groups = groupBy(
     all.filter((each) => !isMerging(each)),
-    (each) => `${each.name} ${each.end} ${stepOf(each)}`,
+    (each) => `${each.name} ${each.end} ${isRedone(each)} ${stepOf(each)}`,
   );
   // A merge is two operators; that of the target only waits.
   const merges = bestOfEach(
@@ -27,8 +33,16 @@ export function operators(dump: Dump): Maybe<Fact> {
     ({ steps }) => steps.length,
   );
   return [
-    ...[...groups.values()].sort((a, b) => b.length - a.length).map(ofGroup),
-    ...merges.map(ofMerge),
+    ...[...groups.values()]
+      .sort((a, b) => b.length - a.length)
+      .map((group) => {
+        const atMs = highest(group, (each) => each.atMs ?? Infinity)?.atMs ?? null;
+        const found = ofGroup(group);
+        return group[0].end === 'finished'
+          ? found
+          : dated(found, atMs, dump, group.every(isRedone) ? 'over' : null);
+      }),
+    ...merges.map((each) => dated(ofMerge(each), each.atMs, dump)),
     all.length === 0 && dump.whole.has('operator') && fact('fine', ['operator.none']),
   ];
 }
@@ -47,7 +61,8 @@ function ofGroup(group: readonly [Operator, ...Operator[]]): Fact {
   const store = storeIn(step);
   const regions = ascending(group.map(({ region }) => region));
   const takesMs = highest(group, (each) => each.takesMs ?? 0)?.takesMs ?? null;
-  const kept = end === 'timeout' && name.includes('offline') ? storeIn(stepOf(first, -1)) : 0;
+  const last = stepOf(first, -1);
+  const kept = end === 'timeout' && name.includes('offline') && last.startsWith('remove') ? storeIn(last) : 0;
   return fact(
     STATE[end],
     [`operator.${end}`, name, regions, step],

@@ -1,4 +1,4 @@
-import { plausible, SECOND, tsoMs } from '../time.ts';
+import { momentMs, plausible, SECOND, tsoMs } from '../time.ts';
 import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
 import { readJsonLog, readLogLine } from './logs.ts';
@@ -144,6 +144,7 @@ function readChangefeed(fields: Fields, { into, command }: Source): void {
     checkpointMs,
     resolvedMs: tsoMs(textOf(all['resolved_ts'] ?? all['resolved-ts'])),
     error: textOf(fieldsOf(all['error'] ?? all['warning'])['code']),
+    errorMs: momentMs(textOf(fieldsOf(all['error'] ?? all['warning'])['time'])),
   });
 }
 

@@ -1,68 +1,95 @@
 import { durationMs, momentMs } from '../time.ts';
-import { textOf, unquote } from './json.ts';
+import { unquote } from './json.ts';
 import type { Fields } from './json.ts';
+import { kindOf, withUsualNames } from './log-kinds.ts';
 import { readOperator } from './operators.ts';
-import type { LogKind, Reading } from './reading.ts';
-
-/** The lines that answer a question, by a part of their message or error. Of others only the time counts. */
-const KNOWN: readonly (readonly [RegExp, LogKind])[] = [
-  [/slow table/, 'slow-table'],
-  [/region not receiving resolved event|slow region/, 'unresolved'],
-  [/region not receiving event/, 'silent'],
-  [/resolve lock successfully/, 'locks'],
-  [/resolvedTs is fallen back/, 'fell-back'],
-  [/the max gap of/, 'gap'],
-  [/update service GC safe point/, 'safe-point'],
-  [/^(?:add operator|operator finish|operator timeout)/, 'operator'],
-  [/log gap.{0,80}skip merge/, 'merge-gap'],
-  [/handle \d+ pending peers/, 'slow-poll'],
-  [/resolver initialized/, 'scanned'],
-];
+import type { Reading } from './reading.ts';
+import { countWarning } from './warnings.ts';
 
 /** Whatever stands before it is grep's or kubectl's. Forums make a link of the file's name. */
-const HEAD = /\[(\d{4}\/\d\d\/\d\d [^\]]{8,30})\] \[[A-Za-z]+\] \[[^\]]{0,200}\](?:\([^)]*\))? /;
-/** Before the unified format; it has no time zone. */
-const OLD_HEAD = /\d{4}\/\d\d\/\d\d [\d:.]+ (?:[A-Z]+ )?[\w.]+:\d+: /;
-const FIELD = /\[("(?:[^"\\]|\\.)*"|[^\]=]*)(?:=("(?:[^"\\]|\\.)*"|[^\]]*))?\]\s*/gy;
+const HEAD =
+  /\[(\d{4}\/\d\d\/\d\d [^\]]{8,30})\]\s\[\s?([A-Za-z]+)\]\s\[\[?[^\]]{0,200}(?:\](?:\([^)]*\)\]?)?(?:\s|$)|$)/;
+/** Formats whose message is the rest of the line: before the unified format, Rust's tracing, and Kubernetes. */
+const PLAIN_HEADS = [
+  /\d{4}\/\d\d\/\d\d [\d:.]+ (?:(?<level>[A-Z]+) )?[\w.]+:\d+: (?:\[(?<after>[a-z]+)\] )?/,
+  /(?<time>\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+ ?(?:Z|[+-][\d:]+)?)\]?\s+\[?(?<level>DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)\]?:?\s+/,
+  /^(?<level>[IWEF])\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] /,
+];
+const QUOTED = String.raw`"(?:[^"\\]|\\.)*`;
+/** The last field may be cut. Of a cut value only a quoted one is kept: a number may have lost digits. */
+const FIELD = new RegExp(
+  String.raw`\[(${QUOTED}"|[^[\]=]*)(?:=(${QUOTED}"|(?!${QUOTED}\\?$)[^\]]*))?\]|\[(?:([\w-]+)=)?(${QUOTED}"?)\\?$`,
+  'g',
+);
+const WRAPPED = /(?<=\.(?:go|rs):[^\]\n]{1,8}\])\r?\n(?=\[")|(?<=\])\r?\n(?=\[[\w-]+=)/g;
+
+/** People put the fields of a long line on lines of their own. */
+export const unwrapLogLines = (text: string): string =>
+  HEAD.test(text) ? text.replaceAll(WRAPPED, ' ') : text;
 
 /** False when it is no line of a log. */
 export function readLogLine(line: string, into: Reading): boolean {
-  const head = HEAD.exec(line) ?? OLD_HEAD.exec(line);
-  if (head === null) return false;
-  const rest = line.slice(head.index + head[0].length);
-  if (head[1] === undefined) {
-    take('', rest, [['takes', /\[takes (\S+)\]/.exec(rest)?.[1] ?? '']], into);
+  const head = HEAD.exec(line);
+  if (head === null) return readPlainLine(line, into);
+  const [message, ...fields] = [...line.slice(head.index + head[0].length).matchAll(FIELD)].map(
+    ([, name = '', value = '', cutName, cut]): Field => {
+      if (cut === undefined) return [unquote(name), unquote(value)];
+      const text = unquote(/[^\\]"$/.test(cut) ? cut : `${cut}"`);
+      return cutName === undefined ? [text, ''] : [cutName, text];
+    },
+  );
+  take(head[1] ?? '', head[2] ?? '', message?.[0] ?? '', fields, into);
+  return true;
+}
+
+function readPlainLine(line: string, into: Reading): boolean {
+  for (const pattern of PLAIN_HEADS) {
+    const head = pattern.exec(line);
+    if (head === null) continue;
+    const { time = '', after = '', level = after } = head.groups ?? {};
+    const rest = line.slice(head.index + head[0].length);
+    take(time, level, rest, [['takes', /\[takes (\S+)\]/.exec(rest)?.[1] ?? '']], into);
     return true;
   }
-  const [message, ...fields] = [...rest.matchAll(FIELD)].map(
-    ([, name = '', value = '']) => [unquote(name), unquote(value)] as const,
-  );
-  take(head[1], message?.[0] ?? '', fields, into);
-  return true;
+  return false;
 }
 
 /** The same with `format = "json"`. */
 export function readJsonLog(line: Fields, into: Reading): void {
-  const fields = Object.entries(line).map(([name, value]) => [name, textOf(value)] as const);
-  take(textOf(line['time']), textOf(line['message']), fields, into);
+  const fields = Object.entries(line).map(([name, value]): Field => {
+    return [name, typeof value === 'object' ? JSON.stringify(value) : String(value ?? '')];
+  });
+  const { time = '', level = '', message = '' } = Object.fromEntries(fields);
+  take(time, level, message, fields, into);
 }
 
-function take(
-  time: string,
-  message: string,
-  given: readonly (readonly [string, string])[],
-  into: Reading,
-): void {
+type Field = readonly [name: string, value: string];
+
+function take(time: string, level: string, message: string, given: readonly Field[], into: Reading): void {
   const atMs = momentMs(time);
   if (atMs !== null) into.loggedMs = Math.max(atMs, into.loggedMs ?? 0);
   into.kinds.add('log');
-  const fields = Object.fromEntries(
-    given.map(([name, value]) => [name.toLowerCase().replaceAll(/[^a-z]/g, ''), value]),
+  const fields = withUsualNames(
+    message,
+    Object.fromEntries(given.map(([name, value]) => [name.toLowerCase().replaceAll(/[^a-z]/g, ''), value])),
   );
-  const said = `${message} ${fields['err'] ?? ''}`;
-  const kind = KNOWN.find(([pattern]) => pattern.test(said))?.[1];
-  if (kind === 'operator') {
+  const said = `${message} ${fields['err'] ?? fields['error'] ?? ''}`;
+  const kind = kindOf(said, fields);
+  if (kind === null) countWarning({ level, message, said, atMs, fields }, into.warnings);
+  else if (kind === 'operator') {
     const end = message.includes('finish') ? 'finished' : message.includes('timeout') ? 'timeout' : 'running';
-    readOperator(fields['operator'] ?? '', into, { end, takesMs: durationMs(fields['takes']) });
-  } else if (kind !== undefined) into.logs.push({ kind, atMs, message: said, fields });
+    const takesMs = durationMs(fields['takes']);
+    if (!readOperator(fields['operator'] ?? '', into, { end, takesMs, atMs }))
+      countWarning({ level: end === 'timeout' ? 'WARN' : level, message, said, atMs, fields }, into.warnings);
+  } else if (kind === 'subscriptions') {
+    // Its list of the slowest says of each what a line of its own would.
+    const slowest = /resolvedTs\\?":"?(\d+)[^{}]*?tableID: (\d+),/;
+    for (const entry of (fields['slowestinitializedsubscriptions'] ?? '').split('{')) {
+      const [, resolvedts, tableid] = slowest.exec(entry) ?? [];
+      const subid = /subID\\?":(\d+)/.exec(entry)?.[1] ?? '';
+      if (resolvedts !== undefined && tableid !== undefined)
+        into.logs.push({ kind: 'late-table', atMs, message, fields: { subid, tableid, resolvedts } });
+    }
+    into.logs.push({ kind, atMs, message, fields });
+  } else into.logs.push({ kind, atMs, message: said, fields });
 }

@@ -1,5 +1,7 @@
 import type { Sentence } from '../words/index.ts';
+import type { LogKind } from './log-kinds.ts';
 import type { Placement } from './placement.ts';
+import type { Warning } from './warnings.ts';
 
 /** What texts hold, as plain data. Times are milliseconds since 1970. Sink addresses are never read. */
 
@@ -63,6 +65,7 @@ export interface Changefeed {
   readonly resolvedMs: number | null;
   /** Only its code: the message may quote the sink. */
   readonly error: string;
+  readonly errorMs: number | null;
 }
 
 export interface SafePoint {
@@ -81,6 +84,8 @@ export interface Operator {
   readonly steps: readonly string[];
   readonly end: 'running' | 'finished' | 'timeout';
   readonly takesMs: number | null;
+  /** Of its log line. */
+  readonly atMs: number | null;
 }
 
 /** Bytes per second on one store. */
@@ -91,19 +96,6 @@ export interface Heat {
   /** Null for `hot store`, which names none. */
   readonly regions: readonly { readonly id: number; readonly bytes: number }[] | null;
 }
-
-export type LogKind =
-  | 'slow-table'
-  | 'unresolved'
-  | 'silent'
-  | 'locks'
-  | 'fell-back'
-  | 'gap'
-  | 'safe-point'
-  | 'operator'
-  | 'merge-gap'
-  | 'slow-poll'
-  | 'scanned';
 
 export interface LogLine {
   readonly kind: LogKind;
@@ -158,6 +150,7 @@ export interface Reading {
   readonly changefeeds: Changefeed[];
   readonly heat: Heat[];
   readonly logs: LogLine[];
+  readonly warnings: Map<string, Warning>;
   readonly actors: StreamActor[];
   gcSafePoint: string;
   /** The time of the newest log line, understood or not. */
@@ -170,7 +163,7 @@ export function emptyReading(name: string): Reading {
   return {
     ...{ name, kinds: new Set(), whole: new Set(), problems: [], stores: [], regions: [], checks: [] },
     ...{ config: new Map(), schedulers: [], paused: [], evicted: [], granted: [], operators: [] },
-    ...{ safePoints: [], changefeeds: [], heat: [], logs: [], actors: [] },
+    ...{ safePoints: [], changefeeds: [], heat: [], logs: [], warnings: new Map(), actors: [] },
     placement: { rules: [], groups: [], policies: [], limits: new Map(), mode: new Map() },
     ...{ gcSafePoint: '', loggedMs: null, version: '' },
   };

@@ -1,7 +1,7 @@
 import { durationMs } from '../time.ts';
 import { readAnswer } from './answers.ts';
 import { JsonReader } from './json.ts';
-import { readLogLine } from './logs.ts';
+import { readLogLine, unwrapLogLines } from './logs.ts';
 import { readOperator } from './operators.ts';
 import { readPolicyLine } from './placement.ts';
 import { complain, emptyReading } from './reading.ts';
@@ -23,7 +23,7 @@ const INVISIBLE = /\p{Cc}\[[\d;]*[mK]|[\u200b\ufeff]/gu;
 /** Reads whatever a text holds: answers of pd-ctl and cdc, log lines, tables and await-trees, with prompts between them. */
 export function readText(name: string, pasted: string): Reading {
   const into = emptyReading(name);
-  const text = pasted.replaceAll(INVISIBLE, '').replaceAll(/\r(?!\n)/g, '\n');
+  const text = unwrapLogLines(pasted.replaceAll(INVISIBLE, '').replaceAll(/\r(?!\n)/g, '\n'));
   // Forums curl every quote, also those around names.
   new Scanner(/\[“|”:/.test(text) ? text.replaceAll(/[“”]/g, '"') : text, into).scan();
   if (into.kinds.size === 0 && into.problems.length === 0) complain(into, ['read.nothing', name]);

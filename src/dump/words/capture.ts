@@ -13,7 +13,7 @@ export const captureWords = {
     `Source ${span(source)}, puller ${span(puller)}, sorter ${span(sorter)}, sink ${span(sink)}.`,
   'lag.source': 'Even its newest Region is late: look at TiKV and the network.',
   'lag.puller':
-    'At least one of its Regions does not resolve while others do. Lines with `region not receiving resolved event` name it.',
+    'At least one of its Regions does not resolve while others do. Lines with `slow region` name it; before v7.5, look for `region not receiving`.',
   'lag.sorter':
     'Changes have arrived and wait in the sorter: its disk is slow, or the sink does not take them.',
   'lag.sink':
@@ -35,7 +35,7 @@ export const captureWords = {
   'feed.none': 'There is no changefeed.',
   'feed.state': (id: string, state: string, ms: number) =>
     `Changefeed \`${id}\` is in the state \`${state}\`, with its checkpoint at ${utc(ms)}.`,
-  'feed.lag': (ms: number) => `That is ${span(ms)} before the newest heartbeat or log line.`,
+  'feed.lag': (ms: number) => `That is ${span(ms)} before the newest time in the texts.`,
   'feed.sink': (ms: number) => `The sink adds ${span(ms)}.`,
   'feed.normal': '`normal` means that no error has stopped it, not that it keeps up.',
   'feed.error': (code: string) => `Its last error is \`${code}\`.`,
@@ -47,7 +47,7 @@ export const captureWords = {
   'gc.ttl': 'That assumes the default `gc-ttl` of 24 h. Afterwards it can only be created anew.',
   'gc.tidb': (ms: number) => `Only TiDB itself (\`gc_worker\`) holds garbage collection, at ${utc(ms)}.`,
   'gc.life-time':
-    'That is normal. If it is much older than `tidb_gc_life_time`, look for a long transaction.',
+    'That is normal unless it is much older than `tidb_gc_life_time`. Then look for a long transaction.',
   'gc.holder': (service: string, ms: number) => `\`${service}\` holds garbage collection at ${utc(ms)}.`,
   'gc.later': (service: string, ms: number) =>
     `\`${service}\` is ${ms === 0 ? 'less than 1 ms' : span(ms)} ahead of that, and holds nothing back.`,
@@ -76,6 +76,6 @@ export const captureWords = {
     `Actor ${id} holds the barrier: its epoch has been open for ${span(ms)}, and it waits in \`${executor}\`.`,
   'barrier.leaf': (name: string) => `The innermost call is \`${name}\`.`,
   'barrier.among': (count: number) => `That is judged from ${n(count, 'actor')}, as far as the text goes.`,
-  'barrier.state-store': 'All busy actors wait in that call: look at the state store.',
+  'barrier.state-store': 'All busy actors wait for the state store: look there.',
   'barrier.elsewhere': 'These actors only wait for others. Paste the await-trees of all compute nodes.',
 };

@@ -38,3 +38,9 @@ const IDS_MAX = 6;
 export type Ids = readonly number[];
 export const some = (ids: Ids): string =>
   ids.slice(0, IDS_MAX).join(', ') + (ids.length > IDS_MAX ? ' …' : '');
+
+/** Names come joined by commas: in a sentence, a list of strings would be another sentence. */
+export function listed(joined: string): string {
+  const names = joined.split(', ');
+  return `\`${names.slice(0, IDS_MAX).join('`, `')}\`${names.length > IDS_MAX ? ' …' : ''}`;
+}

@@ -1,5 +1,6 @@
 import { captureWords } from './capture.ts';
 import { clusterWords } from './cluster.ts';
+import { logWords } from './logs.ts';
 import { placementWords } from './placement.ts';
 import { planWords } from './plan.ts';
 import { schedulingWords } from './scheduling.ts';
@@ -13,6 +14,7 @@ export const english = {
   ...schedulingWords,
   ...captureWords,
   ...placementWords,
+  ...logWords,
 };
 
 export type Words = typeof english;

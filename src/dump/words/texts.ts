@@ -52,7 +52,7 @@ export const textWords = {
   'read.too-large': (name: string, mib: number) => `${name}: too large; at most ${size(mib)} are read.`,
   'read.unreadable': (name: string) => `${name}: cannot be read; expected a file of text.`,
   'missing.answer':
-    'These texts answer no question yet. Paste whole answers, or log lines such as `slow table` and `operator timeout`.',
+    'These texts answer no question yet. Paste whole answers, or log lines such as `slow region`, `slow table` and `operator timeout`.',
   'missing.store': 'Which stores live, and in which zones: paste all of `pd-ctl store`.',
   'missing.region': 'What holds for the whole cluster, Region by Region: paste all of `pd-ctl region`.',
   'missing.config': (replicas: number, mib: number) =>

@@ -8,8 +8,8 @@ import { say } from '../../strings/later.ts';
 
 /** Commands to run and words to look for in a log. They are the same in every language. */
 const EVIDENCE: Readonly<Record<Symptom, string>> = {
-  unresolved: 'grep "slow table" cdc.log',
-  ddl: 'grep "slow region" cdc.log',
+  unresolved: 'grep -E "slow (table|region)|ts lag" cdc.log',
+  ddl: 'grep -E "ddl puller|ts slow|barrier" cdc.log',
   sink: 'cdc cli changefeed query',
   scans: 'store, changefeed list',
   gc: 'service-gc-safepoint',

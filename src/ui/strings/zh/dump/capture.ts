@@ -12,7 +12,7 @@ export const captureZh: typeof captureWords = {
     `source ${span(source)}，puller ${span(puller)}，sorter ${span(sorter)}，sink ${span(sink)}。`,
   'lag.source': '连最新的 Region 也落后：请查看 TiKV 和网络。',
   'lag.puller':
-    '至少有一个 Region 的 resolved ts 不推进，而其他的在推进。含 `region not receiving resolved event` 的日志行会指出它。',
+    '至少有一个 Region 的 resolved ts 不推进，而其他的在推进。含 `slow region` 的日志行会指出它；v7.5 之前请查找 `region not receiving`。',
   'lag.sorter': '变更已到达并在 sorter 中等待：其磁盘慢，或 sink 不取走它们。',
   'lag.sink': '变更已到达但未写出：下游慢、错误在重试，或被 DDL、syncpoint 挡住。',
   'lag.of': (feed) => `changefeed：\`${feed}\`。`,
@@ -31,7 +31,7 @@ export const captureZh: typeof captureWords = {
   'lag.lock-gone': '锁现已消失，该 Region 会追上来。',
   'feed.none': '没有 changefeed。',
   'feed.state': (id, state, ms) => `changefeed \`${id}\` 状态为 \`${state}\`，checkpoint 在 ${utc(ms)}。`,
-  'feed.lag': (ms) => `比最新的心跳或日志行早 ${span(ms)}。`,
+  'feed.lag': (ms) => `比文本中最新的时间早 ${span(ms)}。`,
   'feed.sink': (ms) => `sink 占 ${span(ms)}。`,
   'feed.normal': '`normal` 只表示没有被错误中止，不表示跟得上。',
   'feed.error': (code) => `最近的错误是 \`${code}\`。`,
@@ -68,6 +68,6 @@ export const captureZh: typeof captureWords = {
     `actor ${id} 拖住了 barrier：其 epoch 已持续 ${span(ms)}，正在 \`${executor}\` 中等待。`,
   'barrier.leaf': (name) => `最内层的调用是 \`${name}\`。`,
   'barrier.among': (count) => `这是根据文本中的 ${count} 个 actor 判断的。`,
-  'barrier.state-store': '所有忙碌的 actor 都在等这个调用：请查看 state store。',
+  'barrier.state-store': '所有忙碌的 actor 都在等待 state store：请查看它。',
   'barrier.elsewhere': '这些 actor 只是在等待别的 actor。请粘贴所有计算节点的 await-tree。',
 };

@@ -1,6 +1,7 @@
 import type { Words } from '../../../../dump/words/index.ts';
 import { captureZh } from './capture.ts';
 import { clusterZh } from './cluster.ts';
+import { logsZh } from './logs.ts';
 import { placementZh } from './placement.ts';
 import { planZh } from './plan.ts';
 import { schedulingZh } from './scheduling.ts';
@@ -14,4 +15,5 @@ export const dumpZh: Words = {
   ...schedulingZh,
   ...captureZh,
   ...placementZh,
+  ...logsZh,
 };

@@ -43,7 +43,7 @@ export const textsZh: typeof textWords = {
   'read.too-large': (name, mib) => `${name}：太大；最多读取 ${size(mib)}。`,
   'read.unreadable': (name) => `${name}：无法读取；应为文本文件。`,
   'missing.answer':
-    '这些文本还回答不了任何问题。请粘贴完整的输出，或 `slow table`、`operator timeout` 之类的日志行。',
+    '这些文本还回答不了任何问题。请粘贴完整的输出，或 `slow region`、`slow table`、`operator timeout` 之类的日志行。',
   'missing.store': '哪些 store 存活、位于哪个可用区：请粘贴完整的 `pd-ctl store`。',
   'missing.region': '整个集群逐个 Region 的情况：请粘贴完整的 `pd-ctl region`。',
   'missing.config': (replicas, mib) =>

@@ -1,0 +1,105 @@
+import { linesOf, newestLines } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { highest } from '../lists.ts';
+import type { LogLine } from '../read/reading.ts';
+import { MINUTE, momentMs, tsoMs } from '../time.ts';
+import type { Sentence } from '../words/index.ts';
+import { dated, datedByCheckpoints } from './dated.ts';
+import type { Evidence } from './dated.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+
+/** TiDB's own entry among the safe points of services. */
+export const TIDB = 'gc_worker';
+/** Two rounds at the default tidb_gc_run_interval. */
+const ROUNDS_MS = 21 * MINUTE;
+/** The default life time and interval put a safe point 20 minutes back. */
+export const USUAL_AGE_MS = 60 * MINUTE;
+
+/** What TiDB's GC worker says of its rounds, and TiCDC of what it has lost to them. */
+export function gcLog(dump: Dump): Maybe<Fact> {
+  const round = linesOf('gc-round', dump).at(-1);
+  const roundMs = tsoMs(round?.fields['safepoint']);
+  const collectedMs = Math.max(roundMs ?? 0, tsoMs(dump.gcSafePoint) ?? 0);
+  const tell = (
+    line: LogLine,
+    says: Sentence,
+    more: Maybe<Sentence>,
+    evidence: Evidence,
+    state: Fact['state'],
+  ) => dated(fact(state, says, more, { symptom: 'gc' }), line.atMs, dump, evidence, ROUNDS_MS);
+  const untilRound = ({ atMs }: LogLine): Evidence =>
+    (round?.atMs ?? 0) > (atMs ?? Infinity) ? 'over' : null;
+  const last = (kind: LogLine['kind']): LogLine[] => linesOf(kind, dump).slice(-1);
+
+  const blocked = (['gc-session', 'gc-service', 'gc-blocked'] as const).flatMap(last).map((line) => {
+    const { globalminstartts, minsafepoint, newtxnsafepoint, blockerdesc = '' } = line.fields;
+    const tso = globalminstartts ?? minsafepoint ?? newtxnsafepoint ?? '';
+    const ms = tsoMs(tso) ?? 0;
+    const ageMs = Math.max(0, (line.atMs ?? ms) - ms);
+    const isSession = line.kind === 'gc-session' || blockerdesc.includes('MinStartTS');
+    // A session holds TiDB's own safe point; a service holds only what is collected.
+    const ownMs = isSession ? (dump.safePoints.find(({ service }) => service === TIDB)?.atMs ?? 0) : 0;
+    const reached = Math.max(ownMs, collectedMs);
+    const lasts = ownMs >= ms - 1 || (tsoMs(dump.gcSafePoint) ?? 0) >= ms - 1;
+    const evidence = reached > ms ? 'over' : lasts ? 'lasts' : null;
+    if (isSession) return tell(line, ['gc.session', ms, ageMs], [['gc.find-session', tso]], evidence, 'risk');
+    const service = /BarrierID: \\?"([^"\\]+)/.exec(blockerdesc)?.[1];
+    if (service !== undefined) return tell(line, ['gc.holder', service, ms], [], evidence, 'risk');
+    if (line.kind === 'gc-blocked' && blockerdesc === '')
+      return tell(line, ['gc.skipped'], [['gc.stays', ms]], evidence, 'note');
+    const which: Sentence | false = !dump.whole.has('service-gc-safepoint') && ['gc.which-service'];
+    return tell(line, ['gc.service', ms, ageMs], [which], evidence, 'risk');
+  });
+  const troubles = [
+    ...blocked,
+    // TiDB logs this too when a session or a service is the cause.
+    ...(blocked.length > 0 ? [] : last('gc-skipped')).map((line) => {
+      const ms = momentMs(line.fields['lastsafepoint'] ?? '');
+      return tell(line, ['gc.skipped'], [ms !== null && ['gc.stays', ms]], untilRound(line), 'note');
+    }),
+    ...last('gc-off').map((line) => tell(line, ['gc.off'], [], untilRound(line), 'risk')),
+    ...last('gc-failed').map((line) => {
+      const sent = linesOf('gc-round', dump).findLast(({ message }) => message.includes('sent'));
+      const isOver = (sent?.atMs ?? 0) > (line.atMs ?? Infinity);
+      return tell(line, ['gc.failed'], [['gc.failed-why']], isOver ? 'over' : null, 'broken');
+    }),
+    ...last('gc-busy').map((line) => {
+      const first = highest([round, linesOf('gc-busy', dump)[0]], (each) => each?.atMs ?? 0);
+      const ms = Math.max(0, (line.atMs ?? 0) - (first?.atMs ?? 0));
+      return tell(line, ['gc.busy', ms], [], untilRound(line), ms > USUAL_AGE_MS ? 'risk' : 'note');
+    }),
+  ];
+  const ageMs = (round?.atMs ?? 0) - (roundMs ?? 0);
+  return [
+    ...troubles,
+    round !== undefined &&
+      fact(
+        'note',
+        ['gc.round', round.atMs ?? 0, roundMs ?? 0],
+        [ageMs > USUAL_AGE_MS && troubles.length === 0 && ['gc.old', ageMs]],
+      ),
+    ...newestLines('gc-lost', ['changefeed'], dump).map((line) => lost(line, dump)),
+  ];
+}
+
+/** This does not pass with time: only a checkpoint that has moved on ends it. */
+function lost(line: LogLine, dump: Dump): Fact | false {
+  const code = /Err(?:GCTTLExceeded|SnapshotLostByGC|StartTsBeforeGC)/.exec(line.message)?.[0] ?? '';
+  const id = line.fields['changefeed'] ?? /changefeed\(([\w/-]+)\)/.exec(line.message)?.[1] ?? '?';
+  const found = lostFeed(id, code, tsoMs(/(?:checkpoint|start)-ts[( ](\d+)/.exec(line.message)?.[1]));
+  const feed = dump.changefeeds.find((each) => each.id === id);
+  if (feed?.error.includes(code) === true) return false;
+  return (feed?.checkpointMs ?? 0) >= (line.atMs ?? Infinity)
+    ? datedByCheckpoints(found, { ...line, fields: { changefeed: id } }, dump)
+    : dated(found, line.atMs, dump, 'lasts');
+}
+
+export function lostFeed(id: string, code: string, checkpointMs: number | null): Fact {
+  return fact(
+    'broken',
+    [code.includes('TTL') ? 'gc.feed-expired' : 'gc.feed-lost', id],
+    [checkpointMs !== null && ['gc.needs', checkpointMs], ['gc.anew']],
+    { symptom: 'gc' },
+  );
+}

@@ -1,0 +1,121 @@
+import { linesOf, newestLines } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { highest } from '../lists.ts';
+import type { LogLine } from '../read/reading.ts';
+import { ageOf, SECOND } from '../time.ts';
+import type { Sentence } from '../words/index.ts';
+import { dated, datedByCheckpoints } from './dated.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+
+/** TiCDC calls a table slow from here on. */
+export const SLOW_MS = 30 * SECOND;
+
+export const feedOf = ({ fields: { changefeed } }: LogLine): Sentence | false =>
+  changefeed !== undefined && ['lag.of', changefeed];
+
+/** The new architecture names a table only in the lines of its event store; their subscription joins them to the others. */
+export function tableFinder(dump: Dump): (line: LogLine) => string | undefined {
+  const tables = new Map(
+    linesOf('late-table', dump).map(({ fields }) => [fields['subid'], fields['tableid']]),
+  );
+  return ({ fields: { tableid, subid } }) => tableid ?? (subid === undefined ? undefined : tables.get(subid));
+}
+
+/** What TiCDC says that it waits for, other than a Region. */
+export function waits(dump: Dump): Maybe<Fact> {
+  const tableOf = tableFinder(dump);
+  const each = (kind: LogLine['kind'], keys: readonly string[], say: (line: LogLine) => Fact | false) =>
+    newestLines(kind, keys, dump).map((line) => datedByCheckpoints(say(line), line, dump));
+  const named = new Set(linesOf('unresolved', dump).map(({ fields }) => fields['subid']));
+  const held = (says: (line: LogLine) => Sentence) => (line: LogLine) => {
+    const ms = ageOf(line.fields['checkpointts'], line.atMs);
+    return fact('risk', says(line), [ms !== null && ['wait.behind', ms], feedOf(line)]);
+  };
+  const memory = linesOf('memory', dump).at(-1);
+  return [
+    ...each('dispatcher', ['changefeed', 'tableid'], dispatcher),
+    ...each('late-table', ['subid', 'tableid'], ({ fields, atMs }) => {
+      const ms = ageOf(fields['resolvedts'], atMs) ?? 0;
+      const says: Sentence = ['wait.table', fields['tableid'] ?? '?', ms];
+      const more: Sentence | false = !named.has(fields['subid']) && ['lag.puller'];
+      return ms >= SLOW_MS && fact('broken', says, [more], { symptom: 'unresolved' });
+    }),
+    ...each('subscriptions', [], ({ fields }) => {
+      const count = Number(fields['uninitializedcount']);
+      return count > 0 && fact('note', ['wait.scans', count], [], { symptom: 'scans' });
+    }),
+    ...each('ddl-wait', ['changefeed'], (line) => {
+      const ms = ageOf(line.fields['resolvedts'], line.atMs);
+      const more: Maybe<Sentence> = [['wait.ddl-why'], feedOf(line)];
+      return (
+        ms !== null && fact(ms > SLOW_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
+      );
+    }),
+    ...each('barrier', ['changefeed'], barrier),
+    ...each('holes', ['changefeed', 'subid', 'tableid'], (line) =>
+      fact('risk', ['wait.holes', tableOf(line) ?? ''], [['wait.holes-why'], feedOf(line)], {
+        symptom: 'scans',
+      }),
+    ),
+    ...each(
+      'unscheduled',
+      ['changefeed'],
+      held(({ fields }) => ['wait.unscheduled', fields['tableid'] ?? '']),
+    ),
+    ...each(
+      'no-heartbeat',
+      ['changefeed'],
+      held(() => ['wait.heartbeat']),
+    ),
+    ...each(
+      'no-bootstrap',
+      ['changefeed'],
+      held(() => ['wait.bootstrap']),
+    ),
+    memory !== undefined &&
+      dated(
+        fact(memory.message.includes('pause') ? 'risk' : 'note', [
+          'wait.memory',
+          memory.message.includes('pause'),
+        ]),
+        memory.atMs,
+        dump,
+      ),
+  ];
+}
+
+/** Changes pass from the log puller through the event service to the dispatcher, which writes them. */
+function dispatcher(line: LogLine): Fact | false {
+  const { fields, atMs } = line;
+  const [ms = null, sent = null, received = null] = [
+    'checkpointts',
+    'sentresolvedts',
+    'receivedresolvedts',
+  ].map((name) => ageOf(fields[name], atMs));
+  if (ms === null || sent === null || received === null) return false;
+  const adds = { puller: received, 'event service': sent - received, sink: ms - sent };
+  const stage = highest(['puller', 'event service', 'sink'] as const, (each) => adds[each]) ?? 'sink';
+  return fact(
+    'broken',
+    ['lag.stage', fields['tableid'] ?? '?', ms, stage, adds[stage]],
+    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], feedOf(line)],
+    { symptom: stage === 'puller' ? 'unresolved' : 'sink' },
+  );
+}
+
+/** One dispatcher writes a DDL or a syncpoint, once all that it concerns have reached it. */
+function barrier(line: LogLine): Fact | false {
+  const { fields, atMs } = line;
+  const ms = ageOf(fields['committs'], atMs);
+  if (ms === null) return false;
+  const { selected, writerdispatcheradvanced: written } = fields;
+  const step =
+    selected === 'false' ? 'reach' : written === 'false' ? 'write' : written === 'true' ? 'pass' : null;
+  return fact(
+    ms > SLOW_MS ? 'broken' : 'note',
+    ['wait.barrier', fields['issyncpoint'] === 'true', ms],
+    [step !== null && [`wait.${step}`], feedOf(line)],
+    { symptom: 'ddl' },
+  );
+}

@@ -1,0 +1,277 @@
+import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { answerText } from '../compose.ts';
+import { simulationOf } from '../document/index.ts';
+import { exampleText } from '../example.ts';
+import { answerTo, dumpFrom, logLine, safePointText, tso } from '../testing.ts';
+import { findingsOf } from './index.ts';
+
+const slowRegion = (agoS: number, Initialized = true): string =>
+  `{"RegionID":7788,"ResolvedTs":${tso(agoS)},"Initialized":${Initialized},"Created":"2025-03-04T09:40:00Z"}`;
+const SLOW_REGION = logLine('event feed finds a initialized slow region', {
+  ...{ changefeed: 'orders', tableID: 210, slowRegion: slowRegion(3_600) },
+});
+/** Eight hours before now. */
+const MORNING = logLine(
+  'schedulerv3: slow table',
+  { changefeed: 'orders', tableID: 210, checkpointTs: tso(28_845), resolvedTs: tso(28_801) },
+  '10:00:00',
+);
+const NOW = logLine('started', {}).replace('WARN', 'INFO');
+const feed = (state: string, agoS: number, code = '', time = '10:00'): string =>
+  answerText('changefeed list', [
+    {
+      id: 'orders',
+      summary: {
+        state,
+        tso: tso(agoS),
+        error: code === '' ? null : { code, time: `2025-03-04T${time}:00Z` },
+      },
+    },
+  ]);
+const SESSION = (time?: string): string =>
+  logLine('gc safepoint blocked by a running session', { globalMinStartTS: tso(72_000) }, time);
+const TIMEOUT = (steps: string, time?: string, end = 'timeout'): string =>
+  logLine(
+    `operator ${end}`,
+    { operator: `balance-region (kind:region, region:77(3,5), currentStep:0, steps:[${steps}])` },
+    time,
+  );
+const STEPS =
+  'add learner peer 90 on store 4 promote learner peer 90 on store 4 to voter remove peer on store 2';
+const actor = (id: number, s: number, call: string): string =>
+  `Actor ${id}: \`mv\` [900s]\n  Epoch 7 [!!! ${s}s]\n    HashAgg ${id}02 [!!! 9s]\n      ${call} [!!! 9s]\n`;
+
+/** The states are those of all facts but the list of what is missing. */
+const CASES: readonly (readonly [name: string, text: string, states: string, ...says: string[]])[] = [
+  [
+    'a slow Region of the classic architecture',
+    SLOW_REGION,
+    'broken',
+    'Region 7788 is 1 h old. It holds table 210 back.',
+  ],
+  ['the same without backslashes', SLOW_REGION.replaceAll('\\', ''), 'broken', 'Region 7788 is 1 h old'],
+  ['the same in v7.5', SLOW_REGION.replace('ResolvedTs', 'CheckpointTs'), 'broken', 'Region 7788 is 1 h old'],
+  [
+    'the same cut in its timestamp',
+    SLOW_REGION.replace(/\d{9},\\"Init.*/s, ''),
+    'broken',
+    'names Region 7788',
+  ],
+  [
+    'the same in a log in JSON',
+    `{"level":"INFO","time":"2025/03/04 10:00:00.000 +00:00","message":"finds a initialized slow region","slowRegion":${slowRegion(60)}}`,
+    'broken',
+    'Region 7788 is 1 min old',
+  ],
+  [
+    'a slow Region of the new architecture',
+    logLine('subscription client finds a initialized slow region', {
+      subscriptionID: 5,
+      slowRegion: slowRegion(900),
+    }) +
+      logLine('resolved ts lag is too large for initialized subscription', {
+        subID: 5,
+        tableID: 112,
+        resolvedTs: tso(900),
+      }),
+    'broken broken',
+    'Region 7788 is 15 min old. It holds table 112 back.',
+  ],
+  [
+    'a snapshot of subscriptions',
+    logLine('subscription lag snapshot', {
+      uninitializedCount: 2,
+      slowestInitializedSubscriptions: JSON.stringify(
+        [120, 1].map((agoS, i) => ({
+          subID: i,
+          resolvedTs: tso(agoS),
+          tableSpan: `tableID: ${7 + i}, startKey: 74`,
+        })),
+      ),
+    }),
+    'broken note',
+    'Table 7 is 2 min behind',
+    'not finished for 2 subscriptions',
+  ],
+  [
+    'a scan that does not end',
+    logLine('event feed initializes a region too slow', { slowRegion: slowRegion(1_200, false) }),
+    'broken',
+    'Region 7788 has not finished its incremental scan. TiCDC subscribed to it 20 min before.',
+  ],
+  [
+    'the schema store',
+    logLine('wait resolved ts slow', { resolvedTS: tso(900) }),
+    'broken',
+    'only up to 15 min ago',
+  ],
+  [
+    'a DDL that is being written',
+    logLine('barrier event is not resolved', {
+      commitTs: tso(300),
+      selected: 'true',
+      writerDispatcherAdvanced: 'false',
+    }),
+    'broken',
+    'A DDL of 5 min ago holds the checkpoint. All tables have reached it',
+  ],
+  [
+    'a slow dispatcher',
+    logLine('slow dispatcher by checkpointTs', {
+      ...{ changefeedID: 'default/orders', tableID: 9 },
+      ...{ checkpointTs: tso(600), sentResolvedTs: tso(590), receivedResolvedTs: tso(2) },
+    }),
+    'broken',
+    'The event service adds 9 min 48 s.',
+    'Changefeed: orders.',
+  ],
+  [
+    'an old line, and a checkpoint that has passed it',
+    MORNING + NOW + feed('normal', 2),
+    'note note',
+    'This is over',
+  ],
+  [
+    'an old line alone in a log that goes on',
+    MORNING + NOW,
+    'note',
+    'its last line is 8 h old. At 2025-03-04 02:00:00 UTC',
+  ],
+  [
+    'an old line, and a checkpoint that still stands',
+    MORNING + NOW + feed('normal', 28_845),
+    'broken risk risk',
+    'The line is from',
+  ],
+  [
+    'gc-ttl exceeded',
+    logLine('an error occurred in Owner', {
+      error: `[CDC:ErrGCTTLExceeded]the checkpoint-ts(${tso(90_000)}) lag of the changefeed(orders) has`,
+    }).slice(0, -3),
+    'broken',
+    'Changefeed orders has failed: it fell further behind than gc-ttl. It needs the versions from 2025-03-03 09:00:00 UTC',
+  ],
+  [
+    'an error after the deadline',
+    feed('warning', 200_000, 'CDC:ErrReachMaxTry'),
+    'broken risk',
+    'had to go on before',
+  ],
+  [
+    'a checkpoint after the error',
+    feed('warning', 0, 'CDC:ErrKafkaSendMessage', '09:00'),
+    'note',
+    'it works again',
+  ],
+  [
+    'a failed sink',
+    feed('failed', 3_600, 'CDC:ErrMySQLTxnError'),
+    'broken risk',
+    'must go on before 2025-03-05 09:00:00',
+  ],
+  [
+    'a failure by GC',
+    feed('failed', 3_600, 'CDC:ErrSnapshotLostByGC'),
+    'broken broken',
+    'has passed its checkpoint',
+  ],
+  [
+    'a long transaction',
+    SESSION() + safePointText(['gc_worker', tso(72_000)]),
+    'risk',
+    `It has run for 20 h. Look for the start ts ${tso(72_000)}`,
+  ],
+  [
+    'one that has ended',
+    SESSION('17:50:00') + safePointText(['gc_worker', tso(600)]),
+    'note fine',
+    'This is over',
+  ],
+  [
+    'an old safe point without a reason',
+    NOW + safePointText(['gc_worker', tso(72_000)]),
+    'unknown',
+    'That is 20 h back.',
+  ],
+  [
+    'a service in the way of GC',
+    logLine("[gc worker] there's another service in the cluster requires an earlier safe point. gc will", {
+      minSafePoint: tso(7_200),
+    }),
+    'risk',
+    'holds garbage collection at 2025-03-04 08:00:00 UTC',
+  ],
+  [
+    'a round that fails',
+    logLine('[gc worker] resolve locks failed', {}),
+    'broken',
+    'A round of garbage collection failed',
+  ],
+  [
+    'no leader, in the old format',
+    '2018/08/03 17:44:28.277 WARN store.rs:28: [region 12] 13 leader missing longer than abnormal_leader_missing_duration',
+    'risk',
+    'Region 12 has a replica that knows no leader',
+  ],
+  ['steps without commas', TIMEOUT(STEPS), 'broken', 'at the step add learner peer on store 4. The snapshot'],
+  [
+    'an operator that is cut',
+    TIMEOUT(STEPS).replace(/ to voter.*/s, ''),
+    'broken',
+    'at the step add learner peer on store 4.',
+  ],
+  [
+    'a timeout that a later operator made good',
+    TIMEOUT(STEPS, '17:55:00') + TIMEOUT(STEPS.replaceAll('90', '91'), '18:00:00', 'finish'),
+    'note fine',
+    'This is over',
+  ],
+  [
+    'actors that wait alike',
+    actor(11, 600.001, 'store_flush') + actor(12, 600.003, 'store_try_flush'),
+    'risk',
+    'No single actor holds the barrier: 2 wait for the state store',
+  ],
+  [
+    'any other log',
+    logLine('call 17 failed', { region_id: 4, err: 'code = Unavailable' }, '17:00:00') +
+      logLine('call 18 failed', { regionID: 9, changefeed: 'orders', error: '[CDC:ErrReachMaxTry]row 5' }) +
+      '[2025/03/04 18:00:00.000 +08:00] [ERROR] [a.go:1]\n["no sink"]\n[error="[tikv:9005]region 31 is away"]',
+    'risk note',
+    '1 error: no sink. At 2025-03-04 10:00:00 UTC. About Region 31. Error code: tikv:9005.',
+    '2 warnings: call N failed. From 2025-03-04 09:00:00 UTC to 2025-03-04 10:00:00 UTC. About 2 Regions (4, 9). Changefeed: orders. Error codes: Unavailable, CDC:ErrReachMaxTry.',
+  ],
+  [
+    'a log of another format, with an address',
+    '2025-03-04T10:00:00.1Z  WARN sink: cannot reach mysql://writer:hunter2@ledger.example/ now',
+    'note',
+    '1 warning: sink: cannot reach … now.',
+  ],
+  ['a log without trouble', NOW, '', 'no warning and no error'],
+];
+
+test.each(CASES)('%s', (_, text, states, ...says) => {
+  const { sections } = findingsOf(dumpFrom(text));
+  const facts = sections.filter(({ topic }) => topic !== 'missing').flatMap((section) => section.facts);
+  for (const each of says) expect(answerTo(text)).toContain(each);
+  expect(facts.map(({ state }) => state).join(' ')).toBe(states);
+});
+
+test('a line gives words wherever it is cut', () => {
+  const wrong = CASES.flatMap(([, text]) =>
+    Array.from({ length: text.length / 11 }, (_, i) => answerTo(text.slice(0, 11 * i + 1))),
+  ).filter((words) => /NaN|undefined|Infinity|1970/.test(words));
+  expect(wrong).toEqual([]);
+});
+
+test('a log that is pasted twice counts once', () => {
+  const log = logLine('slow disk', {}).repeat(3);
+  expect(answerTo(log, log)).toContain('3 warnings');
+});
+
+test('a scenario carries nothing of the logs', () => {
+  const scenarioOf = (...texts: string[]) =>
+    must(simulationOf(dumpFrom(exampleText(), ...texts)).doc, 'a scenario');
+  expect(scenarioOf(...CASES.map(([, text]) => text))).toEqual(scenarioOf());
+});

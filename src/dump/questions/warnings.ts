@@ -1,0 +1,40 @@
+import type { Dump } from '../dump.ts';
+import { ascending, bestOfEach, groupBy, sum, unique } from '../lists.ts';
+import type { Warning } from '../read/warnings.ts';
+import { fact } from './fact.ts';
+import type { Fact } from './fact.ts';
+
+/** What else the logs complain of: errors first, then the commonest. These are counts, and no verdict on the cluster. */
+export function warnings({ readings }: Dump): Fact[] {
+  // The same log may have been pasted twice.
+  const all = bestOfEach(
+    readings.flatMap((reading) => [...reading.warnings.values()]),
+    ({ isError, message, count, firstMs, lastMs }) => [isError, message, count, firstMs, lastMs].join(),
+    () => 0,
+  );
+  return [...groupBy(all, ({ isError, message }) => `${isError} ${message}`).values()]
+    .map((group) => ({ group, count: sum(group, ({ count }) => count) }))
+    .sort((a, b) => b.count - a.count)
+    .map(({ group, count }) => {
+      const [{ isError, message }] = group;
+      const of = <T>(pick: (each: Warning) => Iterable<T>): T[] =>
+        unique(group.flatMap((each) => [...pick(each)]));
+      const times = ascending(
+        of(({ firstMs, lastMs }) => (firstMs === null ? [] : [firstMs, lastMs ?? firstMs])),
+      );
+      const [regions, stores] = [ascending(of((each) => each.regions)), ascending(of((each) => each.stores))];
+      const [feeds, codes] = [of((each) => each.changefeeds), of((each) => each.codes)];
+      return fact(
+        isError ? 'risk' : 'note',
+        ['log.count', count, isError, message],
+        [
+          times[0] !== undefined && ['log.between', times[0], times.at(-1) ?? 0],
+          regions.length > 0 && ['log.regions', regions],
+          stores.length > 0 && ['log.stores', stores],
+          feeds.length > 0 && ['log.changefeeds', feeds.join(', ')],
+          codes.length > 0 && ['log.codes', codes.join(', ')],
+        ],
+        { regions, stores },
+      );
+    });
+}

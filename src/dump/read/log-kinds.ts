@@ -1,0 +1,76 @@
+import { momentMs, tsoMs } from '../time.ts';
+
+/** The log lines that answer a question, and what their fields mean. */
+
+/** A kind, a part of the message or of the error, and the fields without which the line says too little. */
+const KNOWN = [
+  // TiCDC, classic architecture (tiflow: cdc/kv/shared_client.go, cdc/puller/ddl_puller.go, cdc/scheduler/internal/v3).
+  ['slow-table', /slow table/, 'checkpointts', 'resolvedts'],
+  ['unscanned', /uninitialized slow region|initializes a region too slow/, 'regionid'],
+  ['unresolved', /region not receiving resolved event|slow region/, 'regionid'],
+  ['silent', /region not receiving event/, 'regionid', 'duration'],
+  ['locks', /resolve lock (?:successfully|finishes)/, 'regionid'],
+  ['fell-back', /resolvedTs is fallen back/, 'regionid', 'resolvedts', 'lastresolvedts'],
+  ['holes', /holes exist|load regions with holes/],
+  ['ddl-wait', /ddl puller resolved ts has not advanced|wait resolved ts slow/, 'resolvedts'],
+  ['unscheduled', /cannot advance checkpoint since missing|span hole detected/],
+  ['gc-lost', /ErrGCTTLExceeded|ErrSnapshotLostByGC|ErrStartTsBeforeGC/],
+  // TiCDC, new architecture (ticdc: logservice/eventstore/event_store.go, logservice/logpuller, maintainer).
+  ['late-table', /resolved ts lag is too large/, 'tableid', 'resolvedts'],
+  ['subscriptions', /subscription lag snapshot/],
+  ['dispatcher', /slow dispatcher by checkpointTs/, 'checkpointts', 'sentresolvedts', 'receivedresolvedts'],
+  ['barrier', /barrier event is not resolved/, 'committs'],
+  ['no-heartbeat', /^checkpointTs can not be advanced, since missing capture heartbeat/],
+  ['no-bootstrap', /can not advance checkpointTs since not bootstrapped/],
+  ['memory', /subscription client (?:pause|resume) push region event/],
+  // TiDB (tidb: pkg/store/gcworker/gc_worker.go).
+  ['gc-session', /gc safepoint blocked by a running session/, 'globalminstartts'],
+  ['gc-service', /another service in the cluster requires an earlier safe point/, 'minsafepoint'],
+  ['gc-blocked', /txn safe point not advanced/, 'newtxnsafepoint'],
+  ['gc-skipped', /last safe point is later than current one/],
+  ['gc-off', /gc status is disabled/],
+  ['gc-failed', /^(?:\[gc worker\] )?(?:resolve locks (?:failed|returns an error)|runGCJob)/],
+  ['gc-busy', /already a gc job running/],
+  ['gc-round', /starts the whole job|sent safe point to PD/, 'safepoint'],
+  // TiKV and PD.
+  ['gap', /the max gap of/, 'regionid', 'gap'],
+  ['leaderless', /leader missing longer than|region (?:has |have )?no leader/, 'regionid'],
+  ['merge-gap', /log gap.{0,80}skip merge/, 'regionid'],
+  ['slow-poll', /handle \d+ pending peers/, 'takes'],
+  ['scanned', /resolver initialized/],
+  ['long-scan', /incremental scan takes too long/, 'regionid'],
+  ['safe-point', /update service GC safe point/],
+  ['operator', /^(?:add operator|operator finish|operator timeout)/, 'operator'],
+] as const;
+
+export type LogKind = (typeof KNOWN)[number][0];
+
+export function kindOf(said: string, fields: Readonly<Record<string, string>>): LogKind | null {
+  const [kind = null, , ...needs] = KNOWN.find(([, pattern]) => pattern.test(said)) ?? [];
+  const has = (name: string): boolean =>
+    /(?:ts|safepoint)$/.test(name) ? tsoMs(fields[name]) !== null : (fields[name] ?? '') !== '';
+  return needs.every(has) ? kind : null;
+}
+
+/** Gives one name to what releases and components name differently, and lifts the fields of a slow Region out of their JSON. */
+export function withUsualNames(message: string, given: Record<string, string>): Record<string, string> {
+  const { slowregion = '', region = '', namespace = given['keyspace'] } = given;
+  const inner = (name: string): string | undefined =>
+    new RegExp(`(?:${name})\\\\?": ?\\\\?"?([\\w:.+-]+)\\\\?["},]`).exec(slowregion)?.[1];
+  const feed = (given['changefeed'] ?? given['changefeedid'])?.replace(/^default\//, '');
+  const isQualified = feed?.includes('/') === true || (namespace ?? 'default') === 'default';
+  const created = momentMs(inner('Created') ?? '');
+  const found = {
+    regionid: [given['regionid'], inner('RegionID'), region, /^\[region (\d+)\]/.exec(message)?.[1]].find(
+      (id) => /^[1-9]\d{0,14}$/.test(id ?? ''),
+    ),
+    // Up to v7.5 a Region's resolved ts is called its checkpoint.
+    resolvedts: given['resolvedts'] ?? inner('ResolvedTs|CheckpointTs'),
+    createdms: created === null ? undefined : String(created),
+    subid: given['subid'] ?? given['subscriptionid'],
+    tableid: given['tableid'] ?? /table(?:_id:|ID: )(\d+)/.exec(given['span'] ?? '')?.[1],
+    changefeed: feed === undefined || isQualified ? feed : `${namespace}/${feed}`,
+  };
+  const entries = Object.entries({ ...given, ...found });
+  return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== undefined));
+}

@@ -1,0 +1,73 @@
+/** The warnings and errors of a log that answer no question of their own, counted by message. */
+
+export interface Warning {
+  readonly isError: boolean;
+  /** With `N` for each number. */
+  readonly message: string;
+  count: number;
+  firstMs: number | null;
+  lastMs: number | null;
+  readonly regions: Set<number>;
+  readonly stores: Set<number>;
+  readonly changefeeds: Set<string>;
+  /** Only codes: the text of an error may quote a sink or a row. */
+  readonly codes: Set<string>;
+}
+
+interface Line {
+  readonly level: string;
+  readonly message: string;
+  /** The message with its error. */
+  readonly said: string;
+  readonly atMs: number | null;
+  readonly fields: Readonly<Record<string, string>>;
+}
+
+const MESSAGE_MAX = 120;
+/** Where every message is another, the rest count as one. */
+const MESSAGES_MAX = 1_000;
+/** `[CDC:ErrReachMaxTry]`, `[tikv:9005]`, `[PD:client:ErrClientGetTSO]`, MySQL's `Error 1062` and gRPC's `code = Unavailable`. */
+const CODE = /\[([A-Za-z]+:(?:[\w-]+:)?(?:Err\w+|\d{4}))\]|\b(Error \d{4})\b|\bcode = (\w+)/g;
+const REGION = /\b[Rr]egion[ _]?(?:[Ii][Dd])?[:= ] ?(\d{1,15})\b/g;
+
+export function countWarning({ level, message, said, atMs, fields }: Line, into: Map<string, Warning>): void {
+  const isError = /^[EFCP]/i.test(level);
+  if (message === '' || (!isError && !/^W/i.test(level))) return;
+  const plain = plainMessage(message);
+  const shown = into.size < MESSAGES_MAX || into.has(`${isError} ${plain}`) ? plain : '…';
+  const warning = into.get(`${isError} ${shown}`) ?? {
+    ...{ isError, message: shown, count: 0, firstMs: atMs, lastMs: atMs },
+    ...{
+      regions: new Set<number>(),
+      stores: new Set<number>(),
+      changefeeds: new Set<string>(),
+      codes: new Set<string>(),
+    },
+  };
+  into.set(`${isError} ${shown}`, warning);
+  warning.count++;
+  if (atMs !== null) {
+    warning.firstMs = Math.min(atMs, warning.firstMs ?? atMs);
+    warning.lastMs = Math.max(atMs, warning.lastMs ?? atMs);
+  }
+  const { regionid, changefeed, errcode, storeid = '' } = fields;
+  for (const id of regionid === undefined ? [...said.matchAll(REGION)].map((found) => found[1]) : [regionid])
+    if (Number(id) > 0) warning.regions.add(Number(id));
+  if (/^[1-9]\d{0,14}$/.test(storeid)) warning.stores.add(Number(storeid));
+  if (changefeed !== undefined && changefeed !== '') warning.changefeeds.add(changefeed);
+  if (errcode !== undefined && errcode !== '') warning.codes.add(errcode);
+  for (const [, ofTidb, ofMysql, ofGrpc = ''] of said.matchAll(CODE))
+    warning.codes.add(ofTidb ?? ofMysql ?? ofGrpc);
+}
+
+/** Without what differs from line to line, and without addresses, which may carry a password. */
+function plainMessage(message: string): string {
+  const plain = message
+    .slice(0, 4 * MESSAGE_MAX)
+    .replaceAll(/\w+:\/\/\S+|\S+@\S+/g, '…')
+    .replaceAll(/\b(?:0x)?\d[\da-f.:-]*(?![g-z]{3})|\b[\da-f-]{16,}\b/gi, 'N')
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll('`', "'")
+    .trim();
+  return plain.length > MESSAGE_MAX || plain === '' ? `${plain.slice(0, MESSAGE_MAX)}…` : plain;
+}

@@ -1,0 +1,81 @@
+import { utc } from '../../../../dump/time.ts';
+import { listed, num, some, span } from '../../../../dump/words/figures.ts';
+import type { logWords } from '../../../../dump/words/logs.ts';
+import { regions } from './grammar.ts';
+
+const feed = (id: string): string => (id === '?' ? '某个 changefeed' : `changefeed \`${id}\``);
+const table = (id: string): string => (id === '' ? '某张表' : `表 ${id} `);
+
+export const logsZh: typeof logWords = {
+  'topic.warnings': '日志中的其他警告和错误',
+  'log.count': (count, isError, message) => `${num(count)} 条${isError ? '错误' : '警告'}：\`${message}\`。`,
+  'log.between': (fromMs, toMs) =>
+    utc(fromMs) === utc(toMs) ? `时间为 ${utc(toMs)}。` : `从 ${utc(fromMs)} 到 ${utc(toMs)}。`,
+  'log.regions': (ids) => `涉及 ${regions(ids)}。`,
+  'log.stores': (ids) => `涉及 store ${some(ids)}。`,
+  'log.changefeeds': (ids) => `涉及 changefeed：${listed(ids)}。`,
+  'log.codes': (codes) => `错误码：${listed(codes)}。`,
+  'log.at': (ms) => `该日志行的时间是 ${utc(ms)}。`,
+  'log.over': (ms) => `更新的数据表明此问题已结束。${utc(ms)} 的日志显示：`,
+  'log.earlier': (ms, ageMs) => `此问题可能已结束：最后一行已是 ${span(ageMs)} 之前。${utc(ms)} 的日志显示：`,
+  'log.quiet': '这些日志行中没有警告或错误。',
+  'log.leaderless': (ids) => `${regions(ids)} 有副本找不到 leader。`,
+  'log.leaderless-why':
+    '可能是多数 voter 已丢失，也可能是该副本被隔离或已被移除。`pd-ctl region ID` 可以区分。',
+  'lag.named': (region) => `TiCDC 指出 Region ${region} 的 resolved ts 落后。`,
+  'lag.scanned':
+    '其增量扫描已完成，因此是锁拖住了它，或它来自 TiKV 的事件流已停滞。请在 TiKV 日志中查找 `the max gap of`。',
+  'lag.unscanned': (region) => `Region ${region} 的增量扫描尚未完成。`,
+  'lag.subscribed': (ms) => `TiCDC 在 ${span(ms)} 之前订阅了它。`,
+  'lag.scan-queue': '它在 TiKV 的扫描队列中等待，或需要读取的数据很多。完成之前它的 resolved ts 不会推进。',
+  'lag.long-scan': (ids, ms) =>
+    `${regions(ids)} 的增量扫描已用时 ${span(ms)} 且仍在进行。结束之前 checkpoint 不会推进。`,
+  'wait.table': (id, ms) => `表 ${id} 从 TiKV 到达时已落后 ${span(ms)}。`,
+  'wait.scans': (count) => `${num(count)} 个订阅的增量扫描尚未完成。`,
+  'wait.ddl': (ms) => `TiCDC 只知道 ${span(ms)} 之前的 schema 变更，所有表都在等待。`,
+  'wait.ddl-why':
+    '存放 DDL 任务的某个 Region 的 resolved ts 不推进，或仍在扫描。含 `slow region` 的日志行会指出它。',
+  'wait.barrier': (isSyncpoint, ms) =>
+    `${span(ms)} 之前的一个 ${isSyncpoint ? 'syncpoint' : 'DDL'} 拖住了 checkpoint。`,
+  'wait.reach': '相关的表尚未全部到达该位置。字段 `coverage` 给出了数量。',
+  'wait.write': '所有表都已到达，正在写入：请查看下游。',
+  'wait.pass': '已写入，但部分表尚未确认。',
+  'wait.holes': (id) => `${table(id)}有一部分没有订阅到任何 Region。`,
+  'wait.holes-why': '分裂或 leader 切换之后会短暂出现。若持续如此，说明 PD 不知道这些键的 Region 或 leader。',
+  'wait.unscheduled': (id) => `checkpoint 不推进，因为${table(id)}没有被 capture 完整同步。`,
+  'wait.heartbeat':
+    'checkpoint 不推进，因为有 capture 没有向该 changefeed 的 maintainer 上报。字段 `node` 指出了它。',
+  'wait.bootstrap': 'checkpoint 不推进，因为该 changefeed 的 maintainer 还没有收到所有 capture 的响应。',
+  'wait.behind': (ms) => `它已落后 ${span(ms)}。`,
+  'wait.memory': (isPaused) =>
+    `log puller ${isPaused ? '已暂停' : '曾暂停，现已恢复'}：其内存配额用尽，说明 event store 的写入慢于变更的到达。`,
+  'wait.event-service':
+    '变更已在 event store 中但尚未发出：扫描慢，或 sink 慢导致 changefeed 的内存配额用尽。',
+  'feed.error-at': (ms) => `发生于 ${utc(ms)}。`,
+  'feed.recovered': '其 checkpoint 已越过该错误的时间，说明已恢复。',
+  'gc.session': (ms, ageMs) => `一个开始于 ${utc(ms)} 的事务或查询挡住了 GC。它已运行 ${span(ageMs)}。`,
+  'gc.find-session': (tso) =>
+    `请在 \`information_schema.cluster_tidb_trx\`（\`ID\`）或 \`cluster_processlist\`（\`TxnStart\`）中查找 start ts ${tso}。`,
+  'gc.service': (ms, ageMs) => `TiCDC 或 BR 之类的服务把 GC 挡在 ${utc(ms)}，即 ${span(ageMs)} 之前。`,
+  'gc.which-service': '`pd-ctl service-gc-safepoint` 会指出它。',
+  'gc.skipped':
+    'safe point 不会推进，因此 TiDB 跳过了 GC。调大 `tidb_gc_life_time` 之后的一段时间内这是正常的。',
+  'gc.stays': (ms) => `safe point 停在 ${utc(ms)}。`,
+  'gc.off': 'GC 已关闭（`tidb_gc_enable`）。',
+  'gc.failed': '一轮 GC 失败，因此没有回收任何数据。',
+  'gc.failed-why': '每轮 GC 先清理所有 Region 中的旧锁：只要有一个 Region 不应答就会失败。',
+  'gc.busy': (ms) => `一轮 GC ${ms === 0 ? '' : `已运行 ${span(ms)}，`}仍未结束，下一轮在等待。`,
+  'gc.round': (atMs, ms) => `日志中最后一轮 GC 在 ${utc(atMs)}，其 safe point 为 ${utc(ms)}。`,
+  'gc.old': (ms) =>
+    `这是 ${span(ms)} 之前。若 \`tidb_gc_life_time\` 没有这么长，请在 TiDB 日志中查找 \`blocked by a running session\` 和 \`requires an earlier safe point\`。`,
+  'gc.feed-expired': (id) => `${feed(id)} 已失败：落后超过了 \`gc-ttl\`。`,
+  'gc.feed-lost': (id) => `${feed(id)} 无法继续：GC 已越过其 checkpoint。`,
+  'gc.needs': (ms) => `它需要 ${utc(ms)} 之后的版本。`,
+  'gc.anew': '若它需要的版本已被回收，就只能从备份恢复下游，再从该位置重新创建 changefeed。',
+  'gc.not-yet': (ms) => `目前尚未回收：GC 停在 ${utc(ms)}。`,
+  'gc.failed-holds': '在 v6.5.3 和 v7.1 之前，失败的 changefeed 不会挡住 GC。',
+  'barrier.shared': (count, ms) =>
+    `不是某一个 actor 拖住了 barrier：${num(count)} 个 actor 都在等待 state store，其 epoch 已持续 ${span(ms)}。`,
+  'barrier.calls': (names) => `它们在 ${listed(names)} 中等待。`,
+  'barrier.several': (ids, ms) => `actor ${some(ids)} 同样拖住了 barrier：其 epoch 已持续 ${span(ms)}。`,
+};
