@@ -1,12 +1,12 @@
 import { fitRegion } from '../model/placement/fit.ts';
 import type { RegionFit, Replica } from '../model/placement/fit.ts';
-import type { Labelled } from '../model/placement/labels.ts';
+import type { Labelled, Labels } from '../model/placement/labels.ts';
 import { rulesFor } from '../model/placement/rules.ts';
 import type { PlacementRule } from '../model/placement/rules.ts';
 import { isTiflash, replicasOf, silentOf } from './dump.ts';
 import type { Dump } from './dump.ts';
 import { bestOfEach } from './lists.ts';
-import type { Region } from './read/reading.ts';
+import type { Region, Store } from './read/reading.ts';
 
 /** The Regions of a dump, measured against its placement rules. */
 
@@ -17,9 +17,16 @@ export interface StoreReplica extends Replica {
 /** Fitting tries subsets, and no real Region has more. */
 const REPLICAS_MAX = 12;
 
+const labelsOf = new WeakMap<Store, Labels>();
+const fitsOf = new WeakMap<Dump, Map<string, RegionFit<StoreReplica> | null>>();
+
 /** A store as the functions of `model/placement` take it. */
 export function labelled(id: number, dump: Dump): Labelled & { readonly id: number } {
-  return { id, labels: Object.fromEntries(dump.stores.get(id)?.labels ?? []) };
+  const store = dump.stores.get(id);
+  if (store === undefined) return { id, labels: {} };
+  const labels = labelsOf.get(store) ?? Object.fromEntries(store.labels);
+  labelsOf.set(store, labels);
+  return { id, labels };
 }
 
 /**
@@ -68,7 +75,8 @@ export function tiflashRule(count: number): PlacementRule {
  * lie alike share one result.
  */
 export function fitter(dump: Dump): (region: Region) => RegionFit<StoreReplica> | null {
-  const known = new Map<string, RegionFit<StoreReplica> | null>();
+  const known = fitsOf.get(dump) ?? new Map<string, RegionFit<StoreReplica> | null>();
+  fitsOf.set(dump, known);
   const shapes = new Map<PlacementRule, number>();
   const numbers = new Map<string, number>();
   for (const rule of dump.rules) {
@@ -102,7 +110,8 @@ function fit(region: Region, rules: readonly PlacementRule[], silent: readonly n
   const replicas = ids
     .toSorted((a, b) => rank(a) - rank(b))
     .map((id): StoreReplica => ({
-      ...labelled(id, dump),
+      id,
+      labels: labelled(id, dump).labels,
       role: id === region.leader ? 'leader' : region.voters.includes(id) ? 'follower' : 'learner',
     }));
   return fitRegion(replicas, rules);

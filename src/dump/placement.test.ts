@@ -60,6 +60,19 @@ test.each([
   expect(dumpFrom(text).hasRules).toBe(false);
 });
 
+test('a bundle that is cut gives the rules before the cut', () => {
+  const text = JSON.stringify([
+    {
+      group_id: 'pd',
+      rules: [
+        { ...USUAL, count: 5 },
+        { ...USUAL, id: 'cut' },
+      ],
+    },
+  ]);
+  expect(dumpFrom(text.slice(0, -20))).toMatchObject({ hasRules: false, rules: [{ count: 5 }] });
+});
+
 test('store limits come from their command or from the settings, else they are the default', () => {
   const limits = { 2: { 'add-peer': 40, 'remove-peer': 50 } };
   for (const value of [limits, { schedule: { 'store-limit': limits } }])

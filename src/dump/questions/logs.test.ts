@@ -165,6 +165,12 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'it works again',
   ],
   [
+    'a changefeed that is cut in its error',
+    feed('failed', 60, 'CDC:ErrSinkURIInvalid').replace(/"time.*/s, ''),
+    'broken risk',
+    'CDC:ErrSinkURIInvalid',
+  ],
+  [
     'a failed sink',
     feed('failed', 3_600, 'CDC:ErrMySQLTxnError'),
     'broken risk',

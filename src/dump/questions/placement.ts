@@ -3,7 +3,7 @@ import { isRuleSatisfied } from '../../model/placement/fit.ts';
 import { ruleName } from '../../model/placement/rules.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { doubtOf } from '../doubt.ts';
-import { hasMajority } from '../dump.ts';
+import { hasMajority, replicasOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { fitter, labelled, ruleSetsOf, shapeOf } from '../fit.ts';
 import { groupBy, idsOf, unique } from '../lists.ts';
@@ -72,7 +72,9 @@ function misfits(dump: Dump): Maybe<Fact> {
   const fitOf = fitter(dump);
   const fits = dump.regions.flatMap((region) => {
     const isSettled = region.outgoing.length === 0 && region.leader !== 0 && hasMajority(region, dump);
-    const fit = isSettled ? fitOf(region) : null;
+    // Without rules, only a replica too many is worth a word.
+    const matters = dump.hasRules || replicasOf(region).length > dump.settings.maxReplicas;
+    const fit = isSettled && matters ? fitOf(region) : null;
     return fit === null
       ? []
       : [{ id: region.id, fit, broken: fit.fits.find((each) => !isRuleSatisfied(each)) }];

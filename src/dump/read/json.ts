@@ -93,7 +93,7 @@ export class JsonReader {
     const gaps = this.gaps;
     while (this.goesOn(']')) {
       const value = this.value(depth + 1, false);
-      if (value === undefined || !this.isWhole(value)) continue;
+      if (value === undefined || !(this.isWhole(value) || (!streams && isUsefulWhenCut(value)))) continue;
       if (streams) this.onRegion(value);
       else list.push(value);
     }
@@ -157,6 +157,12 @@ export class JsonReader {
     this.broken = true;
     return undefined;
   }
+}
+
+/** A changefeed begins with its state and its checkpoint, and a bundle of rules with whole rules. Half a store would mislead. */
+function isUsefulWhenCut(value: Json): boolean {
+  const fields = fieldsOf(value);
+  return 'summary' in fields || 'checkpoint_tso' in fields || ('group_id' in fields && 'rules' in fields);
 }
 
 /** What stands between quotes; escapes that JSON does not know stay as they are. */

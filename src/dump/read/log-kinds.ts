@@ -45,6 +45,11 @@ const KNOWN = [
 
 export type LogKind = (typeof KNOWN)[number][0];
 
+const ANY = new RegExp(KNOWN.map(([, { source }]) => source.replace(/^\^/, '')).join('|'));
+
+/** Most lines of a log are of no interest, and this spares reading their fields. */
+export const mayBeKnown = (line: string): boolean => ANY.test(line);
+
 export function kindOf(said: string, fields: Readonly<Record<string, string>>): LogKind | null {
   const [kind = null, , ...needs] = KNOWN.find(([, pattern]) => pattern.test(said)) ?? [];
   const has = (name: string): boolean =>

@@ -1,7 +1,7 @@
 import { durationMs, momentMs } from '../time.ts';
 import { unquote } from './json.ts';
 import type { Fields } from './json.ts';
-import { kindOf, withUsualNames } from './log-kinds.ts';
+import { kindOf, mayBeKnown, withUsualNames } from './log-kinds.ts';
 import { readOperator } from './operators.ts';
 import type { Reading } from './reading.ts';
 import { countWarning } from './warnings.ts';
@@ -31,6 +31,11 @@ export const unwrapLogLines = (text: string): string =>
 export function readLogLine(line: string, into: Reading): boolean {
   const head = HEAD.exec(line);
   if (head === null) return readPlainLine(line, into);
+  const [, time = '', level = ''] = head;
+  if ((level === 'INFO' || level === 'DEBUG') && !mayBeKnown(line)) {
+    seen(time, into);
+    return true;
+  }
   const [message, ...fields] = [...line.slice(head.index + head[0].length).matchAll(FIELD)].map(
     ([, name = '', value = '', cutName, cut]): Field => {
       if (cut === undefined) return [unquote(name), unquote(value)];
@@ -38,7 +43,7 @@ export function readLogLine(line: string, into: Reading): boolean {
       return cutName === undefined ? [text, ''] : [cutName, text];
     },
   );
-  take(head[1] ?? '', head[2] ?? '', message?.[0] ?? '', fields, into);
+  take(time, level, message?.[0] ?? '', fields, into);
   return true;
 }
 
@@ -65,10 +70,15 @@ export function readJsonLog(line: Fields, into: Reading): void {
 
 type Field = readonly [name: string, value: string];
 
-function take(time: string, level: string, message: string, given: readonly Field[], into: Reading): void {
+function seen(time: string, into: Reading): number | null {
   const atMs = momentMs(time);
   if (atMs !== null) into.loggedMs = Math.max(atMs, into.loggedMs ?? 0);
   into.kinds.add('log');
+  return atMs;
+}
+
+function take(time: string, level: string, message: string, given: readonly Field[], into: Reading): void {
+  const atMs = seen(time, into);
   const fields = withUsualNames(
     message,
     Object.fromEntries(given.map(([name, value]) => [name.toLowerCase().replaceAll(/[^a-z]/g, ''), value])),
