@@ -10,6 +10,7 @@ import {
   sum,
   unique,
 } from './lists.ts';
+import { isTiflash, joined, newestStores } from './join.ts';
 import { replicationModeOf, rulesOf, storeLimitsOf } from './placement.ts';
 import type { LogKind } from './read/log-kinds.ts';
 import type { LogLine, Reading, Region, Store } from './read/reading.ts';
@@ -32,14 +33,11 @@ const ZONE_LABELS = [
 const LOCAL_LABELS = ['rack', 'host', 'kubernetes.io/hostname'];
 
 /** Adds readings up. Of two reports of one thing the newer counts; where neither tells its age, the later one. */
-export function dumpOf(readings: readonly Reading[], chosenLabel: string | null = null) {
+export function dumpOf(pasted: readonly Reading[], chosenLabel: string | null = null) {
+  const { readings, members, details, isInvented } = joined(pasted);
   const all = <T>(of: (reading: Reading) => Iterable<T>): T[] => readings.flatMap((each) => [...of(each)]);
   const reports = all((each) => each.stores);
-  const stores = bestOfEach(
-    reports,
-    ({ id }) => id,
-    ({ heartbeatMs }) => heartbeatMs ?? 0,
-  ).sort((a, b) => a.id - b.id);
+  const stores = newestStores(reports, ({ id }) => id).sort((a, b) => a.id - b.id);
   const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
   const regions = newestRegions(all((each) => each.regions));
   const holes = holesIn(regions);
@@ -81,7 +79,7 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
     readings.findLast((each) => each.whole.has('scheduler'))?.schedulers ?? all((each) => each.schedulers);
   const zones = zonesBy(zoneLabel ?? '', tikv);
   return {
-    ...{ readings, whole, version, config, settings, labels, zoneLabel, schedulers },
+    ...{ readings: pasted, whole, version, config, settings, labels, zoneLabel, schedulers },
     ...placement,
     replicationMode,
     storeLimits: storeLimitsOf(
@@ -97,6 +95,13 @@ export function dumpOf(readings: readonly Reading[], chosenLabel: string | null 
     stores: new Map(stores.map((store) => [store.id, store])),
     /** Every report of a store: two of them give a rate. */
     reports,
+    /** All of PD's, or none where no text lists them all. */
+    members,
+    /** By Region: what tables say of it besides its replicas. */
+    details,
+    /** The stores are those of a layout, and the Regions are made up. */
+    isInvented,
+    assumed: all((each) => each.assumed),
     /** The stores that can hold voters. */
     tikv,
     /** By name; '' has the stores without the label. */
@@ -189,8 +194,7 @@ function holesIn(regions: readonly Region[]): Region[] {
   );
 }
 
-export const isTiflash = (store: Store | undefined): boolean =>
-  store?.labels.get('engine')?.toLowerCase().startsWith('tiflash') === true;
+export { isTiflash };
 
 /** Whether a store answers no more. PD calls one Offline whether it runs or not, and lists no tombstones unless asked. */
 export function isDead(id: number, dump: Dump): boolean {
@@ -205,7 +209,8 @@ export function zoneOf(store: number, dump: Dump): string {
 }
 
 /** Says which stores have no known zone; false when all have one. */
-export function unplaced({ zoneLabel, zones, labels }: Dump): Sentence | false {
+export function unplaced({ zoneLabel, zones, labels, tikv, isInvented }: Dump): Sentence | false {
+  if (zoneLabel === null && !isInvented && tikv.some(({ lacks }) => lacks?.labels)) return ['missing.labels'];
   if (zoneLabel === null) return ['missing.zones', labels.join(', ')];
   const stores = zones.get('');
   return stores !== undefined && ['missing.label', idsOf(stores), zoneLabel];

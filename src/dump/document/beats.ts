@@ -23,7 +23,9 @@ export function beatsOf(
         ? words['story.rehearsal'](rehearsal.replicas, rehearsal.speedup)
         : each > 1
           ? words['story.reduced'](each)
-          : words['story.start'],
+          : dump.isInvented
+            ? words['story.invented'](dump.tikv.length, groups.length)
+            : words['story.start'],
   };
   if (outage === undefined) return [start];
   // In a run, replicas on living stores answer, and joint changes are over.
@@ -35,6 +37,8 @@ export function beatsOf(
   const caption =
     first === undefined
       ? words['story.survives']
-      : words['story.stops'](stopped.length, groups.length, groups.indexOf(first) + 1, first.like.id);
+      : dump.isInvented
+        ? words['story.invented-stop'](stopped.length, groups.length)
+        : words['story.stops'](stopped.length, groups.length, groups.indexOf(first) + 1, first.like.id);
   return [start, { id: 'outage', on: { at: UNTOUCHED_US }, caption }];
 }

@@ -7,6 +7,7 @@ import type { Dump } from '../dump.ts';
 import type { Plan } from '../plan/index.ts';
 import { holding } from '../questions/fact.ts';
 import type { Maybe, Outage } from '../questions/fact.ts';
+import { zoneOfMember } from '../questions/loss-members.ts';
 import { ascending, idsOf, sum } from '../lists.ts';
 import { english } from '../words/index.ts';
 import type { Sentence, Words } from '../words/index.ts';
@@ -61,6 +62,14 @@ export function simulationOf(
   // Clients and PD's first member stand where they can watch the outage.
   const homes = zones.toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone)).map(azOf);
   const members = Math.min(PD_MEMBERS_MAX, homes.length + 1 - (homes.length % 2));
+  const real = dump.members.map((member) => zoneOfMember(member, dump));
+  const isPdKnown =
+    real.length > 0 &&
+    real.length <= LIMITS.pdMembers &&
+    real.every((zone) => zone !== '' && zones.includes(zone));
+  const [pdAz, ...otherAzs] = isPdKnown
+    ? real.map(azOf)
+    : Array.from({ length: members }, (_, i) => homes[i % homes.length]);
   const here = (ids: readonly number[]): number[] => ids.map((id) => stores.indexOf(id) + 1).filter(Boolean);
   const kills = (at: number, ids: readonly number[]) =>
     here(ids).map((id) => ({ at, do: 'kill', process: `store-${id}` }));
@@ -84,8 +93,8 @@ export function simulationOf(
   const parsed = parseScenario({
     v: 1,
     id: 'imported',
-    title: words['story.title'],
-    shows: words['story.shows'](dump.tikv.length, dump.regions.length),
+    title: words[dump.isInvented ? 'story.layout' : 'story.title'],
+    shows: words[dump.isInvented ? 'story.invented' : 'story.shows'](dump.tikv.length, dump.regions.length),
     cluster: {
       azs: zones.map((zone) => ({ id: azOf(zone), name: nameOf(zone) })),
       stores: stores.map((id) => ({
@@ -98,10 +107,7 @@ export function simulationOf(
       regions: groups.map((group) => regionOf(group, here, dump)),
       replicas: Math.min(dump.settings.maxReplicas, stores.length),
       ...placement,
-      pd: {
-        az: homes[0],
-        otherAzs: Array.from({ length: members - 1 }, (_, i) => homes[(i + 1) % homes.length]),
-      },
+      pd: { az: pdAz, otherAzs },
       etcd: null,
       clientAz: homes[0],
     },
@@ -137,6 +143,7 @@ export function simulationOf(
   if (!parsed.ok) return { doc: null, why: ['run.invalid', parsed.error] };
   const named = zones.filter((zone) => zone !== '' && !keepNames);
   const notes = holding<Sentence>([
+    dump.isInvented && ['layout.invented', dump.regions.length],
     ...ofPlan,
     each > 1 && ['run.reduced', dump.regions.length, groups.length, alone, each],
     ['run.renumbered', stores.flatMap((id, i) => (id === i + 1 ? [] : `${id} → ${i + 1}`)).join(', ')],
@@ -145,6 +152,7 @@ export function simulationOf(
     dead.length > 0 && ['run.dead', dead],
     leaving.length > 0 && ['run.offline', leaving],
     ...departures(dump, stores),
+    ['run.assumed', isPdKnown],
   ]);
   return { doc: parsed.value, notes };
 }
@@ -153,7 +161,8 @@ function whyNoSimulation(dump: Dump, voting: readonly number[], stores: readonly
   if (dump.tikv.length === 0 || (!dump.whole.has('store') && voting.some((id) => !dump.stores.has(id))))
     return ['run.needs-stores'];
   const keyless = dump.regions.find(({ start }) => start === null);
-  if (keyless !== undefined) return ['run.needs-keys', keyless.id];
+  // Tables and excerpts, which say whether they lack roles, never had keys.
+  if (keyless !== undefined && keyless.lacks?.roles === undefined) return ['run.needs-keys', keyless.id];
   if (!dump.whole.has('region')) return ['run.needs-regions'];
   if (!voting.some((id) => dump.stores.has(id))) return ['run.other-cluster'];
   return stores.length > LIMITS.stores ? ['run.too-many-stores', stores.length, LIMITS.stores] : null;
@@ -212,8 +221,8 @@ function departures(dump: Dump, stores: readonly number[]): Maybe<Sentence> {
     dump.zones.size > LIMITS.azs && ['run.one-zone', dump.zones.size, LIMITS.azs],
     leftOut.length > 0 && ['run.left-out', leftOut.length],
     removed.length > 0 && ['run.removed', removed],
+    dump.regions.some(({ start }) => start === null) && ['run.keyless'],
     recovering.length > 0 && ['run.recovers', idsOf(recovering)],
     dump.regions.every(({ written, read }) => written + read === 0) && ['run.even-load'],
-    ['run.assumed'],
   ];
 }

@@ -51,7 +51,8 @@ export function changedDump(dump: Dump, change: Change): Dump {
 /** For a Region whose size the texts lack: the average of the others, or of the stores' replicas, or the size at which Regions split. */
 export function usualMib({ regions, tikv, settings }: Dump): number {
   const sized = regions.filter(({ mib }) => mib > 0);
-  const ofStores = sum(tikv, ({ replicaMib }) => replicaMib) / sum(tikv, ({ replicas }) => replicas);
+  const ofStores =
+    sum(tikv, ({ replicaMib }) => replicaMib ?? NaN) / sum(tikv, ({ replicas }) => replicas ?? NaN);
   return Math.round(sum(sized, ({ mib }) => mib) / sized.length || ofStores) || settings.splitMib;
 }
 

@@ -16,7 +16,10 @@ export function broken(dump: Dump): Maybe<Fact> {
   const stores = [...dump.stores.values()].filter(({ state }) => state !== 'Tombstone');
   const ofRegions = holding(brokenRegions(dump));
   const ofStores = holding(stores.map((store) => brokenStore(store, dump)));
-  const allUp = whole.has('store') && ofStores.length === 0 && stores.every(({ state }) => state === 'Up');
+  const allUp =
+    whole.has('store') &&
+    ofStores.length === 0 &&
+    stores.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
   return [
     ...ofRegions,
     ...ofStores,
@@ -24,6 +27,7 @@ export function broken(dump: Dump): Maybe<Fact> {
     allUp && fact('fine', ['store.up', stores.length], [], { stores: idsOf(stores) }),
     whole.has('region') &&
       ofRegions.length === 0 &&
+      regions.every(({ lacks }) => !lacks?.leader && !lacks?.health) &&
       fact('fine', ['all.healthy', regions.length], [], { regions: idsOf(regions) }),
     ...dump.checks.map(({ what, found }) =>
       fact(
@@ -113,5 +117,5 @@ function brokenStore(store: Store, dump: Dump): Fact | false {
       [],
       { stores },
     );
-  return dump.stores.size === 1 && fact('fine', says, [], { stores });
+  return dump.stores.size === 1 && !store.lacks?.state && fact('fine', says, [], { stores });
 }

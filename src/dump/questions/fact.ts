@@ -38,6 +38,8 @@ export interface Fact {
   readonly stores: readonly number[];
   readonly symptom?: Symptom;
   readonly outage?: Outage;
+  /** The zone whose loss it is about, where there is nothing to simulate. */
+  readonly zone?: string;
   /** Pairs of stores and how many Regions stop without them, the worst first. */
   readonly pairs?: readonly { readonly stores: readonly [number, number]; readonly stop: number }[];
 }

@@ -10,7 +10,10 @@ import type { Fact } from './fact.ts';
 import { gc } from './gc.ts';
 import { hot } from './hot.ts';
 import { lag } from './lag.ts';
+import { layout, withAddresses } from './layout.ts';
 import { leaders } from './leaders.ts';
+import { assumptions, listed, someStores } from './listed.ts';
+import { members } from './loss-members.ts';
 import { loss } from './loss.ts';
 import { merges } from './merges.ts';
 import { offline } from './offline.ts';
@@ -23,10 +26,12 @@ import { warnings } from './warnings.ts';
 
 /** One file for each, the most important first. */
 const TOPICS = {
-  broken,
+  layout,
+  broken: (dump: Dump) => [...broken(dump), ...members(dump), someStores(dump)],
   offline,
   loss: (dump: Dump) => underReplicationMode(loss(dump), dump),
   placement,
+  listed,
   lag,
   gc,
   barrier,
@@ -39,6 +44,9 @@ const TOPICS = {
   traffic,
   warnings,
 };
+
+/** What invented Regions can answer. */
+const OF_LAYOUT: readonly string[] = ['layout', 'loss', 'placement'];
 
 /** A log of a day has thousands of one kind. */
 const FACTS_MAX = 24;
@@ -61,15 +69,25 @@ export function findingsOf(dump: Dump, usdPerGb = USD_PER_GB): Findings {
   const { version, nowMs, stores, zones, zoneLabel, regions, whole } = dump;
   const isBroken = ({ facts }: Section): number => Number(facts[0]?.state === 'broken');
   const sections = (Object.keys(TOPICS) as (keyof typeof TOPICS)[])
-    .map((topic): Section => ({ topic, facts: mostUrgent(holding(TOPICS[topic](dump, usdPerGb))) }))
+    .filter((topic) => !dump.isInvented || OF_LAYOUT.includes(topic))
+    .map((topic): Section => ({
+      topic,
+      facts: mostUrgent(holding(TOPICS[topic](dump, usdPerGb))).map((each) => withAddresses(each, dump)),
+    }))
     .filter(({ facts }) => facts.length > 0)
     .sort((a, b) => isBroken(b) - isBroken(a));
-  const facts = missing(dump, sections.length > 0).map((says) => fact('unknown', says));
+  const facts = [...assumptions(dump), ...missing(dump, sections.length > 0)].map((says) =>
+    fact('unknown', says),
+  );
   return {
     summary: holding<Sentence>([
       stores.size > 0 && ['read.stores', stores.size, whole.has('store')],
       zoneLabel !== null && ['read.zones', zones.size - Number(zones.has('')), zoneLabel],
-      regions.length > 0 && ['read.regions', regions.length, whole.has('region')],
+      dump.members.length > 0 && ['read.members', dump.members.length],
+      regions.length > 0 &&
+        (dump.isInvented
+          ? ['read.invented', regions.length]
+          : ['read.regions', regions.length, whole.has('region')]),
       version !== '' && ['read.version', version],
       nowMs !== null && ['read.time', nowMs],
     ]),
@@ -88,7 +106,8 @@ function mostUrgent(facts: Fact[]): Fact[] {
 
 function missing(dump: Dump, isAnswered: boolean): Sentence[] {
   const { kinds, whole, settings } = dump;
-  const ofCluster = kinds.has('store') || kinds.has('region');
+  if (dump.isInvented) return holding([unplaced(dump)]);
+  const ofCluster = kinds.has('store') || kinds.has('region') || kinds.has('servers');
   return holding<Sentence>([
     !isAnswered && kinds.has('log') && dump.logs.length === 0 && ['log.quiet'],
     !isAnswered && kinds.size > 0 && ['missing.answer'],
@@ -99,6 +118,6 @@ function missing(dump: Dump, isAnswered: boolean): Sentence[] {
     (kinds.has('store') || kinds.has('scheduler')) && !whole.has('scheduler') && ['missing.scheduler'],
     whole.has('store') && unplaced(dump),
     dump.changefeeds.length > 0 && dump.nowMs === null && ['missing.time'],
-    whole.has('region') && ['missing.rules', dump.hasRules || !settings.usesRules],
+    whole.has('region') && ['missing.rules', dump.hasRules || !settings.usesRules, dump.members.length > 0],
   ]);
 }

@@ -2,13 +2,14 @@ import { hasMajority, isDead, silentOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { add, ascending, idsOf, unique } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
-import { fact } from './fact.ts';
+import { fact, holding } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
+import { FEW } from './listed.ts';
 import { lossBounds } from './loss-bounds.ts';
+import { machineLosses } from './loss-machines.ts';
+import { withMembers } from './loss-members.ts';
 
 const PAIRS_MAX = 100;
-/** So few Regions were asked for one by one. */
-const FEW = 3;
 
 /** What stops and what moves when stores die, by each Region's own voters. */
 export function loss(dump: Dump): Maybe<Fact> {
@@ -21,16 +22,16 @@ export function loss(dump: Dump): Maybe<Fact> {
   const zones = [...dump.zones].map(
     ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), working, dump),
   );
-  if (!isWhole)
-    return [
-      ...zones,
-      fragile,
-      ...lossBounds(dump),
-      ...(dump.regions.length <= FEW ? working : []).map((region) => answers(region, dump)),
-    ];
-  return working.length === 0
-    ? []
-    : [...zones, fragile || fact('fine', ['all.any-store']), pairLoss(working, dump)];
+  const machines = holding(machineLosses(working, dump));
+  // That one store may die is no comfort where a machine takes two with it.
+  const anyStore = machines.every(({ state }) => state === 'fine') && fact('fine', ['all.any-store']);
+  const few = dump.regions.length <= FEW ? working : [];
+  const facts = isWhole
+    ? working.length === 0
+      ? []
+      : [...zones, ...machines, fragile || anyStore, pairLoss(working, dump)]
+    : [...zones, ...machines, fragile, ...lossBounds(dump), ...few.map((region) => answers(region, dump))];
+  return withMembers(holding(facts), dump);
 }
 
 const votersOf = ({ voters, outgoing }: Region): readonly number[] =>
@@ -46,6 +47,7 @@ function answers(region: Region, dump: Dump): Fact | false {
   const living = voters.filter((store) => !silentOf(region, dump).includes(store));
   return (
     living.includes(leader) &&
+    !region.lacks?.leader &&
     fact('fine', ['region.answers', id, living.length, voters.length, leader], [], { regions: [id] })
   );
 }
@@ -67,7 +69,7 @@ function zoneLoss(
   const stopped = dump.regions.length - working.length;
   return fact(
     regions.length > 0 ? 'risk' : 'fine',
-    ['all.zone', zone, regions.length, moving.length],
+    ['all.zone', zone, regions.length, working.some(({ lacks }) => lacks?.leader) ? null : moving.length],
     [stopped > 0 && ['loss.besides', stopped]],
     {
       regions,

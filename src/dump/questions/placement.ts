@@ -71,7 +71,11 @@ function unmet(dump: Dump): Fact[] {
 function misfits(dump: Dump): Maybe<Fact> {
   const fitOf = fitter(dump);
   const fits = dump.regions.flatMap((region) => {
-    const isSettled = region.outgoing.length === 0 && region.leader !== 0 && hasMajority(region, dump);
+    const isSettled =
+      region.outgoing.length === 0 &&
+      region.leader !== 0 &&
+      !region.lacks?.leader &&
+      hasMajority(region, dump);
     // Without rules, only a replica too many is worth a word.
     const matters = dump.hasRules || replicasOf(region).length > dump.settings.maxReplicas;
     const fit = isSettled && matters ? fitOf(region) : null;

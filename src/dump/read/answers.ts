@@ -19,6 +19,10 @@ export interface Source {
   readonly isWhole: (value: Json | undefined) => boolean;
 }
 
+/** What grep may leave of `config show`. */
+const SETTING =
+  /^(?:max-replicas|location-labels|isolation-level|max-store-down-time|max-merge-region-\w+|[a-z-]+-schedule-limit)$/;
+
 /** Recognises a JSON value by what is in it, and reads it. */
 export function readAnswer(value: Json | undefined, source: Source): void {
   if (readPlacement(value, source)) return;
@@ -29,7 +33,7 @@ export function readAnswer(value: Json | undefined, source: Source): void {
   if (has('regions')) return readRegionList(fields, source);
   if (has('stores') && !has('region_id')) return readStoreList(fields, source);
   if (has('service_gc_safe_points')) return readSafePoints(fields, source);
-  if (has('schedule', 'replication', 'max-replicas', 'merge-schedule-limit'))
+  if (has('schedule', 'replication') || Object.keys(fields).some((name) => SETTING.test(name)))
     return readConfig(fields, source);
   if (has('items', 'record_regions'))
     return readList(listOf(fields['items'] ?? fields['record_regions']), source);
@@ -41,7 +45,7 @@ export function readAnswer(value: Json | undefined, source: Source): void {
     into.kinds.add('scheduler');
   } else if (has('log')) readLogLine(textOf(fields['log']), into);
   else if (has('level') && has('message')) readJsonLog(fields, into);
-  else if (has('store') && isWhole(value)) readStores([fields], into);
+  else if (isWhole(fields['store'])) readStores([{ ...fields, isExcerpt: !isWhole(value) }], into);
   else if (has('peers') && has('id', 'region_id') && isWhole(value)) readRegion(fields, 'region', into);
   else readHeat(fields, source);
 }

@@ -24,7 +24,8 @@ export class JsonReader {
   /** Where something was left out first; −1: nowhere. */
   gap = -1;
   private gaps = 0;
-  private indented = false;
+  /** By its second line that is not empty: forums drop the indentation of some lines and keep that of others. */
+  private indented: boolean | null = null;
   private readonly partial = new Set<Json | undefined>();
   /** Takes each whole element of the list `regions`, which then stays empty. */
   private readonly onRegion: (element: Json) => void;
@@ -143,7 +144,8 @@ export class JsonReader {
     for (; this.at < text.length; this.at++) {
       const code = text.charCodeAt(this.at);
       if (code > 32 && code !== COMMA && code !== NO_BREAK_SPACE) return;
-      if (code === LINE_FEED) this.indented ||= text[this.at + 1] === ' ' || text[this.at + 1] === '\t';
+      if (code === LINE_FEED && this.indented === null && /^[^\r\n]/.test(text[this.at + 1] ?? ''))
+        this.indented = text[this.at + 1] === ' ' || text[this.at + 1] === '\t';
     }
   }
 

@@ -31,6 +31,27 @@ export interface Store {
   readonly regionScore: number;
   readonly slowScore: number;
   readonly sendingSnapshots: number;
+  /** What its text leaves out. The id is then a running number, and the state is taken for Up. */
+  readonly lacks?: { readonly id?: boolean; readonly state?: boolean; readonly labels?: boolean };
+}
+
+/** A store or a member of PD that is known by its address and has no id. */
+export interface Server extends Store {
+  readonly role: 'pd' | 'tikv' | 'tiflash';
+  /** All that it listens on, where the text lists them. */
+  readonly ports: readonly string[];
+}
+
+/** Whether a list has everything. `likely`: nothing speaks against it, but neither its command nor its end shows it. */
+export type Extent = 'all' | 'likely' | 'part';
+
+export interface ServerList {
+  readonly servers: readonly Server[];
+  /** Of its stores. */
+  readonly extent: Extent;
+  readonly hasAllMembers: boolean;
+  /** From a file that describes a cluster, not from one that runs. */
+  readonly isPlanned: boolean;
 }
 
 /** Replicas are named by their stores. */
@@ -56,7 +77,14 @@ export interface Region {
   /** Bytes between two reports of the leader, about a minute. */
   readonly written: number;
   readonly read: number;
+  /** With its database, where TiDB has named it. */
+  readonly table?: string;
+  /** What a table or an excerpt leaves out. Some voter is then taken for the leader, and each replica for a healthy voter. */
+  readonly lacks?: { readonly leader?: boolean; readonly roles?: boolean; readonly health?: boolean };
 }
+
+/** What a text says of a Region without giving its replicas. */
+export type RegionDetail = Pick<Region, 'id'> & Partial<Region>;
 
 export interface Changefeed {
   readonly id: string;
@@ -114,6 +142,9 @@ export interface StreamActor {
 export type Kind =
   | 'store'
   | 'region'
+  | 'region-details'
+  | 'servers'
+  | 'layout'
   | 'config'
   | 'rules'
   | 'rule-groups'
@@ -134,7 +165,15 @@ export interface Reading {
   readonly kinds: Set<Kind>;
   /** The kinds of which it is known to hold everything. */
   readonly whole: Set<Kind>;
+  /** The kinds of which it may hold everything. */
+  readonly likelyWhole: Set<Kind>;
   readonly problems: Sentence[];
+  /** What had to be assumed to read it. */
+  readonly assumed: Sentence[];
+  readonly serverLists: ServerList[];
+  readonly details: RegionDetail[];
+  /** PD's settings in a layout: they hold until `config show` says otherwise. */
+  readonly plannedConfig: Map<string, string>;
   readonly stores: Store[];
   readonly regions: Region[];
   /** Answers to `region check`. */
@@ -165,6 +204,7 @@ export function emptyReading(name: string): Reading {
     ...{ config: new Map(), schedulers: [], paused: [], evicted: [], granted: [], operators: [] },
     ...{ safePoints: [], changefeeds: [], heat: [], logs: [], warnings: new Map(), actors: [] },
     placement: { rules: [], groups: [], policies: [], limits: new Map(), mode: new Map() },
+    ...{ likelyWhole: new Set(), assumed: [], serverLists: [], details: [], plannedConfig: new Map() },
     ...{ gcSafePoint: '', loggedMs: null, version: '' },
   };
 }

@@ -8,7 +8,7 @@ import type { Reading, Region } from './reading.ts';
 /** By their numbers in `role`. */
 const ROLES = ['voter', 'learner', 'incomingvoter', 'demotingvoter'];
 /** Far more than any cluster has; pairs of replicas are counted. */
-const PEERS_MAX = 64;
+export const PEERS_MAX = 64;
 const NONE: readonly number[] = [];
 
 /** One Region of PD, or of TiDB's list for a table. */
@@ -32,8 +32,9 @@ function regionOf(fields: Fields, path: string, into: Reading): Region | null {
   for (const name of hasKeys ? ['start_key', 'end_key'] : []) {
     const text = textOf(fields[name]);
     const key = readKey(text);
-    // With redact-info-log, PD prints a question mark.
-    if (key === null && text !== '?') return misread(into, `${path}.${name}`, 'hexadecimal digits', text);
+    // With redact-info-log, PD prints a question mark. People mask and shorten keys too.
+    if (key === null && !/^\?$|xxx|yyy|\*|\.{3}|…/i.test(text))
+      return misread(into, `${path}.${name}`, 'hexadecimal digits', text);
     keys.push(key);
   }
   const peers = listOf(fields['peers']).map(fieldsOf);
@@ -47,6 +48,8 @@ function regionOf(fields: Fields, path: string, into: Reading): Region | null {
   const down = listOf(fields['down_peers']).map(fieldsOf);
   const epoch = fieldsOf(fields['epoch'] ?? fields['region_epoch']);
   const figure = (name: string): number => Math.floor(numberOf(fields[name]) ?? 0);
+  // PD leaves out the leader that it does not know, but never the epoch: without both, jq has picked some fields.
+  const isExcerpt = Object.keys(epoch).length === 0 && !('leader' in fields);
   return {
     id,
     start: keys[0] ?? null,
@@ -56,7 +59,8 @@ function regionOf(fields: Fields, path: string, into: Reading): Region | null {
     voters,
     outgoing: having('incomingvoter', 'demotingvoter').length > 0 ? having('voter', 'demotingvoter') : NONE,
     learners: having('learner', 'demotingvoter'),
-    leader: storeOf(fields['leader']),
+    leader: isExcerpt ? someVoter(id, voters) : storeOf(fields['leader']),
+    ...(isExcerpt ? { lacks: { leader: true, health: true } } : {}),
     down: storesOf(down.map(({ peer }) => fieldsOf(peer))),
     downMs: down.reduce((most, each) => Math.max(most, numberOf(each['down_seconds']) ?? 0), 0) * SECOND,
     pending: storesOf(listOf(fields['pending_peers'])),
@@ -66,6 +70,9 @@ function regionOf(fields: Fields, path: string, into: Reading): Region | null {
     read: figure('read_bytes'),
   };
 }
+
+/** Where the text names no leader, the voters take turns. */
+export const someVoter = (id: number, voters: readonly number[]): number => voters[id % voters.length] ?? 0;
 
 function roleOf(peer: Fields): string {
   if (textOf(peer['is_learner']) === 'true') return 'learner';

@@ -1,13 +1,24 @@
 import { durationMs } from '../time.ts';
 import { readAnswer } from './answers.ts';
-import { JsonReader } from './json.ts';
+import { extentOfFilter, extentOfQuery } from './extent.ts';
+import { grepped, MEMBER } from './grep.ts';
+import { fieldsOf, JsonReader, listOf } from './json.ts';
+import type { Fields, Json } from './json.ts';
+import { readKubernetes } from './kubernetes.ts';
+import { readYaml, YAML_BEGINS, yamlEnd } from './layout.ts';
 import { readLogLine, unwrapLogLines } from './logs.ts';
 import { readOperator } from './operators.ts';
 import { readPolicyLine } from './placement.ts';
 import { complain, emptyReading } from './reading.ts';
 import type { Reading } from './reading.ts';
+import { kindOf, readRecords } from './records.ts';
+import type { RecordKind } from './records.ts';
 import { readRegion } from './regions.ts';
-import { readStoreRow } from './stores.ts';
+import { DisplayReader, readServers } from './servers.ts';
+import { columnName, ELLIPSIS, TableReader } from './table.ts';
+import type { Table } from './table.ts';
+import { isFiller, isTyped, packingOf, unreadJson, unreadLine } from './unread.ts';
+import type { Unread } from './unread.ts';
 
 /** A quarter of a million Regions, as pd-ctl indents them. */
 export const TEXT_BYTES_MAX = 256 * 1_048_576;
@@ -19,13 +30,24 @@ const COMMAND =
   /(?:^|[\s/»>])(?:stores?|regions?|config|schedulers?|operators?|hot|hotspot|changefeeds?|service-gc-safepoint)(?:$|[\s/?"'])/;
 /** Colours of a terminal, and characters without width. */
 const INVISIBLE = /\p{Cc}\[[\d;]*[mK]|[\u200b\ufeff]/gu;
+/** Web pages and chat tools leave these for blanks. */
+const OTHER_SPACES = /[\u00a0\u2002-\u200a\u202f\u3000]/g;
+const QUERY_BEGINS = /(?:^|[>$#] *|(?:-\w*e|--execute)[ =]*["'])(?:select|show)(?:\s|$)/i;
+const QUERY_GOES_ON = /^(?:->|(?:from|where|and|or|on|join|left|inner|order|group|having|limit)\b)/i;
 
-/** Reads whatever a text holds: answers of pd-ctl and cdc, log lines, tables and await-trees, with prompts between them. */
+/** Reads whatever a text holds: answers of pd-ctl, tiup and cdc, tables, layouts, log lines and await-trees, with prompts between them. */
 export function readText(name: string, pasted: string): Reading {
   const into = emptyReading(name);
-  const text = unwrapLogLines(pasted.replaceAll(INVISIBLE, '').replaceAll(/\r(?!\n)/g, '\n'));
-  // Forums curl every quote, also those around names.
-  new Scanner(/\[“|”:/.test(text) ? text.replaceAll(/[“”]/g, '"') : text, into).scan();
+  const packing = packingOf(pasted);
+  if (packing !== undefined) return { ...into, problems: [['read.packed', name, packing]] };
+  let text = pasted
+    .replaceAll(INVISIBLE, '')
+    .replaceAll(OTHER_SPACES, ' ')
+    .replaceAll(/\r(?!\n)/g, '\n');
+  // Forums curl every quote, also those around names, or leave them escaped.
+  if (/\[“|”:/.test(text)) text = text.replaceAll(/[“”]/g, '"');
+  if (text.includes('&quot;:')) text = text.replaceAll('&quot;', '"');
+  new Scanner(unwrapLogLines(text), into).scan();
   if (into.kinds.size === 0 && into.problems.length === 0) complain(into, ['read.nothing', name]);
   return into;
 }
@@ -33,31 +55,148 @@ export function readText(name: string, pasted: string): Reading {
 class Scanner {
   private readonly text: string;
   private readonly into: Reading;
+  private readonly tables = new TableReader((table) => this.table(table));
+  private readonly display: DisplayReader;
   private command = '';
-  /** Of the SQL table that is being read. */
-  private columns: readonly string[] = [];
+  private query = '';
+  /** The objects that jq has printed one after the other. */
+  private run: { kind: RecordKind; rows: Fields[]; command: string; hasGap: boolean } | null = null;
   private inTree = false;
-  private cut = false;
+  private isCut = false;
+  /** Where each kind of text that is not read stands first. */
+  private readonly unread = new Map<Unread, number>();
+  private readonly skipped = { count: 0, at: 0, words: '' };
+  /** Lines below a text that has been named belong to it. */
+  private inUnread = false;
 
   constructor(text: string, into: Reading) {
     this.text = text;
     this.into = into;
+    this.display = new DisplayReader(into);
   }
 
   scan(): void {
-    const { text } = this;
+    const { text, into, skipped } = this;
     let end = -1;
     for (let at = 0; at < text.length;) {
       if (end < at) end = text.indexOf('\n', at);
       if (end < 0) end = text.length;
-      const line = text.slice(at, Math.min(end, at + LINE_MAX));
-      const blanks = JSON_BEGINS.exec(line)?.[0].length;
-      if (blanks !== undefined) at = Math.max(at + blanks + 1, this.json(at + blanks));
-      else {
-        this.line(line.trimEnd(), at);
-        at = end + 1;
-      }
+      at = this.block(text.slice(at, Math.min(end, at + LINE_MAX)), at) ?? end + 1;
     }
+    this.tables.end();
+    this.endLists();
+    for (const [kind, at] of this.unread) into.problems.push([`unread.${kind}`, into.name, this.lineAt(at)]);
+    if (skipped.count > 0 && into.kinds.size > 0)
+      complain(into, ['read.skipped', into.name, this.lineAt(skipped.at), skipped.words, skipped.count - 1]);
+  }
+
+  /** Gives where the next thing begins; null: in the next line. */
+  private block(line: string, at: number): number | null {
+    const words = line.trim();
+    const blanks = JSON_BEGINS.exec(line)?.[0].length;
+    const picked = MEMBER.test(words) ? this.grep(at) : null;
+    if (picked !== null) return picked;
+    // The elements of a list in TOML only look like JSON.
+    if (blanks !== undefined && !(this.inUnread && this.unread.has('toml') && /^\s+|^\{.*=/.test(line))) {
+      this.tables.end();
+      return Math.max(at + blanks + 1, this.json(at + blanks));
+    }
+    if (this.run !== null && ELLIPSIS.test(words)) this.run.hasGap = true;
+    if (readLogLine(line.trimEnd(), this.into) || this.treeLine(line.trimEnd())) {
+      if (this.command.includes('grep')) this.command = '';
+      return null;
+    }
+    if (readPolicyLine(words, this.into) || this.queryLine(words)) return null;
+    if (this.tables.take(line.replace(/\r$/, ''), at) || this.display.take(words, this.command)) return null;
+    if (YAML_BEGINS.test(line.trimEnd())) return this.yaml(at);
+    this.line(words, at);
+    return null;
+  }
+
+  private line(words: string, at: number): void {
+    const { into, skipped } = this;
+    const unread = unreadLine(words);
+    if (words.includes('(kind:')) readOperator(words, into);
+    else if (/^(?:Failed to |\[[45]\d\d\] |Error: |curl: \(|jq: error)/.test(words))
+      complain(into, [
+        /refused|no endpoint|timeout|connect/.test(words) ? 'read.unreached' : 'read.failed',
+        into.name,
+      ]);
+    else if (unread !== undefined) this.refuse(unread, at);
+    else {
+      const isCommand = isTyped(words);
+      into.version = /ctl[:/]v(\d+\.\d+\.\d+)/.exec(words)?.[1] ?? into.version;
+      // tiup repeats the command, without the pipe behind it.
+      const isEcho = words.startsWith('Starting component') && this.command.includes('tiup');
+      if ((COMMAND.test(words) || /\b(?:display|jq|grep)\b/.test(words)) && !isEcho) {
+        this.endLists();
+        this.command = words;
+      }
+      if (isCommand) this.inUnread = false;
+      if (isCommand || isFiller(words) || this.inUnread || /tiup|rows? affected/i.test(words)) return;
+      if (/\b(?:jq|grep|awk)\b/.test(this.command) && this.command !== words) this.refuse('excerpt', at);
+      // Only its first words: the rest may be a password.
+      else if (skipped.count++ === 0)
+        Object.assign(skipped, { at, words: /[\p{L}\d][\p{L}\d _.-]{0,30}/u.exec(words)?.[0].trim() });
+    }
+  }
+
+  /** A statement of SQL may take several lines. */
+  private queryLine(words: string): boolean {
+    const isOpen = this.query !== '' && !/;|\\G/.test(this.query) && this.query.length < LINE_MAX;
+    const listsColumns = /(?:select|,)$/i.test(this.query);
+    if (isOpen && (listsColumns || QUERY_GOES_ON.test(words))) this.query += ` ${words}`;
+    else if (QUERY_BEGINS.test(words) && !/^[|"]/.test(words)) {
+      this.tables.end();
+      this.query = words;
+      this.inUnread = false;
+    } else return false;
+    return true;
+  }
+
+  private table({ at, rows, isClosed, gap }: Table): void {
+    const { into, query } = this;
+    this.query = '';
+    const kind = kindOf(rows[0] ?? {});
+    const extent = gap >= 0 ? 'part' : extentOfQuery(query, isClosed, rows.length);
+    if (kind !== null && readRecords(kind, rows, { extent, query }, into)) {
+      if (gap >= 0) this.cutAt(gap);
+    } else if (!into.kinds.has('policies')) {
+      this.refuse('table', at);
+      this.inUnread = false;
+    }
+  }
+
+  private yaml(at: number): number {
+    const end = yamlEnd(this.text, at);
+    const { isRead, mistake } = readYaml(this.text.slice(at, end), this.into);
+    if (mistake !== null) this.cutAt(at + mistake);
+    else if (!isRead && !this.inUnread) this.refuse('yaml', at);
+    return Math.max(at + 1, end);
+  }
+
+  private grep(at: number): number | null {
+    const found = grepped(this.text, at, this.command.includes('grep'));
+    const rows = found?.rows.filter((row) => kindOf(row) !== null) ?? [];
+    const kind = kindOf(rows[0] ?? {});
+    if (found === null) return null;
+    if (kind === 'stores' || kind === 'addresses') {
+      const isPicked = this.text.slice(at, found.end).includes('\n--') || this.command === '';
+      const extent = isPicked ? 'part' : extentOfFilter(this.command);
+      readRecords(
+        kind,
+        rows.filter((row) => kindOf(row) === kind),
+        { extent, query: '' },
+        this.into,
+      );
+    } else {
+      const members = Object.fromEntries(found.rows.flatMap((row) => Object.entries(row)));
+      const isWhole = (value: Json | undefined): boolean => value !== undefined && value !== members;
+      const source = { into: this.into, command: this.command, regions: 0, isWhole };
+      if (!this.recognises(() => readAnswer(members, source))) this.refuse('excerpt', at);
+    }
+    this.command = '';
+    return found.end;
   }
 
   /** Gives where the value ends. */
@@ -69,45 +208,83 @@ class Scanner {
       readRegion(element, `regions.${index++}`, into),
     );
     const value = reader.read();
+    const isWhole = (each: Json | undefined): boolean => reader.isWhole(each);
     if (reader.gap >= 0) this.cutAt(reader.gap);
-    readAnswer(value, {
-      into,
-      command,
-      regions: into.regions.length - before,
-      isWhole: (each) => reader.isWhole(each),
-    });
+    if (reader.gap >= 0 && this.run !== null) this.run.hasGap = true;
+    // A comma shows that it is an element of a list whose beginning is cut off.
+    const isElement = this.text[at] === '"' || this.text[reader.at] === ',';
+    if (!isElement && this.records(value, isWhole)) return reader.at;
+    this.endLists();
+    const isRead =
+      readServers(value, isWhole(value), into) ||
+      readKubernetes([fieldsOf(value)], isWhole(value), into) ||
+      this.recognises(() =>
+        readAnswer(value, { into, command, regions: into.regions.length - before, isWhole }),
+      );
+    const isEmpty = Array.isArray(value) && value.length === 0;
+    if (!isRead && !isEmpty && reader.gap < 0) {
+      if (isElement || this.isCut) this.cutAt(at);
+      else this.refuse(unreadJson(fieldsOf(value), command), at);
+    }
     this.command = '';
     return reader.at;
   }
 
-  private line(line: string, at: number): void {
-    const { into } = this;
-    if (readLogLine(line, into) || this.treeLine(line)) return;
-    const words = line.trim();
-    if (readPolicyLine(words, into)) return;
-    if (words.startsWith('|')) this.tableRow(words, at);
-    else if (words.includes('(kind:')) readOperator(words, into);
-    else if (/^(?:Failed to |\[[45]\d\d\] |Error: |curl: \()/.test(words))
-      complain(into, [
-        /refused|no endpoint|timeout|connect/.test(words) ? 'read.unreached' : 'read.failed',
-        into.name,
-      ]);
-    else if (COMMAND.test(words)) {
-      this.command = words;
-      into.version = /ctl[:/]v(\d+\.\d+\.\d+)/.exec(words)?.[1] ?? into.version;
+  /** Flat objects, alone or in a list; with jq in the command also whole stores. False for other values. */
+  private records(value: Json | undefined, isWhole: (value: Json | undefined) => boolean): boolean {
+    const command = this.run?.command ?? this.command;
+    const rows = (Array.isArray(value) ? value : [value]).filter(isWhole).map((each): Fields => {
+      const { store, status, ...rest } = fieldsOf(each);
+      const isNested = command.includes('jq') && typeof (store ?? status) === 'object';
+      const fields = isNested ? { ...rest, ...fieldsOf(status), ...fieldsOf(store) } : fieldsOf(each);
+      // PD's own objects leave out the labels that a store does not have.
+      const labels = 'git_hash' in fields || (isNested && store !== undefined) ? { labels: [] } : {};
+      return {
+        ...labels,
+        ...Object.fromEntries(Object.entries(fields).map(([name, inner]) => [columnName(name), inner])),
+      };
+    });
+    const [first = {}] = rows;
+    const last = this.run?.kind === 'stores' ? this.run.rows.at(-1) : undefined;
+    if (last !== undefined && Object.keys(fieldsOf(value)).join() === 'status') {
+      Object.assign(last, first);
+      return true;
     }
+    const kind =
+      'level' in first || 'region_epoch' in first || typeof listOf(first['peers'])[0] === 'object'
+        ? null
+        : kindOf(first);
+    if (kind === null) return false;
+    if (this.run?.kind !== kind) {
+      this.endLists();
+      this.run = { kind, rows: [], command, hasGap: false };
+    }
+    for (const row of rows) this.run?.rows.push(row);
+    if (this.run !== null && !isWhole(value)) this.run.hasGap = true;
+    this.command = '';
+    return true;
   }
 
-  private tableRow(line: string, at: number): void {
-    const cells = line
-      .split('|')
-      .slice(1, -1)
-      .map((cell) => cell.trim());
-    const names = cells.map((cell) => cell.toLowerCase());
-    if (names.includes('store_id')) this.columns = names.includes('leader_count') ? names : [];
-    else if (this.columns.length === 0 || !/\d/.test(line)) return;
-    else if (cells.length !== this.columns.length) this.cutAt(at);
-    else readStoreRow(Object.fromEntries(this.columns.map((name, i) => [name, cells[i]])), this.into);
+  /** Whether `read` recognises something, also of a kind that the text has had before. */
+  private recognises(read: () => void): boolean {
+    const { kinds } = this.into;
+    const before = [...kinds];
+    kinds.clear();
+    read();
+    const isRead = kinds.size > 0;
+    for (const kind of before) kinds.add(kind);
+    return isRead;
+  }
+
+  /** Lists without brackets end with the next command or answer. */
+  private endLists(): void {
+    const { run, query } = this;
+    this.display.end(this.command);
+    this.run = null;
+    if (run === null) return;
+    const byQuery = extentOfQuery(query, false, run.rows.length);
+    const extent = run.hasGap || byQuery === 'part' ? 'part' : extentOfFilter(run.command);
+    readRecords(run.kind, run.rows, { extent, query }, this.into);
   }
 
   /** `Actor 7: …`, then indented lines that end with how long they have waited. */
@@ -128,13 +305,22 @@ class Scanner {
     return true;
   }
 
+  private refuse(kind: Unread, at: number): void {
+    if (!this.unread.has(kind) && !(kind === 'toml' && this.unread.has('inventory')))
+      this.unread.set(kind, at);
+    this.inUnread = kind !== 'json' && kind !== 'sql-error';
+  }
+
   private cutAt(at: number): void {
-    if (this.cut) return;
-    this.cut = true;
-    const { text, into } = this;
+    if (!this.isCut) complain(this.into, ['read.cut', this.into.name, this.lineAt(at)]);
+    this.isCut = true;
+  }
+
+  private lineAt(at: number): number {
+    const { text } = this;
     const end = Math.min(at, text.length - 1);
     let line = 1;
     for (let i = text.indexOf('\n'); i >= 0 && i < end; i = text.indexOf('\n', i + 1)) line++;
-    complain(into, ['read.cut', into.name, line]);
+    return line;
   }
 }

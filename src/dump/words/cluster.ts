@@ -49,7 +49,7 @@ export const clusterWords = {
   'offline.empty': (id: number) =>
     `Store ${id} is Offline and counts 0 replicas. If it stays so, \`region store ${id}\` shows what keeps it.`,
   'offline.uncounted': (id: number) =>
-    `Store ${id} is Offline. The text does not say how many replicas it still has: paste all of \`store ${id}\`.`,
+    `Store ${id} is Offline. The text does not say how many replicas it still has: paste all of \`pd-ctl store\`.`,
   'offline.left': (id: number, replicas: number, mib: number | null, leaders: number | null) =>
     `Store ${id} is being emptied: ${held(replicas, mib, leaders)} to go. Keep it running until it is Tombstone.`,
   'offline.target': (region: number, store: number) => `Region ${region} can go to store ${store}.`,
@@ -59,8 +59,8 @@ export const clusterWords = {
     `${n(moved, 'replica')} left it in ${span(ms)}. At that rate it is empty in ${span(leftMs)}.`,
   'offline.still': (ms: number) =>
     `Its count has not fallen in ${span(ms)}. Look for \`operator timeout\` in PD’s log.`,
-  'all.zone': (zone: string, stop: number, move: number) =>
-    `If ${zone} dies, ${does(stop, 'Region', 'stop')} and ${does(move, 'leader', 'move')}.`,
+  'all.zone': (zone: string, stop: number, move: number | null) =>
+    `If ${zone} dies, ${does(stop, 'Region', 'stop')}${move === null ? '' : ` and ${does(move, 'leader', 'move')}`}.`,
   'all.any-store': 'Any one store may die: no Region stops for it.',
   'all.any-pair': 'Any two stores may die: no Region stops for it.',
   'all.pairs': (a: number, b: number, most: number, least: number) =>

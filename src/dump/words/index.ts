@@ -1,6 +1,8 @@
 import { captureWords } from './capture.ts';
 import { clusterWords } from './cluster.ts';
 import { logWords } from './logs.ts';
+import { inputWords } from './inputs.ts';
+import { lossWords } from './losses.ts';
 import { placementWords } from './placement.ts';
 import { planWords } from './plan.ts';
 import { schedulingWords } from './scheduling.ts';
@@ -14,6 +16,8 @@ export const english = {
   ...schedulingWords,
   ...captureWords,
   ...placementWords,
+  ...inputWords,
+  ...lossWords,
   ...logWords,
 };
 

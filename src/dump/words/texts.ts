@@ -36,7 +36,7 @@ export const textWords = {
   'read.regions': (count: number, whole: boolean) =>
     `${n(count, 'Region')}${whole ? '' : ' (a part of the cluster)'}`,
   'read.nothing': (name: string) =>
-    `${name}: nothing recognised; expected output of pd-ctl or cdc cli, log lines, or an await-tree.`,
+    `${name}: nothing recognised; expected output of pd-ctl, tiup, cdc cli or SQL, a topology, log lines, or an await-tree. Begin with \`pd-ctl store\`.`,
   'read.unreached': (name: string) =>
     `${name}: the command did not reach its server, so it printed no data; try another PD address.`,
   'read.failed': (name: string) => `${name}: the command printed an error instead of data.`,
@@ -64,8 +64,8 @@ export const textWords = {
     `The zone of ${stores(ids)}: the label \`${label}\` is missing there. No zone’s outage counts such a store.`,
   'missing.time':
     'How far a changefeed lags: its answer carries no time. Add a log line or `pd-ctl store` of the same moment.',
-  'missing.rules': (hasRules: boolean) =>
-    `${hasRules ? '' : 'Placement rules (paste `config placement-rules show`), '}\`merge_option=deny\`, and where PD’s members and clients run.`,
+  'missing.rules': (hasRules: boolean, hasMembers: boolean) =>
+    `${hasRules ? '' : 'Placement rules (paste `config placement-rules show`), '}\`merge_option=deny\`, and where ${hasMembers ? '' : 'PD’s members (paste `tiup cluster display`) and '}clients run.`,
   'run.needs-stores': 'A simulation needs every store: give the output of `pd-ctl store`, without a number.',
   'run.needs-regions':
     'A simulation needs the whole key space: give the output of `pd-ctl region`, without a number or a subcommand such as `topwrite`.',
@@ -90,6 +90,6 @@ export const textWords = {
     `${n(all, 'Region')} become ${num(kept)}. Up to ${each} neighbours are joined, and stores keep their shares of leaders, replicas and load. PD does not merge them, and balances them only for a plan.${alone === 0 ? '' : ` Kept apart as endangered or busy: ${n(alone, 'Region')}.`}`,
   'run.keys-replaced': 'Keys are replaced by numbers. Their order and the borders of tables stay.',
   'run.even-load': 'The dump reports no flow: load falls evenly on the Regions.',
-  'run.assumed':
-    'PD’s members are spread over the zones. Elections and heartbeats run ten times faster than in production. Store limits and snapshots run at their real rates, unless a plan says otherwise.',
+  'run.assumed': (isPdKnown: boolean) =>
+    `PD’s members ${isPdKnown ? 'start in their real zones, all alive' : 'are spread over the zones'}. Elections and heartbeats run ten times faster than in production. Store limits and snapshots run at their real rates, unless a plan says otherwise.`,
 };

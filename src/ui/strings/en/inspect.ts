@@ -2,8 +2,8 @@
 export const inspect = {
   inspect: {
     intro: 'Paste what you have and get the answers that are in it. Nothing leaves this browser.',
-    box: 'Output of pd-ctl or cdc cli, or log lines',
-    hint: 'Paste or drop output of pd-ctl (store, region, config show …) or cdc cli, or log lines of TiCDC, PD and TiKV. Any order, prompts and all.',
+    box: 'Output of pd-ctl, tiup, SQL or cdc cli, a topology, or log lines',
+    hint: 'Paste or drop output of pd-ctl (store, region, config show …), tiup cluster display or cdc cli, TIKV_STORE_STATUS and TIKV_REGION_PEERS, a topology.yaml or TidbCluster, or log lines of TiCDC, PD and TiKV. Any order, prompts and all.',
     hintMore: 'Paste more: texts add up.',
     read: 'Read',
     reading: 'Reading …',

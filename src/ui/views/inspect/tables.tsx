@@ -60,7 +60,7 @@ export function RegionTable({ regions, dump }: { regions: readonly Region[]; dum
         from: ({ start }) => (start === null ? '?' : describeKey(start) || '−∞'),
         voters: ({ voters }) => placed(voters),
         learners: ({ learners }) => placed(learners),
-        leader: ({ leader }) => leader || '—',
+        leader: ({ leader, lacks }) => (lacks?.leader ? '?' : leader || '—'),
         size: ({ mib }) => (mib === 0 ? '?' : size(mib)),
         written: ({ written }) => bytes(written),
       }}
@@ -76,7 +76,7 @@ export function StoreTable({ stores, dump }: { stores: readonly Store[]; dump: D
         store: ({ id }) => id,
         address: ({ address }) => address,
         zone: ({ id }) => zoneOf(id, dump) || '—',
-        state: ({ state }) => state,
+        state: ({ state, lacks }) => (lacks?.state ? '?' : state),
         leaders: ({ leaders }) => (leaders === null ? '?' : num(leaders)),
         replicas: ({ replicas }) => (replicas === null ? '?' : num(replicas)),
         size: ({ replicaMib }) => (replicaMib === null ? '?' : size(replicaMib)),

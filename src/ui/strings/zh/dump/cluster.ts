@@ -45,7 +45,7 @@ export const clusterZh: typeof clusterWords = {
   'offline.empty': (id) =>
     `store ${id} 处于 Offline，副本数为 0。若一直如此，\`region store ${id}\` 可显示原因。`,
   'offline.uncounted': (id) =>
-    `store ${id} 处于 Offline。文本没有给出它还剩多少副本：请粘贴完整的 \`store ${id}\`。`,
+    `store ${id} 处于 Offline。文本没有给出它还剩多少副本：请粘贴完整的 \`pd-ctl store\`。`,
   'offline.left': (id, replicas, mib, leaders) =>
     `store ${id} 正在清空：还剩 ${held(replicas, mib, leaders)}。变为 Tombstone 之前请勿关闭。`,
   'offline.target': (region, store) => `Region ${region} 可以迁往 store ${store}。`,
@@ -55,7 +55,7 @@ export const clusterZh: typeof clusterWords = {
     `${span(ms)} 内迁出了 ${num(moved)} 个副本。照此速度还需 ${span(leftMs)}。`,
   'offline.still': (ms) => `${span(ms)} 内副本数没有下降。请在 PD 日志中查找 \`operator timeout\`。`,
   'all.zone': (zone, stop, move) =>
-    `若 ${zone} 宕机，${num(stop)} 个 Region 停止服务，${num(move)} 个 leader 迁移。`,
+    `若 ${zone} 宕机，${num(stop)} 个 Region 停止服务${move === null ? '' : `，${num(move)} 个 leader 迁移`}。`,
   'all.any-store': '任意一个 store 宕机都不会让 Region 停止服务。',
   'all.any-pair': '任意两个 store 宕机都不会让 Region 停止服务。',
   'all.pairs': (a, b, most, least) =>

@@ -2,6 +2,8 @@ import type { Words } from '../../../../dump/words/index.ts';
 import { captureZh } from './capture.ts';
 import { clusterZh } from './cluster.ts';
 import { logsZh } from './logs.ts';
+import { inputsZh } from './inputs.ts';
+import { lossesZh } from './losses.ts';
 import { placementZh } from './placement.ts';
 import { planZh } from './plan.ts';
 import { schedulingZh } from './scheduling.ts';
@@ -15,5 +17,7 @@ export const dumpZh: Words = {
   ...schedulingZh,
   ...captureZh,
   ...placementZh,
+  ...inputsZh,
+  ...lossesZh,
   ...logsZh,
 };

@@ -32,7 +32,8 @@ export const textsZh: typeof textWords = {
   'read.stores': (count, whole) => `${num(count)} 个 store${whole ? '' : '（可能不全）'}`,
   'read.zones': (count, label) => `按标签 \`${label}\` 分为 ${count} 个可用区`,
   'read.regions': (count, whole) => `${num(count)} 个 Region${whole ? '' : '（集群的一部分）'}`,
-  'read.nothing': (name) => `${name}：未能识别；应为 pd-ctl 或 cdc cli 的输出、日志行或 await-tree。`,
+  'read.nothing': (name) =>
+    `${name}：未能识别；应为 pd-ctl、tiup、cdc cli 或 SQL 的输出，拓扑文件、日志行或 await-tree。可先粘贴 \`pd-ctl store\`。`,
   'read.unreached': (name) => `${name}：命令没有连上服务器，因此没有数据；请换一个 PD 地址。`,
   'read.failed': (name) => `${name}：命令输出的是错误而不是数据。`,
   'read.cut': (name, line) => `${name}：第 ${line} 行被截断或损坏；只读取完整的条目。`,
@@ -54,8 +55,8 @@ export const textsZh: typeof textWords = {
   'missing.label': (ids, label) =>
     `store ${some(ids)} 的可用区：缺少标签 \`${label}\`。任何可用区的宕机都不计入这样的 store。`,
   'missing.time': 'changefeed 落后多少：输出不带时间。请加上同一时刻的日志行或 `pd-ctl store`。',
-  'missing.rules': (hasRules) =>
-    `${hasRules ? '' : '放置规则（请粘贴 `config placement-rules show`）、'}\`merge_option=deny\`，以及 PD 成员和客户端的位置。`,
+  'missing.rules': (hasRules, hasMembers) =>
+    `${hasRules ? '' : '放置规则（请粘贴 `config placement-rules show`）、'}\`merge_option=deny\`，以及${hasMembers ? '' : ' PD 成员（请粘贴 `tiup cluster display`）和'}客户端的位置。`,
   'run.needs-stores': '模拟需要全部 store：请给出 `pd-ctl store` 的输出，不带编号。',
   'run.needs-regions':
     '模拟需要完整的键空间：请给出 `pd-ctl region` 的输出，不带编号或 `topwrite` 之类的子命令。',
@@ -78,6 +79,6 @@ export const textsZh: typeof textWords = {
     `${num(all)} 个 Region 缩减为 ${num(kept)} 个。${alone === 0 ? '' : `最危险或最繁忙的 ${alone} 个保持独立，其余`}每至多 ${each} 个相邻者合为一个，各 store 的 leader、副本与负载份额保持不变。PD 不再合并它们，只在演练计划时做均衡。`,
   'run.keys-replaced': '键被替换为编号，顺序与表的边界保持不变。',
   'run.even-load': '导出数据没有流量：负载均匀落在各 Region 上。',
-  'run.assumed':
-    'PD 成员分散在各可用区。选举与心跳比生产环境快十倍。除非计划另有说明，store limit 和 snapshot 按实际速率运行。',
+  'run.assumed': (isPdKnown) =>
+    `PD 成员${isPdKnown ? '位于其真实的可用区，开始时均存活' : '分散在各可用区'}。选举与心跳比生产环境快十倍。除非计划另有说明，store limit 和 snapshot 按实际速率运行。`,
 };

@@ -3,8 +3,8 @@ import type { AllStrings } from '../../en/later.ts';
 export const inspect: Pick<AllStrings, 'inspect'> = {
   inspect: {
     intro: '粘贴你手头的内容，得到其中的答案。任何内容都不会离开此浏览器。',
-    box: 'pd-ctl 或 cdc cli 的输出，或日志行',
-    hint: '粘贴或拖入 pd-ctl（store、region、config show …）或 cdc cli 的输出，或 TiCDC、PD、TiKV 的日志行。顺序不限，可带提示符。',
+    box: 'pd-ctl、tiup、SQL 或 cdc cli 的输出，拓扑文件或日志行',
+    hint: '粘贴或拖入 pd-ctl（store、region、config show …）、tiup cluster display 或 cdc cli 的输出，TIKV_STORE_STATUS 和 TIKV_REGION_PEERS，topology.yaml 或 TidbCluster，或 TiCDC、PD、TiKV 的日志行。顺序不限，可带提示符。',
     hintMore: '继续粘贴：多份文本会合并分析。',
     read: '读取',
     reading: '正在读取 …',

@@ -1,0 +1,53 @@
+import { Rng } from '../base/rng.ts';
+import { placeRegion } from '../model/placement/choose.ts';
+import { rulesFor } from '../model/placement/rules.ts';
+import { LIMITS } from '../scenario/document/limits.ts';
+import { rowKey } from './compose.ts';
+import { add, highest } from './lists.ts';
+import { rulesOf } from './placement.ts';
+import type { Reading, Region, Store } from './read/reading.ts';
+import { settingsOf } from './settings.ts';
+
+/** Enough that each way in which PD may place a Region is likely to occur. */
+const REGIONS_A_STORE = 10;
+const REGIONS_MIN = 60;
+
+/** Regions for stores that do not exist yet: each on the emptiest stores that the rules allow, as PD places them in the long run. */
+export function inventedRegions(readings: readonly Reading[], stores: readonly Store[]): Region[] {
+  const version = readings.findLast((each) => each.version !== '')?.version ?? '';
+  const settings = settingsOf(new Map(readings.flatMap(({ config }) => [...config])), version, 3);
+  const { ruleList } = rulesOf(readings, settings);
+  const sites = stores.map(({ id, labels }) => ({ id, labels: Object.fromEntries(labels) }));
+  const count = Math.min(LIMITS.regions, Math.max(REGIONS_MIN, REGIONS_A_STORE * stores.length));
+  const keyOf = (i: number): string => (i === 0 || i === count ? '' : rowKey(1, i));
+  const rng = Rng.fromSeed(1);
+  const [replicas, leaders] = [new Map<number, number>(), new Map<number, number>()];
+  const regions: Region[] = [];
+  for (let i = 0; i < count; i++) {
+    // Chance decides between stores that are nearly as full, or the same ones would always meet.
+    const order = sites
+      .map((site) => ({ site, load: 100 * (replicas.get(site.id) ?? 0) + rng.below(300) }))
+      .sort((a, b) => a.load - b.load);
+    const [start, end] = [keyOf(i), keyOf(i + 1)];
+    const rules = rulesFor(ruleList, { startKey: start, endKey: `${start}\0` }).map((rule) => ({
+      ...rule,
+      count: Math.min(rule.count, LIMITS.replicas),
+    }));
+    const placed = placeRegion(
+      rules,
+      order.map(({ site }) => site),
+    );
+    const having = (...roles: string[]): number[] =>
+      placed.flatMap(({ rule, store }) => (store !== null && roles.includes(rule.role) ? [store.id] : []));
+    const voters = having('leader', 'voter', 'follower');
+    const leader = having('leader')[0] ?? highest(having('voter'), (id) => -(leaders.get(id) ?? 0));
+    if (leader === undefined) return [];
+    for (const id of [...voters, ...having('learner')]) add(replicas, id, 1);
+    add(leaders, leader, 1);
+    regions.push({
+      ...{ id: i + 1, start, end, version: 1, confVer: 1, voters, outgoing: [], learners: having('learner') },
+      ...{ leader, down: [], downMs: 0, pending: [], mib: settings.splitMib, keys: 0, written: 0, read: 0 },
+    });
+  }
+  return regions;
+}

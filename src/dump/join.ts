@@ -1,0 +1,235 @@
+import { bestOfEach, groupBy, highest, knowing, sum } from './lists.ts';
+import { inventedRegions } from './invent.ts';
+import { emptyReading } from './read/reading.ts';
+import type { Kind, Reading, Region, RegionDetail, Server, Store } from './read/reading.ts';
+import { someVoter } from './read/regions.ts';
+
+/** Texts that each hold a part of a store or a Region are put together here: by id, and servers by address. */
+
+/** `10.0.0.1` of `10.0.0.1:20160`. */
+export const machineOf = ({ address }: Pick<Store, 'address'>): string =>
+  address.replace(/:\d+$/, '').toLowerCase();
+
+export const isTiflash = (store: Store | undefined): boolean =>
+  store?.labels.get('engine')?.toLowerCase().startsWith('tiflash') === true;
+
+/** The newest report of each store, or the last. What it lacks is taken from the others; figures only if they are not known to be older. */
+export function newestStores<S extends Store>(reports: readonly S[], keyOf: (store: S) => unknown): S[] {
+  return [...groupBy(reports, keyOf).values()].map((group) =>
+    group
+      .toSorted((a, b) => (a.heartbeatMs ?? 0) - (b.heartbeatMs ?? 0))
+      .reduce((older, newer) => {
+        const figures = older.heartbeatMs === null || older.heartbeatMs === newer.heartbeatMs ? older : newer;
+        const { state = false, labels = false } = newer.lacks ?? {};
+        return {
+          ...newer,
+          address: newer.address || older.address,
+          version: newer.version || older.version,
+          ...(state ? { state: older.state, silentMs: older.silentMs } : {}),
+          ...(labels ? { labels: new Map([...older.labels, ...newer.labels]) } : {}),
+          lacks: {
+            ...newer.lacks,
+            state: state && older.lacks?.state === true,
+            labels: labels && older.lacks?.labels === true,
+          },
+          ...(newer.capacity === 0 ? { capacity: figures.capacity, available: figures.available } : {}),
+          leaders: newer.leaders ?? figures.leaders,
+          leaderMib: newer.leaderMib ?? figures.leaderMib,
+          replicas: newer.replicas ?? figures.replicas,
+          replicaMib: newer.replicaMib ?? figures.replicaMib,
+        };
+      }),
+  );
+}
+
+/** These name no store and no Region by its id, so numbers may be given out beside them. */
+const WITHOUT_IDS: readonly Kind[] = [
+  'layout',
+  'config',
+  'rules',
+  'rule-groups',
+  'policies',
+  'replication-mode',
+];
+
+/** The readings between two more: the first has what any other text overrides, the last what was put together. */
+export function joined(pasted: readonly Reading[]) {
+  const [first, last] = [emptyReading(''), emptyReading('')];
+  const has = (kind: Kind): boolean => pasted.some(({ kinds }) => kinds.has(kind));
+  const { members, servers, extent } = serversOf(pasted);
+  const listed = newestStores(
+    pasted.flatMap(({ stores }) => stores),
+    ({ id }) => id,
+  );
+  const isWhole = (kind: Kind): boolean => [...pasted, last].some(({ whole }) => whole.has(kind));
+  const isLikely = (kind: Kind): boolean => pasted.some(({ likelyWhole }) => likelyWhole.has(kind));
+
+  // A machine's earlier stores had the same address.
+  const storeAt = (server: Server): Store | undefined =>
+    highest(
+      listed.filter((store) => isAt(store, server)),
+      ({ id, state }) => (state === 'Tombstone' ? 0 : id),
+    );
+  const others = servers.filter((server) => storeAt(server) === undefined);
+  for (const server of servers) {
+    const id = storeAt(server)?.id;
+    if (id !== undefined) first.stores.push({ ...server, id });
+  }
+  const isNamed =
+    has('region') ||
+    has('operator') ||
+    has('hot') ||
+    pasted.some(({ evicted, granted }) => evicted.length + granted.length > 0);
+  const covers = listed.every(
+    (store) => store.state === 'Tombstone' || servers.some((server) => isAt(store, server)),
+  );
+  const hasAll = isWhole('store') || isLikely('store');
+  const adds = others.length > 0 && covers && !isNamed && !hasAll;
+  const lastId = highest(listed, ({ id }) => id)?.id ?? 0;
+  if (adds)
+    for (const [i, server] of others.entries())
+      first.stores.push({ ...server, id: lastId + i + 1, lacks: { ...server.lacks, id: true } });
+  const unmatched = adds ? [] : others.filter(({ state }) => state !== 'Tombstone');
+  if (unmatched.length > 0)
+    last.assumed.push(['assumed.unmatched', unmatched[0]?.address ?? '', unmatched.length - 1]);
+  const isCovered = servers.length > 0 && covers && unmatched.length === 0;
+  if (first.stores.length > 0) last.kinds.add('store');
+  if (!isWhole('store') && (isLikely('store') || (isCovered && extent !== 'part'))) {
+    if (!isCovered || extent !== 'all') last.assumed.push(['assumed.all-stores']);
+    last.whole.add('store');
+  }
+
+  const stores = newestStores([...first.stores, ...listed], ({ id }) => id);
+  const details = mergedDetails(pasted.flatMap((each) => each.details));
+  const regions = bestOfEach(
+    pasted.flatMap((each) => each.regions.filter(({ lacks }) => lacks !== undefined)),
+    ({ id }) => id,
+    () => 0,
+  );
+  if (!isWhole('region') && isLikely('region') && isWhole('store')) {
+    const verdict = areAll(regions, stores);
+    if (verdict !== 'part') last.whole.add('region');
+    if (verdict === 'likely') last.assumed.push(['assumed.all-regions']);
+  }
+  for (const region of completed(regions, details, stores, isWhole('region'))) last.regions.push(region);
+
+  for (const { plannedConfig } of pasted)
+    for (const [name, value] of plannedConfig) first.config.set(name, value);
+  const isInvented =
+    adds &&
+    listed.length === 0 &&
+    isWhole('store') &&
+    pasted.every(({ kinds }) => [...kinds].every((kind) => WITHOUT_IDS.includes(kind)));
+  if (isInvented) {
+    // A file that names no labels gets a PD that isolates nothing.
+    first.config.set('location-labels', first.config.get('location-labels') ?? '');
+    first.config.set('max-replicas', first.config.get('max-replicas') ?? '3');
+    for (const region of inventedRegions([first, ...pasted], stores)) last.regions.push(region);
+  }
+  return { readings: [first, ...pasted, last], members, details, isInvented };
+}
+
+function isAt(store: Store, server: Server): boolean {
+  const { address } = store;
+  // A pod's name begins its address.
+  if (address === server.address || address.startsWith(`${server.address}.`)) return true;
+  return server.ports.some((port) => address.endsWith(`:${port}`)) && machineOf(store) === machineOf(server);
+}
+
+/** The last list of all says which servers there are; a list of what runs counts before a file. The others add what it lacks. */
+function serversOf(pasted: readonly Reading[]) {
+  const lists = pasted
+    .flatMap(({ serverLists }) => serverLists)
+    .sort((a, b) => Number(b.isPlanned) - Number(a.isPlanned));
+  const all = lists.flatMap(({ servers }) => servers);
+  const own = (list: (typeof lists)[number] | undefined, isMember: boolean): Server[] => {
+    const isWanted = ({ role }: Server): boolean => (role === 'pd') === isMember;
+    const known =
+      list === undefined
+        ? all
+        : lists
+            .slice(list.isPlanned ? 0 : lists.indexOf(list))
+            .filter((each) => each === list || each.isPlanned === list.isPlanned)
+            .flatMap(({ servers }) => servers);
+    const keyOf = (server: Server): string | undefined => known.find((each) => isAt(server, each))?.address;
+    const matched = all.filter((server) => isWanted(server) && keyOf(server) !== undefined);
+    return newestStores(matched, keyOf);
+  };
+  const ofStores = lists.findLast(
+    ({ extent, servers }) => extent !== 'part' && servers.some(({ role }) => role === 'tikv'),
+  );
+  const ofMembers = lists.findLast(
+    ({ hasAllMembers, servers }) => hasAllMembers && servers.some(({ role }) => role === 'pd'),
+  );
+  return {
+    servers: own(ofStores, false),
+    members: ofMembers === undefined ? [] : own(ofMembers, true),
+    extent: ofStores?.extent ?? 'part',
+  };
+}
+
+/** Regions split and merge between two queries. */
+const COUNT_SLACK = 0.02;
+
+/** Whether a list without keys has all Regions: the stores count them too. */
+function areAll(regions: readonly Region[], stores: readonly Store[]): 'all' | 'likely' | 'part' {
+  const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
+  const agrees = (listed: number, counted: number) =>
+    listed >= (1 - COUNT_SLACK) * counted ? 'all' : 'part';
+  if (tikv.every(({ leaders }) => leaders !== null))
+    return agrees(
+      regions.length,
+      sum(knowing(tikv, 'leaders'), ({ leaders }) => leaders),
+    );
+  const held = regions.flatMap(({ voters, learners }) => [...voters, ...learners]);
+  if (tikv.every(({ replicas }) => replicas !== null))
+    return agrees(
+      held.length,
+      sum(knowing(tikv, 'replicas'), ({ replicas }) => replicas),
+    );
+  return regions.length >= tikv.length && tikv.every(({ id, state }) => state !== 'Up' || held.includes(id))
+    ? 'likely'
+    : 'part';
+}
+
+function mergedDetails(details: readonly RegionDetail[]): ReadonlyMap<number, RegionDetail> {
+  const merged = new Map<number, RegionDetail>();
+  for (const detail of details) merged.set(detail.id, { ...merged.get(detail.id), ...detail });
+  return merged;
+}
+
+/** Regions of a table or of jq, with their sizes and keys from other tables, and their learners by the kind of store. */
+function completed(
+  regions: readonly Region[],
+  details: ReadonlyMap<number, RegionDetail>,
+  stores: readonly Store[],
+  isWhole: boolean,
+): Region[] {
+  const tiflash = new Set(stores.filter(isTiflash).map(({ id }) => id));
+  // Keys for some of all Regions would look like holes between them.
+  const takesKeys = !isWhole || regions.every(({ id, start }) => (details.get(id)?.start ?? start) !== null);
+  return regions.map((region) => {
+    const {
+      leader: named,
+      down: _down,
+      pending: _pending,
+      ...detail
+    } = details.get(region.id) ?? { id: region.id };
+    const learners = region.voters.filter((id) => tiflash.has(id));
+    const voters =
+      learners.length < region.voters.length ? region.voters.filter((id) => !tiflash.has(id)) : region.voters;
+    const isLed = region.lacks?.leader !== true || voters.includes(named ?? 0);
+    return {
+      ...{
+        ...region,
+        ...detail,
+        voters,
+        learners: voters === region.voters ? region.learners : [...region.learners, ...learners],
+      },
+      ...(takesKeys ? {} : { start: region.start, end: region.end }),
+      leader:
+        region.lacks?.leader !== true ? region.leader : isLed ? (named ?? 0) : someVoter(region.id, voters),
+      lacks: { ...region.lacks, leader: !isLed },
+    };
+  });
+}

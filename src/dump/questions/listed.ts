@@ -1,0 +1,101 @@
+import type { Dump } from '../dump.ts';
+import { decoded, tableKey } from '../keys.ts';
+import { ascending, groupBy, highest, idsOf, sum } from '../lists.ts';
+import type { Region, RegionDetail } from '../read/reading.ts';
+import type { Sentence } from '../words/index.ts';
+import { fact, holding } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+
+/** So few Regions were asked for one by one. */
+export const FEW = 3;
+
+/** What the texts list without the rest of the cluster: single Regions, and Regions without their replicas. */
+export function listed(dump: Dump): Maybe<Fact> {
+  const known = new Set(idsOf(dump.regions));
+  const alone = [...dump.details.values()].filter(({ id }) => !known.has(id));
+  const { regions, whole } = dump;
+  if (whole.has('region')) return [];
+  return [
+    ...(regions.length <= FEW
+      ? regions.map((region) => described(region, dump))
+      : [summed(regions, ['listed.some', regions.length])]),
+    ...withoutReplicas(alone),
+  ];
+}
+
+/** Health, as far as a part of the stores shows it. */
+export function someStores({ stores, whole }: Dump): Fact | false {
+  const all = [...stores.values()];
+  const areUp = all.length > 1 && all.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
+  return (
+    !whole.has('store') && areUp && fact('note', ['listed.stores', all.length], [], { stores: idsOf(all) })
+  );
+}
+
+function described({ id, start, end, mib, keys, table, voters, learners }: Region, { settings }: Dump): Fact {
+  const [first, last] = [start, end].map((key) => tableKey(decoded(key ?? '')));
+  // A Region that ends where a table begins has nothing of that table.
+  const through = last && first ? last.table - Number(last.rest === '') : null;
+  const isLarge = mib > 4 * settings.splitMib;
+  return fact(
+    isLarge ? 'risk' : 'note',
+    ['region.lies', id, voters, learners],
+    [
+      mib > 0 && ['region.size', mib, keys],
+      isLarge && ['region.large', settings.splitMib],
+      table === undefined
+        ? !!first && ['region.table-id', first.table, through === first.table]
+        : ['region.table', table],
+    ],
+    { regions: [id], stores: [...voters, ...learners] },
+  );
+}
+
+function summed(details: readonly RegionDetail[], says: Sentence): Fact {
+  const sized = details.filter(({ mib = 0 }) => mib > 0);
+  const largest = highest(sized, ({ mib = 0 }) => mib);
+  const empty = sized.filter(({ mib }) => mib === 1).length;
+  const led = details.filter(({ leader = 0, lacks }) => leader > 0 && !lacks?.leader);
+  const [store, most] =
+    highest([...groupBy(led, ({ leader = 0 }) => leader)], ([, { length }]) => length) ?? [];
+  return fact('note', says, [
+    largest !== undefined && [
+      'listed.sizes',
+      sum(sized, ({ mib = 0 }) => mib),
+      empty,
+      largest.id,
+      largest.mib ?? 0,
+    ],
+    store !== undefined && most !== undefined && ['listed.leaders', store, most.length],
+  ]);
+}
+
+function withoutReplicas(details: readonly RegionDetail[]): Maybe<Fact> {
+  if (details.length === 0) return [];
+  const unwell = (['down', 'pending'] as const).map((state) => {
+    const regions = idsOf(details.filter((each) => each[state]?.length));
+    const stores = ascending(details.flatMap((each) => each[state] ?? []));
+    return regions.length > 0 && fact('risk', [`region.${state}`, regions, stores]);
+  });
+  return [
+    ...unwell,
+    summed(details, ['listed.regions', details.length]),
+    fact('unknown', ['listed.replicas']),
+  ];
+}
+
+/** What the facts take for granted because the texts leave it out. */
+export function assumptions(dump: Dump): Sentence[] {
+  const stores = [...dump.stores.values()];
+  const lacking = (what: 'leader' | 'roles' | 'health'): boolean =>
+    dump.regions.some(({ lacks }) => lacks?.[what]);
+  const said = new Map(dump.assumed.map((sentence) => [sentence[0], sentence]));
+  if (dump.whole.has('store')) said.delete('assumed.scale-out');
+  return holding<Sentence>([
+    ...said.values(),
+    stores.some(({ lacks }) => lacks?.id) && !dump.isInvented && ['assumed.numbers'],
+    stores.some(({ lacks }) => lacks?.state) && !dump.isInvented && ['assumed.up'],
+    lacking('roles') && ['assumed.voters'],
+    (lacking('leader') || lacking('health')) && ['assumed.healthy', lacking('leader')],
+  ]);
+}

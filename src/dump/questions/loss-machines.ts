@@ -1,0 +1,85 @@
+import { hasMajority } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { machineOf } from '../join.ts';
+import { groupBy, idsOf, unique } from '../lists.ts';
+import type { Region, Store } from '../read/reading.ts';
+import type { Sentence } from '../words/index.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+import { boundsBy } from './loss-bounds.ts';
+
+/** Stores whose addresses differ only in the port die together. PD knows that only from labels. */
+export function machineLosses(working: readonly Region[], dump: Dump): Maybe<Fact> {
+  // People mask addresses: two stores at the same port tell that.
+  const shared = [...groupBy(dump.tikv, machineOf)].filter(
+    ([machine, stores]) =>
+      stores.length > 1 &&
+      machine !== '' &&
+      unique(stores.map(({ address }) => address)).length === stores.length &&
+      !/[*?]|x{2}|\bx\b/.test(machine),
+  );
+  if (shared.length === 0) return [];
+  const isWhole = dump.whole.has('region');
+  const boundsOf = boundsBy(dump);
+  const stopped = stoppedByMachine(
+    new Map(shared.flatMap(([machine, own]) => own.map(({ id }) => [id, machine]))),
+    working,
+    dump,
+  );
+  const facts = shared.map(([machine, own]): Fact | false => {
+    const stores = idsOf(own);
+    const regions = stopped.get(machine) ?? [];
+    const cause = causeOf(own, dump);
+    if (regions.length > 0)
+      return fact('risk', ['loss.machine', machine, stores, regions.length, isWhole], [cause], {
+        ...{ regions, stores },
+        ...(isWhole ? { outage: { stores } } : {}),
+      });
+    if (isWhole || boundsOf === null) return false;
+    const { least, most, all } = boundsOf(own);
+    const isKept = cause === false && dump.config.has('location-labels');
+    return (
+      (least > 0 || (most > 0 && !isKept)) &&
+      fact(
+        least > 0 || cause !== false ? 'risk' : 'unknown',
+        ['loss.machine-bounds', machine, stores, least > 0, least === all],
+        [cause],
+        { stores },
+      )
+    );
+  });
+  return isWhole && facts.every((each) => each === false)
+    ? [fact('fine', ['all.any-machine'], [], {})]
+    : facts;
+}
+
+function stoppedByMachine(
+  machines: ReadonlyMap<number, string>,
+  working: readonly Region[],
+  dump: Dump,
+): Map<string, number[]> {
+  const stopped = new Map([...machines.values()].map((machine): [string, number[]] => [machine, []]));
+  for (const region of working)
+    for (const machine of unique(
+      [...region.voters, ...region.outgoing].flatMap((id) => machines.get(id) ?? []),
+    ))
+      if (!hasMajority(region, dump, (id) => machines.get(id) === machine))
+        stopped.get(machine)?.push(region.id);
+  return stopped;
+}
+
+/** Whether PD can tell these stores from those of other machines. False where it can, or the texts do not say. */
+function causeOf(own: readonly Store[], dump: Dump): Sentence | false {
+  if (own.some(({ lacks }) => lacks?.labels) && !dump.isInvented) return false;
+  const isListed = dump.hasRules || dump.config.has('location-labels');
+  const levels = isListed
+    ? unique(dump.rules.flatMap(({ locationLabels = [] }) => locationLabels))
+    : dump.labels;
+  const isTold = levels.some((label) => {
+    const values = unique(own.map(({ labels }) => labels.get(label)?.toLowerCase()));
+    return (
+      values.length === 1 && values[0] !== undefined && (label !== dump.zoneLabel || dump.zones.size > 1)
+    );
+  });
+  return !isTold && ['loss.host-label'];
+}

@@ -1,0 +1,77 @@
+import { zoneOf } from '../dump.ts';
+import type { Dump } from '../dump.ts';
+import { machineOf } from '../join.ts';
+import { groupBy, idsOf } from '../lists.ts';
+import type { Server } from '../read/reading.ts';
+import type { Sentence } from '../words/index.ts';
+import { fact } from './fact.ts';
+import type { Fact, Maybe } from './fact.ts';
+
+/** PD is a Raft group too. Without its majority there are no timestamps, whatever the Regions do. */
+
+const isLiving = ({ state }: Server): boolean => state === 'Up';
+/** Its address does not tell its machine. */
+const isPod = ({ address }: Server): boolean => /-pd-\d+(?:$|\.)/.test(address);
+const addressesOf = (servers: readonly Server[]): string => servers.map(({ address }) => address).join(', ');
+const survives = (all: readonly Server[], dying: readonly Server[]): boolean =>
+  2 * all.filter((member) => isLiving(member) && !dying.includes(member)).length > all.length;
+
+/** By its own label, or by a store on its machine; '' where neither tells. */
+export function zoneOfMember(member: Server, dump: Dump): string {
+  const own = member.labels.get(dump.zoneLabel ?? '');
+  if (own !== undefined) return dump.zoneNames.get(own.toLowerCase()) ?? own;
+  const beside = [...dump.stores.values()].filter((store) => machineOf(store) === machineOf(member));
+  const [zone = '', ...others] = beside.map(({ id }) => zoneOf(id, dump)).filter(Boolean);
+  return others.every((other) => other === zone) ? zone : '';
+}
+
+/** PD's health now. */
+export function members({ members: all }: Dump): Maybe<Fact> {
+  const dead = all.filter((member) => !isLiving(member));
+  if (dead.length === 0)
+    return [all.length > 0 && all.every(({ lacks }) => !lacks?.state) && fact('fine', ['pd.up', all.length])];
+  const says: Sentence = ['pd.down', addressesOf(dead), dead.length, all.length];
+  return [survives(all, []) ? fact('risk', says) : fact('broken', says, [['pd.lost'], ['pd.needed']])];
+}
+
+/** Adds what the loss of a zone or a machine does to PD. A zone that takes PD's majority with it is not fine. */
+export function withMembers(facts: readonly Fact[], dump: Dump): Maybe<Fact> {
+  const all = dump.members;
+  if (all.length === 0 || !survives(all, [])) return facts;
+  const byZone = groupBy(all, (member) => zoneOfMember(member, dump));
+  const unplaced = byZone.get('') ?? [];
+  const zones = [...byZone].filter(([zone, own]) => zone !== '' && !survives(all, own));
+  const machines = [...groupBy(all, machineOf)].filter(([, own]) => !survives(all, own));
+  const isFatal = (zone: string | undefined): boolean => zones.some(([name]) => name === zone);
+  const mayBeFatal = (zone: string): boolean => !survives(all, [...(byZone.get(zone) ?? []), ...unplaced]);
+  const isOpen =
+    unplaced.length > 0 &&
+    dump.zones.size > 1 &&
+    zones.length === 0 &&
+    [...dump.zones.keys()].some(mayBeFatal);
+  const loses = (place: string, own: readonly Server[]): Sentence => [
+    'pd.loses',
+    place,
+    own.length,
+    all.length,
+  ];
+  return [
+    ...zones.map(([zone, own]) =>
+      fact('risk', loses(zone, own), [['pd.needed']], { stores: idsOf(dump.zones.get(zone) ?? []), zone }),
+    ),
+    ...machines.map(([machine, own]) => fact('risk', loses(machine, own), [['pd.needed']])),
+    ...facts.map((each): Fact =>
+      isFatal(each.outage?.zone ?? each.zone)
+        ? { ...each, state: 'risk', more: [...each.more, ['pd.too']] }
+        : each,
+    ),
+    isOpen && fact('unknown', ['pd.unplaced', addressesOf(unplaced)]),
+    zones.length + machines.length === 0 &&
+      (unplaced.length === 0 || !all.some(isPod)) &&
+      fact('fine', ['pd.survives', dump.zones.size > 1 && !isOpen]),
+  ].map((each) =>
+    each !== false && each.says[0] === 'all.any-machine' && machines.length > 0
+      ? { ...each, state: 'note' as const }
+      : each,
+  );
+}

@@ -1,0 +1,44 @@
+import { unquote } from './json.ts';
+import type { Fields } from './json.ts';
+
+/** Lines of `pd-ctl store` that grep has picked: members without the braces between them. */
+
+/** grep may put a file's name and a line's number first. */
+const PREFIX = String.raw`^(?:[\w./-]+?[:-])?\s*`;
+export const MEMBER = new RegExp(String.raw`${PREFIX}"([\w-]+)":\s*("[^"]*"|[\w.+-]+),?$`);
+const STRUCTURE = new RegExp(String.raw`${PREFIX}(?:"[\w-]+":\s*)?[[\]{}]+,?$`);
+/** The end of a cut answer looks the same for a few lines, until its first brace. */
+const LOOK_AHEAD = 40;
+
+/** The records that begin at `at` and where they end; null when this is JSON without its beginning. */
+export function grepped(text: string, at: number, isSaid: boolean): { rows: Fields[]; end: number } | null {
+  const rows: Fields[] = [{}];
+  let isSure = isSaid;
+  let hasBraces = false;
+  let end = at;
+  for (let count = 0; end < text.length; count++) {
+    const next = text.indexOf('\n', end);
+    const line = text.slice(end, next < 0 ? text.length : next).trim();
+    const [, name, given = ''] = MEMBER.exec(line) ?? [];
+    const row = rows.at(-1) ?? {};
+    if (name === 'key' || name === 'value') {
+      const labels = Array.isArray(row['labels']) ? row['labels'] : [];
+      const value = unquote(given);
+      row['labels'] =
+        name === 'key'
+          ? [...labels, { key: value }]
+          : [...labels.slice(0, -1), Object.assign({}, labels.at(-1), { value })];
+    } else if (name !== undefined) {
+      isSure ||= name in row && !hasBraces;
+      if (name in row || name === 'id') rows.push({ [name]: unquote(given) });
+      else row[name] = unquote(given);
+    } else if (line === '--') {
+      isSure = true;
+      rows.push({});
+    } else if (STRUCTURE.test(line)) hasBraces = true;
+    else if (line !== '') break;
+    if (!isSure && count > LOOK_AHEAD) return null;
+    end = next < 0 ? text.length : next + 1;
+  }
+  return isSure ? { rows, end } : null;
+}

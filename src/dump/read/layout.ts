@@ -1,0 +1,121 @@
+import { parseAllDocuments } from 'yaml';
+import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
+import type { Fields, Json } from './json.ts';
+import { readKubernetes } from './kubernetes.ts';
+import type { Reading } from './reading.ts';
+import { serverOf } from './servers.ts';
+
+/** A cluster that may not exist yet: tiup's topology file, and the resources of TiDB Operator. */
+
+/** The keys with which such files begin. */
+export const YAML_BEGINS =
+  /^\s*(?:(?:global|monitored|server_configs|component_versions|topology|spec|metadata|rbac|pd|tikv|[a-z_]+_servers):\s*(?:#.*|[[{].*)?$|(?:apiVersion|kind|clusterName|tidb_version): )/;
+const YAML_LINE = /^(?:[\w."'/-]+:(?:\s|$)|- |---|<<:)/;
+/** Far more than a thousand servers need. */
+const YAML_CHARS_MAX = 1_000_000;
+
+/** Where the YAML that begins at `at` ends: before a fence, a prompt or prose. */
+export function yamlEnd(text: string, at: number): number {
+  const lines = text.slice(at, at + YAML_CHARS_MAX).split('\n');
+  const indent = lines[0]?.search(/\S/) ?? 0;
+  let end = at;
+  for (const line of lines) {
+    const words = line.trim();
+    const isDeeper = line.search(/\S/) > indent && !words.startsWith('```');
+    if (words !== '' && !words.startsWith('#') && !isDeeper && !YAML_LINE.test(words)) break;
+    if (/^(?:Error|Warning|Cluster \w+): /.test(line)) break;
+    end += line.length + 1;
+  }
+  return end;
+}
+
+/** Gives whether it was understood, and where in it the first mistake is. What stands before that is read. */
+export function readYaml(yaml: string, into: Reading): { isRead: boolean; mistake: number | null } {
+  const indent = new RegExp(`^ {0,${yaml.search(/\S/)}}---`, 'gm');
+  let text = yaml.replaceAll(indent, (mark) => '---'.padEnd(mark.length));
+  let mistake: number | null = null;
+  try {
+    // All values stay text: a label `01` is not the number 1.
+    const parse = () =>
+      parseAllDocuments(text, { schema: 'failsafe', merge: true, uniqueKeys: false, logLevel: 'silent' });
+    let documents = parse();
+    const [error] = documents.flatMap(({ errors }) => errors);
+    if (error !== undefined) {
+      mistake = error.pos[0];
+      text = text.slice(0, text.lastIndexOf('\n', mistake) + 1);
+      documents = parse();
+    }
+    const values = documents.map((each) => fieldsOf(each.toJS() as Json));
+    const isWhole = mistake === null;
+    const topologies = values.filter((each) => readTopology(each, isWhole, into));
+    return { isRead: readKubernetes(values, isWhole, into) || topologies.length > 0, mistake };
+  } catch {
+    // An alias without its anchor, or nesting without end.
+    return { isRead: false, mistake: mistake ?? 0 };
+  }
+}
+
+const ROLES = [
+  ['pd', 'client_port', 2379],
+  ['tikv', 'port', 20160],
+  ['tiflash', 'flash_service_port', 3930],
+] as const;
+
+/** `topology.yaml`, `show-config`, or `meta.yaml`, which has it under `topology`. */
+function readTopology(document: Fields, isWhole: boolean, into: Reading): boolean {
+  const file = { ...document, ...fieldsOf(document['topology']) };
+  const common = fieldsOf(file['server_configs']);
+  const of = (role: string): Fields[] =>
+    listOf(file[`${role}_servers`])
+      .map(fieldsOf)
+      .filter(({ host }) => textOf(host) !== '');
+  const servers = ROLES.flatMap(([role, portName, usual]) =>
+    of(role).flatMap((server) => {
+      const config = settingsOf([
+        common[role === 'tiflash' ? 'tiflash-learner' : role],
+        server['config'],
+        server['learner_config'],
+      ]);
+      const labels = [...config].flatMap(([name, value]) => {
+        const label = /^(?:server\.)?labels\.(.+)/.exec(name)?.[1];
+        return label === undefined ? [] : [[label.toLowerCase(), value] as const];
+      });
+      const host = textOf(server['host']);
+      const address = `${host.includes(':') ? `[${host}]` : host}:${numberOf(server[portName]) ?? usual}`;
+      return serverOf(role, address, { labels: new Map(labels) }) ?? [];
+    }),
+  );
+  const config = settingsOf([common['pd'], ...of('pd').map((server) => server['config'])]);
+  if (servers.length === 0) return false;
+  // A file without PD, or without TiKV, is one for `scale-out`.
+  const isCluster = isWhole && of('pd').length > 0 && of('tikv').length > 0;
+  into.serverLists.push({
+    servers,
+    extent: isCluster ? 'all' : 'part',
+    hasAllMembers: isCluster,
+    isPlanned: true,
+  });
+  if (isWhole && !isCluster) into.assumed.push(['assumed.scale-out']);
+  into.version = textOf(file['tidb_version']) || into.version;
+  for (const [name, value] of config) {
+    const [, section, setting = ''] =
+      /^(replication|schedule|replication-mode)\.(?:dr-auto-sync\.)?([\w-]+)$/.exec(name) ?? [];
+    if (section === 'replication-mode')
+      into.placement.mode.set(setting === section ? 'mode' : setting, value);
+    else if (section !== undefined) into.plannedConfig.set(setting, value);
+  }
+  into.kinds.add('layout');
+  return true;
+}
+
+/** tiup takes `a.b: 1` and `a: {b: 1}` alike. Later sections override earlier ones. */
+function settingsOf(sections: readonly (Json | undefined)[]): Map<string, string> {
+  const settings = new Map<string, string>();
+  const visit = (value: Json | undefined, path: readonly string[]): void => {
+    if (Array.isArray(value)) settings.set(path.join('.'), value.map(textOf).join(','));
+    else if (typeof value === 'string') settings.set(path.join('.'), value.trim());
+    else for (const [name, inner] of Object.entries(fieldsOf(value))) visit(inner, [...path, name]);
+  };
+  for (const section of sections) visit(section, []);
+  return settings;
+}

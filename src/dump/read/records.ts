@@ -1,0 +1,275 @@
+import { readKey } from '../keys.ts';
+import { bestOfEach, groupBy, highest, knowing, sum, unique } from '../lists.ts';
+import { SECOND } from '../time.ts';
+import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
+import type { Fields, Json } from './json.ts';
+import { complain, misread } from './reading.ts';
+import type { Extent, Reading, Region, RegionDetail, Store } from './reading.ts';
+import { PEERS_MAX, someVoter } from './regions.ts';
+import { serverOf } from './servers.ts';
+import { elementOf, readStore, readStores } from './stores.ts';
+
+/** Flat records with any choice of fields: the rows of TiDB's tables, and what jq or grep leave of PD's answers. */
+
+export type RecordKind = 'stores' | 'addresses' | 'peers' | 'regions' | 'details' | 'servers' | 'settings';
+
+/** What the command and the end of a list say about it. */
+export interface Origin {
+  readonly extent: Extent;
+  /** The statement of SQL; '' when none was copied. */
+  readonly query: string;
+}
+
+const OF_STORES = ['store_state_name', 'state_name', 'store_state', 'leader_count', 'region_count'];
+const OF_DISKS = ['capacity', 'available', 'label', 'labels', 'leader_size', 'region_size'];
+const OF_REGIONS = ['start_key', 'approximate_size', 'approximate_keys', 'written_bytes', 'leader_store_id'];
+const STORE_LISTS = ['peer_stores', 'stores', 'store_ids', 'peers', 'voters'];
+
+/** Names are in lower case. Null when the record is of nothing known. */
+export function kindOf(row: Fields): RecordKind | null {
+  const has = (...names: string[]): boolean => names.some((name) => name in row);
+  const hasId = numberOf(row['region_id'] ?? row['store_id'] ?? row['id']) !== null;
+  if (hasId && storesIn(row).length > 0) return 'regions';
+  if (has('hot_degree', 'flow_bytes')) return null;
+  if (has('region_id')) return has('store_id') ? 'peers' : has(...OF_REGIONS) ? 'details' : null;
+  if (has('store_id', 'id') && has('address', 'addr', ...OF_STORES, ...OF_DISKS))
+    return has('store_id', 'available', ...OF_STORES) || /:\d+$/.test(textOf(row['address'] ?? row['addr']))
+      ? 'stores'
+      : null;
+  if (has('address') && has(...OF_STORES, ...OF_DISKS)) return 'addresses';
+  if (!has('type') || !has('instance')) return null;
+  return has('value')
+    ? has('device_type')
+      ? null
+      : 'settings'
+    : has('status_address', 'version', 'uptime') || Object.keys(row).length === 2
+      ? 'servers'
+      : null;
+}
+
+const storesIn = (row: Fields): number[] =>
+  STORE_LISTS.map((name) => listOf(row[name]).filter((each) => typeof each === 'number')).find(
+    ({ length }) => length > 0,
+  ) ?? [];
+
+/** False when they hold nothing that answers a question. */
+export function readRecords(
+  kind: RecordKind,
+  rows: readonly Fields[],
+  origin: Origin,
+  into: Reading,
+): boolean {
+  if (kind === 'stores') readStoreRows(rows, origin.extent, into);
+  else if (kind === 'addresses') readAddresses(rows, origin.extent, into);
+  else if (kind === 'peers') readPeers(rows, origin, into);
+  else if (kind === 'regions')
+    addRegions(
+      rows.flatMap((row) => flatRegion(row, into) ?? []),
+      origin.extent,
+      into,
+    );
+  else if (kind === 'details') addDetails(rows.map(detailOf), into);
+  else if (kind === 'settings') return readSettings(rows, into);
+  else {
+    // `CLUSTER_INFO` lists no states.
+    const servers = rows.flatMap(
+      ({ type, instance, version }) =>
+        serverOf(textOf(type), textOf(instance), { version: textOf(version) }) ?? [],
+    );
+    into.serverLists.push({
+      servers,
+      extent: origin.extent,
+      hasAllMembers: origin.extent !== 'part',
+      isPlanned: false,
+    });
+    into.kinds.add('servers');
+  }
+  return true;
+}
+
+/** Each Region has a leader, so no store has many more replicas than all have leaders. */
+function looksWhole(stores: readonly Store[]): boolean {
+  const counted = knowing(stores, 'leaders', 'replicas');
+  const most = highest(counted, ({ replicas }) => replicas)?.replicas ?? 0;
+  return (
+    stores.length >= 3 &&
+    stores.some(({ state }) => state === 'Up') &&
+    most <= 1.25 * sum(counted, ({ leaders }) => leaders)
+  );
+}
+
+function readStoreRows(rows: readonly Fields[], extent: Extent, into: Reading): void {
+  const stores = readStores(rows.map(elementOf), into);
+  if (stores.length < rows.length || extent === 'part') return;
+  if (extent === 'all') into.whole.add('store');
+  else if (looksWhole(stores)) into.likelyWhole.add('store');
+}
+
+function readAddresses(rows: readonly Fields[], extent: Extent, into: Reading): void {
+  const stores = rows.flatMap(
+    (row, i) => readStore(elementOf({ ...row, store_id: 0 }), `stores.${i}`, into) ?? [],
+  );
+  const servers = stores.flatMap((store) => serverOf('tikv', store.address, store) ?? []);
+  const isPart = stores.length < rows.length || (extent === 'likely' && !looksWhole(stores));
+  into.serverLists.push({
+    servers,
+    extent: isPart ? 'part' : extent,
+    hasAllMembers: false,
+    isPlanned: false,
+  });
+  into.kinds.add('servers');
+}
+
+/** `SHOW CONFIG` and `CLUSTER_CONFIG`: PD's rows. */
+function readSettings(rows: readonly Fields[], into: Reading): boolean {
+  let found = false;
+  for (const { type, name, key, value } of rows) {
+    const setting = /^(?:schedule|replication)\.([\w-]+)$/.exec(textOf(name ?? key))?.[1];
+    if (textOf(type) !== 'pd' || setting === undefined) continue;
+    into.config.set(setting, textOf(value));
+    into.kinds.add('config');
+    found = true;
+  }
+  return found;
+}
+
+const isSet = (value: Json | undefined): boolean => /^(?:1|1\.0|true|yes)$/i.test(textOf(value));
+const storeOf = (row: Fields): number => numberOf(row['store_id']) ?? 0;
+const regionIdOf = (row: Fields): number => numberOf(row['region_id'] ?? row['id']) ?? 0;
+
+/** Only what the record has. */
+function detailOf(row: Fields): RegionDetail {
+  const [from = row['start'], to = row['end']] =
+    'key' in row ? listOf(row['key']) : [row['start_key'], row['end_key']];
+  // `SHOW TABLE REGIONS` decodes its keys, which loses their order.
+  const isRaw = from !== undefined && to !== undefined && !('scattering' in row);
+  const [start, end] = isRaw ? [readKey(textOf(from)), readKey(textOf(to))] : [null, null];
+  const figures = {
+    mib: row['approximate_size'] ?? row['size'],
+    keys: row['approximate_keys'],
+    written: row['written_bytes'],
+    read: row['read_bytes'],
+    version: row['epoch_version'],
+    confVer: row['epoch_conf_ver'],
+    leader: row['leader_store_id'],
+  };
+  const table = [row['db_name'], row['table_name']].map(textOf).filter(Boolean).join('.');
+  return {
+    id: regionIdOf(row),
+    ...(start === null || end === null ? {} : { start, end }),
+    ...(table === '' ? {} : { table }),
+    ...Object.fromEntries(
+      Object.entries(figures).flatMap(([name, value]) =>
+        numberOf(value) === null ? [] : [[name, Math.floor(numberOf(value) ?? 0)]],
+      ),
+    ),
+  };
+}
+
+function addDetails(details: readonly RegionDetail[], into: Reading): void {
+  for (const detail of details) into.details.push(detail);
+  into.kinds.add('region-details');
+}
+
+function addRegions(regions: readonly Region[], extent: Extent, into: Reading): void {
+  for (const region of regions) into.regions.push(region);
+  into.kinds.add('region');
+  if (extent !== 'part' && regions.length > 0)
+    (extent === 'all' ? into.whole : into.likelyWhole).add('region');
+}
+
+const BARE = {
+  start: null,
+  end: null,
+  version: 0,
+  confVer: 0,
+  outgoing: [],
+  mib: 0,
+  keys: 0,
+  written: 0,
+  read: 0,
+};
+
+function flatRegion(row: Fields, into: Reading): Region | null {
+  const voters = unique(storesIn(row));
+  const detail = detailOf(row);
+  if (voters.length > PEERS_MAX)
+    return misread(into, `Region ${detail.id}`, `at most ${PEERS_MAX} stores`, voters.length);
+  const given = ['leader', 'leader_store', 'leader_store_id']
+    .map((name) => row[name])
+    .find((each) => each !== undefined);
+  const leader = numberOf(fieldsOf(given)['store_id'] ?? given) ?? 0;
+  // Another number is that of the peer.
+  const isLed = given !== undefined && (leader === 0 || voters.includes(leader));
+  return {
+    ...{ ...BARE, ...detail, voters, learners: [], down: [], downMs: 0, pending: [] },
+    leader: isLed ? leader : someVoter(detail.id, voters),
+    lacks: { leader: !isLed, roles: true, health: true },
+  };
+}
+
+/** A condition on these columns keeps some replicas of a Region and drops others. */
+const SPLITS_REGIONS =
+  /\bwhere\b.*\b(?:store_id|peer_id|is_leader|is_learner|status|down_seconds|address)\b\s*(?:[=<>!]|in\b|is\b|like\b)(?!\s*\w+\.[a-z])/i;
+
+/** `TIKV_REGION_PEERS`, alone or joined with the other two tables. A Region's rows repeat for each of its tables and indexes. */
+function readPeers(rows: readonly Fields[], { extent, query }: Origin, into: Reading): void {
+  const [first = {}] = rows;
+  const odd = rows.find((row) => regionIdOf(row) === 0 || storeOf(row) === 0);
+  if (odd !== undefined) misread(into, 'REGION_ID, STORE_ID', 'numbers', [odd['region_id'], odd['store_id']]);
+  const good = rows.filter((row) => regionIdOf(row) > 0 && storeOf(row) > 0);
+  if ('address' in first)
+    readStores(
+      bestOfEach(good, storeOf, () => 0).map((row) => elementOf({ ...row, status: undefined })),
+      into,
+    );
+  const groups = [...groupBy(good, regionIdOf).values()].map((own) => bestOfEach(own, storeOf, () => 0));
+  const regions = groups.map(regionOfPeers);
+  const mayEndEarly = extent !== 'all' || odd !== undefined;
+  const runs = good.filter((row, i) => regionIdOf(row) !== regionIdOf(good[i - 1] ?? {})).length;
+  const isSplit =
+    SPLITS_REGIONS.test(query) ||
+    (query === '' && groups.every(({ length }) => length === 1)) ||
+    (extent === 'part' && runs > groups.length && !/\bwhere\b/i.test(query));
+  if (isSplit) {
+    complain(into, ['read.some-peers', into.name]);
+    return addDetails(
+      regions.map(({ id, leader, down, pending, lacks }, i) => ({
+        ...{ ...detailOf(groups[i]?.[0] ?? {}), id, down, pending },
+        ...(leader === 0 || lacks?.leader === true ? {} : { leader }),
+      })),
+      into,
+    );
+  }
+  // A list that is cut, or has a LIMIT, may end within its last Region.
+  const isShort =
+    mayEndEarly &&
+    (groups.at(-1)?.length ?? 0) < Math.min(...groups.slice(-20, -1).map(({ length }) => length)) &&
+    groups.length > 1;
+  if (isShort) complain(into, ['read.last-region', into.name, regions.pop()?.id ?? 0]);
+  const sound = regions.filter(
+    ({ voters, learners }) => voters.length > 0 && voters.length + learners.length <= PEERS_MAX,
+  );
+  addRegions(sound, isShort || odd !== undefined || sound.length < regions.length ? 'part' : extent, into);
+}
+
+function regionOfPeers(peers: readonly Fields[]): Region {
+  const [first = {}] = peers;
+  const detail = detailOf(first);
+  const having = (holds: (peer: Fields) => boolean): number[] => peers.filter(holds).map(storeOf);
+  const inState = (state: string): number[] => having(({ status }) => textOf(status).toUpperCase() === state);
+  const voters = having((peer) => !isSet(peer['is_learner']));
+  const lacks = {
+    leader: !('is_leader' in first),
+    roles: !('is_learner' in first),
+    health: !('status' in first),
+  };
+  return {
+    ...{ ...BARE, ...detail, voters, lacks, down: inState('DOWN'), pending: inState('PENDING') },
+    learners: having((peer) => isSet(peer['is_learner'])),
+    leader: lacks.leader
+      ? someVoter(detail.id, voters)
+      : (having((peer) => isSet(peer['is_leader']))[0] ?? 0),
+    downMs: peers.reduce((most, peer) => Math.max(most, numberOf(peer['down_seconds']) ?? 0), 0) * SECOND,
+  };
+}

@@ -1,0 +1,190 @@
+import { fieldsOf, listOf, textOf } from './json.ts';
+import type { Fields, Json } from './json.ts';
+import type { Reading, Server, Store } from './reading.ts';
+import { elementOf, readStores } from './stores.ts';
+import { ELLIPSIS } from './table.ts';
+
+/** Where servers run and whether they answer: `tiup cluster display`, and `member` and `health` of pd-ctl. */
+
+/** Null for roles that hold no votes. */
+export function serverOf(role: string, address: string, known: Partial<Server> = {}): Server | null {
+  if (role !== 'pd' && role !== 'tikv' && role !== 'tiflash') return null;
+  return {
+    ...{ role, address, ports: [], id: 0, state: 'Up', version: '', heartbeatMs: null, silentMs: 0 },
+    ...{ uptimeMs: null, capacity: 0, available: 0, leaders: null, leaderWeight: 1, leaderScore: null },
+    ...{
+      leaderMib: null,
+      replicas: null,
+      replicaMib: null,
+      regionScore: 0,
+      slowScore: 0,
+      sendingSnapshots: 0,
+    },
+    lacks: { state: known.state === undefined, labels: known.labels === undefined },
+    ...known,
+    labels: new Map([...(known.labels ?? []), ...(role === 'tiflash' ? [['engine', role] as const] : [])]),
+  };
+}
+
+interface Row {
+  readonly address: string;
+  readonly role: string;
+  readonly ports: string;
+  readonly status: string;
+}
+
+/** Flags add columns, and releases rename them. The first three stay, and the status follows the ports and the system. */
+const ROW =
+  /^(\S+:\d+)\s+([a-z][\w-]*)(?: \(patched\))?\s+\S+\s+(?:\S+\s+)??(\d+(?:\/\d+)*)\s+(?:(?:linux|darwin)\/\S+\s+)?(Pending Offline|[A-Za-z][\w/|]*|-)(?:\s|$)/;
+const HEADER = /^ID\s+Role\s+Host\b/;
+const VERSION = /^(?:Cluster|tidb|tikv) version:\s+(\S+)/i;
+/** The rest of what tiup prints around its tables. */
+const AROUND =
+  /^(?:Cluster (?:type|kind|name)|(?:tidb|tikv) Cluster|Deploy user|SSH type|(?:Dashboard|Grafana) URLs?|TLS encryption|CA certificate|Client (?:private key|certificate)|Location labels|Nodes|Machine\s+Port\s+Store)\b|^-+(?:\s+-+)+$|can be pruned|tiup cluster prune/i;
+/** `display --labels`: a line with a machine, then one for each of its stores. */
+const LABELLED = /^(\d+)\s+(\d+)\s+\w+\s+(\d+)\s+(\d+)\s+(\S+)\s+(\S+)\s+\{(.*)\}$/;
+
+export class DisplayReader {
+  private rows: Row[] = [];
+  private hasHeader = false;
+  private hasGap = false;
+  /** Null outside of the table of labels. */
+  private machine: string | null = null;
+  private readonly into: Reading;
+
+  constructor(into: Reading) {
+    this.into = into;
+  }
+
+  /** False when the line is not tiup's. */
+  take(words: string, command: string): boolean {
+    const [, address, role = '', ports = '', status = ''] = ROW.exec(words) ?? [];
+    const total = /^Total nodes: *(\d+)/.exec(words)?.[1];
+    const version = VERSION.exec(words)?.[1];
+    if (address !== undefined) this.rows.push({ address, role, ports, status });
+    else if (total !== undefined) this.end(command, Number(total));
+    else if (version !== undefined) this.into.version = version;
+    else if (HEADER.test(words)) {
+      this.end(command);
+      this.hasHeader = true;
+    } else if (AROUND.test(words)) {
+      const labels = /^Location labels:(.*)/.exec(words)?.[1];
+      if (labels !== undefined) this.into.config.set('location-labels', labels.trim());
+      if (words.startsWith('Machine')) this.machine = '';
+    } else if (this.hasHeader && (ELLIPSIS.test(words) || /^\S+:\d+(?:\s|$)/.test(words))) this.hasGap = true;
+    else return this.labelled(words);
+    return true;
+  }
+
+  private labelled(words: string): boolean {
+    if (this.machine === null) return false;
+    const [, port, id, leader_count, region_count, capacity, available, pairs] = LABELLED.exec(words) ?? [];
+    if (pairs === undefined) {
+      this.machine = /^[\w.:-]+$/.test(words) ? words : null;
+      return this.machine !== null;
+    }
+    const labels = [...pairs.matchAll(/([^,:]+): ([^,]*)/g)].map(([, key = '', value = '']) => ({
+      key,
+      value,
+    }));
+    // Its status is Up also for a store that is down, and stores that are leaving are not listed.
+    const address = `${this.machine}:${port}`;
+    readStores(
+      [elementOf({ id, address, leader_count, region_count, capacity, available, labels })],
+      this.into,
+    );
+    return true;
+  }
+
+  end(command: string, total: number | null = null): void {
+    const { rows, hasHeader, hasGap } = this;
+    this.rows = [];
+    this.hasHeader = this.hasGap = false;
+    if (rows.length === 0) return;
+    const keeps = (role: string): boolean =>
+      !hasGap &&
+      !/\s(?:-N|--node)\b|\|\s*(?:head|tail)/.test(command) &&
+      (/(?:grep|\s-R|--role)\b(.*)/.exec(command)?.[1] ?? role).includes(role);
+    const isCut = total !== null && total > rows.length && hasHeader;
+    const isAll = total === rows.length;
+    const isLikely =
+      hasHeader || command.includes('grep') || rows.filter(({ role }) => role === 'tikv').length >= 3;
+    // Rows are sorted by role, so other roles on both sides show that all of PD is there.
+    const isFramed = (hasHeader || rows[0]?.role !== 'pd') && rows.at(-1)?.role !== 'pd';
+    const hasAllMembers = keeps('pd') && !isCut && (isAll || isFramed || command.includes('grep'));
+    const extent = !keeps('tikv') || isCut ? 'part' : isAll ? 'all' : isLikely ? 'likely' : 'part';
+    addRows(rows, { extent, hasAllMembers }, this.into);
+  }
+}
+
+const answers = (status: string): boolean => /^(?:up|healthy)/i.test(status);
+
+function addRows(
+  rows: readonly Row[],
+  list: Pick<Reading['serverLists'][number], 'extent' | 'hasAllMembers'>,
+  into: Reading,
+): void {
+  const members = rows.filter(({ role }) => role === 'pd');
+  // tiup asks PD about the stores. Where it gets no answer it says N/A, or Down (tiup: pkg/cluster/spec/tikv.go).
+  const isAsked =
+    members.length === 0
+      ? rows.some(({ role, status }) => role === 'tikv' && answers(status))
+      : members.some(({ status }) => answers(status));
+  const servers = rows.flatMap(({ address, role, ports, status }) => {
+    const state =
+      role === 'pd' ? (answers(status) ? 'Up' : 'Down') : isAsked ? storeState(status) : undefined;
+    return (
+      serverOf(role, address, { ports: ports.split('/'), ...(state === undefined ? {} : { state }) }) ?? []
+    );
+  });
+  const unknown = rows.filter(
+    ({ role, status }) => isAsked && /^ti(?:kv|flash)$/.test(role) && status === 'N/A',
+  );
+  if (unknown.length > 0)
+    into.assumed.push(['assumed.unregistered', unknown.map(({ address }) => address).join(', ')]);
+  into.serverLists.push({ ...list, servers, isPlanned: false });
+  into.kinds.add('servers');
+}
+
+function storeState(status: string): Store['state'] | undefined {
+  if (/offline|leaving/i.test(status)) return 'Offline';
+  if (/^(?:tombstone|n\/a)/i.test(status)) return 'Tombstone';
+  if (/^disconnected/i.test(status)) return 'Disconnected';
+  return answers(status)
+    ? 'Up'
+    : /^(?:down|err|inactive|failed|unreachable)/i.test(status)
+      ? 'Down'
+      : undefined;
+}
+
+/** `display --format json`, `member` and `health`. False for other values. */
+export function readServers(value: Json | undefined, isWhole: boolean, into: Reading): boolean {
+  const { instances, cluster_meta: meta, members } = fieldsOf(value);
+  const extent = isWhole ? 'all' : 'part';
+  if (meta !== undefined && instances !== undefined) {
+    into.version = textOf(fieldsOf(meta)['cluster_version']);
+    const rows = listOf(instances)
+      .map(fieldsOf)
+      .map(({ id, role, ports, status }) => ({
+        ...{ address: textOf(id), role: textOf(role).replace(' (patched)', '') },
+        ...{ ports: textOf(ports), status: textOf(status) },
+      }));
+    addRows(rows, { extent, hasAllMembers: isWhole }, into);
+    return true;
+  }
+  const servers = listOf(members ?? value).flatMap((each) => memberOf(fieldsOf(each)) ?? []);
+  if (servers.length === 0) return false;
+  into.serverLists.push({ servers, extent: 'part', hasAllMembers: isWhole, isPlanned: false });
+  into.kinds.add('servers');
+  return true;
+}
+
+export function memberOf({ client_urls, clientURL, health }: Fields): Server | null {
+  const address = textOf(listOf(client_urls)[0] ?? clientURL).replace(/^\w+:\/\//, '');
+  if (address === '') return null;
+  return serverOf(
+    'pd',
+    address,
+    health === undefined ? {} : { state: textOf(health) === 'true' ? 'Up' : 'Down' },
+  );
+}

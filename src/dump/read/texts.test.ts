@@ -1,0 +1,393 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
+import { regionText, rowKey, storeText } from '../compose.ts';
+import { simulationOf } from '../document/index.ts';
+import type { Dump } from '../dump.ts';
+import { planOf } from '../plan/index.ts';
+import { answerTo, dumpFrom, slowTableLine } from '../testing.ts';
+
+/** One cluster in every form in which operators hold it. Region 12 has two voters in the zone `quay`. */
+const ZONES = ['quay', 'quay', 'moor', 'glen'];
+const SKETCH = {
+  stores: ZONES.map((zone, i) => ({ id: i + 1, labels: { zone } })),
+  regions: [
+    { id: 10, voters: [1, 3, 4], start: '' },
+    { id: 11, voters: [3, 2, 4], start: rowKey(777) },
+    { id: 12, voters: [2, 1, 3], start: rowKey(777, 5) },
+    { id: 13, voters: [4, 2, 3], start: rowKey(888) },
+  ],
+};
+const QUAY = 'If quay dies, 1 Region stops';
+const hostOf = (id: number): string => `tikv-${id}.db.example`;
+
+type Rows = readonly (readonly (string | number)[])[];
+const STORE_ROWS: Rows = [
+  ['STORE_ID', 'ADDRESS', 'STORE_STATE_NAME', 'LABEL', 'CAPACITY', 'LEADER_COUNT'],
+  ...ZONES.map((zone, i) => [
+    i + 1,
+    `${hostOf(i + 1)}:20160`,
+    'Up',
+    `[{"key": "zone", "value": "${zone}"}]`,
+    '2 TiB',
+    1,
+  ]),
+];
+const PEER_ROWS: Rows = [
+  ['REGION_ID', 'STORE_ID', 'IS_LEARNER', 'IS_LEADER', 'STATUS', 'DOWN_SECONDS'],
+  ...SKETCH.regions.flatMap(({ id, voters }) =>
+    voters.map((store, i) => [id, store, 0, Number(i === 0), 'NORMAL', 'NULL']),
+  ),
+];
+const STATUS_ROWS: Rows = [
+  ['REGION_ID', 'START_KEY', 'END_KEY', 'DB_NAME', 'TABLE_NAME', 'APPROXIMATE_SIZE'],
+  ...SKETCH.regions.map(({ id, start }, i) => [
+    id,
+    start,
+    SKETCH.regions[i + 1]?.start ?? '',
+    'ledger',
+    'payroll',
+    70 + i,
+  ]),
+];
+
+const lines = (rows: Rows, between: string): string => `${rows.map((row) => row.join(between)).join('\n')}\n`;
+const quoted = (rows: Rows): Rows =>
+  rows.map((row) => row.map((cell) => `"${String(cell).replaceAll('"', '""')}"`));
+const barred = ([names = [], ...rows]: Rows): string =>
+  `+---+\n| ${names.join(' | ')} |\n+---+\n${rows.map((row) => `| ${row.join(' | ')} |\n`).join('')}+---+\n${rows.length} rows in set (0.01 sec)\n`;
+const FORMS: Readonly<Record<string, (rows: Rows) => string>> = {
+  bars: barred,
+  'one column a line': ([names = [], ...rows]) =>
+    rows
+      .map(
+        (row, i) =>
+          `****** ${i + 1}. row ******\n${row.map((cell, k) => `  ${names[k]}: ${cell}\n`).join('')}`,
+      )
+      .join(''),
+  CSV: (rows) => lines(quoted(rows), ',').replaceAll('\n', '\r\n'),
+  semicolons: (rows) => lines(rows, ';'),
+  'tabs, in lower case': (rows) => lines(rows, '\t').toLowerCase(),
+  'no-break spaces': (rows) => lines(rows, '\u00a0\u00a0'),
+  'columns in another order': (rows) => barred(rows.map((row) => row.toReversed())),
+};
+const STORES = barred(STORE_ROWS);
+const PEERS = barred(PEER_ROWS);
+const only = (rows: Rows, ...columns: number[]): Rows => rows.map((row) => columns.map((i) => row[i] ?? ''));
+
+const display = (
+  members: readonly (readonly [number, string])[],
+  states: readonly string[],
+  extra = '',
+): string => {
+  const rows = [
+    ...members.map(
+      ([at, state], i) =>
+        `${hostOf(at)}:${2379 + 2 * i}  pd  ${hostOf(at)}  2379/2380  linux/x86_64  ${state}`,
+    ),
+    ...states.map(
+      (state, i) =>
+        `${hostOf(i + 1)}:20160  tikv (patched)  ${hostOf(i + 1)}  20160/20180  linux/x86_64  ${state}`,
+    ),
+  ];
+  return `Cluster name: takings\nCluster version: v7.5.2\nID  Role  Host  Ports  OS/Arch  Status\n--  ----\n${rows.map((row) => `${row}  ${extra}/data  /deploy\n`).join('')}Total nodes: ${rows.length}\n`;
+};
+const UP = ['Up', 'Up', 'Up', 'Up'];
+const TWO_IN_QUAY = display(
+  [
+    [1, 'Up|L|UI'],
+    [2, 'Up'],
+    [3, 'Up'],
+  ],
+  UP,
+);
+
+const topology = (pd: string): string => `# takings
+global:
+  user: tidb
+server_configs:
+  pd:
+    ${pd}
+pd_servers:
+${[1, 3, 4].map((id) => `  - host: ${hostOf(id)}\n`).join('')}tikv_servers:
+${ZONES.map((zone, i) => `  - host: ${hostOf(i + 1)}\n    config:\n      server.labels: { zone: ${zone} }\n`).join('')}`;
+const TOPOLOGY = topology('replication.location-labels: [zone]');
+
+const pinned = (zone: string, members: number): string => `---
+apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata:
+  name: takings-${zone}
+spec:
+  version: v8.5.2
+  nodeSelector:
+    topology.kubernetes.io/zone: ${zone}
+  pd:
+    replicas: ${members}
+    config: |
+      [replication]
+        location-labels = ["zone", "host"]
+  tikv:
+    replicas: 2
+`;
+const OPERATOR = pinned('quay', 2) + pinned('moor', 1) + pinned('glen', 0);
+
+const JQ_REGIONS = `» region --jq=".regions[] | {id: .id, peer_stores: [.peers[].store_id]}"\n${SKETCH.regions
+  .map(({ id, voters }) => JSON.stringify({ id, peer_stores: voters }))
+  .join('\n')}\n`;
+
+describe('tables of SQL', () => {
+  test.each(Object.entries(FORMS))('give the losses, with %s', (_, form) => {
+    const texts = [form(STORE_ROWS), form(PEER_ROWS)];
+    expect(answerTo(...texts)).toContain(`${QUAY} and 1 leader moves.`);
+    expect(answerTo(texts.join(''))).toBe(answerTo(...texts));
+    expect(dumpFrom(...texts).readings.flatMap(({ problems }) => problems)).toEqual([]);
+  });
+
+  test('are enough for a plan and a simulation, without keys', () => {
+    const dump = dumpFrom(STORES, PEERS);
+    expect(planOf(dump, 'remove 1')).toMatchObject({ ok: true, value: { replicas: 2 } });
+    expect(simulationOf(dump).doc?.cluster.regions).toHaveLength(4);
+  });
+
+  test('take keys and sizes from the status of Regions', () => {
+    const shape = ({ regions }: Dump) =>
+      regions.map(({ id, start, end, voters }) => [id, start, end, voters]);
+    const dump = dumpFrom(barred(STATUS_ROWS), STORES, PEERS);
+    expect(shape(dump)).toEqual(shape(dumpFrom(regionText(SKETCH))));
+    expect(dump.regions[2]).toMatchObject({ mib: 72, table: 'ledger.payroll' });
+    expect(answerTo(barred(STATUS_ROWS))).toContain('The largest is Region 13, with 73 MiB');
+  });
+
+  test('claim nothing of a column that was not selected', () => {
+    const answer = answerTo(barred(only(STORE_ROWS, 0, 3)), barred(only(PEER_ROWS, 0, 1)));
+    expect(answer).toContain(`${QUAY}.`);
+    expect(answer).not.toMatch(/Every store is Up|has a leader|no leader|leaders? moves?/);
+  });
+
+  test('show a silent store by times without a zone', () => {
+    const rows = [
+      ['STORE_ID', 'STORE_STATE_NAME', 'LAST_HEARTBEAT_TS'],
+      [1, 'Up', '2025-03-04 18:00:00'],
+      [2, 'Down', '2025-03-04 17:00:00'],
+    ];
+    expect(answerTo(barred(rows))).toMatch(/^(?!.*as of).*The silence has lasted 1 h/);
+  });
+
+  test.each([
+    ['a condition', `mysql> select *\n    -> from tikv_region_peers\n    -> where region_id < 20;\n${PEERS}`],
+    ['a limit', `mysql> select * from tikv_region_peers limit 12;\n${PEERS}`],
+    ['fewer Regions than the stores count', barred(PEER_ROWS.slice(0, 10))],
+    ['a cut within a Region', lines(PEER_ROWS.slice(0, -1), ',')],
+    ['the leaders only', barred(PEER_ROWS.filter((row) => row[3] !== 0))],
+  ])('are a part of the Regions with %s', (_, peers) => {
+    expect(dumpFrom(STORES, peers).whole.has('region')).toBe(false);
+    expect(answerTo(STORES, peers)).not.toMatch(/fewer than 3 voters|no Region stops/);
+  });
+});
+
+describe('tiup cluster display', () => {
+  test('tells a store that cannot leave, by its address', () => {
+    const answer = answerTo(display([[1, 'Up|L']], ['Up', 'Tombstone', 'Up', 'Pending Offline'], '3d4h  '));
+    expect(answer).toContain('It needs 3 other stores Up, and has 2. Store 4 is tikv-4.db.example:20160.');
+    expect(answer).toContain('If tikv-1.db.example dies, PD loses its majority');
+  });
+
+  test('is joined with pd-ctl by address, and tells the zone that takes PD with it', () => {
+    const safe = regionText({ regions: SKETCH.regions.map((region) => ({ ...region, voters: [1, 3, 4] })) });
+    const texts = [TWO_IN_QUAY, storeText(SKETCH), safe];
+    expect(answerTo(...texts)).toMatch(
+      /^4 stores.*If quay dies, PD loses its majority: 2 of its 3.*no Region stops[^.]*\. But PD stops/,
+    );
+    const { cluster } = must(simulationOf(dumpFrom(...texts), { keepNames: true }).doc, 'a scenario');
+    const names = [cluster.pd.az, ...cluster.pd.otherAzs].map(
+      (az) => cluster.azs.find(({ id }) => id === az)?.name,
+    );
+    expect(names).toEqual(['quay', 'quay', 'moor']);
+  });
+
+  test('does not take stores for dead when PD cannot be asked', () => {
+    const answer = answerTo(
+      display(
+        [
+          [1, 'Down'],
+          [2, 'Down'],
+          [3, 'Down'],
+        ],
+        ['N/A', 'Down', 'N/A'],
+      ),
+    );
+    expect(answer).toContain('PD has lost its majority');
+    expect(answer).not.toMatch(/Store \d is|Every store is Up/);
+  });
+
+  test('gives no numbers to stores beside Regions that have the real ones', () => {
+    expect(dumpFrom(TWO_IN_QUAY, regionText(SKETCH)).stores.size).toBe(0);
+  });
+});
+
+describe('jq and grep', () => {
+  test('the stores of each Region give the losses, unless a filter has picked some', () => {
+    expect(answerTo(storeText(SKETCH), JQ_REGIONS)).toContain(`${QUAY}.`);
+    const picked = JQ_REGIONS.replace(']}"', '] | select(length == 3)}"');
+    expect(answerTo(storeText(SKETCH), picked)).toContain('If quay dies, at least 1 Region stops');
+  });
+
+  test('two excerpts of the stores add up', () => {
+    const dump = dumpFrom('{"id":7,"address":"a:1","state_name":"Down"}\n', '{"id":7,"region_count":9}\n');
+    expect(dump.stores.get(7)).toMatchObject({ state: 'Down', address: 'a:1', replicas: 9, leaders: null });
+  });
+
+  test.each(['"id"|state_name|leader_count', 'address|state_name|leader_count'])(
+    'the lines with %s are stores',
+    (pattern) => {
+      const picked = storeText(SKETCH)
+        .split('\n')
+        .filter((line) => new RegExp(pattern).test(line));
+      const dump = dumpFrom(`$ pd-ctl store | grep -E '${pattern}'\n${picked.join('\n')}\n`);
+      expect(dump.tikv.map(({ leaders }) => leaders)).toEqual([1, 1, 1, 1]);
+      expect(dump.whole.has('store')).toBe(true);
+    },
+  );
+});
+
+describe('a layout', () => {
+  test('gets invented Regions that obey its labels', () => {
+    const answer = answerTo(TOPOLOGY);
+    expect(answer).toMatch(
+      /60 invented Regions.*If quay dies, no Region stops.*PD keeps its majority if any one zone/,
+    );
+    expect(answer).not.toMatch(/is Up|Leaders|empty/);
+    expect(simulationOf(dumpFrom(TOPOLOGY)).doc?.shows).toContain('invented');
+  });
+
+  test('without location-labels does not survive the zone with two stores', () => {
+    expect(answerTo(topology('replication: { max-replicas: 3 }'))).toMatch(
+      /PD will ignore the label zone.*If quay dies, \d+ Regions stop/,
+    );
+  });
+
+  test('of TiDB Operator tells where PD is lost', () => {
+    expect(answerTo(OPERATOR)).toMatch(
+      /^6 stores 3 zones.*If quay dies, PD loses its majority.*If glen dies, no Region stops/,
+    );
+  });
+
+  test('that is damaged gives what stands before, and invents nothing', () => {
+    expect(answerTo(`${TOPOLOGY}   - host: [`)).toMatch(
+      /^4 stores \(maybe not all\)(?!.*invented).*cut or damaged in line 24/,
+    );
+  });
+
+  test('leaves a cluster that runs as it is', () => {
+    const dump = dumpFrom(TOPOLOGY, storeText(SKETCH));
+    expect([dump.stores.size, dump.regions.length, dump.members.length]).toEqual([4, 0, 3]);
+  });
+});
+
+describe('answers that need no labels', () => {
+  const bare = { ...SKETCH, stores: [1, 2, 3, 4].map((id) => ({ id })) };
+
+  test('two of three stores stop everything', () => {
+    const regions = SKETCH.regions.map((region) => ({ ...region, voters: [1, 2, 3] }));
+    expect(answerTo(storeText({ stores: bare.stores.slice(0, 3), regions }))).toContain(
+      'If two stores die, 4 of about 4 Regions stop',
+    );
+  });
+
+  test('stores on one machine die together', () => {
+    const stores = storeText(bare).replace(`${hostOf(2)}:20160`, `${hostOf(1)}:20161`);
+    const answer = answerTo(stores, regionText(bare));
+    expect(answer).toContain(
+      'The machine tikv-1.db.example has stores 1, 2. If it dies, 1 Region stops. No label',
+    );
+    expect(answer).not.toContain('Any one store may die');
+    expect(answerTo(stores)).toContain('If it dies, some Regions stop');
+  });
+
+  test('a single Region gets its voters, size and table', () => {
+    const region = { id: 5, voters: [1, 2, 3], leader: 0, mib: 80, start: rowKey(777), end: rowKey(778) };
+    expect(answerTo(regionText({ regions: [region] }, 'region 5'))).toContain(
+      'on stores 1, 2, 3. It holds about 80 MiB in 395,000 keys. It lies in the table with the id 777.',
+    );
+  });
+});
+
+test('no-break spaces are blanks', () => {
+  const line = slowTableLine(600, 2);
+  expect(answerTo(line.replaceAll(' ', '\u00a0'))).toBe(answerTo(line));
+});
+
+test.each([
+  [
+    'case-sensitive = true\n[filter]\nrules = [\n  "*.*",\n]\n[[sink.dispatchers]]\n',
+    'a configuration in TOML',
+    'config show',
+  ],
+  [
+    '# HELP pd_cluster_status Status\npd_cluster_status{type="store_up_count"} 3\n',
+    'output of /metrics',
+    'pd-ctl store',
+  ],
+  [
+    'ERROR 1227 (42000): Access denied; you need the PROCESS privilege\n',
+    'an SQL error',
+    'TIKV_STORE_STATUS',
+  ],
+  ['| Id | User |\n+--+\n| 1 | root |\n+--+\n', 'a table', 'TIKV_STORE_STATUS'],
+  [
+    'NAME     READY   STATUS\nbasic-pd-0   1/1   Running\n',
+    'a listing of kubectl',
+    'kubectl get tidbcluster',
+  ],
+  ['{"id": 71, "max_peer_count": 3}\n', 'JSON of an unknown kind', 'pd-ctl store'],
+  ['kind: Service\nspec:\n  type: ClusterIP\n', 'YAML', 'show-config'],
+])('%j is refused by its kind, also beside a text that is read', (text, kind, command) => {
+  const problemsOf = (whole: string) => dumpFrom(whole).readings[0]?.problems;
+  expect(answerTo(text)).toMatch(new RegExp(`^text: line 1: ${kind}.*${command}`));
+  expect(problemsOf(text)).toHaveLength(1);
+  expect(answerTo(STORES + text)).toContain(`line ${STORES.split('\n').length}: ${kind}`);
+});
+
+test('a packed file and stray lines are named', () => {
+  expect(answerTo('\u001f\ufffd\b\0')).toContain('unpack it with gunzip');
+  expect(answerTo(`$ date\n\`\`\`\nwhat now: hunter2\n${STORES}and then\n`)).toContain(
+    'line 3 (“what now”) is not understood, nor is 1 later line.',
+  );
+});
+
+const CLUSTERS = {
+  SQL: STORES + PEERS + barred(STATUS_ROWS),
+  tiup: TWO_IN_QUAY + storeText(SKETCH) + JQ_REGIONS,
+  topology: TOPOLOGY,
+  TidbCluster: OPERATOR,
+};
+
+test.each(Object.entries(CLUSTERS))('a link made of %s carries no name, address or key', async (_, text) => {
+  const link = await encodeLink(must(simulationOf(dumpFrom(text)).doc, 'a scenario'));
+  const opened = link.ok ? await decodeLink(link.value) : link;
+  if (!opened.ok) throw new Error(opened.error);
+  const secrets = /quay|moor|glen|db\.example|takings|ledger|payroll|20160|2379|777|74800/;
+  expect(text).toMatch(secrets);
+  expect(JSON.stringify(opened.value.doc)).not.toMatch(secrets);
+});
+
+test('damage anywhere in these texts gets words', () => {
+  const junk = fc.constantFrom('', '"', '{', ']', '\n', '|', ': ', '*a', '-1', '…', '\t');
+  fc.assert(
+    fc.property(
+      fc.constantFrom(...Object.values(CLUSTERS)),
+      fc.nat(),
+      fc.nat(300),
+      junk,
+      (text, where, length, put) => {
+        const at = where % text.length;
+        const damaged = text.slice(0, at) + put + text.slice(at + length);
+        expect(answerTo(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
+        expect(simulationOf(dumpFrom(damaged))).toHaveProperty('doc');
+      },
+    ),
+    { seed: 7, numRuns: 150 },
+  );
+});

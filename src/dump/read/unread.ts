@@ -1,0 +1,52 @@
+import type { Fields } from './json.ts';
+
+/** What is pasted and not read, by kind, so that a refusal can say what to paste instead. */
+export type Unread =
+  | 'toml'
+  | 'metrics'
+  | 'sql-error'
+  | 'table'
+  | 'kubectl'
+  | 'json'
+  | 'yaml'
+  | 'excerpt'
+  | 'inventory'
+  | 'html'
+  | 'scenario';
+
+const LINES: readonly (readonly [Unread, RegExp])[] = [
+  ['sql-error', /^(?:ERROR \d{4}\b|Error Code: \d{4}|SQL Error \[\d{4}\])/],
+  ['metrics', /^# (?:HELP|TYPE) \w+ |^[a-z]+_\w+(?:\{.*\})? [-+\d.e]+(?: \d+)?$/],
+  ['inventory', /^\[\w+_servers\]$/],
+  ['toml', /^\[{1,2}[a-z][\w.-]*\]{1,2}$|^[a-z][\w.-]* = (?:["'[{\d]|true|false)/],
+  [
+    'kubectl',
+    /^(?:NAMESPACE\s+)?NAME\s{2,}[A-Z]+\b|^\S+\s+\d+\/\d+\s+(?:Running|Pending|CrashLoopBackOff|Terminating)\b|^API Version:\s/,
+  ],
+  ['html', /^<(?:!doctype|html)\b/i],
+];
+
+export const unreadLine = (words: string): Unread | undefined =>
+  LINES.find(([, form]) => form.test(words))?.[0];
+
+export const unreadJson = (fields: Fields, command: string): Unread =>
+  'v' in fields && 'cluster' in fields ? 'scenario' : /\b(?:jq|grep)\b/.test(command) ? 'excerpt' : 'json';
+
+/** By the first bytes, as they are after decoding. */
+export function packingOf(text: string): 'gzip' | 'zip' | 'binary' | undefined {
+  if (text.startsWith('\u001f\ufffd')) return 'gzip';
+  if (text.startsWith('PK\u0003\u0004')) return 'zip';
+  return /^\ufffd(?:PNG|\ufffd)|^%PDF/.test(text) || text.slice(0, 1_000).split('\0').length > 20
+    ? 'binary'
+    : undefined;
+}
+
+const PROMPT = /^(?:»|>>?|[$%❯➜] |\S*(?:\[.*\]|[\w~/)\]])\s?[$#%>](?:\s|$)|MySQL \[.*\]>|PS \S+>)/;
+const TYPED =
+  /^(?:sudo |watch )?(?:\S*\/)?(?:tiup|pd-ctl|tikv-ctl|cdc|curl|kubectl|mysql|cat|grep|jq|stores?|regions?|config|scheduler|operator|hot|member|health|service-gc-safepoint)(?:\s|$)/;
+/** Fences, comments, rules, what is left of JSON, and the chatter of clients. */
+const FILLER =
+  /^(?:$|```|~~~|#|-- |\/\/|[^\p{L}\d]+$|sep=.$|Starting component|Checking updates|Success!|Empty set|Query OK|Database changed|Bye$|Time: |% Total|Dload)/u;
+
+export const isTyped = (words: string): boolean => PROMPT.test(words) || TYPED.test(words);
+export const isFiller = (words: string): boolean => FILLER.test(words);
