@@ -65,7 +65,9 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   await pause(page);
   await seek(page, '6s');
   expect((await frameOf(page)).regions.filter(({ leader }) => leader === 0).map(({ id }) => id)).toEqual([6]);
-  await expect(page.getByText('Region 6 here is your Region 60').first()).toBeVisible();
+  await expect(page.locator('[data-caption]')).toContainText(
+    /1 of \d+ Regions stands still, without a majority/,
+  );
   const carried = async () =>
     JSON.stringify(
       await decodeLink(new URL(await copiedBy(page, page.getByRole('button', { name: 'Copy link' }))).hash),
@@ -80,4 +82,33 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   await expect.poll(carried).toMatch(/north.*t108/);
   expect(await carried()).not.toMatch(/example|machine|payroll|hunter2/);
   expect(sent.filter((request) => !/^GET (assets\/[\w.-]+|favicon\.svg)$/.test(request))).toEqual([]);
+});
+
+test('the run of a cluster shows what stands still, in the story view and in the instruments', async ({
+  page,
+}) => {
+  await open(page, '');
+  await press(page, 'Your cluster');
+  await paste(page, storeText(EXAMPLE) + regionText(EXAMPLE));
+  const north = page.getByRole('listitem').filter({ hasText: 'If north dies' });
+  await north.getByRole('button', { name: 'Watch it happen' }).click();
+  await expect(page).toHaveTitle(/Imported from PD/);
+  await pause(page);
+  await seek(page, '6s');
+  const count = page.getByRole('region', { name: 'Regions that stand still' }).locator('header b');
+  await expect(count).toHaveText('1');
+  await expect(page.getByRole('button', { name: /^Store 3, down/ })).toBeVisible();
+  expect((await axeOn(page).include('[data-view=story]').analyze()).violations).toEqual([]);
+  await press(page, 'Region 60: no majority');
+  await expect(page.getByText('real id')).toBeVisible();
+  await press(page, 'Close');
+
+  await seek(page, '500ms');
+  await expect(count).toHaveText('0');
+  await press(page, 'Instruments');
+  await seek(page, '6s');
+  await expect(count).toHaveText('1');
+  await expect(page.locator('[data-view=tide]')).toHaveCount(0);
+  await page.getByRole('tab', { name: 'Stores' }).click();
+  await expect(page.getByRole('button', { name: /^Store 3, down/ })).toBeVisible();
 });

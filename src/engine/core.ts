@@ -297,9 +297,10 @@ export class EngineCore implements Omit<
   }
 
   series(from: SimTime, to: SimTime, points: number): SeriesWindow {
-    const { marks, series } = this.analysisHistory.analysis;
+    const { census, marks, series } = this.analysisHistory.analysis;
     return {
       ...series.window(from, to, points),
+      ...(census === null ? {} : { census: census.curve(2 * points) }),
       marks: marks.filter((mark) => mark.at >= from && mark.at <= to),
     };
   }

@@ -1,4 +1,5 @@
 import type { Catalogue } from './catalogue.ts';
+import type { Census, CensusPoint } from './census.ts';
 import type { Action } from './command.ts';
 import type {
   AzId,
@@ -70,6 +71,8 @@ export interface Frame {
   readonly recovery: RecoveryReport | null;
   /** Null in a document that rehearses no plan. */
   readonly rehearsal: RehearsalProgress | null;
+  /** Null unless the document was made of a real cluster. */
+  readonly census: Census | null;
   readonly faults: readonly FaultRow[];
   /** Bytes per second over the last second of simulated time, for each ordered AZ pair with traffic. */
   readonly links: readonly LinkRow[];
@@ -477,6 +480,8 @@ export interface SeriesWindow {
   readonly t: Float64Array;
   /** Milliseconds (lags and latencies) or operations per second. */
   readonly values: Readonly<Record<LineId, Float64Array>>;
+  /** Of an imported cluster: its counts over the whole run, whatever the window. */
+  readonly census?: readonly CensusPoint[];
   /** Commands and faults on the same axis. */
   readonly marks: readonly MarkRow[];
 }

@@ -33,6 +33,16 @@ export function brief(us: number): string {
   return us < 999_500 ? `${Math.round(us / 1_000)} ms` : tenths(us);
 }
 
+/** Up to days, in two units at most: `40 s`, `2 min 30 s`, `1 h 42 min`, `3 d 4 h`. */
+export function longSpan(us: number): string {
+  const s = Math.round(us / US_PER_S);
+  if (s < 60) return s < 10 ? seconds(us) : `${s} s`;
+  const [large, small, smallS, per] =
+    s < 3_600 ? ['min', 's', 1, 60] : s < 86_370 ? ['h', 'min', 60, 60] : ['d', 'h', 3_600, 24];
+  const all = Math.round(s / smallS);
+  return `${Math.floor(all / per)} ${large}${all % per === 0 ? '' : ` ${all % per} ${small}`}`;
+}
+
 /** Seconds with one decimal. Rounding twice keeps a lag of 1.25 s, give or take a microsecond, from flickering between two figures. */
 export function tenths(us: number): string {
   return `${(Math.round(Math.round(us / 10_000) / 10) / 10).toFixed(1)} s`;

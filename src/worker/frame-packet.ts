@@ -65,6 +65,7 @@ export const SINGLE_NAMES = [
   'etcd',
   'downstream',
   'recovery',
+  'census',
   'rehearsal',
   'replication',
   'tables',

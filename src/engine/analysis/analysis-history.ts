@@ -66,7 +66,7 @@ export class AnalysisHistory implements Witness {
 
   sample({ world, watch }: Run): void {
     if (world.now <= this.now.sampledAt) return;
-    this.now.sample(world, watch.lags);
+    this.now.sample(world, watch);
     this.noteStanding();
   }
 
@@ -122,7 +122,7 @@ export class AnalysisHistory implements Witness {
         return findings.newsOf(record.n);
       },
       sample: ({ world, watch }) => {
-        if (world.now > analysis.sampledAt && world.now <= run.sampledAt) analysis.sample(world, watch.lags);
+        if (world.now > analysis.sampledAt && world.now <= run.sampledAt) analysis.sample(world, watch);
       },
       standing: () => findings.standing(length),
     };
@@ -140,10 +140,11 @@ export class AnalysisHistory implements Witness {
   }
 
   private noteStanding(): void {
-    const { alerts, judges, length, losses, sampledAt } = this.now;
+    const { alerts, census, judges, length, losses, sampledAt } = this.now;
     const standing = {
       ...{ comparison: judges.comparison(sampledAt), targets: judges.targets(), tables: judges.tables() },
       caveats: judges.caveats(sampledAt),
+      census: census?.census ?? null,
       alerts: alerts.firing,
       alertGauges: alerts.gauges,
       recovery: losses.report(sampledAt, judges.holds('point-in-time')),

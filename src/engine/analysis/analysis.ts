@@ -11,17 +11,19 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { writesRawKeys, writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { Beats } from '../run/beats.ts';
+import { isImported } from '../../scenario/document/imported.ts';
 import { paceOf } from '../../scenario/document/pace.ts';
 import { Alerts } from '../metrics/alerts.ts';
 import { Collector } from '../metrics/collector.ts';
 import { AckedWrites, feedIntoDatabase, feedWithPoints, Losses } from '../recovery/index.ts';
+import { CensusTaker } from './census.ts';
 import { Heat } from './heat.ts';
 import { Judges } from './judges.ts';
 import { Freshness } from './freshness.ts';
 import { Outages } from './outages.ts';
 import { Series } from './series.ts';
 import { Totals } from './totals.ts';
-import type { Lags } from '../run/watch.ts';
+import type { Watch } from '../run/watch.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
@@ -45,6 +47,8 @@ export class Analysis {
   readonly alerts: Alerts;
   readonly streams: StreamStats | null;
   readonly outages: Outages;
+  /** Only of an imported cluster, and only for the page. */
+  readonly census: CensusTaker | null;
   marks: readonly MarkRow[] = [];
   incidents: readonly { readonly at: SimTime; readonly event: TraceEvent }[] = [];
   /** Records read. */
@@ -84,6 +88,7 @@ export class Analysis {
     this.heat = from?.heat.clone() ?? new Heat();
     this.totals = from?.totals.clone() ?? new Totals();
     this.outages = from?.outages.clone() ?? new Outages(doc.config.raft);
+    this.census = forPage && isImported(doc) ? new CensusTaker(doc, from?.census) : null;
     this.collector = from?.collector.clone() ?? new Collector(hasRawKeys(doc));
     this.alerts = from?.alerts.clone() ?? new Alerts(paceOf(doc.config).factor);
     this.freshness = new Freshness(
@@ -130,12 +135,14 @@ export class Analysis {
   }
 
   /** Called on a rhythm of simulated time. */
-  sample(world: World, { resolvedUs, checkpointUs }: Lags): void {
+  sample(world: World, { lags, rehearsal }: Watch): void {
+    const { resolvedUs, checkpointUs } = lags;
     const { now } = world;
     this.sampledAt = now;
     this.streams?.sample(world, this.series);
     const [outage, ...more] = this.outages.sample(world).filter(({ hasMajority }) => hasMajority);
     if (outage !== undefined) this.mark(now, 'outage', ['mark.outage', outage.region, more.length]);
+    this.census?.sample(world, this.outages.all, rehearsal);
     if (this.doc.cluster.captures.length > 0) {
       this.collector.sample(world);
       this.alerts.sample(world, this.collector);

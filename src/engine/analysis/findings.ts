@@ -1,4 +1,5 @@
 import type { Comparison, TargetComparison, Violation } from '../../checks/index.ts';
+import type { Census } from '../../model/census.ts';
 import type { AlertGauge, AlertRow, CheckRow, TablesRow } from '../../model/frame.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { TraceEvent } from '../../model/trace.ts';
@@ -19,6 +20,7 @@ export interface Standing {
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster cost so far, null without one. */
   readonly recovery: RecoveryReport | null;
+  readonly census: Census | null;
 }
 
 const NOTHING: Omit<Standing, 'checks'> = {
@@ -29,6 +31,7 @@ const NOTHING: Omit<Standing, 'checks'> = {
   alerts: [],
   alertGauges: [],
   recovery: null,
+  census: null,
 };
 
 interface Found {

@@ -98,7 +98,7 @@ function upstreamStores(world: World): { readonly store: StoreActor; readonly is
 }
 
 /** All but those left out, each as the replica with the newest epoch has it. */
-function regionsOf(world: World, leftOut = new IdArray<true>()): Map<RegionId, Region> {
+export function regionsOf(world: World, leftOut = new IdArray<true>()): Map<RegionId, Region> {
   const regions = new Map<RegionId, Region>();
   const changesOf = ({ epoch }: Region) => epoch.confVer + epoch.version;
   for (const { store } of upstreamStores(world)) {
@@ -118,7 +118,7 @@ function regionsOf(world: World, leftOut = new IdArray<true>()): Map<RegionId, R
 }
 
 /** A store that was away may still hold a Region that has been merged into another. */
-function isOutdated(region: Region, regions: ReadonlyMap<RegionId, Region>): boolean {
+export function isOutdated(region: Region, regions: ReadonlyMap<RegionId, Region>): boolean {
   for (const other of regions.values())
     if (other.epoch.version > region.epoch.version && rangesOverlap(other, region)) return true;
   return false;

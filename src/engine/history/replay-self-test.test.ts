@@ -20,6 +20,7 @@ const SILENT: Witness = {
     alerts: [],
     alertGauges: [],
     recovery: null,
+    census: null,
   }),
 };
 

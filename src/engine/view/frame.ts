@@ -72,6 +72,7 @@ export function frameOf(run: Run): Frame {
     alertGauges: standing?.alertGauges ?? [],
     recovery: standing?.recovery ?? null,
     rehearsal: progressOf(watch.rehearsal),
+    census: standing?.census ?? null,
     faults: conductor.faults,
     links: watch.rates.links().map((link) => ({
       ...link,

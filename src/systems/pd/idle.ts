@@ -73,6 +73,23 @@ export function stalledStores(
   });
 }
 
+/**
+ * Why the rule checker can do nothing more: for the stores that are leaving, or without any, for all Regions. Null if it has work under
+ * way, has none at all, or only waits for a store limit.
+ */
+export function obstacleOf(picture: Picture, around: Around, nowUs: number): RestStatement | null {
+  const view = picture.view(around, nowUs);
+  const leaving = view.regions.filter((row) => touchesLeaving(view, row));
+  let obstacle: RestStatement | null = null;
+  for (const row of leaving.length > 0 ? leaving : view.regions) {
+    if (view.busy(row.region.id)) return null;
+    const advice = checkRules(rowToCheck(row, around), view);
+    if (isProposal(advice) || advice[0] === 'rest.store-limit') return null;
+    if (advice[0] !== 'rest.nothing-wrong') obstacle ??= advice;
+  }
+  return obstacle;
+}
+
 function resting(advice: readonly (readonly [string, Advice])[]): readonly Idle[] {
   return advice.flatMap(([name, each]) => (isProposal(each) ? [] : [[name, each] as const]));
 }

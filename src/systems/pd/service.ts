@@ -7,6 +7,7 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
+import type { RestStatement } from '../../model/words/rests.ts';
 import type { Context } from '../../sim/actor.ts';
 import { touchesLeaving } from './cluster-view.ts';
 import type { Known, PdDisk, PdWork, Schedule } from './disk.ts';
@@ -31,7 +32,7 @@ import type {
   ValidatePeer,
   ValidatePeerResponse,
 } from './msg.ts';
-import { idleCheckers, idleSchedulers, stalledStores } from './idle.ts';
+import { idleCheckers, idleSchedulers, obstacleOf, stalledStores } from './idle.ts';
 import type { Idle, Stalled } from './idle.ts';
 import { Patrol } from './patrol.ts';
 import type { PatrolTimer } from './patrol.ts';
@@ -250,6 +251,10 @@ export class PdService {
   /** Why the checkers leave a Region as it is. */
   idleAbout(region: RegionId, nowUs: number): readonly Idle[] {
     return idleCheckers(region, this.patrol.picture, this.around(nowUs), nowUs);
+  }
+
+  obstacle(nowUs: number): RestStatement | null {
+    return obstacleOf(this.patrol.picture, this.around(nowUs), nowUs);
   }
 
   stalled(nowUs: number): readonly Stalled[] {

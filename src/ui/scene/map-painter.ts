@@ -48,6 +48,7 @@ function concernsAll(a: Painted, b: Painted): boolean {
     a.colours !== b.colours ||
     a.view.selection !== b.view.selection ||
     a.view.hovered !== b.view.hovered ||
+    a.view.real !== b.view.real ||
     a.view.density !== b.view.density ||
     b.layout.azs.some((az) => isCut(a.view, az.id) !== isCut(b.view, az.id))
   );
@@ -116,7 +117,7 @@ function wantsCard(
   exact: boolean,
 ): boolean {
   if (row === former && cells.length === 0) return false;
-  if (row.health !== former.health) return true;
+  if (row.health !== former.health || row.service !== former.service) return true;
   // A hatched card shows through its cells and words.
   if (row.health !== 'up') return true;
   if (cells.length === 0) return false;

@@ -1,5 +1,6 @@
 import type { EntityRef, Frame, PeerRow, RegionRow, StoreRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { StoreSpec } from '../../scenario/document/document.ts';
 import { refTo, regionOf } from '../refs.ts';
 import type { Density } from './density.ts';
 import { strengthOf } from './density.ts';
@@ -13,6 +14,8 @@ export interface MapView {
   readonly density: Density;
   readonly selection: EntityRef | null;
   readonly hovered: EntityRef | null;
+  /** In an imported cluster, its stores as the document has them. */
+  readonly real?: readonly StoreSpec[] | undefined;
 }
 
 /** What every cell asks for, looked up once for all of them. */

@@ -1,4 +1,4 @@
-import type { Frame, RegionRow } from '../../model/frame.ts';
+import type { Frame, RegionRow, StoreRow } from '../../model/frame.ts';
 import { formatDuration } from '../../model/time.ts';
 import { count, offset, shortTs } from '../format.ts';
 import { refTo } from '../refs.ts';
@@ -35,35 +35,53 @@ export function paintStore(ctx: Brush, store: StoreBox, view: MapView, colours: 
   ctx.fill();
   if (row.health !== 'up') hatch(ctx, box, radius, colours.hatch, 7);
   ctx.strokeStyle = chosen ? colours.accent : view.hovered === ref ? colours.ink3 : colours.line;
+  const isLeaving = row.service === 'Offline' && !chosen;
+  if (isLeaving) ctx.strokeStyle = colours.accent;
+  ctx.setLineDash(isLeaving ? [4, 3] : []);
   strokeRound(ctx, box, radius, chosen ? 2 : 1);
+  ctx.setLineDash([]);
   paintStoreHead(ctx, store, view, colours);
   if (foot !== null) paintStoreFoot(ctx, store, foot, colours);
   if (store.level === 'bars') paintSummary(ctx, store, view.frame, colours);
+}
+
+/** '' for a store that runs and stays. Its states in PD keep PD's names. */
+function stateOf({ health, service }: StoreRow): string {
+  if (health !== 'up' && service !== 'Tombstone') return health === 'down' ? say.map.down : say.map.paused;
+  return service === 'Up' ? '' : service;
+}
+
+/** The longest first. An imported store has its real id after the number that the log and the commands use. */
+function namesOf({ id, cluster }: StoreRow, { real }: MapView): readonly string[] {
+  const names = [say.map.storeName(id), String(id)];
+  const realId = real?.[id - 1]?.realId;
+  if (real === undefined || realId === id || cluster !== 'upstream') return names;
+  const tag = realId === undefined ? say.map.isNew : `#${realId}`;
+  return [...names.map((name) => `${name} · ${tag}`), tag, String(id)];
 }
 
 export function paintStoreHead(ctx: Brush, { head, row }: StoreBox, view: MapView, colours: Palette): void {
   const low = isLow(head);
   const pad = low ? 6 : 11;
   const y = head.y + (low ? 10 : 15);
+  const inner = head.w - 2 * pad;
+  const state = stateOf(row);
+  setFont(ctx, `600 11px ${colours.sans}`);
+  // A state is never cut: the name gives way to it.
+  const nameW = state === '' ? inner : inner - textWidth(ctx, state) - 4;
   ctx.textAlign = 'left';
   setFont(ctx, `600 ${low ? 11 : 12.5}px ${colours.sans}`);
   ctx.fillStyle = colours.ink;
-  const name = fit(ctx, say.map.storeName(row.id), head.w - 2 * pad);
+  const name = namesOf(row, view).find((each) => textWidth(ctx, each) <= nameW) ?? '';
   ctx.fillText(name, head.x + pad, y);
-  const room = head.w - textWidth(ctx, name) - 2 * pad - 8;
+  const room = inner - textWidth(ctx, name) - 8;
   const right = head.x + head.w - pad;
   ctx.textAlign = 'right';
-  if (row.health !== 'up' && row.service !== 'Tombstone') {
+  if (state !== '') {
     setFont(ctx, `600 11px ${colours.sans}`);
-    ctx.fillStyle = row.health === 'down' ? colours.bad : colours.warn;
-    ctx.fillText(fit(ctx, row.health === 'down' ? say.map.down : say.map.paused, room), right, y);
-    return;
-  }
-  if (row.service !== 'Up') {
-    // As PD names it.
-    setFont(ctx, `600 11px ${colours.sans}`);
-    ctx.fillStyle = colours.warn;
-    ctx.fillText(fit(ctx, row.service, room), right, y);
+    ctx.fillStyle =
+      state === say.map.down ? colours.bad : state === 'Offline' ? colours.accent : colours.warn;
+    ctx.fillText(fit(ctx, state, inner), right, y);
     return;
   }
   const clockUs = view.frame.processes.find((process) => process.id === row.process)?.clockOffsetUs ?? 0;

@@ -1,16 +1,17 @@
 import type { Result } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
+import { isImported } from '../../scenario/document/imported.ts';
 import type { Refused } from '../../worker/protocol.ts';
 import type { Controller } from './controller.ts';
 
 /**
  * Carries out what a visitor clicked. In the story view this ends the story's script, which would spoil the answer, and plays the run.
- * One undo brings the script back.
+ * One undo brings the script back. An imported cluster keeps its script, which is the operator's plan.
  */
 export async function actAlone(controller: Controller, action: Action): Promise<Result<true, Refused>> {
-  const { look, playing } = controller.store.getState();
+  const { look, doc, playing } = controller.store.getState();
   if (look !== 'story') return controller.act(action);
-  const acted = controller.act(action, 'alone');
+  const acted = controller.act(action, isImported(doc) ? 'added' : 'alone');
   // Before the engine answers, so that a pause in between counts.
   controller.play();
   const done = await acted;

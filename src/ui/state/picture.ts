@@ -1,6 +1,7 @@
 import type { EntityRef } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
 import type { LinkOrigin } from '../../scenario/link/view.ts';
 import type { Loaded, Moved } from '../../worker/protocol.ts';
 import { originalOf } from './original.ts';
@@ -38,7 +39,12 @@ export class Picture {
     selection: EntityRef | null,
     { mayDiffer }: LinkOrigin,
   ): void {
-    this.store.setState(({ diagram }) => ({
+    this.store.setState(({ diagram, stage, narrowView }) => ({
+      // Only an imported cluster has these views.
+      stage: stage === 'stores' && !isImported(doc) ? 'map' : stage,
+      narrowView: (isImported(doc) ? ['tide'] : ['stores', 'regions']).includes(narrowView)
+        ? 'map'
+        : narrowView,
       phase: 'ready',
       crash: null,
       doc,

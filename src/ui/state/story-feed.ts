@@ -1,9 +1,10 @@
 import { lagAt } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
+import { isImported } from '../../scenario/document/imported.ts';
 import type { EngineDoor } from '../../worker/protocol.ts';
 import { pastShownUs } from '../stage/chart-window.ts';
 import { HISTORY_LIVES, lifeOf } from '../stage/exchanges.ts';
-import { episodeAt, episodesOf } from '../story/episode.ts';
+import { episodeAt, episodesOf, hasExperiment } from '../story/episode.ts';
 import type { Episode } from '../story/episode.ts';
 import { narrate } from '../story/narrate.ts';
 import { slowMotionOf, STEP_US } from '../story/pace.ts';
@@ -120,8 +121,8 @@ export class StoryFeed {
   }
 
   private async askExperiment(): Promise<void> {
-    const { episode, experiment: known, cursor, rate, playing } = this.store.getState();
-    if (episode === null) return;
+    const { doc, episode, experiment: known, cursor, rate, playing } = this.store.getState();
+    if (episode === null || !hasExperiment(doc, episode)) return;
     const now = Math.floor(cursor);
     if (
       known !== null &&
@@ -147,7 +148,7 @@ export class StoryFeed {
   private async askStage(): Promise<void> {
     const state = this.store.getState();
     const { look, doc, frame, cursor, rate, reducedMotion, selection, lastRegion } = state;
-    if (look !== 'story' || doc === null || frame === null) return;
+    if (look !== 'story' || doc === null || frame === null || isImported(doc)) return;
     const now = Math.floor(cursor);
     const lags = (state.journal?.lags ?? []).map(({ checkpoint }) =>
       checkpoint === null ? 0 : lagAt(checkpoint, now),
@@ -204,6 +205,8 @@ export class StoryFeed {
     } = state;
     // A visitor who speeds the run up wants no slow motion.
     if (look !== 'story' || doc === null || rate > doc.rate || reducedMotion || breaking !== null) return [];
+    // An imported cluster has no steps, and its sentence promises one speed.
+    if (isImported(doc)) return [];
     if (state.tracedFrom === Infinity)
       return skipped ? [] : quietStretchOf(doc, progressOf(doc, state.marks, cursor));
     // The playhead stops at the next episode for one frame, so that it does not run past its first steps.

@@ -1,4 +1,5 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
 
 /**
  * Every view of the page, once. `stage`: one of them stands in the large part of a wide page; `column`: beside it, always;
@@ -7,11 +8,13 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
  */
 const TABLE = {
   map: { name: 'Cluster', place: 'stage', embed: true },
+  stores: { name: 'Stores', place: 'stage', embed: false },
   spacetime: { name: 'Space-time', place: 'stage', embed: true },
   heat: { name: 'Heatmap', place: 'stage', embed: true },
   streams: { name: 'Views', place: 'stage', embed: true },
   recovery: { name: 'Recovery', place: 'stage', embed: true },
   tide: { name: 'Tide', place: 'column', embed: true },
+  regions: { name: 'Regions', place: 'column', embed: false },
   latency: { name: 'Latency', place: 'column', embed: true },
   inspector: { name: 'Inspector', place: 'panel', embed: false },
   log: { name: 'Log', place: 'panel', embed: false },
@@ -41,9 +44,16 @@ export const VIEW_NAMES = Object.fromEntries(VIEWS.map((id) => [id, TABLE[id].na
   readonly [V in ViewId]: string;
 };
 
-/** Those of `views` that have something to show of a document. */
-export function offeredOf<V extends ViewId>(views: readonly V[], doc: ScenarioDoc | null): readonly V[] {
+/** Those of `views` that have something to show of a document. An imported cluster has a tide only once it has a changefeed. */
+export function offeredOf<V extends ViewId>(
+  views: readonly V[],
+  doc: ScenarioDoc | null,
+  hasFeed = false,
+): readonly V[] {
   const has: Partial<Record<ViewId, boolean>> = {
+    stores: isImported(doc),
+    regions: isImported(doc),
+    tide: !isImported(doc) || hasFeed,
     streams: doc?.cluster.streaming !== undefined,
     recovery: (doc?.cluster.recovery ?? null) !== null,
   };

@@ -3,6 +3,7 @@ import type { ExperimentSpec } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
 import { isNotIn, tracedFrom } from './script.ts';
 
 /** A script's next command does not cut the answer to a click short. */
@@ -40,6 +41,8 @@ export function episodesOf(
     const { at } = command;
     if (at < from) continue;
     const isMine = isAdded(command);
+    // What an imported cluster's script does is told from the frame.
+    if (!isMine && isImported(doc)) continue;
     const last = episodes.at(-1);
     const gap = at - (last?.lastAt ?? -Infinity);
     if (last?.isMine === true && !isMine && gap < ANSWER_US) continue;
@@ -54,6 +57,11 @@ export function episodesOf(
     });
   }
   return episodes;
+}
+
+/** Two more copies of an imported cluster would slow its run down, so only a request that wants an answer gets them. */
+export function hasExperiment(doc: ScenarioDoc | null, { commands }: Episode): boolean {
+  return !isImported(doc) || commands.some((command) => 'key' in command || command.do === 'batchPut');
 }
 
 /** The newest episode at a moment, with the commands that it has by then. */

@@ -2,9 +2,12 @@ import type { FollowedWrite } from '../../model/experiment.ts';
 import type { Frame, MarkRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
 import { storeZones } from '../scene/lookup.ts';
 import type { UiState } from '../state/store.ts';
 import { say, tell, tellStory } from '../strings/index.ts';
+import { withRealIds } from '../subject/imported.ts';
+import { hasExperiment } from './episode.ts';
 import type { Step } from './evidence.ts';
 import type { Highlights } from './highlights.ts';
 import { markNames } from './markup.ts';
@@ -12,9 +15,12 @@ import { lastingTrouble, passingTrouble, recoveryWords } from './situation.ts';
 import { stagingOf } from './staging.ts';
 import { tellEpisode } from './tell-episode.ts';
 import type { Sentence } from './tell-episode.ts';
+import { tellImported } from './tell-imported.ts';
 
 /** The sentence that announces the followed write comes this long before it. */
 const ANNOUNCED_US = 300_000;
+/** In an imported cluster, a click or a caption that somebody added stands for this much of the viewer's time. */
+const READ_US = 5_000_000;
 
 /** Everything that the story view says at a moment. */
 export interface Narrative extends Sentence {
@@ -40,6 +46,7 @@ const QUIET = { deed: '', steps: [], stepsFrom: 0, highlights: {}, compares: fal
 export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Narrative {
   const { doc, marks, episode, experiment, followed, tracedFrom } = state;
   if (frame === null || doc === null || tracedFrom === null) return { ...QUIET, at: 0, words: '' };
+  if (isImported(doc)) return { ...QUIET, ...ofImported(state, doc, frame, now) };
   if (episode !== null) {
     const told = tellEpisode(episode, experiment, { frame, now, marks });
     const isOver = !episode.isMine && state.commands.every(({ at }) => at <= episode.lastAt);
@@ -72,6 +79,26 @@ export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Nar
     stepsFrom: followed.write.at,
     followed,
   };
+}
+
+/** The state of the cluster, after the visitor's last click. Until there is any news, the document's first caption stands. */
+function ofImported(state: Narrated, doc: ScenarioDoc, frame: Frame, now: SimTime): Sentence {
+  const { marks, episode, experiment, tracedFrom } = state;
+  const isFresh = (at: SimTime) => frame.run === 'running' && now < at + READ_US * doc.rate;
+  const broken = marks.find(({ kind, at }) => kind === 'violation' && at <= now);
+  if (broken !== undefined)
+    return { at: broken.at, words: say.story.broken(withRealIds(tell(broken.says), doc)) };
+  const news = tellImported(doc, frame);
+  if (episode !== null && isFresh(episode.lastAt)) {
+    const { deed, words } = tellEpisode(episode, experiment, { frame, now, marks });
+    if (hasExperiment(doc, episode)) return { at: episode.lastAt, words };
+    const done = withRealIds(deed === '' ? words : deed, doc);
+    return { at: episode.lastAt, words: news === null ? done : `${done}${say.story.space}${news.words}` };
+  }
+  const beats = doc.beats.filter(({ id }) => id.startsWith('caption-'));
+  const added = writtenCaptions({ ...doc, beats }, [], now, tracedFrom ?? -1).at(-1);
+  if (added !== undefined && isFresh(added.at)) return added;
+  return news ?? { at: 0, words: doc.beats[0]?.caption ?? doc.shows };
 }
 
 /** The document's captions that have come and that hold: those at a moment, and those that an event brought. */

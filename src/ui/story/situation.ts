@@ -25,12 +25,18 @@ export function lastingTrouble(frame: Frame): string | null {
     return voters.filter((store) => down.has(store)).length * 2 >= voters.length;
   });
   if (stuck.length > 0) return words.noMajority(stuck.length, regions.length);
-  const members = frame.processes.filter(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream');
-  const running = members.filter(({ health }) => health === 'up').length;
-  if (running * 2 <= members.length) return words.noPd(running, members.length);
+  const noPd = pdTrouble(frame);
+  if (noPd !== null) return noPd;
   if (frame.changefeeds.length > 0 && frame.captures.every(({ health }) => health === 'down'))
     return words.noCapture;
   return null;
+}
+
+/** Null while PD has a majority. */
+export function pdTrouble({ processes }: Frame): string | null {
+  const members = processes.filter(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream');
+  const running = members.filter(({ health }) => health === 'up').length;
+  return running * 2 <= members.length ? say.story.situations.noPd(running, members.length) : null;
 }
 
 /** Trouble that the cluster is getting over; null if there is none. `named` is the process that the sentence has just named. */

@@ -5,7 +5,7 @@ import type { Frame, MarkRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { regionsById } from '../scene/lookup.ts';
-import { zoneName } from '../scene/zone-name.ts';
+import { withZoneNames, zoneName } from '../scene/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import { effectOf, effectWords } from './effect.ts';
 import type { Episode } from './episode.ts';
@@ -74,7 +74,10 @@ type ToldCommand = ReturnType<typeof tellCommand>;
 
 function tellCommand(command: ScenarioCommand, mark: MarkRow | undefined, known: Omit<Evidence, 'words'>) {
   const says = mark?.says ?? '';
-  const words = tell(typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : says);
+  const words = withZoneNames(
+    tell(typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : says),
+    known.frame,
+  );
   const evidence = { ...known, words };
   if (mark?.kind !== 'refused')
     return { command, evidence, refusal: null, ...narrationOf(command, evidence) };

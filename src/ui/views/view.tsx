@@ -14,6 +14,8 @@ const COMPONENTS: Readonly<Record<ViewId, ComponentType>> = {
   // Not fetched ahead: most documents have no streaming cluster.
   streams: lazy(async () => ({ default: (await import('./streams/streams-view.tsx')).StreamsView })),
   recovery: late(async () => (await import('./recovery/recovery-view.tsx')).RecoveryView),
+  stores: lazy(async () => ({ default: (await import('./census/census-views.tsx')).StoresView })),
+  regions: lazy(async () => ({ default: (await import('./census/census-views.tsx')).RegionsView })),
   tide: TideView,
   latency: LatencyView,
   inspector: late(async () => (await import('./panels/inspector-panel.tsx')).InspectorPanel),

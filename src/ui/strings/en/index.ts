@@ -1,4 +1,5 @@
 import type { Said } from '../said.ts';
+import { imported } from './imported.ts';
 import { map } from './map.ts';
 import { share } from './share.ts';
 import { shell } from './shell.ts';
@@ -12,6 +13,7 @@ export const en = {
   ...time,
   ...share,
   ...story,
+  ...imported,
 } as const;
 
 export type Strings = Said<typeof en>;

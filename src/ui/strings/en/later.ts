@@ -3,6 +3,7 @@ import { acting } from './acting.ts';
 import { breaking } from './breaking.ts';
 import { builder } from './builder.ts';
 import { captures } from './captures.ts';
+import { census } from './census.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
@@ -21,6 +22,7 @@ import { streams } from './streams.ts';
 /** The words of what opens later. */
 export const enLater = {
   ...captures,
+  ...census,
   ...charts,
   ...diagrams,
   ...panels,

@@ -28,6 +28,7 @@ export const map = {
       all: 'Everything is drawn alike',
     },
     cutOff: 'cut off',
+    isNew: 'new',
     down: 'down',
     paused: 'paused',
     noTs: 'no timestamp yet',

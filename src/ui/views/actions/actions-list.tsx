@@ -1,10 +1,12 @@
 import type { EntityRef } from '../../../model/frame.ts';
+import { isImported } from '../../../scenario/document/imported.ts';
 import { offersFor } from '../../offers/offers.ts';
 import { describe } from '../../scene/describe.ts';
 import type { Point } from '../../scene/geometry.ts';
 import { usePage } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
 import { say } from '../../strings/later.ts';
+import { withRealIds } from '../../subject/imported.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
 import { takeOffer } from './take-offer.ts';
 
@@ -24,10 +26,13 @@ export function ActionsList({
 }) {
   const page = usePage();
   const { store, controller } = page;
-  const { frame } = store.getState();
+  const { frame, doc, look } = store.getState();
   if (frame === null) return null;
   const offers = offersFor(frame, target);
-  const name = describe(frame, target)?.name ?? '';
+  // The story view knows an imported cluster's stores and Regions by their real ids only.
+  const named = (words: string) =>
+    look === 'story' && doc !== null && isImported(doc) ? withRealIds(words, doc) : words;
+  const name = named(describe(frame, target)?.name ?? '');
   const groups = (['messages', 'regions', 'processes', 'faults', 'data'] as const)
     .map((group) => offers.filter((offer) => offer.group === group))
     .filter((group) => group.length > 0);
@@ -69,8 +74,10 @@ export function ActionsList({
               disabled={offer.impossible !== ''}
               onSelect={() => takeOffer(page, offer)}
             >
-              {offer.words}
-              {offer.impossible !== '' && <span className="text-2xs text-ink-3">{offer.impossible}</span>}
+              {named(offer.words)}
+              {offer.impossible !== '' && (
+                <span className="text-2xs text-ink-3">{named(offer.impossible)}</span>
+              )}
             </MenuItem>
           ))}
         </div>

@@ -15,7 +15,7 @@ import type { EmbedView } from '../../state/views.ts';
 import { say, tellStory } from '../../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
-type ViewName = EmbedView | 'timeline' | 'details';
+type ViewName = EmbedView | 'stores' | 'regions' | 'timeline' | 'details';
 
 /** Everything that leaves the page: the link, a frame for another page, pictures, a film, the document. */
 export function ShareDialog() {
@@ -111,7 +111,7 @@ function EmbedPart() {
   const link = useLink();
   const { title, view } = useUi((state) => ({
     title: state.title,
-    view: state.look === 'story' ? ('story' as const) : state.stage,
+    view: state.look === 'story' ? ('story' as const) : state.stage === 'stores' ? 'story' : state.stage,
   }));
   const snippet = link === '' ? '' : embedSnippet(link, view, title);
   return (
@@ -150,6 +150,7 @@ function PicturePart() {
     'story',
     store.getState().stage,
     'tide',
+    'regions',
     'latency',
     'details',
     'timeline',

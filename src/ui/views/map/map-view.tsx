@@ -23,6 +23,7 @@ import { LaneCards } from '../cards/lane-cards.tsx';
 import { late } from '../late.ts';
 import type { Paint } from '../widgets/layer.tsx';
 import { Layer, useSize } from '../widgets/layer.tsx';
+import { isImported } from '../../../scenario/document/imported.ts';
 import { refUnder, useListeners } from './listeners.ts';
 import { MapFigures, MapSummary } from './map-summary.tsx';
 import { moveFocus } from './roving.ts';
@@ -100,9 +101,10 @@ export function MapView() {
   const painter = useRef(new MapPainter());
   const paintBase = useCallback<Paint>(
     (ctx, state, colours, canvasSize, fresh) => {
-      const { frame, selection, hovered, density } = state;
+      const { doc, frame, selection, hovered, density } = state;
       if (frame === null) return;
-      const view = { frame, selection, hovered, density };
+      const real = isImported(doc) ? doc?.cluster.stores : undefined;
+      const view = { frame, selection, hovered, density, real };
       painter.current.paint(ctx, mapLayout(frame, size.w, size.h), view, colours, canvasSize, fresh);
     },
     [size],

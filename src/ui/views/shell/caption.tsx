@@ -2,6 +2,7 @@ import { PencilLine } from 'lucide-react';
 import { memo, Suspense } from 'react';
 import { formatMoment } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
+import { isImported } from '../../../scenario/document/imported.ts';
 import { splitTerms } from '../../glossary/split.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
@@ -86,6 +87,7 @@ function toldIn(
   narrative: Narrative,
 ): { caption: string; tryNext: string; at: SimTime | null } {
   if (ownCaption !== null) return { caption: plainOf(ownCaption), tryNext: '', at: null };
+  if (isImported(doc)) return { caption: plainOf(narrative.words), tryNext: '', at: null };
   const until = doc === null || original === null ? Infinity : holdsUntil(original, doc, commands);
   const at = marks.findLast((mark) => mark.kind === 'caption' && mark.says === caption)?.at ?? null;
   if (shownAt < until || (at === 0 && until === 0))

@@ -7,7 +7,7 @@ import { View } from '../view.tsx';
 /** One view at a time, as tabs over one timeline. */
 export function NarrowBody() {
   const { controller } = usePage();
-  const views = useUi((state) => offeredOf(VIEWS, state.doc));
+  const views = useUi((state) => offeredOf(VIEWS, state.doc, (state.shown?.changefeeds.length ?? 0) > 0));
   const view = useUi((state) => state.narrowView);
   const selected = useUi((state) => state.selection !== null);
   return (

@@ -1,9 +1,9 @@
+import { isImported } from '../../../scenario/document/imported.ts';
 import { useUi } from '../../state/context.ts';
 import { DetailsPanel } from '../panels/details-panel.tsx';
 import { LatencyView } from '../charts/latency-view.tsx';
 import { Splitter } from '../widgets/splitter.tsx';
 import { View } from '../view.tsx';
-import { TideView } from '../charts/tide-view.tsx';
 import { useMedia } from '../widgets/use-media.ts';
 
 /** From here on charts and details stand beside each other, so that nothing is stretched. */
@@ -13,6 +13,7 @@ const ULTRA_WIDE = '(min-width: 2000px)';
 export function WideBody() {
   const ultra = useMedia(ULTRA_WIDE);
   const { layout, stage } = useUi((state) => ({ layout: state.layout, stage: state.stage }));
+  const isDry = useUi(({ doc, shown }) => isImported(doc) && (shown?.changefeeds.length ?? 0) === 0);
   return (
     <main className="flex min-h-0 flex-1">
       <div className="flex min-h-0 min-w-[360px]" style={share(layout.stage)}>
@@ -25,7 +26,7 @@ export function WideBody() {
       >
         <div className="flex min-h-[200px] min-w-[320px] flex-col" style={share(layout.charts)}>
           <div className="flex min-h-[100px] flex-col" style={share(layout.tide)}>
-            <TideView />
+            <View id={isDry ? 'regions' : 'tide'} />
           </div>
           <Splitter id="tide" along="y" />
           <div className="flex min-h-[100px] flex-col" style={share(100 - layout.tide)}>

@@ -1,6 +1,8 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
 import type { EntityRef } from '../../../model/frame.ts';
+import { isImported } from '../../../scenario/document/imported.ts';
 import { lettersOf } from '../../format.ts';
+import { withZoneNames } from '../../scene/zone-name.ts';
 import { usePage } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
 import { isChanging } from '../../state/take-verb.ts';
@@ -12,6 +14,7 @@ import { holdsUntil } from '../../story/script.ts';
 import { chosenRegion, verbsOf } from '../../story/verbs.ts';
 import type { VerbId } from '../../story/verbs.ts';
 import { say, tell } from '../../strings/index.ts';
+import { withRealIds } from '../../subject/imported.ts';
 import { late } from '../late.ts';
 import { Stage } from '../stage/stage.tsx';
 import { BackAndNext, Steps } from './steps.tsx';
@@ -30,6 +33,9 @@ const Termed = late(async () => (await import('./termed.tsx')).Termed);
 const StreamsBoard = lazy(async () => ({
   default: (await import('../streams/streams-board.tsx')).StreamsBoard,
 }));
+
+const CensusBoard = lazy(async () => ({ default: (await import('../census/census-board.tsx')).CensusBoard }));
+const CensusVerbs = lazy(async () => ({ default: (await import('../census/census-verbs.tsx')).CensusVerbs }));
 
 /** One sentence with its steps, the stage with its chart, and four verbs: for a first visit, a talk and a phone. */
 export function StoryView() {
@@ -52,7 +58,11 @@ export function StoryView() {
           isChanging(state.episode, state.cursor),
         );
   // The newest first: a long list is shortened at its end.
-  const faults = [...new Set(frame?.faults.map(({ says }) => tell(says)))].reverse().join('; ');
+  const named = [...new Set(frame?.faults.map(({ says }) => withZoneNames(tell(says), frame)))]
+    .reverse()
+    .join('; ');
+  const isReal = isImported(doc);
+  const faults = doc !== null && isReal ? withRealIds(named, doc) : named;
   const caveat = frame?.caveats.find(({ kind }) => kind === 'damage') ?? frame?.caveats[0];
   const pieces = piecesOf(narrative.words);
   const withoutTerms = pieces.map(({ words, marked }, index) =>
@@ -86,7 +96,7 @@ export function StoryView() {
       </p>
       <div className="story-under">
         <BackAndNext />
-        <Steps state={state} narrative={narrative} />
+        {!isReal && <Steps state={state} narrative={narrative} />}
         {faults !== '' && (
           <em className="story-fault truncate" title={faults}>
             {faults}
@@ -98,7 +108,7 @@ export function StoryView() {
           <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
         </p>
       )}
-      {doc?.cluster.streaming === undefined ? (
+      {doc?.cluster.streaming === undefined && !isReal ? (
         <Stage
           state={state}
           narrative={narrative}
@@ -109,14 +119,20 @@ export function StoryView() {
         />
       ) : (
         <Suspense fallback={<div className="flex-1" />}>
-          <StreamsBoard />
+          {isReal ? <CensusBoard /> : <StreamsBoard />}
         </Suspense>
       )}
       <Suspense fallback={null}>
-        {doc !== null && hasEnded(state) && <Ending key={doc.id} doc={doc} />}
+        {doc !== null && !isReal && hasEnded(state) && <Ending key={doc.id} doc={doc} />}
       </Suspense>
       <footer className="story-foot">
-        <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
+        {isReal ? (
+          <Suspense fallback={<div />}>
+            <CensusVerbs />
+          </Suspense>
+        ) : (
+          <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
+        )}
         <Transport state={state} narrative={narrative} />
       </footer>
       <Suspense fallback={null}>{state.drawerOpen && <DetailsDrawer />}</Suspense>

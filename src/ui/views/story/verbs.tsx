@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import { Suspense, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
-import type { RegionRow } from '../../../model/frame.ts';
+import type { EntityRef, RegionRow } from '../../../model/frame.ts';
 import { refTo, regionOf } from '../../refs.ts';
 import type { Point } from '../../scene/geometry.ts';
 import { usePage } from '../../state/context.ts';
@@ -52,7 +52,6 @@ export function Verbs({
   onPreview: (verb: VerbId | null) => void;
 }) {
   const { controller, store } = usePage();
-  const [menu, setMenu] = useState<{ readonly at: Point; readonly byKeyboard: boolean } | null>(null);
   // Each click sees what the one before it has done.
   const clicks = useRef(Promise.resolve());
   const take = ({ id }: Verb) => {
@@ -90,6 +89,16 @@ export function Verbs({
           <small className="truncate">{verb.action === null ? verb.why : verb.target}</small>
         </button>
       ))}
+      <MoreVerbs target={target} />
+    </fieldset>
+  );
+}
+
+/** The menu of everything that can be done to `target`. */
+export function MoreVerbs({ target }: { target: EntityRef | null }) {
+  const [menu, setMenu] = useState<{ readonly at: Point; readonly byKeyboard: boolean } | null>(null);
+  return (
+    <>
       <button
         type="button"
         className="story-verb"
@@ -109,6 +118,6 @@ export function Verbs({
           <ActionsList {...menu} target={target} side="top" onClose={() => setMenu(null)} />
         </Suspense>
       )}
-    </fieldset>
+    </>
   );
 }

@@ -9,6 +9,7 @@ import { course } from './course.ts';
 import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
 import { hunt } from './hunt.ts';
+import { census, imported } from './imported.ts';
 import { inspect } from './inspect.ts';
 import { map } from './map.ts';
 import { panels } from './panels.ts';
@@ -44,6 +45,8 @@ export const zh: AllStrings = {
   ...recovery,
   ...pictures,
   ...result,
+  ...imported,
+  ...census,
   ...course,
   ...builder,
 };

@@ -27,6 +27,7 @@ export const map: Said<typeof english> = {
       all: '全部同样显示',
     },
     cutOff: '已隔离',
+    isNew: '新',
     down: '宕机',
     paused: '暂停',
     noTs: '尚无时间戳',

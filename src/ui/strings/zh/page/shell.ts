@@ -41,6 +41,8 @@ export const shell: Said<typeof english> = {
     heat: '热力图',
     streams: '物化视图',
     recovery: '灾备',
+    stores: 'Store',
+    regions: 'Region',
     stage: '大视图',
     captures: '捕获',
     timeline: '时间线',

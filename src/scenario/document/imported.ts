@@ -1,0 +1,34 @@
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { ScenarioDoc } from './document.ts';
+
+/** The document was made of a real cluster. */
+export function isImported(doc: ScenarioDoc | null): boolean {
+  return doc?.cluster.regions?.[0]?.realId !== undefined;
+}
+
+/** How many real Regions a Region of the run stands for. One that a split has made counts once. */
+export function weightOf({ cluster }: ScenarioDoc, region: RegionId): number {
+  return cluster.regions?.[region - 1]?.standsFor ?? 1;
+}
+
+/** The real replicas and leaders of each store before the run begins. */
+export function storesAtStart({
+  cluster,
+}: ScenarioDoc): { id: StoreId; replicas: number; leaders: number }[] {
+  const stores = cluster.stores.map((_, i) => ({ id: i + 1, replicas: 0, leaders: 0 }));
+  for (const { voters, learners = [], leader, standsFor = 1 } of cluster.regions ?? [])
+    for (const store of [...voters, ...learners].flatMap((id) => stores[id - 1] ?? [])) {
+      store.replicas += standsFor;
+      if (store.id === leader) store.leaders += standsFor;
+    }
+  return stores;
+}
+
+/** The plan that the document rehearses is a rolling restart. */
+export function rehearsesRestart({ rehearsal, commands }: ScenarioDoc): boolean {
+  return (
+    rehearsal?.replicas === 0 &&
+    rehearsal.dropped === 0 &&
+    commands.some((command) => command.do === 'rollingRestart')
+  );
+}

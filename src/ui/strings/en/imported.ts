@@ -1,0 +1,76 @@
+import { size } from '../../../dump/words/figures.ts';
+import { count, longSpan, sentenceCase, tenths } from '../../format.ts';
+
+const some = (amount: number, noun: string) => `${count(amount)} ${noun}${amount === 1 ? '' : 's'}`;
+const list = (items: readonly string[]) =>
+  items.length === 1 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+const are = (amount: number) => (amount === 1 ? 'is' : 'are');
+const after = (cause: string | null, link: string, rest: string) =>
+  cause === null ? sentenceCase(rest) : `${cause}${link}${rest}`;
+const steps = (done: number, planned: number, isRestart: boolean) =>
+  `${count(done)} of ${some(planned, isRestart ? 'store' : 'replica')}`;
+const MIB = 1_048_576;
+
+/** The sentences of an imported cluster's run. */
+export const imported = {
+  imported: {
+    newStore: (number: number) => `new store ${number}`,
+    newRegion: (id: number) => `new Region ${id}`,
+    stores: (stores: number) => some(stores, 'store'),
+    list,
+
+    away: (who: string, many: number, isDown: boolean) =>
+      `${sentenceCase(who)} ${are(many)} ${isDown ? 'down' : 'not answering'}`,
+    standStill: (cause: string | null, stopped: number, all: number, lost: number) =>
+      after(
+        cause,
+        ': ',
+        `[[|${count(stopped)} of ${some(all, 'Region')} ${stopped === 1 ? 'stands' : 'stand'} still]]${lost === 0 ? '' : `, ${lost === stopped ? '' : `${count(lost)} of them `}without a majority`}.`,
+      ),
+    unharmed: (cause: string) => `${cause}, but no Region stands still.`,
+    recovered: (cause: string | null, peak: number, us: number) =>
+      after(
+        cause,
+        ', but ',
+        `every Region works again. Up to ${count(peak)} stood still, for ${tenths(us)} of the run.`,
+      ),
+
+    emptying: (who: string, many: number, percent: number, replicas: number) =>
+      `[[|${sentenceCase(who)} ${are(many)} leaving]]: PD has ${percent === 0 ? `${some(replicas, 'replica')} to move` : `moved over ${percent} % of ${some(replicas, 'replica')}`}.`,
+    emptied: (who: string, many: number, replicas: number, us: number) =>
+      `[[|${sentenceCase(who)} ${are(many)} empty]] at ${tenths(us)} of the run, which is not your clock: PD moved ${some(replicas, 'replica')}.`,
+    notEmptied: (who: string, left: number, all: number) =>
+      `The run ends with [[|${count(left)} of ${some(all, 'replica')}]] still on ${who}. Plan the change to see all of it.`,
+    stalledEmptying: (who: string, left: number) => `[[|Stalled]] with ${some(left, 'replica')} on ${who}.`,
+    because: (reason: string) => `${sentenceCase(reason)}.`,
+
+    clock: (speedup: number) =>
+      speedup === 1
+        ? 'The run’s clock is your clock.'
+        : `One second here is ${longSpan(speedup * 1_000_000)} on your clock.`,
+    moving: (percent: number, replicas: number, onlyRemoves: boolean) => {
+      if (replicas === 0) return 'The plan moves no replica.';
+      return percent === 0
+        ? `PD has ${some(replicas, 'replica')} to ${onlyRemoves ? 'remove' : 'move'}.`
+        : `PD has ${onlyRemoves ? 'removed' : 'moved'} [[|over ${percent} %]] of the plan’s ${some(replicas, 'replica')}.`;
+    },
+    restarting: (done: number, stores: number) =>
+      `The stores restart in turn: [[|${done} of ${stores}]] ${are(done)} back.`,
+    kept: (who: string, many: number) =>
+      `[[|${sentenceCase(who)} ${many === 1 ? 'stays' : 'stay'} in service]], against the plan.`,
+    done: (us: number, work: readonly string[], isAsPlanned: boolean) =>
+      `${isAsPlanned ? `[[|Done after ${longSpan(us)}]]` : `PD stopped after ${longSpan(us)}`} on your clock: ${list(work)}.`,
+    restarted: (stores: number) => `restarted ${some(stores, 'store')}`,
+    dropped: (replicas: number) => `removed ${some(replicas, 'replica')}`,
+    moved: (replicas: number, bytes: number, across: number) =>
+      `moved ${some(replicas, 'replica')} (${size(bytes / MIB)}), ${across === 0 ? 'none' : across === bytes ? 'all' : size(across / MIB)} of them between zones`,
+    nothingDone: 'PD found nothing to move.',
+    planHad: (planned: number) => `The plan had ${count(planned)}.`,
+    noneStopped: 'No Region stood still.',
+    stalled: (done: number, planned: number, isRestart: boolean) =>
+      `[[|Stalled]] after ${steps(done, planned, isRestart)}.`,
+    waits: 'PD is waiting.',
+    unfinished: (us: number, done: number, planned: number, isRestart: boolean) =>
+      `[[|Not done]] when the run ends, after ${longSpan(us)} on your clock and ${steps(done, planned, isRestart)}.`,
+  },
+} as const;

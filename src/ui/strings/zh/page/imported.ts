@@ -1,0 +1,94 @@
+import { size } from '../../../../dump/words/figures.ts';
+import { count, longSpan, tenths } from '../../../format.ts';
+import type { census as censusEnglish } from '../../en/census.ts';
+import type { imported as english } from '../../en/imported.ts';
+import type { Said } from '../../said.ts';
+
+const steps = (done: number, planned: number, isRestart: boolean) =>
+  `${count(planned)} 个${isRestart ? ' store ' : '副本'}中完成了 ${count(done)} 个`;
+const MIB = 1_048_576;
+
+export const imported: Said<typeof english> = {
+  imported: {
+    newStore: (number) => `新 store ${number}`,
+    newRegion: (id) => `新 Region ${id}`,
+    stores: (stores) => `${stores} 个 store`,
+    list: (items) => items.join('、'),
+
+    away: (who, _, isDown) => `${who} ${isDown ? '已宕机' : '没有响应'}`,
+    standStill: (cause, stopped, all, lost) =>
+      `${cause === null ? '' : `${cause}：`}[[|${count(all)} 个 Region 中有 ${count(stopped)} 个停止服务]]${lost === 0 ? '' : lost === stopped ? '，已失去多数派' : `，其中 ${count(lost)} 个失去多数派`}。`,
+    unharmed: (cause) => `${cause}，但没有 Region 停止服务。`,
+    recovered: (cause, peak, us) =>
+      `${cause === null ? '' : `${cause}，但`}所有 Region 都已恢复。最多有 ${count(peak)} 个停止服务，按模拟时间持续了 ${tenths(us)}。`,
+
+    emptying: (who, _, percent, replicas) =>
+      `[[|${who} 正在下线]]：PD 要迁移 ${count(replicas)} 个副本${percent === 0 ? '' : `，进度已超过 ${percent} %`}。`,
+    emptied: (who, _, replicas, us) =>
+      `[[|${who} 已清空]]，时在模拟的 ${tenths(us)}（不是实际时间）：PD 迁移了 ${count(replicas)} 个副本。`,
+    notEmptied: (who, left, all) =>
+      `模拟结束时，${who} 的 [[|${count(all)} 个副本还剩 ${count(left)} 个]]。要看完整过程，请规划这项变更。`,
+    stalledEmptying: (who, left) => `[[|已停滞]]：${who} 上还有 ${count(left)} 个副本。`,
+    because: (reason) => `${reason}。`,
+
+    clock: (speedup) =>
+      speedup === 1 ? '模拟时间就是实际时间。' : `这里的一秒相当于实际的 ${longSpan(speedup * 1_000_000)}。`,
+    moving: (percent, replicas, onlyRemoves) =>
+      replicas === 0
+        ? '这项计划不迁移副本。'
+        : `PD 要${onlyRemoves ? '删除' : '迁移'} ${count(replicas)} 个副本${percent === 0 ? '' : `，进度已超过 [[|${percent} %]]`}。`,
+    restarting: (done, stores) => `各 store 依次重启：[[|${stores} 个中已有 ${done} 个]]恢复。`,
+    kept: (who) => `[[|${who} 继续服务]]，与计划不同。`,
+    done: (us, work, isAsPlanned) =>
+      `${isAsPlanned ? `[[|实际用时 ${longSpan(us)} 后完成]]` : `实际用时 ${longSpan(us)} 后 PD 停止`}：${work.join('，')}。`,
+    restarted: (stores) => `重启了 ${stores} 个 store`,
+    dropped: (replicas) => `删除了 ${count(replicas)} 个副本`,
+    moved: (replicas, bytes, across) =>
+      `迁移了 ${count(replicas)} 个副本（${size(bytes / MIB)}），${across === 0 ? '均未' : across === bytes ? '全部' : `其中 ${size(across / MIB)} `}跨可用区`,
+    nothingDone: 'PD 没有需要迁移的副本。',
+    planHad: (planned) => `计划是 ${count(planned)} 个。`,
+    noneStopped: '没有 Region 停止过服务。',
+    stalled: (done, planned, isRestart) => `[[|已停滞]]：${steps(done, planned, isRestart)}。`,
+    waits: 'PD 正在等待。',
+    unfinished: (us, done, planned, isRestart) =>
+      `模拟结束时[[|尚未完成]]：实际用时 ${longSpan(us)}，${steps(done, planned, isRestart)}。`,
+  },
+};
+
+export const census: Said<typeof censusEnglish> = {
+  census: {
+    stores: '各 store 的副本数',
+    legend: { began: '开始时', gained: '新增', leaders: 'leader' },
+    states: { leaving: '下线中', gone: '已移除', new: '新增', down: '宕机', paused: '暂停' },
+    store: (name, states, replicas, began) =>
+      `${[name, ...states].join('，')}：${count(replicas)} 个副本，开始时 ${count(began)} 个`,
+    inRun: (id) => `模拟中的 store ${id}`,
+    stopped: '停止服务的 Region',
+    moved: '已迁移的副本',
+    removed: '已删除的副本',
+    changed: '已迁移或删除的副本',
+    restarted: '已重启的 store',
+    of: (all) => `/ ${count(all)}`,
+    peak: (most) => `最多 ${count(most)}`,
+    stalled: '已停滞',
+    done: '已完成',
+    none: '至今没有',
+    least: (us) => `计划：至少 ${longSpan(us)}`,
+    yourClock: '实际时间',
+    runClock: '模拟时间',
+    seek: '模拟中的时刻',
+    which: '哪些 Region 停止服务',
+    region: (name, others, hasMajority) =>
+      `${name}${others === 0 ? '' : ` 及与它合并表示的 ${count(others)} 个`}：${hasMajority ? '在等 leader' : '失去多数派'}`,
+    more: (regions) => `另有 ${count(regions)} 个`,
+    verbs: {
+      kill: '杀掉',
+      restart: '重启',
+      resume: '恢复',
+      deleteStore: '下线',
+      cancelDeleteStore: '保留',
+      killAz: '断电',
+      restartAz: '恢复供电',
+    },
+  },
+};
