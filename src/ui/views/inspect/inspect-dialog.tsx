@@ -18,9 +18,6 @@ import { PasteBox } from './paste-box.tsx';
 import { Sentences, useWords } from './sentences.tsx';
 import { StoryLinks, SymptomShelf } from './symptoms.tsx';
 
-/** Of more, the story view draws only counts, and one would not see which Regions stop. */
-const STORY_REGIONS_MAX = 30;
-
 /** What a real cluster says of itself goes in; facts come out, and a simulation if one asks for it. */
 export function InspectDialog() {
   const { store, controller } = usePage();
@@ -53,7 +50,7 @@ function Facts({ dump }: { dump: Dump }) {
   const simulation = useMemo(() => simulationOf(dump, { keepNames, words }), [dump, keepNames, words]);
   const run = (outage?: Outage) => {
     const { doc } = outage === undefined ? simulation : simulationOf(dump, { keepNames, words, outage });
-    if (dump.regions.length > STORY_REGIONS_MAX) page.store.setState({ look: 'instruments' });
+    page.store.setState({ look: 'story' });
     void page.openDocument(must(doc, 'the scenario of a cluster that can run'));
   };
   return (
