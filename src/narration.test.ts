@@ -92,10 +92,12 @@ test.each(STORIES)(
         expect(sentence, words).toMatch(
           action.do === 'disaster' || action.do === 'switchover' ? /upstream cluster|Switch/ : /^You /,
         );
-        const zone = frame.azs.find(
-          ({ id, name }) => sentence.includes(name) && JSON.stringify(action).includes(`"${id}"`),
+        const zones = frame.azs.filter(
+          ({ id, name }) =>
+            sentence.includes(name) && new RegExp(`"(az:)?${id}"`).test(JSON.stringify(action)),
         );
-        for (const name of namesOf(action)) expect(`${sentence} ${zone?.id ?? ''}`, words).toMatch(name);
+        for (const name of namesOf(action))
+          expect(`${sentence} ${zones.map(({ id }) => id).join(' ')}`, words).toMatch(name);
       }
     }
     expect(taken.length).toBeGreaterThan(Math.min(offers.length, OFFERS_MAX) / 5);
