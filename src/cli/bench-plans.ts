@@ -11,9 +11,10 @@ import { US_PER_S } from '../model/time.ts';
 import type { Io } from './io.ts';
 import type { BenchFigure } from './parts.ts';
 
-const SIZES = [10, 20, 50, 100, 200, 400, 1_000];
-/** Each size meets each kind of change once. */
-const CLUSTERS = 63;
+/** There are nine kinds of change, chosen by the seed. Each meets every small size, and one large one. */
+const SIZES = [10, 20, 50, 100, 200]
+  .flatMap((size) => Array.from({ length: 9 }, () => size))
+  .concat(1_000, 700, 1_000, 400, 400, 400, 700, 1_000, 400);
 
 export interface Agreement {
   readonly change: string;
@@ -89,8 +90,7 @@ export function isInRange({ range, rehearsed }: Agreement): boolean {
 
 /** Plans against their rehearsals. Each cluster is one line on stderr. */
 export function benchPlans(io: Io): readonly BenchFigure[] {
-  const all = Array.from({ length: CLUSTERS }, (_, seed) => {
-    const regions = SIZES[seed % SIZES.length] ?? 0;
+  const all = SIZES.map((regions, seed) => {
     const found = agreementOf(regions, seed);
     const { change, state, planned, range, rehearsed, leastS, tookS, unforeseen } = found;
     io.err(
@@ -99,7 +99,7 @@ export function benchPlans(io: Io): readonly BenchFigure[] {
     return found;
   });
   const count = (name: string, holds: (each: Agreement) => boolean): BenchFigure => ({
-    name: `plans: ${name}, of ${CLUSTERS}`,
+    name: `plans: ${name}, of ${SIZES.length}`,
     value: all.filter(holds).length,
     unit: '',
   });

@@ -36,6 +36,7 @@ export type Simulation =
 
 const PD_MEMBERS_MAX = 5;
 const UNTIL_US = 30 * US_PER_S;
+const REHEARSAL_THREADS = 8;
 /** The sum of the weights of the load. */
 const WEIGHTS = 100_000;
 
@@ -117,7 +118,8 @@ export function simulationOf(
         kind: 'ranges',
         id: 'load',
         ranges: rangesOf(groups, splitKeys, dump),
-        endAtUs: plan === undefined ? UNTIL_US - 5 * US_PER_S : 0,
+        // A rehearsal is longer, and runs faster while most Regions hibernate.
+        ...(plan === undefined ? { endAtUs: UNTIL_US - 5 * US_PER_S } : { threads: REHEARSAL_THREADS }),
       },
     ],
     commands: [

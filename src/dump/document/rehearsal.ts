@@ -13,9 +13,9 @@ import { UNTOUCHED_US } from './config.ts';
 import type { Group } from './reduce.ts';
 
 /** A rehearsal is sped up until it takes about this long. */
-const AIM_S = 15;
+const AIM_S = 12;
 /** Balancing begins one move a round. A rehearsal leaves it two rounds for each, so that the limits decide and not the rounds. */
-const ROUND_MS = 50;
+const ROUND_MS = 25;
 const ROUNDS_PER_MOVE = 2;
 /** A restart is sped up as elections and heartbeats are, unless it would then take more than half of a run. */
 const RESTART_SPEEDUP = 10;
@@ -74,7 +74,7 @@ export function rehearsalOf(
       at,
       do: 'pdConfig',
       name: 'patrol-region-interval',
-      value: `${isBalanced || downUs !== null ? ROUND_MS : 2 * ROUND_MS}ms`,
+      value: `${isBalanced || downUs !== null ? ROUND_MS : 4 * ROUND_MS}ms`,
     },
     downUs !== null && { at: UNTOUCHED_US, do: 'rollingRestart', downUs },
   ]);

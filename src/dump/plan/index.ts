@@ -2,7 +2,8 @@ import { must } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { Rng } from '../../base/rng.ts';
 import { isDefaultRule } from '../../model/placement/rules.ts';
-import { type Dump, isTiflash, runs } from '../dump.ts';
+import { doubtOf } from '../doubt.ts';
+import { type Dump, runs } from '../dump.ts';
 import { add, idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { balance } from './balance.ts';
@@ -102,20 +103,12 @@ export function planOf(dump: Dump, text: string): Result<Plan, Sentence> {
   });
 }
 
-export function whyNoPlan(dump: Dump): Sentence | null {
+function whyNoPlan(dump: Dump): Sentence | null {
   if (!dump.whole.has('store') || !dump.whole.has('region')) return ['plan.needs-all'];
   if (!dump.regions.some(({ voters }) => voters.some((id) => dump.stores.has(id))))
     return ['run.other-cluster'];
   // Under PD's default rule alone, the plan would take the replicas of other rules for surplus.
-  const unexplained = dump.hasRules
-    ? []
-    : dump.regions.filter(
-        ({ voters, learners }) =>
-          voters.length > dump.settings.maxReplicas || learners.some((id) => !isTiflash(dump.stores.get(id))),
-      );
-  return unexplained.length > Math.max(dump.regions.length / 10, 2)
-    ? ['plan.needs-rules', idsOf(unexplained)]
-    : null;
+  return doubtOf(dump) || null;
 }
 
 function figuresOf(layout: Layout, dump: Dump, changed: Dump, change: Change, holdings: Holdings): Figures {

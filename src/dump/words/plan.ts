@@ -24,8 +24,6 @@ export const planWords = {
   'plan.no-default-rule':
     'replicas: the placement rules have no rule `pd/default` for all keys, so `max-replicas` has no effect; paste the rules with the new counts instead',
   'plan.needs-all': 'A plan needs all stores and all Regions: paste `pd-ctl store` and `pd-ctl region`.',
-  'plan.needs-rules': (ids: Ids) =>
-    `${sentenceCase(regions(ids))} have replicas that \`max-replicas\` does not explain. A plan needs the rules: paste \`pd-ctl config placement-rules show\`.`,
 
   'plan.stays': (ids: Ids, stuck: Ids) =>
     `It cannot finish: ${stores(ids)} ${ids.length === 1 ? 'keeps' : 'keep'} replicas of ${regions(stuck)}.`,

@@ -8,7 +8,6 @@ import {
   mayBalanceLeader,
   isHealthy,
   memberOn,
-  Load,
   sizeOf,
   takesLeaders,
   takesReplicas,
@@ -35,7 +34,7 @@ const EMPTY_MOVES_BELOW = 100;
 
 /** Leaders go from the store that leads most to the one that leads least. */
 const balanceLeader: BalanceScheduler = (view, pick) => {
-  const { leaders } = new Load(view);
+  const { leaders } = view.load();
   const tolerance =
     2 * (view.config.tolerantSizeRatio === 0 ? LEADER_TOLERANCE : view.config.tolerantSizeRatio);
   const count = (store: StoreId): number => leaders.get(store) ?? 0;
@@ -66,7 +65,7 @@ const balanceLeader: BalanceScheduler = (view, pick) => {
 
 /** Replicas go from the fullest store to the emptiest, where that fits their rules and isolates them no worse. */
 const balanceRegion: BalanceScheduler = (view, pick) => {
-  const { sizes, peers, moving } = new Load(view);
+  const { sizes, peers, moving } = view.load();
   const tolerance = 2 * sizeTolerance(view, Math.max(0, ...peers.values()));
   const size = (store: StoreId): number => sizes.get(store) ?? 0;
   // Sizes are as if everything under way had arrived.
@@ -82,9 +81,10 @@ const balanceRegion: BalanceScheduler = (view, pick) => {
   const targets = ranked(view, sizes, takesReplicas);
   for (const from of sources) {
     if (!view.mayChange('remove', from)) continue;
+    const held = view.regions.filter(({ region }) => peerOnStore(region, from) !== null);
     for (const to of targets) {
       if (spare(from) - need(to) <= tolerance || !view.mayChange('add', to)) continue;
-      const rows = view.regions.filter((row) => mayMove(view, row, from, to));
+      const rows = held.filter((row) => mayMove(view, row, from, to));
       // Followers first: moving a leader costs a transfer.
       const followers = rows.filter((row) => row.leaderStore !== from);
       const choice = followers.length > 0 ? followers : rows;
@@ -168,15 +168,14 @@ function isFree(view: ClusterView, { region }: RegionRow): boolean {
   return !view.busy(region.id) && !isJoint(region);
 }
 
+/** The Region has a replica on `from`. The checks that fail most often come first. */
 function mayMove(view: ClusterView, row: RegionRow, from: StoreId, to: StoreId): boolean {
   const { region } = row;
-  if (!isFree(view, row) || !isHealthy(view, row)) return false;
-  if (view.flow(region.id).hotDegree > 0) return false;
-  if (sizeOf(row) <= EMPTY_MIB && view.regions.length >= EMPTY_MOVES_BELOW) return false;
-  if (peerOnStore(region, from) === null || peerOnStore(region, to) !== null) return false;
+  if (peerOnStore(region, to) !== null) return false;
   const fit = view.fit(row);
   const [replica, target] = [memberOn(fit, from), factsOf(view, to)];
-  return (
-    isSatisfied(fit) && replica !== undefined && target !== undefined && mayReplace(fit, replica, target)
-  );
+  if (replica === undefined || target === undefined || !mayReplace(fit, replica, target) || !isSatisfied(fit))
+    return false;
+  if (!isFree(view, row) || !isHealthy(view, row) || view.flow(region.id).hotDegree > 0) return false;
+  return sizeOf(row) > EMPTY_MIB || view.regions.length < EMPTY_MOVES_BELOW;
 }

@@ -50,6 +50,8 @@ export interface ClusterView {
   readonly regions: readonly RegionRow[];
   readonly operators: readonly Operator[];
   readonly rules: RuleList;
+  /** Counted when it is first asked for: it takes a pass over all Regions. */
+  load(): Load;
   /** Which replica serves which rule. */
   fit(row: RegionRow): RegionFit<Member>;
   flow(region: RegionId): Flow;
@@ -85,11 +87,11 @@ export class Load {
         add(this.sizes, peer.storeId, size);
       }
     }
-    for (const operator of view.operators) this.expect(operator, view.regions);
+    const byId = new Map(view.operators.length === 0 ? [] : view.regions.map((row) => [row.region.id, row]));
+    for (const operator of view.operators) this.expect(operator, byId.get(operator.origin.id));
   }
 
-  private expect(operator: Operator, regions: readonly RegionRow[]): void {
-    const row = regions.find((each) => each.region.id === operator.origin.id);
+  private expect(operator: Operator, row: RegionRow | undefined): void {
     if (row === undefined) return;
     const move = (store: StoreId, by: 1 | -1): void => {
       add(this.peers, store, by);
@@ -126,7 +128,7 @@ export function fitOf(view: ClusterView, row: RegionRow): RegionFit<Member> {
   });
   const trouble = ({ state, leaving, pending }: Member): number =>
     state !== 'up' ? 3 : leaving ? 2 : Number(pending);
-  const sizes = members.length > replicasOf(rules) ? new Load(view).sizes : null;
+  const sizes = members.length > replicasOf(rules) ? view.load().sizes : null;
   const keepsRather = (a: Member, b: Member): number =>
     sizes === null
       ? 0
@@ -151,7 +153,8 @@ const UNKNOWN_STORE = {
 
 /** The replica on a store, where a rule needs it. */
 export function memberOn({ fits }: RegionFit<Member>, store: StoreId): Member | undefined {
-  return fits.flatMap(({ replicas }) => replicas).find((each) => each.store === store);
+  for (const { replicas } of fits) for (const each of replicas) if (each.store === store) return each;
+  return undefined;
 }
 
 /** Peers that are neither behind nor on a store without heartbeats. */

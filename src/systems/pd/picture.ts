@@ -6,10 +6,11 @@ import type { Region } from '../../model/region.ts';
 import { peerOnStore } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { ClusterView, Member } from './cluster-view.ts';
-import { fitOf, mayLead } from './cluster-view.ts';
+import { fitOf, Load, mayLead } from './cluster-view.ts';
 import type { Schedule, StoreRecord } from './disk.ts';
 import type { SlowStore } from './evict-leaders.ts';
 import { slowStoreAfter } from './evict-leaders.ts';
+import { cachedFit } from './fit-cache.ts';
 import type { RegionHeartbeat, StoreHeartbeat } from './msg.ts';
 import type { Placement } from './placement-rules.ts';
 import { rulesNow } from './placement-rules.ts';
@@ -188,11 +189,14 @@ export class Picture {
     const leaving = stores.filter((each) => each.leaving).map(({ store }) => store);
     const { splitMergeIntervalUs } = config;
     const fits = new Map<RegionRow, RegionFit<Member>>();
+    const circumstances = JSON.stringify([stores, this.maxReplicas, this.schedule.settings.maxReplicas]);
+    let load: Load | undefined;
     const view: ClusterView = {
       ...{ config, stores, leaving },
       rules: this.rules(stores),
+      load: () => (load ??= new Load(view)),
       fit: (row) => {
-        const fit = fits.get(row) ?? fitOf(view, row);
+        const fit = fits.get(row) ?? cachedFit(row, circumstances, () => fitOf(view, row));
         fits.set(row, fit);
         return fit;
       },

@@ -6,9 +6,12 @@ import { keepsIsolationLevel } from '../../model/placement/labels.ts';
 import { ruleBoundsIn, ruleName } from '../../model/placement/rules.ts';
 import { isJoint, peerOnStore } from '../../model/region.ts';
 import type { Advice, ClusterView, Member, Proposal } from './cluster-view.ts';
-import { canLead, isHealthy, isProposal, Load, takesReplicas } from './cluster-view.ts';
+import { canLead, isHealthy, isProposal, takesReplicas } from './cluster-view.ts';
 import type { RegionRow } from './operators.ts';
 import type { StoreFacts } from './store-book.ts';
+
+/** Fits in which nothing was wrong. That depends on no more than the fit does, so it holds as long as the fit is cached. */
+const CONTENT = new WeakSet<RegionFit<Member>>();
 
 /** What the checks of one Region share. */
 interface Check {
@@ -33,6 +36,7 @@ export function checkRules(row: RegionRow, view: ClusterView): Advice {
   if (splitKeys.length > 0)
     return propose(row, { type: 'split', splitKeys }, ['operator.split-by-rule', region.id]);
   const fit = view.fit(row);
+  if (CONTENT.has(fit)) return ['rest.nothing-wrong'];
   const stores = view.stores.filter(
     ({ store, state, leaving }) => state !== 'down' && !leaving && peerOnStore(region, store) === null,
   );
@@ -51,6 +55,7 @@ export function checkRules(row: RegionRow, view: ClusterView): Advice {
     if (advice !== null && isProposal(advice)) return advice;
     reason ??= advice;
   }
+  if (reason === null && orphans === null) CONTENT.add(fit);
   return reason ?? orphans ?? ['rest.nothing-wrong'];
 }
 
@@ -63,8 +68,8 @@ function onBest({ row, view }: Check, best: readonly StoreFacts[], act: (to: Sto
   const [first] = best;
   if (first === undefined) return ['rest.no-store', row.region.id];
   const free = best.filter((each) => takesReplicas(each) && view.mayChange('add', each.store));
-  // Counted only where there is a choice: it takes a pass over all Regions.
-  const sizes = free.length > 1 ? new Load(view).sizes : null;
+
+  const sizes = free.length > 1 ? view.load().sizes : null;
   const [to] = free.sort((a, b) => (sizes?.get(a.store) ?? 0) - (sizes?.get(b.store) ?? 0));
   if (to !== undefined) return act(to);
   return [first.state === 'up' ? 'rest.store-limit' : 'rest.store-silent', row.region.id, first.store];

@@ -14,6 +14,8 @@ interface Pasted {
   readonly waiting: number;
   readonly zoneLabel: string | null;
   readonly keepNames: boolean;
+  /** The change that is planned, as for `inspect --plan`; '' for none. */
+  readonly plan: string;
 }
 
 /** What a person has brought of a real cluster. It lasts as long as the page and is stored nowhere. */
@@ -22,6 +24,7 @@ export const pasted = createStore<Pasted>(() => ({
   waiting: 0,
   zoneLabel: null,
   keepNames: false,
+  plan: '',
 }));
 
 /** The example's reading: it makes way for the first real text, or the two would add up. */

@@ -9,12 +9,14 @@ import { holding } from '../../../dump/questions/fact.ts';
 import type { Outage } from '../../../dump/questions/fact.ts';
 import { findingsOf } from '../../../dump/questions/index.ts';
 import { traffic, USD_PER_GB } from '../../../dump/questions/traffic.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { usePage } from '../../state/context.ts';
 import { pasted } from '../../state/pasted.ts';
 import { say } from '../../strings/later.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { FactRow } from './fact-row.tsx';
 import { PasteBox } from './paste-box.tsx';
+import { PlanSection } from './plan-section.tsx';
 import { Sentences, useWords } from './sentences.tsx';
 import { StoryLinks, SymptomShelf } from './symptoms.tsx';
 
@@ -48,10 +50,13 @@ function Facts({ dump }: { dump: Dump }) {
   const regionsById = useMemo(() => new Map(dump.regions.map((region) => [region.id, region])), [dump]);
   const words = useWords();
   const simulation = useMemo(() => simulationOf(dump, { keepNames, words }), [dump, keepNames, words]);
+  const watch = (doc: ScenarioDoc) => {
+    page.store.setState({ look: 'story' });
+    void page.openDocument(doc);
+  };
   const run = (outage?: Outage) => {
     const { doc } = outage === undefined ? simulation : simulationOf(dump, { keepNames, words, outage });
-    page.store.setState({ look: 'story' });
-    void page.openDocument(must(doc, 'the scenario of a cluster that can run'));
+    watch(must(doc, 'the scenario of a cluster that can run'));
   };
   return (
     <>
@@ -86,6 +91,9 @@ function Facts({ dump }: { dump: Dump }) {
           <Sentences of={[problem]} />
         </p>
       ))}
+      {dump.whole.has('store') && dump.whole.has('region') && (
+        <PlanSection dump={dump} regionsById={regionsById} price={price} watch={watch} />
+      )}
       {sections.map(({ topic, facts }) => (
         <section key={topic} aria-labelledby={`topic-${topic}`} className="mt-4">
           <div className="mb-1 flex flex-wrap items-center justify-between gap-x-4">

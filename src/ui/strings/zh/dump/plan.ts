@@ -22,8 +22,6 @@ export const planZh: typeof planWords = {
   'plan.no-default-rule':
     'replicas：placement rules 中没有覆盖全部 key 的 `pd/default`，`max-replicas` 不起作用；请改为粘贴修改后的规则',
   'plan.needs-all': '计划需要全部 store 和全部 Region：请粘贴 `pd-ctl store` 和 `pd-ctl region`。',
-  'plan.needs-rules': (ids) =>
-    `${regions(ids)}的副本无法用 \`max-replicas\` 解释。计划需要规则：请粘贴 \`pd-ctl config placement-rules show\`。`,
 
   'plan.stays': (ids, stuck) => `无法完成：store ${some(ids)} 上仍会留有 ${regions(stuck)}的副本。`,
   'plan.unmet': (stuck) => `无法完成：PD 无法为 ${regions(stuck)}配齐所要求的副本。`,

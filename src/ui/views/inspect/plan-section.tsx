@@ -1,0 +1,163 @@
+import { Play } from 'lucide-react';
+import { type ComponentProps, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { simulationOf } from '../../../dump/document/index.ts';
+import { type Dump, zoneOf } from '../../../dump/dump.ts';
+import { planFacts } from '../../../dump/plan/facts.ts';
+import { type Plan, planOf } from '../../../dump/plan/index.ts';
+import { LABEL_TEXT } from '../../../model/placement/labels.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { LIMITS } from '../../../scenario/document/limits.ts';
+import { pasted } from '../../state/pasted.ts';
+import { say } from '../../strings/later.ts';
+import { FactRow } from './fact-row.tsx';
+import { PlanBars } from './plan-bars.tsx';
+import { Sentences, useWords } from './sentences.tsx';
+
+interface Props {
+  readonly dump: Dump;
+  readonly regionsById: ComponentProps<typeof FactRow>['regionsById'];
+  /** Dollars a GB. */
+  readonly price: number;
+  readonly watch: (doc: ScenarioDoc) => void;
+}
+
+/** A change is typed as for `inspect --plan`, or put together from menus that write the same text. */
+export function PlanSection(props: Props) {
+  const { dump } = props;
+  const asked = useStore(pasted, (state) => state.plan);
+  const [text, setText] = useState(asked);
+  const plan = useMemo(() => (asked === '' ? null : planOf(dump, asked)), [dump, asked]);
+  const words = say.inspect.plan;
+  const ask = (next: string) => {
+    setText(next);
+    pasted.setState({ plan: next.trim() });
+  };
+  // A restart is planned by itself, and a text that could not be read is no start.
+  const append = (step: string) =>
+    ask(plan?.ok === true && plan.value.restart === null ? `${asked}; ${step}` : step);
+  const removed = plan?.ok === true ? plan.value.change.remove : [];
+  const zones = [...dump.zones.keys()].filter((zone) => LABEL_TEXT.test(zone));
+  const menu = (name: string, options: readonly (readonly [step: string, label: string])[]) => (
+    <select className="field w-36" aria-label={name} value="" onChange={({ target }) => append(target.value)}>
+      <option value="" disabled>
+        {name}
+      </option>
+      {options.map(([step, label]) => (
+        <option key={step} value={step}>
+          {label}
+        </option>
+      ))}
+    </select>
+  );
+  return (
+    <section aria-labelledby="topic-plan" className="mt-4 rounded-xl border border-line px-4 py-3">
+      <h3 id="topic-plan" className="chart-voice mb-2 text-[19px]">
+        {words.title}
+      </h3>
+      <div className="flex flex-wrap gap-2">
+        {menu(
+          words.remove,
+          [...dump.stores.values()]
+            .filter(({ id, state }) => state !== 'Tombstone' && state !== 'Offline' && !removed.includes(id))
+            .map(({ id }) => [`remove ${id}`, words.store(id, zoneOf(id, dump))]),
+        )}
+        {menu(words.add, [
+          ...zones.map((zone) => [`add 1 zone=${zone}`, words.addIn(zone)] as const),
+          zones.length === 0 ? ['add 1', words.addOne] : [`add zone=zone-${zones.length + 1}`, words.addZone],
+        ])}
+        {menu(
+          words.replicas,
+          [1, 3, 5, LIMITS.replicas]
+            .filter((count) => count !== dump.settings.maxReplicas)
+            .map((count) => [`replicas ${count}`, String(count)]),
+        )}
+        <button type="button" className="btn" onClick={() => ask('restart')}>
+          {words.restart}
+        </button>
+      </div>
+      <form
+        className="mt-2 flex gap-2"
+        onSubmit={(event) => {
+          event.preventDefault();
+          ask(text);
+        }}
+      >
+        <input
+          className="field num min-w-0 flex-1"
+          aria-label={words.steps}
+          placeholder="remove 1 4; add 2 zone=east; replicas 5; limit 60"
+          value={text}
+          spellCheck={false}
+          autoComplete="off"
+          onChange={({ target }) => setText(target.value)}
+        />
+        <button type="submit" className="btn">
+          {words.submit}
+        </button>
+        {asked !== '' && (
+          <button type="button" className="btn btn-ghost" onClick={() => ask('')}>
+            {words.clear}
+          </button>
+        )}
+      </form>
+      {plan?.ok === false && (
+        <p role="alert" className="mt-2 rounded-lg bg-warn-soft px-3 py-2 text-xs wrap-anywhere">
+          <Sentences of={[plan.error]} />
+        </p>
+      )}
+      {plan?.ok === true && <Answer {...props} plan={plan.value} />}
+    </section>
+  );
+}
+
+function Answer({ plan, dump, regionsById, price, watch }: Props & { plan: Plan }) {
+  const keepNames = useStore(pasted, (state) => state.keepNames);
+  const words = useWords();
+  const simulation = useMemo(
+    () => simulationOf(dump, { keepNames, words, plan }),
+    [dump, keepNames, words, plan],
+  );
+  const { doc } = simulation;
+  return (
+    <>
+      {plan.restart === null && <PlanBars stores={plan.stores} />}
+      <ul className="mt-3">
+        {planFacts(plan, price).map((fact, i) => (
+          <FactRow
+            key={`${fact.says[0]} ${i}`}
+            fact={fact}
+            dump={dump}
+            regionsById={regionsById}
+            run={null}
+          />
+        ))}
+      </ul>
+      <div className="flex flex-wrap items-center gap-x-4 gap-y-2 border-t border-hairline pt-3 text-xs text-ink-2">
+        <p className="flex-1 basis-72">
+          <Sentences
+            of={
+              simulation.doc === null
+                ? [simulation.why]
+                : simulation.notes.filter(([id]) => REHEARSAL_NOTES.includes(id))
+            }
+          />
+        </p>
+        {doc !== null && (
+          <button type="button" className="btn btn-ink" onClick={() => watch(doc)}>
+            <Play size={12} aria-hidden="true" />
+            {say.inspect.whatIf}
+          </button>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** The others hold for every run of this cluster, and stand at the end of the sheet. */
+const REHEARSAL_NOTES: readonly string[] = [
+  'run.clock',
+  'run.only-plan',
+  'run.one-limit',
+  'run.cannot-finish',
+];
