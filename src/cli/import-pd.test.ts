@@ -100,7 +100,7 @@ describe('import pd', () => {
     expect(doc.cluster.splitKeys).toEqual(['t5']);
     expect(doc.cluster.azs.map((az) => az.name)).toContain('no zone label');
     expect(doc.commands).toEqual(['store-4', 'store-5'].map((process) => ({ at: 0, do: 'kill', process })));
-    expect(notes).toMatch(/stores 8, 9.*1 TiFlash store and 1 tombstone.*Voters are left on store 9/s);
+    expect(notes).toMatch(/stores 8, 9.*Left out: 1 tombstone.*Voters are left on store 9/s);
   });
 
   test('says when there are more zones than the map draws', async () => {

@@ -6,7 +6,7 @@ import type { Plan } from '../dump/plan/index.ts';
 import { USD_PER_GB } from '../dump/questions/traffic.ts';
 import type { Reading } from '../dump/read/reading.ts';
 import { readText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
-import { num, size } from '../dump/words/figures.ts';
+import { num, percent, size } from '../dump/words/figures.ts';
 import type { InspectReport } from '../headless/inspect.ts';
 import { dumpByLabel, inspectReport, inWords, planBy } from '../headless/inspect.ts';
 import { toSparse } from '../scenario/document/sparse.ts';
@@ -91,7 +91,7 @@ function asText({ summary, problems, sections, plan }: InspectReport): string {
 
 /** The stores whose replicas change. */
 function storeTable({ stores }: NonNullable<InspectReport['plan']>): readonly string[] {
-  const percent = (used: number | null): string => (used === null ? '?' : `${Math.round(100 * used)} %`);
+  const disk = (used: number | null): string => (used === null ? '?' : percent(used));
   const rows = stores
     .filter(({ gets, before, after }) => gets > 0 || before.replicas !== after.replicas)
     .map(({ id, zone, is, before, after }) => [
@@ -99,7 +99,7 @@ function storeTable({ stores }: NonNullable<InspectReport['plan']>): readonly st
       zone,
       `${num(before.replicas)} → ${num(after.replicas)}`,
       `${size(before.mib)} → ${size(after.mib)}`,
-      `${percent(before.used)} → ${percent(after.used)}`,
+      `${disk(before.used)} → ${disk(after.used)}`,
     ]);
   return rows.length === 0 ? [] : [table([['  store', 'zone', 'replicas', 'size', 'disk'], ...rows])];
 }

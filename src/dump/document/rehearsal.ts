@@ -87,6 +87,7 @@ export function rehearsalOf(
           name === 'balance-region' ? isBalanced : kept.includes(name) && pd.schedulers.includes(name),
         ),
         storeLimitPerMinute: Math.max(1, Math.floor(Math.min(1_000_000, perMinute))),
+        replicaScheduleLimit: downUs === null ? pd.replicaScheduleLimit : 0,
         maxStoreDownUs: Math.max(2 * pd.storeDisconnectedUs, Math.round(pd.maxStoreDownUs / speedup)),
       },
       store: { ...store, regionSplitBytes: 0, snapshotBytesPerS: faster(store.snapshotBytesPerS) },

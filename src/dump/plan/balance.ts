@@ -1,7 +1,8 @@
 import type { Rng } from '../../base/rng.ts';
 import { isSatisfied, mayReplace } from '../../model/placement/fit.ts';
 import { sum } from '../lists.ts';
-import { type Copy, costOf, isLed, type Layout, type Placed, type Site, takesReplicas } from './layout.ts';
+import { Clock } from './clock.ts';
+import { type Copy, isLed, type Layout, leaderOf, type Placed, type Site, takesReplicas } from './layout.ts';
 
 /** PD tries Regions at random too, and gives up on a pair of stores much sooner. */
 const TRIES = 96;
@@ -27,11 +28,7 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
   // Pairs of stores between which nothing could move. They are tried again once the others are done.
   let fruitless = new Map(sites.map((site) => [site, new Set<Site>()]));
 
-  // In minutes. The rule checker comes first, so its moves have used up the limits for a while.
-  let now = 0;
-  const addsAt = new Map(sites.map((site) => [site, site.gets.cost / site.addLimit]));
-  const removesAt = new Map(sites.map((site) => [site, site.gives.cost / site.removeLimit]));
-  const isFree = (at: ReadonlyMap<Site, number>, site: Site): boolean => (at.get(site) ?? 0) <= now;
+  const clock = new Clock(sites);
 
   const moveOne = (): boolean => {
     const ratio =
@@ -39,23 +36,22 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
       Math.max(1, TOLERATED_SHARE * Math.max(...sites.map(({ replicas }) => replicas)));
     const toleranceMib = 2 * Math.floor(averageMib * ratio);
     sites.sort((a, b) => a.mib - b.mib || a.id - b.id);
-    const targets = sites.filter((site) => isFree(addsAt, site) && takesReplicas(site));
-    for (const from of sites.toReversed().filter((site) => isFree(removesAt, site))) {
+    const targets = sites.filter((site) => clock.mayAdd(site) && takesReplicas(site));
+    for (const from of sites.toReversed().filter((site) => clock.mayRemove(site))) {
       const [own = [], tried] = [held.get(from), fruitless.get(from)];
       for (const to of targets) {
         if (from.mib - to.mib <= toleranceMib) break;
-        if (tried?.has(to) === true) continue;
+        if (tried?.has(to) === true || clock.sizeOf(from, -1) - clock.sizeOf(to, 1) <= toleranceMib) continue;
         const found = pick(layout, own, from, to, rng);
         if (found === null) {
           tried?.add(to);
           continue;
         }
+        clock.begin(from, to, leaderOf(found.placed), found.placed.region.mib);
         layout.copy(found.placed, [to], found.copy.role, 'balance', found.copy);
         own[found.index] = own.at(-1) ?? found.placed;
         own.pop();
-        const cost = costOf(found.placed.region.mib);
-        addsAt.set(to, now + cost / to.addLimit);
-        removesAt.set(from, now + cost / from.removeLimit);
+
         held.get(to)?.push(found.placed);
         return true;
       }
@@ -66,14 +62,9 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
   // Each move brings two stores closer together, so this ends.
   for (let hasMoved = true; hasMoved; fruitless = new Map(sites.map((site) => [site, new Set()]))) {
     hasMoved = false;
-    for (
-      let next = now;
-      next < Infinity;
-      next = Math.min(...[...addsAt.values(), ...removesAt.values()].filter((at) => at > now))
-    ) {
-      now = next;
+    do {
       while (moveOne()) hasMoved = true;
-    }
+    } while (clock.advance());
   }
 }
 

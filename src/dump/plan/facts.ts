@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import { runs } from '../dump.ts';
-import { highest, idsOf, sum } from '../lists.ts';
+import { ascending, highest, idsOf, sum } from '../lists.ts';
 import { type Fact, fact, holding, type Maybe } from '../questions/fact.ts';
 import { knowsIsolation } from '../simulated-rules.ts';
 import type { Sentence } from '../words/index.ts';
@@ -47,7 +47,12 @@ function moves({ replicas, mib, range, reasons, dropped, stores, change, dump, i
       ? ['plan.drops', dropped]
       : ['plan.moves', replicas, mib, range[0] < range[1]],
     [
-      targets.length > 0 && ['plan.to', idsOf(targets), targets.at(-1)?.gets ?? 0, targets[0]?.gets ?? 0],
+      targets.length > 0 && [
+        'plan.to',
+        ascending(idsOf(targets)),
+        targets.at(-1)?.gets ?? 0,
+        targets[0]?.gets ?? 0,
+      ],
       ...(['leaving', 'down', 'missing', 'isolation', 'balance'] as const).map(
         (reason): Sentence | false =>
           reasons[reason] !== undefined && [`plan.why.${reason}`, reasons[reason]],

@@ -100,10 +100,7 @@ export class Layout {
     const site = choices.reduce((best, each) =>
       (waits(each) - waits(best) || each.mib - best.mib) < 0 ? each : best,
     );
-    const leader = must(
-      placed.copies.find((copy) => copy.role === 'leader'),
-      'the leader that sends the snapshot',
-    ).site;
+    const leader = leaderOf(placed);
     if (leader.zone !== site.zone && leader.zone !== '' && site.zone !== '') this.crossZoneMib += mib;
     this.largestMib = Math.max(this.largestMib, mib);
     add(this.reasons, reason, 1);
@@ -111,11 +108,20 @@ export class Layout {
     count(site, site.gets, mib, 1);
     if (old !== null) count(old.site, old.site.gives, mib, -1);
     const copy: Copy = { site, labels: site.labels, role: role === 'learner' ? role : 'follower' };
-    this.set(placed, [...placed.copies.filter((each) => each !== old), copy]);
+    const others = placed.copies.filter((each) => each !== old);
+    // PD may as well pick a store in any other zone that is as good.
+    for (const other of new Map(choices.map((each) => [each.zone, each])).values())
+      expose(placed, [...others, { ...copy, site: other }]);
+    this.set(placed, [...others, copy]);
   }
 
   drop(placed: Placed, old: Copy): void {
     this.dropped++;
+    for (const orphan of this.fitOf(placed).orphans)
+      expose(
+        placed,
+        placed.copies.filter((each) => each !== orphan),
+      );
     count(old.site, old.site.gives, placed.region.mib, -1);
     this.set(
       placed,
@@ -129,8 +135,7 @@ export class Layout {
     const heir = hasLeader ? undefined : copies.find(({ role, site }) => role === 'follower' && !site.isDead);
     placed.copies = copies.map((copy) => (copy === heir ? { ...copy, role: 'leader' } : copy));
     placed.fit = null;
-    const more = zonesThatStop(placed.copies).filter((zone) => !placed.stoppedEver.includes(zone));
-    if (more.length > 0) placed.stoppedEver = [...placed.stoppedEver, ...more];
+    expose(placed, placed.copies);
   }
 
   private demand(choices: readonly Site[], cost: number): void {
@@ -151,6 +156,13 @@ export function isLed({ copies }: Placed): boolean {
   return copies.some(({ role }) => role === 'leader');
 }
 
+export function leaderOf({ copies }: Placed): Site {
+  return must(
+    copies.find(({ role }) => role === 'leader'),
+    'the leader that sends the snapshot',
+  ).site;
+}
+
 const NONE: readonly string[] = [];
 
 /** The zones without which the voters have no majority. */
@@ -162,6 +174,12 @@ export function zonesThatStop(copies: readonly Copy[]): readonly string[] {
     living.indexOf(zone) === i &&
     2 * living.filter((other) => other !== zone).length <= voters.length;
   return living.some(stops) ? living.filter(stops) : NONE;
+}
+
+/** Notes a state that the Region may pass through. */
+function expose(placed: Placed, copies: readonly Copy[]): void {
+  const more = zonesThatStop(copies).filter((zone) => !placed.stoppedEver.includes(zone));
+  if (more.length > 0) placed.stoppedEver = [...placed.stoppedEver, ...more];
 }
 
 function count(site: Site, flow: Flow, mib: number, sign: 1 | -1): void {

@@ -5,6 +5,9 @@ import { DAY, HOUR, MINUTE, SECOND } from '../time.ts';
 export const num = (value: number): string => String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, ',');
 export const tenths = (value: number): string => String(Math.round(value * 10) / 10);
 export const share = (part: number, all: number): string => `${tenths(all === 0 ? 0 : (100 * part) / all)} %`;
+/** Of a disk: `64 %`, `0.4 %`. */
+export const percent = (part: number): string =>
+  part < 0.1 ? share(part, 1) : `${Math.round(100 * part)} %`;
 export const dollars = (usd: number): string => `$${usd < 100 ? usd.toFixed(2) : num(usd)}`;
 
 /** `13 ms`, `7.7 s`, `5 h 15 min 47 s`. */

@@ -1,8 +1,7 @@
-import { dollars, num, size, some, span } from './figures.ts';
+import { dollars, num, percent, size, some, span } from './figures.ts';
 import type { Ids } from './figures.ts';
 import { does, n, regions, stores } from './grammar.ts';
 
-const percent = (part: number): string => `${Math.round(100 * part)} %`;
 const sentenceCase = (words: string): string => words.replace(/^./, (first) => first.toUpperCase());
 
 /** What a planned change would do, and what is wrong with the text that describes it. */

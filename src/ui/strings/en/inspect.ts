@@ -30,7 +30,7 @@ export const inspect = {
       addIn: (zone: string) => `a store in ${zone}`,
       addOne: 'a store',
       addZone: 'a zone',
-      replicas: 'Change replicas to…',
+      replicas: 'Set replicas…',
       restart: 'Restart all stores',
       steps: 'Steps of the change',
       submit: 'Plan',

@@ -1,8 +1,6 @@
-import { dollars, num, size, some, span } from '../../../../dump/words/figures.ts';
+import { dollars, num, percent, size, some, span } from '../../../../dump/words/figures.ts';
 import type { planWords } from '../../../../dump/words/plan.ts';
 import { regions } from './grammar.ts';
-
-const percent = (part: number): string => `${Math.round(100 * part)} %`;
 
 export const planZh: typeof planWords = {
   'topic.plan': '计划中的变更',

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { agreementOf, isInRange, isWithinATenth } from './bench-plans.ts';
+
+/** The plan and the simulated PD share only the fitting of replicas to rules. The seed chooses the kind of change; `bench plans` tries larger clusters. */
+test.each([
+  [10, 0],
+  [30, 1],
+  [10, 2],
+  [10, 3],
+  [20, 13],
+  [10, 5],
+  [20, 15],
+  [50, 25],
+  [10, 8],
+])('the rehearsal of %i Regions (seed %i) does what its plan says', (regions, seed) => {
+  const found = agreementOf(regions, seed);
+  expect(found).toMatchObject({ state: 'done', unforeseen: 0 });
+  expect(isWithinATenth(found) || isInRange(found), JSON.stringify(found)).toBe(true);
+  expect(found.tookS).toBeGreaterThanOrEqual(found.leastS);
+  expect(found.tookS).toBeLessThan(2 * found.leastS + 20);
+});
