@@ -12,7 +12,7 @@ const press = (page: Page, name: string | RegExp) => page.getByRole('button', { 
 
 async function paste(page: Page, text: string): Promise<void> {
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
-  await page.getByRole('textbox').press('ControlOrMeta+v');
+  await page.getByRole('textbox').first().press('ControlOrMeta+v');
 }
 
 test('each of ten questions is answered from a pasted text, and answers lead to stories', async ({
@@ -34,6 +34,19 @@ test('each of ten questions is answered from a pasted text, and answers lead to 
   await paste(page, QUESTIONS.at(-1)?.[1] ?? '');
   await page.getByRole('region', { name: 'Who holds barriers back' }).getByRole('button').click();
   await expect(page).toHaveURL(/#\/ckpt-slow-view\?look=\w+$/);
+});
+
+test('a change is planned from menus, and its rehearsal runs to its end', async ({ page }) => {
+  await open(page, '');
+  await press(page, 'Your cluster');
+  await press(page, 'Try an example');
+  const plan = page.getByRole('region', { name: 'Plan a change' });
+  await plan.getByLabel('Take a store out…').selectOption('remove 1');
+  await expect(plan).toContainText(/\d+ replicas move/);
+  await plan.getByRole('button', { name: 'Watch it happen' }).click();
+  await expect.poll(async () => (await frameOf(page)).rehearsal).not.toBeNull();
+  await seek(page, '60s');
+  expect((await frameOf(page)).rehearsal?.state).toBe('done');
 });
 
 test('dropped files add up, a zone dies with one click, and nothing private leaves the page', async ({

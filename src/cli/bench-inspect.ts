@@ -27,7 +27,7 @@ export function benchInspect(runs: number, io: Io, parts: Parts): readonly Bench
     );
   };
   const planned = (dump: Dump): Plan => {
-    const plan = planBy(dump, 'remove 11 14; add 4; replicas 5', 'plan');
+    const plan = planBy(dump, 'remove 11 14; add 4', 'plan');
     if (!plan.ok) throw new AssertionError(plan.error);
     return plan.value;
   };

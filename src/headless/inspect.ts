@@ -44,11 +44,11 @@ export function planBy(dump: Dump, text: string, option: string): Result<Plan> {
 
 /** Fails when nothing could be read. Beside a plan it says only what is broken already. */
 export function inspectReport(dump: Dump, usdPerGb: number, plan: Plan | null = null): Result<InspectReport> {
-  const findings = findingsOf(dump, usdPerGb);
   if (plan === null) {
-    const report = worded(findings);
+    const report = worded(findingsOf(dump, usdPerGb));
     return report.sections.length === 0 ? fail(report.problems.join(' ')) : ok(report);
   }
+  const findings = findingsOf(dump, usdPerGb, ['broken']);
   const broken = findings.sections.filter(({ facts }) => facts[0]?.state === 'broken');
   const sections = [{ topic: 'plan', facts: planFacts(plan, usdPerGb) } as const, ...broken];
   const {

@@ -1,5 +1,6 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { PD_SCHEDULERS } from '../../model/settings/pd.ts';
+import { MIB } from '../../model/settings/setting.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
@@ -25,6 +26,9 @@ const SPEEDUPS = [
   1, 2, 3, 5, 10, 15, 20, 30, 60, 120, 180, 300, 600, 900, 1_200, 1_800, 3_600, 7_200, 14_400, 43_200, 86_400,
 ];
 
+/** The most bytes a second that a setting takes. */
+const RATE_MAX = 1_048_576 * MIB;
+
 type Parts = Pick<ScenarioDoc, 'config' | 'commands' | 'untilUs' | 'rate'> & {
   readonly rehearsal: NonNullable<ScenarioDoc['rehearsal']>;
   readonly notes: readonly Sentence[];
@@ -47,7 +51,7 @@ export function rehearsalOf(
     change.restartMs === null
       ? (SPEEDUPS.findLast((each) => each <= leastS / aimS) ?? 1)
       : (SPEEDUPS.find((each) => each >= Math.max(RESTART_SPEEDUP, leastS / RESTART_AIM_S)) ?? 1);
-  const faster = (rate: number): number => Math.min(Number.MAX_SAFE_INTEGER, rate * speedup);
+  const faster = (rate: number): number => Math.min(RATE_MAX, rate * speedup);
 
   const limits = unique(
     plan.stores.flatMap(({ id, is, gets, before, after }) => {

@@ -5,7 +5,7 @@ import { Clock } from './clock.ts';
 import { type Copy, isLed, type Layout, leaderOf, type Placed, type Site, takesReplicas } from './layout.ts';
 
 /** PD tries Regions at random too, and gives up on a pair of stores much sooner. */
-const TRIES = 96;
+const TRIES = 48;
 /** Where PD leaves `tolerant-size-ratio` to itself, this share of the fullest store's Regions is tolerated, and at least one. */
 const TOLERATED_SHARE = 0.005;
 /** From so many Regions on, PD moves no empty ones. */
@@ -84,7 +84,7 @@ function pick(layout: Layout, own: readonly Placed[], from: Site, to: Site, rng:
     )
       continue;
     const fit = layout.fitOf(placed);
-    if (!isLed(placed) || !isSatisfied(fit) || !mayReplace(fit, copy, to)) continue;
+    if (!mayReplace(fit, copy, to) || !isLed(placed) || !isSatisfied(fit)) continue;
     if (copy.role !== 'leader') return { placed, copy, index };
     leader = { placed, copy, index };
   }

@@ -110,8 +110,8 @@ export class Layout {
     const copy: Copy = { site, labels: site.labels, role: role === 'learner' ? role : 'follower' };
     const others = placed.copies.filter((each) => each !== old);
     // PD may as well pick a store in any other zone that is as good.
-    for (const other of new Map(choices.map((each) => [each.zone, each])).values())
-      expose(placed, [...others, { ...copy, site: other }]);
+    for (const other of zonesAmong(choices))
+      if (other.zone !== site.zone) expose(placed, [...others, { ...copy, site: other }]);
     this.set(placed, [...others, copy]);
   }
 
@@ -140,7 +140,10 @@ export class Layout {
 
   private demand(choices: readonly Site[], cost: number): void {
     if (choices.length === 0) return;
-    const key = [...new Set(choices.map(({ zone }) => zone))].sort().join('\n');
+    const key = zonesAmong(choices)
+      .map(({ zone }) => zone)
+      .sort()
+      .join('\n');
     const demand = this.demands.get(key) ?? { sites: new Set(), cost: 0 };
     for (const site of choices) demand.sites.add(site);
     demand.cost += cost;
@@ -174,6 +177,13 @@ export function zonesThatStop(copies: readonly Copy[]): readonly string[] {
     living.indexOf(zone) === i &&
     2 * living.filter((other) => other !== zone).length <= voters.length;
   return living.some(stops) ? living.filter(stops) : NONE;
+}
+
+/** One store for each of their zones. */
+function zonesAmong(sites: readonly Site[]): Site[] {
+  const found: Site[] = [];
+  for (const site of sites) if (!found.some(({ zone }) => zone === site.zone)) found.push(site);
+  return found;
 }
 
 /** Notes a state that the Region may pass through. */

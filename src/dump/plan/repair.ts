@@ -1,6 +1,6 @@
 import { storesToAdd, storesToImprove, storesToReplace } from '../../model/placement/choose.ts';
 import { isRuleSatisfied, type RuleFit } from '../../model/placement/fit.ts';
-import { labelOf } from '../../model/placement/labels.ts';
+import { isolationScore, labelOf } from '../../model/placement/labels.ts';
 import { allowsLeader, type PlacementRule } from '../../model/placement/rules.ts';
 import { type Copy, isLed, type Layout, type Placed } from './layout.ts';
 
@@ -81,6 +81,10 @@ function isolate(
   isolated: Map<PlacementRule, Set<string>>,
 ): boolean {
   const { rule, replicas } = own;
+  const [top] = rule.locationLabels ?? [];
+  // Replicas that all differ at the highest level cannot be better isolated.
+  if (top === undefined || isolationScore(replicas, [top]) === (replicas.length * (replicas.length - 1)) / 2)
+    return false;
   const known = isolated.get(rule) ?? new Set();
   const key = arrangementOf(own);
   if (known.has(key) || placed.copies.some(({ site }) => site.isLost)) return false;

@@ -65,10 +65,14 @@ export interface Findings {
 }
 
 /** Everything that the texts say without a simulation. Topics in which something is broken come first. */
-export function findingsOf(dump: Dump, usdPerGb = USD_PER_GB): Findings {
+export function findingsOf(
+  dump: Dump,
+  usdPerGb = USD_PER_GB,
+  topics = Object.keys(TOPICS) as (keyof typeof TOPICS)[],
+): Findings {
   const { version, nowMs, stores, zones, zoneLabel, regions, whole } = dump;
   const isBroken = ({ facts }: Section): number => Number(facts[0]?.state === 'broken');
-  const sections = (Object.keys(TOPICS) as (keyof typeof TOPICS)[])
+  const sections = topics
     .filter((topic) => !dump.isInvented || OF_LAYOUT.includes(topic))
     .map((topic): Section => ({
       topic,

@@ -31,6 +31,15 @@ export function fitRegion<R extends Replica>(
   replicas: readonly R[],
   rules: readonly PlacementRule[],
 ): RegionFit<R> {
+  const [only] = rules;
+  // The usual case leaves nothing to choose.
+  if (
+    only !== undefined &&
+    rules.length === 1 &&
+    replicas.length <= only.count &&
+    replicas.every((each) => meetsConstraints(each, only.constraints))
+  )
+    return { fits: [fitOf(only, replicas)], orphans: [] };
   // Many choices leave the same replicas to the later rules.
   const known = new Map<number, RegionFit<R>>();
   const fitFrom = (at: number, free: readonly R[]): RegionFit<R> => {
