@@ -204,5 +204,5 @@ test('a rehearsal of any size fits into a run, and carries no name, address or l
   expect(plan.least.ms).toBeGreaterThan(3_600_000);
   expect((doc?.rehearsal?.leastS ?? 0) / (doc?.rehearsal?.speedup ?? 0)).toBeLessThan(300);
   expect(doc?.cluster.placement?.rules).toHaveLength(1);
-  expect(JSON.stringify(doc)).not.toMatch(/east|atlantis|box-|example|secret|tenant|acme|initech/);
+  expect(JSON.stringify(doc)).not.toMatch(/\beast|atlantis|box-|example|secret|tenant|acme|initech/);
 });
