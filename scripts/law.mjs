@@ -54,7 +54,7 @@ const listed = [
   { path: FAULTS, may: [BASE, MODEL], pure: true },
   { path: CHECKS, may: [BASE, MODEL], packages: ['sorted-btree'], pure: true },
   { path: SCENARIO, may: [BASE, MODEL], packages: ['valibot', '@valibot/to-json-schema'], pure: true },
-  // Facts about real clusters share no code with the simulated PD, so a test can hold one against the other.
+  // Facts about real clusters share only `model/placement` with the simulated PD, so a test can compare them.
   { path: DUMP, may: [BASE, MODEL, SCENARIO], packages: ['yaml'], pure: true },
   // The search decides what to run and runs nothing, so that the page can steer it without loading the engine.
   { path: HUNT, may: [BASE, MODEL, SCENARIO], pure: true },

@@ -18,7 +18,7 @@ import { engineOf } from '../engine/testing.ts';
 import { MIB } from '../model/settings/setting.ts';
 import { US_PER_S } from '../model/time.ts';
 
-/** The facts of a dump and its simulation share no code that decides. Here they have to agree. */
+/** The facts of a dump and its simulation share only the fitting of replicas to rules. Here they have to agree. */
 
 function troubled(seed: number): string {
   const sketch = randomSketch(40, seed);

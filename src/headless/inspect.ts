@@ -51,34 +51,7 @@ export function inspectReport(dump: Dump, usdPerGb: number, plan: Plan | null = 
   const findings = findingsOf(dump, usdPerGb, ['broken']);
   const broken = findings.sections.filter(({ facts }) => facts[0]?.state === 'broken');
   const sections = [{ topic: 'plan', facts: planFacts(plan, usdPerGb) } as const, ...broken];
-  const {
-    replicas,
-    mib,
-    range,
-    reasons,
-    dropped,
-    crossZoneMib,
-    least,
-    stuck,
-    obstacle,
-    stores,
-    zones,
-    restart,
-  } = plan;
-  const figures = {
-    replicas,
-    mib,
-    range,
-    reasons,
-    dropped,
-    crossZoneMib,
-    least,
-    stuck,
-    obstacle,
-    stores,
-    zones,
-    restart,
-  };
+  const { change: _change, dump: _dump, changed: _changed, isBalanced: _isBalanced, ...figures } = plan;
   return ok({ ...worded({ ...findings, sections }), plan: { ...figures, usd: trafficUsd(plan, usdPerGb) } });
 }
 

@@ -1,6 +1,4 @@
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
-const counted = (count: number, noun: string): string =>
-  `${NUMBERS[count] ?? count} ${noun}${count === 1 ? '' : 's'}`;
+import { counted } from './hunt.ts';
 
 export const builder = {
   builder: {

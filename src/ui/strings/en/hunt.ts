@@ -1,5 +1,5 @@
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
-const counted = (count: number, noun: string): string =>
+export const counted = (count: number, noun: string): string =>
   `${NUMBERS[count] ?? count} ${noun}${count === 1 ? '' : 's'}`;
 const runs = (count: number): string => `${count} ${count === 1 ? 'run' : 'runs'}`;
 
