@@ -7,8 +7,8 @@ import type { ScenarioCommand, ScenarioDoc } from './scenario/document/document.
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { RULES, withRule } from './scenario/rules/index.ts';
 import { isPossible } from './ui/offers/possible.ts';
-import { holdsUntil } from './ui/story/script.ts';
-import { toldOf } from './ui/story/testing.ts';
+import { holdsUntil } from './ui/narration/script.ts';
+import { toldOf } from './ui/narration/testing.ts';
 
 /** Long enough for most of what a story tells, short enough for a hundred of them. */
 const LOOKED_AT_US = 4_000_000;

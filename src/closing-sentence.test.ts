@@ -7,8 +7,8 @@ import type { TraceRecord } from './model/trace.ts';
 import { physicalMs } from './model/ts.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc } from './scenario/library/index.ts';
-import { toldOf } from './ui/story/testing.ts';
-import { chosenRegion, VERBS, verbsOf } from './ui/story/verbs.ts';
+import { toldOf } from './ui/narration/testing.ts';
+import { chosenRegion, VERBS, verbsOf } from './ui/narration/verbs.ts';
 
 /**
  * Every figure of a verb's closing sentence, counted a second time from the traces of two plain runs. Nothing here uses the journal or the

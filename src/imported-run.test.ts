@@ -9,7 +9,7 @@ import { createEngine } from './engine/index.ts';
 import type { Action } from './model/command.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { longSpan } from './ui/format.ts';
-import { toldOf } from './ui/story/testing.ts';
+import { toldOf } from './ui/narration/testing.ts';
 import { speak } from './ui/strings/index.ts';
 import { curvesAt, ticksOf } from './ui/subject/imported-curves.ts';
 import { storesAt } from './ui/subject/imported-stores.ts';

@@ -7,7 +7,7 @@ import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { refTo } from './ui/refs.ts';
 import { isReady } from './ui/offers/offer.ts';
 import { allOffers, offersFor } from './ui/offers/offers.ts';
-import { toldOf } from './ui/story/testing.ts';
+import { toldOf } from './ui/narration/testing.ts';
 
 const CLICK_US = 1_300_000;
 /** A hundred Regions offer 2,600 actions that differ only in their target: of such a story, a few of each kind are taken. */

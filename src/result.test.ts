@@ -4,7 +4,7 @@ import { createEngine } from './engine/index.ts';
 import { US_PER_S } from './model/time.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
-import { resultOf } from './ui/story/result.ts';
+import { resultOf } from './ui/narration/result.ts';
 import { kindsToKeep } from './ui/subject/for-story.ts';
 
 const stories = libraryList().map(({ id }) => id);

@@ -5,7 +5,7 @@ import type { Engine } from './engine/index.ts';
 import { parseAction } from './scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc } from './scenario/library/index.ts';
-import { toldOf } from './ui/story/testing.ts';
+import { toldOf } from './ui/narration/testing.ts';
 
 const S = 1_000_000;
 const storyOf = (id: string): ScenarioDoc => must(libraryDoc(id), id);

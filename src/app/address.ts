@@ -4,7 +4,7 @@ import type { LinkOrigin, LinkView } from '../scenario/link/view.ts';
 import { NO_ORIGIN, NO_VIEW } from '../scenario/link/view.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { aStoreDies } from '../scenario/library/a-store-dies.ts';
-import { stagingOf } from '../ui/story/staging.ts';
+import { stagingOf } from '../ui/narration/staging.ts';
 import { say } from '../ui/strings/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 

@@ -9,8 +9,8 @@ import type { Page } from '../ui/state/page.ts';
 import { showView } from '../ui/state/show-view.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { offeredOf, VIEWS } from '../ui/state/views.ts';
-import { plainOf } from '../ui/story/markup.ts';
-import { narrate } from '../ui/story/narrate.ts';
+import { plainOf } from '../ui/narration/markup.ts';
+import { narrate } from '../ui/narration/narrate.ts';
 import { say } from '../ui/strings/index.ts';
 import { THEME_CHOICES } from '../ui/theme/theme.ts';
 

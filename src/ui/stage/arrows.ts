@@ -1,7 +1,7 @@
 import type { FlightRow } from '../../model/frame.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
-import { SLOW_MOTION_RATE } from '../story/pace.ts';
+import { SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { Exchanges, kindOf, lifeOf } from './exchanges.ts';
 import type { Arrow } from './exchanges.ts';
 import type { Picture } from './scene.ts';

@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import { seconds } from '../format.ts';
 import { fit, roundRect } from '../scene/canvas.ts';
 import type { Rect } from '../scene/geometry.ts';
-import { plainOf } from '../story/markup.ts';
+import { plainOf } from '../narration/markup.ts';
 import { say } from '../strings/index.ts';
 import type { TimeWindow } from './chart-window.ts';
 import { DASHES, dot, faded, stroke, upright, widthOf, write } from './pen.ts';

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { brief, seconds, tenths } from '../format.ts';
 import { clamp } from '../scene/geometry.ts';
 import type { Point, Rect } from '../scene/geometry.ts';
-import { hasMoreLag } from '../story/effect.ts';
+import { hasMoreLag } from '../narration/effect.ts';
 import { say } from '../strings/index.ts';
 import { paintFigure, plot } from './paint-chart.ts';
 import { DASHES, dot, faded, level, stroke, trace, write } from './pen.ts';

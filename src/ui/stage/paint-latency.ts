@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { brief, tickMs } from '../format.ts';
 import { clamp } from '../scene/geometry.ts';
 import type { Point, Rect } from '../scene/geometry.ts';
-import { effectOf } from '../story/effect.ts';
+import { effectOf } from '../narration/effect.ts';
 import { say } from '../strings/index.ts';
 import { paintFigure, paintGhostKey, plot } from './paint-chart.ts';
 import { DASHES, dot, faded, level, stroke, trace, upright, write } from './pen.ts';

@@ -6,7 +6,7 @@ import { brief, shortTs } from '../format.ts';
 import { clamp } from '../scene/geometry.ts';
 import type { Point, Rect } from '../scene/geometry.ts';
 import { pdNowMs, tsMs } from '../scene/layout-tide.ts';
-import { hasMoreLag } from '../story/effect.ts';
+import { hasMoreLag } from '../narration/effect.ts';
 import { say } from '../strings/index.ts';
 import type { Column } from './key-axis.ts';
 import { gutterOf } from './layout.ts';

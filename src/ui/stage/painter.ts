@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { Brush } from '../scene/canvas.ts';
 import { clamp } from '../scene/geometry.ts';
 import type { UiState } from '../state/store.ts';
-import { rateAt } from '../story/pace.ts';
+import { rateAt } from '../narration/pace.ts';
 import type { Palette } from '../theme/palette.ts';
 import { pastShownUs, windowOf } from './chart-window.ts';
 import type { TimeWindow } from './chart-window.ts';

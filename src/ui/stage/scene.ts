@@ -5,7 +5,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Brush } from '../scene/canvas.ts';
 import type { UiState } from '../state/store.ts';
-import type { Narrative } from '../story/narrate.ts';
+import type { Narrative } from '../narration/narrate.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { StageLayout } from './layout.ts';

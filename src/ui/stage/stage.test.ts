@@ -5,7 +5,7 @@ import type { RaftMessageRow } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { overlaps } from '../scene/geometry.ts';
 import { testFrame } from '../scene/testing.ts';
-import { playOn, slowMotionOf, STEP_US } from '../story/pace.ts';
+import { playOn, slowMotionOf, STEP_US } from '../narration/pace.ts';
 import { Exchanges } from './exchanges.ts';
 import { keyAxisOf } from './key-axis.ts';
 import { layoutStage } from './layout.ts';

@@ -10,7 +10,7 @@ import type { LinkOrigin } from '../../scenario/link/view.ts';
 import { NO_ORIGIN } from '../../scenario/link/view.ts';
 import type { Changed, EngineDoor, Moved, Refused } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../refs.ts';
-import { playOn, rateAt, SLOW_MOTION_RATE } from '../story/pace.ts';
+import { playOn, rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { say, tell } from '../strings/index.ts';
 import { kindsToKeep } from '../subject/for-story.ts';
 import type { Telling } from './authoring.ts';

@@ -4,15 +4,15 @@ import { isImported } from '../../scenario/document/imported.ts';
 import type { EngineDoor } from '../../worker/protocol.ts';
 import { pastShownUs } from '../stage/chart-window.ts';
 import { HISTORY_LIVES, lifeOf } from '../stage/exchanges.ts';
-import { episodeAt, episodesOf, hasExperiment } from '../story/episode.ts';
-import type { Episode } from '../story/episode.ts';
-import { narrate } from '../story/narrate.ts';
-import { slowMotionOf, STEP_US } from '../story/pace.ts';
-import type { Stretch } from '../story/pace.ts';
-import { progressOf, quietStretchOf } from '../story/quiet.ts';
-import { tracedFrom } from '../story/script.ts';
-import { stagingOf } from '../story/staging.ts';
-import { chosenRegion } from '../story/verbs.ts';
+import { episodeAt, episodesOf, hasExperiment } from '../narration/episode.ts';
+import type { Episode } from '../narration/episode.ts';
+import { narrate } from '../narration/narrate.ts';
+import { slowMotionOf, STEP_US } from '../narration/pace.ts';
+import type { Stretch } from '../narration/pace.ts';
+import { progressOf, quietStretchOf } from '../narration/quiet.ts';
+import { tracedFrom } from '../narration/script.ts';
+import { stagingOf } from '../narration/staging.ts';
+import { chosenRegion } from '../narration/verbs.ts';
 import type { UiState, UiStore } from './store.ts';
 
 /** Dots and arrows start at most this late. The instruments show only the sentence. */

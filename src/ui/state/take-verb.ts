@@ -1,7 +1,7 @@
-import type { Episode } from '../story/episode.ts';
-import { narrate } from '../story/narrate.ts';
-import { chosenRegion, verbsOf } from '../story/verbs.ts';
-import type { Verb, VerbId } from '../story/verbs.ts';
+import type { Episode } from '../narration/episode.ts';
+import { narrate } from '../narration/narrate.ts';
+import { chosenRegion, verbsOf } from '../narration/verbs.ts';
+import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
 import { actAlone } from './act-alone.ts';
 import type { Controller } from './controller.ts';

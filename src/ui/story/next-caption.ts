@@ -1,6 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
 import type { Controller } from '../state/controller.ts';
-import { narrate } from './narrate.ts';
+import { narrate } from '../narration/narrate.ts';
 
 /** No sentence is meant to stand for less than this much of the viewer's time, in µs, so a search in such strides finds each. */
 const STRIDE_US = 1_700_000;

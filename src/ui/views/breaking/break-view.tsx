@@ -9,7 +9,7 @@ import type { Both } from '../../breaking/run-both.ts';
 import type { RuleSpec } from '../../../scenario/rules/index.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { piecesOf } from '../../story/markup.ts';
+import { piecesOf } from '../../narration/markup.ts';
 import { tell, tellRule, tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { StoryHeader } from '../story/story-header.tsx';

@@ -13,7 +13,7 @@ import { usePage, useUi } from '../../state/context.ts';
 import { huntHere } from '../../state/hunt-here.ts';
 import type { UiState } from '../../state/store.ts';
 import { verdictOf } from '../../state/verdict.ts';
-import { piecesOf, plainOf } from '../../story/markup.ts';
+import { piecesOf, plainOf } from '../../narration/markup.ts';
 import { tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { HeaderBar } from '../shell/header-bar.tsx';

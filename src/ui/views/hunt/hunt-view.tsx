@@ -11,7 +11,7 @@ import { sessionFor } from '../../hunt/session.ts';
 import type { HuntSession, Session } from '../../hunt/session.ts';
 import { usePage } from '../../state/context.ts';
 import type { HuntRequest } from '../../state/store.ts';
-import { piecesOf } from '../../story/markup.ts';
+import { piecesOf } from '../../narration/markup.ts';
 import { tellRule, tellStory } from '../../strings/index.ts';
 import { say } from '../../strings/later.ts';
 import { HeaderBar } from '../shell/header-bar.tsx';

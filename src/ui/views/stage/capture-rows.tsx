@@ -9,7 +9,7 @@ import { curveOf, extentOf } from '../../stage/scene.ts';
 import { usePage } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
 import { lettersOf, sentenceCase } from '../../format.ts';
-import { ddlHolding } from '../../story/situation.ts';
+import { ddlHolding } from '../../narration/situation.ts';
 import { say } from '../../strings/index.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';

@@ -6,7 +6,7 @@ import { clamp } from '../../scene/geometry.ts';
 import { latenciesIn } from '../../stage/paint-latency.ts';
 import type { StagePainter } from '../../stage/painter.ts';
 import { usePage } from '../../state/context.ts';
-import { effectOf, hasMoreLag, meanOf } from '../../story/effect.ts';
+import { effectOf, hasMoreLag, meanOf } from '../../narration/effect.ts';
 import { say } from '../../strings/index.ts';
 import { ClockSwitch } from './clock-switch.tsx';
 import { place } from './spot.tsx';

@@ -6,7 +6,7 @@ import type { Rect } from '../../scene/geometry.ts';
 import type { Scene } from '../../stage/scene.ts';
 import { usePage } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
-import type { Verb } from '../../story/verbs.ts';
+import type { Verb } from '../../narration/verbs.ts';
 
 /** What each row of the stage is given. */
 export interface RowProps extends Scene {

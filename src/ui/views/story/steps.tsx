@@ -3,10 +3,10 @@ import { useRef } from 'react';
 import { brief, count } from '../../format.ts';
 import { usePage } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
-import type { Step } from '../../story/evidence.ts';
-import { plainOf } from '../../story/markup.ts';
-import { writtenCaptions } from '../../story/narrate.ts';
-import type { Narrative } from '../../story/narrate.ts';
+import type { Step } from '../../narration/evidence.ts';
+import { plainOf } from '../../narration/markup.ts';
+import { writtenCaptions } from '../../narration/narrate.ts';
+import type { Narrative } from '../../narration/narrate.ts';
 import { goToCaption } from '../../story/next-caption.ts';
 import { say } from '../../strings/index.ts';
 

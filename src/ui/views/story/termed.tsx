@@ -1,6 +1,6 @@
 import { splitTerms } from '../../glossary/split.ts';
 import type { TermId } from '../../glossary/terms.ts';
-import type { Piece } from '../../story/markup.ts';
+import type { Piece } from '../../narration/markup.ts';
 import { Said } from '../glossary/term.tsx';
 
 /** A sentence in which each term of the field opens the glossary, once. */

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { usePage, useUi } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
-import { narrate } from '../../story/narrate.ts';
-import type { Narrated, Narrative } from '../../story/narrate.ts';
+import { narrate } from '../../narration/narrate.ts';
+import type { Narrated, Narrative } from '../../narration/narrate.ts';
 
 /**
  * The page's state for words and boxes. The journal and the experiment change twenty times a second; while the run plays, they are read

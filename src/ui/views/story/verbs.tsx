@@ -6,7 +6,7 @@ import { refTo, regionOf } from '../../refs.ts';
 import type { Point } from '../../scene/geometry.ts';
 import { usePage } from '../../state/context.ts';
 import { takeVerb } from '../../state/take-verb.ts';
-import type { Verb, VerbId } from '../../story/verbs.ts';
+import type { Verb, VerbId } from '../../narration/verbs.ts';
 import { say } from '../../strings/index.ts';
 import { late } from '../late.ts';
 
