@@ -4,7 +4,7 @@ import { inOrder } from './scenario/document/commands.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc } from './scenario/library/index.ts';
 import { withRule } from './scenario/rules/index.ts';
-import { ruleById } from './ui/breaking/rules.ts';
+import { ruleById } from './ui/state/rules.ts';
 import { answerOf } from './ui/course/answers.ts';
 import { CHAPTERS } from './ui/course/chapters.ts';
 import type { ChapterId } from './ui/course/chapters.ts';

@@ -8,12 +8,12 @@ import { dumpFrom } from './dump/testing.ts';
 import { createEngine } from './engine/index.ts';
 import type { Action } from './model/command.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
-import { longSpan } from './ui/format.ts';
+import { longSpan } from './ui/strings/format.ts';
 import { toldOf } from './ui/narration/testing.ts';
 import { speak } from './ui/strings/index.ts';
-import { curvesAt, ticksOf } from './ui/subject/imported-curves.ts';
-import { storesAt } from './ui/subject/imported-stores.ts';
-import { withRealIds } from './ui/subject/imported.ts';
+import { curvesAt, ticksOf } from './ui/cluster/board/imported-curves.ts';
+import { storesAt } from './ui/cluster/board/imported-stores.ts';
+import { withRealIds } from './ui/subjects/imported.ts';
 
 /** The picture and the sentence of an imported cluster, held against the sketch that it was made of. */
 

@@ -4,7 +4,7 @@ import { createEngine } from './engine/index.ts';
 import type { Action } from './model/command.ts';
 import { groupOf, GROUPS } from './scenario/library/catalogue.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
-import { refTo } from './ui/refs.ts';
+import { refTo } from './ui/base/refs.ts';
 import { isReady } from './ui/offers/offer.ts';
 import { allOffers, offersFor } from './ui/offers/offers.ts';
 import { toldOf } from './ui/narration/testing.ts';

@@ -3,11 +3,11 @@ import { must } from './base/assert.ts';
 import { createEngine } from './engine/index.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc } from './scenario/library/index.ts';
-import { kindsToKeep, subjectFor } from './ui/subject/for-story.ts';
-import { pictureOf } from './ui/subject/picture.ts';
-import type { Picture, PictureOf } from './ui/subject/picture.ts';
-import { canWrite } from './ui/subject/spans.ts';
-import { recordsFor } from './ui/subject/subject.ts';
+import { kindsToKeep, subjectFor } from './ui/subjects/for-story.ts';
+import { pictureOf } from './ui/subjects/picture.ts';
+import type { Picture, PictureOf } from './ui/subjects/picture.ts';
+import { canWrite } from './ui/subjects/spans.ts';
+import { recordsFor } from './ui/subjects/subject.ts';
 
 /** Each picture is compared with what the engine counts in another way. */
 async function pictured<Is extends Picture['is']>(

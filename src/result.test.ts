@@ -5,7 +5,7 @@ import { US_PER_S } from './model/time.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { resultOf } from './ui/narration/result.ts';
-import { kindsToKeep } from './ui/subject/for-story.ts';
+import { kindsToKeep } from './ui/subjects/for-story.ts';
 
 const stories = libraryList().map(({ id }) => id);
 

@@ -7,16 +7,16 @@ import { createEngine } from './engine/index.ts';
 import { US_PER_S } from './model/time.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { SUBJECTS } from './scenario/library/subjects.ts';
-import { readRecordings, writeRecordings } from './ui/gallery/thumbnails.ts';
-import type { Recorded } from './ui/gallery/thumbnails.ts';
+import { readRecordings, writeRecordings } from './ui/course/gallery/thumbnails.ts';
+import type { Recorded } from './ui/course/gallery/thumbnails.ts';
 import { writtenCaptions } from './ui/narration/narrate.ts';
 import { isOver, progressOf, watchingUs } from './ui/narration/quiet.ts';
-import { kindsToKeep, subjectFor } from './ui/subject/for-story.ts';
-import { pictureOf } from './ui/subject/picture.ts';
-import { recordsFor } from './ui/subject/subject.ts';
+import { kindsToKeep, subjectFor } from './ui/subjects/for-story.ts';
+import { pictureOf } from './ui/subjects/picture.ts';
+import { recordsFor } from './ui/subjects/subject.ts';
 
 /** `UPDATE_GOLDEN=1 npx vitest run src/thumbnails.test.ts` records all stories anew; `STORIES=a,b` with it, only those. */
-const FILE = fileURLToPath(new URL('./ui/gallery/thumbnails.json', import.meta.url));
+const FILE = fileURLToPath(new URL('./ui/course/gallery/thumbnails.json', import.meta.url));
 
 /** The decisive moment in seconds, where it is not shortly after the last caption but one. */
 const MOMENTS: Readonly<Record<string, number>> = {

@@ -71,7 +71,7 @@ async function readNew(): Promise<Result<Opened>> {
 
 async function readHunt(id: string): Promise<Result<Opened>> {
   const [{ ruleById }, { libraryDoc }] = await Promise.all([
-    import('../ui/breaking/rules.ts'),
+    import('../ui/state/rules.ts'),
     import('../scenario/library/index.ts'),
   ]);
   const doc = libraryDoc(ruleById(id)?.story ?? '');

@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Subject } from '../subject/subject.ts';
+import type { Subject } from '../subjects/subject.ts';
 
 /** What a rule is there to prevent, as it happened. */
 export interface Damage {

@@ -1,8 +1,8 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { accountsAt } from '../subject/accounts.ts';
-import { keyAt } from '../subject/key.ts';
+import { accountsAt } from '../subjects/accounts.ts';
+import { keyAt } from '../subjects/key.ts';
 import type { Damage, Damaged } from './damage.ts';
 import { witnessesOf } from './witnesses.ts';
 

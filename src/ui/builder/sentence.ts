@@ -3,7 +3,7 @@ import { targetOf } from '../../scenario/builder/feeds.ts';
 import { loadOf } from '../../scenario/builder/load.ts';
 import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { distanceWords } from '../format.ts';
+import { distanceWords } from '../strings/format.ts';
 import { say } from '../strings/later.ts';
 
 /** The document in one sentence. Each marked part names the card that changes it: `[[zones|Three zones]]`. */

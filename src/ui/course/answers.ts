@@ -3,16 +3,16 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { count, unbrokenTs, usd } from '../format.ts';
-import { upstreamRegions } from '../scene/lookup.ts';
+import { count, unbrokenTs, usd } from '../strings/format.ts';
+import { upstreamRegions } from '../base/lookup.ts';
 import type { SpareEngine } from '../state/page.ts';
 import { otherReplication } from '../state/twin.ts';
 import { say } from '../strings/later.ts';
-import { accountsAt } from '../subject/accounts.ts';
-import { keyAt } from '../subject/key.ts';
-import { CLIENT_KINDS, kindsFor } from '../subject/kinds.ts';
-import { tideAt } from '../subject/outlines.ts';
-import { recordsOf } from '../subject/subject.ts';
+import { accountsAt } from '../subjects/accounts.ts';
+import { keyAt } from '../subjects/key.ts';
+import { CLIENT_KINDS, kindsFor } from '../subjects/kinds.ts';
+import { tideAt } from '../subjects/outlines.ts';
+import { recordsOf } from '../subjects/subject.ts';
 import type { Chapter, ChapterId } from './chapters.ts';
 
 /** What really happens: the options that are right, and a sentence with the run's figures. It is computed for the story's own script. */

@@ -4,8 +4,8 @@ import { libraryList } from '../../scenario/library/index.ts';
 import { LANGUAGES } from '../strings/index.ts';
 import { glossaryIn } from './meanings.ts';
 import { findTerm, splitTerms } from './split.ts';
-import { TERMS } from './terms.ts';
-import type { Term } from './terms.ts';
+import { TERMS } from '../strings/terms.ts';
+import type { Term } from '../strings/terms.ts';
 
 const ALL: readonly Term[] = TERMS;
 

@@ -1,6 +1,6 @@
 import type { Language } from '../strings/index.ts';
 import type { Reference } from './references.ts';
-import type { TermId } from './terms.ts';
+import type { TermId } from '../strings/terms.ts';
 
 export interface Glossary {
   readonly meanings: Readonly<Record<TermId, string>>;

@@ -1,4 +1,4 @@
-import type { TermId } from './terms.ts';
+import type { TermId } from '../strings/terms.ts';
 
 /** Where a term comes from, to read on, and its neighbours. */
 export interface Reference {

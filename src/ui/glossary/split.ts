@@ -1,5 +1,5 @@
-import { TERMS } from './terms.ts';
-import type { Term, TermId } from './terms.ts';
+import { TERMS } from '../strings/terms.ts';
+import type { Term, TermId } from '../strings/terms.ts';
 
 /** A stretch of a sentence; `term` is what it names, null for the words between. */
 export interface Piece {

@@ -4,11 +4,11 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { subjectOf } from '../breaking/damage.ts';
 import { advanceTo, drawnFor, findDamage } from '../breaking/run-both.ts';
 import type { SpareEngine } from '../state/page.ts';
-import { kindsToKeep, subjectFor } from '../subject/for-story.ts';
-import { pictureOf } from '../subject/picture.ts';
-import type { Picture } from '../subject/picture.ts';
-import { recordsFor } from '../subject/subject.ts';
-import type { Subject } from '../subject/subject.ts';
+import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
+import { pictureOf } from '../subjects/picture.ts';
+import type { Picture } from '../subjects/picture.ts';
+import { recordsFor } from '../subjects/subject.ts';
+import type { Subject } from '../subjects/subject.ts';
 
 /** What a failing run leads to. */
 export interface Harm {

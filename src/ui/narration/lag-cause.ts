@@ -3,8 +3,8 @@ import type { ChangefeedRow, EntityRef, FaultRow, Frame, ProcessRow } from '../.
 import type { ProcessId } from '../../model/ids.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { refTo } from '../refs.ts';
-import { regionsById } from '../scene/lookup.ts';
+import { refTo } from '../base/refs.ts';
+import { regionsById } from '../base/lookup.ts';
 
 /** One step from a checkpoint down to what holds it: the thing that it names, and the processes that it waits for. */
 export interface LagStep {

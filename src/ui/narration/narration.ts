@@ -2,7 +2,7 @@ import { barsAllTables, qualified, verbOf } from '../../model/catalogue.ts';
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import { zoneName } from '../scene/zone-name.ts';
+import { zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import { expected, first, hasHappened, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';

@@ -1,5 +1,5 @@
 import type { ProcessId, RegionId } from '../../model/ids.ts';
-import { processOfCapture } from '../refs.ts';
+import { processOfCapture } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import { all, expected, first, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';

@@ -2,7 +2,7 @@ import type { MarkRow } from '../../model/frame.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { lettersOf } from '../format.ts';
+import { lettersOf } from '../strings/format.ts';
 import { writtenCaptions } from './narrate.ts';
 import type { Stretch } from './pace.ts';
 

@@ -1,15 +1,15 @@
 import type { Frame } from '../../model/frame.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { count, unbrokenTs, usd } from '../format.ts';
-import { upstreamRegions } from '../scene/lookup.ts';
+import { count, unbrokenTs, usd } from '../strings/format.ts';
+import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/later.ts';
-import { subjectFor } from '../subject/for-story.ts';
-import { CLIENT_KINDS } from '../subject/kinds.ts';
-import { pictureOf } from '../subject/picture.ts';
-import type { Picture } from '../subject/picture.ts';
-import { recordsFor, recordsOf } from '../subject/subject.ts';
-import type { Ask } from '../subject/subject.ts';
+import { subjectFor } from '../subjects/for-story.ts';
+import { CLIENT_KINDS } from '../subjects/kinds.ts';
+import { pictureOf } from '../subjects/picture.ts';
+import type { Picture } from '../subjects/picture.ts';
+import { recordsFor, recordsOf } from '../subjects/subject.ts';
+import type { Ask } from '../subjects/subject.ts';
 
 /** What a story has come to at this frame, in one sentence with figures. */
 export async function resultOf(doc: ScenarioDoc, frame: Frame, ask: Ask): Promise<string> {

@@ -1,7 +1,7 @@
 import type { ChangefeedRow, Frame } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isJobKey } from '../../model/record-key.ts';
-import { peersByStore, upstreamRegions } from '../scene/lookup.ts';
+import { peersByStore, upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 
 /** These sentences speak of the present frame alone, so they are true whatever led to it. */

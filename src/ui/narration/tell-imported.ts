@@ -5,10 +5,10 @@ import type { RehearsalProgress, RehearsalSpec } from '../../model/rehearsal.ts'
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rehearsesRestart } from '../../scenario/document/imported.ts';
-import { storeZones } from '../scene/lookup.ts';
-import { zoneInSentence } from '../scene/zone-name.ts';
+import { storeZones } from '../base/lookup.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import { countOf, plannedOf, realStoreName, upstreamStores, withRealIds } from '../subject/imported.ts';
+import { countOf, plannedOf, realStoreName, upstreamStores, withRealIds } from '../subjects/imported.ts';
 import { pdTrouble } from './situation.ts';
 import type { Sentence } from './tell-episode.ts';
 

@@ -2,8 +2,8 @@ import type { Action } from '../../model/command.ts';
 import type { CaptureRow, EntityRef, Frame, RegionRow } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { rangesTouch } from '../../model/region.ts';
-import { processOf, refTo, regionOf, storeOf } from '../refs.ts';
-import { upstreamRegions } from '../scene/lookup.ts';
+import { processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
+import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import type { Highlights } from './highlights.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { formatAction } from '../../scenario/actions/index.ts';
-import { testFrame } from '../scene/testing.ts';
+import { testFrame } from '../base/testing.ts';
 import { dropsFor } from './drops.ts';
 
 const frame = testFrame();

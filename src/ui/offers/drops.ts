@@ -1,7 +1,7 @@
 import { samePlain } from '../../base/same.ts';
 import type { EntityRef, Frame } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
-import { regionOf, storeOf } from '../refs.ts';
+import { regionOf, storeOf } from '../base/refs.ts';
 import { say } from '../strings/later.ts';
 import type { Action } from '../../model/command.ts';
 import type { ReadyOffer } from './offer.ts';

@@ -1,8 +1,8 @@
 import type { ActionOf } from '../../model/command.ts';
 import type { EntityRef, Frame } from '../../model/frame.ts';
-import { refTo } from '../refs.ts';
-import { cutOf } from '../scene/cut-zones.ts';
-import { zoneInSentence } from '../scene/zone-name.ts';
+import { refTo } from '../base/refs.ts';
+import { cutOf } from '../base/cut-zones.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
 import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';

@@ -1,5 +1,5 @@
 import type { EntityRef, FlightRow, Frame } from '../../model/frame.ts';
-import { flightOf, messageOf } from '../refs.ts';
+import { flightOf, messageOf } from '../base/refs.ts';
 import { say } from '../strings/later.ts';
 import { askingOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { FlightRow } from '../../model/frame.ts';
-import { flightRow, testFrame } from '../scene/testing.ts';
+import { flightRow, testFrame } from '../base/testing.ts';
 import { changesBetween } from './changes.ts';
 import type { Offer } from './offer.ts';
 import { isReady, textToFinish } from './offer.ts';

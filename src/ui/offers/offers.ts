@@ -1,7 +1,7 @@
 import { samePlain } from '../../base/same.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { EntityRef, Frame, Inspection } from '../../model/frame.ts';
-import { messageOf, processOf, refTo, regionOf, storeOf } from '../refs.ts';
+import { messageOf, processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
 import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { faultOffers } from './fault-offers.ts';

@@ -2,7 +2,7 @@ import { rangesTouch } from '../../model/region.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
-import { refTo } from '../refs.ts';
+import { refTo } from '../base/refs.ts';
 import { say } from '../strings/later.ts';
 import { askingOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';

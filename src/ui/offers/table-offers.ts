@@ -2,7 +2,7 @@ import { qualified } from '../../model/catalogue.ts';
 import type { EntityRef, Frame } from '../../model/frame.ts';
 import { planJob } from '../../model/schema.ts';
 import type { DdlRequest } from '../../model/schema.ts';
-import { refTo } from '../refs.ts';
+import { refTo } from '../base/refs.ts';
 import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';

@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
-import { refTo } from '../refs.ts';
-import { zoneInSentence } from '../scene/zone-name.ts';
+import { refTo } from '../base/refs.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/later.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';

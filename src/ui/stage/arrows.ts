@@ -2,8 +2,8 @@ import type { FlightRow } from '../../model/frame.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { SLOW_MOTION_RATE } from '../narration/pace.ts';
-import { Exchanges, kindOf, lifeOf } from './exchanges.ts';
-import type { Arrow } from './exchanges.ts';
+import { Exchanges, kindOf, lifeOf } from '../state/exchanges.ts';
+import type { Arrow } from '../state/exchanges.ts';
 import type { Picture } from './scene.ts';
 
 /** Chooses the messages of a picture: slower than life at an ordinary speed, and at their true places in slow motion. */

@@ -2,7 +2,7 @@ import type { RegionRow } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { decodeRawKey } from '../../model/key.ts';
 import { parseRecordKey } from '../../model/record-key.ts';
-import { clamp } from '../scene/geometry.ts';
+import { clamp } from '../base/geometry.ts';
 
 /** Narrower columns cannot be clicked, so their Regions share bins. */
 const COLUMN_MIN = 9;

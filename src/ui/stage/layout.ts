@@ -1,7 +1,7 @@
 import type { AzRow, Frame, StoreRow } from '../../model/frame.ts';
-import { clamp, rect } from '../scene/geometry.ts';
-import type { Rect, Size } from '../scene/geometry.ts';
-import { storeZones } from '../scene/lookup.ts';
+import { clamp, rect } from '../base/geometry.ts';
+import type { Rect, Size } from '../base/geometry.ts';
+import { storeZones } from '../base/lookup.ts';
 
 /** With more stores than this, each zone gets one row, which opens on a click. */
 const STORES_MAX = 12;

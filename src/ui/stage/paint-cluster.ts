@@ -1,6 +1,6 @@
-import { hatch } from '../scene/canvas.ts';
-import { rect } from '../scene/geometry.ts';
-import { hibernating, regionsById } from '../scene/lookup.ts';
+import { hatch } from '../base/canvas.ts';
+import { rect } from '../base/geometry.ts';
+import { hibernating, regionsById } from '../base/lookup.ts';
 import { arrowhead } from './paint-writes.ts';
 import { faded, upright } from './pen.ts';
 import type { Picture } from './scene.ts';

@@ -1,8 +1,8 @@
 import type { ProcessId } from '../../model/ids.ts';
-import type { Point } from '../scene/geometry.ts';
+import type { Point } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import { isReply, kindOf } from './exchanges.ts';
-import type { Arrow } from './exchanges.ts';
+import { isReply, kindOf } from '../state/exchanges.ts';
+import type { Arrow } from '../state/exchanges.ts';
 import type { Line } from './layout.ts';
 import { faded, stroke, trace, widthOf, write } from './pen.ts';
 import type { Picture } from './scene.ts';

@@ -1,7 +1,7 @@
-import { clamp } from '../scene/geometry.ts';
-import { regionsById } from '../scene/lookup.ts';
+import { clamp } from '../base/geometry.ts';
+import { regionsById } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
-import { lifeOf } from './exchanges.ts';
+import { lifeOf } from '../state/exchanges.ts';
 import { dot, faded, trace, upright, write } from './pen.ts';
 import { xOfWrite } from './scene.ts';
 import type { Picture } from './scene.ts';

@@ -1,5 +1,5 @@
-import { roundRect, setFont, textWidth } from '../scene/canvas.ts';
-import type { Point } from '../scene/geometry.ts';
+import { roundRect, setFont, textWidth } from '../base/canvas.ts';
+import type { Point } from '../base/geometry.ts';
 import type { Picture } from './scene.ts';
 
 /** Strokes that all painters of the stage share. */

@@ -3,7 +3,7 @@ import type { JournalWindow, LagCurve, WriteRow } from '../../model/journal.ts';
 import { latencyOf } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Brush } from '../scene/canvas.ts';
+import type { Brush } from '../base/canvas.ts';
 import type { UiState } from '../state/store.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import type { Palette } from '../theme/palette.ts';

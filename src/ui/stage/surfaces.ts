@@ -4,7 +4,7 @@ import { rangesOverlap } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { regionsById } from '../scene/lookup.ts';
+import { regionsById } from '../base/lookup.ts';
 import type { Column } from './key-axis.ts';
 
 /**

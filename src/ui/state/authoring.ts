@@ -7,7 +7,7 @@ import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseEdited } from '../../scenario/document/parse.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 import type { EngineDoor } from '../../worker/protocol.ts';
-import { processOf, regionOf } from '../refs.ts';
+import { processOf, regionOf } from '../base/refs.ts';
 import type { UiState } from './store.ts';
 
 /** What a run is told with. None of it changes what happens. */

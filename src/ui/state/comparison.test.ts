@@ -5,7 +5,7 @@ import type { Report } from '../../model/report.ts';
 import { NO_REPLICATION } from '../../model/testing.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { testFrame } from '../scene/testing.ts';
+import { testFrame } from '../base/testing.ts';
 import { compareRuns } from './comparison.ts';
 import type { SpareEngine } from './page.ts';
 import { NO_SERIES } from './testing.ts';

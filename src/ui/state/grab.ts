@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../model/frame.ts';
 import type { AzId, StoreId } from '../../model/ids.ts';
-import type { Point } from '../scene/geometry.ts';
+import type { Point } from '../base/geometry.ts';
 
 /**
  * What a person holds in the cluster map, and where.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { flightRow, testFrame } from '../scene/testing.ts';
+import { flightRow, testFrame } from '../base/testing.ts';
 import { messageBeside } from './messages.ts';
 
 const frame = {

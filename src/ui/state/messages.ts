@@ -1,5 +1,5 @@
 import type { EntityRef, FlightFamily, Frame } from '../../model/frame.ts';
-import { refTo } from '../refs.ts';
+import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame, MarkRow } from '../../model/frame.ts';
-import { testFrame } from '../scene/testing.ts';
+import { testFrame } from '../base/testing.ts';
 import { inOneBreath, newsBetween } from './news.ts';
 
 const words = (before: Frame, after: Frame, marks: readonly MarkRow[] = [], known: readonly MarkRow[] = []) =>

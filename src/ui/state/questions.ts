@@ -1,7 +1,7 @@
 import type { EntityRef, Inspection } from '../../model/frame.ts';
 import type { EngineDoor, TraceFilter } from '../../worker/protocol.ts';
-import { processOf, regionOf } from '../refs.ts';
-import { hasPicture, subjectFor } from '../subject/for-story.ts';
+import { processOf, regionOf } from '../base/refs.ts';
+import { hasPicture, subjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
 import type { UiStore } from './store.ts';
 import type { ViewId } from './views.ts';
@@ -131,7 +131,7 @@ export class Questions {
     const { look, doc, shownAt } = this.store.getState();
     const subject = look === 'story' && doc !== null ? subjectFor(doc) : null;
     if (subject === null || !hasPicture(subject)) return;
-    const { recordsFor } = await import('../subject/subject.ts');
+    const { recordsFor } = await import('../subjects/subject.ts');
     const records = await recordsFor(subject, Math.ceil(shownAt), (filter) => this.door.trace(filter));
     if (session === this.session) this.store.setState({ subject: records });
   }
@@ -154,7 +154,7 @@ export class Questions {
 
   /** What the page itself knows of a thing that the engine has no page for, or that is gone. */
   private async inspectHere(ref: EntityRef): Promise<Inspection> {
-    const { describe } = await import('../scene/describe.ts');
+    const { describe } = await import('./describe.ts');
     const { frame, inspection } = this.store.getState();
     const words = frame === null ? null : describe(frame, ref);
     const title = words?.name ?? (inspection?.ref === ref ? inspection.title : ref);

@@ -5,7 +5,7 @@ import type { Action } from '../../model/command.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { Frame, SeriesWindow } from '../../model/frame.ts';
 import type { Changed, EngineDoor, Moved } from '../../worker/protocol.ts';
-import { testFrame } from '../scene/testing.ts';
+import { testFrame } from '../base/testing.ts';
 import { Controller } from './controller.ts';
 import type { Host } from './page-host.ts';
 import { createUiStore } from './store.ts';

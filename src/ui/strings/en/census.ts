@@ -1,4 +1,4 @@
-import { count, longSpan } from '../../format.ts';
+import { count, longSpan } from '../format.ts';
 
 /** The picture of an imported cluster's run. */
 export const census = {

@@ -1,4 +1,4 @@
-import { tenths } from '../../format.ts';
+import { tenths } from '../format.ts';
 
 const and = (parts: readonly (string | number)[]) =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;

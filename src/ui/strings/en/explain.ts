@@ -1,4 +1,4 @@
-import type { Area } from '../../glossary/terms.ts';
+import type { Area } from '../terms.ts';
 
 /** Dialogs that explain: rules, what is modelled, keys and signs. */
 export const explain = {

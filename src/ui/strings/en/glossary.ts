@@ -1,4 +1,4 @@
-import type { TermId } from '../../glossary/terms.ts';
+import type { TermId } from '../terms.ts';
 
 /** What each term means; fetched when the first one is opened. */
 export const MEANINGS: Readonly<Record<TermId, string>> = {

@@ -1,5 +1,5 @@
 import { size } from '../../../dump/words/figures.ts';
-import { count, longSpan, sentenceCase, tenths } from '../../format.ts';
+import { count, longSpan, sentenceCase, tenths } from '../format.ts';
 
 const some = (amount: number, noun: string) => `${count(amount)} ${noun}${amount === 1 ? '' : 's'}`;
 const list = (items: readonly string[]) =>

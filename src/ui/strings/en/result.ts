@@ -1,4 +1,4 @@
-import { sentenceCase, tenths } from '../../format.ts';
+import { sentenceCase, tenths } from '../format.ts';
 
 const plural = (count: number | string, word: string) =>
   `${count} ${word}${String(count) === '1' ? '' : 's'}`;

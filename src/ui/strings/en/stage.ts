@@ -1,4 +1,4 @@
-import { brief, count as grouped, tenths } from '../../format.ts';
+import { brief, count as grouped, tenths } from '../format.ts';
 
 const FRACTIONS: Readonly<Record<number, string>> = { 2: '½', 4: '¼' };
 const MESSAGES: Readonly<Record<string, string>> = {

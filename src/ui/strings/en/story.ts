@@ -1,4 +1,4 @@
-import { shortTs, brief, count as grouped, sentenceCase, tenths } from '../../format.ts';
+import { shortTs, brief, count as grouped, sentenceCase, tenths } from '../format.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { stage } from './stage.ts';
 

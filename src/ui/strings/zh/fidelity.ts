@@ -1,4 +1,4 @@
-import type { FIDELITY } from '../../fidelity.ts';
+import type { FIDELITY } from '../fidelity.ts';
 
 export const FIDELITY_ZH: typeof FIDELITY = {
   modelled: {

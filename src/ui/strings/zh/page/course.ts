@@ -1,4 +1,4 @@
-import { tenths } from '../../../format.ts';
+import { tenths } from '../../format.ts';
 import type { course as english } from '../../en/course.ts';
 import type { Said } from '../../said.ts';
 

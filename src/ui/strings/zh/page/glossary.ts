@@ -1,4 +1,4 @@
-import type { TermId } from '../../../glossary/terms.ts';
+import type { TermId } from '../../terms.ts';
 
 /** 每个术语的含义；第一次打开时才取。 */
 export const MEANINGS: Readonly<Record<TermId, string>> = {

@@ -1,5 +1,5 @@
 import { size } from '../../../../dump/words/figures.ts';
-import { count, longSpan, tenths } from '../../../format.ts';
+import { count, longSpan, tenths } from '../../format.ts';
 import type { census as censusEnglish } from '../../en/census.ts';
 import type { imported as english } from '../../en/imported.ts';
 import type { Said } from '../../said.ts';

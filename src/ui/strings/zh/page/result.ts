@@ -1,4 +1,4 @@
-import { tenths } from '../../../format.ts';
+import { tenths } from '../../format.ts';
 import type { result as english } from '../../en/result.ts';
 import type { Said } from '../../said.ts';
 

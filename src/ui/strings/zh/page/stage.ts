@@ -1,4 +1,4 @@
-import { brief, count as grouped, tenths } from '../../../format.ts';
+import { brief, count as grouped, tenths } from '../../format.ts';
 import type { stage as english } from '../../en/stage.ts';
 import type { Said } from '../../said.ts';
 

@@ -1,4 +1,4 @@
-import { brief, shortTs, tenths } from '../../../format.ts';
+import { brief, shortTs, tenths } from '../../format.ts';
 import type { story as english } from '../../en/story.ts';
 import type { Said } from '../../said.ts';
 import { stage } from './stage.ts';

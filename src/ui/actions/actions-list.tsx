@@ -1,0 +1,87 @@
+import type { EntityRef } from '../../model/frame.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { offersFor } from '../offers/offers.ts';
+import { describe } from '../state/describe.ts';
+import type { Point } from '../base/geometry.ts';
+import { usePage } from '../state/context.ts';
+import { showView } from '../state/show-view.ts';
+import { say } from '../strings/later.ts';
+import { withRealIds } from '../subjects/imported.ts';
+import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
+import { takeOffer } from './take-offer.ts';
+
+/** What can be done to `target`, at a point of the window. */
+export function ActionsList({
+  target,
+  at,
+  byKeyboard,
+  side = 'right',
+  onClose,
+}: {
+  target: EntityRef;
+  at: Point;
+  byKeyboard: boolean;
+  side?: 'right' | 'top';
+  onClose: () => void;
+}) {
+  const page = usePage();
+  const { store, controller } = page;
+  const { frame, doc, look } = store.getState();
+  if (frame === null) return null;
+  const offers = offersFor(frame, target);
+  // The story view knows an imported cluster's stores and Regions by their real ids only.
+  const named = (words: string) =>
+    look === 'story' && doc !== null && isImported(doc) ? withRealIds(words, doc) : words;
+  const name = named(describe(frame, target)?.name ?? '');
+  const groups = (['messages', 'regions', 'processes', 'faults', 'data'] as const)
+    .map((group) => offers.filter((offer) => offer.group === group))
+    .filter((group) => group.length > 0);
+  return (
+    <Menu
+      label={say.menu.title(name)}
+      place={{ position: 'fixed', left: at.x, top: at.y }}
+      byKeyboard={byKeyboard}
+      side={side}
+      className="max-h-[70vh] overflow-y-auto"
+      onClose={onClose}
+    >
+      <MenuLabel className="px-[9px] pt-1 pb-[6px] text-2xs font-semibold text-ink-3">{name}</MenuLabel>
+      <MenuItem
+        className="menu-item"
+        onSelect={() => {
+          controller.select(target);
+          showView(controller, 'inspector');
+        }}
+      >
+        {say.menu.inspect}
+      </MenuItem>
+      {store.getState().look === 'story' && store.getState().embed === null && (
+        <MenuItem
+          className="menu-item"
+          onSelect={() => store.setState({ paletteOpen: true, paletteText: '' })}
+        >
+          {say.story.verbs.everything}
+        </MenuItem>
+      )}
+      {groups.map((group) => (
+        <div key={group[0]?.group}>
+          <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
+          {group.map((offer) => (
+            <MenuItem
+              key={offer.words}
+              className="menu-item"
+              data-action={offer.asks === null ? JSON.stringify(offer.action) : undefined}
+              disabled={offer.impossible !== ''}
+              onSelect={() => takeOffer(page, offer)}
+            >
+              {named(offer.words)}
+              {offer.impossible !== '' && (
+                <span className="text-2xs text-ink-3">{named(offer.impossible)}</span>
+              )}
+            </MenuItem>
+          ))}
+        </div>
+      ))}
+    </Menu>
+  );
+}

@@ -1,0 +1,55 @@
+import type { Episode } from '../narration/episode.ts';
+import { narrate } from '../narration/narrate.ts';
+import { chosenRegion, verbsOf } from '../narration/verbs.ts';
+import type { Verb, VerbId } from '../narration/verbs.ts';
+import { say } from '../strings/index.ts';
+import { actAlone } from '../state/act-alone.ts';
+import type { Controller } from '../state/controller.ts';
+import type { UiState } from '../state/store.ts';
+
+/** A split, a merge or a transfer is over within this time, unless something is wrong. */
+const UNDER_WAY_US = 200_000;
+const STRIDE_US = 10_000;
+
+/** The visitor's last change of a Region may still be under way. It takes milliseconds, but slow motion makes seconds of them. */
+export function isChanging(episode: Episode | null, now: number): boolean {
+  const last = episode?.isMine === true ? episode.commands.at(-1) : undefined;
+  return last !== undefined && 'region' in last && now - last.at < UNDER_WAY_US;
+}
+
+function verbIn(state: UiState, id: VerbId): Verb | undefined {
+  const { frame, selection, lastRegion, cursor } = state;
+  if (frame === null) return undefined;
+  const { transfer } = narrate(state, frame, cursor).highlights;
+  return verbsOf(frame, chosenRegion(frame, selection, lastRegion), selection, transfer).find(
+    (verb) => verb.id === id,
+  );
+}
+
+/** Carries a verb out, or says why not. A quick second click ends the slow motion of the first, and acts as soon as that is done. */
+export async function takeVerb(controller: Controller, id: VerbId): Promise<void> {
+  const { store } = controller;
+  const { frame, selection, lastRegion } = store.getState();
+  if (frame === null) return;
+  // The middle Region is another one after a split or a merge, but the visitor means this one.
+  store.setState({ lastRegion: chosenRegion(frame, selection, lastRegion) ?? null });
+  let verb = verbIn(store.getState(), id);
+  for (
+    let at = store.getState().cursor;
+    verb?.action === null && isChanging(store.getState().episode, at);
+    at += STRIDE_US
+  ) {
+    await controller.seek(at + STRIDE_US);
+    verb = verbIn(store.getState(), id);
+  }
+  if (verb === undefined) return;
+  const { action } = verb;
+  if (action === null) {
+    controller.toast('info', say.story.verbs.cannot(say.story.verbs.names[id], verb.why));
+    return;
+  }
+  // The sentence names the click at once, however busy the worker is.
+  store.setState({ clicked: action });
+  await actAlone(controller, action);
+  if (store.getState().clicked === action) store.setState({ clicked: null });
+}

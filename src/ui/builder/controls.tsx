@@ -1,0 +1,122 @@
+import { Minus, Plus, X } from 'lucide-react';
+import { type ComponentProps, useEffect, useRef, useState } from 'react';
+import { type Edit, refusalOf } from '../../scenario/builder/edits.ts';
+import { beyond, nearest } from './steps.ts';
+import { say } from '../strings/later.ts';
+import { useBuilder } from './context.ts';
+
+/** A button that makes one edit. One that cannot work stays in place, and says why when it is pointed at or pressed. */
+export function EditButton({ edit, children, ...rest }: { edit: Edit } & ComponentProps<'button'>) {
+  const { doc, session } = useBuilder();
+  const isChosen = rest['aria-pressed'] === true;
+  const refusal = isChosen ? null : refusalOf(doc, edit);
+  return (
+    <button
+      type="button"
+      {...rest}
+      aria-disabled={refusal !== null}
+      title={refusal === null ? (rest.title ?? rest['aria-label']) : say.builder.why[refusal]}
+      onClick={() => isChosen || session.edit(edit)}
+    >
+      {children}
+    </button>
+  );
+}
+
+export function RemoveButton({ edit, name }: { edit: Edit; name: string }) {
+  return (
+    <EditButton edit={edit} className="builder-remove" aria-label={say.builder.remove(name)}>
+      <X aria-hidden="true" />
+    </EditButton>
+  );
+}
+
+export function Toggle({ name, isOn, edit }: { name: string; isOn: boolean; edit: Edit }) {
+  return (
+    <EditButton edit={edit} role="switch" aria-checked={isOn} className="builder-row builder-toggle">
+      {name}
+      <i />
+    </EditButton>
+  );
+}
+
+/** − 6 +. Without `steps` it counts by one. */
+export function Stepper({
+  name,
+  value,
+  steps,
+  edit,
+}: {
+  name: string;
+  value: number;
+  steps?: readonly number[];
+  edit: (value: number) => Edit;
+}) {
+  const next = (way: 1 | -1): Edit =>
+    edit((steps === undefined ? undefined : beyond(steps, value, way)) ?? value + way);
+  return (
+    <div className="builder-row">
+      {name}
+      <span className="builder-stepper">
+        <EditButton edit={next(-1)} aria-label={say.builder.fewer(name)}>
+          <Minus aria-hidden="true" />
+        </EditButton>
+        <output className="num" aria-label={name}>
+          {value}
+        </output>
+        <EditButton edit={next(1)} aria-label={say.builder.more(name)}>
+          <Plus aria-hidden="true" />
+        </EditButton>
+      </span>
+    </div>
+  );
+}
+
+interface Sliding {
+  readonly steps: readonly number[];
+  readonly value: number;
+  readonly edit: (value: number) => Edit;
+  readonly words: (value: number) => string;
+}
+
+/**
+ * A range input over `steps`, with the value that it shows. A drag is one edit, made when it ends: that is the browser's `change` event,
+ * which React does not pass on.
+ */
+export function useSlider({ steps, value, edit, words }: Sliding) {
+  const { session } = useBuilder();
+  const ref = useRef<HTMLInputElement>(null);
+  const [dragged, setDragged] = useState<number | null>(null);
+  useEffect(() => {
+    const input = ref.current;
+    const commit = () => {
+      const chosen = steps[Number(input?.value)] ?? value;
+      if (chosen !== value) session.edit(edit(chosen));
+      setDragged(null);
+    };
+    input?.addEventListener('change', commit);
+    return () => input?.removeEventListener('change', commit);
+  });
+  const shown = dragged ?? value;
+  const step = nearest(steps, shown);
+  const input: ComponentProps<'input'> = {
+    ...{ ref, type: 'range', min: 0, max: steps.length - 1, value: step, 'aria-valuetext': words(shown) },
+    onChange: ({ target, nativeEvent }) => {
+      if (nativeEvent.type === 'input') setDragged(steps[Number(target.value)] ?? null);
+    },
+    // A drag that ends where it began changes nothing.
+    onBlur: () => setDragged(null),
+  };
+  return { input, shown: words(shown), share: step / (steps.length - 1) };
+}
+
+export function Slider({ name, ...sliding }: { name: string } & Sliding) {
+  const { input, shown } = useSlider(sliding);
+  return (
+    <div className="builder-row builder-slider">
+      {name}
+      <b className="num">{shown}</b>
+      <input {...input} aria-label={name} />
+    </div>
+  );
+}

@@ -1,0 +1,173 @@
+import { Users } from 'lucide-react';
+import { type CSSProperties, useState } from 'react';
+import type { AzRow, Frame } from '../../model/frame.ts';
+import { captureProcess, type StoreId } from '../../model/ids.ts';
+import { GEOGRAPHIES, geographyOf, zonesOf } from '../../scenario/builder/distances.ts';
+import { pdZones, SERVER_KINDS } from '../../scenario/builder/servers.ts';
+import { roundTripUs } from '../../scenario/document/distances.ts';
+import { DISTANCES_US } from './steps.ts';
+import { distanceWords } from '../strings/format.ts';
+import { zoneName } from '../base/zone-name.ts';
+import { useUi } from '../state/context.ts';
+import { say } from '../strings/later.ts';
+import { useBuilder } from './context.ts';
+import { EditButton, RemoveButton, useSlider } from './controls.tsx';
+import { DistancesSheet } from './sheets.tsx';
+
+/** With more Regions a store shows its counts, not a cell for each. */
+const CELLS_MAX = 12;
+
+/** A row for each zone. Its card stands as far to the right as it is from the clients. */
+export function Zones() {
+  const { doc } = useBuilder();
+  const [showsPairs, setShowsPairs] = useState(false);
+  const words = say.builder;
+  const zones = zonesOf(doc.cluster);
+  const chosen = geographyOf(doc);
+  return (
+    <section className="builder-zones" data-card="zones" aria-label={words.zones} tabIndex={-1}>
+      <div className="builder-zones-bar">
+        <EditButton edit={{ do: 'addZone' }} className="builder-add">
+          + {words.zone}
+        </EditButton>
+        <span className="builder-note">{zones.length > 1 && words.dragZone}</span>
+        <fieldset className="switch" aria-label={words.distances}>
+          {GEOGRAPHIES.map((geography) => (
+            <EditButton
+              key={geography}
+              edit={{ do: 'geography', geography }}
+              aria-pressed={geography === chosen}
+            >
+              {words.presets[geography]}
+            </EditButton>
+          ))}
+        </fieldset>
+        {zones.length > 1 && (
+          <button type="button" className="btn" aria-haspopup="dialog" onClick={() => setShowsPairs(true)}>
+            {words.eachPair}
+          </button>
+        )}
+      </div>
+      <ol>
+        {zones.map((zone) => (
+          <ZoneRow key={zone.id} zone={zone} />
+        ))}
+      </ol>
+      {showsPairs && <DistancesSheet onClose={() => setShowsPairs(false)} />}
+    </section>
+  );
+}
+
+function ZoneRow({ zone }: { zone: AzRow }) {
+  const { doc } = useBuilder();
+  const { id: az } = zone;
+  const words = say.builder;
+  const name = zoneName(zone);
+  const isHome = az === doc.cluster.clientAz;
+  const { input, shown, share } = useSlider({
+    steps: DISTANCES_US,
+    value: roundTripUs(doc, doc.cluster.clientAz, az),
+    words: distanceWords,
+    edit: (us) => ({ do: 'moveZone', az, us }),
+  });
+  const style: CSSProperties & { '--share': number } = { '--share': isHome ? 0 : share };
+  return (
+    <li style={style} data-far={(!isHome && share > 0.2) || undefined} aria-label={name}>
+      <span className="builder-wire">
+        <b className="num">
+          {isHome && <Users aria-hidden="true" />}
+          {isHome ? words.clients : shown}
+        </b>
+      </span>
+      {!isHome && <input {...input} aria-label={words.distanceOf(name)} />}
+      <div className="builder-zone">
+        <h3>{name}</h3>
+        <span className="builder-adds">
+          {SERVER_KINDS.map((kind) => (
+            <EditButton
+              key={kind}
+              edit={{ do: 'addServer', kind, az }}
+              className="builder-add"
+              aria-label={words.addTo(words.servers[kind], name)}
+            >
+              + {words.servers[kind]}
+            </EditButton>
+          ))}
+        </span>
+        <RemoveButton edit={{ do: 'removeZone', az }} name={name} />
+        <Servers az={az} />
+      </div>
+    </li>
+  );
+}
+
+/** Those of the document, in the state that they have at the moment shown. */
+function Servers({ az }: { az: string }) {
+  const { cluster } = useBuilder().doc;
+  const frame = useUi((state) => state.shown);
+  const words = say.builder;
+  const servers = [
+    ...cluster.stores.map(
+      (store, index) =>
+        ({
+          ...store,
+          kind: 'store',
+          index,
+          id: `store-${index + 1}`,
+          name: say.map.storeName(index + 1),
+        }) as const,
+    ),
+    ...cluster.captures.map(
+      (capture, index) =>
+        ({
+          ...capture,
+          kind: 'capture',
+          index,
+          id: captureProcess(index),
+          name: words.capture(captureProcess(index).slice('capture-'.length).toUpperCase()),
+        }) as const,
+    ),
+    ...pdZones(cluster).map(
+      (zone, index) =>
+        ({ az: zone, kind: 'pd', index, id: `pd-${index + 1}`, name: `PD ${index + 1}` }) as const,
+    ),
+  ];
+  return (
+    <ul>
+      {servers
+        .filter((server) => server.az === az)
+        .map(({ kind, index, id, name }) => {
+          const isDown = frame?.processes.some((row) => row.id === id && row.health === 'down') === true;
+          return (
+            <li key={id} data-kind={kind} data-down={isDown || undefined}>
+              {name}
+              {isDown ? (
+                <em>{say.map.down}</em>
+              ) : (
+                kind === 'store' && frame !== null && <Replicas frame={frame} store={index + 1} />
+              )}
+              <RemoveButton edit={{ do: 'removeServer', kind, index }} name={name} />
+            </li>
+          );
+        })}
+    </ul>
+  );
+}
+
+function Replicas({ frame, store }: { frame: Frame; store: StoreId }) {
+  const regions = frame.regions.filter(({ cluster }) => cluster === 'upstream');
+  const peers = frame.peers.filter((peer) => peer.store === store);
+  const counts = say.builder.holds(peers.length, regions.filter(({ leader }) => leader === store).length);
+  if (regions.length > CELLS_MAX) return <small>{counts}</small>;
+  return (
+    <span className="builder-cells" title={counts}>
+      <span className="sr-only">{counts}</span>
+      {regions.map(({ id, leader }) => {
+        const peer = peers.find(({ region }) => region === id);
+        const role =
+          peer === undefined ? 'none' : leader === store ? 'leader' : peer.learner ? 'learner' : 'follower';
+        return <i key={id} data-role={role} />;
+      })}
+    </span>
+  );
+}

@@ -1,0 +1,55 @@
+import type { Action } from '../../../model/command.ts';
+import { refTo, storeOf } from '../../base/refs.ts';
+import { zoneInSentence } from '../../base/zone-name.ts';
+import { actAlone } from '../../state/act-alone.ts';
+import { usePage, useUi } from '../../state/context.ts';
+import { say } from '../../strings/later.ts';
+import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
+import { MoreVerbs } from '../../actions/verbs.tsx';
+import { useCensus } from './use-census.ts';
+
+type Verb = readonly [action: Action & { do: keyof typeof say.census.verbs }, target: string];
+
+/** What an operator tries on a real cluster, in place of the four verbs: on the selected store, and on its zone. */
+export function CensusVerbs() {
+  const { controller } = usePage();
+  const selection = useUi((state) => state.selection);
+  const shown = useCensus();
+  if (shown === null) return <div />;
+  const { doc, frame } = shown;
+  const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
+  // Without a selection the choice follows from the document, so that a verb and its opposite meet the same store.
+  const store =
+    stores.find(({ id }) => id === storeOf(selection)) ??
+    stores.find(({ az }) => refTo.az(az) === selection) ??
+    stores.find(({ id }) => doc.cluster.stores[id - 1]?.offline === true) ??
+    stores[0];
+  if (store === undefined) return <div />;
+  const { id, process, az, health, service } = store;
+  const name = realStoreName(doc, id);
+  const isDark = stores.every((each) => each.az !== az || each.health === 'down');
+  const verbs: readonly Verb[] = [
+    [{ do: health === 'up' ? 'kill' : health === 'down' ? 'restart' : 'resume', process }, name],
+    [{ do: service === 'Up' ? 'deleteStore' : 'cancelDeleteStore', store: id }, name],
+    [{ do: isDark ? 'restartAz' : 'killAz', az }, zoneInSentence(frame, az)],
+  ];
+  const hasEnded = frame.run !== 'running';
+  return (
+    <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
+      {verbs.map(([action, target], place) => (
+        <button
+          key={['process', 'service', 'zone'][place]}
+          type="button"
+          className="story-verb"
+          data-action={JSON.stringify(action)}
+          aria-disabled={hasEnded}
+          title={hasEnded ? say.story.verbs.why.ended : undefined}
+          onClick={() => void (hasEnded || actAlone(controller, action))}
+        >
+          <b>{say.census.verbs[action.do]}</b> <small className="truncate">{target}</small>
+        </button>
+      ))}
+      <MoreVerbs target={selection ?? refTo.store(id)} />
+    </fieldset>
+  );
+}

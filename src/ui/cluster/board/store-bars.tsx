@@ -1,0 +1,157 @@
+import { useRef } from 'react';
+import type { MouseEvent } from 'react';
+import type { EntityRef } from '../../../model/frame.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { count, sentenceCase } from '../../strings/format.ts';
+import { refTo, regionOf } from '../../base/refs.ts';
+import { cutOf } from '../../base/cut-zones.ts';
+import { zoneName } from '../../base/zone-name.ts';
+import { usePage, useUi } from '../../state/context.ts';
+import { say } from '../../strings/later.ts';
+import { storesAt } from './imported-stores.ts';
+import type { StoreBar } from './imported-stores.ts';
+import { realStoreName } from '../../subjects/imported.ts';
+import { moveFocus } from '../../stage/spot.tsx';
+import { useSize } from '../../widgets/layer.tsx';
+import { useCensus } from './use-census.ts';
+
+/** In pixels: a row that a finger finds, what a zone needs besides its rows, and the narrowest bar with a name beside it or in it. */
+const ROW_MIN = 25;
+const ZONE_EXTRA = 32;
+const WIDE_MIN = 330;
+const TILE_MIN = 84;
+
+/** A bar for each store's replicas, with a mark where it began. With many stores, names and figures move into the bars. */
+export function StoreBars() {
+  const area = useRef<HTMLDivElement>(null);
+  const { w, h } = useSize(area);
+  const { controller } = usePage();
+  const selection = useUi((state) => state.selection);
+  const shown = useCensus();
+  if (shown === null) return null;
+  const { doc, frame, census } = shown;
+  const { zones, scale } = storesAt(doc, frame, census);
+  const words = say.census;
+  const rowsOf = (columns: number) => zones.map(({ bars }) => Math.ceil(bars.length / columns));
+  const heightOf = (columns: number) =>
+    rowsOf(columns).reduce((sum, rows) => sum + rows * ROW_MIN + ZONE_EXTRA, 0);
+  const most = Math.min(Math.floor(w / TILE_MIN), Math.max(...zones.map(({ bars }) => bars.length)));
+  let columns = 1;
+  while (columns < most && heightOf(columns) > h) columns++;
+  const holders = frame.regions.find(({ id }) => id === regionOf(selection))?.stores ?? [];
+  // As on the stage: a click selects, and a second one opens everything that can be done.
+  const choose = (target: EntityRef, { currentTarget }: MouseEvent) => {
+    const { left, bottom } = currentTarget.getBoundingClientRect();
+    const at = { bubbles: true, clientX: left + 40, clientY: bottom };
+    if (selection === target) currentTarget.dispatchEvent(new window.MouseEvent('contextmenu', at));
+    controller.select(target);
+  };
+  return (
+    <section className="census-stores" aria-label={words.stores}>
+      <header>
+        <h2>{words.stores}</h2>
+        {(['began', 'gained', 'leaders'] as const).map((key) => (
+          <small key={key} data-key={key}>
+            {words.legend[key]}
+          </small>
+        ))}
+      </header>
+      <div
+        ref={area}
+        role="presentation"
+        data-tiles={w / columns < WIDE_MIN || undefined}
+        onKeyDown={moveFocus}
+      >
+        {zones.map(({ zone, bars }, index) => (
+          <section
+            key={zone.id}
+            aria-label={zoneName(zone)}
+            data-cut={cutOf(frame.faults, zone.id) && ''}
+            style={{ flexGrow: rowsOf(columns)[index] }}
+          >
+            <button
+              type="button"
+              className="census-zone"
+              data-ref={refTo.az(zone.id)}
+              data-spot=""
+              tabIndex={index === 0 ? 0 : -1}
+              aria-pressed={selection === refTo.az(zone.id)}
+              onClick={(event) => choose(refTo.az(zone.id), event)}
+            >
+              {zoneName(zone)}
+            </button>
+            <div style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}>
+              {bars.map((bar) => (
+                <Bar
+                  key={bar.row.id}
+                  {...{ bar, doc, scale, selection, choose }}
+                  holdsChosen={holders.includes(bar.row.id)}
+                />
+              ))}
+            </div>
+          </section>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function Bar({
+  bar: { row, realId, is, began, replicas, leaders },
+  doc,
+  scale,
+  selection,
+  holdsChosen,
+  choose,
+}: {
+  bar: StoreBar;
+  doc: ScenarioDoc;
+  scale: number;
+  selection: EntityRef | null;
+  /** It has a replica of the selected Region. */
+  holdsChosen: boolean;
+  choose: (target: EntityRef, event: MouseEvent) => void;
+}) {
+  const words = say.census;
+  const target = refTo.store(row.id);
+  const name = sentenceCase(realStoreName(doc, row.id));
+  const states = [
+    ...(row.health === 'up' || is === 'gone' ? [] : [words.states[row.health]]),
+    ...(is === 'stays' ? [] : [words.states[is]]),
+  ];
+  const label = words.store(name, states, replicas, began);
+  const length = (amount: number) => ({ width: `${(100 * amount) / scale}%` });
+  const change = replicas - began;
+  return (
+    <button
+      type="button"
+      className="census-store"
+      data-ref={target}
+      data-spot=""
+      data-is={is}
+      data-health={row.health}
+      data-holds={holdsChosen || undefined}
+      tabIndex={-1}
+      title={`${label} (${words.inRun(row.id)})`}
+      aria-label={label}
+      aria-pressed={selection === target}
+      onClick={(event) => choose(target, event)}
+    >
+      <span className="census-name">
+        <b data-long="">{name}</b>
+        <b data-short="">{realId ?? (states[0] === words.states.new ? '' : words.states.new)}</b>
+        {states.length > 0 && <em>{states[0]}</em>}
+      </span>
+      <span className="census-bar">
+        <i data-part="gained" style={length(replicas)} />
+        <i data-part="kept" style={length(Math.min(began, replicas))} />
+        {began > 0 && <i data-part="began" style={length(began)} />}
+        <i data-part="leaders" style={length(leaders)} />
+      </span>
+      <span className="census-figure">
+        <b>{count(replicas)}</b>
+        <small>{change === 0 ? '' : `${change > 0 ? '+' : '−'}${count(Math.abs(change))}`}</small>
+      </span>
+    </button>
+  );
+}

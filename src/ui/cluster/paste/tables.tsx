@@ -1,0 +1,86 @@
+import { useState } from 'react';
+import type { ReactNode } from 'react';
+import { zoneOf } from '../../../dump/dump.ts';
+import type { Dump } from '../../../dump/dump.ts';
+import { describeKey } from '../../../dump/keys.ts';
+import type { Region, Store } from '../../../dump/read/reading.ts';
+import { bytes, num, size } from '../../../dump/words/figures.ts';
+import { say } from '../../strings/later.ts';
+import { Sideways } from '../../widgets/sideways.tsx';
+
+const ROWS_STEP = 50;
+
+type Columns<T> = Partial<Record<keyof typeof say.inspect.columns, (row: T) => ReactNode>>;
+
+/** A fact may be about a hundred thousand rows: they come in steps. */
+export function Rows<T>({ rows, columns }: { rows: readonly T[]; columns: Columns<T> }) {
+  const [shown, setShown] = useState(ROWS_STEP);
+  const names = Object.keys(columns) as (keyof Columns<T>)[];
+  return (
+    <Sideways className="mt-2 rounded-lg border border-hairline">
+      <table className="w-full text-left text-xs whitespace-nowrap">
+        <thead>
+          <tr>
+            {names.map((name) => (
+              <th key={name} className="px-3 py-1 font-medium text-ink-2">
+                {say.inspect.columns[name]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.slice(0, shown).map((row, i) => (
+            <tr key={i} className="border-t border-hairline">
+              {names.map((name) => (
+                <td key={name} className="px-3 py-1 tabular-nums">
+                  {columns[name]?.(row)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {rows.length > shown && (
+        <button type="button" className="btn m-2" onClick={() => setShown(2 * shown)}>
+          {say.inspect.showMore(num(rows.length - shown))}
+        </button>
+      )}
+    </Sideways>
+  );
+}
+
+export function RegionTable({ regions, dump }: { regions: readonly Region[]; dump: Dump }) {
+  const placed = (stores: readonly number[]): string =>
+    stores.map((id) => (zoneOf(id, dump) === '' ? id : `${id} (${zoneOf(id, dump)})`)).join(', ') || '—';
+  return (
+    <Rows
+      rows={regions}
+      columns={{
+        region: ({ id }) => id,
+        from: ({ start }) => (start === null ? '?' : describeKey(start) || '−∞'),
+        voters: ({ voters }) => placed(voters),
+        learners: ({ learners }) => placed(learners),
+        leader: ({ leader, lacks }) => (lacks?.leader ? '?' : leader || '—'),
+        size: ({ mib }) => (mib === 0 ? '?' : size(mib)),
+        written: ({ written }) => bytes(written),
+      }}
+    />
+  );
+}
+
+export function StoreTable({ stores, dump }: { stores: readonly Store[]; dump: Dump }) {
+  return (
+    <Rows
+      rows={stores}
+      columns={{
+        store: ({ id }) => id,
+        address: ({ address }) => address,
+        zone: ({ id }) => zoneOf(id, dump) || '—',
+        state: ({ state, lacks }) => (lacks?.state ? '?' : state),
+        leaders: ({ leaders }) => (leaders === null ? '?' : num(leaders)),
+        replicas: ({ replicas }) => (replicas === null ? '?' : num(replicas)),
+        size: ({ replicaMib }) => (replicaMib === null ? '?' : size(replicaMib)),
+      }}
+    />
+  );
+}

@@ -1,0 +1,146 @@
+import { Check } from 'lucide-react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
+import { must } from '../../base/assert.ts';
+import { CHAPTERS } from './chapters.ts';
+import type { Chapter as ChapterSpec } from './chapters.ts';
+import { finishChapter } from './progress.ts';
+import { actAlone } from '../state/act-alone.ts';
+import { moveCommand } from '../state/command-edits.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { say } from '../strings/later.ts';
+import { BreakView } from '../breaking/break-view.tsx';
+import { HeaderBar } from '../widgets/header-bar.tsx';
+import { StoryView } from '../story/story-view.tsx';
+import { Predict } from './predict.tsx';
+import './course.css';
+
+const PARTS = ['watch', 'predict', 'do', 'break'] as const;
+type Part = (typeof PARTS)[number];
+
+/** A chapter of the course: the story view, with a panel above it that leads from part to part. */
+export function Chapter({ number, notes }: { number: number; notes: ReactNode }) {
+  const { controller, store } = usePage();
+  const chapter = must(CHAPTERS[number - 1], 'a chapter');
+  const [chosen, choose] = useState<Exclude<Part, 'break'>>('watch');
+  const { breaking, isAsked } = useUi((state) => ({
+    breaking: state.breaking,
+    isAsked: state.cursor >= chapter.askedAt,
+  }));
+  const wishes = useRef(0);
+  const isGoing = useRef(false);
+  const [entered, setEntered] = useState(0);
+  const part = breaking !== null ? 'break' : chosen;
+  const words = say.course;
+  useEffect(() => {
+    store.setState({ holdAt: chapter.askedAt });
+    controller.play();
+    return () => store.setState({ holdAt: null });
+  }, [controller, store, chapter]);
+
+  /** Every part begins from the story as it was written, whatever the reader has done to it. */
+  const enter = async (next: Part) => {
+    store.setState({
+      breaking: next === 'break' ? chapter.rule : null,
+      holdAt: next === 'watch' || next === 'predict' ? chapter.askedAt : null,
+    });
+    if (next === 'break') return;
+    // The reader's last wish counts, and a seek that passes the question is not the story arriving there.
+    const mine = ++wishes.current;
+    isGoing.current = true;
+    controller.pause();
+    const { doc, commands } = store.getState();
+    if (doc !== null && JSON.stringify(commands) !== JSON.stringify(doc.commands))
+      await controller.rewrite('edit', doc.commands);
+    await controller.seek(next === 'watch' ? 0 : next === 'predict' ? chapter.askedAt : chapter.taskAt);
+    if (mine !== wishes.current) return;
+    isGoing.current = false;
+    choose(next);
+    setEntered(mine);
+    if (next === 'watch') controller.play();
+  };
+  const ask = useEffectEvent(() => isGoing.current || void enter('predict'));
+  useEffect(() => {
+    if (part === 'watch' && isAsked) ask();
+    if (part === 'break') finishChapter(chapter.id);
+  }, [part, isAsked, chapter]);
+
+  const header = (
+    <HeaderBar
+      title={words.chapter(number, CHAPTERS.length, words.chapters[chapter.id].title)}
+      className="story-header"
+    >
+      <nav aria-label={words.parts} className="course-parts">
+        {PARTS.map((each, index) => (
+          <button
+            key={each}
+            type="button"
+            aria-current={each === part ? 'step' : undefined}
+            onClick={() => void enter(each)}
+          >
+            <b aria-hidden="true">{index < PARTS.indexOf(part) ? <Check /> : index + 1}</b>
+            <span>{words.names[each]}</span>
+          </button>
+        ))}
+      </nav>
+    </HeaderBar>
+  );
+  if (breaking !== null) {
+    const isLast = number === CHAPTERS.length;
+    const onward = (
+      <a className="btn btn-ink" href={isLast ? '#/course' : `#/course/${number + 1}`}>
+        {isLast ? words.finish : words.next}
+      </a>
+    );
+    return <BreakView key={breaking} rule={breaking} header={header} onward={onward} />;
+  }
+  return (
+    <>
+      {header}
+      {notes}
+      <section className="course-panel" data-part={part} aria-label={words.names[part]}>
+        {part === 'predict' ? (
+          <Predict key={entered} chapter={chapter} onward={() => void enter('do')} />
+        ) : part === 'do' ? (
+          <Task chapter={chapter} onward={() => void enter('break')} />
+        ) : (
+          <>
+            <p>{words.chapters[chapter.id].intro}</p>
+            <button type="button" className="btn" onClick={() => void enter('predict')}>
+              {words.toQuestion}
+            </button>
+          </>
+        )}
+      </section>
+      <StoryView />
+    </>
+  );
+}
+
+function Task({ chapter: { id, task }, onward }: { chapter: ChapterSpec; onward: () => void }) {
+  const { controller, store } = usePage();
+  const isDone = useUi(({ doc, commands }) => JSON.stringify(commands) !== JSON.stringify(doc?.commands));
+  const words = say.course;
+  const show = async () => {
+    if ('act' in task) for (const action of task.act) await actAlone(controller, action);
+    else
+      await moveCommand(
+        controller,
+        store.getState().commands.findIndex((command) => command.do === task.move),
+        task.to,
+      );
+  };
+  return (
+    <>
+      <p>{words.chapters[id].task}</p>
+      {!isDone && (
+        <button type="button" className="btn" onClick={() => void show()}>
+          {words.doIt}
+        </button>
+      )}
+      <button type="button" className={isDone ? 'btn btn-ink' : 'btn'} onClick={onward}>
+        {words.toBreak}
+      </button>
+    </>
+  );
+}

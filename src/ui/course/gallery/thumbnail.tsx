@@ -1,0 +1,30 @@
+import { useEffect, useRef, useState } from 'react';
+import { readRecordings } from './thumbnails.ts';
+import text from './thumbnails.json?raw';
+import { SubjectPicture } from '../../pictures/subject-picture.tsx';
+
+export const RECORDINGS = readRecordings(text);
+
+/** A story's subject at its decisive moment. It is drawn once its card comes near the view. */
+export function Thumbnail({ id }: { id: string }) {
+  const box = useRef<HTMLSpanElement>(null);
+  const [isNear, setNear] = useState(false);
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => {
+      if (entries.some(({ isIntersecting }) => isIntersecting)) setNear(true);
+    });
+    if (box.current !== null) observer.observe(box.current);
+    return () => observer.disconnect();
+  }, []);
+  const picture = RECORDINGS[id]?.picture;
+  return (
+    <span
+      ref={box}
+      aria-hidden="true"
+      data-thumbnail={id}
+      className="thumbnail flex aspect-[16/9] w-full overflow-hidden bg-paper p-3"
+    >
+      {isNear && picture !== undefined && <SubjectPicture picture={picture} hasLabels={false} />}
+    </span>
+  );
+}

@@ -1,0 +1,16 @@
+import { splitTerms } from './split.ts';
+import type { TermId } from '../strings/terms.ts';
+import type { Piece } from '../narration/markup.ts';
+import { Said } from './term.tsx';
+
+/** A sentence in which each term of the field opens the glossary, once. */
+export function Termed({ pieces }: { pieces: readonly Piece[] }) {
+  const seen = new Set<TermId>();
+  return pieces.map(({ words, marked }, index) =>
+    marked ? (
+      <mark key={`${index}/${words}`}>{words}</mark>
+    ) : (
+      <Said key={index} pieces={splitTerms(words, seen)} />
+    ),
+  );
+}

@@ -1,0 +1,34 @@
+import { FIDELITY } from '../strings/fidelity.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { say } from '../strings/later.ts';
+import { FIDELITY_ZH } from '../strings/zh/fidelity.ts';
+import { Sheet } from '../widgets/dialog.tsx';
+
+export function FidelityDialog() {
+  const { store } = usePage();
+  const notes = useUi((state) => state.language) === 'zh' ? FIDELITY_ZH : FIDELITY;
+  const columns = [
+    { title: say.fidelity.modelled, kind: 'modelled' },
+    { title: say.fidelity.simplified, kind: 'simplified' },
+    { title: say.fidelity.ignored, kind: 'ignored' },
+  ] as const;
+  return (
+    <Sheet title={say.fidelity.title} wide onClose={() => store.setState({ dialog: null })}>
+      <div className="grid grid-cols-1 gap-6 md:grid-cols-3">
+        {columns.map(({ title, kind }) => (
+          <section key={kind}>
+            <h3 className="mb-1 text-xs font-semibold text-ink-2">{title}</h3>
+            <ul>
+              {Object.values(notes[kind]).map(([what, words]) => (
+                <li key={what} className="border-t border-hairline py-[7px]">
+                  <div className="text-xs font-medium">{what}</div>
+                  <div className="text-2xs text-ink-2">{words}</div>
+                </li>
+              ))}
+            </ul>
+          </section>
+        ))}
+      </div>
+    </Sheet>
+  );
+}

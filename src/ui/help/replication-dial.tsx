@@ -1,0 +1,42 @@
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { zoneSaving } from '../../scenario/document/zone-saving.ts';
+import { say } from '../strings/later.ts';
+
+export type ReplicationMode = ScenarioDoc['config']['replication']['mode'];
+
+const MODES: readonly ReplicationMode[] = ['leader', 'broadcast', 'ranges', 'forward', 'pull'];
+
+/** How entries get to other zones, with what that comes to in this cluster: said before anything runs. */
+export function ReplicationDial({
+  cluster,
+  mode,
+  onChange,
+}: {
+  cluster: ScenarioDoc['cluster'];
+  mode: ReplicationMode;
+  onChange: (mode: ReplicationMode) => void;
+}) {
+  const words = say.rules.replication;
+  const saved = mode === 'leader' ? null : Math.round(100 * zoneSaving(cluster));
+  return (
+    <div className="flex flex-wrap items-baseline gap-x-3 gap-y-1 pb-3 text-xs">
+      <label className="flex items-baseline gap-2">
+        <span>{words.name}</span>
+        <select
+          className="field"
+          value={mode}
+          onChange={(event) => onChange(MODES.find((each) => each === event.target.value) ?? 'leader')}
+        >
+          {MODES.map((each) => (
+            <option key={each} value={each}>
+              {each}
+            </option>
+          ))}
+        </select>
+      </label>
+      <output className="min-w-0 flex-1 basis-[240px] text-ink-2">
+        {words.modes[mode]} {saved !== null && words.saved(saved)}
+      </output>
+    </div>
+  );
+}

@@ -1,0 +1,181 @@
+import { Check, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { GOAL_MET } from '../../hunt/index.ts';
+import type { Counts, Dot, HuntState } from '../../hunt/index.ts';
+import { formatMoment } from '../../model/time.ts';
+import type { Session } from './session.ts';
+import { stepRows } from './steps.ts';
+import { stepWords } from '../state/command-words.ts';
+import { tell } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
+import { SubjectPicture } from '../pictures/subject-picture.tsx';
+
+/** The grid has at least so many places, and grows by so many. */
+const PLACES = 60;
+
+function Card({
+  number,
+  name,
+  note,
+  children,
+}: {
+  number: number;
+  name: string;
+  note: string;
+  children: ReactNode;
+}) {
+  return (
+    <section className="hunt-card" aria-label={name}>
+      <h2>
+        <i aria-hidden="true">{number}</i>
+        {name}
+        <span>{note}</span>
+      </h2>
+      {children}
+    </section>
+  );
+}
+
+/** A dot for each trial. */
+export function DotsCard({ shown, onOpen }: { shown: Session; onOpen: (dot: Dot) => void }) {
+  const { state, earlier } = shown;
+  const dots = [...earlier, ...state.dots];
+  const places = PLACES * Math.max(1, Math.ceil(dots.length / PLACES));
+  const failed = dots.filter(({ outcome }) => outcome === 'failed').length;
+  const [unrelated] = state.unrelated;
+  const words = say.hunt.dots;
+  // The smallest grid of this shape that has room for all.
+  const columns = Math.min(30, Math.ceil(10 * Math.sqrt(places / PLACES)));
+  return (
+    <Card number={1} name={words.name} note={words.note(failed, dots.length)}>
+      <div className="hunt-dots" style={{ gridTemplateColumns: `repeat(${columns}, 1fr)` }}>
+        {Array.from({ length: places }, (_, trial) => {
+          const dot = dots[trial];
+          if (dot === undefined)
+            return (
+              <i key={trial} data-next={(trial === dots.length && state.phase === 'hunting') || undefined} />
+            );
+          const label = words.run(trial + 1, dot.base, words.outcomes[dot.outcome]);
+          return (
+            <button
+              key={trial}
+              type="button"
+              title={label}
+              aria-label={label}
+              data-outcome={dot.outcome}
+              aria-current={dot.trial === state.find?.trial || undefined}
+              onClick={() => onOpen(dot)}
+            >
+              <span>
+                {(dot.outcome === 'failed' || dot.outcome === 'unrelated') && <X aria-hidden="true" />}
+              </span>
+            </button>
+          );
+        })}
+      </div>
+      {unrelated === undefined ? (
+        <p>{words.hint}</p>
+      ) : (
+        <p className="text-warn">{words.unrelated(unrelated.trial + 1, unrelated.finding.check)}</p>
+      )}
+    </Card>
+  );
+}
+
+/** The steps of the failing run, struck out as it shrinks; until there is one, what has been tried. */
+export function ShrinkCard({ state: { find, shrunk, futures, tried } }: { state: HuntState }) {
+  const words = say.hunt.shrink;
+  if (find === null || shrunk === null)
+    return (
+      <Card number={2} name={words.name} note={words.waiting}>
+        <Tried deeds={tried.deeds} />
+      </Card>
+    );
+  const { commands } = find.doc;
+  return (
+    <Card number={2} name={words.name} note={words.note(find.trial + 1, commands.length, shrunk.kept.length)}>
+      {commands.length === 0 && <p>{words.loadAlone}</p>}
+      <section className="hunt-scrolls" data-scrolls="" tabIndex={0} aria-label={words.steps}>
+        <ol className="hunt-steps">
+          {stepRows(find, shrunk).map((row) =>
+            row.is === 'folded' ? (
+              <li key={row.index} data-is="struck">
+                <span className="num">⋮</span>
+                <del>{words.folded(row.count)}</del>
+              </li>
+            ) : (
+              <li
+                key={row.index}
+                data-is={row.is}
+                data-decisive={(row.is === 'kept' && row.command.at === futures?.inevitable?.at) || undefined}
+                title={stepWords(row.command, commands)}
+              >
+                <span className="num">{formatMoment(row.command.at)}</span>
+                {row.is === 'kept' ? (
+                  <b>{stepWords(row.command, commands)}</b>
+                ) : (
+                  <del>{stepWords(row.command, commands)}</del>
+                )}
+              </li>
+            ),
+          )}
+        </ol>
+      </section>
+    </Card>
+  );
+}
+
+const TRIED_MAX = 9;
+
+/** By the names that links and the command line use. */
+function Tried({ deeds }: { deeds: Counts }) {
+  const counts = Object.entries(deeds).sort(([, a], [, b]) => b - a);
+  const most = counts[0]?.[1];
+  if (most === undefined) return null;
+  return (
+    <>
+      <ol className="hunt-tried">
+        {counts.slice(0, TRIED_MAX).map(([name, count]) => (
+          <li key={name}>
+            <code>{name}</code>
+            <i style={{ width: `${(40 * count) / most}%` }} />
+            <span className="num">{count}</span>
+          </li>
+        ))}
+      </ol>
+      <p>{say.hunt.shrink.tried(counts.length)}</p>
+    </>
+  );
+}
+
+export function DamageCard({ shown: { state, harm, plan } }: { shown: Session }) {
+  const words = say.hunt.damage;
+  const finding = state.shrunk?.finding;
+  const says = harm?.says ?? finding?.says ?? null;
+  const { goal } = plan;
+  const what =
+    says !== null
+      ? tell(says)
+      : finding?.check === GOAL_MET && goal.on === 'lag'
+        ? words.above(say.hunt.goal.lags[goal.of], goal.aboveMs / 1_000)
+        : finding?.words;
+  return (
+    <Card
+      number={3}
+      name={words.name}
+      note={finding === undefined ? words.waiting : words.at(formatMoment(finding.at))}
+    >
+      <div className="hunt-picture">{harm !== null && <SubjectPicture picture={harm.picture} />}</div>
+      {what !== undefined && (
+        <p className="hunt-harm" title={what}>
+          {what}
+        </p>
+      )}
+      {state.find?.control === 'clean' && (
+        <p>
+          <Check aria-hidden="true" /> {words.control}
+        </p>
+      )}
+    </Card>
+  );
+}

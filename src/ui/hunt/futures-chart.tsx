@@ -1,0 +1,160 @@
+import { X } from 'lucide-react';
+import { useState } from 'react';
+import { futureDoc, FUTURES_PER_MOMENT, momentsOf } from '../../hunt/index.ts';
+import type { Branching, Failing, Futures, HuntState, Later } from '../../hunt/index.ts';
+import { formatMoment } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { lanesOf, placeOf } from './steps.ts';
+import { stepWords } from '../state/command-words.ts';
+import { say } from '../strings/later.ts';
+
+type Open = (doc: ScenarioDoc, at: SimTime) => void;
+
+const LATERS: readonly Later[] = ['dropped', 'kept'];
+const LANES_MAX = 4;
+
+/** Along the shrunk run: from each moment, how many futures fail. */
+export function FuturesChart({ state: { shrunk, futures }, onOpen }: { state: HuntState; onOpen: Open }) {
+  const [later, setLater] = useState<Later>('dropped');
+  const words = say.hunt.futures;
+  return (
+    <section className="hunt-futures" aria-label={words.name}>
+      <header>
+        <h2>{words.name}</h2>
+        <p>{words.note(FUTURES_PER_MOMENT)}</p>
+        <span aria-hidden="true">{words.later}</span>
+        <fieldset className="switch" aria-label={words.later}>
+          {LATERS.map((each) => (
+            <button key={each} type="button" aria-pressed={each === later} onClick={() => setLater(each)}>
+              {words.laters[each]}
+            </button>
+          ))}
+        </fieldset>
+      </header>
+      <div className="hunt-plot">
+        {shrunk === null || futures === null ? (
+          <p>{words.waiting}</p>
+        ) : (
+          <Plot run={shrunk} futures={futures} later={later} onOpen={onOpen} />
+        )}
+      </div>
+    </section>
+  );
+}
+
+function Plot({
+  run,
+  futures,
+  later,
+  onOpen,
+}: {
+  run: Failing;
+  futures: Futures;
+  later: Later;
+  onOpen: Open;
+}) {
+  const { doc, finding } = run;
+  const curve = futures[later];
+  const moments = [...new Set([...momentsOf(run), ...curve.map(({ at }) => at)])].sort((a, b) => a - b);
+  const percent = (at: SimTime) => 100 * placeOf(moments, at);
+  const from = later === 'dropped' ? futures.inevitable?.at : undefined;
+  const words = say.hunt.futures;
+  const isBeforeStep = (at: SimTime) => at > 0 && doc.commands.some((command) => command.at === at + 1);
+  return (
+    <>
+      {from !== undefined && <div className="hunt-doomed" style={{ left: `${percent(from)}%` }} />}
+      <div className="hunt-bouquets">
+        {moments.map((at) => {
+          const branching = curve.find((each) => each.at === at);
+          if (branching === undefined) return <span key={at} />;
+          const failed = branching.fails.filter(Boolean).length;
+          const when = isBeforeStep(at) ? words.justBefore(formatMoment(at + 1)) : formatMoment(at);
+          const label = words.open(when, failed, FUTURES_PER_MOMENT);
+          const escaped = Math.max(0, branching.fails.indexOf(false));
+          return (
+            <button
+              key={at}
+              type="button"
+              title={label}
+              aria-label={label}
+              data-fails={failed > 0 || undefined}
+              onClick={() => onOpen(futureDoc(doc, at, later, escaped), at)}
+            >
+              <b className="num">
+                {failed}
+                <small>/{FUTURES_PER_MOMENT}</small>
+              </b>
+              <Bouquet branching={branching} />
+            </button>
+          );
+        })}
+      </div>
+      <div className="hunt-run">
+        {from !== undefined && <i style={{ left: `${percent(from)}%` }} />}
+        <span style={{ left: `${percent(finding.seenAt)}%` }}>
+          <X aria-hidden="true" />
+        </span>
+      </div>
+      <div className="hunt-times num" aria-hidden="true">
+        {moments.map((at) => (
+          <span key={at} data-decisive={at === from || undefined}>
+            {isBeforeStep(at) ? '' : words.seconds((at / 1e6).toFixed(2))}
+          </span>
+        ))}
+      </div>
+      <ol className="hunt-lanes">
+        {lanesOf(doc.commands)
+          .map((lane) => ({ ...lane, index: doc.commands.indexOf(lane.command) }))
+          .slice(-LANES_MAX)
+          .map(({ command, until, index }) => {
+            const left = percent(command.at);
+            const right = until === 'end' ? 100 : percent(until ?? command.at);
+            return (
+              <li key={index}>
+                <i style={{ left: `${left}%`, width: `${right - left}%` }} />
+                {/* The words stand where there is more room. */}
+                <span
+                  data-left={left > 60 || undefined}
+                  style={left > 60 ? { left: 0, right: `${100 - left}%` } : { left: `${left}%`, right: 0 }}
+                >
+                  {stepWords(command, doc.commands)}
+                </span>
+              </li>
+            );
+          })}
+      </ol>
+    </>
+  );
+}
+
+/** Two arcs of six, from left to right, in a box of 100 × 100 whose stems begin at the bottom. */
+const BLOSSOMS = [
+  [12, 32],
+  [19, 55],
+  [23, 17],
+  [30, 44],
+  [40, 9],
+  [43, 35],
+  [57, 35],
+  [60, 9],
+  [70, 44],
+  [77, 17],
+  [81, 55],
+  [88, 32],
+] as const;
+
+function Bouquet({ branching }: { branching: Branching }) {
+  // Those that fail stand together, so that their share is seen.
+  const escapes = branching.fails.filter((fails) => !fails).length;
+  return (
+    <svg viewBox="0 0 100 100" preserveAspectRatio="xMidYMax meet" aria-hidden="true">
+      {BLOSSOMS.map(([x, y], i) => (
+        <g key={x} data-fails={i >= escapes || undefined}>
+          <path d={`M50 100C50 72 ${x} ${y + 30} ${x} ${y}`} />
+          <circle cx={x} cy={y} r={5.5} />
+        </g>
+      ))}
+    </svg>
+  );
+}

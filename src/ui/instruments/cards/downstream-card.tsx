@@ -1,0 +1,119 @@
+import type { ChangefeedRow, DownstreamRow, Frame } from '../../../model/frame.ts';
+import type { RecoveryReport } from '../../../model/report.ts';
+import { physicalMs } from '../../../model/ts.ts';
+import { age, count } from '../../strings/format.ts';
+import { refTo } from '../../base/refs.ts';
+import type { Rect } from '../../base/geometry.ts';
+import { say } from '../../strings/later.ts';
+import { Card, Health } from './card.tsx';
+
+export function DownstreamCard({
+  frame,
+  box,
+  feed,
+}: {
+  frame: Frame;
+  box: Rect;
+  feed: ChangefeedRow | undefined;
+}) {
+  const { downstream } = frame;
+  const store = frame.stores.find((row) => row.cluster === 'recovery');
+  const stores = frame.stores.filter((row) => row.cluster === 'recovery').length;
+  const ref = store === undefined ? refTo.changefeed(feed?.id ?? '') : refTo.store(store.id);
+  return (
+    <Card
+      box={box}
+      refName={ref}
+      name={say.aria.recovery}
+      down={store?.health === 'down'}
+      paused={store?.health === 'paused'}
+    >
+      <div className="flex w-full items-baseline justify-between gap-2">
+        <span className="truncate text-xs font-semibold">{say.lane.recoveryTitle}</span>
+        {store !== undefined && store.health !== 'up' ? (
+          <Health health={store.health} />
+        ) : (
+          <span className="text-2xs whitespace-nowrap text-ink-3">{say.lane.stores(stores)}</span>
+        )}
+      </div>
+      {downstream === null && (
+        <div className="chart-voice mt-2 text-[15px] leading-[19px] text-ink-3">{say.lane.notCompared}</div>
+      )}
+      {frame.recovery !== null && <AfterDisaster bill={frame.recovery} />}
+      {downstream !== null && frame.recovery === null && (
+        <>
+          <Standing downstream={downstream} lagUs={feed?.checkpointLagUs ?? null} />
+          <div className="mt-[7px] grid w-full grid-cols-3 gap-1 text-2xs">
+            <Figure name={say.lane.missing} value={downstream.missing} />
+            <Figure name={say.lane.stale} value={downstream.stale} />
+            <Figure name={say.lane.extra} value={downstream.extra} />
+          </div>
+          <div className="mt-auto w-full truncate text-2xs text-ink-2">
+            {say.lane.equal(count(downstream.equal), count(downstream.keys))}
+          </div>
+        </>
+      )}
+    </Card>
+  );
+}
+
+/** Upstream is gone: what is left here, and what is not. */
+function AfterDisaster({ bill }: { bill: RecoveryReport }) {
+  const { rpoMs, lostTxns, way, rtoMs } = bill;
+  const moving = way === 'switchover' && rtoMs === null;
+  return (
+    <>
+      <div className="num mt-[3px] text-[26px] leading-[30px] font-semibold tracking-tight">{age(rpoMs)}</div>
+      <div className="text-2xs text-ink-3">{moving ? say.lane.behind : say.lane.newestLost}</div>
+      {!moving && lostTxns > 0 && (
+        <div className="mt-[7px] text-2xs text-ink-2">{say.lane.lostTxns(count(lostTxns))}</div>
+      )}
+      <div className="mt-auto w-full text-2xs text-ink-2">{stateOf(bill)}</div>
+    </>
+  );
+}
+
+function stateOf({ way, claimedTs, rtoMs }: RecoveryReport): string {
+  if (way === null) return say.lane.notRecovered;
+  if (way === 'switchover') return rtoMs === null ? say.lane.switching : say.lane.switched(age(rtoMs));
+  if (rtoMs === null) return say.lane.recovering;
+  return claimedTs === null
+    ? say.lane.restored(age(rtoMs))
+    : say.lane.recovered(age(physicalMs(claimedTs)), age(rtoMs));
+}
+
+/**
+ * How far behind the second cluster is. That keys differ is no fault while changes are on their way:
+ * only what still differs when nothing is left to come has been lost.
+ */
+function Standing({ downstream, lagUs }: { downstream: DownstreamRow; lagUs: number | null }) {
+  const differ = downstream.missing + downstream.stale + downstream.extra;
+  const [figure, words] = downstream.drained
+    ? differ === 0
+      ? [say.lane.same, say.lane.drained]
+      : [count(differ), say.lane.lost]
+    : lagUs === null
+      ? ['–', say.lane.lagUnknown]
+      : [age(lagUs / 1_000), say.lane.behind];
+  return (
+    <>
+      <div
+        className={`num mt-[3px] text-[26px] leading-[30px] font-semibold tracking-tight ${downstream.drained && differ > 0 ? 'text-bad' : ''}`}
+      >
+        {figure}
+      </div>
+      <div className="text-2xs text-ink-3">{words}</div>
+    </>
+  );
+}
+
+function Figure({ name, value }: { name: string; value: number }) {
+  return (
+    <span className="flex flex-col">
+      <span className={`num text-sm font-medium ${value === 0 ? 'text-ink-3' : 'text-ink'}`}>
+        {count(value)}
+      </span>
+      <span className="text-ink-3">{name}</span>
+    </span>
+  );
+}

@@ -1,0 +1,133 @@
+import { useEffect, useRef, useState } from 'react';
+import { DISASTER_ACTIONS } from '../../model/actions/disasters.ts';
+import { formatMoment } from '../../model/time.ts';
+import { isCommandLine } from '../../scenario/actions/command-lines.ts';
+import { parseAction } from '../../scenario/actions/parse-action.ts';
+import { RAW_ACTIONS } from '../../model/actions/raw.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { tell } from '../strings/index.ts';
+import { say, tellEvent } from '../strings/later.ts';
+
+const TYPED: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
+
+/** RawKV and the tools of disaster recovery by hand: a line is typed, sent at the cursor, and answered by the cluster. Arrow keys fetch earlier lines. */
+export function ConsolePanel() {
+  const { controller } = usePage();
+  const answers = useUi((state) => state.console);
+  const [line, setLine] = useState('');
+  const [problem, setProblem] = useState('');
+  const [typed, setTyped] = useState<readonly string[]>([]);
+  const [back, setBack] = useState(0);
+  const scroller = useRef<HTMLDivElement>(null);
+  const records = answers?.records ?? [];
+  const lastN = records.at(-1)?.n ?? -1;
+  useEffect(() => {
+    controller.refresh();
+  }, [controller]);
+  useEffect(() => {
+    if (lastN >= 0) scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
+  }, [lastN]);
+
+  const send = async (): Promise<void> => {
+    const [word = ''] = line.trim().split(/\s/);
+    if (!TYPED.has(word) && !Object.hasOwn(DISASTER_ACTIONS, word) && !isCommandLine(line)) {
+      setProblem(say.console.notTyped(word, [...TYPED].join(', ')));
+      return;
+    }
+    const action = parseAction(line.trim());
+    if (!action.ok) {
+      setProblem(action.error);
+      return;
+    }
+    setTyped((before) => [...before, line.trim()]);
+    setBack(0);
+    setLine('');
+    setProblem('');
+    const done = await controller.act(action.value);
+    if (!done.ok) setProblem(tell(done.error));
+    controller.refresh();
+  };
+
+  const recall = (by: number): void => {
+    const next = Math.max(0, Math.min(typed.length, back + by));
+    setBack(next);
+    setLine(next === 0 ? '' : (typed[typed.length - next] ?? ''));
+  };
+
+  return (
+    <div className="flex h-full flex-col" data-view="console">
+      <div
+        ref={scroller}
+        role="log"
+        aria-label={say.console.answers}
+        aria-live="polite"
+        className="min-h-0 flex-1 overflow-auto px-[14px] py-2 text-xs"
+      >
+        {records.length === 0 && <p className="chart-voice text-[15px] text-ink-3">{say.console.nothing}</p>}
+        {records.map((record) =>
+          record.event.kind === 'client.answered' ? (
+            <button
+              key={record.n}
+              type="button"
+              onClick={() => void controller.seek(record.at)}
+              className="block w-full py-[3px] text-left hover:bg-shade"
+            >
+              <span className="num mr-2 text-2xs text-ink-3">{formatMoment(record.at)}</span>
+              <span className="num break-all text-ink">{record.event.typed}</span>
+              <br />
+              <span className="num break-all text-ink-2">{tell(record.event.answer)}</span>
+            </button>
+          ) : (
+            <p key={record.n} className="py-[3px] text-ink-2">
+              <span className="num mr-2 text-2xs text-ink-3">{formatMoment(record.at)}</span>
+              {tellEvent(record.event)}
+            </p>
+          ),
+        )}
+      </div>
+      <form
+        className="border-t border-hairline px-[14px] py-2"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void send();
+        }}
+      >
+        <div className="flex gap-2">
+          <input
+            type="text"
+            aria-label={say.console.line}
+            aria-describedby="console-hint"
+            autoComplete="off"
+            spellCheck={false}
+            value={line}
+            placeholder={RAW_ACTIONS.put.example ?? ''}
+            onChange={(event) => setLine(event.target.value)}
+            onKeyDown={(event) => {
+              const by = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : 0;
+              if (by === 0) return;
+              event.preventDefault();
+              recall(by);
+            }}
+            className="num h-[28px] min-w-0 flex-1 rounded-md border border-line bg-panel px-2 text-xs placeholder:text-ink-3"
+          />
+          <button
+            type="submit"
+            className="h-[28px] rounded-md border border-line bg-panel px-3 text-xs hover:bg-shade"
+          >
+            {say.console.send}
+          </button>
+        </div>
+        <p id="console-hint" className="mt-1 text-2xs text-ink-3">
+          {say.console.hint([...TYPED].join(', '))}
+          <br />
+          {say.console.tools}
+        </p>
+        {problem !== '' && (
+          <p role="alert" className="mt-1 text-2xs text-bad">
+            {problem}
+          </p>
+        )}
+      </form>
+    </div>
+  );
+}

@@ -1,0 +1,116 @@
+import { useEffect, useRef, useState } from 'react';
+import type { Result } from '../../base/result.ts';
+import type { Answer, Database } from '../../database/client.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { say } from '../strings/later.ts';
+
+const FIRST = 'SELECT count(*), sum(balance) FROM bank.accounts';
+
+/** Asks a real SQLite that has the rows of a simulated database at the moment shown; the answer follows the run. */
+export function QueryBox({ process }: { process: ProcessId }) {
+  const [line, setLine] = useState(FIRST);
+  const [text, setText] = useState(FIRST);
+  const answer = useAnswer(process, text);
+  return (
+    <section aria-label={say.database.title} data-view="database">
+      <form
+        className="flex gap-2"
+        onSubmit={(event) => {
+          event.preventDefault();
+          setText(line);
+        }}
+      >
+        <input
+          type="text"
+          aria-label={say.database.query}
+          autoComplete="off"
+          spellCheck={false}
+          value={line}
+          onChange={(event) => setLine(event.target.value)}
+          className="num h-[28px] min-w-0 flex-1 rounded-md border border-line bg-panel px-2 text-xs"
+        />
+        <button type="submit" className="btn h-[28px] px-3 text-xs">
+          {say.database.ask}
+        </button>
+      </form>
+      <div aria-live="polite" className="mt-[6px] max-h-[260px] overflow-auto text-2xs">
+        {answer === null && <p className="text-ink-3">{say.database.waiting}</p>}
+        {answer?.ok === false && <p className="text-bad">{answer.error}</p>}
+        {answer?.ok === true && <Rows {...answer.value} />}
+      </div>
+    </section>
+  );
+}
+
+function Rows({ columns, rows, more }: Answer) {
+  return (
+    <>
+      <table className="num border-collapse">
+        <thead>
+          <tr>
+            {columns.map((name, i) => (
+              // Two columns may have one name.
+              <th key={`${i} ${name}`} scope="col" className="pr-4 text-left font-normal text-ink-3">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, i) => (
+            <tr key={i} className="border-t border-hairline">
+              {row.map((value, k) => (
+                <td key={columns[k]} className={`pr-4 ${value === null ? 'text-ink-3' : 'text-ink'}`}>
+                  {value === null ? 'NULL' : String(value)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {more && <p className="mt-1 text-ink-3">{say.database.more(rows.length)}</p>}
+    </>
+  );
+}
+
+/** One question is under way at a time; when the run has moved on meanwhile, the next one follows. */
+function useAnswer(process: ProcessId, text: string): Result<Answer> | null {
+  const { openDatabase } = usePage();
+  const at = useUi((state) => state.shownAt);
+  const [database, setDatabase] = useState<Database | null>(null);
+  const [answer, setAnswer] = useState<Result<Answer> | null>(null);
+  const asked = useRef({ wanted: '', busy: false });
+  useEffect(() => {
+    let open = true;
+    const opened = openDatabase(process);
+    void opened.then((found) => {
+      if (open) setDatabase(found);
+    });
+    return () => {
+      open = false;
+      setDatabase(null);
+      void opened.then((found) => found.close());
+    };
+  }, [openDatabase, process]);
+  useEffect(() => {
+    const question = asked.current;
+    question.wanted = `${at} ${text}`;
+    if (database === null || question.busy) return;
+    const ask = async (): Promise<void> => {
+      for (let done = ''; done !== question.wanted;) {
+        done = question.wanted;
+        setAnswer(await database.query(done.slice(done.indexOf(' ') + 1)).catch(failure));
+      }
+    };
+    question.busy = true;
+    void ask().finally(() => {
+      question.busy = false;
+    });
+  }, [database, text, at]);
+  return answer;
+}
+
+function failure(error: unknown): Result<Answer> {
+  return { ok: false, error: error instanceof Error ? error.message : String(error) };
+}

@@ -1,0 +1,21 @@
+import { Download } from 'lucide-react';
+import { archiveOf } from '../base/archive.ts';
+import { saveFile } from '../base/file.ts';
+import { usePage } from '../state/context.ts';
+import { say } from '../strings/later.ts';
+
+/** Everything that changefeeds have written up to the moment shown, in one archive. */
+export function TakeFiles() {
+  const { controller, crashed, door, store } = usePage();
+  const take = async (): Promise<void> => {
+    const files = await door.written();
+    if (files.length === 0) controller.toast('info', say.written.nothing);
+    else saveFile(`${store.getState().doc?.id ?? 'raftide'}.zip`, await archiveOf(files));
+  };
+  return (
+    <button type="button" className="btn self-start" onClick={() => void take().catch(crashed)}>
+      <Download size={13} aria-hidden="true" />
+      {say.written.take}
+    </button>
+  );
+}

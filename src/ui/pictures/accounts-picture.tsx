@@ -1,0 +1,66 @@
+import { Lock } from 'lucide-react';
+import { Fragment } from 'react';
+import { physicalMs } from '../../model/ts.ts';
+import { age } from '../strings/format.ts';
+import { accountNumber } from '../subjects/accounts.ts';
+import type { PictureOf } from '../subjects/picture.ts';
+import { say } from '../strings/later.ts';
+
+const CARDS_MAX = 4;
+/** So many bars have room for their figures. */
+const FIGURES_MAX = 14;
+
+/** Accounts and their sum; many of them as bars. `right`: the sum that it should be, null where nobody knows. */
+export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> }) {
+  const { accounts, sum, cluster, right } = picture;
+  const { syncpoint, redo } = picture.points;
+  const isWrong = right !== null && sum !== right && accounts.length > 0;
+  // Nobody has opened them yet.
+  if (accounts.length === 0) return null;
+  const together = cluster === 'upstream' ? say.breaking.together : say.breaking.inSecond;
+  const most = Math.max(1, ...accounts.map(({ balance }) => balance));
+  return (
+    <figure className="subject subject-accounts" aria-label={`${together}: ${sum}`}>
+      {accounts.length > CARDS_MAX ? (
+        <ol className="subject-bars" data-many={accounts.length > FIGURES_MAX || undefined}>
+          {accounts.map(({ key, balance, pending }) => (
+            <li key={key} data-locked={pending !== null || undefined}>
+              <b className="num">{balance}</b>
+              <i style={{ height: `${(Math.max(0, balance) / most) * 70}%` }} />
+              <small className="num">{accountNumber(key)}</small>
+            </li>
+          ))}
+        </ol>
+      ) : (
+        <div className="subject-cards">
+          {accounts.map(({ key, balance, pending }, index) => (
+            <Fragment key={key}>
+              {index > 0 && <span className="subject-sign">+</span>}
+              <span className="subject-card">
+                <small>{say.breaking.account(accountNumber(key))}</small>
+                <b>{balance}</b>
+                <small className="subject-lock">
+                  {pending !== null && (
+                    <>
+                      <Lock aria-hidden="true" />
+                      {say.breaking.waitsFor(`${pending > 0 ? '+' : '−'}${Math.abs(pending)}`)}
+                    </>
+                  )}
+                </small>
+              </span>
+            </Fragment>
+          ))}
+        </div>
+      )}
+      <span className="subject-sign">=</span>
+      <span className="subject-sum" data-wrong={isWrong || undefined}>
+        <small>{together}</small>
+        <b>{sum}</b>
+        <small className="subject-points">
+          {syncpoint !== undefined && <span>{say.breaking.syncpoint(age(physicalMs(syncpoint)))}</span>}
+          {redo !== undefined && <span>{say.breaking.redo(age(physicalMs(redo)))}</span>}
+        </small>
+      </span>
+    </figure>
+  );
+}

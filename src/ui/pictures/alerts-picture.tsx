@@ -1,0 +1,74 @@
+import type { AlertGauge } from '../../model/frame.ts';
+import { decimal } from '../strings/format.ts';
+import { rect } from '../base/geometry.ts';
+import { say } from '../strings/later.ts';
+import { Box, Drawing, Text } from './drawing.tsx';
+import type { Sheet } from './drawing.tsx';
+
+/** Each alert rule with its metric, its threshold, and how much of its waiting time has passed. Those nearest to firing stay when room is short. */
+export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]; sheet: Sheet }) {
+  const { w, h, em, hasLabels } = sheet;
+  const words = say.pictures.alerts;
+  const isWide = w > 52 * em;
+  const room = Math.max(1, Math.floor(h / (2.5 * em)));
+  const kept = gauges.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, room);
+  const rowH = h / Math.max(1, kept.length);
+  const barW = hasLabels ? (isWide ? 13 : 7.5) * em : w;
+  return (
+    <Drawing sheet={sheet} name={words.name}>
+      {gauges
+        .filter((gauge) => kept.includes(gauge))
+        .map((gauge, index) => {
+          const { alert, expr, value, comparison, threshold, heldS, forS } = gauge;
+          const y = (index + 0.5) * rowH;
+          const fires = heldS !== null && heldS >= forS;
+          const bar = rect(w - barW, y - 0.8 * em, barW, 1.6 * em);
+          const reading = words.reading(
+            value === null ? '–' : decimal(value, Number.isInteger(value) ? 0 : 1),
+            `${comparison} ${threshold}`,
+          );
+          // What stands left of the comparison.
+          const metric = expr.split(` ${comparison} `)[0]?.replace(/^\(/, '') ?? '';
+          return (
+            <g key={alert}>
+              <Text
+                x={0}
+                y={y - 0.55 * em}
+                tone={fires ? 'accent' : 'ink'}
+                isBold={heldS !== null}
+                size={isWide ? 1 : 0.9}
+              >
+                {alert}
+              </Text>
+              <Text x={0} y={y + 0.55 * em} size={0.85}>
+                {isWide ? `${metric}: ${reading}` : reading}
+              </Text>
+              <Box {...bar} tone="band" />
+              {heldS !== null && (
+                <Box
+                  {...bar}
+                  w={Math.max(4, barW * Math.min(1, heldS / forS))}
+                  tone={fires ? 'accent' : 'pale'}
+                />
+              )}
+              <Text
+                x={bar.x + barW / 2}
+                y={y}
+                align="middle"
+                tone={fires ? 'on' : heldS === null ? 'quiet' : 'ink'}
+                size={0.9}
+                isBold={heldS !== null}
+              >
+                {fires ? words.firing : heldS === null ? words.silent : words.pending(heldS, forS)}
+              </Text>
+            </g>
+          );
+        })}
+    </Drawing>
+  );
+}
+
+/** A rule that waits or fires comes first, then one whose metric has left 0. */
+function rankOf({ heldS, value, comparison }: AlertGauge): number {
+  return heldS !== null ? 2 : comparison !== '<' && comparison !== '>=' && (value ?? 0) > 0 ? 1 : 0;
+}

@@ -1,0 +1,45 @@
+import { Fragment } from 'react';
+import type { Frame } from '../../model/frame.ts';
+import { refTo } from '../base/refs.ts';
+import type { Rect } from '../base/geometry.ts';
+import { say } from '../strings/later.ts';
+import { Spot } from '../stage/spot.tsx';
+import { Mend } from '../stage/zone-rows.tsx';
+import { nameOf } from './drawing.tsx';
+
+/** Over a picture that draws the captures itself: each can be chosen, and restarted when it is down. */
+export function CaptureHandles({
+  frame,
+  boxOf,
+  mendOf,
+}: {
+  frame: Frame;
+  boxOf: (index: number) => Rect;
+  mendOf: (index: number) => Rect;
+}) {
+  const words = say.story.stage;
+  return frame.captures.map(({ process, health, owner }, index) => {
+    const role = health !== 'up' ? words.health[health] : owner ? words.owner : '';
+    const verb = health === 'down' ? 'restart' : 'resume';
+    return (
+      <Fragment key={process}>
+        <Spot
+          target={refTo.process(process)}
+          name={role === '' ? nameOf(process) : `${nameOf(process)}, ${role}`}
+          className="drawing-handle"
+          state={health}
+          box={boxOf(index)}
+        />
+        {health !== 'up' && (
+          <Mend
+            frame={frame}
+            words={words[verb]}
+            name={say.story.mend(words[verb], say.story.process(process))}
+            action={{ do: verb, process }}
+            box={mendOf(index)}
+          />
+        )}
+      </Fragment>
+    );
+  });
+}

@@ -1,0 +1,181 @@
+import type { Ts } from '../../model/ts.ts';
+import { LOGICAL_PER_TICK, physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { age, shortTs } from '../strings/format.ts';
+import { say } from '../strings/later.ts';
+import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
+import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
+import type { Sheet } from './drawing.tsx';
+import { short } from './short.ts';
+
+/** A dial's hand goes round once in this time. */
+const TURN_MS = 4_000;
+
+/** Each clock and each version of a key at its place in timestamp order. Nothing new may be stamped in the shaded past. */
+export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+  const { clocks, key, pastTs, versions, read } = picture;
+  const { w, h, em, hasLabels } = sheet;
+  const words = say.pictures.clocks;
+  const left = hasLabels ? 5.6 * em : 0;
+  const top = hasLabels ? 1.7 * em : 0.4 * em;
+  const axisY = h - (key === null ? 0.5 : hasLabels ? 3.9 : 0.8) * em;
+  const rowH = (axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
+  const x = scaleOf(picture, left + 2.2 * em, w - (hasLabels ? 7.4 : 2.4) * em);
+  const edge = pastTs === TS_ZERO ? left : x(pastTs);
+  const [former, last] = [versions.at(-2), versions.at(-1)];
+  const isInverted = former !== undefined && last !== undefined && last.ts <= former.ts;
+  const isLost = read !== null && last !== undefined && read.value !== last.value;
+  const pinY = axisY - 2.4 * em;
+  return (
+    <Drawing sheet={sheet} name={words.name}>
+      <rect className="drawing-past" x={left} y={0} width={edge - left} height={axisY} />
+      {pastTs !== TS_ZERO && <path d={`M${edge} 0V${axisY}`} data-tone="water" />}
+      {edge - left > 7 * em && (
+        <Text x={edge - 0.6 * em} y={0.9 * em} align="end" tone="water">
+          {key === null ? words.granted : words.past}
+        </Text>
+      )}
+      <Text x={edge + 0.6 * em} y={0.9 * em}>
+        {words.unused}
+      </Text>
+      {clocks.map((clock, index) => (
+        <ClockRow key={clock.process} {...{ clock, sheet, x, rowH, pastTs }} y={top + (index + 0.5) * rowH} />
+      ))}
+      <Arrow from={[left, axisY]} to={[w - 2, axisY]} tone="ink" />
+      {key !== null && (
+        <Text x={0} y={pinY + 0.9 * em} tone="ink" isBold>
+          {words.key(short(key))}
+        </Text>
+      )}
+      {versions.map((version, index) => {
+        const tone = version !== last ? 'ink' : isInverted ? 'accent' : index > 0 ? 'water' : 'ink';
+        const label = (version.value ?? '∅').slice(0, 4);
+        return (
+          <g
+            key={`${version.ts}/${label}`}
+            transform={`translate(${x(version.ts)} 0)`}
+            className="drawing-moves"
+          >
+            <path d={`M0 ${pinY}V${axisY}`} data-tone={tone} />
+            <Box x={-1.5 * em} y={pinY} w={3 * em} h={1.8 * em} tone={tone} />
+            <Text x={0} y={pinY + 0.9 * em} align="middle" tone="on" size={1.1} isBold isKept>
+              {label}
+            </Text>
+            {(index === versions.length - 1 ||
+              Math.abs(x(version.ts) - x(last?.ts ?? TS_ZERO)) > 4.4 * em) && (
+              <Text x={0} y={axisY + 0.9 * em} align="middle" size={0.85}>
+                {shortTs(version.ts)}
+              </Text>
+            )}
+          </g>
+        );
+      })}
+      {former !== undefined && last !== undefined && (
+        <Arrow
+          from={[x(former.ts), pinY - 3]}
+          to={[x(last.ts), pinY - 3]}
+          rise={0.9 * em}
+          tone={isInverted ? 'accent' : 'water'}
+        />
+      )}
+      {former !== undefined && (
+        <Text x={w} y={h - em} align="end" tone={isInverted ? 'accent' : 'water'} isBold>
+          {isInverted ? words.stampedEarlier : words.stampedLater}
+        </Text>
+      )}
+      {read !== null && (
+        <Text x={0} y={h - em} tone={isLost ? 'accent' : 'ink'} size={w > 40 * em ? 1.5 : 1.1} isBold>
+          {words.read(short(key ?? ''), read.value === null ? say.breaking.nothing : short(read.value))}
+        </Text>
+      )}
+    </Drawing>
+  );
+}
+
+interface RowProps {
+  readonly clock: Clock;
+  readonly sheet: Sheet;
+  readonly x: (ts: Ts) => number;
+  readonly y: number;
+  readonly rowH: number;
+  readonly pastTs: Ts;
+}
+
+function ClockRow({ clock, sheet: { em }, x, y, rowH, pastTs }: RowProps) {
+  const { process, health, leads, ts, isBehind, jumpedFrom, boundTs } = clock;
+  const words = say.pictures.clocks;
+  const r = Math.min(rowH * 0.42, (leads ? 1.45 : 1.1) * em);
+  const tone = isBehind ? 'accent' : jumpedFrom !== null ? 'water' : leads ? 'ink' : 'quiet';
+  const role = health !== 'up' ? say.story.stage.health[health] : leads ? words.leader : '';
+  const hasTwoLines = role !== '' && rowH > 2.1 * em;
+  const isShown = ts !== TS_ZERO && health !== 'down';
+  return (
+    <g>
+      <Text x={0} y={hasTwoLines ? y - 0.5 * em : y} tone={leads ? 'ink' : 'quiet'} isBold={leads}>
+        {nameOf(process)}
+        {!hasTwoLines && health !== 'up' && ' ✕'}
+      </Text>
+      {hasTwoLines && (
+        <Text x={0} y={y + 0.6 * em} size={0.85} tone={health === 'up' ? 'quiet' : 'accent'}>
+          {role}
+        </Text>
+      )}
+      {isShown && boundTs !== null && boundTs > ts && (
+        <Box x={x(ts)} y={y + 0.55 * r} w={x(boundTs) - x(ts)} h={0.4 * r} tone="shallow" />
+      )}
+      {isShown && jumpedFrom !== null && x(ts) - x(jumpedFrom) > 3 * r && (
+        <>
+          <Dial x={x(jumpedFrom)} y={y} r={0.75 * r} ts={jumpedFrom} tone="quiet" />
+          <Arrow from={[x(jumpedFrom) + r, y]} to={[x(ts) - r - 3, y]} tone="water" />
+          <Text x={x(jumpedFrom) + r + 4} y={y - 0.8 * em} tone="water" size={0.9} isBold>
+            {words.jumped}
+          </Text>
+        </>
+      )}
+      {isShown && (
+        <g transform={`translate(${x(ts)} 0)`} className="drawing-moves">
+          <Dial x={0} y={y} r={r} ts={ts} tone={tone} />
+          <Text
+            x={r + 0.4 * em}
+            y={boundTs === null ? y : y - 0.3 * em}
+            tone={tone}
+            isBold={leads || isBehind}
+          >
+            {shortTs(ts)}
+            {isBehind &&
+              pastTs - ts > LOGICAL_PER_TICK &&
+              words.behind(age(physicalMs(pastTs) - physicalMs(ts)))}
+          </Text>
+        </g>
+      )}
+    </g>
+  );
+}
+
+function Dial({ x, y, r, ts, tone }: { x: number; y: number; r: number; ts: Ts; tone: string }) {
+  return (
+    <g transform={`translate(${x} ${y})`} data-tone={tone}>
+      <circle r={r} />
+      <path d={`M0 0V${-0.68 * r}`} transform={`rotate(${(physicalMs(ts) / TURN_MS) * 360})`} />
+    </g>
+  );
+}
+
+/** Keeps the order of all timestamps. A gap grows with the logarithm of its time, so that one logical tick shows beside seconds. */
+function scaleOf({ clocks, versions, pastTs }: Picture, from: number, to: number): (ts: Ts) => number {
+  const written = new Set(versions.map(({ ts }) => ts));
+  const marks = clocks.flatMap(({ ts, jumpedFrom, boundTs, health }) =>
+    health === 'down' ? [] : [ts, jumpedFrom ?? TS_ZERO, boundTs ?? TS_ZERO],
+  );
+  const points = [...new Set([...marks, ...written, pastTs])]
+    .filter((ts) => ts !== TS_ZERO)
+    .sort((a, b) => a - b);
+  const places = [0];
+  for (const [index, ts] of points.slice(1).entries()) {
+    const before = points[index] ?? ts;
+    const gap = Math.log10(1 + (physicalMs(ts) - physicalMs(before)) / 20) ** 2;
+    places.push((places[index] ?? 0) + Math.max(gap, written.has(ts) && written.has(before) ? 1.6 : 0.25));
+  }
+  const whole = Math.max(5, places.at(-1) ?? 0);
+  const spare = (whole - (places.at(-1) ?? 0)) / 2;
+  return (ts) => from + (((places[points.indexOf(ts)] ?? 0) + spare) / whole) * (to - from);
+}

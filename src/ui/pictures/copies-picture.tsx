@@ -1,0 +1,71 @@
+import type { DownstreamRow } from '../../model/frame.ts';
+import { count } from '../strings/format.ts';
+import { say } from '../strings/later.ts';
+import { Arrow, Box, Drawing, Text } from './drawing.tsx';
+import type { Sheet, Tone } from './drawing.tsx';
+
+/** With more keys than this, a square stands for several. */
+const SQUARES_MAX = 120;
+
+/** A square for each key upstream, and beside them the same keys in the second cluster: equal, older, missing or extra. */
+export function CopiesPicture({ keys, sheet }: { keys: DownstreamRow | null; sheet: Sheet }) {
+  const { w, h, em, hasLabels } = sheet;
+  const words = say.pictures.copies;
+  const { keys: all = 0, equal = 0, stale = 0, missing = 0, extra = 0 } = keys ?? {};
+  const each = Math.ceil((all + extra) / SQUARES_MAX) || 1;
+  const squares = (many: number, tone: Tone) => Array.from({ length: Math.ceil(many / each) }, () => tone);
+  const sides = [
+    { name: words.upstream, figure: words.keys(count(all)), tones: squares(all, 'ink') },
+    {
+      name: say.story.stage.secondCluster,
+      figure: keys === null ? say.lane.notCompared : words.compared(equal, stale, missing, extra),
+      tones: [
+        ...squares(equal, 'water'),
+        ...squares(stale, 'pale'),
+        ...squares(missing, 'hollow'),
+        ...squares(extra, 'accent'),
+      ],
+    },
+  ];
+  const sideW = w * 0.44;
+  const [top, bottom] = hasLabels ? [1.9 * em, h - 1.9 * em] : [0, h];
+  const most = Math.max(24, ...sides.map(({ tones }) => tones.length));
+  const columns = Math.ceil(Math.sqrt((most * sideW) / (bottom - top)));
+  const step = Math.min(sideW / columns, (bottom - top) / Math.ceil(most / columns));
+  return (
+    <Drawing sheet={sheet} name={sides.map(({ name, figure }) => `${name}: ${figure}`).join('; ')}>
+      {sides.map(({ name, figure, tones }, side) => {
+        const left = side === 0 ? 0 : w - columns * step;
+        return (
+          <g key={name}>
+            <Text x={left} y={0.8 * em} tone="ink" size={1.1} isBold>
+              {name}
+            </Text>
+            <Box x={left} y={top} w={columns * step} h={Math.ceil(most / columns) * step} tone="band" />
+            {tones.map((tone, index) => (
+              <Box
+                key={index}
+                x={left + ((index % columns) + 0.12) * step}
+                y={top + (Math.floor(index / columns) + 0.12) * step}
+                w={step * 0.76}
+                h={step * 0.76}
+                tone={tone}
+                round={3}
+              />
+            ))}
+            <Text
+              x={side * w}
+              y={h - 0.8 * em}
+              align={side === 0 ? 'start' : 'end'}
+              tone={side === 1 && equal < all + extra ? 'accent' : 'ink'}
+              isBold
+            >
+              {figure}
+            </Text>
+          </g>
+        );
+      })}
+      <Arrow from={[w * 0.46, (top + bottom) / 2]} to={[w * 0.54, (top + bottom) / 2]} tone="water" />
+    </Drawing>
+  );
+}

@@ -1,0 +1,117 @@
+import type { ReactNode } from 'react';
+import { clamp } from '../base/geometry.ts';
+import type { Rect, Size } from '../base/geometry.ts';
+import { sentenceCase } from '../strings/format.ts';
+import { say } from '../strings/later.ts';
+
+/** What the pictures that are drawn in SVG share. `drawing.css` gives each tone its colours. */
+
+export interface Sheet extends Size {
+  /** The size of a label, which is the unit of all layouts. */
+  readonly em: number;
+  /** A thumbnail has no room for labels. */
+  readonly hasLabels: boolean;
+}
+
+export function sheetOf({ w, h }: Size, hasLabels: boolean): Sheet {
+  return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 10.5, 22) : w / 30 };
+}
+
+/** `ink` leads, `water` is data, `accent` is the thing to look at, `pale` its cause, `dead` is down. */
+export type Tone =
+  'ink' | 'plain' | 'quiet' | 'water' | 'shallow' | 'accent' | 'pale' | 'hollow' | 'dead' | 'band';
+
+export function Drawing({ sheet, name, children }: { sheet: Sheet; name: string; children: ReactNode }) {
+  return (
+    <figure className="drawing" aria-label={name} data-labels={sheet.hasLabels}>
+      <svg aria-hidden="true" width={sheet.w} height={sheet.h} fontSize={sheet.em}>
+        {children}
+      </svg>
+    </figure>
+  );
+}
+
+export function Box({ x, y, w, h, tone, round = 5 }: Rect & { tone: Tone; round?: number }) {
+  const [width, height] = [Math.max(0, w), Math.max(0, h)];
+  const rx = Math.min(round, width / 4, height / 4);
+  return (
+    <>
+      <rect {...{ x, y, width, height, rx }} data-tone={tone} />
+      {tone === 'dead' && <path className="drawing-hatch" d={hatch({ x, y, w: width, h: height })} />}
+    </>
+  );
+}
+
+/** Diagonal lines that end at the box's edges. */
+function hatch({ x, y, w, h }: Rect): string {
+  let path = '';
+  for (let at = 7; at < w + h; at += 9)
+    path += `M${x + Math.max(0, at - h)} ${y + Math.min(at, h)}L${x + Math.min(at, w)} ${y + Math.max(0, at - w)}`;
+  return path;
+}
+
+interface TextProps {
+  readonly x: number;
+  /** The middle of the line. */
+  readonly y: number;
+  readonly align?: 'start' | 'middle' | 'end';
+  /** `on`: on a dark box. */
+  readonly tone?: 'ink' | 'quiet' | 'water' | 'accent' | 'on';
+  readonly size?: number;
+  readonly isBold?: boolean;
+  /** It stays in a thumbnail. */
+  readonly isKept?: boolean;
+  readonly children: ReactNode;
+}
+
+export function Text({
+  x,
+  y,
+  align = 'start',
+  tone = 'quiet',
+  size = 1,
+  isBold,
+  isKept,
+  children,
+}: TextProps) {
+  return (
+    <text
+      {...{ x, y }}
+      textAnchor={align}
+      fontSize={`${size}em`}
+      fontWeight={isBold === true ? 650 : undefined}
+      data-tone={tone}
+      data-kept={isKept === true || undefined}
+    >
+      {children}
+    </text>
+  );
+}
+
+/** A line from one point to another that bends up by `rise`, with a head at its end. */
+export function Arrow({
+  from: [x0, y0],
+  to: [x1, y1],
+  rise = 0,
+  tone,
+}: {
+  from: readonly [number, number];
+  to: readonly [number, number];
+  rise?: number;
+  tone: 'water' | 'accent' | 'ink' | 'quiet';
+}) {
+  const [cx, cy] = [(x0 + x1) / 2, (y0 + y1) / 2 - 2 * rise];
+  const degrees = (Math.atan2(y1 - cy, x1 - cx) * 180) / Math.PI;
+  return (
+    <g className="drawing-arrow" data-tone={tone}>
+      <path d={`M${x0} ${y0}Q${cx} ${cy} ${x1} ${y1}`} />
+      <polygon points="1,0 -8,-4.5 -8,4.5" transform={`translate(${x1} ${y1}) rotate(${degrees})`} />
+    </g>
+  );
+}
+
+/** `capture-a` as "Capture A", `store-2` as "Store 2"; other servers keep their ids. */
+export function nameOf(process: string): string {
+  const name = say.story.process(process);
+  return name === process ? name : sentenceCase(name);
+}

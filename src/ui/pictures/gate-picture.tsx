@@ -1,0 +1,402 @@
+import { count, tenths } from '../strings/format.ts';
+import { clamp, rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { say } from '../strings/later.ts';
+import type { Gate, Lane, GatePicture as Picture } from '../subjects/gate.ts';
+import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
+import type { Sheet } from './drawing.tsx';
+import { PartitionTapes, TableCard, widthOf } from './gate-target.tsx';
+
+/** This age is half way down. The scale never changes, and older things lie closer together. */
+const HALF_MS = 2_500;
+const TICKS_MS = [0, 1_000, 10_000];
+/** Fewer rows wait in a healthy changefeed. */
+const PILE_MIN = 8;
+
+/** Where the picture has its parts, for whoever lays handles over it. */
+export function layoutGate({ lanes, partitions, captures }: Picture, { w, h, em, hasLabels }: Sheet) {
+  const isWide = hasLabels && w > 40 * em;
+  const left = isWide ? 6.2 * em : 0;
+  const gap = isWide ? 8 : 4;
+  const cardH = (hasLabels ? 3.2 : 2) * em;
+  const footH = Math.max(cardH, (partitions?.tapes.length ?? 0) * (hasLabels ? 1.5 : 1.2) * em);
+  const jobsW = (w - left) * (isWide ? 0.2 : hasLabels ? 0.25 : 0.16);
+  const laneW = (w - left - jobsW) / Math.max(1, lanes.length);
+  const tide = rect(left, cardH + 0.4 * em, w - left, h - cardH - footH - 1.1 * em);
+  const jobs = { ...tide, x: w - jobsW, w: jobsW };
+  const foot = rect(left, h - footH, w - left - jobsW - gap, footH);
+  const across = Math.ceil(captures.length / 3);
+  const down = Math.ceil(captures.length / Math.max(1, across));
+  return {
+    ...{ isWide, tide, jobs, foot, cardH },
+    lane: (index: number): Rect => ({ ...tide, x: left + index * laneW, w: laneW - gap }),
+    capture: (index: number): Rect =>
+      rect(
+        jobs.x + (Math.floor(index / down) * jobsW) / across,
+        foot.y + ((index % down) * (footH + 2)) / down,
+        jobsW / across - (across > 1 ? 2 : 0),
+        (footH + 2) / down - 2,
+      ),
+    yOf: (ageMs: number) => tide.y + (tide.h * ageMs) / (ageMs + HALF_MS),
+  };
+}
+
+type Layout = ReturnType<typeof layoutGate>;
+interface Props {
+  readonly picture: Picture;
+  readonly layout: Layout;
+  readonly sheet: Sheet;
+}
+
+/** The tide with a lane for each table. Depth is age. A schema change is a gate that later rows cannot pass. */
+export function GatePicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+  const { lanes, gates, checkpointMs, target, partitions } = picture;
+  const { em } = sheet;
+  const words = say.pictures.gate;
+  const layout = layoutGate(picture, sheet);
+  const { lane, tide, foot, cardH, yOf, isWide } = layout;
+  const props = { picture, layout, sheet };
+  const states = gates.map((gate) => `${gate.verb} ${lanes[gate.lane]?.name}: ${words.gates[gate.is]}`);
+  const checkpointY = checkpointMs === null ? null : yOf(checkpointMs);
+  return (
+    <Drawing sheet={sheet} name={words.name([...(picture.jobs.isLocked ? [words.lock] : []), ...states])}>
+      {lanes.map((each, index) => {
+        const box = lane(index);
+        const { upstream, downstream } = each;
+        const isWiped = gates.some((gate) => gate.lane === index && gate.is === 'twice');
+        const isShort = (isWiped || each.lost > 0) && (downstream?.rows ?? 0) < (upstream?.rows ?? 0);
+        return (
+          <g key={index}>
+            {upstream !== null && (
+              <TableCard table={upstream} other={downstream} box={{ ...box, y: 0, h: cardH }} sheet={sheet} />
+            )}
+            <Water box={box} resolvedMs={each.resolvedMs} {...props} />
+            <Dots lane={each} box={box} {...props} />
+            {downstream !== null && (
+              <TableCard
+                table={downstream}
+                other={upstream}
+                box={{ ...box, y: foot.y, h: cardH }}
+                showsGaps
+                {...{ sheet, isShort }}
+              />
+            )}
+            {downstream === null && partitions === null && (
+              <>
+                <Box {...box} y={foot.y} h={cardH} tone="band" round={6} />
+                <Text x={box.x + box.w / 2} y={foot.y + cardH / 2} align="middle" size={0.9}>
+                  {target?.kind === 'sql-server' ? words.noTable : each.name}
+                </Text>
+              </>
+            )}
+          </g>
+        );
+      })}
+      <Jobs {...props} />
+      {checkpointY !== null && <path d={`M${tide.x - (isWide ? 6 : 0)} ${checkpointY}H${sheet.w}`} />}
+      <Gates {...props} />
+      {lanes.map((each, index) => (
+        <Pile key={index} lane={each} index={index} {...props} />
+      ))}
+      {partitions !== null && <PartitionTapes partitions={partitions} box={foot} sheet={sheet} />}
+      <Captures {...props} />
+      {isWide && (
+        <>
+          <Text x={0} y={cardH / 2} tone="ink" isBold>
+            {say.pictures.copies.upstream}
+          </Text>
+          {TICKS_MS.filter((ms) => Math.abs(yOf(ms) - (checkpointY ?? -em)) > 1.3 * em).map((ms) => (
+            <Text key={ms} x={tide.x - 8} y={yOf(ms) + (ms === 0 ? 0.4 * em : 0)} align="end" size={0.8}>
+              {ms === 0 ? words.now : words.ago(ms / 1_000)}
+            </Text>
+          ))}
+          {checkpointY !== null && (
+            <Text x={0} y={checkpointY} tone="water" size={0.9} isBold>
+              {words.checkpoint}
+            </Text>
+          )}
+          <Text x={0} y={foot.y + foot.h / 2 - (partitions === null ? 0 : 0.55 * em)} tone="ink" isBold>
+            {target?.process ?? say.pictures.spans.target}
+          </Text>
+          <Text x={0} y={foot.y + foot.h / 2 + 0.65 * em} size={0.85}>
+            {partitions?.table}
+          </Text>
+        </>
+      )}
+    </Drawing>
+  );
+}
+
+/** Its surface is the resolved ts, and it is darker below the checkpoint. */
+function Water({
+  box,
+  resolvedMs,
+  picture: { checkpointMs },
+  layout: { yOf },
+}: Props & { box: Rect; resolvedMs: number | null }) {
+  const below = (ageMs: number) => ({
+    x: box.x,
+    y: yOf(ageMs),
+    width: box.w,
+    height: box.y + box.h - yOf(ageMs),
+  });
+  return (
+    <>
+      <Box {...box} tone="band" round={0} />
+      {resolvedMs !== null && (
+        <>
+          <rect className="drawing-tide" {...below(resolvedMs)} />
+          <path data-tone="water" d={`M${box.x} ${yOf(resolvedMs)}h${box.w}`} />
+        </>
+      )}
+      {checkpointMs !== null && <rect className="drawing-past" {...below(checkpointMs)} />}
+    </>
+  );
+}
+
+/** A change sinks: hollow above the surface, filled below it, gone when the target has it. */
+function Dots({
+  lane: { dots, resolvedMs },
+  box,
+  layout: { yOf },
+  sheet: { em },
+}: Props & { lane: Lane; box: Rect }) {
+  const r = Math.max(1.6, 0.2 * em);
+  return dots.map(([ageMs, handle, isWrong], i) => (
+    <circle
+      key={i}
+      className="drawing-dot"
+      data-tone={isWrong ? 'accent' : 'water'}
+      data-filled={isWrong || ageMs >= (resolvedMs ?? Infinity) || undefined}
+      // Multiples of the golden ratio spread neighbouring rows over the lane.
+      cx={box.x + 2 * r + (box.w - 4 * r) * ((handle * 0.618) % 1)}
+      cy={Math.max(box.y + r, yOf(ageMs) - r)}
+      r={r}
+    />
+  ));
+}
+
+/** How many rows wait in a lane, or went wrong in it. */
+function Pile({ lane, index, picture, layout, sheet }: Props & { lane: Lane; index: number }) {
+  const box = layout.lane(index);
+  const text = pileWords(lane, index, picture);
+  const tone = lane.lost + lane.early > 0 ? 'accent' : 'hollow';
+  return text !== null && <Tag x={box.x + box.w / 2} y={box.y + 0.8 * sheet.em} {...{ text, tone, sheet }} />;
+}
+
+function pileWords(
+  { lost, early, waiting, resolvedMs }: Lane,
+  index: number,
+  { gates, jobs, isPaused }: Picture,
+): string | null {
+  const words = say.pictures.gate;
+  if (lost > 0) return words.lost(count(lost));
+  if (early > 0) return words.early(count(early));
+  if (isPaused) return words.paused;
+  if (waiting < PILE_MIN) return null;
+  if (jobs.isLocked || gates.some(({ is, barsAll, lane }) => is !== 'open' && (barsAll || lane === index)))
+    return words.waiting(count(waiting));
+  return resolvedMs === null ? say.pictures.spans.idle : null;
+}
+
+function Tag({
+  x,
+  y,
+  text,
+  tone,
+  sheet: { em, hasLabels },
+}: {
+  x: number;
+  y: number;
+  text: string;
+  tone: 'accent' | 'pale' | 'hollow';
+  sheet: Sheet;
+}) {
+  const w = widthOf(text, 0.92 * em) + em;
+  const box = rect(x - w / 2, y - 0.68 * em, w, 1.36 * em);
+  return (
+    hasLabels && (
+      <>
+        {tone === 'pale' && <Box {...box} tone="hollow" round={6} />}
+        <Box {...box} tone={tone} round={6} />
+        <Text {...{ x, y }} align="middle" size={0.88} tone={tone === 'accent' ? 'on' : 'ink'} isBold>
+          {text}
+        </Text>
+      </>
+    )
+  );
+}
+
+function Jobs(props: Props) {
+  const { picture, layout, sheet } = props;
+  const { resolvedMs, isLocked } = picture.jobs;
+  const { jobs: box, tide, cardH, yOf, isWide } = layout;
+  const { em } = sheet;
+  const words = say.pictures.gate;
+  const y = yOf(resolvedMs ?? picture.checkpointMs ?? 0);
+  const x = box.x + box.w / 2;
+  return (
+    <>
+      <Box {...box} y={0} h={cardH} tone={isLocked ? 'pale' : 'band'} round={6} />
+      <Text x={x} y={cardH / 2} align="middle" tone="ink" isBold>
+        {words.jobs}
+      </Text>
+      <Water {...props} box={box} resolvedMs={resolvedMs} />
+      {picture.gates.map(({ ageMs, is }, i) => (
+        <circle
+          key={i}
+          className="drawing-dot"
+          data-tone={is === 'open' ? 'water' : 'accent'}
+          data-filled=""
+          cx={x}
+          cy={yOf(ageMs)}
+          r={0.3 * em}
+        />
+      ))}
+      {isLocked && (
+        <>
+          <Box {...rect(tide.x, y - 0.2 * em, tide.w, 0.4 * em)} tone="accent" round={2} />
+          <path
+            className="drawing-shackle"
+            data-tone="accent"
+            d={`M${x - 0.5 * em} ${y - 1.3 * em}v${-0.4 * em}a${0.5 * em} ${0.5 * em} 0 0 1 ${em} 0v${0.4 * em}`}
+          />
+          <Box {...rect(x - 0.85 * em, y - 1.35 * em, 1.7 * em, 1.35 * em)} tone="accent" round={3} />
+          <Tag
+            x={(tide.x + box.x) / 2}
+            y={y + 0.85 * em}
+            text={isWide ? words.lockHolds : words.lock}
+            tone="accent"
+            sheet={sheet}
+          />
+        </>
+      )}
+    </>
+  );
+}
+
+/** Labels lie below their gates, where no row waits. Of those that would overlap, the most important is kept; an open gate has one only in a quiet lane. */
+function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
+  const { lane, yOf, foot, tide } = layout;
+  const { em } = sheet;
+  const placed = gates.map((gate) => {
+    const own = lane(gate.lane);
+    const last = lane(lanes.length - 1);
+    const box = gate.barsAll ? { ...own, x: tide.x, w: last.x + last.w - tide.x } : own;
+    const y = yOf(gate.ageMs);
+    return { gate, own, box, y, labelY: Math.min(y + 0.85 * em, tide.y + tide.h - 0.3 * em) };
+  });
+  const labelled: typeof placed = [];
+  for (const each of placed.toSorted(
+    (a, b) =>
+      URGENCY.indexOf(a.gate.is) - URGENCY.indexOf(b.gate.is) ||
+      (a.gate.is === 'open' ? a.y - b.y : b.y - a.y),
+  ))
+    if (
+      !labelled.some(
+        ({ box, labelY }) =>
+          (each.gate.is === 'open' || Math.abs(labelY - each.labelY) < 1.4 * em) &&
+          box.x < each.box.x + each.box.w &&
+          each.box.x < box.x + box.w,
+      )
+    )
+      labelled.push(each);
+  return (
+    <>
+      {placed.map(({ gate: { is }, own, box, y }, i) => {
+        const bar = rect(box.x, y - 0.2 * em, box.w, 0.4 * em);
+        const post = Math.min(1.6 * em, box.w / 6);
+        const x = own.x + own.w - 0.8 * em;
+        return (
+          <g key={i} data-gate={is}>
+            {is === 'open' || is === 'replayed' ? (
+              <>
+                <Box {...bar} w={post} tone="ink" round={2} />
+                <Box {...bar} x={box.x + box.w - post} w={post} tone="ink" round={2} />
+              </>
+            ) : (
+              <Box {...bar} tone={is === 'skipped' ? 'pale' : 'accent'} round={2} />
+            )}
+            {(is === 'running' || is === 'twice') && (
+              <Arrow from={[x, y]} to={[x, foot.y - 2]} tone="accent" />
+            )}
+            {/* A way back leads down to older moments, and redo leads up. */}
+            {is === 'refused' && (
+              <Arrow
+                from={[own.x + own.w / 2, tide.y + 2 * em]}
+                to={[own.x + own.w / 2, y - 0.4 * em]}
+                tone="accent"
+              />
+            )}
+            {is === 'replayed' && (
+              <Arrow from={[own.x + own.w / 2, y]} to={[own.x + own.w / 2, tide.y + 2 * em]} tone="ink" />
+            )}
+            {is === 'twice' && <Arrow from={[x - em, y]} to={[x - em, foot.y - 2]} tone="accent" />}
+          </g>
+        );
+      })}
+      {labelled.map(({ gate, box, labelY }, i) => {
+        const text = labelOf(gate, box.w - 2 * em, em);
+        const half = widthOf(text, em) / 2;
+        const tone =
+          gate.is === 'open' || gate.is === 'replayed' ? 'hollow' : gate.is === 'closed' ? 'pale' : 'accent';
+        return (
+          <Tag
+            key={i}
+            x={clamp(box.x + box.w / 2, half, sheet.w - half)}
+            y={labelY}
+            {...{ text, tone, sheet }}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+const URGENCY: readonly Gate['is'][] = [
+  'refused',
+  'replayed',
+  'twice',
+  'skipped',
+  'running',
+  'closed',
+  'open',
+];
+
+/** The longest that fits. Damage is named in any case. */
+function labelOf({ verb, column, is, runningUs }: Gate, room: number, em: number): string {
+  const words = say.pictures.gate;
+  const state = runningUs === null ? words.gates[is] : words.running(tenths(runningUs));
+  const choices = [`${verb} ${column}`.trim(), verb].map((name) => `${name} · ${state}`);
+  const short = verb.replace(' TABLE', '');
+  const least =
+    URGENCY.indexOf(is) < URGENCY.indexOf('running')
+      ? `${short} · ${state}`
+      : runningUs === null
+        ? short
+        : `${short} · ${tenths(runningUs)}`;
+  return choices.find((text) => widthOf(text, 0.92 * em) < room) ?? least;
+}
+
+function Captures({ picture: { captures }, layout: { capture }, sheet: { em } }: Props) {
+  return captures.map(({ process, health, isOwner }, index) => {
+    const box = capture(index);
+    const name =
+      box.w > 8.6 * em && health === 'up' ? nameOf(process) : (nameOf(process).split(' ').at(-1) ?? '');
+    const text = isOwner && box.w > 4.5 * em ? `${name} · ${say.story.stage.owner}` : name;
+    return (
+      <g key={process}>
+        <Box {...box} tone={health !== 'up' ? 'dead' : isOwner ? 'ink' : 'band'} round={5} />
+        <Text
+          x={box.x + 0.5 * em}
+          y={box.y + box.h / 2}
+          size={0.85}
+          tone={isOwner && health === 'up' ? 'on' : 'ink'}
+          isBold
+        >
+          {text}
+        </Text>
+      </g>
+    );
+  });
+}

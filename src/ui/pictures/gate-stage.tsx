@@ -1,0 +1,44 @@
+import type { Frame } from '../../model/frame.ts';
+import { refTo } from '../base/refs.ts';
+import { say } from '../strings/later.ts';
+import type { GatePicture as Picture } from '../subjects/gate.ts';
+import { Spot } from '../stage/spot.tsx';
+import { CaptureHandles } from './capture-handles.tsx';
+import { GatePicture, layoutGate } from './gate-picture.tsx';
+import { Sized } from './subject-picture.tsx';
+
+/** The tables in the tide's place. A click on a table or its lane offers schema changes. */
+export function GateStage({ picture, frame }: { picture: Picture; frame: Frame }) {
+  return (
+    <Sized>
+      {(sheet) => {
+        const { lane, capture } = layoutGate(picture, sheet);
+        const mendOf = (index: number) => ({
+          ...capture(index),
+          x: capture(index).x + capture(index).w - 5.4 * sheet.em,
+        });
+        return (
+          <>
+            <GatePicture picture={picture} sheet={sheet} />
+            {picture.lanes.map(({ name, upstream }, index) => {
+              const { x, y, w, h } = lane(index);
+              return (
+                upstream !== null && (
+                  <Spot
+                    key={name}
+                    target={refTo.table(name)}
+                    name={say.pictures.gate.change(name)}
+                    className="drawing-handle"
+                    box={{ x, y: 0, w, h: y + h }}
+                    opensAtOnce
+                  />
+                )
+              );
+            })}
+            <CaptureHandles frame={frame} boxOf={capture} mendOf={mendOf} />
+          </>
+        );
+      }}
+    </Sized>
+  );
+}

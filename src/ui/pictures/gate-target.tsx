@@ -1,0 +1,181 @@
+import type { SqlTableRow } from '../../model/frame.ts';
+import { count, lettersOf } from '../strings/format.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { say } from '../strings/later.ts';
+import { isWrong } from '../subjects/gate-partitions.ts';
+import type { Message, Partitions } from '../subjects/gate-partitions.ts';
+import { Box, Text } from './drawing.tsx';
+import type { Sheet, Tone } from './drawing.tsx';
+
+/** What stands above and below the lanes of `gate-picture.tsx`: a table on one side, and the partitions of a topic. */
+
+export function widthOf(words: string, em: number): number {
+  return 0.58 * em * lettersOf(words);
+}
+
+/** All tables are in one database, so its name is left out where room is short. */
+export function tableName(name: string, room: number, em: number): string {
+  return widthOf(name, em) < room ? name : name.replace(/^bank\./, '');
+}
+
+const partsOf = ({ columns, indexes }: SqlTableRow) => [...columns, ...indexes.map(say.pictures.gate.index)];
+
+/**
+ * A table's name, rows, columns and indexes. What only this side has is magenta. `showsGaps`: what only the other side has is
+ * outlined. `isShort`: it has lost rows.
+ */
+export function TableCard({
+  table,
+  other,
+  box,
+  sheet: { em, hasLabels },
+  showsGaps = false,
+  isShort = false,
+}: {
+  table: SqlTableRow;
+  other: SqlTableRow | null;
+  box: Rect;
+  sheet: Sheet;
+  showsGaps?: boolean;
+  isShort?: boolean;
+}) {
+  const words = say.pictures.gate;
+  const [own, others] = [partsOf(table), other === null ? null : partsOf(other)];
+  const gaps = showsGaps ? (others ?? []).filter((part) => !own.includes(part)) : [];
+  const chips = [...own, ...gaps].map((part) => {
+    const tone: Tone = gaps.includes(part) ? 'pale' : others?.includes(part) === false ? 'accent' : 'shallow';
+    return { tone, words: tone === 'pale' ? words.lacks(part) : part };
+  });
+  const pad = 0.4 * em;
+  const room = box.w - 2 * pad;
+  const widthFor = (chip: (typeof chips)[number]) => widthOf(chip.words, 0.85 * em) + 0.8 * em;
+  const total = (list: typeof chips) => list.reduce((sum, chip) => sum + widthFor(chip) + 3, -3);
+  // Where they do not fit, the columns that both sides have lose their names first, from the left.
+  for (const chip of chips.toSorted((a, b) => Number(a.tone !== 'shallow') - Number(b.tone !== 'shallow')))
+    if (total(chips) > room) chip.words = '';
+  const squeeze = Math.min(1, room / total(chips));
+  const figure =
+    isShort && other !== null
+      ? words.rowsOf(count(table.rows), count(other.rows))
+      : say.pictures.sink.rows(count(table.rows));
+  const rows = widthOf(`${tableName(table.name, 0, em)}  ${figure}`, em) < room ? figure : count(table.rows);
+  const chipY = box.y + box.h - 1.55 * em;
+  return (
+    <>
+      <Box {...box} tone={isShort ? 'pale' : 'hollow'} round={6} />
+      <Text
+        x={box.x + pad}
+        y={box.y + 0.85 * em}
+        tone={other !== null && other.name !== table.name ? 'accent' : 'ink'}
+        isBold
+      >
+        {tableName(table.name, room - widthOf(rows, em), em)}
+      </Text>
+      <Text
+        x={box.x + box.w - pad}
+        y={box.y + 0.85 * em}
+        align="end"
+        tone={isShort ? 'accent' : 'ink'}
+        isBold={isShort}
+        size={0.9}
+      >
+        {rows}
+      </Text>
+      {chips.map((chip, i) => {
+        const x = box.x + pad + (total(chips.slice(0, i)) + 3) * squeeze;
+        const w = widthFor(chip) * squeeze;
+        return (
+          <g key={i}>
+            <Box
+              {...rect(x, hasLabels ? chipY : box.y + 0.25 * box.h, w, hasLabels ? 1.25 * em : box.h / 2)}
+              tone={chip.tone}
+              round={4}
+            />
+            <Text
+              x={x + w / 2}
+              y={chipY + 0.62 * em}
+              align="middle"
+              size={0.85}
+              tone={chip.tone === 'accent' ? 'on' : chip.tone === 'pale' ? 'accent' : 'ink'}
+            >
+              {chip.words}
+            </Text>
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+const TONES: Readonly<Record<Message, Tone>> = {
+  without: 'shallow',
+  with: 'ink',
+  early: 'accent',
+  null: 'accent',
+};
+
+/** A tile for each message of one table, oldest left. The partitions are aligned where ADD COLUMN arrived. */
+export function PartitionTapes({
+  partitions: { column, tapes },
+  box,
+  sheet: { em, hasLabels },
+}: {
+  partitions: Partitions;
+  box: Rect;
+  sheet: Sheet;
+}) {
+  const words = say.pictures.gate;
+  const rowH = box.h / Math.max(1, tapes.length);
+  const left = box.x + (hasLabels ? 1.8 * em : 0);
+  const cutW = (box.w > 26 * em ? 7.4 : 4.2) * em;
+  const side = (box.x + box.w - left - cutW) / 2;
+  const fit = Math.max(1, Math.min(8, Math.floor(side / (2.5 * em))));
+  const step = side / fit;
+  const hasArrived = tapes.some(({ hasDdl }) => hasDdl);
+  return tapes.map(({ before, hasDdl, after }, partition) => {
+    const y = box.y + partition * rowH;
+    const h = rowH - Math.min(3, rowH * 0.2);
+    // A wrong message is shown even where it lies further from the cut.
+    const from = Math.max(0, Math.min(after.findIndex(isWrong), after.length - fit));
+    const tiles = [
+      ...before
+        .slice(-fit)
+        .map((message, i, { length }) => ({ message, x: left + side - (length - i) * step })),
+      ...after
+        .slice(from, from + fit)
+        .map((message, i) => ({ message, x: left + side + cutW + 2 + i * step })),
+    ];
+    return (
+      <g key={partition}>
+        <Text x={box.x} y={y + h / 2} tone="ink" size={0.85} isBold>
+          {say.pictures.sink.partition(partition, false)}
+        </Text>
+        <Box {...rect(left, y, box.x + box.w - left, h)} tone="band" round={4} />
+        {tiles.map(({ message, x }) => (
+          <g key={x}>
+            <Box {...rect(x, y, step - 2, h)} tone={TONES[message]} round={3} />
+            <Text x={x + step / 2 - 1} y={y + h / 2} align="middle" size={0.75} tone="on">
+              {message === 'without' ? '' : message === 'null' ? 'NULL' : column?.slice(0, 4)}
+            </Text>
+          </g>
+        ))}
+        {hasArrived && (
+          <>
+            {hasDdl && <Box {...rect(left + side, y, cutW, h)} tone="accent" round={3} />}
+            <Text
+              x={left + side + cutW / 2}
+              y={y + h / 2}
+              align="middle"
+              size={0.8}
+              tone={hasDdl ? 'on' : 'accent'}
+              isBold
+            >
+              {!hasDdl ? words.noDdl : cutW > 5 * em ? 'ADD COLUMN' : 'DDL'}
+            </Text>
+          </>
+        )}
+      </g>
+    );
+  });
+}

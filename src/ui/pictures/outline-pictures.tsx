@@ -1,0 +1,170 @@
+import { age, tenths } from '../strings/format.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { say } from '../strings/later.ts';
+import type { Cell, ClusterPicture, TidePicture, ViewsPicture } from '../subjects/outlines.ts';
+import { Box, Drawing, nameOf, Text } from './drawing.tsx';
+import type { Sheet, Tone } from './drawing.tsx';
+
+const CELLS: Readonly<Record<Exclude<Cell, 'none'>, Tone>> = {
+  leader: 'ink',
+  follower: 'hollow',
+  learner: 'plain',
+  leaderless: 'pale',
+  candidate: 'accent',
+  busy: 'water',
+};
+
+/** A row for each store and a column for each Region, as on the stage. */
+export function ClusterOutline({ picture, sheet }: { picture: ClusterPicture; sheet: Sheet }) {
+  const height = Math.min(sheet.h, picture.stores.length * 6 * sheet.em);
+  return (
+    <Drawing sheet={sheet} name={say.pictures.cluster}>
+      <Stores picture={picture} box={columnsBox(sheet, (sheet.h - height) / 2, height)} />
+    </Drawing>
+  );
+}
+
+/** Labels stand left of the columns. */
+function columnsBox({ w, em, hasLabels }: Sheet, y: number, h: number): Rect {
+  const left = hasLabels ? 6.4 * em : 0;
+  return rect(left, y, w - left, h);
+}
+
+function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Rect }) {
+  const rowH = box.h / stores.length;
+  return stores.map(({ id, health, isTroubled, cells }, row) => {
+    const band = rect(box.x, box.y + row * rowH, box.w, rowH * 0.88);
+    const step = band.w / cells.length;
+    const gap = Math.min(6, step * 0.1);
+    return (
+      <g key={id}>
+        <Text x={0} y={band.y + band.h / 2} tone={isTroubled ? 'accent' : 'ink'}>
+          {nameOf(`store-${id}`)}
+        </Text>
+        <Box {...band} tone={health !== 'up' ? 'dead' : isTroubled ? 'pale' : 'band'} />
+        {health !== 'down' &&
+          cells.map(
+            (cell, column) =>
+              cell !== 'none' && (
+                <Box
+                  key={column}
+                  {...rect(box.x + column * step + gap, band.y + band.h * 0.2, step - 2 * gap, band.h * 0.6)}
+                  tone={CELLS[cell]}
+                />
+              ),
+          )}
+      </g>
+    );
+  });
+}
+
+/** Below the stores, depth is age: a column's surface is its Region's resolved ts, and the dark water is below the checkpoint. */
+export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: Sheet }) {
+  const { columns, checkpointAgeMs } = picture;
+  const { h, em } = sheet;
+  const words = say.story.stage;
+  const tide = columnsBox(sheet, h * 0.42, h * 0.58);
+  const rangeMs =
+    Math.max(1_200, checkpointAgeMs ?? 0, ...columns.flatMap(({ ageMs }) => ageMs ?? [])) * 1.25;
+  const y = (ageMs: number) => tide.y + (ageMs / rangeMs) * tide.h;
+  const step = tide.w / columns.length;
+  return (
+    <Drawing sheet={sheet} name={words.resolvedTs}>
+      <Stores picture={picture} box={columnsBox(sheet, 0, h * 0.4)} />
+      <Text x={0} y={tide.y + em} tone="water">
+        {words.resolvedTs}
+      </Text>
+      {columns.map(({ region, ageMs, locks }, index) => {
+        const x = tide.x + index * step;
+        const surface = ageMs === null ? h : y(ageMs);
+        const isStuck = (ageMs ?? 0) > 1_000;
+        return (
+          <g key={region}>
+            <Box {...rect(x + 1, tide.y, step - 2, tide.h)} tone="band" round={3} />
+            <rect className="drawing-tide" x={x + 1} y={surface} width={step - 2} height={h - surface} />
+            {ageMs !== null && (
+              <path
+                d={`M${x + 2} ${surface - 1.5}h${step - 4}`}
+                data-tone={isStuck ? 'accent' : 'water'}
+                style={{ strokeWidth: 3 }}
+              />
+            )}
+            {isStuck && locks > 0 && (
+              <Box
+                {...rect(x + step / 2 - 0.6 * em, surface - 1.7 * em, 1.2 * em, 1.2 * em)}
+                tone="accent"
+                round={3}
+              />
+            )}
+            {step > 5 * em && ageMs !== null && (
+              <Text
+                x={x + step / 2}
+                y={tide.y + em}
+                align="middle"
+                tone={isStuck ? 'accent' : 'quiet'}
+                isBold={isStuck}
+                isKept={isStuck}
+                size={sheet.hasLabels ? 1 : 1.5}
+              >
+                {age(ageMs)}
+              </Text>
+            )}
+          </g>
+        );
+      })}
+      {checkpointAgeMs !== null && (
+        <>
+          <Box {...rect(tide.x, y(checkpointAgeMs), tide.w, h - y(checkpointAgeMs))} tone="water" round={3} />
+          <Text
+            x={0}
+            y={Math.min(h - 0.6 * em, Math.max(tide.y + 2.2 * em, y(checkpointAgeMs)))}
+            tone="water"
+            isBold
+          >
+            {words.checkpoint}
+          </Text>
+        </>
+      )}
+    </Drawing>
+  );
+}
+
+/** A bar for the age of each view, and a group of bars for each streaming cluster. */
+export function ViewsOutline({ picture: { clusters }, sheet }: { picture: ViewsPicture; sheet: Sheet }) {
+  const { w, h, em, hasLabels } = sheet;
+  const mostUs = Math.max(
+    4_000_000,
+    ...clusters.flatMap(({ views }) => views.map(({ ageUs }) => ageUs ?? 0)),
+  );
+  const columnW = (w + em) / clusters.length;
+  const nameW = hasLabels && clusters.length === 1 ? 7 * em : 0;
+  return (
+    <Drawing sheet={sheet} name={say.pictures.views}>
+      {clusters.flatMap(({ id, views }, column) =>
+        views.map(({ name, ageUs, isLate }, row) => {
+          const rowH = h / views.length;
+          const bar = rect(column * columnW + nameW, row * rowH, columnW - em - nameW, rowH * 0.78);
+          return (
+            <g key={`${id}/${name}`}>
+              <Box {...bar} tone={ageUs === null ? 'dead' : 'band'} round={4} />
+              {ageUs !== null && (
+                <Box
+                  {...bar}
+                  w={Math.max(4, (bar.w * ageUs) / mostUs)}
+                  tone={isLate ? 'accent' : 'water'}
+                  round={4}
+                />
+              )}
+              {nameW > 0 && (
+                <Text x={0} y={bar.y + bar.h / 2} tone="ink">
+                  {name} {ageUs !== null && tenths(ageUs)}
+                </Text>
+              )}
+            </g>
+          );
+        }),
+      )}
+    </Drawing>
+  );
+}

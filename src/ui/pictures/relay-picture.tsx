@@ -1,0 +1,181 @@
+import { bytesPerS, usd } from '../strings/format.ts';
+import { clamp, rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { zoneName } from '../base/zone-name.ts';
+import { say } from '../strings/later.ts';
+import type { RelayPicture as Picture, RelayStore } from '../subjects/relay.ts';
+import { Box, Drawing, nameOf, Text } from './drawing.tsx';
+import type { Sheet } from './drawing.tsx';
+
+/** A ribbon of this rate is one `em` wide. The scale is fixed, so that two pictures can be compared. */
+const BYTES_PER_EM = 160_000;
+
+/** The leader's zone stands on the left. In the others, whoever relays or votes stands in front. */
+export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet) {
+  const [top, bottom] = hasLabels ? [1.7 * em, h - 3 * em] : [0, h - 2.6 * em];
+  const storeW = Math.min(5.6 * em, w * 0.17);
+  const farH = (bottom - top + 4) / Math.max(1, zones.length - 1);
+  const stores = new Map<number, Rect>();
+  const areas = zones.map(({ stores: own }, index) => {
+    const area =
+      index === 0
+        ? rect(0, top, storeW * 1.4, bottom - top)
+        : rect(w - storeW * 2.8, top + (index - 1) * farH, storeW * 2.8, farH - 4);
+    const sorted = own.toSorted((a, b) => RANKS.indexOf(a.role) - RANKS.indexOf(b.role));
+    const storeH = Math.min(2.7 * em, (area.h - 8) / Math.max(2, own.length) - 3);
+    for (const [place, { id }] of sorted.entries()) {
+      const down = (area.h - storeH - 10) * (own.length === 1 ? 0.5 : place / (own.length - 1));
+      stores.set(
+        id,
+        index > 0
+          ? rect(area.x + storeW * (place === 0 ? 0.15 : 1.65), area.y + 5 + down, storeW, storeH)
+          : place === 0
+            ? rect(storeW * 0.2, area.y + area.h * 0.2, storeW, area.h * 0.36)
+            : rect(storeW * 0.2, area.y + area.h - place * (storeH + 6), storeW, storeH),
+      );
+    }
+    return area;
+  });
+  return { areas, stores };
+}
+
+const RANKS: readonly RelayStore['role'][] = ['leader', 'relay', 'follower', 'learner', 'empty'];
+
+/** A ribbon for each copy of the log: magenta ones cross zones and are billed. `against` is the bill to compare with. */
+export function RelayPicture({
+  picture,
+  sheet,
+  title,
+  against,
+}: {
+  picture: Picture;
+  sheet: Sheet;
+  title?: string;
+  against?: number;
+}) {
+  const { zones, copies, usdPerMonth } = picture;
+  const { w, h, em } = sheet;
+  const words = say.pictures.relay;
+  const { areas, stores } = layoutRelay(picture, sheet);
+  const paid = copies.filter(({ isPaid }) => isPaid);
+  const saved =
+    against === undefined || against <= usdPerMonth || usdPerMonth === 0 ? 0 : 1 - usdPerMonth / against;
+  const ribbons = copies.flatMap((copy) => {
+    const [from, to] = [stores.get(copy.from), stores.get(copy.to)];
+    if (from === undefined || to === undefined) return [];
+    const outgoing = paid
+      .filter((each) => each.from === copy.from)
+      .toSorted((a, b) => (stores.get(a.to)?.y ?? 0) - (stores.get(b.to)?.y ?? 0));
+    const share = (outgoing.indexOf(copy) + 0.5) / Math.max(1, outgoing.length);
+    const width = clamp((copy.bytesPerS / BYTES_PER_EM) * em * 0.8, 2, to.h * 0.7);
+    return [
+      { copy, width, path: copy.isPaid ? across(from, to, share, areas[1]?.x ?? w) : within(from, to) },
+    ];
+  });
+  return (
+    <Drawing sheet={sheet} name={words.name(paid.length, usd(usdPerMonth))}>
+      <Text x={0} y={0.7 * em} tone="ink" size={1.1} isBold>
+        {title}
+      </Text>
+      {zones.map(({ zone }, index) => {
+        const area = areas[index] ?? rect(0, 0, 0, 0);
+        return (
+          <g key={zone.id}>
+            <Box {...area} tone="band" round={9} />
+            <Text
+              x={index === 0 ? area.x + 0.5 * em : area.x + area.w - 0.5 * em}
+              y={area.y + 0.9 * em}
+              align={index === 0 ? 'start' : 'end'}
+              size={0.85}
+            >
+              {zoneName(zone)}
+            </Text>
+          </g>
+        );
+      })}
+      {ribbons.map(({ copy, width, path }) => (
+        <g key={`${copy.from}/${copy.to}`} data-tone={copy.isPaid ? 'accent' : 'shallow'}>
+          <path d={path} className="drawing-ribbon" style={{ strokeWidth: width }} />
+          {width > 6 && <path d={path} className="drawing-flow" />}
+        </g>
+      ))}
+      {zones
+        .flatMap((zone) => zone.stores)
+        .map(({ id, health, role }) => {
+          const box = stores.get(id) ?? rect(0, 0, 0, 0);
+          const [x, y] = [box.x + box.w / 2, box.y + box.h / 2];
+          const hasTwoLines = box.h > 2.1 * em;
+          return (
+            <g key={id}>
+              <Box
+                {...box}
+                tone={
+                  health !== 'up'
+                    ? 'dead'
+                    : role === 'leader'
+                      ? 'ink'
+                      : role === 'relay'
+                        ? 'shallow'
+                        : 'hollow'
+                }
+                round={6}
+              />
+              <Text
+                x={x}
+                y={hasTwoLines ? y - 0.5 * em : y}
+                align="middle"
+                tone={role === 'leader' && health === 'up' ? 'on' : 'ink'}
+                size={0.95}
+                isBold
+              >
+                {nameOf(`store-${id}`)}
+              </Text>
+              {hasTwoLines && (
+                <Text
+                  x={x}
+                  y={y + 0.6 * em}
+                  align="middle"
+                  tone={role === 'leader' && health === 'up' ? 'on' : 'ink'}
+                  size={0.8}
+                >
+                  {health === 'up' ? words.roles[role] : say.story.stage.health[health]}
+                </Text>
+              )}
+            </g>
+          );
+        })}
+      <Text x={0} y={h - 1.2 * em} tone="accent" size={2.2} isBold isKept>
+        ${usd(usdPerMonth)}
+        {sheet.hasLabels && (
+          <tspan fontSize="0.45em" fontWeight={500}>
+            {' '}
+            {words.aMonth}
+            {saved > 0.02 && ` · −${Math.round(saved * 100)} %`}
+          </tspan>
+        )}
+      </Text>
+      <Text x={w} y={h - 1.9 * em} align="end" tone="accent" isBold>
+        {words.paid(paid.length)}
+      </Text>
+      <Text x={w} y={h - 0.7 * em} align="end" size={0.85}>
+        {bytesPerS(paid.reduce((sum, copy) => sum + copy.bytesPerS, 0))}
+      </Text>
+    </Drawing>
+  );
+}
+
+/** From one zone to another. The bend ends at `gate`, before the far zones, so that no ribbon crosses a store. */
+function across(from: Rect, to: Rect, share: number, gate: number): string {
+  const [x0, y0, y1] = [from.x + from.w, from.y + from.h * share, to.y + to.h / 2];
+  if (to.x < from.x) return `M${from.x} ${from.y + from.h / 2}L${to.x + to.w} ${y1}`;
+  if (from.x >= gate) return `M${from.x + from.w / 2} ${from.y + from.h / 2}L${to.x + to.w / 2} ${y1}`;
+  const bend = (x0 + gate) / 2;
+  return `M${x0} ${y0}C${bend} ${y0} ${bend} ${y1} ${gate} ${y1}H${to.x}`;
+}
+
+function within(from: Rect, to: Rect): string {
+  const x = to.x + to.w / 2;
+  if (from.x === to.x) return `M${x} ${from.y + from.h / 2}V${to.y + to.h / 2}`;
+  const y = from.y + from.h / 2;
+  return `M${from.x + from.w / 2} ${y}H${(from.x + from.w + x) / 2}Q${x} ${y} ${x} ${to.y + to.h / 2}`;
+}

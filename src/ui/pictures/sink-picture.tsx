@@ -1,0 +1,307 @@
+import { count, tenths } from '../strings/format.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { say } from '../strings/later.ts';
+import type { SinkPicture as Picture, SinkTarget, Tape, Tile } from '../subjects/sink.ts';
+import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
+import type { Sheet, Tone } from './drawing.tsx';
+
+/** A capture's bar is full with this many rows. */
+const BACKLOG_FULL = 300;
+/** More rows than this wait only when something is wrong. */
+const BACKLOG_HIGH = 120;
+const STRIPES_MAX = 7;
+
+/** The tapes' extent, and the captures' boxes above them. */
+export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: Sheet) {
+  const isWide = w > 40 * em;
+  const left = !hasLabels ? 0 : (isWide ? 7.2 : 2.4) * em;
+  const right = w - (targets.length !== 1 && !hasLabels ? 0 : isWide || !hasLabels ? 7 : 5.4) * em;
+  const senderW = (w - left + 6) / Math.max(1, senders.length);
+  return {
+    isWide,
+    left,
+    right,
+    sender: (index: number) =>
+      rect(left + index * senderW, 0, senderW - 6, Math.max(hasLabels ? 24 : 0, 1.9 * em)),
+  };
+}
+
+/** What has arrived in a queue, a bucket or a database, oldest left. Magenta arrived twice. */
+export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+  const { senders, targets } = picture;
+  const { h, em, hasLabels, w } = sheet;
+  const words = say.pictures.sink;
+  const [only] = targets.length === 1 ? targets : [];
+  const balances = only?.balances ?? null;
+  const { isWide, left, right, sender: senderBox } = layoutSink(picture, sheet);
+  const top = 2.7 * em;
+  const bottom = h - (hasLabels ? 1.6 : 0) * em;
+  const tapes = targets.flatMap((target) => target.tapes.map((tape) => ({ target, tape })));
+  const tapesH = balances === null ? bottom - top : Math.min(4.6 * em, (bottom - top) * 0.42);
+  const rowH = Math.min(tapesH / Math.max(1, tapes.length), 12 * em);
+  const repeated = tapes.reduce((sum, { tape }) => sum + tape.repeated, 0);
+  // One key's changes are followed through the partitions that they should not have been spread over.
+  const followed =
+    (only?.backwards ?? 0) > 0
+      ? (tapes[0]?.tape.before.findLast(({ key }) => key !== '')?.key ?? null)
+      : null;
+  return (
+    <Drawing sheet={sheet} name={words.name(repeated)}>
+      {senders.map((sender, index) => (
+        <Sender key={sender.process} {...{ sender, sheet }} box={senderBox(index)} />
+      ))}
+      {tapes.map(({ target, tape }, index) => {
+        const y = top + index * rowH;
+        const tapeH = Math.min(rowH * 0.66, (target.kind === 'object-store' ? 8 : 3.2) * em);
+        const box = rect(left, y + rowH - tapeH - rowH * 0.06, right - left, tapeH);
+        const middle = box.y + box.h / 2;
+        return (
+          <g key={`${target.process}/${index}`}>
+            <Text x={0} y={isWide ? middle - 0.55 * em : middle} tone="ink" isBold>
+              {tape.partition === null
+                ? words.kinds[target.kind].slice(0, isWide ? undefined : 3)
+                : words.partition(tape.partition, isWide)}
+            </Text>
+            {isWide && (
+              <Text x={0} y={middle + 0.65 * em} size={0.85}>
+                {words.rows(count(tape.rows))}
+              </Text>
+            )}
+            <TapeRow {...{ target, tape, box, sheet, followed }} rise={Math.min(0.8 * em, rowH * 0.12)} />
+            {only === undefined && <Lag target={target} x={right + 0.6 * em} y={middle} />}
+          </g>
+        );
+      })}
+      {balances !== null && (
+        <Balances
+          {...{ balances, sheet }}
+          box={rect(left, top + tapesH + em, right - left, bottom - top - tapesH - em)}
+        />
+      )}
+      {only !== undefined && (
+        <Figure
+          x={(right + w) / 2 + 0.3 * em}
+          y={top + (balances === null ? rowH * tapes.length : tapesH) * 0.5}
+          sheet={sheet}
+          {...(only.backwards > 0
+            ? { figure: only.backwards, words: words.outOfOrder }
+            : { figure: repeated, words: words.twice })}
+        />
+      )}
+      <Text x={isWide ? left : 0} y={h - 0.6 * em} size={0.9}>
+        {words.legend[only?.kind ?? 'several']}
+      </Text>
+    </Drawing>
+  );
+}
+
+function Sender({ sender, box, sheet }: { sender: Picture['senders'][number]; box: Rect; sheet: Sheet }) {
+  const { process, health, sends, waiting } = sender;
+  const words = say.pictures.sink;
+  const state =
+    health !== 'up' ? say.story.stage.health[health] : waiting > 0 ? words.waiting(count(waiting)) : '';
+  return (
+    <>
+      <Box {...box} tone={health !== 'up' ? 'dead' : sends ? 'ink' : 'hollow'} />
+      {sends && waiting > BACKLOG_HIGH && (
+        <Box {...box} w={box.w * Math.min(1, waiting / BACKLOG_FULL)} tone="accent" />
+      )}
+      <Text x={box.x + 0.6 * sheet.em} y={box.y + box.h / 2} tone={sends ? 'on' : 'ink'} isBold>
+        {box.w > 13 * sheet.em || state === '' ? nameOf(process) : process.slice(-1).toUpperCase()}
+        {state !== '' && ` · ${state}`}
+      </Text>
+    </>
+  );
+}
+
+interface TapeProps {
+  readonly target: SinkTarget;
+  readonly tape: Tape;
+  readonly box: Rect;
+  readonly sheet: Sheet;
+  readonly followed: string | null;
+  readonly rise: number;
+}
+
+function TapeRow({ target, tape, box, sheet: { em }, followed, rise }: TapeProps) {
+  const isFiles = target.kind === 'object-store';
+  const pad = Math.min(0.35 * em, box.h * 0.14);
+  const step = isFiles ? Math.max(1.8 * em, box.h * 0.72) : Math.min(1.75 * em, box.h * 0.8);
+  const room = Math.floor((box.w - 2 * pad) / step);
+  const isCut = tape.repeated > 0 || tape.after.length > 0;
+  const before = tape.before.slice(-(isCut ? Math.ceil((room - 1) / 2) : room));
+  const after = tape.after.slice(0, Math.floor((room - 1) / 2));
+  const cut = box.x + pad + (isCut ? Math.ceil((room - 1) / 2) : before.length) * step;
+  const placed = [
+    ...before.map((tile, index) => ({ tile, x: cut - (before.length - index) * step })),
+    ...after.map((tile, index) => ({ tile, x: cut + (index + 1) * step })),
+  ];
+  const middleOf = (is: Tile['is']) => {
+    const xs = placed.filter(({ tile }) => tile.is === is).map(({ x }) => x + step / 2);
+    return xs.length === 0 ? null : xs.reduce((sum, x) => sum + x, 0) / xs.length;
+  };
+  const [from, to] = [middleOf('original'), middleOf('repeat')];
+  return (
+    <>
+      <Box {...box} tone={target.health === 'down' ? 'dead' : 'band'} round={8} />
+      {isCut && <path d={`M${cut + step / 2 - 1} ${box.y}v${box.h}`} />}
+      {placed.map(({ tile, x }) => (
+        <TileMark
+          key={x}
+          {...{ tile, isFiles, em }}
+          box={rect(x, box.y + pad, step - Math.max(2, step * 0.12), box.h - 2 * pad)}
+          isFollowed={tile.key === followed}
+        />
+      ))}
+      {from !== null && to !== null && (
+        <Arrow from={[from, box.y - 1]} to={[to, box.y - 1]} rise={rise} tone="accent" />
+      )}
+    </>
+  );
+}
+
+const TONES: Readonly<Record<Tile['is'], Tone>> = {
+  new: 'shallow',
+  original: 'pale',
+  repeat: 'accent',
+  watermark: 'water',
+};
+
+function TileMark({
+  tile,
+  box,
+  isFiles,
+  isFollowed,
+  em,
+}: {
+  tile: Tile;
+  box: Rect;
+  isFiles: boolean;
+  isFollowed: boolean;
+  em: number;
+}) {
+  if (tile.is === 'watermark')
+    return <Box x={box.x + box.w / 2 - 2.5} y={box.y - 6} w={5} h={box.h + 12} tone="water" />;
+  const tone = isFollowed ? 'accent' : TONES[tile.is];
+  if (isFiles) {
+    const hasCount = box.h > 4 * em;
+    const stripes = Math.max(2, Math.min(STRIPES_MAX, Math.floor(box.h / 9)));
+    const gap = (box.h - (hasCount ? 1.8 * em : 0)) / (stripes + 1);
+    const again = Math.ceil((stripes * tile.repeated) / tile.rows);
+    return (
+      <>
+        <Box {...box} tone={tile.is === 'original' ? 'pale' : 'hollow'} round={3} />
+        {Array.from({ length: stripes }, (_, index) => (
+          <Box
+            key={index}
+            {...rect(box.x + box.w * 0.14, box.y + (index + 0.75) * gap, box.w * 0.72, gap * 0.5)}
+            tone={index < again ? 'accent' : 'shallow'}
+          />
+        ))}
+        {hasCount && (
+          <Text x={box.x + box.w / 2} y={box.y + box.h - 1.1 * em} align="middle" size={0.85} tone="ink">
+            {say.pictures.sink.rows(count(tile.rows))}
+          </Text>
+        )}
+      </>
+    );
+  }
+  return (
+    <>
+      <Box {...box} tone={tone} round={4} />
+      {tile.key.length <= 2 && box.h > em && (
+        <Text
+          x={box.x + box.w / 2}
+          y={box.y + box.h / 2}
+          align="middle"
+          size={0.9}
+          tone={tone === 'accent' ? 'on' : 'ink'}
+        >
+          {tile.key}
+        </Text>
+      )}
+    </>
+  );
+}
+
+function Balances({
+  balances: { each, sum, expected },
+  box,
+  sheet,
+}: {
+  balances: NonNullable<SinkTarget['balances']>;
+  box: Rect;
+  sheet: Sheet;
+}) {
+  const step = box.w / each.length;
+  const most = Math.max(1, ...each);
+  const x = (box.x + box.w + sheet.w) / 2 + 0.3 * sheet.em;
+  const y = box.y + box.h / 2;
+  const tone = sum === expected ? 'ink' : 'accent';
+  return (
+    <>
+      <Text x={0} y={y} tone="ink" isBold>
+        {box.x > 5 * sheet.em && say.pictures.sink.accounts}
+      </Text>
+      {each.map((balance, index) => {
+        const height = (Math.max(0, balance) / most) * box.h;
+        return (
+          <Box
+            key={index}
+            {...rect(box.x + index * step, box.y + box.h - height, step * 0.8, height)}
+            tone="ink"
+            round={2}
+          />
+        );
+      })}
+      <Text x={x} y={y - 0.5 * sheet.em} align="middle" size={1.8} tone={tone} isBold isKept>
+        {count(sum)}
+      </Text>
+      <Text x={x} y={y + 1.1 * sheet.em} align="middle" tone={tone}>
+        {sum === expected ? say.pictures.sink.sum : say.pictures.sink.offBy(count(Math.abs(sum - expected)))}
+      </Text>
+    </>
+  );
+}
+
+function Figure({
+  x,
+  y,
+  figure,
+  words,
+  sheet: { em },
+}: {
+  x: number;
+  y: number;
+  figure: number;
+  words: string;
+  sheet: Sheet;
+}) {
+  const tone = figure > 0 ? 'accent' : 'quiet';
+  return (
+    <>
+      <Text
+        {...{ x, tone }}
+        y={y - 0.5 * em}
+        align="middle"
+        size={figure > 99 ? 2.2 : 3}
+        isBold
+        isKept={figure > 0}
+      >
+        {count(figure)}
+      </Text>
+      <Text {...{ x, tone }} y={y + 1.5 * em} align="middle" size={0.9} isBold>
+        {words}
+      </Text>
+    </>
+  );
+}
+
+function Lag({ target: { lagUs, health }, x, y }: { target: SinkTarget; x: number; y: number }) {
+  return (
+    <Text {...{ x, y }} tone={health === 'up' ? 'ink' : 'accent'} isBold size={0.9}>
+      {lagUs === null ? '' : `−${tenths(lagUs)}`}
+    </Text>
+  );
+}

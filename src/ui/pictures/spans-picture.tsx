@@ -1,0 +1,180 @@
+import { lettersOf, tenths } from '../strings/format.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { say } from '../strings/later.ts';
+import { canWrite } from '../subjects/spans.ts';
+import type { SpansPicture as Picture } from '../subjects/spans.ts';
+import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
+import type { Sheet } from './drawing.tsx';
+import { tableName } from './gate-target.tsx';
+
+const SQUARES_MAX = 5;
+/** A span that is further behind than this is late. */
+const LATE_US = 1_800_000;
+
+/** Where the picture has its parts, for whoever lays handles over it. */
+export function layoutSpans({ captures, columns }: Picture, { w, h, em, hasLabels }: Sheet) {
+  const left = hasLabels ? 6.2 * em : 0;
+  const top = hasLabels ? 1.6 * em : 0;
+  const target = rect(left, h - 2.2 * em, w - left, 2.2 * em);
+  const laneH = Math.min(4.6 * em, ((target.y - top) * 0.72) / Math.max(1, captures.length));
+  const columnW = (w - left) / Math.max(1, columns.length);
+  const lane = (row: number): Rect =>
+    rect(left, top + row * laneH, w - left, laneH - Math.max(3, laneH * 0.12));
+  const cell = (row: number, column: number): Rect =>
+    rect(left + column * columnW + 4, lane(row).y + 3, columnW - 8, lane(row).h - 6);
+  return { lane, cell, target };
+}
+
+/** A lane for each capture and a column for each span. Two captures that can write in one column are framed. */
+export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+  const { captures, columns } = picture;
+  const { em } = sheet;
+  const words = say.pictures.spans;
+  const { lane, cell, target } = layoutSpans(picture, sheet);
+  const floor = lane(captures.length).y;
+  return (
+    <Drawing sheet={sheet} name={words.name}>
+      {captures.map(({ process, health, isOwner }, row) => {
+        const box = lane(row);
+        const role =
+          health !== 'up'
+            ? say.story.stage.health[health]
+            : isOwner
+              ? say.story.stage.owner
+              : columns.some(({ holdings }) => holdings[row] !== null)
+                ? ''
+                : words.idle;
+        return (
+          <g key={process}>
+            <Box {...box} tone={health === 'up' ? 'band' : 'dead'} round={8} />
+            <Text x={0} y={box.y + box.h / 2 - (role === '' ? 0 : 0.55 * em)} tone="ink" isBold>
+              {nameOf(process)}
+            </Text>
+            <Text
+              x={0}
+              y={box.y + box.h / 2 + 0.55 * em}
+              size={0.85}
+              tone={health === 'up' ? 'quiet' : 'accent'}
+            >
+              {role}
+            </Text>
+          </g>
+        );
+      })}
+      <Text x={0} y={target.y + target.h / 2} tone="ink" isBold>
+        {words.target}
+      </Text>
+      {columns.map(({ span, startWords, endWords, table, holdings, lagUs }, column) => {
+        const writers = holdings.flatMap((holding, row) => (canWrite(holding) ? [row] : []));
+        const isShared = writers.filter((row) => captures[row]?.health === 'up').length > 1;
+        const head = cell(0, column);
+        const range =
+          table === undefined ? say.story.stage.range(startWords, endWords) : tableName(table, head.w, em);
+        const middle = head.x + head.w / 2;
+        const [first = 0, last = first] = [writers[0], writers.at(-1)];
+        const isLate = (lagUs ?? 0) > LATE_US;
+        return (
+          <g key={span}>
+            {head.w + (table === undefined ? 0 : 14) > 0.58 * em * lettersOf(range) && (
+              <Text x={middle} y={0.7 * em} align="middle">
+                {range}
+              </Text>
+            )}
+            {isShared && (
+              <Box
+                {...rect(
+                  head.x - 4,
+                  lane(first).y - 2,
+                  head.w + 8,
+                  lane(last).y + lane(last).h - lane(first).y + 4,
+                )}
+                tone="pale"
+                round={9}
+              />
+            )}
+            {writers.map((row, index) => {
+              const x = middle + (isShared ? (index - 0.5) * head.w * 0.5 : 0);
+              const { inFlight = 0, health } = captures[row] ?? {};
+              // A capture's rows in flight are not told apart by span. A handful is ordinary.
+              const squares = Math.min(
+                SQUARES_MAX,
+                Math.ceil((inFlight - 8) / 8),
+                (target.y - floor - 10) / (0.95 * em),
+              );
+              const tone = isShared ? 'accent' : squares >= 1 ? 'water' : 'quiet';
+              return (
+                (health === 'up' || squares >= 1) && (
+                  <g key={row}>
+                    <Arrow from={[x, cell(row, column).y + head.h]} to={[x, target.y - 3]} tone={tone} />
+                    {Array.from({ length: Math.max(0, Math.floor(squares)) }, (_, i) => (
+                      <Box
+                        key={i}
+                        {...rect(x - 0.38 * em, floor + i * 0.95 * em, 0.76 * em, 0.76 * em)}
+                        tone={tone}
+                        round={2}
+                      />
+                    ))}
+                  </g>
+                )
+              );
+            })}
+            {holdings.map((holding, row) => {
+              if (holding === null) return null;
+              const box = cell(row, column);
+              const isFrozen = captures[row]?.health === 'paused';
+              const isSolid = canWrite(holding);
+              const tone = !isSolid
+                ? holding === 'orphan'
+                  ? 'pale'
+                  : 'hollow'
+                : isShared
+                  ? 'accent'
+                  : holding === 'stops' || isFrozen
+                    ? 'quiet'
+                    : 'ink';
+              return (
+                <g key={row}>
+                  <Box {...box} tone={tone} round={6} />
+                  {box.w > 4.5 * em && (
+                    <Text
+                      x={middle}
+                      y={box.y + box.h / 2}
+                      align="middle"
+                      tone={isSolid ? 'on' : 'ink'}
+                      isBold
+                      size={box.w > 8 * em ? 1 : 0.85}
+                    >
+                      {words.holdings[isFrozen && isSolid ? 'frozen' : holding]}
+                    </Text>
+                  )}
+                </g>
+              );
+            })}
+            <Box
+              {...rect(head.x, target.y, head.w, target.h)}
+              tone={isLate || isShared ? 'pale' : 'shallow'}
+              round={6}
+            />
+            <Text
+              x={middle}
+              y={target.y + target.h / 2}
+              align="middle"
+              tone="ink"
+              isBold={isLate}
+              size={0.95}
+            >
+              {isShared
+                ? words.twoWriters
+                : lagUs === null
+                  ? ''
+                  : head.w > 7 * em
+                    ? say.story.stage.behind(lagUs)
+                    : tenths(lagUs)}
+            </Text>
+          </g>
+        );
+      })}
+    </Drawing>
+  );
+}

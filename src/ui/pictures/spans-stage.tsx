@@ -1,0 +1,66 @@
+import type { Frame } from '../../model/frame.ts';
+import { rect } from '../base/geometry.ts';
+import { storeZones } from '../base/lookup.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
+import { actAlone } from '../state/act-alone.ts';
+import { usePage } from '../state/context.ts';
+import { say } from '../strings/later.ts';
+import type { SpansPicture as Picture } from '../subjects/spans.ts';
+import { Mend } from '../stage/zone-rows.tsx';
+import { CaptureHandles } from './capture-handles.tsx';
+import { DragHandle } from './drag-handle.tsx';
+import { layoutSpans, SpansPicture } from './spans-picture.tsx';
+import { Sized } from './subject-picture.tsx';
+
+/** The spans in place of the stage's lanes: a capture can be chosen, and a span dragged to another capture. */
+export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame }) {
+  const { controller } = usePage();
+  const { changefeed, captures, columns } = picture;
+  const words = say.story.stage;
+  const running = (az: string) =>
+    frame.captures.filter((row) => row.az === az && row.health !== 'down').length;
+  const [emptiest] = storeZones(frame).toSorted((a, b) => running(a.id) - running(b.id));
+  return (
+    <Sized>
+      {(sheet) => {
+        const { lane, cell } = layoutSpans(picture, sheet);
+        return (
+          <>
+            <SpansPicture picture={picture} sheet={sheet} />
+            <CaptureHandles
+              frame={frame}
+              boxOf={(row) => ({ ...lane(row), x: -4, w: lane(row).x })}
+              mendOf={(row) => ({ ...lane(row), x: lane(row).x + 6 })}
+            />
+            {frame.tables !== null && emptiest !== undefined && (
+              <Mend
+                frame={frame}
+                words={sheet.w > 40 * sheet.em ? say.pictures.spans.add : '+'}
+                name={say.offers.addCapture(zoneInSentence(frame, emptiest.id))}
+                action={{ do: 'addCapture', az: emptiest.id }}
+                box={rect(0, -0.2 * sheet.em, lane(0).x, Math.max(24, 1.5 * sheet.em))}
+              />
+            )}
+            {columns.map(({ span, startWords, endWords, table, holdings }, column) => {
+              const from = holdings.indexOf('writes');
+              const key = startWords === '−∞' ? '' : startWords;
+              const destinations = captures.flatMap(({ process: to, health }, row) =>
+                row === from || health === 'down'
+                  ? []
+                  : {
+                      box: cell(row, column),
+                      name: say.pictures.spans.to(say.story.process(to)),
+                      take: () => void actAlone(controller, { do: 'moveSpan', changefeed, key, to }),
+                    },
+              );
+              const name = say.pictures.spans.move(table ?? words.range(startWords, endWords));
+              return (
+                from >= 0 && <DragHandle key={span} box={cell(from, column)} {...{ name, destinations }} />
+              );
+            })}
+          </>
+        );
+      }}
+    </Sized>
+  );
+}

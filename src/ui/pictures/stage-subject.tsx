@@ -1,0 +1,55 @@
+import { useMemo } from 'react';
+import type { Frame } from '../../model/frame.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { pictureOf } from '../subjects/picture.ts';
+import type { Subject } from '../subjects/subject.ts';
+import { CaptureHandles } from './capture-handles.tsx';
+import { GateStage } from './gate-stage.tsx';
+import { RelayStage } from './relay-stage.tsx';
+import { ScriptStrip } from './script-strip.tsx';
+import { layoutSink, SinkPicture } from './sink-picture.tsx';
+import { SpansStage } from './spans-stage.tsx';
+import { Sized, SubjectPicture } from './subject-picture.tsx';
+
+/** The picture of a story's subject on the stage, with whatever can be dragged in it and under it. */
+export function StageSubject({
+  subject,
+  frame,
+  records,
+}: {
+  subject: Subject;
+  frame: Frame;
+  records: readonly TraceRecord[];
+}) {
+  const picture = useMemo(() => pictureOf(subject, frame, records), [subject, frame, records]);
+  return (
+    <>
+      {picture.is === 'spans' ? (
+        <SpansStage picture={picture} frame={frame} />
+      ) : picture.is === 'gate' ? (
+        <GateStage picture={picture} frame={frame} />
+      ) : picture.is === 'relay' ? (
+        <RelayStage picture={picture} />
+      ) : picture.is === 'sink' ? (
+        <Sized>
+          {(sheet) => {
+            const { sender } = layoutSink(picture, sheet);
+            const mendOf = (index: number) => ({
+              ...sender(index),
+              x: sender(index).x + sender(index).w - 5.6 * sheet.em,
+            });
+            return (
+              <>
+                <SinkPicture picture={picture} sheet={sheet} />
+                <CaptureHandles frame={frame} boxOf={sender} mendOf={mendOf} />
+              </>
+            );
+          }}
+        </Sized>
+      ) : (
+        <SubjectPicture picture={picture} />
+      )}
+      {subject.is !== 'log' && subject.is !== 'key' && <ScriptStrip />}
+    </>
+  );
+}

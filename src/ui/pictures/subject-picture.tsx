@@ -1,0 +1,74 @@
+import { useRef } from 'react';
+import type { ReactNode } from 'react';
+import type { Picture } from '../subjects/picture.ts';
+import { useSize } from '../widgets/layer.tsx';
+import { AccountsPicture } from './accounts-picture.tsx';
+import { AlertsPicture } from './alerts-picture.tsx';
+import { ClocksPicture } from './clocks-picture.tsx';
+import { CopiesPicture } from './copies-picture.tsx';
+import { CopyPicture } from './copy-picture.tsx';
+import { sheetOf } from './drawing.tsx';
+import type { Sheet } from './drawing.tsx';
+import { GatePicture } from './gate-picture.tsx';
+import { KeyPicture } from './key-picture.tsx';
+import { LogPicture } from './log-picture.tsx';
+import { ClusterOutline, TideOutline, ViewsOutline } from './outline-pictures.tsx';
+import { RelayPicture } from './relay-picture.tsx';
+import { SinkPicture } from './sink-picture.tsx';
+import { SpansPicture } from './spans-picture.tsx';
+import './drawing.css';
+import './subject.css';
+
+/** What a story is about: on the stage, in each half of Now break it, and as a thumbnail. It fills its parent. */
+export function SubjectPicture({ picture, hasLabels = true }: { picture: Picture; hasLabels?: boolean }) {
+  return <Sized hasLabels={hasLabels}>{(sheet) => drawn(picture, sheet)}</Sized>;
+}
+
+export function Sized({
+  hasLabels = true,
+  children,
+}: {
+  hasLabels?: boolean;
+  children: (sheet: Sheet) => ReactNode;
+}) {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  return (
+    <div ref={box} className="subject-frame">
+      {size.w > 0 && size.h > 0 && children(sheetOf(size, hasLabels))}
+    </div>
+  );
+}
+
+function drawn(picture: Picture, sheet: Sheet): ReactNode {
+  switch (picture.is) {
+    case 'key':
+      return <KeyPicture picture={picture} />;
+    case 'accounts':
+      return <AccountsPicture picture={picture} />;
+    case 'log':
+      return <LogPicture picture={picture} line={picture.line} />;
+    case 'copy':
+      return <CopyPicture picture={picture} />;
+    case 'clocks':
+      return <ClocksPicture picture={picture} sheet={sheet} />;
+    case 'sink':
+      return <SinkPicture picture={picture} sheet={sheet} />;
+    case 'gate':
+      return <GatePicture picture={picture} sheet={sheet} />;
+    case 'spans':
+      return <SpansPicture picture={picture} sheet={sheet} />;
+    case 'relay':
+      return <RelayPicture picture={picture} sheet={sheet} />;
+    case 'alerts':
+      return <AlertsPicture gauges={picture.gauges} sheet={sheet} />;
+    case 'copies':
+      return <CopiesPicture keys={picture.keys} sheet={sheet} />;
+    case 'cluster':
+      return <ClusterOutline picture={picture} sheet={sheet} />;
+    case 'tide':
+      return <TideOutline picture={picture} sheet={sheet} />;
+    case 'views':
+      return <ViewsOutline picture={picture} sheet={sheet} />;
+  }
+}

@@ -1,0 +1,39 @@
+import type { Prospect } from '../../model/drill.ts';
+import { WATERMARKS } from '../../model/drill.ts';
+import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import { physicalMs } from '../../model/ts.ts';
+import { say } from '../strings/later.ts';
+import { WAY_LINES } from './way-line.ts';
+
+/** Each stage of a change's way as a bar on one clock, which ends at the disaster. */
+export function Watermarks({ prospect: { at, marks } }: { prospect: Prospect }) {
+  const nowMs = at / US_PER_MS;
+  const rows = [
+    { name: say.recovery.upstream, ms: nowMs, colour: 'var(--color-ink-3)' },
+    ...WATERMARKS.filter((mark) => marks[mark] > 0).map((mark) => ({
+      name: say.recovery.marks[mark],
+      ms: Math.min(nowMs, physicalMs(marks[mark])),
+      colour: WAY_LINES[mark === 'durable' ? 'redo' : mark === 'syncpoint' ? 'undo' : 'nothing'].stroke,
+    })),
+  ];
+  const spanMs = 1.25 * Math.max(1_000, ...rows.map(({ ms }) => nowMs - ms));
+  return (
+    <div>
+      <h4 className="py-1 text-2xs text-ink-3">{say.recovery.watermarks}</h4>
+      <ul className="grid grid-cols-[auto_1fr_auto] gap-x-2">
+        {rows.map(({ name, ms, colour }) => (
+          <li key={name} className="col-span-3 grid h-[22px] grid-cols-subgrid items-center">
+            <span className="text-ink-2">{name}</span>
+            <span className="flex h-full items-center border-r-2 border-bad">
+              <span
+                className="h-[7px] rounded-r-sm"
+                style={{ width: `${100 - (100 * (nowMs - ms)) / spanMs}%`, background: colour }}
+              />
+            </span>
+            <span className="num text-right">{formatMoment(ms * US_PER_MS)}</span>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,106 @@
+import type { DrillWay, MissingTxn, Prospect, Rehearsal } from '../../model/drill.ts';
+import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import { physicalMs } from '../../model/ts.ts';
+import { age } from '../strings/format.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { showView } from '../state/show-view.ts';
+import { say } from '../strings/later.ts';
+
+/** The run is played from so long before the disaster. */
+const RUN_UP_US = 300 * US_PER_MS;
+const SHOWN_MAX = 40;
+
+/** One way: its command, its phases, and the transactions that it does not bring back. */
+export function WayDetails({
+  way,
+  prospect,
+  rehearsal,
+}: {
+  way: DrillWay;
+  prospect: Prospect;
+  rehearsal: Rehearsal | null;
+}) {
+  const { controller } = usePage();
+  const logged = useUi((state) => state.doc?.cluster.changefeeds.find(({ redo }) => redo !== undefined)?.id);
+  const words = say.recovery;
+  const report = rehearsal?.report ?? null;
+  const phases: Readonly<Record<string, string>> = words.phases;
+  const line = {
+    nothing: 'disaster',
+    undo: 'cdc cli undo',
+    switchover: 'switchover',
+    flashback: `FLASHBACK CLUSTER TO TSO ${prospect.secondaryTs}`,
+    redo: `cdc redo apply --storage s3://redo/${logged ?? ''} --sink-uri tidb://`,
+  }[way];
+  const play = async ({ commands }: Rehearsal): Promise<void> => {
+    if (!(await controller.rewrite('edit', commands)).ok) return;
+    showView(controller, 'map');
+    await controller.seek(Math.max(0, prospect.at - RUN_UP_US));
+    controller.play();
+  };
+  return (
+    <div className="mt-3 space-y-2 border-t border-line pt-3" data-details={way}>
+      <p>
+        <b>{words.ways[way]}</b> <span className="ml-1 text-ink-2">{words.does[way]}</span>
+      </p>
+      {rehearsal !== null && report !== null && (
+        <>
+          <p className="flex flex-wrap items-center gap-2">
+            <button type="button" className="btn btn-ink" onClick={() => void play(rehearsal)}>
+              {words.play}
+            </button>
+            <code className="num rounded-md bg-shade px-2 py-1">{line}</code>
+          </p>
+          {report.claimedTs !== null && report.equal !== null && (
+            <p className="text-ink-2">
+              {report.equal
+                ? words.equal(formatMoment(physicalMs(report.claimedTs) * US_PER_MS))
+                : words.differs}
+              <span className="block text-2xs text-ink-3">
+                {report.phases.map(({ name, ms }) => `${phases[name] ?? name} ${age(ms)}`).join(' → ')}
+              </span>
+            </p>
+          )}
+          {rehearsal.sql !== '' && (
+            <details>
+              <summary className="cursor-pointer py-1 font-medium">{words.sql}</summary>
+              <pre className="num rounded-md bg-shade p-2 text-2xs whitespace-pre-wrap">{rehearsal.sql}</pre>
+            </details>
+          )}
+          <MissingList txns={rehearsal.missing.slice(0, SHOWN_MAX)} all={report.lostTxns + report.tornTxns} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function MissingList({ txns, all }: { txns: readonly MissingTxn[]; all: number }) {
+  const words = say.recovery;
+  if (all === 0) return <p className="text-ink-2">{words.nothingMissing}</p>;
+  return (
+    <>
+      <h4 className="text-2xs text-ink-3">{words.missing}</h4>
+      <ul className="num flex flex-wrap items-center gap-1 text-2xs">
+        {txns.map(({ ts, keys, missing }) => (
+          <li
+            key={`${ts} ${keys[0]}`}
+            className={`flex flex-wrap gap-x-1.5 rounded-md border px-1.5 py-0.5 ${missing.length < keys.length ? 'border-bad' : 'border-line'}`}
+          >
+            <span className="text-ink-3">{formatMoment(physicalMs(ts) * US_PER_MS)}</span>
+            {keys.map((key) =>
+              missing.includes(key) ? (
+                <del key={key} className="text-ink-2">
+                  {key}
+                </del>
+              ) : (
+                <b key={key}>{key}</b>
+              ),
+            )}
+            {missing.length < keys.length && <span className="text-bad">{words.torn}</span>}
+          </li>
+        ))}
+        {all > txns.length && <li className="text-ink-3">{words.more(all - txns.length)}</li>}
+      </ul>
+    </>
+  );
+}

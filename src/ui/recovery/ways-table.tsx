@@ -1,0 +1,87 @@
+import { DRILL_WAYS } from '../../model/drill.ts';
+import type { DataLoss, DrillWay, Prospect, Rehearsal } from '../../model/drill.ts';
+import { age, count } from '../strings/format.ts';
+import { tell } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
+import { WAY_LINES } from './way-line.ts';
+
+/** Losses are known at once; the downtime when the way has been rehearsed. */
+export function WaysTable({
+  prospect,
+  rehearsals,
+  chosen,
+  onChoose,
+}: {
+  prospect: Prospect;
+  rehearsals: readonly Rehearsal[];
+  chosen: DrillWay;
+  onChoose: (way: DrillWay) => void;
+}) {
+  const words = say.recovery;
+  return (
+    <div>
+      <table aria-label={words.sideBySide} className="w-full text-right [&_td]:px-1.5">
+        <thead className="text-2xs text-ink-3">
+          <tr>
+            {[words.way, words.rpo, words.rto, words.lost, words.torn].map((name) => (
+              <th key={name} scope="col" className="px-1.5 py-1 font-normal break-keep first:text-left">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {DRILL_WAYS.map((way) => (
+            <tr
+              key={way}
+              data-way={way}
+              className={`border-t border-line ${way === chosen ? 'bg-shade' : ''}`}
+            >
+              <th scope="row">
+                <label className="flex h-7 cursor-pointer items-center gap-1.5 px-1.5 font-medium whitespace-nowrap">
+                  <input
+                    type="radio"
+                    name="way"
+                    checked={way === chosen}
+                    onChange={() => onChoose(way)}
+                    className="accent-ink"
+                  />
+                  {words.ways[way]}
+                  <svg width={15} height={4} aria-hidden="true">
+                    <path d="M0 2h15" strokeWidth={2} {...WAY_LINES[way]} />
+                  </svg>
+                </label>
+              </th>
+              <Figures
+                expected={prospect.losses[way]}
+                rehearsal={rehearsals.find((each) => each.way === way)}
+              />
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className="mt-1 px-1.5 text-2xs text-ink-3">{words.atOnce}</p>
+    </div>
+  );
+}
+
+function Figures({ expected, rehearsal }: { expected: DataLoss | null; rehearsal: Rehearsal | undefined }) {
+  const refusal = rehearsal?.refusal ?? null;
+  const loss = rehearsal?.report ?? expected;
+  const rtoMs = rehearsal?.report?.rtoMs;
+  const stuck = rtoMs === null && rehearsal?.way !== 'nothing';
+  if (refusal !== null || loss === null || stuck)
+    return (
+      <td colSpan={4} className="py-0.5 text-2xs text-ink-2">
+        {refusal !== null ? tell(refusal) : stuck ? say.recovery.neverEnds : '…'}
+      </td>
+    );
+  return (
+    <>
+      <td className="num">{age(loss.rpoMs)}</td>
+      <td className="num">{rtoMs === undefined ? '…' : rtoMs === null ? '–' : age(rtoMs)}</td>
+      <td className="num">{count(loss.lostTxns)}</td>
+      <td className={`num ${loss.tornTxns > 0 ? 'font-semibold text-bad' : ''}`}>{count(loss.tornTxns)}</td>
+    </>
+  );
+}

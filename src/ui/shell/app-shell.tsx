@@ -1,0 +1,157 @@
+import { Fragment, lazy, Suspense, useEffect } from 'react';
+import type { ComponentType } from 'react';
+import { Announcer } from './announcer.tsx';
+import { Guard } from '../widgets/guard.tsx';
+import { installKeys } from './keys.ts';
+import { PageContext, usePage, useUi } from '../state/context.ts';
+import type { Page } from '../state/page.ts';
+import type { DialogId } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+import { fetchWhenIdle, late } from '../widgets/late.ts';
+import { Banner, Crash, Journey, LinkNote, MemoryNote, Toasts } from './notices.tsx';
+import { StoryHeader } from '../story/story-header.tsx';
+import { StoryView } from '../story/story-view.tsx';
+
+// Fetched ahead: keys typed right after Ctrl K belong to it.
+const Palette = late(async () => (await import('../actions/palette.tsx')).Palette);
+// A first visit opens a story, which needs none of these.
+const Instruments = late(async () => (await import('../instruments/instruments.tsx')).Instruments);
+const BreakView = late(async () => (await import('../breaking/break-view.tsx')).BreakView);
+const Chapter = lazy(async () => ({ default: (await import('../course/chapter.tsx')).Chapter }));
+const HuntView = lazy(async () => ({ default: (await import('../hunt/hunt-view.tsx')).HuntView }));
+const BuilderView = lazy(async () => ({
+  default: (await import('../builder/builder-view.tsx')).BuilderView,
+}));
+const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
+
+const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
+
+const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
+  share: onDemand(async () => (await import('../share/share-dialog.tsx')).ShareDialog),
+  author: onDemand(async () => (await import('../share/author-dialog.tsx')).AuthorDialog),
+  stories: onDemand(async () => (await import('../course/gallery/stories-dialog.tsx')).StoriesDialog),
+  help: onDemand(async () => (await import('../help/help-dialog.tsx')).HelpDialog),
+  glossary: onDemand(async () => (await import('../glossary/glossary-dialog.tsx')).GlossaryDialog),
+  fidelity: onDemand(async () => (await import('../help/fidelity-dialog.tsx')).FidelityDialog),
+  compare: onDemand(async () => (await import('../compare/compare-dialog.tsx')).CompareDialog),
+  inspect: onDemand(async () => (await import('../cluster/paste/inspect-dialog.tsx')).InspectDialog),
+  rules: onDemand(async () => (await import('../help/rules-dialog.tsx')).RulesDialog),
+};
+
+export function AppShell({ page }: { page: Page }) {
+  useEffect(() => installKeys(page), [page]);
+  return (
+    <PageContext.Provider value={page}>
+      <Everything />
+    </PageContext.Provider>
+  );
+}
+
+/** Built anew when the language changes: no view keeps words of its own. */
+function Everything() {
+  const page = usePage();
+  const { language, embed, look, breaking, chapter, hunt, building } = useUi((state) => ({
+    building: state.building,
+    language: state.language,
+    embed: state.embed,
+    look: state.look,
+    breaking: state.breaking,
+    chapter: state.chapter,
+    hunt: state.hunt,
+  }));
+  if (embed !== null) {
+    return (
+      <Suspense key={language} fallback={null}>
+        <Embedded view={embed} />
+      </Suspense>
+    );
+  }
+  const notes = (
+    <>
+      <Banner />
+      <LinkNote />
+      <MemoryNote />
+    </>
+  );
+  return (
+    <Fragment key={language}>
+      <div className="flex h-full min-h-0 flex-col">
+        {hunt !== null ? (
+          <Guard page={page}>
+            <Suspense fallback={null}>
+              <HuntView request={hunt} />
+            </Suspense>
+          </Guard>
+        ) : building !== null ? (
+          <Guard page={page}>
+            <Suspense fallback={<StoryHeader />}>
+              <BuilderView from={building} />
+            </Suspense>
+          </Guard>
+        ) : chapter !== null && look === 'story' ? (
+          <Guard page={page}>
+            <Suspense fallback={<StoryHeader />}>
+              <Chapter key={chapter} number={chapter} notes={notes} />
+            </Suspense>
+          </Guard>
+        ) : breaking !== null ? (
+          <Guard page={page}>
+            <Suspense fallback={<StoryHeader />}>
+              <BreakView key={breaking} rule={breaking} />
+            </Suspense>
+          </Guard>
+        ) : look === 'story' ? (
+          <>
+            <StoryHeader />
+            {notes}
+            <Guard page={page}>
+              <StoryView />
+            </Guard>
+          </>
+        ) : (
+          <Guard page={page}>
+            <Suspense fallback={notes}>
+              <Instruments notes={notes} />
+            </Suspense>
+          </Guard>
+        )}
+      </div>
+      <Journey />
+      <Toasts />
+      <Announcer />
+      <DropHint />
+      <Crash />
+      <Guard page={page}>
+        <Dialogs />
+      </Guard>
+    </Fragment>
+  );
+}
+
+/** Where a dragged file would go. */
+function DropHint() {
+  const dropping = useUi((state) => state.dropping);
+  if (!dropping) return null;
+  return (
+    <div className="pointer-events-none fixed inset-3 z-50 flex items-center justify-center rounded-2xl border-2 border-dashed border-accent bg-panel/85">
+      <p className="chart-voice text-[22px]">{say.share.dropHere}</p>
+    </div>
+  );
+}
+
+function Dialogs() {
+  // Prefetching must not compete with the download of the engine, or with a long seek.
+  const busy = useUi((state) => state.phase === 'loading' || state.journey !== null);
+  useEffect(() => (busy ? undefined : fetchWhenIdle()), [busy]);
+  const { dialog, paletteOpen } = useUi((state) => ({
+    dialog: state.dialog,
+    paletteOpen: state.paletteOpen,
+  }));
+  const Dialog = dialog === null ? null : DIALOGS[dialog];
+  return (
+    <Suspense fallback={null}>
+      {paletteOpen && <Palette />}
+      {Dialog !== null && <Dialog />}
+    </Suspense>
+  );
+}

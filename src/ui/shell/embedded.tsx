@@ -1,0 +1,59 @@
+import { usePage, useUi } from '../state/context.ts';
+import type { EmbedView } from '../state/views.ts';
+import { say } from '../strings/index.ts';
+import { Guard } from '../widgets/guard.tsx';
+import { Logo } from '../widgets/logo.tsx';
+import { Banner, Crash, LinkNote, Toasts } from './notices.tsx';
+import { StoryView } from '../story/story-view.tsx';
+import { TimelineView } from '../transport/timeline-view.tsx';
+import { View } from '../instruments/view.tsx';
+
+/** One view and its timeline, inside another page. */
+export function Embedded({ view }: { view: EmbedView }) {
+  const page = usePage();
+  return (
+    <>
+      <div className="flex h-full min-h-0 flex-col">
+        <EmbedHeader />
+        <Banner />
+        <LinkNote />
+        <Guard page={page}>
+          {view === 'story' ? (
+            <StoryView />
+          ) : (
+            <>
+              <main className="flex min-h-0 flex-1 flex-col">
+                <View id={view} />
+              </main>
+              <TimelineView />
+            </>
+          )}
+        </Guard>
+      </div>
+      <Toasts />
+      <Crash />
+    </>
+  );
+}
+
+function EmbedHeader() {
+  const page = usePage();
+  const title = useUi((state) => state.title);
+  return (
+    <header className="flex h-[36px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px]">
+      <Logo size={18} />
+      <h1 className="min-w-0 truncate text-sm font-semibold">{title}</h1>
+      <button
+        type="button"
+        className="btn btn-ghost ml-auto h-7 text-2xs"
+        onClick={() =>
+          void page.link().then((link) => {
+            if (link.ok) window.open(link.value, '_blank', 'noopener');
+          })
+        }
+      >
+        {say.share.openHere}
+      </button>
+    </header>
+  );
+}

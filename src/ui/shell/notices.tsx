@@ -1,0 +1,151 @@
+import { Info, TriangleAlert, X } from 'lucide-react';
+import { formatMoment, US_PER_S } from '../../model/time.ts';
+import { copyText } from '../base/clipboard.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+
+const LINE = 'flex shrink-0 items-center gap-3 border-b border-line px-[14px] py-[6px] text-xs';
+
+/** A shorter way is over before it can be read. */
+const JOURNEY_US = 1_000_000;
+
+/** What went wrong on the way in: one line, dismissible, and the page goes on below it. */
+export function Banner() {
+  const { store } = usePage();
+  const banner = useUi((state) => state.banner);
+  if (banner === '') return null;
+  return (
+    <div role="alert" className={`${LINE} bg-warn-soft text-ink`}>
+      <TriangleAlert size={14} className="shrink-0 text-warn" aria-hidden="true" />
+      <span className="min-w-0 flex-1 break-words">{banner}</span>
+      <Close onClick={() => store.setState({ banner: '' })} />
+    </div>
+  );
+}
+
+/** The run is not the one that the sender of its link saw: a better model replays it differently. */
+export function LinkNote() {
+  const { store } = usePage();
+  const note = useUi((state) => state.linkNote);
+  if (note === null) return null;
+  return (
+    <output className={`${LINE} bg-shade text-ink-2`}>
+      <Info size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
+      <span className="min-w-0 flex-1 break-words">
+        {note === 'may-differ' ? say.link.mayDiffer : say.link.differs((note / US_PER_S).toFixed(1))}
+      </span>
+      <Close onClick={() => store.setState({ linkNote: null })} />
+    </output>
+  );
+}
+
+export function MemoryNote() {
+  const isFull = useUi((state) => state.shown?.run === 'full');
+  return isFull && <output className={`${LINE} bg-warn-soft text-ink`}>{say.timeline.full}</output>;
+}
+
+function Close({ onClick }: { readonly onClick: () => void }) {
+  return (
+    <button
+      type="button"
+      className="btn btn-ghost min-h-[22px] px-1"
+      aria-label={say.errors.close}
+      onClick={onClick}
+    >
+      <X size={14} />
+    </button>
+  );
+}
+
+export function Toasts() {
+  const { controller } = usePage();
+  const toasts = useUi((state) => state.toasts);
+  return (
+    <output
+      aria-live="polite"
+      className="pointer-events-none fixed bottom-[126px] left-1/2 z-50 flex w-[min(560px,calc(100vw-24px))] -translate-x-1/2 flex-col items-center gap-2"
+    >
+      {toasts.map((toast) => (
+        <div
+          key={toast.id}
+          data-toast={toast.id}
+          className={`pointer-events-auto flex max-w-full items-center gap-2 rounded-xl border bg-raised py-2 pr-2 pl-3 text-xs shadow-float ${toast.tone === 'problem' ? 'border-bad' : 'border-line'}`}
+        >
+          {toast.tone === 'problem' ? (
+            <TriangleAlert size={14} className="shrink-0 text-bad" aria-hidden="true" />
+          ) : (
+            <Info size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
+          )}
+          <span className="min-w-0 break-words">{toast.text}</span>
+          <button
+            type="button"
+            className="btn btn-ghost min-h-[22px] px-1"
+            aria-label={say.errors.close}
+            onClick={() => controller.dismiss(toast.id)}
+          >
+            <X size={13} />
+          </button>
+        </div>
+      ))}
+    </output>
+  );
+}
+
+/** Why the page cannot go on, and the way on; for a bug of ours with the link that leads to the same moment. */
+export function Crash() {
+  const page = usePage();
+  const crash = useUi((state) => state.crash);
+  if (crash === null) return null;
+  const { title, text } = say.errors.troubles[crash.trouble];
+  const restart =
+    crash.keyframeAt > 0
+      ? say.errors.crashRestartAt(formatMoment(crash.keyframeAt))
+      : say.errors.crashRestart;
+  const copy = async () => {
+    if (await copyText(crash.link)) page.controller.toast('info', say.header.copied);
+    else page.controller.toast('problem', `${say.errors.clipboard} ${crash.link}`);
+  };
+  return (
+    <div
+      role="alertdialog"
+      aria-label={title}
+      className="fixed inset-x-0 top-[60px] z-50 mx-auto w-[min(620px,calc(100vw-24px))] rounded-2xl border border-bad bg-panel p-5 shadow-float"
+    >
+      <h2 className="chart-voice text-[22px] leading-[26px] text-bad">{title}</h2>
+      <p className="mt-1 text-xs text-ink-2">{text}</p>
+      <pre className="num mt-3 max-h-[120px] overflow-auto rounded-md bg-shade p-2 text-2xs whitespace-pre-wrap">
+        {crash.error}
+      </pre>
+      {crash.trouble === 'bug' && (
+        <p className="num mt-2 text-2xs break-all text-ink-3 select-all">{crash.link}</p>
+      )}
+      <div className="mt-4 flex gap-2">
+        <button type="button" className="btn btn-ink" onClick={() => page.restart()}>
+          {crash.trouble === 'unfetched' ? say.errors.crashReload : restart}
+        </button>
+        {crash.trouble === 'bug' && (
+          <button type="button" className="btn" onClick={() => void copy()}>
+            {say.errors.crashCopy}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** How far a run is on its way to the moment that was asked for, such as that of a link. */
+export function Journey() {
+  const journey = useUi((state) => state.journey);
+  if (journey === null || journey.to - journey.from < JOURNEY_US) return null;
+  const words = say.timeline.onTheWay(formatMoment(journey.to));
+  return (
+    <div className="fixed top-[56px] left-1/2 z-40 flex -translate-x-1/2 items-center gap-3 rounded-full border border-line bg-panel px-4 py-[6px] text-xs shadow-float">
+      {words}
+      <progress
+        value={(journey.at - journey.from) / (journey.to - journey.from)}
+        aria-label={words}
+        className="w-[120px]"
+      />
+    </div>
+  );
+}

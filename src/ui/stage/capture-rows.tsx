@@ -1,0 +1,221 @@
+import { nameOfSpan } from '../../model/catalogue.ts';
+import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
+import { lagAt } from '../../model/journal.ts';
+import { refTo } from '../base/refs.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { pdNowMs, tsMs } from '../subjects/layout-tide.ts';
+import { curveOf, extentOf } from './scene.ts';
+import { usePage } from '../state/context.ts';
+import { showView } from '../state/show-view.ts';
+import { lettersOf, sentenceCase } from '../strings/format.ts';
+import { ddlHolding } from '../narration/situation.ts';
+import { say } from '../strings/index.ts';
+import { place, Spot } from './spot.tsx';
+import type { RowProps } from './spot.tsx';
+import { Mend } from './zone-rows.tsx';
+
+/** A span whose resolved ts has missed this many turns is waiting for a Region. */
+const WAITS_TURNS = 4;
+
+/** A lane for each capture with the spans that it copies, and below them the changefeed's target. */
+export function CaptureRows(props: RowProps) {
+  const { layout, frame } = props;
+  return (
+    <>
+      {layout.lanes.map((lane, i) => {
+        const capture = frame.captures[i];
+        return (
+          capture !== undefined && <Lane key={capture.process} {...props} lane={lane} capture={capture} />
+        );
+      })}
+      {layout.target !== null && <Target {...props} box={layout.target} />}
+    </>
+  );
+}
+
+function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: CaptureRow }) {
+  const { layout, frame, lit, previewed, narrative, isMarked, changefeed, doc, state } = props;
+  const { process, health, owner } = capture;
+  const words = say.story.stage;
+  const ref = refTo.process(process);
+  const name = sentenceCase(say.story.process(process));
+  const lost = (isMarked ? (narrative.highlights.lostSpans ?? []) : []).filter(
+    (span) => span.changefeed === changefeed,
+  );
+  const own = health === 'down' ? [] : capture.spans.filter((span) => span.changefeed === changefeed);
+  const isTaken = ({ span }: CaptureSpanRow) =>
+    frame.captures.some(
+      (other) =>
+        other.health !== 'down' &&
+        other.spans.some(
+          (each) => each.span === span && each.changefeed === changefeed && each.tableState === 'Replicating',
+        ),
+    );
+  // Until its lease runs out, the owner believes that a dead capture has its spans.
+  const orphans = (frame.changefeeds.find(({ id }) => id === changefeed)?.spans ?? []).filter(
+    ({ primary }) => health === 'down' && primary?.startsWith(`${process}#`),
+  );
+  const former = lost.filter(
+    (span) => span.process === process && ![...own, ...orphans].some((each) => each.span === span.span),
+  );
+  const nowMs = pdNowMs(frame, state.cursor);
+  const stateOf = (span: CaptureSpanRow): keyof typeof words.span => {
+    if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
+    if (lost.some((each) => each.span === span.span && each.process !== process)) return 'tookOver';
+    return (nowMs - tsMs(span.resolvedTs)) * 1_000 > WAITS_TURNS * doc.config.cdc.minTsIntervalUs + 100_000
+      ? 'waits'
+      : 'copies';
+  };
+  const spans = [
+    ...own.map((span) => ({ span, how: health === 'paused' ? ('down' as const) : stateOf(span) })),
+    ...orphans.map((span) => ({ span, how: 'down' as const })),
+    ...former.map((span) => ({ span, how: isTaken(span) ? ('had' as const) : ('down' as const) })),
+  ];
+  const pad = Math.min(3.5 * layout.unit, lane.h / 8);
+  const left = layout.isCompact ? 4 : 12 * layout.unit;
+  const nameW = Math.min(lane.x - left, Math.max(66, 82 * layout.unit));
+  const tag = rect(left + nameW, lane.y + pad, 0, lane.h - 2 * pad);
+  const canMend = health !== 'up' && frame.recovery === null;
+  const verb = health === 'down' ? words.restart : words.resume;
+  const role = health === 'up' ? (owner ? words.owner : '') : words.health[health];
+  return (
+    <>
+      <div className="stage-lane" style={place(lane)} />
+      <Spot
+        target={ref}
+        name={role === '' ? name : `${name}, ${role}`}
+        className="stage-capture"
+        state={health}
+        isLit={lit.has(ref)}
+        isPreviewed={previewed?.about.includes(ref) === true}
+        box={rect(left, lane.y, nameW, lane.h)}
+      >
+        {lane.h >= 11 && <span className="truncate">{name}</span>}
+      </Spot>
+      {owner && health === 'up' && !layout.isCompact && lane.h >= 16 && (
+        <span aria-hidden="true" className="stage-tag" style={{ left: tag.x, top: tag.y, height: tag.h }}>
+          {words.owner}
+        </span>
+      )}
+      {spans.map(({ span, how }) => {
+        const [from, to] = extentOf(span, props);
+        const range =
+          nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
+        const choices = [
+          owner && layout.isCompact && how === 'copies' && span === own[0]
+            ? words.owner
+            : words.span[how](range),
+          range,
+        ];
+        const text = choices.find(
+          (each) => lettersOf(each) * Math.max(6.2, 7 * layout.unit) + 8 < to - from && lane.h >= 16,
+        );
+        return (
+          <Spot
+            key={span.span}
+            target={ref}
+            name={`${name}: ${words.span[how](range)}`}
+            className="stage-span"
+            state={how}
+            isPreviewed={previewed?.about.includes(ref) === true}
+            box={rect(from + 2, lane.y + pad, Math.max(6, to - from - 4), lane.h - 2 * pad)}
+          >
+            {text}
+          </Spot>
+        );
+      })}
+      {canMend && lane.h >= 16 && (
+        <Mend
+          frame={frame}
+          words={verb}
+          name={say.story.mend(verb, say.story.process(process))}
+          action={{ do: health === 'down' ? 'restart' : 'resume', process }}
+          box={layout.isCompact ? { ...tag, x: lane.x } : tag}
+        />
+      )}
+    </>
+  );
+}
+
+/** What the changefeed writes to, and how far behind that is. Tabs choose among several changefeeds. */
+function Target({ box, layout, frame, state, changefeed }: RowProps & { box: Rect }) {
+  const { controller, store } = usePage();
+  const words = say.story.stage;
+  const feed = frame.changefeeds.find(({ id }) => id === changefeed);
+  const server = frame.targets.find((row) => row.changefeed === changefeed);
+  const name = server?.process ?? (feed?.copiesBack === true ? words.firstCluster : words.secondCluster);
+  const checkpoint = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
+  const { recovery } = frame;
+  const held = feed === undefined ? null : ddlHolding(frame, feed);
+  const [figure, meaning] =
+    recovery !== null && checkpoint === null
+      ? [words.lost(recovery.rpoMs * 1_000), words.lostMeans(recovery.lostTxns, recovery.tornTxns)]
+      : checkpoint === null
+        ? [feed === undefined ? words.noChangefeed : words.noCheckpoint, '']
+        : [
+            words.behind(lagAt(checkpoint, state.cursor)),
+            feed === undefined || feed.state === 'normal'
+              ? held === null
+                ? words.behindMeans
+                : words.heldBy(held)
+              : words.feedIs(feed.state),
+          ];
+  const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
+  const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
+  const tabsW = Math.min(
+    box.w / 2,
+    tabs.reduce((sum, { id }) => sum + 22 + id.length * Math.max(6.5, 7.5 * layout.unit), 0),
+  );
+  return (
+    <>
+      {!layout.isCompact && (
+        <div className="stage-label" style={place({ ...box, x: 0, w: box.x })}>
+          <b className="truncate">{name}</b>
+        </div>
+      )}
+      <Spot
+        target={ref}
+        name={`${name}: ${figure}`}
+        className="stage-target"
+        state={server?.health ?? 'up'}
+        box={
+          layout.isCompact && tabs.length > 0
+            ? { ...box, x: 0, w: box.x + box.w - tabsW }
+            : { ...box, w: box.w - tabsW }
+        }
+        onChoose={() => server !== undefined && state.embed === null && showView(controller, 'inspector')}
+      >
+        {layout.isCompact ? (
+          <>
+            <b className="truncate">{name}</b> <b>{figure}</b>
+          </>
+        ) : (
+          <span className="truncate">
+            <b>{figure}</b>
+            {meaning}
+          </span>
+        )}
+      </Spot>
+      {tabs.length > 0 && (
+        <fieldset
+          className="switch stage-tabs"
+          aria-label={words.changefeeds}
+          style={place({ ...box, x: box.x + box.w - tabsW, w: tabsW })}
+        >
+          {tabs.map(({ id }) => (
+            <button
+              key={id}
+              type="button"
+              className="truncate"
+              aria-pressed={id === changefeed}
+              onClick={() => store.setState({ changefeed: id })}
+            >
+              {id}
+            </button>
+          ))}
+        </fieldset>
+      )}
+    </>
+  );
+}

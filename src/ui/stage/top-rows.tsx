@@ -1,0 +1,210 @@
+import type { WriteRow } from '../../model/journal.ts';
+import { decodeRawKey, describeBoundary } from '../../model/key.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import { shortTs } from '../strings/format.ts';
+import { refTo } from '../base/refs.ts';
+import { clamp, rect } from '../base/geometry.ts';
+import { regionsById, upstreamRegions } from '../base/lookup.ts';
+import { zoneName } from '../base/zone-name.ts';
+import type { Column } from './key-axis.ts';
+import { waitingIn, xOfWrite } from './scene.ts';
+import { say } from '../strings/index.ts';
+import { place, Spot } from './spot.tsx';
+import type { RowProps } from './spot.tsx';
+
+/** The write that shows its timestamp stays for this much of the viewer's time, in µs. */
+const NAMED_US = 2_400_000;
+
+/** The client with its writes, PD's members where they matter, and the names of the Regions. */
+export function TopRows(props: RowProps) {
+  const { layout, frame, axis } = props;
+  const { client, header, isCompact } = layout;
+  const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
+  const words = say.story.stage;
+  const regions = upstreamRegions(frame.regions).length;
+  return (
+    <>
+      <div className="stage-label" style={place({ ...client, x: 0, w: client.x })}>
+        <b>{words.client}</b>
+        {zone !== undefined && !isCompact && (
+          <small className="truncate">{words.inZone(say.story.inSentence(zoneName(zone)))}</small>
+        )}
+      </div>
+      <Pills {...props} />
+      <PdRow {...props} />
+      <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>
+        {isCompact ? <b>{words.regions}</b> : <small className="truncate">{words.keys(regions)}</small>}
+      </div>
+      {axis.columns.map(
+        (column, index) =>
+          !column.isBin && <Head key={column.regions[0]} {...props} column={column} index={index} />,
+      )}
+    </>
+  );
+}
+
+function Head({
+  column,
+  index,
+  layout,
+  frame,
+  axis,
+  chosen,
+  lit,
+  previewed,
+  narrative,
+  isMarked,
+}: RowProps & { column: Column; index: number }) {
+  const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
+  if (region === undefined) return null;
+  const { header, unit } = layout;
+  const ref = refTo.region(region.id);
+  const isNew = isMarked && narrative.highlights.cut?.region === region.id;
+  const isChosen = region.id === chosen?.id;
+  const isLit = lit.has(ref) || isNew || region.leader === 0;
+  const digitsW = String(region.id).length * Math.max(7, 9 * unit) + 4;
+  const isRoomy = column.w > Math.max(76, 96 * unit);
+  // Where numbers would touch, only those that matter are written.
+  const isNamed = column.w >= digitsW && (axis.columns.length <= 16 || isLit || isChosen || index % 5 === 0);
+  const boundary = column.startKey === '' ? '' : decodeRawKey(column.startKey);
+  const before = axis.columns[index - 1];
+  return (
+    <>
+      <Spot
+        target={ref}
+        name={say.story.stage.regionName(
+          region.id,
+          describeBoundary(region.startKey, 'start'),
+          describeBoundary(region.endKey, 'end'),
+        )}
+        className="stage-head"
+        box={rect(column.x, header.y, column.w, header.h)}
+        state={isChosen ? 'chosen' : undefined}
+        isLit={isLit}
+        isPreviewed={previewed?.about.includes(ref) === true}
+        isTabStop={isChosen}
+      >
+        {isNew && column.w > 3.2 * digitsW
+          ? say.story.stage.newRegion(region.id)
+          : isRoomy
+            ? `Region ${region.id}`
+            : isNamed && region.id}
+      </Spot>
+      {boundary.length <= 2 &&
+        boundary !== '' &&
+        column.w > 48 &&
+        (before?.w ?? 0) > 48 &&
+        !layout.isCompact && (
+          <span
+            aria-hidden="true"
+            className="stage-boundary num"
+            style={place(rect(column.x - 10, header.y, 20, header.h))}
+          >
+            {boundary}
+          </span>
+        )}
+    </>
+  );
+}
+
+/** Above each Region the writes that wait for it, and where there is room, one write with its timestamp. */
+function Pills({ state, layout, axis, narrative, chosen, doc }: RowProps) {
+  const { journal, cursor } = state;
+  const { client, isCompact, unit } = layout;
+  const letter = Math.max(6.4, 7.4 * unit);
+  const boxAt = (x: number, letters: number) => {
+    const w = letters * letter + 20;
+    return rect(clamp(x - w / 2, client.x, client.x + client.w - w), client.y + 1, w, client.h - 5);
+  };
+  const words = say.story.stage;
+  const waitingW = (isCompact ? 7 : 14) * letter + 20;
+  const groups: { x: number; count: number }[] = [];
+  const waiting = waitingIn(journal);
+  const middles = waiting.map((write) => {
+    const x = xOfWrite(write, axis);
+    const column = axis.columns.findLast((each) => each.x <= x);
+    return clamp(
+      column === undefined ? x : column.x + column.w / 2,
+      client.x + waitingW / 2,
+      client.x + client.w - waitingW / 2,
+    );
+  });
+  for (const x of middles.sort((a, b) => a - b)) {
+    const last = groups.at(-1);
+    if (last !== undefined && x - last.x < waitingW) last.count++;
+    else groups.push({ x, count: 1 });
+  }
+  const { followed } = narrative;
+  const isFollowed = followed !== null && followed.write.at <= cursor;
+  const period = NAMED_US * doc.rate;
+  const stamped = (journal?.writes ?? []).filter(
+    ({ ts, at, key }) => ts !== TS_ZERO && key !== '' && at <= Math.floor(cursor / period) * period,
+  );
+  const column = axis.columnOf(chosen?.id ?? 0);
+  const isInChosen = (write: WriteRow) =>
+    column !== undefined && Math.abs(xOfWrite(write, axis) - column.x - column.w / 2) < column.w / 2;
+  const named = isFollowed
+    ? { ...followed.write, ts: followed.stampedAt <= cursor ? followed.ts : TS_ZERO }
+    : (stamped.slice(-12).findLast(isInChosen) ?? stamped.at(-1));
+  const text =
+    named === undefined
+      ? ''
+      : words.write(
+          named.op,
+          isCompact ? '' : shortKey(named.key),
+          named.ts === TS_ZERO ? '' : shortTs(named.ts),
+        );
+  const box = named === undefined ? null : boxAt(xOfWrite(named, axis), text.length);
+  return (
+    <>
+      {groups.map(({ x, count }) => (
+        <span key={x} className="stage-pill" data-lit="" style={place(boxAt(x, isCompact ? 7 : 14))}>
+          {words.wait(count, isCompact, journal?.isSample ?? false)}
+        </span>
+      ))}
+      {box !== null && groups.every(({ x }) => Math.abs(x - box.x - box.w / 2) > (waitingW + box.w) / 2) && (
+        <span className="stage-pill" data-write="" data-lit={isFollowed || undefined} style={place(box)}>
+          {text}
+        </span>
+      )}
+    </>
+  );
+}
+
+/** Workloads put two letters before a long name; those letters place the key. */
+function shortKey(key: string): string {
+  return key.length > 8 ? `${key.slice(0, /^[a-z]{2}-/.test(key) ? 2 : 6)}…` : key;
+}
+
+function PdRow({ layout, frame, lit }: RowProps) {
+  const { pd, unit, isCompact } = layout;
+  if (pd === null) return null;
+  const members = frame.processes.filter(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream');
+  const w = Math.min(pd.w / members.length, 190 * unit);
+  const words = say.story.stage;
+  return (
+    <>
+      <div className="stage-label" style={place({ ...pd, x: 0, w: pd.x })}>
+        <b>PD</b>
+        {!isCompact && <small className="truncate">{words.pdDoes}</small>}
+      </div>
+      {members.map(({ id, health }, i) => {
+        const leads = health === 'up' && frame.pd.some(({ process, leader }) => process === id && leader);
+        const role = health === 'up' ? (leads ? words.leader : '') : words.health[health];
+        return (
+          <Spot
+            key={id}
+            target={refTo.process(id)}
+            name={role === '' ? id : `${id}, ${role}`}
+            className="stage-cell"
+            state={health === 'up' ? (leads ? 'leads' : 'follows') : 'down'}
+            isLit={lit.has(refTo.process(id))}
+            box={rect(pd.x + i * w + 2, pd.y + 2, w - 6, pd.h - 4)}
+          >
+            {id} {role}
+          </Spot>
+        );
+      })}
+    </>
+  );
+}

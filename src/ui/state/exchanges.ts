@@ -1,0 +1,130 @@
+import type { ProcessId, RegionId } from '../../model/ids.ts';
+import type { RaftMessageRow } from '../../model/journal.ts';
+import type { SimTime } from '../../model/time.ts';
+import { STANDING_MS, VISIBLE_MS } from './afterimages.ts';
+
+/** So many lifetimes of messages are enough to find what each column shows. */
+export const HISTORY_LIVES = 5;
+/** A leader sends to all its followers in one turn of its loop. */
+const TOGETHER_US = 300;
+
+export type MessageKind = 'vote' | 'append' | 'heartbeat';
+
+/** A message that the engine sent, as it is drawn now. */
+export interface Arrow {
+  readonly seq: number;
+  readonly region: RegionId;
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly label: string;
+  readonly doomed: boolean;
+  /** 0 … 1 on its way. Above 1 it has landed, and fades until 2. */
+  readonly progress: number;
+}
+
+/** The simulated time for which a message is drawn, so that an eye can follow it at this speed. */
+export function lifeOf(rate: number, reducedMotion: boolean): number {
+  return (reducedMotion ? STANDING_MS : VISIBLE_MS) * 1_000 * rate;
+}
+
+export function kindOf(label: string): MessageKind {
+  if (/vote|campaign|TransferLeader/.test(label)) return 'vote';
+  return /append|broadcast|snapshot/.test(label) ? 'append' : 'heartbeat';
+}
+
+export function isReply(label: string): boolean {
+  return label.endsWith(' reply');
+}
+
+const RANKS: Readonly<Record<MessageKind, number>> = { heartbeat: 0, append: 1, vote: 2 };
+const rankOf = ({ label }: RaftMessageRow): number => RANKS[kindOf(label)];
+
+interface Exchange {
+  /** One sender's request to each of its peers. */
+  readonly requests: readonly RaftMessageRow[];
+  readonly rank: number;
+  readonly from: SimTime;
+  readonly lifeUs: number;
+}
+
+/**
+ * A message flies for a millisecond, so it is drawn more slowly than that: first the requests, then their replies. A Region shows one
+ * such exchange at a time, votes before appends before heartbeats. All times are simulated, so a paused picture and a film show the
+ * same as a playing run.
+ */
+export class Exchanges {
+  private readonly shown = new Map<RegionId, Exchange>();
+  private lastAt = -Infinity;
+
+  update(delivered: readonly RaftMessageRow[], now: SimTime, lifeUs: number): Arrow[] {
+    if (now < this.lastAt || now - this.lastAt > HISTORY_LIVES * lifeUs) this.shown.clear();
+    this.lastAt = now;
+    const byRegion = new Map<RegionId, RaftMessageRow[]>();
+    for (const row of delivered) {
+      // A message that flew for longer was drawn while it flew.
+      if (row.dueAt > now || row.dueAt - row.sentAt >= lifeUs) continue;
+      const rows = byRegion.get(row.region) ?? [];
+      if (rows.push(row) === 1) byRegion.set(row.region, rows);
+    }
+    return [...byRegion].flatMap(([region, rows]) => {
+      const exchange = nextExchange(this.shown.get(region), rows, now, lifeUs);
+      if (exchange === undefined) return [];
+      this.shown.set(region, exchange);
+      return arrowsOf(exchange, rows, now);
+    });
+  }
+}
+
+function nextExchange(
+  known: Exchange | undefined,
+  rows: readonly RaftMessageRow[],
+  now: SimTime,
+  lifeUs: number,
+): Exchange | undefined {
+  const requests = rows.filter(({ label }) => !isReply(label));
+  let current = known;
+  for (;;) {
+    const freeAt = current === undefined ? -Infinity : current.from + 2 * current.lifeUs;
+    const after = (current?.requests[0]?.sentAt ?? -Infinity) + TOGETHER_US;
+    const later = requests.filter(({ sentAt }) => sentAt > after);
+    const vote = current?.rank === RANKS.vote ? undefined : later.find((row) => rankOf(row) === RANKS.vote);
+    if (freeAt > now && vote === undefined) return current;
+    const waiting = later.filter(({ sentAt }) => sentAt <= freeAt && sentAt > freeAt - 2 * lifeUs);
+    const best = waiting.reduce<RaftMessageRow | undefined>(
+      (found, row) => (found === undefined || rankOf(row) >= rankOf(found) ? row : found),
+      undefined,
+    );
+    const chosen = freeAt > now ? vote : (best ?? later.find(({ sentAt }) => sentAt > freeAt));
+    if (chosen === undefined) return current;
+    const together = later.filter(
+      ({ from, label, sentAt }) =>
+        from === chosen.from && label === chosen.label && Math.abs(sentAt - chosen.sentAt) <= TOGETHER_US,
+    );
+    current = {
+      requests: together.filter(({ to }, i) => together.findIndex((row) => row.to === to) === i),
+      rank: rankOf(chosen),
+      from: freeAt > now ? chosen.sentAt : Math.max(freeAt, chosen.sentAt),
+      lifeUs,
+    };
+  }
+}
+
+function arrowsOf(
+  { requests, from, lifeUs }: Exchange,
+  rows: readonly RaftMessageRow[],
+  now: SimTime,
+): Arrow[] {
+  const progress = (now - from) / lifeUs;
+  if (progress < 1) return requests.map((row) => ({ ...row, progress }));
+  if (progress >= 2) return [];
+  return requests.map((request) => {
+    const reply = rows.find(
+      (row) =>
+        row.from === request.to &&
+        row.to === request.from &&
+        row.label === `${request.label} reply` &&
+        row.sentAt >= request.dueAt,
+    );
+    return reply === undefined ? { ...request, progress } : { ...reply, progress: progress - 1 };
+  });
+}

@@ -1,0 +1,153 @@
+import type { PointerEvent, ReactNode } from 'react';
+import type { Impact } from '../../model/experiment.ts';
+import { formatMoment } from '../../model/time.ts';
+import { brief, tenths } from '../strings/format.ts';
+import { clamp } from '../base/geometry.ts';
+import { latenciesIn } from '../chart/paint-latency.ts';
+import type { StagePainter } from './painter.ts';
+import { usePage } from '../state/context.ts';
+import { effectOf, hasMoreLag, meanOf } from '../narration/effect.ts';
+import { say } from '../strings/index.ts';
+import { ClockSwitch } from '../chart/clock-switch.tsx';
+import { place } from '../stage/spot.tsx';
+import type { RowProps } from '../stage/spot.tsx';
+
+/** An arrow key moves the playhead by this much of the viewer's time, in µs. */
+const KEY_STEP_US = 400_000;
+/** After a seek the two runs must catch up. Figures that are older than this would contradict the chart. */
+const STALE_US = 250_000;
+
+/** What is not painted of the chart: its timeline as a slider, the switch of timestamps above it, and figures or a legend below it. */
+export function ChartControls({ painter, ...props }: RowProps & { painter: StagePainter }) {
+  const { controller, store } = usePage();
+  const { layout, state, narrative, isMarked, doc } = props;
+  const { latency, timeline, lag, aboveChart, belowChart } = layout;
+  const box = { ...latency, h: latency.h + timeline.h + (lag?.h ?? 0) };
+  const drag = (event: PointerEvent) => {
+    const window = store.getState().heldWindow;
+    if (window === null) return;
+    const { left, width } = event.currentTarget.getBoundingClientRect();
+    void controller.seek(
+      window.from + clamp((event.clientX - left) / width, 0, 1) * (window.to - window.from),
+    );
+  };
+  const { experiment, cursor } = state;
+  const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
+  const impact = narrative.compares && isMarked && !isStale ? experiment?.impact : undefined;
+  const { medianUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
+  return (
+    <>
+      <div
+        role="presentation"
+        className="stage-scrub"
+        style={place(box)}
+        onPointerDown={(event) => {
+          event.currentTarget.setPointerCapture(event.pointerId);
+          controller.pause();
+          store.setState({ heldWindow: painter.window });
+          drag(event);
+        }}
+        onPointerMove={drag}
+        onLostPointerCapture={() => store.setState({ heldWindow: null })}
+      >
+        <input
+          type="range"
+          className="sr-only"
+          aria-label={say.story.chart.timeline}
+          aria-valuetext={say.story.chart.described(formatMoment(state.cursor), medianUs)}
+          min={0}
+          max={state.untilUs}
+          step={KEY_STEP_US * doc.rate}
+          value={state.cursor}
+          onChange={({ target }) => void controller.seek(Number(target.value))}
+        />
+      </div>
+      {aboveChart !== null && (
+        <div className="stage-above" style={place(aboveChart)}>
+          <ClockSwitch />
+        </div>
+      )}
+      {belowChart !== null && (
+        <div className="stage-below" style={place(belowChart)}>
+          {impact === undefined ? <Legend /> : <Comparison impact={impact} {...props} />}
+        </div>
+      )}
+    </>
+  );
+}
+
+type Row = readonly [name: string, withIt: string, withoutIt: string, differs: boolean];
+
+/** Three figures of both runs, since the click. */
+function Comparison({ impact, state: { episode } }: RowProps & { impact: Impact }) {
+  const words = say.story.table;
+  const { with: a, without: b, twins } = impact;
+  const effect = effectOf(impact);
+  const time = (us: number | null, format = brief) => (us === null ? '–' : format(us));
+  const mean = (side: 'withUs' | 'withoutUs') => `${(meanOf(twins, side) / 1_000).toFixed(2)} ms`;
+  const many = (count: number) => (count === 0 ? words.none : String(count));
+  const hasWaits = a.waited + b.waited > 0;
+  const rows: readonly Row[] = [
+    twins.length > 0 && !hasWaits && effect !== 'retried'
+      ? [words.mean(twins.length), mean('withUs'), mean('withoutUs'), effect === 'shifted']
+      : [words.slowest, time(a.slowestUs), time(b.slowestUs), effect === 'waited' || effect === 'retried'],
+    hasWaits
+      ? [words.waited, many(a.waited), many(b.waited), effect === 'waited']
+      : [words.retried, many(a.retried), many(b.retried), a.retried > b.retried],
+    ...(a.worstLagUs === null
+      ? []
+      : [
+          [
+            words.worstLag,
+            time(a.worstLagUs, tenths),
+            time(b.worstLagUs, tenths),
+            hasMoreLag(impact),
+          ] as const,
+        ]),
+  ];
+  const heads = words.heads(episode?.isMine ?? true, episode?.commands.length ?? 1);
+  return (
+    <table className="stage-table">
+      <thead>
+        <tr>
+          <th scope="col">{heads}</th>
+          <th scope="col">{words.with}</th>
+          <th scope="col">{words.without}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([name, withIt, withoutIt, differs]) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            <td data-lit={differs || undefined}>{withIt}</td>
+            <td>{withoutIt}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const HEADS: Readonly<Record<'append' | 'ack' | 'vote' | 'heartbeat', ReactNode>> = {
+  append: <path d="M1 6h17m0-4 8 4-8 4z" fill="var(--water)" stroke="var(--water)" />,
+  ack: <path d="M1 6h17m0-4 8 4-8 4z" fill="var(--panel)" stroke="var(--water)" />,
+  vote: <path d="M1 6h14l5.5-4 5.5 4-5.5 4L15 6" fill="var(--accent)" stroke="var(--accent)" />,
+  heartbeat: <path d="M1 6h24m-5-4 5 4-5 4" fill="none" stroke="var(--ink-3)" />,
+};
+
+function Legend() {
+  const words = say.story.legend;
+  return (
+    <div className="stage-legend">
+      <small>{words.title}</small>
+      {(['append', 'ack', 'vote', 'heartbeat'] as const).map((kind) => (
+        <span key={kind}>
+          <svg viewBox="0 0 28 12" strokeWidth={1.5} aria-hidden="true">
+            {HEADS[kind]}
+          </svg>
+          <span className="truncate">{words[kind]}</span>
+        </span>
+      ))}
+    </div>
+  );
+}

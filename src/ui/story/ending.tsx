@@ -1,0 +1,47 @@
+import { useEffect, useState } from 'react';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { storyAfter } from '../../scenario/library/catalogue.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { resultOf } from '../narration/result.ts';
+import { stagingOf } from '../narration/staging.ts';
+import { tellStory } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
+import './ending.css';
+
+/** A story's result, and what to do next. The figures are those of the moment when it appeared, or of the end of the run. */
+export function Ending({ doc }: { doc: ScenarioDoc }) {
+  const page = usePage();
+  const hasEnded = useUi(({ shown }) => shown?.run !== 'running');
+  const [result, setResult] = useState('');
+  useEffect(() => {
+    const { frame } = page.store.getState();
+    let isWanted = true;
+    if (frame !== null)
+      void resultOf(doc, frame, (filter) => page.door.trace(filter)).then(
+        (words) => isWanted && setResult(words),
+        page.crashed,
+      );
+    return () => {
+      isWanted = false;
+    };
+  }, [page, doc, hasEnded]);
+  const next = libraryDoc(storyAfter(doc.id) ?? '');
+  const isFirstVisit = stagingOf(doc.id).isToldFromTrace;
+  return (
+    <aside className="story-ending" aria-label={say.result.title}>
+      <p aria-live="polite">{result}</p>
+      {isFirstVisit ? (
+        <a className="btn btn-ink" href="#/course/1">
+          {say.course.begin}
+        </a>
+      ) : (
+        next !== null && (
+          <button type="button" className="btn" onClick={() => page.openStory(next.id)}>
+            <span className="truncate">{say.result.next(tellStory(next.id, next.title))}</span>
+          </button>
+        )
+      )}
+    </aside>
+  );
+}

@@ -1,0 +1,115 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { useRef } from 'react';
+import { brief, count } from '../strings/format.ts';
+import { usePage } from '../state/context.ts';
+import type { UiState } from '../state/store.ts';
+import type { Step } from '../narration/evidence.ts';
+import { plainOf } from '../narration/markup.ts';
+import { writtenCaptions } from '../narration/narrate.ts';
+import type { Narrative } from '../narration/narrate.ts';
+import { goToCaption } from '../state/next-caption.ts';
+import { say } from '../strings/index.ts';
+
+const CAPTIONS_MAX = 9;
+/** Steps that are closer than this would get the same time in seconds. */
+const CLOSE_US = 60_000;
+
+/** Under the sentence: the protocol's steps with their times, or a dot for each caption so far. Each is a button that seeks. */
+export function Steps({ state, narrative }: { state: UiState; narrative: Narrative }) {
+  const { controller } = usePage();
+  const { doc, marks, cursor, tracedFrom } = state;
+  const { steps, stepsFrom } = narrative;
+  const go = (at: number) => {
+    controller.pause();
+    void controller.seek(at);
+  };
+  if (steps.length === 0) {
+    const captions =
+      doc === null || state.episode !== null ? [] : writtenCaptions(doc, marks, cursor, tracedFrom ?? -1);
+    return (
+      <nav aria-label={say.story.captions} className="story-steps" data-dots="">
+        {captions.slice(-CAPTIONS_MAX).map(({ at, words }, index, shown) => (
+          <button
+            key={`${at} ${words}`}
+            type="button"
+            data-state={index === shown.length - 1 ? 'current' : 'done'}
+            aria-label={say.story.caption(index + 1, plainOf(words))}
+            onClick={() => void controller.seek(at)}
+          >
+            <i />
+          </button>
+        ))}
+      </nav>
+    );
+  }
+  const isDone = ({ at }: Step) => at !== null && at <= cursor;
+  const newest = steps.findLastIndex(isDone);
+  const isOver = steps.every(isDone) && cursor > (state.experiment?.closedAt ?? Infinity);
+  const current = steps[Math.max(0, newest)];
+  const labelOf = (step: Step) => (
+    <span>
+      {step.words} {isDone(step) && <b>{timeOf(step, steps, stepsFrom)}</b>}
+    </span>
+  );
+  return (
+    <nav aria-label={say.story.steps.title} className="story-steps">
+      {steps.map((step, index) => (
+        <button
+          key={`${index} ${step.words}`}
+          type="button"
+          data-state={!isDone(step) ? 'ahead' : index === newest && !isOver ? 'current' : 'done'}
+          aria-current={index === newest ? 'step' : undefined}
+          disabled={step.at === null}
+          onClick={() => go(step.at ?? 0)}
+        >
+          <i />
+          {labelOf(step)}
+        </button>
+      ))}
+      <p aria-hidden="true">{current !== undefined && labelOf(current)}</p>
+    </nav>
+  );
+}
+
+/** From sentence to sentence, as the arrow keys do. A run that was playing plays on from there. */
+export function BackAndNext() {
+  const { controller, store } = usePage();
+  // A search for the next sentence takes several seeks, so a second click waits for it.
+  const going = useRef(Promise.resolve());
+  const go = (by: 1 | -1) => {
+    going.current = going.current.then(async () => {
+      const { playing } = store.getState();
+      await goToCaption(controller, by);
+      if (playing) controller.play();
+    });
+  };
+  return (
+    <span className="story-turn">
+      <button
+        type="button"
+        aria-label={say.story.back}
+        title={`${say.story.back} (←)`}
+        onClick={() => go(-1)}
+      >
+        <ChevronLeft aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        aria-label={say.story.forward}
+        title={`${say.story.forward} (→)`}
+        onClick={() => go(1)}
+      >
+        <ChevronRight aria-hidden="true" />
+      </button>
+    </span>
+  );
+}
+
+function timeOf(step: Step, steps: readonly Step[], from: number): string {
+  const us = (step.at ?? from) - from;
+  if (us === 0) return '';
+  const isClose = steps.some(
+    (other) => other !== step && Math.abs((other.at ?? Infinity) - from - us) < CLOSE_US,
+  );
+  return `+${isClose && us >= 100_000 ? `${count(us / 1_000)} ms` : brief(us)}`;
+}

@@ -1,0 +1,20 @@
+import { Maximize } from 'lucide-react';
+import { toggleFullScreen } from '../base/full-screen.ts';
+import { say } from '../strings/index.ts';
+import { InspectButton } from '../widgets/inspect-button.tsx';
+import { HeaderBar } from '../widgets/header-bar.tsx';
+import { LookSwitch } from '../widgets/look-switch.tsx';
+
+/** As little as a talk or a first visit needs. */
+export function StoryHeader({ title }: { title?: string }) {
+  return (
+    <HeaderBar title={title} className="story-header">
+      <LookSwitch />
+      <InspectButton />
+      <button type="button" className="btn max-md:hidden" title="F" onClick={() => void toggleFullScreen()}>
+        <Maximize size={13} aria-hidden="true" />
+        {say.story.fullScreen}
+      </button>
+    </HeaderBar>
+  );
+}

@@ -1,0 +1,81 @@
+import type { StreamRow } from '../../model/streaming/rows.ts';
+import { POLICIES, SCOPES } from '../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { statementOf } from '../../model/actions/index.ts';
+import { tell } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
+import { useAct } from './use-act.ts';
+
+export const SIGNAL = { up: 'kill', down: 'restart', paused: 'resume' } as const;
+
+/** Settings and processes. A setting is changed by the statement that an operator would type. */
+export function ClusterHead({
+  stream: { id, params, barrierRpc, policy, processes },
+}: {
+  stream: StreamRow;
+}) {
+  const act = useAct();
+  const choice = <T extends string | number>(
+    label: string,
+    value: T,
+    all: readonly T[],
+    statement: (value: string) => string,
+  ) => (
+    <label>
+      {label}{' '}
+      <select
+        value={value}
+        onChange={(event) => act({ do: 'sql', text: statement(event.target.value), stream: id })}
+      >
+        {[...new Set([...all, value])].map((each) => (
+          <option key={each}>{each}</option>
+        ))}
+      </select>
+    </label>
+  );
+  const alter = (name: string) => (value: string) => `ALTER SYSTEM SET ${name} = ${value}`;
+  return (
+    <header className="streams-head">
+      <h2>
+        <span className="num">{id}</span> {say.streams.scopes[params.scope]}
+        {barrierRpc === 'unary' && say.streams.unary}
+      </h2>
+      {choice(say.streams.scope, params.scope, SCOPES, alter('scope'))}
+      <span className="streams-more">
+        {choice(
+          say.streams.interval,
+          params.barrierIntervalUs / US_PER_MS,
+          [250, 500, 1_000, 2_000, 5_000],
+          alter('barrier_interval_ms'),
+        )}
+        {choice(
+          say.streams.frequency,
+          params.checkpointFrequency,
+          [1, 2, 5, 10],
+          alter('checkpoint_frequency'),
+        )}
+        {choice(say.streams.isolation, params.isolation ? 'on' : 'off', ['on', 'off'], alter('isolation'))}
+        {choice(say.streams.policy, policy, POLICIES, (value) => `SET query_policy = '${value}'`)}
+      </span>
+      {processes.map(({ id: process, health }) => {
+        const action = { do: SIGNAL[health], process };
+        const words = tell(statementOf(action));
+        return (
+          <button
+            key={process}
+            type="button"
+            className="streams-process num"
+            data-health={health}
+            title={words}
+
+            onClick={() => act(action)}
+          >
+            {health === 'up'
+              ? tell(statementOf({ ...action, process: process.slice(id.length + 1) }))
+              : words}
+          </button>
+        );
+      })}
+    </header>
+  );
+}

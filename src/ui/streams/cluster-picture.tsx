@@ -1,0 +1,135 @@
+import { useRef } from 'react';
+import type { PipeRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
+import { layoutStreams } from './layout-streams.ts';
+import type { Place } from './layout-streams.ts';
+import { say } from '../strings/later.ts';
+import { useSize } from '../widgets/layer.tsx';
+import { ViewCard } from './view-card.tsx';
+
+/** Between cells, px. The feed comes in through a gap of its own on the left. */
+const GAP_X = 76;
+const GAP_Y = 26;
+const FLAGS_MAX = 5;
+/** A narrower card has no room for why it is late. */
+const CARD_MIN = 170;
+
+/** The views of a cluster in the direction of the data, with a line around each graph. Without room for pipes they are a list. */
+export function ClusterPicture({
+  stream,
+  selected,
+  onSelect,
+}: {
+  stream: StreamRow;
+  selected: ViewRow | undefined;
+  onSelect: (view: string | null) => void;
+}) {
+  const area = useRef<HTMLDivElement>(null);
+  const { w, h } = useSize(area);
+  const boxes = layoutStreams(stream.views);
+  const places = boxes.flatMap((box) => box.places);
+  const columns = Math.max(2, ...places.map(({ column }) => column + 1));
+  const rows = Math.max(1, ...places.map(({ row }) => row + 1));
+  const step = { x: w / columns, y: (h + GAP_Y) / rows };
+  const wide = step.x >= CARD_MIN + GAP_X;
+  const grid = {
+    gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`,
+    gap: `${GAP_Y}px ${GAP_X}px`,
+    paddingLeft: GAP_X,
+  };
+  return (
+    <div ref={area} className="streams-picture" data-wide={wide || undefined}>
+      <div className="streams-grid" style={wide ? grid : undefined}>
+        {boxes.map((box) => (
+          <div
+            key={box.id}
+            className="streams-graph"
+            data-many={box.places.length > 1 || undefined}
+            style={
+              wide
+                ? { gridArea: `${box.row + 1} / ${box.column + 1} / span ${box.rows} / span ${box.columns}` }
+                : undefined
+            }
+          >
+            {box.places.length > 1 && <span className="streams-together">{say.streams.together}</span>}
+            {box.places.map(({ view, row, column }) => (
+              <ViewCard
+                key={view.name}
+                stream={stream}
+                view={view}
+                area={wide ? `${row - box.row + 1} / ${column - box.column + 1}` : undefined}
+                selected={view === selected}
+                onClick={() => onSelect(view === selected ? null : view.name)}
+              />
+            ))}
+          </div>
+        ))}
+      </div>
+      {wide && (
+        <svg aria-hidden="true" className="streams-pipes">
+          {places.flatMap((to) =>
+            to.view.inputs
+              .map((pipe) => ({ pipe, from: places.find(({ view }) => view.name === pipe.from) }))
+              .sort((a, b) => arrivesIn(a.from, to) - arrivesIn(b.from, to))
+              .map(({ pipe, from }, i) => (
+                <Pipe
+                  key={`${to.view.name}/${i}`}
+                  pipe={pipe}
+                  from={from}
+                  to={to}
+                  share={(i + 0.5) / to.view.inputs.length}
+                  step={step}
+                />
+              )),
+          )}
+        </svg>
+      )}
+    </div>
+  );
+}
+
+/** The row from which a pipe comes to its view, so that the two of a join do not cross. A long one runs between two rows. */
+function arrivesIn(from: Place | undefined, to: Place): number {
+  return from?.column === to.column - 1 ? from.row : Math.max(1, to.row) - 0.5;
+}
+
+/** It keeps to the gaps between cards. Barriers that wait in it are flags. */
+function Pipe({
+  pipe,
+  from,
+  to,
+  share,
+  step,
+}: {
+  pipe: PipeRow;
+  from: Place | undefined;
+  to: Place;
+  share: number;
+  step: { x: number; y: number };
+}) {
+  const height = step.y - GAP_Y;
+  const x = to.column * step.x + GAP_X;
+  const y = to.row * step.y + height * share;
+  let way = `M${x - GAP_X} ${y}`;
+  if (from !== undefined) {
+    const bend = 15 + (from.row % 2) * 4;
+    const gutter = Math.max(1, to.row) * step.y - GAP_Y / 2;
+    const around = to.column > from.column + 1 ? `V${gutter}H${x - GAP_X + 9}` : '';
+    way = `M${(from.column + 1) * step.x} ${from.row * step.y + height / 2}h${bend}${around}V${y}`;
+  }
+  return (
+    <g data-kind={pipe.kind}>
+      <path className="streams-pipe" d={`${way}H${x}`} />
+      <path d={`M${x} ${y}l-7 -4v8z`} />
+      {Array.from({ length: Math.min(FLAGS_MAX, pipe.barriers) }, (_, i) => (
+        <path key={i} className="streams-flag" d={`M${x - 18 - i * 9} ${y}v-14l6 3.5l-6 3.5`} />
+      ))}
+      <text x={x - 9} y={y + 15} textAnchor="end">
+        {pipe.rows > 0
+          ? say.streams.rows(pipe.rows)
+          : pipe.kind === 'channel'
+            ? ''
+            : say.streams.pipes[pipe.kind]}
+      </text>
+    </g>
+  );
+}

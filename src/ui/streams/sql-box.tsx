@@ -1,0 +1,82 @@
+import { useState } from 'react';
+import type { SqlAnswer, StreamRow } from '../../model/streaming/rows.ts';
+import { parseSql } from '../../model/streaming/sql.ts';
+import { formatMoment } from '../../model/time.ts';
+import type { SqlError } from '../../model/words/streaming.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import { tell } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
+import { useAct } from './use-act.ts';
+
+/** A statement goes to every cluster; the newest answer of each stands above the line. */
+export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
+  const act = useAct();
+  const [line, setLine] = useState('');
+  const [error, setError] = useState<SqlError | null>(null);
+  const example = `SELECT * FROM ${streams[0]?.views.at(-1)?.name ?? 'accounts'}`;
+  return (
+    <section className="streams-sql" aria-label="SQL">
+      <div aria-live="polite" className="streams-answers">
+        {streams.map(({ id, answer, running }) =>
+          answer === null && running === '' ? null : (
+            <div key={id}>
+              {streams.length > 1 && <b className="num">{id} </b>}
+              <span className="num">{running || answer?.text}</span>
+              {running !== '' || answer === null ? <p>{say.streams.waiting}</p> : <Answer {...answer} />}
+            </div>
+          ),
+        )}
+      </div>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          const text = line.trim() || example;
+          const parsed = parseSql(text);
+          setError(parsed.ok ? null : parsed.error);
+          if (parsed.ok) act({ do: 'sql', text });
+        }}
+      >
+        <input
+          type="text"
+          className="num"
+          aria-label={say.streams.statement}
+          placeholder={example}
+          maxLength={LIMITS.textChars}
+          autoComplete="off"
+          spellCheck={false}
+          value={line}
+          onChange={(event) => setLine(event.target.value)}
+        />
+        <button type="submit" className="btn">
+          {say.streams.run}
+        </button>
+        <span>{say.streams.hint}</span>
+      </form>
+      {error !== null && (
+        <p role="alert" className="text-bad">
+          {tell(error)}
+        </p>
+      )}
+    </section>
+  );
+}
+
+/** Rows stand side by side: the room is wide and low. */
+function Answer({ at, ok, says, columns, rows }: SqlAnswer) {
+  return (
+    <>
+      {rows.length > 0 && (
+        <p className="streams-rows num">
+          <span>{columns.join(', ')}:</span>
+          {rows.map((row, i) => (
+            <b key={i}>{row.map((cell) => cell ?? 'NULL').join(', ')}</b>
+          ))}
+          {says[0] === 'sql.rows' && says[1] > rows.length && '…'}
+        </p>
+      )}
+      <p className={ok ? 'text-ink-2' : 'text-bad'}>
+        <span className="num">{formatMoment(at)}</span> · {tell(says)}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,65 @@
+import { statementOf } from '../../model/actions/index.ts';
+import type { Action } from '../../model/command.ts';
+import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
+import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
+import { formatDuration, US_PER_MS } from '../../model/time.ts';
+import { tell } from '../strings/index.ts';
+import { say } from '../strings/later.ts';
+import { SIGNAL } from './cluster-head.tsx';
+import { useAct } from './use-act.ts';
+
+const SLOW_US = 200 * US_PER_MS;
+
+/** The definition of a view, the whole chain of what holds it, and what can be done to it. */
+export function ViewDetails({
+  streams,
+  stream,
+  view,
+}: {
+  streams: readonly StreamRow[];
+  stream: StreamRow;
+  view: ViewRow;
+}) {
+  const act = useAct();
+  const { name, process, rowUs, heldBy, logBytes, logFor } = view;
+  const health = stream.processes.find(({ id }) => id === process)?.health ?? 'up';
+  // Clusters side by side are there to be compared: what can be done in all of them is.
+  const everywhere = streams.every(({ views }) =>
+    views.some((other) => other.name === name && other.state !== 'restarting'),
+  );
+  const where = everywhere ? {} : { stream: stream.id };
+  const isSlow = rowUs > US_PER_MS;
+  const signal = { do: SIGNAL[health], process };
+  const offer = (words: string, action: Action, possible = health === 'up') => (
+    <button type="button" className="btn" disabled={!possible} onClick={() => act(action)}>
+      {words}
+    </button>
+  );
+  return (
+    <section className="streams-details" aria-label={say.streams.view(name)}>
+      <p>
+        <b>{name}</b> = <span className="num">{view.sql}</span> · epoch {view.committed} ·{' '}
+        {view.safe > 0 && `${say.streams.safeEpoch(view.safe)} · `}
+        {say.streams.rows(view.rows)} · {say.streams.cost(formatDuration(rowUs))}
+        {logFor.length > 0 && ` · ${say.streams.log((logBytes / 1_000).toFixed(1), logFor.join(', '))}`}
+      </p>
+      {heldBy.length > 0 && <p className="text-accent">{tell(heldBy)}</p>}
+      <div>
+        {offer(say.streams.query, { do: 'sql', text: `SELECT * FROM ${name}`, ...where }, true)}
+        {offer(isSlow ? say.streams.quick : say.streams.slow, {
+          do: 'slowView',
+          view: name,
+          rowUs: isSlow ? DEFAULT_VIEW.rowUs : SLOW_US,
+          ...where,
+        })}
+        {offer(
+          say.streams.failActor,
+          { do: 'failActor', view: name, ...where },
+          health === 'up' && view.state !== 'restarting',
+        )}
+        {offer(say.streams.failUpload, { do: 'failUpload', process })}
+        {offer(tell(statementOf(signal)), signal, true)}
+      </div>
+    </section>
+  );
+}

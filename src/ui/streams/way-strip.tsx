@@ -1,0 +1,24 @@
+import type { RowWay } from '../../model/streaming/rows.ts';
+import { say } from '../strings/later.ts';
+
+const STOPS = ['tikv', 'topic', 'actor', 'published'] as const;
+
+/** One row from the client's commit to a query's answer. A new balance lights up, so that the eye can follow it. */
+export function WayStrip({ way }: { way: RowWay }) {
+  const words = say.streams.way;
+  return (
+    <section className="streams-way" aria-label={words.title(way.account)}>
+      <h2>{words.title(way.account)}</h2>
+      <ol>
+        {STOPS.map((stop) => (
+          <li key={stop}>
+            <b key={way[stop]} className="num">
+              {way[stop] ?? '—'}
+            </b>{' '}
+            {stop === 'actor' ? words.actor(way.table) : words[stop]}
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,114 @@
+import type { Frame, ProcessHealth } from '../../model/frame.ts';
+import type { ProcessId, StoreId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import { composeTs, LOGICAL_PER_TICK, maxTs, TS_ZERO } from '../../model/ts.ts';
+import { upstreamRegions } from '../base/lookup.ts';
+import { keyAt } from './key.ts';
+
+const STORES_MAX = 5;
+const VERSIONS_MAX = 3;
+/** A clock that moves by less than this has only ticked. */
+const JUMP_MIN = 500 * LOGICAL_PER_TICK;
+
+/** A healthy store's cached timestamps are about a second old, and that is harmless while it does not lead. */
+const CACHED_MAX = 1_500 * LOGICAL_PER_TICK;
+
+/** Whoever hands out timestamps: a member of PD, or a store. */
+export interface Clock {
+  readonly process: ProcessId;
+  readonly health: ProcessHealth;
+  /** It stamps the key's writes, or it is PD's leader. */
+  readonly leads: boolean;
+  readonly ts: Ts;
+  /** It would hand out a timestamp that lies in the past. */
+  readonly isBehind: boolean;
+  /** Where it stood before it last jumped ahead, on becoming leader or after a merge. */
+  readonly jumpedFrom: Ts | null;
+  /** For PD: the saved bound below which it may grant timestamps. */
+  readonly boundTs: Ts | null;
+}
+
+export interface ClocksPicture {
+  readonly clocks: readonly Clock[];
+  /** Null: the picture is about PD's grants, not about one key. */
+  readonly key: string | null;
+  /** Timestamps up to here are used: by the key's versions, or by PD's grants. */
+  readonly pastTs: Ts;
+  /** In the order in which they were written. */
+  readonly versions: readonly { readonly value: string | null; readonly ts: Ts }[];
+  /** What a read after the last write returned. */
+  readonly read: { readonly value: string | null } | null;
+}
+
+export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: string | null): ClocksPicture {
+  const story = key === null ? null : keyAt(records, key, frame.at);
+  const written = story?.versions.toSorted((a, b) => a.at - b.at) ?? [];
+  const { granted, jumps } = grantsIn(records, frame);
+  const pastTs = key === null ? granted : written.reduce((most, { ts }) => maxTs(most, ts), TS_ZERO);
+  const encoded = encodeRawKey(key ?? '');
+  const leader = upstreamRegions(frame.regions).findLast(({ startKey }) => startKey <= encoded)?.leader;
+  const members = frame.pd.filter(({ cluster }) => cluster === 'upstream');
+  const pd = members
+    .filter(() => key === null || members.length > 1)
+    .map(({ process, leader: leads, tso, savedMs }) => ({
+      process,
+      health: frame.processes.find(({ id }) => id === process)?.health ?? 'up',
+      leads,
+      ts: tso,
+      isBehind: leads && tso !== TS_ZERO && tso < granted,
+      jumpedFrom: null,
+      boundTs: leads && savedMs > 0 ? composeTs(savedMs, 0) : null,
+    }));
+  const stores = frame.stores
+    .filter(({ cluster }) => cluster === 'upstream')
+    .slice(0, STORES_MAX)
+    .map(({ id, process, health, clockTs }) => ({
+      process,
+      health,
+      leads: key !== null && id === leader,
+      ts: clockTs,
+      isBehind: key !== null && clockTs < pastTs - (id === leader ? 0 : CACHED_MAX),
+      jumpedFrom: jumps.get(id) ?? null,
+      boundTs: null,
+    }));
+  const read = story?.reads.at(-1);
+  return {
+    clocks: [...pd, ...stores],
+    key,
+    pastTs,
+    versions: written.slice(-VERSIONS_MAX).map(({ value, ts }) => ({ value, ts })),
+    read: read === undefined || read.since < (written.at(-1)?.at ?? 0) ? null : { value: read.value },
+  };
+}
+
+/** PD's largest grant, and for each store the place from which its clock last jumped. */
+function grantsIn(records: readonly TraceRecord[], frame: Frame): { granted: Ts; jumps: Map<StoreId, Ts> } {
+  // A cache is used oldest first, so after a gap in its grants a store still stands before that gap until it flushes.
+  const grants = new Map<ProcessId, { readonly newest: Ts; readonly oldest: Ts; readonly gapEnd: Ts }>();
+  const jumps = new Map<StoreId, Ts>();
+  let granted = TS_ZERO;
+  for (const { at, event } of records) {
+    if (at > frame.at) break;
+    if (event.kind === 'tso.granted' && event.cluster === 'upstream') {
+      const { last } = event;
+      const known = grants.get(event.to) ?? { newest: last, oldest: last, gapEnd: last };
+      granted = maxTs(granted, last);
+      if (last - known.newest > JUMP_MIN)
+        grants.set(event.to, { newest: last, oldest: known.newest, gapEnd: last });
+      else
+        grants.set(event.to, {
+          ...known,
+          newest: last,
+          oldest: last - known.gapEnd > JUMP_MIN ? last : known.oldest,
+        });
+    }
+    if (event.kind !== 'ts.led' && event.kind !== 'ts.flushed') continue;
+    const known = grants.get(frame.stores.find(({ id }) => id === event.store)?.process ?? '');
+    if (known === undefined) continue;
+    const [from, to] = event.kind === 'ts.led' ? [known.newest, event.clock] : [known.oldest, event.ts];
+    if (to - from > JUMP_MIN) jumps.set(event.store, from);
+  }
+  return { granted, jumps };
+}

@@ -1,0 +1,236 @@
+import { hash32 } from '../../base/hash.ts';
+import { ACCOUNTS_ONLY, barsAllTables, endOfTable, nameOfJob, verbOf } from '../../model/catalogue.ts';
+import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
+import type { ChangefeedRow, Frame, ProcessHealth, SqlTableRow, TargetRow } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { isJobKey, parseRecordKey, tableOfKey } from '../../model/record-key.ts';
+import { ACCOUNTS } from '../../model/table-row.ts';
+import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
+import { physicalMs, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { pdNowMs } from './layout-tide.ts';
+import { partitionsOf } from './gate-partitions.ts';
+import type { Partitions } from './gate-partitions.ts';
+import { hasId, isDropped, tableLines } from './table-lines.ts';
+import type { TableLine } from './table-lines.ts';
+
+const LANES_MAX = 4;
+const DOTS_MAX = 80;
+const GATES_MAX = 6;
+/** An open gate stays in the picture for so long after the checkpoint has passed it. */
+const OPEN_MS = 4_000;
+/** A job holds its lock for a few milliseconds, unless something is wrong. */
+const LOCK_US = 300_000;
+
+/**
+ * A schema change at its commit ts. `closed`: the checkpoint has yet to reach it. `running`: it is sent. `open`: the target has it.
+ * `skipped` and `twice` are damage. `refused`: a recovery cannot go back across it. `replayed`: redo apply has executed it.
+ */
+export interface Gate {
+  readonly verb: string;
+  readonly column: string;
+  readonly ageMs: number;
+  readonly is: 'closed' | 'running' | 'open' | 'skipped' | 'twice' | 'refused' | 'replayed';
+  readonly runningUs: number | null;
+  /** The lane of its table. */
+  readonly lane: number;
+  readonly barsAll: boolean;
+}
+
+/** A row change: its age, its row's handle, and whether it went wrong. */
+export type Dot = readonly [ageMs: number, handle: number, isWrong: boolean];
+
+export interface Lane {
+  /** Null once the table is dropped. */
+  readonly upstream: SqlTableRow | null;
+  /** Null where the target is no database, or lacks the table. */
+  readonly downstream: SqlTableRow | null;
+  readonly name: string;
+  /** The age of its resolved ts; null while no capture pulls the table. */
+  readonly resolvedMs: number | null;
+  /** The changes that have not arrived, and those that went wrong. A sample, where there are many. */
+  readonly dots: readonly Dot[];
+  /** Changes that are resolved and have not arrived; that arrived before an earlier schema change; that the checkpoint passed over. */
+  readonly waiting: number;
+  readonly early: number;
+  readonly lost: number;
+}
+
+export interface GatePicture {
+  readonly lanes: readonly Lane[];
+  readonly gates: readonly Gate[];
+  readonly checkpointMs: number | null;
+  /** The job table: the age of its resolved ts, and whether a lock holds that. */
+  readonly jobs: { readonly resolvedMs: number | null; readonly isLocked: boolean };
+  readonly target: Pick<TargetRow, 'process' | 'kind'> | null;
+  /** Of a topic; otherwise null. */
+  readonly partitions: Partitions | null;
+  readonly isPaused: boolean;
+  readonly captures: readonly {
+    readonly process: ProcessId;
+    readonly health: ProcessHealth;
+    readonly isOwner: boolean;
+  }[];
+}
+
+/** What the lanes and gates of one frame are made from. */
+interface Known {
+  readonly frame: Frame;
+  readonly feed: ChangefeedRow | undefined;
+  readonly target: TargetRow | undefined;
+  readonly catalogue: Catalogue;
+  readonly events: readonly TraceEvent[];
+  readonly checkpoint: Ts;
+  readonly ageOf: (ts: Ts) => number;
+}
+
+/** The tables of the first changefeed, and the schema changes on their way through it. */
+export function gateAt(frame: Frame, records: readonly TraceRecord[]): GatePicture {
+  const [feed] = frame.changefeeds;
+  const target = frame.targets.find(({ changefeed }) => feed === undefined || changefeed === feed.id);
+  const catalogue = frame.tables?.catalogue ?? ACCOUNTS_ONLY;
+  const events = records.flatMap(({ at, event }) =>
+    at <= frame.at && (!('changefeed' in event) || event.changefeed === feed?.id) ? [event] : [],
+  );
+  const nowMs = pdNowMs(frame, frame.at);
+  const ageOf = (ts: Ts) => Math.max(0, Math.round(nowMs - physicalMs(ts)));
+  // A check reports damage with the record of a checkpoint, a moment before the frame has it.
+  const checkpoint =
+    events.findLast((event) => event.kind === 'changefeed.checkpoint')?.checkpoint ??
+    feed?.checkpointTs ??
+    TS_ZERO;
+  const known = { frame, feed, target, catalogue, events, checkpoint, ageOf };
+  const lastChange = ({ jobs }: TableLine) => jobs.at(-1)?.ts ?? 0;
+  const present = tableLines(catalogue).filter((line) => !isDropped(line) || lastChange(line) >= checkpoint);
+  const busiest = present.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
+  const lines = present.filter((line) => busiest.includes(line));
+  const gates = lines.flatMap(({ jobs }, lane) => jobs.flatMap((job) => gateOf(job, lane, known) ?? []));
+  const locks = frame.regions.flatMap(({ cluster, inFlight }) => (cluster === 'upstream' ? inFlight : []));
+  const usual = lines.find(({ table }) => table.id !== ACCOUNTS.id)?.table ?? ACCOUNTS;
+  return {
+    lanes: lines.map((line) => laneOf(line, known)),
+    gates: gates.toSorted((a, b) => b.ageMs - a.ageMs).slice(-GATES_MAX),
+    checkpointMs: checkpoint === TS_ZERO ? null : ageOf(checkpoint),
+    jobs: {
+      resolvedMs: feed?.ddl === undefined ? null : ageOf(feed.ddl.resolvedTs),
+      isLocked: locks.some(({ key, sinceUs }) => isJobKey(key) && sinceUs > LOCK_US),
+    },
+    target: target === undefined ? null : { process: target.process, kind: target.kind },
+    partitions:
+      target?.kind === 'broker' ? partitionsOf(target.parts.length, catalogue.jobs, usual, events) : null,
+    isPaused: feed?.state === 'stopped',
+    captures: frame.captures.map(({ process, health, owner }) => ({
+      ...{ process, health },
+      isOwner: owner && health !== 'down',
+    })),
+  };
+}
+
+/** A changefeed owes nothing from before its start or outside its range, so only a check can say that something is missing. */
+function isViolated(events: readonly TraceEvent[], ...ids: readonly string[]): boolean {
+  return events.some((event) => event.kind === 'check.violated' && ids.includes(event.check));
+}
+
+function gateOf(job: DoneJob, lane: number, { feed, events, checkpoint, ageOf }: Known): Gate | null {
+  const arrivals = events.flatMap((event) =>
+    event.kind === 'ddl.applied' && event.version === job.version && event.error === null ? [event] : [],
+  ).length;
+  const runningUs = feed?.ddl?.pending.find(({ ts }) => ts === job.ts)?.runningUs ?? null;
+  let is: Gate['is'] = runningUs === null ? 'closed' : 'running';
+  if (arrivals > 1 && isViolated(events, 'ddl-once')) is = 'twice';
+  else if (arrivals > 0) is = 'open';
+  else if (checkpoint > job.ts) is = isViolated(events, 'ddl-complete') ? 'skipped' : 'open';
+  is = inRecovery(job, events) ?? is;
+  if (is === 'open' && physicalMs(checkpoint) - physicalMs(job.ts) > OPEN_MS) return null;
+  return {
+    ...{ verb: verbOf(job.op), column: job.column ?? '', ageMs: ageOf(job.ts), is, lane },
+    runningUs: is === 'running' ? runningUs : null,
+    barsAll: barsAllTables(job.op),
+  };
+}
+
+/** What the newest recovery has made of the job, if it met it. */
+function inRecovery(job: DoneJob, events: readonly TraceEvent[]): 'refused' | 'replayed' | null {
+  const at = events.findLastIndex(({ kind }) => kind === 'recovery.began' || kind === 'recovery.refused');
+  const newest = events[at];
+  if (newest === undefined) return null;
+  if (newest.kind === 'recovery.refused') {
+    const [, verb, table] = newest.reason;
+    return [verb, table].join() === nameOfJob(job).join() ? 'refused' : null;
+  }
+  return events.slice(at).some((event) => event.kind === 'ddl.applied' && event.version === job.version)
+    ? 'replayed'
+    : null;
+}
+
+function laneOf(line: TableLine, known: Known): Lane {
+  const { frame, feed, target, ageOf } = known;
+  const { id, name, columns, indexes = [] } = line.table;
+  const pulled = frame.captures
+    .flatMap(({ health, spans }) => (health === 'down' ? [] : spans))
+    .filter(({ changefeed, startWords }) => changefeed === feed?.id && hasId(line, tableOfKey(startWords)))
+    .flatMap(({ resolvedTs, tableState }) => (tableState === 'Replicating' ? [ageOf(resolvedTs)] : []));
+  const resolvedMs = pulled.length === 0 ? null : Math.max(...pulled);
+  const { pending, early, lost } = changesOf(line, known);
+  const dots = [pending, [...early, ...lost]].flatMap((changes, i) => {
+    const step = Math.ceil(changes.length / DOTS_MAX);
+    // Chosen by their own timestamps, so that the same ones stay from frame to frame.
+    return changes
+      .filter(({ ts }) => hash32(String(ts)) % step === 0)
+      .map(({ ts, key }): Dot => [ageOf(ts), parseRecordKey(key)?.handle ?? 0, i > 0]);
+  });
+  // Until a RENAME arrives, the target has the table under a former name.
+  const [downstream = null] = line.definitions
+    .toReversed()
+    .flatMap((each) => target?.tables?.filter((table) => table.name === each.name) ?? []);
+  const rows = frame.tables?.rows[id] ?? 0;
+  return {
+    name,
+    upstream: isDropped(line) ? null : { name, columns: columns.map((each) => each.name), indexes, rows },
+    ...{ downstream, resolvedMs, dots, early: early.length, lost: lost.length },
+    waiting: pending.filter(({ ts }) => ageOf(ts) >= (resolvedMs ?? 0)).length,
+  };
+}
+
+interface Change {
+  readonly key: string;
+  readonly ts: Ts;
+}
+
+function changesOf(line: TableLine, { frame, catalogue, events, checkpoint }: Known) {
+  const owed = new Map<string, Change>();
+  const arrived = new Set<string>();
+  const early: Change[] = [];
+  const isOutOfOrder = isViolated(events, 'ddl-order');
+  let ahead = line.jobs;
+  for (const event of events) {
+    if (event.kind === 'ddl.applied') ahead = ahead.filter(({ ts }) => ts > event.ts);
+    else if (event.kind === 'txn.commit-proposed') {
+      const { key, ts, cluster, sourceTs } = event;
+      const id = tableOfKey(key);
+      if (!hasId(line, id)) continue;
+      if (cluster !== 'upstream') arrived.add(`${key} ${sourceTs}`);
+      // A row that was committed after its table's end is dropped by the mounter.
+      else if (ts <= (endOfTable(catalogue, id)?.ts ?? Infinity)) owed.set(`${key} ${ts}`, { key, ts });
+    } else if (
+      event.kind === 'sql.committed' ||
+      event.kind === 'queue.appended' ||
+      event.kind === 'storage.put'
+    )
+      for (const [i, key] of event.keys.entries()) {
+        const ts = event.tss[i] ?? TS_ZERO;
+        arrived.add(`${key} ${ts}`);
+        if (isOutOfOrder && ts > (ahead[0]?.ts ?? Infinity) && hasId(line, tableOfKey(key)))
+          early.push({ key, ts });
+      }
+  }
+  const missing = [...owed].flatMap(([id, change]) => (arrived.has(id) ? [] : [change]));
+  // After a disaster nothing is on its way any more.
+  if (frame.recovery !== null) return { pending: [], early, lost: missing };
+  const isLosing = isViolated(events, 'tables-covered', 'target-completeness');
+  return {
+    pending: missing.filter(({ ts }) => ts > checkpoint),
+    early,
+    lost: isLosing ? missing.filter(({ ts }) => ts <= checkpoint) : [],
+  };
+}

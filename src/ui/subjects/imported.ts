@@ -1,0 +1,45 @@
+import type { Census } from '../../model/census.ts';
+import type { Frame, StoreRow } from '../../model/frame.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rehearsesRestart, weightOf } from '../../scenario/document/imported.ts';
+import { sentenceCase } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+
+/** What the sentence and the picture of an imported cluster share: the operator's names and numbers. */
+
+/** The steps of the change in all: of the plan, or else what the leaving stores held. 0 where nothing is to change. */
+export function plannedOf(doc: ScenarioDoc, { leaving }: Census): number {
+  const { rehearsal, cluster } = doc;
+  if (rehearsal === undefined) return leaving.reduce((sum, { had }) => sum + had, 0);
+  return rehearsesRestart(doc) ? cluster.stores.length : rehearsal.replicas + rehearsal.dropped;
+}
+
+export function countOf(doc: ScenarioDoc, regions: Census['stopped']): number {
+  return regions.reduce((sum, { id }) => sum + weightOf(doc, id), 0);
+}
+
+export function upstreamStores({ stores }: Frame): readonly StoreRow[] {
+  return stores.filter(({ cluster }) => cluster === 'upstream');
+}
+
+/** `store 11` by its real id, or `new store 2` for the second one that has none. */
+export function realStoreName({ cluster: { stores } }: ScenarioDoc, store: StoreId): string {
+  const realId = stores[store - 1]?.realId;
+  if (realId !== undefined) return say.map.storeName(realId);
+  return say.imported.newStore(store - stores.slice(0, store).filter((each) => 'realId' in each).length);
+}
+
+export function realRegionName({ cluster }: ScenarioDoc, region: RegionId): string {
+  const realId = cluster.regions?.[region - 1]?.realId;
+  return realId === undefined ? say.imported.newRegion(region) : `Region ${realId}`;
+}
+
+/** A text of the run, with stores and Regions as the operator knows them. Their names are the same in every language. */
+export function withRealIds(words: string, doc: ScenarioDoc): string {
+  return words.replaceAll(/\b(store|Store|Region)[ -](\d+)\b/g, (_, kind: string, id: string) => {
+    if (kind === 'Region') return realRegionName(doc, Number(id));
+    const name = realStoreName(doc, Number(id));
+    return kind === 'store' ? name : sentenceCase(name);
+  });
+}

@@ -1,0 +1,106 @@
+import type { Frame, PeerRow, ProcessHealth, RegionRow } from '../../model/frame.ts';
+import { physicalMs, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { known, pdNowMs } from './layout-tide.ts';
+import { upstreamRegions } from '../base/lookup.ts';
+
+/** The cluster, the tide and the views in outline: for thumbnails and Now break it, where the stage's own pictures have no room. */
+
+const STORES_MAX = 9;
+const REGIONS_MAX = 32;
+
+/** `busy`: merging, receiving a snapshot or handing over its leadership. */
+export type Cell = 'leader' | 'follower' | 'learner' | 'leaderless' | 'candidate' | 'busy' | 'none';
+
+export interface ClusterPicture {
+  readonly stores: readonly {
+    readonly id: number;
+    readonly health: ProcessHealth;
+    /** A fault names it or its zone, or PD is emptying it. */
+    readonly isTroubled: boolean;
+    readonly cells: readonly Cell[];
+  }[];
+}
+
+export function clusterAt(frame: Frame): ClusterPicture {
+  const regions = upstreamRegions(frame.regions).slice(0, REGIONS_MAX);
+  const named = new Set<unknown>(frame.faults.flatMap(({ says }) => says.slice(1, 2)));
+  return {
+    stores: frame.stores
+      .filter(({ cluster }) => cluster === 'upstream')
+      .slice(0, STORES_MAX)
+      .map(({ id, process, az, health, service, evicted }) => {
+        const peers = frame.peers.filter(({ store }) => store === id);
+        return {
+          id,
+          health,
+          isTroubled: named.has(process) || named.has(az) || service !== 'Up' || evicted,
+          cells: regions.map((region) =>
+            cellOf(
+              region,
+              id,
+              peers.find((peer) => peer.region === region.id),
+            ),
+          ),
+        };
+      }),
+  };
+}
+
+function cellOf(region: RegionRow, store: number, peer: PeerRow | undefined): Cell {
+  if (peer === undefined) return region.stores.includes(store) ? 'follower' : 'none';
+  if (peer.note === 'merging' || peer.note === 'snapshot' || peer.note === 'transferring') return 'busy';
+  if (peer.role === 'leader') return 'leader';
+  if (peer.learner) return 'learner';
+  return peer.role !== 'follower' ? 'candidate' : region.leader === 0 ? 'leaderless' : 'follower';
+}
+
+export interface TidePicture extends ClusterPicture {
+  /** The age of each Region's resolved ts, null where nobody captures it, and the locks that hold it back. */
+  readonly columns: readonly {
+    readonly region: number;
+    readonly ageMs: number | null;
+    readonly locks: number;
+  }[];
+  readonly checkpointAgeMs: number | null;
+}
+
+export function tideAt(frame: Frame): TidePicture {
+  const nowMs = pdNowMs(frame, frame.at);
+  const ageOf = (ts: Ts) => (known(ts) ? Math.max(0, Math.round(nowMs - physicalMs(ts))) : null);
+  return {
+    ...clusterAt(frame),
+    columns: upstreamRegions(frame.regions)
+      .slice(0, REGIONS_MAX)
+      .map(({ id, resolvedTs, inFlightTotal }) => ({
+        region: id,
+        ageMs: ageOf(resolvedTs),
+        locks: inFlightTotal,
+      })),
+    checkpointAgeMs: ageOf(frame.changefeeds[0]?.checkpointTs ?? TS_ZERO),
+  };
+}
+
+export interface ViewsPicture {
+  readonly clusters: readonly {
+    readonly id: string;
+    readonly views: readonly {
+      readonly name: string;
+      readonly ageUs: number | null;
+      readonly isLate: boolean;
+    }[];
+  }[];
+}
+
+export function viewsAt({ streams }: Frame): ViewsPicture {
+  return {
+    clusters: streams.map(({ id, views }) => ({
+      id,
+      views: views.map(({ name, ageUs, heldBy, state }) => ({
+        name,
+        ageUs,
+        isLate: heldBy.length > 0 || state !== 'running',
+      })),
+    })),
+  };
+}

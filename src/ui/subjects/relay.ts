@@ -1,0 +1,50 @@
+import type { AzRow, Frame, ProcessHealth, ReplicationRow } from '../../model/frame.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import { storeZones, upstreamRegions } from '../base/lookup.ts';
+
+/** A stream with less than this share of the largest one is a remnant of the last second. */
+const SHARE_MIN = 0.04;
+
+export interface RelayStore {
+  readonly id: StoreId;
+  readonly health: ProcessHealth;
+  readonly role: 'leader' | 'relay' | 'follower' | 'learner' | 'empty';
+}
+
+/** The way of the first Region's entries. */
+export interface RelayPicture {
+  readonly region: RegionId;
+  /** The leader's zone comes first. */
+  readonly zones: readonly { readonly zone: AzRow; readonly stores: readonly RelayStore[] }[];
+  readonly copies: readonly (ReplicationRow['copies'][number] & { readonly isPaid: boolean })[];
+  readonly usdPerMonth: number;
+}
+
+export function relayAt(frame: Frame): RelayPicture {
+  const [region] = upstreamRegions(frame.regions);
+  const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
+  const zoneOf = (store: StoreId | undefined) => stores.find(({ id }) => id === store)?.az;
+  const all = frame.replication?.copies ?? [];
+  const most = Math.max(0, ...all.map(({ bytesPerS }) => bytesPerS));
+  const isUp = (store: StoreId) => stores.some(({ id, health }) => id === store && health !== 'down');
+  const copies = all
+    .filter(({ from, to, bytesPerS }) => bytesPerS >= most * SHARE_MIN && isUp(from) && isUp(to))
+    .map((copy) => ({ ...copy, isPaid: zoneOf(copy.from) !== zoneOf(copy.to) }));
+  const roleOf = (store: StoreId): RelayStore['role'] => {
+    const peer = frame.peers.find((each) => each.store === store && each.region === region?.id);
+    if (store === region?.leader) return 'leader';
+    if (peer === undefined) return 'empty';
+    return peer.learner ? 'learner' : peer.note === 'relaying' ? 'relay' : 'follower';
+  };
+  // Without a leader the zones keep their places.
+  const home = zoneOf(region?.leader) ?? zoneOf(all.toSorted((a, b) => b.bytesPerS - a.bytesPerS)[0]?.from);
+  const zones = storeZones(frame)
+    .toSorted((a, b) => Number(b.id === home) - Number(a.id === home))
+    .map((zone) => ({
+      zone,
+      stores: stores
+        .filter(({ az }) => az === zone.id)
+        .map(({ id, health }) => ({ id, health, role: roleOf(id) })),
+    }));
+  return { region: region?.id ?? 0, zones, copies, usdPerMonth: frame.replication?.usdPerMonth ?? 0 };
+}

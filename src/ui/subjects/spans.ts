@@ -1,0 +1,93 @@
+import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
+import type { CaptureSpanRow, Frame, ProcessHealth } from '../../model/frame.ts';
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { recordKey, tableOfKey } from '../../model/record-key.ts';
+import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { pdNowMs } from './layout-tide.ts';
+
+/** `stops`: told to stop, but its last rows are still on their way. `orphan`: the owner still counts on a dead capture. */
+export type Holding = 'prepares' | 'writes' | 'stops' | 'orphan';
+
+export interface SpanColumn {
+  readonly span: string;
+  readonly startWords: string;
+  readonly endWords: string;
+  /** Its table, in a document with tables. */
+  readonly table?: string;
+  /** For each capture, in their order; null where it does not have the span. */
+  readonly holdings: readonly (Holding | null)[];
+  /** How far the target is behind in this span. */
+  readonly lagUs: number | null;
+}
+
+export interface SpansPicture {
+  readonly changefeed: ChangefeedId;
+  readonly captures: readonly {
+    readonly process: ProcessId;
+    readonly health: ProcessHealth;
+    readonly isOwner: boolean;
+    /** Rows that it has sent, and that the target has not acknowledged. */
+    readonly inFlight: number;
+  }[];
+  readonly columns: readonly SpanColumn[];
+}
+
+const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], Holding>> = {
+  Preparing: 'prepares',
+  Prepared: 'prepares',
+  Replicating: 'writes',
+  Stopping: 'stops',
+};
+
+/** Which capture has which span of the first changefeed. Captures are asked too, because between two owners nobody else knows. */
+export function spansAt(frame: Frame): SpansPicture {
+  const [feed] = frame.changefeeds;
+  const changefeed = feed?.id ?? '';
+  const held = frame.captures.map(({ health, spans }) =>
+    health === 'down' ? [] : spans.filter((each) => each.changefeed === changefeed),
+  );
+  const spans = new Map([...(feed?.spans ?? []), ...held.flat()].map((each) => [each.span, each]));
+  const catalogue = frame.tables?.catalogue;
+  // Without an owner nobody names the tables of a dead capture, but they have not gone away.
+  const unheld =
+    catalogue === undefined || feed === undefined || feed.spans.length > 0
+      ? []
+      : tablesAt(catalogue, feed.checkpointTs).flatMap(({ id }) =>
+          [...spans.values()].some(({ startWords }) => tableOfKey(startWords) === id) ? [] : spanOfTable(id),
+        );
+  const nowMs = pdNowMs(frame, frame.at);
+  const columns = [...spans.values(), ...unheld].map(({ span, startWords, endWords }) => {
+    const known = feed?.spans.find((each) => each.span === span);
+    const own = held.map((list) => list.find((each) => each.span === span));
+    const checkpointTs = maxTs(known?.checkpointTs ?? TS_ZERO, feed?.checkpointTs ?? TS_ZERO);
+    const holdings = frame.captures.map(({ process, health }, index) =>
+      health === 'down' && known?.primary?.startsWith(`${process}#`) === true
+        ? 'orphan'
+        : (HOLDINGS[own[index]?.tableState ?? 'Absent'] ?? null),
+    );
+    const lagUs = checkpointTs === TS_ZERO ? null : Math.round(nowMs - physicalMs(checkpointTs)) * 1_000;
+    const table = nameOfSpan(catalogue, span);
+    return { span, startWords, endWords, ...(table === null ? {} : { table }), holdings, lagUs };
+  });
+  const startOf = ({ startWords }: SpanColumn) => (startWords === '−∞' ? '' : encodeRawKey(startWords));
+  return {
+    changefeed,
+    captures: frame.captures.map(({ process, health, owner, sinkInFlight }) => ({
+      process,
+      health,
+      isOwner: owner && health !== 'down',
+      inFlight: health === 'down' ? 0 : sinkInFlight,
+    })),
+    columns: columns.sort((a, b) => (startOf(a) < startOf(b) ? -1 : 1)),
+  };
+}
+
+function spanOfTable(id: number) {
+  const [startWords, endWords] = [recordKey(id, 0), recordKey(id + 1, 0)];
+  return { span: `[${startWords}, ${endWords})`, startWords, endWords };
+}
+
+export function canWrite(holding: Holding | null): boolean {
+  return holding === 'writes' || holding === 'stops';
+}

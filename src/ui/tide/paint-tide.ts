@@ -1,0 +1,203 @@
+import { lagAt } from '../../model/journal.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { waitsUsOf } from '../../scenario/document/distances.ts';
+import { brief, shortTs } from '../strings/format.ts';
+import { clamp } from '../base/geometry.ts';
+import type { Point, Rect } from '../base/geometry.ts';
+import { pdNowMs, tsMs } from '../subjects/layout-tide.ts';
+import { hasMoreLag } from '../narration/effect.ts';
+import { say } from '../strings/index.ts';
+import type { Column } from '../stage/key-axis.ts';
+import { gutterOf } from '../stage/layout.ts';
+import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../stage/pen.ts';
+import { curveOf, xOfWrite } from '../stage/scene.ts';
+import type { Picture } from '../stage/scene.ts';
+
+/** A resolved ts that has missed this many of its turns is stuck. */
+const STUCK_TURNS = 3;
+const WAVE_PX = 46;
+
+/** The water of one column. `ageUs` is eased, so that the surface rises instead of jumping. */
+export interface Water {
+  readonly column: Column;
+  readonly ts: Ts;
+  readonly ageUs: number;
+}
+
+export function ageOf(ts: Ts, { frame, now }: Picture): number {
+  return Math.max(0, (pdNowMs(frame, now) - tsMs(ts)) * 1_000);
+}
+
+/** Depth is age: the top edge is now. Each column's surface is its resolved ts, and below the checkpoint everything is copied. */
+export function paintTide(picture: Picture, box: Rect, waters: readonly Water[], depthUs: number): void {
+  const { colours, state, now, changefeed, layout } = picture;
+  const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
+  const checkpoint = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
+  const checkpointY = checkpoint === null ? null : yOf(lagAt(checkpoint, now));
+  const { doc } = state;
+  // A turn fetches a timestamp and asks a majority, and a write in flight holds it back for as long as that takes.
+  const stuckUs = doc === null ? 0 : STUCK_TURNS * doc.config.cdc.minTsIntervalUs + 2 * waitsUsOf(doc);
+  level(picture, box.x, box.x + box.w, box.y, colours.line);
+  for (const water of waters)
+    paintWater(picture, box, water, yOf(water.ageUs), checkpointY, water.ageUs > stuckUs);
+  paintSinking(picture, waters, yOf, checkpointY ?? box.y + box.h);
+  for (const other of state.journal?.lags ?? [])
+    if (other.changefeed !== changefeed && other.checkpoint !== null)
+      level(picture, box.x, box.x + box.w, yOf(lagAt(other.checkpoint, now)), colours.deep, 0.7);
+  if (checkpointY !== null) {
+    level(picture, box.x, box.x + box.w, checkpointY, colours.deep, 2);
+    // The pen of the tide gauge: this line draws the lag curve.
+    if (layout.lag !== null && !layout.isStacked)
+      faded(picture, 0.4, () => level(picture, box.x + box.w, layout.lag?.x ?? 0, checkpointY, colours.deep));
+  }
+  for (const water of waters) if (water.ageUs > stuckUs) nameStuck(picture, box, water, yOf(water.ageUs));
+  const first = waters.find(({ ts }) => ts !== TS_ZERO);
+  paintNames(
+    picture,
+    box,
+    first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) },
+    checkpoint === null || checkpointY === null ? null : { ts: checkpoint.ts, y: checkpointY },
+  );
+  if (picture.narrative.followed !== null && !layout.isCompact)
+    write(picture, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
+  const { impact } = state.experiment ?? {};
+  if (impact === undefined || !picture.isMarked || !picture.narrative.compares || !hasMoreLag(impact)) return;
+  const worstUs = impact.with.worstLagUs ?? 0;
+  if (impact.changefeed !== changefeed || yOf(worstUs) < (checkpointY ?? Infinity) + 12) return;
+  level(picture, box.x, box.x + box.w, yOf(worstUs), colours.accent, 1.6);
+  pill(picture, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
+}
+
+function paintWater(
+  picture: Picture,
+  box: Rect,
+  { column, ts }: Water,
+  y: number,
+  checkpointY: number | null,
+  isStuck: boolean,
+): void {
+  const { ctx, colours, state, now } = picture;
+  const gutter = column.isBin ? 0 : gutterOf(column.w);
+  const [left, right, bottom] = [column.x + gutter / 2, column.x + column.w - gutter / 2, box.y + box.h];
+  if (ts === TS_ZERO) {
+    ctx.fillStyle = colours.shade;
+    ctx.fillRect(left, box.y + 2, right - left, box.h - 2);
+    return;
+  }
+  const phase = state.reducedMotion ? 0 : now / 1e6 / (state.doc?.rate ?? 1);
+  const height = isStuck || column.isBin ? 0 : 1.7;
+  const count = height === 0 ? 1 : Math.ceil((right - left) / 5);
+  const surface: Point[] = Array.from({ length: count + 1 }, (_, i) => {
+    const x = left + ((right - left) * i) / count;
+    return { x, y: y + height * Math.sin(2 * Math.PI * (x / WAVE_PX - phase / 3)) };
+  });
+  trace(picture, [...surface, { x: right, y: bottom }, { x: left, y: bottom }]);
+  ctx.fillStyle = colours.waterTop;
+  ctx.fill();
+  if (checkpointY !== null) {
+    const top = Math.max(y, checkpointY);
+    ctx.fillStyle = colours.water;
+    faded(picture, 0.3, () => ctx.fillRect(left, top, right - left, bottom - top));
+  }
+  stroke(picture, surface, isStuck ? colours.accent : colours.water, isStuck ? 2.4 : 1.8);
+}
+
+/** A write is hollow until its Region's resolved ts has passed it, and is gone once the checkpoint has. */
+function paintSinking(
+  picture: Picture,
+  waters: readonly Water[],
+  yOf: (us: number) => number,
+  floor: number,
+): void {
+  const { state, axis, colours, layout, frame, now } = picture;
+  const nowMs = pdNowMs(frame, now);
+  const stampY = yOf(waters.find(({ ts }) => ts !== TS_ZERO)?.ageUs ?? 0) + 13 * layout.unit;
+  const radius = Math.max(1.8, (axis.columns.length > 12 ? 1.9 : 2.6) * layout.unit);
+  for (const each of state.journal?.writes ?? []) {
+    if (each.ts === TS_ZERO || each.outcome !== 'acked') continue;
+    const y = yOf((nowMs - tsMs(each.ts)) * 1_000);
+    if (y >= floor - 1) continue;
+    const x = xOfWrite(each, axis);
+    const water = waters.findLast(({ column }) => column.x <= x);
+    if (water === undefined || water.ts === TS_ZERO) continue;
+    // The timestamp of the first surface is written here.
+    if (
+      !layout.isCompact &&
+      x < layout.header.x + 108 * layout.unit &&
+      Math.abs(y - stampY) < 11 * layout.unit
+    )
+      continue;
+    const { column } = water;
+    const inset = Math.min(column.w / 2, radius + 3);
+    const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
+    if (each.ts > water.ts) dot(picture, at, radius, null, colours.deep);
+    else faded(picture, 0.75, () => dot(picture, at, radius, colours.deep));
+  }
+}
+
+function nameStuck(picture: Picture, box: Rect, { column, ageUs }: Water, y: number): void {
+  const lettering = {
+    colour: picture.colours.accent,
+    size: 14,
+    weight: 600,
+    align: 'center',
+  } as const;
+  const words = [say.story.stage.stuck(ageUs), brief(ageUs)].find(
+    (each) => widthOf(picture, each, lettering) < column.w - 2,
+  );
+  if (words === undefined || y < box.y + 20) return;
+  // Writes pile up above a stuck surface, so the words get a ground of their own.
+  const w = widthOf(picture, words, lettering) + 4;
+  picture.ctx.fillStyle = picture.colours.paper;
+  picture.ctx.fillRect(column.x + (column.w - w) / 2, y - 19, w, 16);
+  write(picture, words, column.x + column.w / 2, y - 11, lettering);
+}
+
+type Mark = { readonly ts: Ts; readonly y: number } | null;
+
+/** The names stand in the margin and keep apart; thin lines lead from them to the levels that they name. */
+function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mark): void {
+  const { colours, layout } = picture;
+  const { isCompact, unit } = layout;
+  const words = say.story.stage;
+  const lineH = Math.max(13, 17 * unit);
+  const blockH = lineH * (isCompact || box.h > 110 ? 2 : 1) + 6;
+  const top = clamp(resolved?.y ?? box.y + 14, box.y + 6, box.y + box.h - 2 * blockH + lineH);
+  const bottom = clamp(checkpoint?.y ?? Infinity, top + blockH, box.y + box.h - blockH + lineH);
+  const left = isCompact ? 4 : 12 * unit;
+  for (const [mark, y, name, meaning, colour] of [
+    [resolved, top, words.resolvedTs, words.resolvedMeans, colours.s1],
+    [checkpoint, bottom, words.checkpoint, words.checkpointMeans, colours.deep],
+  ] as const) {
+    const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
+    write(picture, name, left, y, lettering);
+    const stamp = shortTs(mark?.ts ?? TS_ZERO);
+    if (isCompact)
+      write(picture, stamp.replace(' · ', '·'), left, y + lineH, { colour: colours.ink2, size: 11 });
+    else if (blockH > 2 * lineH)
+      write(picture, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
+    if (mark === null || isCompact) continue;
+    const from = left + widthOf(picture, name, lettering) + 10;
+    faded(picture, 0.55, () =>
+      stroke(
+        picture,
+        [
+          { x: from, y },
+          { x: box.x - 22, y },
+          { x: box.x - 4, y: mark.y },
+        ],
+        colour,
+        1,
+      ),
+    );
+    const hasRoom = mark === checkpoint || (checkpoint?.y ?? Infinity) - mark.y > lineH + 2;
+    if (hasRoom)
+      write(picture, stamp, box.x + 10, Math.min(mark.y + 0.75 * lineH, box.y + box.h - 8), {
+        colour: colours.ink,
+        mono: true,
+        size: 12.5,
+        weight: 500,
+      });
+  }
+}

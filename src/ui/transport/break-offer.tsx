@@ -1,0 +1,34 @@
+import { ruleFor } from '../state/rules.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { say } from '../strings/later.ts';
+
+/** For stories about a rule: the same run without it, or a search for another. Once the script is over, this is what to do next. */
+export function BreakOffer() {
+  const { store } = usePage();
+  const { rule, isOver } = useUi(({ doc, original, commands, shownAt, shown }) => ({
+    rule: ruleFor({ doc, original })?.id ?? null,
+    isOver: shown?.run !== 'running' || !commands.some(({ at }) => at > shownAt),
+  }));
+  if (rule === null) return null;
+  return (
+    <>
+      <button
+        type="button"
+        className="btn max-sm:hidden"
+        data-break-offer=""
+        onClick={() => store.setState({ hunt: { rule } })}
+      >
+        {say.hunt.title}
+      </button>
+      <button
+        type="button"
+        className={isOver ? 'btn btn-ink' : 'btn'}
+        title="B"
+        data-break-offer=""
+        onClick={() => store.setState({ breaking: rule })}
+      >
+        {say.breaking.offer}
+      </button>
+    </>
+  );
+}

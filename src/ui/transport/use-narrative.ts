@@ -1,0 +1,58 @@
+import { useMemo } from 'react';
+import { usePage, useUi } from '../state/context.ts';
+import type { UiState } from '../state/store.ts';
+import { narrate } from '../narration/narrate.ts';
+import type { Narrated, Narrative } from '../narration/narrate.ts';
+
+/**
+ * The page's state for words and boxes. The journal and the experiment change twenty times a second; while the run plays, they are read
+ * only when the moment that React shows has changed.
+ */
+export function useShown(): UiState {
+  const { store } = usePage();
+  const changes = useUi((state) => [
+    state.shown,
+    state.shownAt,
+    state.playing,
+    state.phase,
+    state.commands,
+    state.tracedFrom,
+    state.episode,
+    state.followed,
+    state.clicked,
+    state.ownCaption,
+    state.experiment === null,
+    state.playing ? null : state.experiment,
+    state.playing ? null : state.journal,
+    state.subject,
+    state.selection,
+    state.changefeed,
+    state.openZone,
+    state.drawerOpen,
+    state.rate,
+    state.skipped,
+    state.chapter,
+    state.reducedMotion,
+  ]);
+  return useMemo(() => ({ ...store.getState(), changes }), [store, changes]);
+}
+
+/** A click that the engine has not answered yet is told as an episode of which nothing else is known. */
+function withClick(state: UiState): Narrated {
+  const { clicked, cursor, episode } = state;
+  const at = Math.floor(cursor);
+  // A second click joins the sentence of the first, or replaces it. Only the answer tells which.
+  if (clicked === null || (episode?.isMine === true && (state.experiment?.closedAt ?? Infinity) > at))
+    return state;
+  const spec = { commands: [state.commands.length], horizonUs: 0 };
+  const commands = [{ ...clicked, at }];
+  return { ...state, episode: { spec, commands, from: at, lastAt: at, isMine: true }, experiment: null };
+}
+
+export function useNarrative(state: UiState): Narrative {
+  // An episode begins in the picture in which the playhead reaches it, which may be later than the one that React shows.
+  return useMemo(() => {
+    const told = narrate(withClick(state), state.frame, state.cursor);
+    return { ...told, words: state.ownCaption ?? told.words };
+  }, [state]);
+}

@@ -1,0 +1,36 @@
+import { Crosshair } from 'lucide-react';
+import { usePage, useUi } from '../state/context.ts';
+import { huntHere } from '../state/hunt-here.ts';
+import { say } from '../strings/index.ts';
+
+/** In the header: starts a hunt in the open scenario, or leads back to the hunt that this run came from. */
+export function HuntButton() {
+  const page = usePage();
+  const { hunt, huntLeft, ready } = useUi((state) => ({
+    hunt: state.hunt,
+    huntLeft: state.huntLeft,
+    ready: state.phase === 'ready',
+  }));
+  if (hunt !== null) return null;
+  return huntLeft === null ? (
+    <button
+      type="button"
+      className="btn btn-ghost px-[6px] max-sm:hidden"
+      aria-label={say.header.huntHere}
+      title={say.header.huntHere}
+      disabled={!ready}
+      onClick={() => void huntHere(page)}
+    >
+      <Crosshair size={16} />
+    </button>
+  ) : (
+    <button
+      type="button"
+      className="btn"
+      onClick={() => page.store.setState({ hunt: huntLeft, breaking: null })}
+    >
+      <Crosshair size={14} aria-hidden="true" />
+      <span className="max-sm:sr-only">{say.header.backToHunt}</span>
+    </button>
+  );
+}

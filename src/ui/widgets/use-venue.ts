@@ -1,0 +1,56 @@
+import { useEffect, useState, useSyncExternalStore } from 'react';
+import type { CSSProperties } from 'react';
+import { isFullScreen } from '../base/full-screen.ts';
+import { PHONE_PX } from '../stage/layout.ts';
+
+const STILL_MS = 2_000;
+/** In a talk, letters are this much larger than on a desk. */
+const TALK = 1.12;
+
+function listen(told: () => void): () => void {
+  document.addEventListener('fullscreenchange', told);
+  window.addEventListener('resize', told);
+  return () => {
+    document.removeEventListener('fullscreenchange', told);
+    window.removeEventListener('resize', told);
+  };
+}
+
+export interface Venue {
+  /** The page fills the screen, as in a talk. */
+  readonly isTalk: boolean;
+  /** The pointer has not moved for a while. */
+  readonly isStill: boolean;
+  readonly isPhone: boolean;
+  /** How much larger than on a page of 1440 × 900 things are drawn. */
+  readonly unit: number;
+}
+
+export function useVenue(): Venue {
+  const isTalk = useSyncExternalStore(listen, isFullScreen);
+  const isPhone = useSyncExternalStore(listen, () => window.innerWidth <= PHONE_PX);
+  const scale = useSyncExternalStore(listen, () =>
+    Math.min(window.innerWidth / 1440, window.innerHeight / 900),
+  );
+  const [isStill, setStill] = useState(true);
+  useEffect(() => {
+    if (!isTalk) return undefined;
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    const move = () => {
+      setStill(false);
+      if (timer !== null) clearTimeout(timer);
+      timer = setTimeout(() => setStill(true), STILL_MS);
+    };
+    window.addEventListener('pointermove', move);
+    return () => {
+      window.removeEventListener('pointermove', move);
+      if (timer !== null) clearTimeout(timer);
+    };
+  }, [isTalk]);
+  return { isTalk, isStill, isPhone, unit: isPhone ? 0.8 : Math.max(0.66, scale) * (isTalk ? TALK : 1) };
+}
+
+/** `story.css` sizes everything by `--u`. */
+export function unitStyle({ unit }: Venue): CSSProperties & { '--u': string } {
+  return { '--u': `${unit}px` };
+}
