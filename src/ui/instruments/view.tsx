@@ -1,5 +1,6 @@
 import { lazy, Suspense } from 'react';
 import type { ComponentType } from 'react';
+import { PANEL_COMPONENTS } from '../panels/details-panel.tsx';
 import type { ViewId } from '../state/views.ts';
 import { late } from '../widgets/late.ts';
 import { LatencyView } from '../chart/latency-view.tsx';
@@ -18,10 +19,7 @@ const COMPONENTS: Readonly<Record<ViewId, ComponentType>> = {
   regions: lazy(async () => ({ default: (await import('../cluster/board/census-views.tsx')).RegionsView })),
   tide: TideView,
   latency: LatencyView,
-  inspector: late(async () => (await import('../panels/inspector-panel.tsx')).InspectorPanel),
-  log: late(async () => (await import('../panels/log-panel.tsx')).LogPanel),
-  checks: late(async () => (await import('../panels/checks-panel.tsx')).ChecksPanel),
-  console: late(async () => (await import('../panels/console-panel.tsx')).ConsolePanel),
+  ...PANEL_COMPONENTS,
 };
 
 export function View({ id }: { id: ViewId }) {

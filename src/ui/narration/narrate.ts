@@ -1,13 +1,13 @@
-import type { FollowedWrite } from '../../model/experiment.ts';
+import type { ExperimentView, FollowedWrite } from '../../model/experiment.ts';
 import type { Frame, MarkRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { storeZones } from '../base/lookup.ts';
-import type { UiState } from '../state/store.ts';
 import { say, tell, tellStory } from '../strings/index.ts';
 import { withRealIds } from '../subjects/imported.ts';
 import { hasExperiment } from './episode.ts';
+import type { Episode } from './episode.ts';
 import type { Step } from './evidence.ts';
 import type { Highlights } from './highlights.ts';
 import { markNames } from './markup.ts';
@@ -35,10 +35,16 @@ export interface Narrative extends Sentence {
   readonly followed: FollowedWrite | null;
 }
 
-export type Narrated = Pick<
-  UiState,
-  'doc' | 'commands' | 'marks' | 'tracedFrom' | 'episode' | 'experiment' | 'followed'
->;
+/** What the page knows of a run when it tells it. */
+export interface Narrated {
+  readonly doc: ScenarioDoc | null;
+  readonly commands: readonly ScenarioCommand[];
+  readonly marks: readonly MarkRow[];
+  readonly tracedFrom: SimTime | null;
+  readonly episode: Episode | null;
+  readonly experiment: ExperimentView | null;
+  readonly followed: FollowedWrite | null;
+}
 
 const QUIET = { deed: '', steps: [], stepsFrom: 0, highlights: {}, compares: false, followed: null } as const;
 

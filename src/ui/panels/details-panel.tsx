@@ -1,13 +1,24 @@
+import { Suspense } from 'react';
+import type { ComponentType } from 'react';
 import { usePage, useUi } from '../state/context.ts';
 import { showView } from '../state/show-view.ts';
 import { PANELS } from '../state/views.ts';
+import type { PanelId } from '../state/views.ts';
 import { say } from '../strings/index.ts';
-import { View } from '../instruments/view.tsx';
+import { late } from '../widgets/late.ts';
+
+export const PANEL_COMPONENTS: Readonly<Record<PanelId, ComponentType>> = {
+  inspector: late(async () => (await import('./inspector-panel.tsx')).InspectorPanel),
+  log: late(async () => (await import('./log-panel.tsx')).LogPanel),
+  checks: late(async () => (await import('./checks-panel.tsx')).ChecksPanel),
+  console: late(async () => (await import('./console-panel.tsx')).ConsolePanel),
+};
 
 /** Inspector, log, checks and console: what the rest of the page points at, in full. */
 export function DetailsPanel() {
   const { controller } = usePage();
   const panel = useUi((state) => state.panel);
+  const Panel = PANEL_COMPONENTS[panel];
   return (
     <section
       aria-label={say.views.details}
@@ -50,7 +61,9 @@ export function DetailsPanel() {
         aria-labelledby={`tab-${panel}`}
         className="min-h-0 flex-1 border-t border-hairline"
       >
-        <View id={panel} />
+        <Suspense fallback={null}>
+          <Panel />
+        </Suspense>
       </div>
     </section>
   );

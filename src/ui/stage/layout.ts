@@ -1,12 +1,10 @@
+import { clamp, PHONE_PX, rect } from '../base/geometry.ts';
 import type { AzRow, Frame, StoreRow } from '../../model/frame.ts';
-import { clamp, rect } from '../base/geometry.ts';
 import type { Rect, Size } from '../base/geometry.ts';
 import { storeZones } from '../base/lookup.ts';
 
 /** With more stores than this, each zone gets one row, which opens on a click. */
 const STORES_MAX = 12;
-/** Below this width the chart goes under the stage. `story.css` has the same figure. */
-export const PHONE_PX = 700;
 /** The chart's share of the width, beside the stage. `story.css` has the same figure. */
 const CHART_SHARE = 0.32;
 

@@ -1,9 +1,8 @@
-import type { EntityRef, Frame, PeerRow } from '../../model/frame.ts';
+import type { EntityRef, Frame, LinkRow, PeerRow } from '../../model/frame.ts';
 import { formatDuration } from '../../model/time.ts';
 import { bytes, bytesPerS, count, usd } from '../strings/format.ts';
 import { tell } from '../strings/index.ts';
 import { say } from '../strings/later.ts';
-import { linkTrouble } from '../instruments/map/layout-links.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 
@@ -11,6 +10,15 @@ import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 export interface Description {
   readonly name: string;
   readonly lines: readonly string[];
+}
+
+/** What a fault does to the link, '' while none does. */
+export function linkTrouble({ cut, addUs, lossPpm }: Pick<LinkRow, 'cut' | 'addUs' | 'lossPpm'>): string {
+  if (cut) return say.map.linkCut;
+  const troubles: string[] = [];
+  if (addUs > 0) troubles.push(say.map.linkSlow(formatDuration(addUs)));
+  if (lossPpm > 0) troubles.push(say.map.linkLossy(lossPpm / 10_000));
+  return troubles.join(', ');
 }
 
 export function peerRole(peer: PeerRow): string {

@@ -39,7 +39,6 @@ import type { EmbedView, PanelId, StageId, ViewId } from './views.ts';
 /** A search for a failure: without a rule, in stories of its area, or in one scenario. */
 export type HuntRequest = { readonly rule: string } | { readonly scenario: ScenarioDoc };
 
-export type { FlightFamily } from '../../model/frame.ts';
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
 export type DialogId =

@@ -7,20 +7,20 @@ import { isImported } from '../../scenario/document/imported.ts';
  * can show it alone.
  */
 const TABLE = {
-  map: { name: 'Cluster', place: 'stage', embed: true },
-  stores: { name: 'Stores', place: 'stage', embed: false },
-  spacetime: { name: 'Space-time', place: 'stage', embed: true },
-  heat: { name: 'Heatmap', place: 'stage', embed: true },
-  streams: { name: 'Views', place: 'stage', embed: true },
-  recovery: { name: 'Recovery', place: 'stage', embed: true },
-  tide: { name: 'Tide', place: 'column', embed: true },
-  regions: { name: 'Regions', place: 'column', embed: false },
-  latency: { name: 'Latency', place: 'column', embed: true },
-  inspector: { name: 'Inspector', place: 'panel', embed: false },
-  log: { name: 'Log', place: 'panel', embed: false },
-  checks: { name: 'Checks', place: 'panel', embed: false },
-  console: { name: 'Console', place: 'panel', embed: false },
-} as const satisfies Record<string, { name: string; place: 'stage' | 'column' | 'panel'; embed: boolean }>;
+  map: { place: 'stage', embed: true },
+  stores: { place: 'stage', embed: false },
+  spacetime: { place: 'stage', embed: true },
+  heat: { place: 'stage', embed: true },
+  streams: { place: 'stage', embed: true },
+  recovery: { place: 'stage', embed: true },
+  tide: { place: 'column', embed: true },
+  regions: { place: 'column', embed: false },
+  latency: { place: 'column', embed: true },
+  inspector: { place: 'panel', embed: false },
+  log: { place: 'panel', embed: false },
+  checks: { place: 'panel', embed: false },
+  console: { place: 'panel', embed: false },
+} as const satisfies Record<string, { place: 'stage' | 'column' | 'panel'; embed: boolean }>;
 
 type Table = typeof TABLE;
 type With<P> = { [V in keyof Table]: Table[V] extends P ? V : never }[keyof Table];
@@ -38,11 +38,6 @@ export const EMBED_VIEWS: readonly EmbedView[] = [
   'story',
   ...VIEWS.filter((id): id is With<{ embed: true }> => TABLE[id].embed),
 ];
-
-/** In English: other languages name them beside their other words of the page. */
-export const VIEW_NAMES = Object.fromEntries(VIEWS.map((id) => [id, TABLE[id].name])) as {
-  readonly [V in ViewId]: string;
-};
 
 /** Those of `views` that have something to show of a document. An imported cluster has a tide only once it has a changefeed. */
 export function offeredOf<V extends ViewId>(

@@ -1,7 +1,7 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { CSSProperties } from 'react';
 import { isFullScreen } from '../base/full-screen.ts';
-import { PHONE_PX } from '../stage/layout.ts';
+import { PHONE_PX } from '../base/geometry.ts';
 
 const STILL_MS = 2_000;
 /** In a talk, letters are this much larger than on a desk. */

@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { familyColour } from './paint-flights.ts';
 import { useUi } from '../../state/context.ts';
-import type { FlightFamily } from '../../state/store.ts';
+import type { FlightFamily } from '../../../model/frame.ts';
 import { say } from '../../strings/index.ts';
 import { coloursFor } from '../../widgets/layer.tsx';
 

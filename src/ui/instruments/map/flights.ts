@@ -1,7 +1,6 @@
-import type { FlightRow, ProcessRow } from '../../../model/frame.ts';
+import type { FlightFamily, FlightRow, ProcessRow } from '../../../model/frame.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { SimTime } from '../../../model/time.ts';
-import type { FlightFamily } from '../../state/store.ts';
 import type { Point, Rect } from '../../base/geometry.ts';
 import { clamp } from '../../base/geometry.ts';
 import type { MapLayout } from './layout-map.ts';

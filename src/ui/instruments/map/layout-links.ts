@@ -1,6 +1,4 @@
 import type { LinkRow } from '../../../model/frame.ts';
-import { formatDuration } from '../../../model/time.ts';
-import { say } from '../../strings/index.ts';
 import type { Rect } from '../../base/geometry.ts';
 import { centre, MAP_PAD, rect } from '../../base/geometry.ts';
 import type { AzBox } from './layout-map.ts';
@@ -38,15 +36,6 @@ export function trafficOf(rows: readonly LinkRow[], a: string, b: string): Traff
     addUs: Math.max(0, ...here.map((link) => link.addUs)),
     lossPpm: Math.max(0, ...here.map((link) => link.lossPpm)),
   };
-}
-
-/** What a fault does to the link, '' while none does. */
-export function linkTrouble({ cut, addUs, lossPpm }: Pick<LinkRow, 'cut' | 'addUs' | 'lossPpm'>): string {
-  if (cut) return say.map.linkCut;
-  const troubles: string[] = [];
-  if (addUs > 0) troubles.push(say.map.linkSlow(formatDuration(addUs)));
-  if (lossPpm > 0) troubles.push(say.map.linkLossy(lossPpm / 10_000));
-  return troubles.join(', ');
 }
 
 /** Every two zones, neighbours first. */

@@ -1,6 +1,5 @@
-import type { Frame } from '../../../model/frame.ts';
+import type { FlightFamily, Frame } from '../../../model/frame.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import type { FlightFamily } from '../../state/store.ts';
 import { say } from '../../strings/index.ts';
 import { FAMILIES, FamilyDot } from './family-key.tsx';
 

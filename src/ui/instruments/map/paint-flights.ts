@@ -1,7 +1,6 @@
-import type { EntityRef } from '../../../model/frame.ts';
+import type { EntityRef, FlightFamily } from '../../../model/frame.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import { refTo, regionOf } from '../../base/refs.ts';
-import type { FlightFamily } from '../../state/store.ts';
 import type { Palette } from '../../theme/palette.ts';
 import type { Brush } from '../../base/canvas.ts';
 import { roundRect, setFont, textWidth } from '../../base/canvas.ts';

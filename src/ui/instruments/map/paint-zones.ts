@@ -6,7 +6,7 @@ import type { Palette } from '../../theme/palette.ts';
 import type { Brush } from '../../base/canvas.ts';
 import { fit, hatch, roundRect, setFont, strokeRound, textWidth } from '../../base/canvas.ts';
 import { clamp } from '../../base/geometry.ts';
-import { linkTrouble } from './layout-links.ts';
+import { linkTrouble } from '../../state/describe.ts';
 import type { LinkBox } from './layout-links.ts';
 import type { AzBox, ClientBox } from './layout-map.ts';
 import type { MapView } from './map-scene.ts';

@@ -1,9 +1,8 @@
 import { serverKind } from '../../../model/servers.ts';
-import type { ProcessRow } from '../../../model/frame.ts';
+import type { FlightFamily, ProcessRow } from '../../../model/frame.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { SpaceTime, SpaceTimeMessage, SpaceTimeNote } from '../../../model/spacetime.ts';
 import type { SimTime } from '../../../model/time.ts';
-import type { FlightFamily } from '../../state/store.ts';
 import { clamp } from '../../base/geometry.ts';
 import type { Point } from '../../base/geometry.ts';
 

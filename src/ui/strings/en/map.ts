@@ -1,4 +1,4 @@
-import type { FlightFamily } from '../../state/store.ts';
+import type { FlightFamily } from '../../../model/frame.ts';
 
 /** The cluster map, and the names that its things have everywhere. */
 export const map = {

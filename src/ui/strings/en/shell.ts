@@ -1,5 +1,3 @@
-import { VIEW_NAMES } from '../../state/views.ts';
-
 /** The frame around the views, and what is said when something went wrong. */
 export const shell = {
   app: {
@@ -38,7 +36,19 @@ export const shell = {
     language: 'Language',
   },
   views: {
-    ...VIEW_NAMES,
+    map: 'Cluster',
+    stores: 'Stores',
+    spacetime: 'Space-time',
+    heat: 'Heatmap',
+    streams: 'Views',
+    recovery: 'Recovery',
+    tide: 'Tide',
+    regions: 'Regions',
+    latency: 'Latency',
+    inspector: 'Inspector',
+    log: 'Log',
+    checks: 'Checks',
+    console: 'Console',
     splitter: {
       stage: 'Width of the large view',
       charts: 'Size of the charts',
