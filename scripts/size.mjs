@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { root } from './sources.mjs';
 
 /** The most script that a first visit may load until its story plays, in bytes after gzip. */
-const SCRIPT_BUDGET = 480_000;
+const SCRIPT_BUDGET = 560_000;
 
 /** A static import in built code, or the URL from which the engine's worker is started. */
 const NEEDED_AT_ONCE = /(?<=(?:from|import)"\.\/)[\w.-]+\.js|(?<=["`])worker-[\w-]+\.js/g;

@@ -6,9 +6,8 @@ import { engineOf, storyOf } from './engine/testing.ts';
 import { wordedInspection } from './model/words/worded-inspection.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
 import { RULES } from './scenario/rules/index.ts';
-import { speak, tellCheck, tellRule, tellStory } from './ui/strings/index.ts';
-import { tellEvent } from './ui/strings/later.ts';
-import { FIDELITY_ZH } from './ui/strings/zh/fidelity.ts';
+import { speak, tellCheck, tellEvent, tellRule, tellStory } from './ui/strings/index.ts';
+import { fidelity } from './ui/strings/zh/page/fidelity.ts';
 import { engineZh } from './ui/strings/zh/index.ts';
 import { STORIES_ZH } from './ui/strings/zh/stories/index.ts';
 
@@ -30,7 +29,7 @@ describe('Chinese', () => {
   });
 
   it('has every fidelity note', () => {
-    const notes = Object.values(FIDELITY_ZH).flatMap((group) => Object.values(group));
+    const notes = Object.values(fidelity.fidelityNotes).flatMap((group) => Object.values(group));
     expect(notes.filter(([, words]) => !CHINESE.test(words))).toEqual([]);
   });
 

@@ -58,12 +58,9 @@ async function readChapter(text: string): Promise<Result<Opened>> {
 }
 
 async function readNew(): Promise<Result<Opened>> {
-  const [{ presetDoc }, { say: all }] = await Promise.all([
-    import('../scenario/builder/presets.ts'),
-    import('../ui/strings/later.ts'),
-  ]);
+  const { presetDoc } = await import('../scenario/builder/presets.ts');
   return ok({
-    ...fresh(presetDoc('one-city', all.builder.ownTitle)),
+    ...fresh(presetDoc('one-city', say.builder.ownTitle)),
     view: { ...NO_VIEW, at: 0, look: 'story' },
     isNew: true,
   });

@@ -5,7 +5,7 @@ import { describe } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
 import { showView } from '../state/show-view.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { withRealIds } from '../subjects/imported.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
 import { takeOffer } from './take-offer.ts';

@@ -19,8 +19,7 @@ import { selectMessage } from '../state/messages.ts';
 import type { Page } from '../state/page.ts';
 import type { ViewId } from '../state/views.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
-import { LANGUAGES, tellStory } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { LANGUAGES, say, tellStory } from '../strings/index.ts';
 import { rank } from './palette-rank.ts';
 
 interface Choice {

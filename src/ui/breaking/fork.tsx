@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import type { SimTime } from '../../model/time.ts';
 import type { Both } from './run-both.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** One line of time that forks where the runs first differ in what matters. */
 export function Fork({ both: { rows, damage }, at }: { both: Both; at: SimTime }) {

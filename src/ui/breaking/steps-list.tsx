@@ -3,7 +3,7 @@ import { formatTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Both } from './run-both.ts';
 import type { Row, Step } from './steps.ts';
-import { say, tellEvent } from '../strings/later.ts';
+import { say, tellEvent } from '../strings/index.ts';
 import { short } from '../pictures/short.ts';
 
 const seconds = (at: SimTime): string => `${(at / 1e6).toFixed(2)} s`;

@@ -5,7 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import { seconds, tickMs } from '../strings/format.ts';
 import type { Size } from '../base/geometry.ts';
 import { ticksTo } from '../chart/scales.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 import { useBuilder } from './context.ts';
 

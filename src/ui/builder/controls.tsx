@@ -2,7 +2,7 @@ import { Minus, Plus, X } from 'lucide-react';
 import { type ComponentProps, useEffect, useRef, useState } from 'react';
 import { type Edit, refusalOf } from '../../scenario/builder/edits.ts';
 import { beyond, nearest } from './steps.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
 
 /** A button that makes one edit. One that cannot work stays in place, and says why when it is pointed at or pressed. */

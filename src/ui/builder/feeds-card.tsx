@@ -2,7 +2,7 @@ import { targetOf, TARGETS } from '../../scenario/builder/feeds.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import { DISTANCES_US } from './steps.ts';
 import { distanceWords } from '../strings/format.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Slider, Stepper, Toggle } from './controls.tsx';
 

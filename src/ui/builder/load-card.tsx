@@ -3,7 +3,7 @@ import { refusalOf } from '../../scenario/builder/edits.ts';
 import { loadOf, LOADS, readPercentOf } from '../../scenario/builder/load.ts';
 import { PERCENTS, REGIONS, THREADS } from './steps.ts';
 import { zoneName } from '../base/zone-name.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, Slider, Stepper } from './controls.tsx';
 

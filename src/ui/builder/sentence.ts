@@ -4,7 +4,7 @@ import { loadOf } from '../../scenario/builder/load.ts';
 import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { distanceWords } from '../strings/format.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** The document in one sentence. Each marked part names the card that changes it: `[[zones|Three zones]]`. */
 export function sentenceOf(doc: ScenarioDoc): string {

@@ -6,7 +6,7 @@ import { ownCopy } from '../../scenario/builder/presets.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Page } from '../state/page.ts';
 import { UNDO_MAX } from '../state/versions.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** A run is shown at least this far: sooner, there is little to compare. */
 const FIRST_MOMENT_US = 10 * US_PER_S;

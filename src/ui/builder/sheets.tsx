@@ -5,7 +5,7 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { saveFile } from '../base/file.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { useBuilder } from './context.ts';
 

@@ -9,7 +9,7 @@ import { DISTANCES_US } from './steps.ts';
 import { distanceWords } from '../strings/format.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, useSlider } from './controls.tsx';
 import { DistancesSheet } from './sheets.tsx';

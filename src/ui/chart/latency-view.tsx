@@ -11,8 +11,7 @@ import { MARK_LABEL_MAX, paintChart, paintChartNeedles, seriesColour, seriesDash
 import { usePage, useUi } from '../state/context.ts';
 import { CHART_WINDOW_US } from '../state/questions.ts';
 import type { UiState } from '../state/store.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import type { Paint } from '../widgets/layer.tsx';
 import { coloursFor, Layer, useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';

@@ -9,8 +9,7 @@ import type { CompareLayout, CompareRow } from './layout-compare.ts';
 import { markColour } from '../base/mark-colour.ts';
 import { useUi } from '../state/context.ts';
 import type { Sides } from '../state/comparison.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import { coloursFor, useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 

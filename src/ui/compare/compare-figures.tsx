@@ -3,7 +3,7 @@ import { figuresOf } from '../../model/figures.ts';
 import { decimal } from '../strings/format.ts';
 import { changeWords, differencesOf } from './differences.ts';
 import type { Sides } from '../state/comparison.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** Every figure of both reports: what differs first, the rest on demand. */
 export function CompareFigures({ sides }: { sides: Sides }) {

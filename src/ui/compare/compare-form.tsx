@@ -5,8 +5,7 @@ import { holds, RULES } from '../../scenario/rules/index.ts';
 import type { Changes } from '../../scenario/document/variant.ts';
 import { withChanges } from '../../scenario/document/variant.ts';
 import { zoneSaving } from '../../scenario/document/zone-saving.ts';
-import { tell, tellRule } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell, tellRule } from '../strings/index.ts';
 
 type Kind = keyof typeof say.compare.kinds;
 

@@ -7,7 +7,7 @@ import { count, unbrokenTs, usd } from '../strings/format.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import type { SpareEngine } from '../state/page.ts';
 import { otherReplication } from '../state/twin.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { accountsAt } from '../subjects/accounts.ts';
 import { keyAt } from '../subjects/key.ts';
 import { CLIENT_KINDS, kindsFor } from '../subjects/kinds.ts';

@@ -8,7 +8,7 @@ import { finishChapter } from './progress.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { moveCommand } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { BreakView } from '../breaking/break-view.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { StoryView } from '../story/story-view.tsx';

@@ -2,7 +2,7 @@ import { Check } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { CHAPTERS } from './chapters.ts';
 import { finishedChapters, nextChapter } from './progress.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { Thumbnail } from './gallery/thumbnail.tsx';
 
 /** A link to the address that the page already has would do nothing, but it is meant to begin the chapter again. */

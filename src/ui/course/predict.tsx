@@ -5,7 +5,7 @@ import type { Answer } from './answers.ts';
 import type { Chapter } from './chapters.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** The question with its options. After the guess the run plays on, and once it has shown the answer, the options are marked. */
 export function Predict({ chapter, onward }: { chapter: Chapter; onward: () => void }) {

@@ -1,21 +1,21 @@
-import { use, useState } from 'react';
-import { glossaryIn } from './meanings.ts';
+import { useState } from 'react';
 import { AREAS, TERMS } from '../strings/terms.ts';
 import type { Term } from '../strings/terms.ts';
-import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { usePage } from '../state/context.ts';
+import { say } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
+import { REFERENCES } from './references.ts';
 
 const ALL: readonly Term[] = TERMS;
 
 /** Every term of the field that the page uses, to search and to read through. */
 export function GlossaryDialog() {
   const { store } = usePage();
-  const { meanings, references } = use(glossaryIn(useUi((state) => state.language)));
+
   const [text, setText] = useState('');
   const wanted = text.trim().toLowerCase();
   const found = ALL.filter(({ id, names, zh = [] }) =>
-    [...names, ...zh, meanings[id]].some((said) => said.toLowerCase().includes(wanted)),
+    [...names, ...zh, say.meanings[id]].some((said) => said.toLowerCase().includes(wanted)),
   );
   return (
     <Sheet
@@ -55,8 +55,8 @@ export function GlossaryDialog() {
                     </span>
                   </dt>
                   <dd className="text-xs text-ink-2">
-                    {meanings[id]}
-                    <span className="mt-[2px] block text-2xs text-ink-3">{references[id].source}</span>
+                    {say.meanings[id]}
+                    <span className="mt-[2px] block text-2xs text-ink-3">{REFERENCES[id].source}</span>
                   </dd>
                 </div>
               ))}

@@ -1,13 +1,15 @@
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { RULES } from '../../scenario/rules/index.ts';
 import { libraryList } from '../../scenario/library/index.ts';
-import { LANGUAGES } from '../strings/index.ts';
-import { glossaryIn } from './meanings.ts';
+import { LANGUAGES, say, speak } from '../strings/index.ts';
+import { REFERENCES } from './references.ts';
 import { findTerm, splitTerms } from './split.ts';
 import { TERMS } from '../strings/terms.ts';
 import type { Term } from '../strings/terms.ts';
 
 const ALL: readonly Term[] = TERMS;
+
+afterEach(() => speak('en'));
 
 describe('the glossary', () => {
   it('names each thing once', () => {
@@ -18,12 +20,13 @@ describe('the glossary', () => {
   it.each(LANGUAGES.map(({ id }) => id))(
     'explains every term in %s, with a source and its neighbours',
     async (language) => {
-      const { meanings, references } = await glossaryIn(language);
+      await speak(language);
+      const { meanings } = say;
       expect(Object.keys(meanings).toSorted()).toEqual(ALL.map(({ id }) => id).toSorted());
       for (const { id } of ALL) {
         expect(meanings[id].length, id).toBeGreaterThan(12);
-        expect(references[id].source.length, id).toBeGreaterThan(4);
-        expect(references[id].see, id).not.toContain(id);
+        expect(REFERENCES[id].source.length, id).toBeGreaterThan(4);
+        expect(REFERENCES[id].see, id).not.toContain(id);
       }
     },
   );

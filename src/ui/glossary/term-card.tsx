@@ -1,32 +1,30 @@
-import { Suspense, use, useState } from 'react';
-import { glossaryIn } from './meanings.ts';
+import { useState } from 'react';
 import { nameOf } from '../strings/terms.ts';
 import type { TermId } from '../strings/terms.ts';
-import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { usePage } from '../state/context.ts';
+import { say } from '../strings/index.ts';
 import type { CardPlace } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
+import { REFERENCES } from './references.ts';
 
 /** What a term means, where that is from, and the terms beside it. */
 export function TermCard({ first, ...place }: CardPlace & { first: TermId }) {
   return (
     <FloatingCard {...place} label={first} className="w-[340px] max-w-[calc(100vw-16px)] p-[14px]">
-      <Suspense fallback={null}>
-        <Meaning first={first} close={place.onClose} />
-      </Suspense>
+      <Meaning first={first} close={place.onClose} />
     </FloatingCard>
   );
 }
 
 function Meaning({ first, close }: { first: TermId; close: () => void }) {
   const { store } = usePage();
-  const { meanings, references } = use(glossaryIn(useUi((state) => state.language)));
+
   const [id, setId] = useState(first);
-  const { source, see } = references[id];
+  const { source, see } = REFERENCES[id];
   return (
     <div aria-live="polite">
       <p className="chart-voice text-[17px] leading-[22px] font-medium">{nameOf(id)}</p>
-      <p className="mt-1 text-xs text-ink-2">{meanings[id]}</p>
+      <p className="mt-1 text-xs text-ink-2">{say.meanings[id]}</p>
       <p className="mt-2 text-2xs text-ink-3">{source}</p>
       <div className="mt-2 flex flex-wrap items-center gap-[5px]">
         {see.map((other) => (

@@ -1,12 +1,10 @@
-import { FIDELITY } from '../strings/fidelity.ts';
-import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
-import { FIDELITY_ZH } from '../strings/zh/fidelity.ts';
+import { usePage } from '../state/context.ts';
+import { say } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
 export function FidelityDialog() {
   const { store } = usePage();
-  const notes = useUi((state) => state.language) === 'zh' ? FIDELITY_ZH : FIDELITY;
+
   const columns = [
     { title: say.fidelity.modelled, kind: 'modelled' },
     { title: say.fidelity.simplified, kind: 'simplified' },
@@ -19,7 +17,7 @@ export function FidelityDialog() {
           <section key={kind}>
             <h3 className="mb-1 text-xs font-semibold text-ink-2">{title}</h3>
             <ul>
-              {Object.values(notes[kind]).map(([what, words]) => (
+              {Object.values(say.fidelityNotes[kind]).map(([what, words]) => (
                 <li key={what} className="border-t border-hairline py-[7px]">
                   <div className="text-xs font-medium">{what}</div>
                   <div className="text-2xs text-ink-2">{words}</div>

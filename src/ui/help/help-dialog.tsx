@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import { splitTerms } from '../glossary/split.ts';
 import type { TermId } from '../strings/terms.ts';
 import { usePage } from '../state/context.ts';
-import { say } from '../strings/later.ts';
-import type { AllStrings } from '../strings/en/later.ts';
+import { say } from '../strings/index.ts';
+import type { Strings } from '../strings/en/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { Said } from '../glossary/term.tsx';
 
-const KEYS: readonly (readonly [readonly string[], keyof AllStrings['help']['keys']])[] = [
+const KEYS: readonly (readonly [readonly string[], keyof Strings['help']['keys']])[] = [
   [['Space'], 'play'],
   [['.'], 'event'],
   [['M'], 'message'],
@@ -137,7 +137,7 @@ function inner(dash: string): ReactNode {
   );
 }
 
-const SIGNS: readonly { readonly sign: ReactNode; readonly words: keyof AllStrings['help']['signs'] }[] = [
+const SIGNS: readonly { readonly sign: ReactNode; readonly words: keyof Strings['help']['signs'] }[] = [
   { sign: box({ fill: 'var(--ink)' }), words: 'leader' },
   { sign: box({}), words: 'follower' },
   { sign: box({ dash: '3 2.5' }), words: 'learner' },

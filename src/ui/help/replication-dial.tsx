@@ -1,6 +1,6 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { zoneSaving } from '../../scenario/document/zone-saving.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 export type ReplicationMode = ScenarioDoc['config']['replication']['mode'];
 

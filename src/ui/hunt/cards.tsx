@@ -6,8 +6,7 @@ import { formatMoment } from '../../model/time.ts';
 import type { Session } from './session.ts';
 import { stepRows } from './steps.ts';
 import { stepWords } from '../state/command-words.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 
 /** The grid has at least so many places, and grows by so many. */

@@ -7,7 +7,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { lanesOf, placeOf } from './steps.ts';
 import { stepWords } from '../state/command-words.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 type Open = (doc: ScenarioDoc, at: SimTime) => void;
 

@@ -1,7 +1,7 @@
 import type { RunCondition, WatchedLag } from '../../model/condition.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LAGS } from '../../model/condition.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 const SECONDS = [1, 2, 5, 10, 30, 60];
 const FIRST_MS = 5_000;

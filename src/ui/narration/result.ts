@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { count, unbrokenTs, usd } from '../strings/format.ts';
 import { upstreamRegions } from '../base/lookup.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { subjectFor } from '../subjects/for-story.ts';
 import { CLIENT_KINDS } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';

@@ -2,7 +2,6 @@ import type { ExperimentSpec, ExperimentView } from '../../model/experiment.ts';
 import type { Frame, MarkRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import '../strings/later.ts';
 import { episodeAt, episodesOf } from './episode.ts';
 import { plainOf } from './markup.ts';
 import { narrate } from './narrate.ts';

@@ -2,7 +2,7 @@ import { samePlain } from '../../base/same.ts';
 import type { EntityRef, Frame } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { regionOf, storeOf } from '../base/refs.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { Action } from '../../model/command.ts';
 import type { ReadyOffer } from './offer.ts';
 import { isReady } from './offer.ts';

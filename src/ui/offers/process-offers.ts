@@ -4,8 +4,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 

@@ -3,7 +3,7 @@ import type { Action } from '../../model/command.ts';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { refTo } from '../base/refs.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { askingOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 

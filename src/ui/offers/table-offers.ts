@@ -3,8 +3,7 @@ import type { EntityRef, Frame } from '../../model/frame.ts';
 import { planJob } from '../../model/schema.ts';
 import type { DdlRequest } from '../../model/schema.ts';
 import { refTo } from '../base/refs.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 

@@ -1,7 +1,7 @@
 import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 

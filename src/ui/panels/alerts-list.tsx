@@ -1,7 +1,7 @@
 import { Siren } from 'lucide-react';
 import type { AlertRow } from '../../model/frame.ts';
 import { formatMoment } from '../../model/time.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** What a real Prometheus would tell the operator now, each with the rule that says so. */
 export function AlertsList({ alerts }: { readonly alerts: readonly AlertRow[] }) {

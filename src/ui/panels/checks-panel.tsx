@@ -6,8 +6,7 @@ import { caveatTitle } from '../state/verdict.ts';
 import { firstViolations } from '../base/violations.ts';
 import { splitTerms } from '../glossary/split.ts';
 import type { TermId } from '../strings/terms.ts';
-import { tell, tellCheck } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell, tellCheck } from '../strings/index.ts';
 import { AlertsList } from './alerts-list.tsx';
 import { Said } from '../glossary/term.tsx';
 

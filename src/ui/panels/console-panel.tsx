@@ -5,8 +5,7 @@ import { isCommandLine } from '../../scenario/actions/command-lines.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { RAW_ACTIONS } from '../../model/actions/raw.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { tell } from '../strings/index.ts';
-import { say, tellEvent } from '../strings/later.ts';
+import { say, tell, tellEvent } from '../strings/index.ts';
 
 const TYPED: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
 

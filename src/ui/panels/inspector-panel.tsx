@@ -7,8 +7,7 @@ import { inspectorOffers } from '../offers/offers.ts';
 import { changesBetween } from '../offers/changes.ts';
 import { refTo } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { spoken, tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, spoken, tell } from '../strings/index.ts';
 import { findTerm } from '../glossary/split.ts';
 import { LogMatrixView } from './log-matrix.tsx';
 import { ProgressTable } from './progress-table.tsx';
@@ -52,8 +51,8 @@ export function InspectorPanel() {
   if (inspection === null || inspection.ref !== selection) {
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
   }
-  const now = wordedInspection(inspection, spoken().words);
-  const was = playing || before?.ref !== selection ? null : wordedInspection(before, spoken().words);
+  const now = wordedInspection(inspection, spoken());
+  const was = playing || before?.ref !== selection ? null : wordedInspection(before, spoken());
   const target = frame?.targets.find(({ process }) => refTo.process(process) === selection);
   return (
     <div className="flex h-full flex-col overflow-y-auto">

@@ -5,7 +5,7 @@ import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
 import { count } from '../strings/format.ts';
 import { refTo, stillThere } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, tellEvent } from '../strings/later.ts';
+import { say, tellEvent } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 

@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import type { Answer, Database } from '../../database/client.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 const FIRST = 'SELECT count(*), sum(balance) FROM bank.accounts';
 

@@ -2,7 +2,7 @@ import { Download } from 'lucide-react';
 import { archiveOf } from '../base/archive.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** Everything that changefeeds have written up to the moment shown, in one archive. */
 export function TakeFiles() {

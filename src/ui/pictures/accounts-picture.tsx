@@ -4,7 +4,7 @@ import { physicalMs } from '../../model/ts.ts';
 import { age } from '../strings/format.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 import type { PictureOf } from '../subjects/picture.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 const CARDS_MAX = 4;
 /** So many bars have room for their figures. */

@@ -1,7 +1,7 @@
 import type { AlertGauge } from '../../model/frame.ts';
 import { decimal } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { Box, Drawing, Text } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';
 

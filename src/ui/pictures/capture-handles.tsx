@@ -2,7 +2,7 @@ import { Fragment } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import type { Rect } from '../base/geometry.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { Spot } from '../stage/spot.tsx';
 import { Mend } from '../stage/zone-rows.tsx';
 import { nameOf } from './drawing.tsx';

@@ -1,7 +1,7 @@
 import type { Ts } from '../../model/ts.ts';
 import { LOGICAL_PER_TICK, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { age, shortTs } from '../strings/format.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';

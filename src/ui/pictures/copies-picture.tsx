@@ -1,6 +1,6 @@
 import type { DownstreamRow } from '../../model/frame.ts';
 import { count } from '../strings/format.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { Arrow, Box, Drawing, Text } from './drawing.tsx';
 import type { Sheet, Tone } from './drawing.tsx';
 

@@ -1,7 +1,7 @@
 import { MoveRight } from 'lucide-react';
 import { formatTs } from '../../model/ts.ts';
 import type { CopyPicture as Picture } from '../subjects/copy.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** One key in both clusters, and up to where the second one is said to be complete. */
 export function CopyPicture({ picture: { key, here, there, promised } }: { picture: Picture }) {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { clamp } from '../base/geometry.ts';
 import type { Rect, Size } from '../base/geometry.ts';
 import { sentenceCase } from '../strings/format.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** What the pictures that are drawn in SVG share. `drawing.css` gives each tone its colours. */
 

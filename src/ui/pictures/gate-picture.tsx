@@ -1,7 +1,7 @@
 import { count, tenths } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { Gate, Lane, GatePicture as Picture } from '../subjects/gate.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';

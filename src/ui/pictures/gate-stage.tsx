@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { GatePicture as Picture } from '../subjects/gate.ts';
 import { Spot } from '../stage/spot.tsx';
 import { CaptureHandles } from './capture-handles.tsx';

@@ -2,7 +2,7 @@ import type { SqlTableRow } from '../../model/frame.ts';
 import { count, lettersOf } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { isWrong } from '../subjects/gate-partitions.ts';
 import type { Message, Partitions } from '../subjects/gate-partitions.ts';
 import { Box, Text } from './drawing.tsx';

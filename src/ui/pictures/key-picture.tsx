@@ -1,7 +1,7 @@
 import { formatMoment } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import type { KeyPicture as Picture } from '../subjects/key.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { short } from './short.ts';
 
 const CARDS_MAX = 3;

@@ -1,5 +1,5 @@
 import type { LogPicture as Picture, LogRow } from '../subjects/log.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { short } from './short.ts';
 
 const COLUMNS = 9;

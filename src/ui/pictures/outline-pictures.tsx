@@ -1,7 +1,7 @@
 import { age, tenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { Cell, ClusterPicture, TidePicture, ViewsPicture } from '../subjects/outlines.ts';
 import { Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet, Tone } from './drawing.tsx';

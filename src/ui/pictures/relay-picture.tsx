@@ -2,7 +2,7 @@ import { bytesPerS, usd } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { zoneName } from '../base/zone-name.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { RelayPicture as Picture, RelayStore } from '../subjects/relay.ts';
 import { Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';

@@ -4,7 +4,7 @@ import { usd } from '../strings/format.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { followRun, otherReplication } from '../state/twin.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { relayAt } from '../subjects/relay.ts';
 import type { RelayPicture as Picture } from '../subjects/relay.ts';
 import { useVenue } from '../widgets/use-venue.ts';

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { moveCommand } from '../state/command-edits.ts';
 import { stepWords } from '../state/command-words.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** What a client asks, and what only ends an earlier fault, gets no handle. */
 const MINOR: ReadonlySet<string> = new Set([

@@ -1,7 +1,7 @@
 import { count, tenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { SinkPicture as Picture, SinkTarget, Tape, Tile } from '../subjects/sink.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet, Tone } from './drawing.tsx';

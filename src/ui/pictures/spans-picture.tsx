@@ -1,7 +1,7 @@
 import { lettersOf, tenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { canWrite } from '../subjects/spans.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';

@@ -4,7 +4,7 @@ import { storeZones } from '../base/lookup.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
 import { Mend } from '../stage/zone-rows.tsx';
 import { CaptureHandles } from './capture-handles.tsx';

@@ -4,7 +4,7 @@ import { useRef } from 'react';
 import { must } from '../../base/assert.ts';
 import type { DrillWay, Prospect } from '../../model/drill.ts';
 import { formatMoment, US_PER_S } from '../../model/time.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { WAY_LINES } from './way-line.ts';
 

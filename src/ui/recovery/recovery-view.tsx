@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import type { DrillWay, Prospect } from '../../model/drill.ts';
 import { formatMoment } from '../../model/time.ts';
 import { useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { StageTabs } from '../widgets/stage-tabs.tsx';
 import { LossChart } from './loss-chart.tsx';
 import { useProspects, useRehearsals } from './use-drill.ts';

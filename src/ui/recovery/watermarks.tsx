@@ -2,7 +2,7 @@ import type { Prospect } from '../../model/drill.ts';
 import { WATERMARKS } from '../../model/drill.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { WAY_LINES } from './way-line.ts';
 
 /** Each stage of a change's way as a bar on one clock, which ends at the disaster. */

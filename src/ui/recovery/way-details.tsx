@@ -4,7 +4,7 @@ import { physicalMs } from '../../model/ts.ts';
 import { age } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showView } from '../state/show-view.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** The run is played from so long before the disaster. */
 const RUN_UP_US = 300 * US_PER_MS;

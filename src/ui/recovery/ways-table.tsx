@@ -1,8 +1,7 @@
 import { DRILL_WAYS } from '../../model/drill.ts';
 import type { DataLoss, DrillWay, Prospect, Rehearsal } from '../../model/drill.ts';
 import { age, count } from '../strings/format.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import { WAY_LINES } from './way-line.ts';
 
 /** Losses are known at once; the downtime when the way has been rehearsed. */

@@ -7,7 +7,7 @@ import { saveFile } from '../base/file.ts';
 import type { Anchor } from '../state/authoring.ts';
 import { lastEventOf, momentOf, withCaption } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, tellEvent } from '../strings/later.ts';
+import { say, tellEvent } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
 /** Makes a story of what was done: its title, what it shows, and captions at its moments. */

@@ -6,6 +6,7 @@ import { selectMessage } from '../state/messages.ts';
 import { showView } from '../state/show-view.ts';
 import type { UiState } from '../state/store.ts';
 import type { PanelId } from '../state/views.ts';
+import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
 
 /** Installs the page's keys, by physical position; returns how to remove them. Fields and dialogs keep theirs. */
@@ -84,10 +85,7 @@ function isCovered({ hunt, building }: UiState): boolean {
 
 /** Shows the story on the page without the rule that it is about. */
 async function breakIt({ store, controller }: Page): Promise<void> {
-  const [{ ruleFor }, { say }] = await Promise.all([
-    import('../state/rules.ts'),
-    import('../strings/later.ts'),
-  ]);
+  const { ruleFor } = await import('../state/rules.ts');
   const rule = ruleFor(store.getState());
   if (rule === null) controller.toast('info', say.breaking.noRule);
   else store.setState({ breaking: rule.id });

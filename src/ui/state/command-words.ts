@@ -2,8 +2,7 @@ import { findFault } from '../../faults/index.ts';
 import { statementOf } from '../../model/actions/index.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import type { Branch, Commands } from './versions.ts';
 import { firstOwn } from './versions.ts';
 

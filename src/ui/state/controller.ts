@@ -354,8 +354,6 @@ export class Controller {
     });
     if (moved === null) return fail(say.errors.engineStopped);
     if (!moved.ok) {
-      // The words of refusals come with what opens later.
-      await import('../strings/later.ts');
       this.toast('problem', moved.error);
       return moved;
     }

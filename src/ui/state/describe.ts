@@ -1,8 +1,7 @@
 import type { EntityRef, Frame, LinkRow, PeerRow } from '../../model/frame.ts';
 import { formatDuration } from '../../model/time.ts';
 import { bytes, bytesPerS, count, usd } from '../strings/format.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 

@@ -25,7 +25,6 @@ const RATE_OVER_MS = 1_000;
 export class Picture {
   private lastShown = -Infinity;
   private rateSince: { wall: number; at: SimTime } | null = null;
-  private hasMarks = false;
 
   constructor(
     private readonly store: UiStore,
@@ -103,15 +102,6 @@ export class Picture {
       // Whoever has read it is not told again.
       ...(differsFrom === known ? {} : { differsFrom, linkNote: differsFrom }),
     }));
-    if (marks.length > 0 && !this.hasMarks) this.fetchWords();
-  }
-
-  /** What marks say is fetched with what opens later. Those that are drawn already are drawn again. */
-  private fetchWords(): void {
-    this.hasMarks = true;
-    void import('../strings/later.ts').then(() =>
-      this.store.setState(({ marks }) => ({ marks: [...marks] })),
-    );
   }
 
   /** Lets React see what the canvases see; unless it has to be now, not too often. */

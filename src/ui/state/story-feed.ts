@@ -130,8 +130,7 @@ export class StoryFeed {
       known.closedAt !== null
     )
       return;
-    // The engine's words for faults, refusals and answers.
-    await import('../strings/later.ts');
+
     const until = now + Math.max(AHEAD_MIN_US, AHEAD_STEPS * STEP_US * rate);
     const experiment = await this.door.experiment(
       episode.spec,

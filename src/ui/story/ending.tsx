@@ -5,8 +5,7 @@ import { storyAfter } from '../../scenario/library/catalogue.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { resultOf } from '../narration/result.ts';
 import { stagingOf } from '../narration/staging.ts';
-import { tellStory } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tellStory } from '../strings/index.ts';
 import './ending.css';
 
 /** A story's result, and what to do next. The figures are those of the moment when it appeared, or of the end of the run. */

@@ -2,8 +2,7 @@ import type { StreamRow } from '../../model/streaming/rows.ts';
 import { POLICIES, SCOPES } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { statementOf } from '../../model/actions/index.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import { useAct } from './use-act.ts';
 
 export const SIGNAL = { up: 'kill', down: 'restart', paused: 'resume' } as const;

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import type { PipeRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { layoutStreams } from './layout-streams.ts';
 import type { Place } from './layout-streams.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { ViewCard } from './view-card.tsx';
 

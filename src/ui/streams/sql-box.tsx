@@ -4,8 +4,7 @@ import { parseSql } from '../../model/streaming/sql.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SqlError } from '../../model/words/streaming.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import { useAct } from './use-act.ts';
 
 /** A statement goes to every cluster; the newest answer of each stands above the line. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { ClusterHead } from './cluster-head.tsx';
 import { ClusterPicture } from './cluster-picture.tsx';
 import { SqlBox } from './sql-box.tsx';

@@ -1,4 +1,4 @@
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import { StageTabs } from '../widgets/stage-tabs.tsx';
 import { StreamsBoard } from './streams-board.tsx';
 

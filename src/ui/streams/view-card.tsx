@@ -2,8 +2,7 @@ import type { AgeId } from '../../model/frame.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { useUi } from '../state/context.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 
 /** One view, with one large figure: how old is what a query would read now. */
 export function ViewCard({

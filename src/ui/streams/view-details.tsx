@@ -3,8 +3,7 @@ import type { Action } from '../../model/command.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import { formatDuration, US_PER_MS } from '../../model/time.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 import { SIGNAL } from './cluster-head.tsx';
 import { useAct } from './use-act.ts';
 

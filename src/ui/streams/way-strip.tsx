@@ -1,5 +1,5 @@
 import type { RowWay } from '../../model/streaming/rows.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 const STOPS = ['tikv', 'topic', 'actor', 'published'] as const;
 

@@ -1,8 +1,9 @@
-import type { TraceKind } from '../../model/trace.ts';
-import { heldWords } from '../../model/words/held.ts';
+import type { TraceEvent, TraceKind } from '../../model/trace.ts';
+import { english } from '../../model/words/index.ts';
 import type { Statement } from '../../model/words/index.ts';
+import { englishLines } from '../../model/words/log/index.ts';
+import { lineOf } from '../../model/words/log/lines.ts';
 import type { LinesFor } from '../../model/words/log/lines.ts';
-import { workloadWords } from '../../model/words/workloads.ts';
 import { isStatement, put, putChain } from '../../model/words/statement.ts';
 import type { Vocabulary } from '../../model/words/statement.ts';
 import { en } from './en/index.ts';
@@ -17,21 +18,15 @@ export const LANGUAGES: readonly { readonly id: Language; readonly name: string 
   { id: 'zh', name: '中文' },
 ];
 
-/** English, as far as it has been fetched. */
-const english = { ...en };
-
 /**
  * The words of the page in its present language. One object whose groups are exchanged by {@link speak}: read it
  * while drawing (`say.map.down`), never keep a part of it in a module's constant.
  */
 export const say: Strings = { ...en };
 
-/** English for what the engine says, as far as it has been fetched. */
-const engineEnglish = { ...heldWords, ...workloadWords };
-let vocabulary: Vocabulary = engineEnglish;
-
-/** For the lines of the log; null while English is spoken, which has its own fetched with what opens later. */
-let lines: LinesFor<TraceKind> | null = null;
+/** The words of what the engine says, and of the lines of its log. */
+let vocabulary: Vocabulary = english;
+let lines: LinesFor<TraceKind> = englishLines;
 
 /** A translation of the fixed texts whose English stands beside the code: of rules, checks and stories, by their ids. */
 export interface Catalogues {
@@ -43,22 +38,20 @@ export interface Catalogues {
 /** Null while English is spoken. */
 let catalogues: Catalogues | null = null;
 
-/** More English has been fetched: for the page, and for what the engine says. Other languages come whole. */
-export function learn(more: object, engine: Vocabulary): void {
-  Object.assign(english, more);
-  Object.assign(engineEnglish, engine);
-  if (catalogues === null) Object.assign(say, more);
-}
-
 /** What the engine says, in the language of the page. A plain text comes back as it is. */
 export function tell(told: string | Statement | readonly Statement[]): string {
   if (typeof told === 'string') return told;
   return isStatement(told) ? put(told, vocabulary) : putChain(told, vocabulary);
 }
 
-/** For what the engine says, in the language of the page; `lines` is null where it is English. */
-export function spoken(): { readonly words: Vocabulary; readonly lines: LinesFor<TraceKind> | null } {
-  return { words: vocabulary, lines };
+/** What happened, as a line of the log in the language of the page. */
+export function tellEvent(event: TraceEvent): string {
+  return lineOf(event, lines, vocabulary);
+}
+
+/** The words of what the engine says, in the language of the page. */
+export function spoken(): Vocabulary {
+  return vocabulary;
 }
 
 /** The title of a check, which the page knows by its id. */
@@ -79,10 +72,10 @@ export function tellStory(id: string | undefined, text: string): string {
 /** Exchanges the words; the caller draws everything anew. A language other than English is loaded when first spoken. */
 export async function speak(language: Language): Promise<void> {
   if (language === 'en') {
-    Object.assign(say, english);
+    Object.assign(say, en);
     catalogues = null;
-    vocabulary = engineEnglish;
-    lines = null;
+    vocabulary = english;
+    lines = englishLines;
   } else {
     const [{ zh }, { cataloguesZh, chineseLines, engineZh }] = await Promise.all([
       import('./zh/page/index.ts'),

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { en } from './en/index.ts';
-import { enLater } from './en/later.ts';
 
 const sources = import.meta.glob<string>(['../../ui/**/*.{ts,tsx}', '../../app/**/*.{ts,tsx}', '!./**'], {
   query: '?raw',
@@ -32,6 +31,6 @@ function unspoken(said: unknown, path: string, spoken: ReadonlySet<string>): rea
 it('nothing is written for the page that the page never says', () => {
   const spoken = named();
   expect(spoken.size).toBeGreaterThan(300);
-  expect(unspoken({ ...en, ...enLater }, '', spoken)).toEqual([]);
+  expect(unspoken(en, '', spoken)).toEqual([]);
   expect(unspoken({ map: { down: '', nowhere: '' } }, '', spoken)).toEqual(['map.nowhere']);
 });

@@ -3,7 +3,7 @@ import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { age, tickAge } from '../strings/format.ts';
 import { regionOf } from '../base/refs.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Brush } from '../base/canvas.ts';
 import { fit, setFont, textWidth } from '../base/canvas.ts';

@@ -1,6 +1,6 @@
 import { ruleFor } from '../state/rules.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 
 /** For stories about a rule: the same run without it, or a search for another. Once the script is over, this is what to do next. */
 export function BreakOffer() {

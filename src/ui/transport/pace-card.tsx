@@ -1,7 +1,7 @@
 import { formatDuration } from '../../model/time.ts';
 import type { Departure, Pace } from '../../scenario/document/pace.ts';
 import { isDuration } from '../../scenario/document/pace.ts';
-import { say } from '../strings/later.ts';
+import { say } from '../strings/index.ts';
 import type { CardPlace } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 

@@ -4,8 +4,7 @@ import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { statementOf } from '../../model/actions/index.ts';
 import { isPossible } from '../offers/possible.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { tell } from '../strings/index.ts';
-import { say } from '../strings/later.ts';
+import { say, tell } from '../strings/index.ts';
 
 /** What a story suggests to do, in words, as long as it can be done. */
 export function TryNext({ text }: { text: string }) {

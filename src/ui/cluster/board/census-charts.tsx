@@ -7,7 +7,7 @@ import { count } from '../../strings/format.ts';
 import { refTo } from '../../base/refs.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { showView } from '../../state/show-view.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { curvesAt } from './imported-curves.ts';
 import { countOf, plannedOf, realRegionName } from '../../subjects/imported.ts';
 import { CountChart } from './count-chart.tsx';

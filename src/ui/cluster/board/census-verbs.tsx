@@ -3,7 +3,7 @@ import { refTo, storeOf } from '../../base/refs.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import { actAlone } from '../../state/act-alone.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
 import { MoreVerbs } from '../../actions/verbs.tsx';
 import { useCensus } from './use-census.ts';

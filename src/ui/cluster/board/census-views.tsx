@@ -1,4 +1,4 @@
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { ActionsMenu } from '../../actions/actions-menu.tsx';
 import { StageTabs } from '../../widgets/stage-tabs.tsx';
 import { CensusCharts } from './census-charts.tsx';

@@ -3,7 +3,7 @@ import { formatMoment, US_PER_MS } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { count, longSpan } from '../../strings/format.ts';
 import { usePage } from '../../state/context.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { ticksOf } from './imported-curves.ts';
 import type { Curve } from './imported-curves.ts';
 import { useSize } from '../../widgets/layer.tsx';

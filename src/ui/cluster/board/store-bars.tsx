@@ -7,7 +7,7 @@ import { refTo, regionOf } from '../../base/refs.ts';
 import { cutOf } from '../../base/cut-zones.ts';
 import { zoneName } from '../../base/zone-name.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { storesAt } from './imported-stores.ts';
 import type { StoreBar } from './imported-stores.ts';
 import { realStoreName } from '../../subjects/imported.ts';

@@ -4,7 +4,7 @@ import type { Dump } from '../../../dump/dump.ts';
 import type { Fact, Outage } from '../../../dump/questions/fact.ts';
 import type { Region } from '../../../dump/read/reading.ts';
 import { num } from '../../../dump/words/figures.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { Sentences } from './sentences.tsx';
 import { RegionTable, Rows, StoreTable } from './tables.tsx';
 

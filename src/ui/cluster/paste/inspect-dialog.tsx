@@ -12,7 +12,7 @@ import { traffic, USD_PER_GB } from '../../../dump/questions/traffic.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { usePage } from '../../state/context.ts';
 import { pasted } from '../../state/pasted.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { Sheet } from '../../widgets/dialog.tsx';
 import { FactRow } from './fact-row.tsx';
 import { PasteBox } from './paste-box.tsx';

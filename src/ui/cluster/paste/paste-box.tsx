@@ -2,7 +2,7 @@ import { FolderOpen, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { addExample, addFiles, pasted } from '../../state/pasted.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 
 let pastes = 0;
 

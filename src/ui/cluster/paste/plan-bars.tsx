@@ -1,7 +1,7 @@
 import { groupBy } from '../../../dump/lists.ts';
 import type { StoreFigures } from '../../../dump/plan/index.ts';
 import { num, size } from '../../../dump/words/figures.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 
 /** A bar for each store, by zone: what stays, what comes and what goes. All bars have one scale. */
 export function PlanBars({ stores }: { stores: readonly StoreFigures[] }) {

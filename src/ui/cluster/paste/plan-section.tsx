@@ -9,7 +9,7 @@ import { LABEL_TEXT } from '../../../model/placement/labels.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import { pasted } from '../../state/pasted.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { FactRow } from './fact-row.tsx';
 import { PlanBars } from './plan-bars.tsx';
 import { Sentences, useWords } from './sentences.tsx';

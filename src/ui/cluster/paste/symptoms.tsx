@@ -3,8 +3,7 @@ import type { Symptom } from '../../../dump/questions/fact.ts';
 import { unique } from '../../../dump/lists.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import { usePage } from '../../state/context.ts';
-import { tellStory } from '../../strings/index.ts';
-import { say } from '../../strings/later.ts';
+import { say, tellStory } from '../../strings/index.ts';
 
 /** Commands to run and words to look for in a log. They are the same in every language. */
 const EVIDENCE: Readonly<Record<Symptom, string>> = {

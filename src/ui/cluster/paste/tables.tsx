@@ -5,7 +5,7 @@ import type { Dump } from '../../../dump/dump.ts';
 import { describeKey } from '../../../dump/keys.ts';
 import type { Region, Store } from '../../../dump/read/reading.ts';
 import { bytes, num, size } from '../../../dump/words/figures.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { Sideways } from '../../widgets/sideways.tsx';
 
 const ROWS_STEP = 50;

@@ -8,8 +8,7 @@ import { commandBehind, rootOf, stepsOf } from '../../narration/lag-cause.ts';
 import type { LagRoot, LagStep } from '../../narration/lag-cause.ts';
 import { isNotIn } from '../../narration/script.ts';
 import { ddlHolding } from '../../narration/situation.ts';
-import { tell } from '../../strings/index.ts';
-import { say } from '../../strings/later.ts';
+import { say, tell } from '../../strings/index.ts';
 import { place } from './card.tsx';
 
 /**

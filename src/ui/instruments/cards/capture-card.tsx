@@ -6,7 +6,7 @@ import { describe } from '../../state/describe.ts';
 import type { Rect } from '../../base/geometry.ts';
 import { known, tsMs } from '../../subjects/layout-tide.ts';
 import { useUi } from '../../state/context.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { Card, Health } from './card.tsx';
 import { Zone } from './zone.tsx';
 

@@ -4,7 +4,7 @@ import { physicalMs } from '../../../model/ts.ts';
 import { age, count } from '../../strings/format.ts';
 import { refTo } from '../../base/refs.ts';
 import type { Rect } from '../../base/geometry.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { Card, Health } from './card.tsx';
 
 export function DownstreamCard({

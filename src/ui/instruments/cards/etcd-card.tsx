@@ -3,7 +3,7 @@ import { formatDuration } from '../../../model/time.ts';
 import { refTo } from '../../base/refs.ts';
 import { describe } from '../../state/describe.ts';
 import type { Rect } from '../../base/geometry.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { Card, Health } from './card.tsx';
 import { Zone } from './zone.tsx';
 

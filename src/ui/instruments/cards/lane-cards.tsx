@@ -2,7 +2,7 @@ import type { ChangefeedRow, Frame } from '../../../model/frame.ts';
 import type { MapLayout } from '../map/layout-map.ts';
 import { pdNowMs } from '../../subjects/layout-tide.ts';
 import { useUi } from '../../state/context.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { Blame } from './blame.tsx';
 import { CaptureCard } from './capture-card.tsx';
 import { place } from './card.tsx';

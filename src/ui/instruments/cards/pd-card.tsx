@@ -3,8 +3,7 @@ import { seconds, shortTs } from '../../strings/format.ts';
 import { refTo } from '../../base/refs.ts';
 import { describe } from '../../state/describe.ts';
 import type { Rect } from '../../base/geometry.ts';
-import { tell } from '../../strings/index.ts';
-import { say } from '../../strings/later.ts';
+import { say, tell } from '../../strings/index.ts';
 import { Card, Health } from './card.tsx';
 import { Zone } from './zone.tsx';
 

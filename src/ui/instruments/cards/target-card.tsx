@@ -5,7 +5,7 @@ import { age, count } from '../../strings/format.ts';
 import { refTo } from '../../base/refs.ts';
 import { describe } from '../../state/describe.ts';
 import type { Rect } from '../../base/geometry.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { Card, Health } from './card.tsx';
 
 /** A line of the card takes this much, px; its head and its edges about two of them. */

@@ -8,7 +8,7 @@ import { cellAt, layoutHeat, moved, placeAt } from './layout-heat.ts';
 import { heatColour, paintHeat } from './paint-heat.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import type { HeatBy, UiState } from '../../state/store.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import type { Paint } from '../../widgets/layer.tsx';
 import { coloursFor, Layer, useSize } from '../../widgets/layer.tsx';
 import { useListeners } from '../../widgets/listeners.ts';

@@ -9,7 +9,7 @@ import type { MapLayout } from './layout-map.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import type { Grab } from '../../state/grab.ts';
 import { pullOf } from '../../state/grab.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 
 /** What is held, where it can go, and what letting go there would do. */
 export function DragOverlay({ grab, frame, layout }: { grab: Grab; frame: Frame; layout: MapLayout }) {

@@ -3,7 +3,7 @@ import type { Point } from '../../base/geometry.ts';
 import { centre } from '../../base/geometry.ts';
 import type { MapLayout } from './layout-map.ts';
 import { usePage } from '../../state/context.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { Menu, MenuItem } from '../../widgets/menu.tsx';
 
 /** Several things could be meant by letting go there: the person says which. */

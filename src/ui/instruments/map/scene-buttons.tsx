@@ -7,7 +7,7 @@ import type { Point, Rect } from '../../base/geometry.ts';
 import type { MapLayout } from './layout-map.ts';
 import { BUTTONS_MAX } from './layout-map.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { useCalm } from '../../widgets/calm.ts';
 
 interface Scene {

@@ -9,7 +9,7 @@ import type { Rect } from '../../base/geometry.ts';
 import { overlaps } from '../../base/geometry.ts';
 import type { Arrow, NoteMark, SpaceTimeLayout } from './layout-spacetime.ts';
 import { familyColour } from '../map/paint-flights.ts';
-import { tellEvent } from '../../strings/later.ts';
+import { tellEvent } from '../../strings/index.ts';
 
 export interface SpaceTimeView {
   readonly cursor: SimTime;

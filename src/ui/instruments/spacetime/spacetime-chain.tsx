@@ -1,6 +1,6 @@
 import type { SpaceTime, SpaceTimeItem } from '../../../model/spacetime.ts';
 import type { Causality } from './causality.ts';
-import { say } from '../../strings/later.ts';
+import { say } from '../../strings/index.ts';
 import { FamilyKey } from '../map/family-key.tsx';
 
 /** From the root to the chosen message, each a step to go to. */

@@ -12,7 +12,7 @@ import type { SpaceTimeLayout } from './layout-spacetime.ts';
 import { paintSpaceTime } from './paint-spacetime.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
-import { say, tellEvent } from '../../strings/later.ts';
+import { say, tellEvent } from '../../strings/index.ts';
 import type { Paint } from '../../widgets/layer.tsx';
 import { Layer, useSize } from '../../widgets/layer.tsx';
 import { useListeners } from '../../widgets/listeners.ts';

@@ -1,7 +1,7 @@
 import type { TermId } from '../terms.ts';
 
-/** What each term means; fetched when the first one is opened. */
-export const MEANINGS: Readonly<Record<TermId, string>> = {
+/** What each term means. */
+const meanings: Readonly<Record<TermId, string>> = {
   leader:
     'The one peer of a Raft group that takes proposals in a term. It appends them to its log, replicates them, and counts an entry as committed when a majority has it on disk. There is at most one leader in each term.',
   follower:
@@ -144,3 +144,5 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
   'partial-checkpoint':
     'A commit of some materialized views without the others. Each view has its own committed epoch, so a slow one holds fewer back.',
 };
+
+export const glossary = { meanings };

@@ -1,19 +1,59 @@
 import type { Said } from '../said.ts';
+import { acting } from './acting.ts';
+import { breaking } from './breaking.ts';
+import { builder } from './builder.ts';
+import { captures } from './captures.ts';
+import { census } from './census.ts';
+import { charts } from './charts.ts';
+import { compare } from './compare.ts';
+import { course } from './course.ts';
+import { diagrams } from './diagrams.ts';
+import { explain } from './explain.ts';
+import { fidelity } from './fidelity.ts';
+import { glossary } from './glossary.ts';
+import { hunt } from './hunt.ts';
 import { imported } from './imported.ts';
+import { inspect } from './inspect.ts';
 import { map } from './map.ts';
+import { panels } from './panels.ts';
+import { pictures } from './pictures.ts';
+import { recovery } from './recovery.ts';
+import { result } from './result.ts';
 import { share } from './share.ts';
 import { shell } from './shell.ts';
+import { stories } from './stories.ts';
 import { story } from './story.ts';
+import { streams } from './streams.ts';
 import { time } from './time.ts';
 
-/** The words of the first picture that the engine does not say itself, one file for each area of the page. */
+/** The words of the page that the engine does not say itself, one file for each area. */
 export const en = {
-  ...shell,
-  ...map,
-  ...time,
-  ...share,
-  ...story,
+  ...acting,
+  ...breaking,
+  ...builder,
+  ...captures,
+  ...census,
+  ...charts,
+  ...compare,
+  ...course,
+  ...diagrams,
+  ...explain,
+  ...fidelity,
+  ...glossary,
+  ...hunt,
   ...imported,
+  ...inspect,
+  ...map,
+  ...panels,
+  ...pictures,
+  ...recovery,
+  ...result,
+  ...share,
+  ...shell,
+  ...stories,
+  ...story,
+  ...streams,
+  ...time,
 } as const;
 
 export type Strings = Said<typeof en>;

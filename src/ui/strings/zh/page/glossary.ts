@@ -1,7 +1,7 @@
 import type { TermId } from '../../terms.ts';
 
-/** 每个术语的含义；第一次打开时才取。 */
-export const MEANINGS: Readonly<Record<TermId, string>> = {
+/** 每个术语的含义。 */
+const meanings: Readonly<Record<TermId, string>> = {
   leader:
     'Raft 组在一个任期内唯一接受提议的 peer。它把提议追加到日志并复制出去，多数派落盘后即算提交。每个任期至多有一个 leader。',
   follower: '接受本任期 leader 所发内容并参与投票的 peer；在选举超时内听不到任何消息就发起选举。',
@@ -106,3 +106,5 @@ export const MEANINGS: Readonly<Record<TermId, string>> = {
     '在 changefeed 中：任何行暂时都不得越过的时间戳，例如 schema 变更的时间戳。在物化视图中：随行一起流动、结束一个 epoch 的标记。图中所有视图都通过它之后，它们的状态即可提交。',
   'partial-checkpoint': '只提交部分物化视图。每个视图有自己已提交的 epoch，慢视图拖累的就更少。',
 };
+
+export const glossary = { meanings };

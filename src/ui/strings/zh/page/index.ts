@@ -1,4 +1,4 @@
-import type { AllStrings } from '../../en/later.ts';
+import type { Strings } from '../../en/index.ts';
 import { acting } from './acting.ts';
 import { breaking } from './breaking.ts';
 import { builder } from './builder.ts';
@@ -8,6 +8,8 @@ import { compare } from './compare.ts';
 import { course } from './course.ts';
 import { diagrams } from './diagrams.ts';
 import { explain } from './explain.ts';
+import { fidelity } from './fidelity.ts';
+import { glossary } from './glossary.ts';
 import { hunt } from './hunt.ts';
 import { census, imported } from './imported.ts';
 import { inspect } from './inspect.ts';
@@ -24,7 +26,7 @@ import { time } from './time.ts';
 import { streams } from './streams.ts';
 
 /** 页面的简体中文。Terms that the field says in English (Region, leader, resolved ts …) stay as they are. */
-export const zh: AllStrings = {
+export const zh: Strings = {
   ...shell,
   ...map,
   ...captures,
@@ -34,6 +36,8 @@ export const zh: AllStrings = {
   ...panels,
   ...stories,
   ...explain,
+  ...fidelity,
+  ...glossary,
   ...acting,
   ...inspect,
   ...share,

@@ -1,6 +1,6 @@
-import type { AllStrings } from '../../en/later.ts';
+import type { Strings } from '../../en/index.ts';
 
-export const inspect: Pick<AllStrings, 'inspect'> = {
+export const inspect: Pick<Strings, 'inspect'> = {
   inspect: {
     intro: '粘贴你手头的内容，得到其中的答案。任何内容都不会离开此浏览器。',
     box: 'pd-ctl、tiup、SQL 或 cdc cli 的输出，拓扑文件或日志行',

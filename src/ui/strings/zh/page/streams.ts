@@ -1,6 +1,6 @@
-import type { AllStrings } from '../../en/later.ts';
+import type { Strings } from '../../en/index.ts';
 
-export const streams: Pick<AllStrings, 'streams'> = {
+export const streams: Pick<Strings, 'streams'> = {
   streams: {
     none: '此场景没有流处理集群。',
     cluster: (id) => `流处理集群 ${id}`,
