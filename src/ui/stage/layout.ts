@@ -1,4 +1,3 @@
-import { clamp, PHONE_PX, rect } from '../base/geometry.ts';
 import type { AzRow, Frame, StoreRow } from '../../model/frame.ts';
 import type { Rect, Size } from '../base/geometry.ts';
 import { storeZones } from '../base/lookup.ts';
