@@ -1,14 +1,18 @@
 import { createRoot } from 'react-dom/client';
 import { must } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
+import type { Result } from '../base/result.ts';
 import { NO_VIEW } from '../scenario/link/view.ts';
+import type { Look } from '../scenario/link/view.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
 import { copyText } from '../ui/base/clipboard.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedLayout } from '../ui/state/layout.ts';
 import { firstLook, storeLook, withLook } from '../ui/state/look.ts';
+import { openBuilder } from '../ui/state/navigate.ts';
 import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
+import { RUN, withHunt } from '../ui/state/screen.ts';
 import { createUiStore } from '../ui/state/store.ts';
 import { isStage } from '../ui/state/views.ts';
 import type { EmbedView, StageId } from '../ui/state/views.ts';
@@ -42,7 +46,7 @@ const store = createUiStore({
   theme: resolveTheme(choice),
   reducedMotion: prefersReducedMotion(),
   layout: storedLayout(),
-  look: embedded === null ? firstLook(location.hash) : embedded.view === 'story' ? 'story' : 'instruments',
+  look: startingLook(),
 });
 const door = startEngine((error) => void crashed(error));
 const controller = new Controller(door, store, undefined, (error) => void crashed(error));
@@ -57,11 +61,8 @@ const page: Page = {
   openStory: (id) => void openStory(id),
   link: () => makeLink(door, store, base),
   async copyLink(fragment) {
-    const { chapter, commands, doc, look } = store.getState();
-    const isUntouched =
-      chapter !== null && look === 'story' && JSON.stringify(commands) === JSON.stringify(doc?.commands);
-    const given = fragment ?? (isUntouched ? ok(`#/course/${chapter}`) : null);
-    const link = given === null ? await page.link() : given.ok ? ok(`${base}${given.value}`) : given;
+    const given = fragment ?? chapterFragment();
+    const link = given === null ? await page.link() : withBase(given);
     if (!link.ok) {
       controller.toast('problem', link.error);
       return;
@@ -106,6 +107,22 @@ const page: Page = {
   crashed: (error) => void crashed(error),
 };
 
+/** A chapter in which nothing was done is shared as the chapter, not as its run. */
+function chapterFragment(): Result<string> | null {
+  const { screen, commands, doc, look } = store.getState();
+  if (screen.kind !== 'chapter' || look !== 'story') return null;
+  return JSON.stringify(commands) === JSON.stringify(doc?.commands) ? ok(`#/course/${screen.number}`) : null;
+}
+
+function withBase(fragment: Result<string>): Result<string> {
+  return fragment.ok ? ok(`${base}${fragment.value}`) : fragment;
+}
+
+function startingLook(): Look {
+  if (embedded === null) return firstLook(location.hash);
+  return embedded.view === 'story' ? 'story' : 'instruments';
+}
+
 /** The tide and the chart are drawn beside the stage; the others are the stage. */
 function stageOf(view: EmbedView): StageId {
   return isStage(view) ? view : 'map';
@@ -120,12 +137,10 @@ async function open(run: Opened): Promise<void> {
   // A link with a moment shows that moment; a story begins to play.
   const play = run.view.at === null || run.play === true;
   store.setState({
-    chapter: null,
+    screen: run.huntWithout === undefined ? RUN : withHunt(RUN, { rule: run.huntWithout }),
     holdAt: null,
-    hunt: run.huntWithout === undefined ? null : { rule: run.huntWithout },
     huntLeft: null,
-    building: null,
-    ...(run.chapter === undefined ? {} : { breaking: null, dialog: null }),
+    ...(run.chapter === undefined ? {} : { dialog: null }),
   });
   const loaded = await controller.load(run.doc, { ...run.view, play }, run.origin);
   if (!loaded.ok) {
@@ -134,9 +149,10 @@ async function open(run: Opened): Promise<void> {
     return;
   }
   // A chapter starts its story itself, once it holds the playhead at its question.
-  if (run.chapter !== undefined)
-    store.setState(run.chapter === 0 ? { dialog: 'stories' } : { chapter: run.chapter });
-  if (run.isNew === true) store.setState({ building: 'open-run' });
+  if (run.chapter === 0) store.setState({ dialog: 'stories' });
+  else if (run.chapter !== undefined)
+    store.setState({ screen: { kind: 'chapter', number: run.chapter, brokenRule: null } });
+  if (run.isNew === true) openBuilder(store, 'open-run');
   const { versus } = run.view;
   if (versus !== undefined) store.setState({ compared: versus, dialog: 'compare' });
   document.title = say.app.pageTitle(tellStory(run.doc.id, store.getState().title));

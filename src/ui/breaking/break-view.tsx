@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
+import { openHunt, showBroken } from '../state/navigate.ts';
 import { ruleAfter, ruleById } from '../state/rules.ts';
 import { GRACE_US, runBoth } from './run-both.ts';
 import type { Both } from './run-both.ts';
@@ -41,7 +42,7 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
   const venue = useVenue();
   if (rule === null) return null;
   const story = isAbout(open, rule) ? open : libraryDoc(rule.story);
-  const leave = () => page.store.setState({ breaking: null });
+  const leave = () => showBroken(page.store, null);
   const lookAround = async () => {
     if (both === null) return;
     leave();
@@ -106,11 +107,7 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
             </button>
             {onward ?? (
               <>
-                <button
-                  type="button"
-                  className="btn"
-                  onClick={() => page.store.setState({ hunt: { rule: rule.id } })}
-                >
+                <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
                   {say.hunt.title}
                 </button>
                 <button
@@ -124,7 +121,7 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
                 <button
                   type="button"
                   className="btn btn-ink"
-                  onClick={() => page.store.setState({ breaking: ruleAfter(rule).id })}
+                  onClick={() => showBroken(page.store, ruleAfter(rule).id)}
                 >
                   {say.breaking.next}
                 </button>
@@ -173,9 +170,9 @@ function useBoth(rule: RuleSpec | null): State {
     let isWanted = true;
     page.controller.pause();
     const compute = async () => {
-      const { doc: open, chapter } = page.store.getState();
+      const { doc: open, screen } = page.store.getState();
       // A chapter's reader has changed the run before, and is still owed the damage.
-      const here = isAbout(open, rule) && chapter === null ? await page.door.document() : null;
+      const here = isAbout(open, rule) && screen.kind !== 'chapter' ? await page.door.document() : null;
       const doc = here ?? libraryDoc(rule.story);
       if (doc === null || !isWanted) return;
       const done = await runBoth(page.startSpareEngine, rule, doc, (share) => {

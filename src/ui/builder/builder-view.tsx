@@ -10,8 +10,9 @@ import { BuilderSession } from './session.ts';
 import { beyond, MOMENTS_US } from './steps.ts';
 import { lettersOf, seconds } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { huntHere } from '../state/hunt-here.ts';
-import type { UiState } from '../state/store.ts';
+import { huntHere } from '../state/navigate.ts';
+import { RUN } from '../state/screen.ts';
+import type { BuilderStart } from '../state/screen.ts';
 import { verdictOf } from '../state/verdict.ts';
 import { piecesOf, plainOf } from '../narration/markup.ts';
 import { say, tellStory } from '../strings/index.ts';
@@ -29,7 +30,7 @@ import './builder.css';
 const PUNCTUATION = /^[,;.；。]/;
 
 /** Makes a scenario with controls: a new one, or one from the open run. */
-export function BuilderView({ from }: { from: NonNullable<UiState['building']> }) {
+export function BuilderView({ from }: { from: BuilderStart }) {
   const page = usePage();
   const [session] = useState(() => {
     const { doc, commands } = page.store.getState();
@@ -42,7 +43,7 @@ export function BuilderView({ from }: { from: NonNullable<UiState['building']> }
     if (from !== 'new') return;
     session.startFrom(presetDoc('one-city', say.builder.ownTitle));
     // The view is built anew when the language changes, and must then go on with what was made.
-    page.store.setState({ building: 'open-run' });
+    page.store.setState({ screen: { kind: 'builder', from: 'open-run' } });
   }, [page, session, from]);
   useEffect(() => session.start(), [session]);
   useEffect(() => {
@@ -196,7 +197,7 @@ function Footer() {
   const verdict = frame === null || frame.checks.length === 0 ? null : verdictOf(frame);
   const whenRun = (act: () => Promise<void> | void) => () => void session.settled().then(act);
   const watch = async () => {
-    page.store.setState({ building: null });
+    page.store.setState({ screen: RUN });
     await page.controller.seek(Math.max(0, (doc.commands[0]?.at ?? 0) - US_PER_S));
     page.controller.play();
   };

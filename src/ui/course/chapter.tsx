@@ -2,6 +2,7 @@ import { Check } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { must } from '../../base/assert.ts';
+import { brokenRuleOf, withBrokenRule } from '../state/screen.ts';
 import { CHAPTERS } from './chapters.ts';
 import type { Chapter as ChapterSpec } from './chapters.ts';
 import { finishChapter } from './progress.ts';
@@ -24,7 +25,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
   const chapter = must(CHAPTERS[number - 1], 'a chapter');
   const [chosen, choose] = useState<Exclude<Part, 'break'>>('watch');
   const { breaking, isAsked } = useUi((state) => ({
-    breaking: state.breaking,
+    breaking: brokenRuleOf(state.screen),
     isAsked: state.cursor >= chapter.askedAt,
   }));
   const wishes = useRef(0);
@@ -40,10 +41,10 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
 
   /** Every part begins from the story as it was written, whatever the reader has done to it. */
   const enter = async (next: Part) => {
-    store.setState({
-      breaking: next === 'break' ? chapter.rule : null,
+    store.setState(({ screen }) => ({
+      screen: withBrokenRule(screen, next === 'break' ? chapter.rule : null),
       holdAt: next === 'watch' || next === 'predict' ? chapter.askedAt : null,
-    });
+    }));
     if (next === 'break') return;
     // The reader's last wish counts, and a seek that passes the question is not the story arriving there.
     const mine = ++wishes.current;
@@ -52,7 +53,8 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
     const { doc, commands } = store.getState();
     if (doc !== null && JSON.stringify(commands) !== JSON.stringify(doc.commands))
       await controller.rewrite('edit', doc.commands);
-    await controller.seek(next === 'watch' ? 0 : next === 'predict' ? chapter.askedAt : chapter.taskAt);
+    const startOf = { watch: 0, predict: chapter.askedAt, do: chapter.taskAt };
+    await controller.seek(startOf[next]);
     if (mine !== wishes.current) return;
     isGoing.current = false;
     choose(next);
@@ -99,11 +101,9 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
       {header}
       {notes}
       <section className="course-panel" data-part={part} aria-label={words.names[part]}>
-        {part === 'predict' ? (
-          <Predict key={entered} chapter={chapter} onward={() => void enter('do')} />
-        ) : part === 'do' ? (
-          <Task chapter={chapter} onward={() => void enter('break')} />
-        ) : (
+        {part === 'predict' && <Predict key={entered} chapter={chapter} onward={() => void enter('do')} />}
+        {part === 'do' && <Task chapter={chapter} onward={() => void enter('break')} />}
+        {part === 'watch' && (
           <>
             <p>{words.chapters[chapter.id].intro}</p>
             <button type="button" className="btn" onClick={() => void enter('predict')}>

@@ -5,6 +5,7 @@ import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import { holds, RULES, withRule } from '../../scenario/rules/index.ts';
 import { formatChanges, NO_CHANGES } from '../../scenario/document/variant.ts';
 import { splitTerms } from '../glossary/split.ts';
+import { openHunt } from '../state/navigate.ts';
 import type { TermId } from '../strings/terms.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tellRule } from '../strings/index.ts';
@@ -108,7 +109,7 @@ export function RulesDialog() {
                   className="btn btn-ghost shrink-0 px-[6px]"
                   aria-label={say.hunt.forRule(rule.id)}
                   title={say.hunt.forRule(rule.id)}
-                  onClick={() => store.setState({ hunt: { rule: rule.id }, dialog: null })}
+                  onClick={() => openHunt(store, { rule: rule.id })}
                 >
                   <Crosshair size={14} aria-hidden="true" />
                   <span className="max-sm:hidden">{say.hunt.title}</span>

@@ -7,10 +7,11 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { encodeLink } from '../../scenario/link/codec.ts';
 import { ruleById } from '../state/rules.ts';
+import { RUN, withBrokenRule, withoutHunt } from '../state/screen.ts';
 import { sessionFor } from './session.ts';
 import type { HuntSession, Session } from './session.ts';
 import { usePage } from '../state/context.ts';
-import type { HuntRequest } from '../state/store.ts';
+import type { HuntRequest } from '../state/screen.ts';
 import { piecesOf } from '../narration/markup.ts';
 import { say, tellRule, tellStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
@@ -31,7 +32,7 @@ export function HuntView({ request }: { request: HuntRequest }) {
   const shown = useStore(session.store);
   const { plan, state, error } = shown;
   const isWorking = state.phase !== 'done' && error === null;
-  const leave = () => page.store.setState({ hunt: null });
+  const leave = () => page.store.setState(({ screen }) => ({ screen: withoutHunt(screen) }));
   useWhileVisible(session);
   useEscape(isWorking ? () => session.stop() : leave);
 
@@ -39,7 +40,7 @@ export function HuntView({ request }: { request: HuntRequest }) {
   const watch = async (doc: ScenarioDoc, at: SimTime, breaking: string | null = null) => {
     const view = { at: Math.max(0, at - LEAD_US), selection: null };
     await page.openDocument(doc, view, breaking === null);
-    page.store.setState({ huntLeft: request, breaking });
+    page.store.setState({ huntLeft: request, screen: withBrokenRule(RUN, breaking) });
   };
   const failing: Failing | null = state.shrunk ?? state.unrelated[0] ?? null;
   const copyLink = async ({ doc, finding, print }: Failing) =>

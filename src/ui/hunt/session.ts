@@ -3,7 +3,7 @@ import { DEFAULT_PLAN, hunt, startOf } from '../../hunt/index.ts';
 import type { Dot, HuntPlan, HuntState, Shrunk } from '../../hunt/index.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { Page } from '../state/page.ts';
-import type { HuntRequest } from '../state/store.ts';
+import type { HuntRequest } from '../state/screen.ts';
 import { tell } from '../strings/index.ts';
 import { harmOf } from './harm.ts';
 import type { Harm } from './harm.ts';

@@ -1,5 +1,6 @@
 import { Fragment, lazy, Suspense, useEffect } from 'react';
-import type { ComponentType } from 'react';
+import type { ComponentType, ReactNode } from 'react';
+import { brokenRuleOf } from '../state/screen.ts';
 import { Announcer } from './announcer.tsx';
 import { Guard } from '../widgets/guard.tsx';
 import { installKeys } from './keys.ts';
@@ -50,15 +51,7 @@ export function AppShell({ page }: { page: Page }) {
 /** Built anew when the language changes: no view keeps words of its own. */
 function Everything() {
   const page = usePage();
-  const { language, embed, look, breaking, chapter, hunt, building } = useUi((state) => ({
-    building: state.building,
-    language: state.language,
-    embed: state.embed,
-    look: state.look,
-    breaking: state.breaking,
-    chapter: state.chapter,
-    hunt: state.hunt,
-  }));
+  const { language, embed } = useUi((state) => ({ language: state.language, embed: state.embed }));
   if (embed !== null) {
     return (
       <Suspense key={language} fallback={null}>
@@ -66,55 +59,11 @@ function Everything() {
       </Suspense>
     );
   }
-  const notes = (
-    <>
-      <Banner />
-      <LinkNote />
-      <MemoryNote />
-    </>
-  );
+
   return (
     <Fragment key={language}>
       <div className="flex h-full min-h-0 flex-col">
-        {hunt !== null ? (
-          <Guard page={page}>
-            <Suspense fallback={null}>
-              <HuntView request={hunt} />
-            </Suspense>
-          </Guard>
-        ) : building !== null ? (
-          <Guard page={page}>
-            <Suspense fallback={<StoryHeader />}>
-              <BuilderView from={building} />
-            </Suspense>
-          </Guard>
-        ) : chapter !== null && look === 'story' ? (
-          <Guard page={page}>
-            <Suspense fallback={<StoryHeader />}>
-              <Chapter key={chapter} number={chapter} notes={notes} />
-            </Suspense>
-          </Guard>
-        ) : breaking !== null ? (
-          <Guard page={page}>
-            <Suspense fallback={<StoryHeader />}>
-              <BreakView key={breaking} rule={breaking} />
-            </Suspense>
-          </Guard>
-        ) : look === 'story' ? (
-          <>
-            <StoryHeader />
-            {notes}
-            <Guard page={page}>
-              <StoryView />
-            </Guard>
-          </>
-        ) : (
-          <Guard page={page}>
-            <Suspense fallback={notes}>
-              <Instruments notes={notes} />
-            </Suspense>
-          </Guard>
-        )}
+        <CurrentScreen />
       </div>
       <Journey />
       <Toasts />
@@ -125,6 +74,40 @@ function Everything() {
         <Dialogs />
       </Guard>
     </Fragment>
+  );
+}
+
+function CurrentScreen() {
+  const page = usePage();
+  const { screen, look } = useUi((state) => ({ screen: state.screen, look: state.look }));
+  const notes = (
+    <>
+      <Banner />
+      <LinkNote />
+      <MemoryNote />
+    </>
+  );
+  const guarded = (content: ReactNode, fallback: ReactNode) => (
+    <Guard page={page}>
+      <Suspense fallback={fallback}>{content}</Suspense>
+    </Guard>
+  );
+  if (screen.kind === 'hunt') return guarded(<HuntView request={screen.request} />, null);
+  if (screen.kind === 'builder') return guarded(<BuilderView from={screen.from} />, <StoryHeader />);
+  // A chapter is told in the story view. It waits while its reader looks at the instruments.
+  if (screen.kind === 'chapter' && look === 'story')
+    return guarded(<Chapter key={screen.number} number={screen.number} notes={notes} />, <StoryHeader />);
+  const rule = brokenRuleOf(screen);
+  if (rule !== null) return guarded(<BreakView key={rule} rule={rule} />, <StoryHeader />);
+  if (look === 'instruments') return guarded(<Instruments notes={notes} />, notes);
+  return (
+    <>
+      <StoryHeader />
+      {notes}
+      <Guard page={page}>
+        <StoryView />
+      </Guard>
+    </>
   );
 }
 

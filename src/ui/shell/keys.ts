@@ -1,10 +1,11 @@
 import { tinykeys } from 'tinykeys';
+import { showBroken } from '../state/navigate.ts';
+import { brokenRuleOf, hidesRun } from '../state/screen.ts';
 import { horizonOf } from '../transport/layout-timeline.ts';
 import type { Page } from '../state/page.ts';
 import { redo, undo } from '../state/command-edits.ts';
 import { selectMessage } from '../state/messages.ts';
 import { showView } from '../state/show-view.ts';
-import type { UiState } from '../state/store.ts';
 import type { PanelId } from '../state/views.ts';
 import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
@@ -18,7 +19,7 @@ export function installKeys(page: Page): () => void {
   };
   const panel = (id: PanelId) => showView(controller, id);
   const free = (action: (event: KeyboardEvent) => void) => (event: KeyboardEvent) => {
-    if (busy(event) || isCovered(store.getState())) return;
+    if (busy(event) || hidesRun(store.getState().screen)) return;
     event.preventDefault();
     action(event);
   };
@@ -69,18 +70,13 @@ export function installKeys(page: Page): () => void {
       store.setState((state) => ({ paletteOpen: !state.paletteOpen, paletteText: '' }));
     },
     Escape: (event) => {
-      if (busy(event) || isCovered(store.getState())) return;
-      const { breaking, drawerOpen, look } = store.getState();
-      if (breaking !== null) store.setState({ breaking: null });
+      if (busy(event) || hidesRun(store.getState().screen)) return;
+      const { screen, drawerOpen, look } = store.getState();
+      if (brokenRuleOf(screen) !== null) showBroken(store, null);
       else if (drawerOpen && look === 'story') store.setState({ drawerOpen: false });
       else controller.select(null);
     },
   });
-}
-
-/** Behind a hunt or the builder the run cannot be seen. */
-function isCovered({ hunt, building }: UiState): boolean {
-  return hunt !== null || building !== null;
 }
 
 /** Shows the story on the page without the rule that it is about. */
@@ -88,7 +84,7 @@ async function breakIt({ store, controller }: Page): Promise<void> {
   const { ruleFor } = await import('../state/rules.ts');
   const rule = ruleFor(store.getState());
   if (rule === null) controller.toast('info', say.breaking.noRule);
-  else store.setState({ breaking: rule.id });
+  else showBroken(store, rule.id);
 }
 
 /** Typing, an open dialog or menu, or a control that uses the key itself. Things of the scene use Enter only. */

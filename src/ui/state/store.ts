@@ -32,12 +32,11 @@ import type { Stretch } from '../narration/pace.ts';
 import type { Grab } from './grab.ts';
 import { DEFAULT_LAYOUT } from './layout.ts';
 import type { Layout } from './layout.ts';
+import { RUN } from './screen.ts';
+import type { HuntRequest, Screen } from './screen.ts';
 import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
 import type { EmbedView, PanelId, StageId, ViewId } from './views.ts';
-
-/** A search for a failure: without a rule, in stories of its area, or in one scenario. */
-export type HuntRequest = { readonly rule: string } | { readonly scenario: ScenarioDoc };
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
@@ -128,12 +127,7 @@ export interface UiState {
   readonly drawerOpen: boolean;
   /** The run that the captions were written for; null until it is known. */
   readonly original: ScenarioDoc | null;
-  /** The rule whose story is shown broken beside the whole one; null: none. */
-  readonly breaking: string | null;
-  /** The hunt that is shown in place of the run; null: none. */
-  readonly hunt: HuntRequest | null;
-  /** The builder is shown in place of the run, and what it begins with; null: it is closed. */
-  readonly building: 'new' | 'open-run' | null;
+  readonly screen: Screen;
   /** The hunt that the open run came from. */
   readonly huntLeft: HuntRequest | null;
   /** What the subject of the story is drawn from. */
@@ -153,8 +147,7 @@ export interface UiState {
   /** Where the run plays slower or faster than `rate`, and whether the visitor has skipped that for this episode. */
   readonly pace: readonly Stretch[];
   readonly skipped: boolean;
-  /** The chapter of the course that is open, from 1; null: none. It holds the playhead where it asks its question. */
-  readonly chapter: number | null;
+  /** Where playing stops, as at the question of a chapter. */
   readonly holdAt: SimTime | null;
   /** The Region that was selected last. The verbs keep it while a store or a capture is selected. */
   readonly lastRegion: RegionRow | null;
@@ -257,11 +250,8 @@ export const INITIAL: UiState = {
   drawerOpen: false,
   original: null,
   subject: [],
-  breaking: null,
-  hunt: null,
+  screen: RUN,
   huntLeft: null,
-  building: null,
-  chapter: null,
   holdAt: null,
   ...UNTOLD,
   heat: null,

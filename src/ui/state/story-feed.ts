@@ -13,6 +13,7 @@ import { progressOf, quietStretchOf } from '../narration/quiet.ts';
 import { tracedFrom } from '../narration/script.ts';
 import { stagingOf } from '../narration/staging.ts';
 import { chosenRegion } from '../narration/verbs.ts';
+import { brokenRuleOf } from './screen.ts';
 import type { UiState, UiStore } from './store.ts';
 
 /** Dots and arrows start at most this late. The instruments show only the sentence. */
@@ -189,21 +190,11 @@ export class StoryFeed {
   }
 
   private paceOf(state: UiState): readonly Stretch[] {
-    const {
-      look,
-      doc,
-      rate,
-      reducedMotion,
-      breaking,
-      skipped,
-      episode,
-      experiment,
-      followed,
-      frame,
-      cursor,
-    } = state;
+    const { look, doc, rate, reducedMotion, screen, skipped, episode, experiment, followed, frame, cursor } =
+      state;
     // A visitor who speeds the run up wants no slow motion.
-    if (look !== 'story' || doc === null || rate > doc.rate || reducedMotion || breaking !== null) return [];
+    if (look !== 'story' || doc === null || rate > doc.rate || reducedMotion || brokenRuleOf(screen) !== null)
+      return [];
     // An imported cluster has no steps, and its sentence promises one speed.
     if (isImported(doc)) return [];
     if (state.tracedFrom === Infinity)

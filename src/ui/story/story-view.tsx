@@ -146,11 +146,11 @@ export function StoryView() {
 
 /** The story has been told to its end, as it was written. An embed and a chapter have endings of their own. */
 function hasEnded(state: UiState): boolean {
-  const { doc, original, commands, frame, marks, cursor, embed, chapter, journey } = state;
+  const { doc, original, commands, frame, marks, cursor, embed, screen, journey } = state;
   if (doc === null || original === null || frame === null || doc.beats.length === 0) return false;
   if (
     embed !== null ||
-    chapter !== null ||
+    screen.kind === 'chapter' ||
     journey !== null ||
     holdsUntil(original, doc, commands) < Infinity
   )

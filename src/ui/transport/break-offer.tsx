@@ -1,3 +1,4 @@
+import { openHunt, showBroken } from '../state/navigate.ts';
 import { ruleFor } from '../state/rules.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -16,7 +17,7 @@ export function BreakOffer() {
         type="button"
         className="btn max-sm:hidden"
         data-break-offer=""
-        onClick={() => store.setState({ hunt: { rule } })}
+        onClick={() => openHunt(store, { rule })}
       >
         {say.hunt.title}
       </button>
@@ -25,7 +26,7 @@ export function BreakOffer() {
         className={isOver ? 'btn btn-ink' : 'btn'}
         title="B"
         data-break-offer=""
-        onClick={() => store.setState({ breaking: rule })}
+        onClick={() => showBroken(store, rule)}
       >
         {say.breaking.offer}
       </button>

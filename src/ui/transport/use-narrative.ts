@@ -31,7 +31,7 @@ export function useShown(): UiState {
     state.drawerOpen,
     state.rate,
     state.skipped,
-    state.chapter,
+    state.screen,
     state.reducedMotion,
   ]);
   return useMemo(() => ({ ...store.getState(), changes }), [store, changes]);

@@ -1,6 +1,6 @@
 import { ChevronDown, Link2, PencilRuler, Share2 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { openBuilder } from '../state/build.ts';
+import { openBuilder } from '../state/navigate.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { HuntButton } from './hunt-button.tsx';

@@ -1,17 +1,18 @@
 import { Crosshair } from 'lucide-react';
 import { usePage, useUi } from '../state/context.ts';
-import { huntHere } from '../state/hunt-here.ts';
+import { huntHere } from '../state/navigate.ts';
+import { RUN, withHunt } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 
 /** In the header: starts a hunt in the open scenario, or leads back to the hunt that this run came from. */
 export function HuntButton() {
   const page = usePage();
-  const { hunt, huntLeft, ready } = useUi((state) => ({
-    hunt: state.hunt,
+  const { isHunting, huntLeft, ready } = useUi((state) => ({
+    isHunting: state.screen.kind === 'hunt',
     huntLeft: state.huntLeft,
     ready: state.phase === 'ready',
   }));
-  if (hunt !== null) return null;
+  if (isHunting) return null;
   return huntLeft === null ? (
     <button
       type="button"
@@ -27,7 +28,7 @@ export function HuntButton() {
     <button
       type="button"
       className="btn"
-      onClick={() => page.store.setState({ hunt: huntLeft, breaking: null })}
+      onClick={() => page.store.setState({ screen: withHunt(RUN, huntLeft) })}
     >
       <Crosshair size={14} aria-hidden="true" />
       <span className="max-sm:sr-only">{say.header.backToHunt}</span>

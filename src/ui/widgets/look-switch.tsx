@@ -1,5 +1,6 @@
 import { LOOKS } from '../../scenario/link/view.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { showBroken } from '../state/navigate.ts';
 import { say } from '../strings/index.ts';
 
 /** Story | Instruments, in the header of both looks. */
@@ -14,7 +15,7 @@ export function LookSwitch() {
           type="button"
           aria-pressed={look === current}
           onClick={() => {
-            page.store.setState({ breaking: null });
+            showBroken(page.store, null);
             page.setLook(look);
           }}
         >

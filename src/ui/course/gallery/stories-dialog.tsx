@@ -5,7 +5,7 @@ import { CATALOGUE, GROUPS, groupOf, keywordsOf } from '../../../scenario/librar
 import type { GroupId } from '../../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import { search } from './search.ts';
-import { openBuilder } from '../../state/build.ts';
+import { openBuilder } from '../../state/navigate.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say, tellStory } from '../../strings/index.ts';
 import { Chapters } from '../chapters.tsx';

@@ -1,0 +1,23 @@
+import type { Page } from './page.ts';
+import { withBrokenRule, withHunt } from './screen.ts';
+import type { BuilderStart, HuntRequest } from './screen.ts';
+import type { UiStore } from './store.ts';
+
+/** The way back to a hunt, and a chapter's hold on the playhead, belong to the story that is left. */
+export function openBuilder(store: UiStore, from: BuilderStart): void {
+  store.setState({ screen: { kind: 'builder', from }, dialog: null, huntLeft: null, holdAt: null });
+}
+
+export function openHunt(store: UiStore, request: HuntRequest): void {
+  store.setState(({ screen }) => ({ screen: withHunt(screen, request), dialog: null }));
+}
+
+/** Hunts in the open scenario, with all that has been done to it. */
+export async function huntHere({ store, door }: Pick<Page, 'store' | 'door'>): Promise<void> {
+  openHunt(store, { scenario: await door.document() });
+}
+
+/** Shows a story without `rule` beside the whole one; null returns to the run. */
+export function showBroken(store: UiStore, rule: string | null): void {
+  store.setState(({ screen }) => ({ screen: withBrokenRule(screen, rule) }));
+}

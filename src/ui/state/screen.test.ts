@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { brokenRuleOf, hidesRun, RUN, withBrokenRule, withHunt, withoutHunt } from './screen.ts';
+import type { Screen } from './screen.ts';
+
+const CHAPTER: Screen = { kind: 'chapter', number: 2, brokenRule: null };
+const BUILDER: Screen = { kind: 'builder', from: 'open-run' };
+
+it.each([RUN, CHAPTER])('mending a broken rule returns to the $kind', (screen) => {
+  const broken = withBrokenRule(withBrokenRule(screen, 'R-SORT'), 'R-FLUSH-LEADER');
+  expect(brokenRuleOf(broken)).toBe('R-FLUSH-LEADER');
+  expect(withBrokenRule(broken, null)).toEqual(screen);
+});
+
+it('mending leaves a screen without a broken rule as it is', () => {
+  expect(withBrokenRule(BUILDER, null)).toBe(BUILDER);
+});
+
+it.each([RUN, CHAPTER, BUILDER, withBrokenRule(RUN, 'R-SORT')])(
+  'leaving a hunt returns to the $kind behind it, also after a second hunt',
+  (screen) => {
+    const hunting = withHunt(withHunt(screen, { rule: 'R-SORT' }), { rule: 'R-FLUSH-LEADER' });
+    expect(hidesRun(hunting)).toBe(true);
+    expect(withoutHunt(hunting)).toBe(screen);
+  },
+);

@@ -1,0 +1,44 @@
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+
+/** A search for a failure: without a rule, in stories of its area, or in one scenario. */
+export type HuntRequest = { readonly rule: string } | { readonly scenario: ScenarioDoc };
+
+export type BuilderStart = 'new' | 'open-run';
+
+/** What fills the page. */
+export type Screen =
+  | { readonly kind: 'run' }
+  /** A rule's story with the rule and without it, side by side. */
+  | { readonly kind: 'break'; readonly rule: string }
+  /** A chapter of the course, from 1. Its last part breaks a rule. */
+  | { readonly kind: 'chapter'; readonly number: number; readonly brokenRule: string | null }
+  | { readonly kind: 'builder'; readonly from: BuilderStart }
+  /** Leaving a hunt returns to the screen `behind` it. */
+  | { readonly kind: 'hunt'; readonly request: HuntRequest; readonly behind: Screen };
+
+export const RUN: Screen = { kind: 'run' };
+
+export function brokenRuleOf(screen: Screen): string | null {
+  if (screen.kind === 'chapter') return screen.brokenRule;
+  return screen.kind === 'break' ? screen.rule : null;
+}
+
+/** Breaks `rule`, or with null mends the broken one. A chapter stays open either way. */
+export function withBrokenRule(screen: Screen, rule: string | null): Screen {
+  if (screen.kind === 'chapter') return { ...screen, brokenRule: rule };
+  if (rule !== null) return { kind: 'break', rule };
+  return screen.kind === 'break' ? RUN : screen;
+}
+
+/** A hunt replaces another one, so that leaving takes one step. */
+export function withHunt(screen: Screen, request: HuntRequest): Screen {
+  return { kind: 'hunt', request, behind: withoutHunt(screen) };
+}
+
+export function withoutHunt(screen: Screen): Screen {
+  return screen.kind === 'hunt' ? screen.behind : screen;
+}
+
+export function hidesRun({ kind }: Screen): boolean {
+  return kind === 'hunt' || kind === 'builder';
+}
