@@ -11,8 +11,9 @@ export default defineConfig({
   // No more: every page runs a whole cluster in its worker.
   workers: 2,
   fullyParallel: false,
-  // A machine that stalls for seconds must not fail a whole run; what needed its second try is named as flaky.
-  retries: process.env['CI'] === undefined ? 0 : 1,
+  // A test that fails once has found something, in the page or in itself.
+  retries: 0,
+
   forbidOnly: process.env['CI'] !== undefined,
   timeout: 90_000,
   expect: { timeout: 15_000 },
@@ -20,8 +21,9 @@ export default defineConfig({
   use: {
     baseURL: `http://localhost:${port}/`,
     viewport: { width: 1440, height: 900 },
-    // Recording costs a sixth of the time: what failed here is looked at with `--trace on`.
-    trace: 'on-first-retry',
+    // Every test is recorded, and pictures of each step would cost a sixth of the time. `--trace on` has them.
+    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
+    screenshot: 'only-on-failure',
     // Only the test of going offline wants one: elsewhere it would answer in the server's place.
     serviceWorkers: 'block',
     permissions: ['clipboard-read', 'clipboard-write'],

@@ -18,8 +18,12 @@ const SLOW = [
 /** Tests that replace a module of the engine, or reach into its objects. */
 const UNBUNDLED = ['src/engine/golden/words.test.ts', 'src/engine/incidents/target-contents.test.ts'];
 
-// Whole-cluster runs share two cores with their neighbours.
-const timeouts = { testTimeout: 60_000, hookTimeout: 60_000 };
+const common = {
+  // Whole-cluster runs share two cores with their neighbours.
+  testTimeout: 60_000,
+  hookTimeout: 60_000,
+  setupFiles: ['scripts/seed-properties.mjs'],
+};
 
 /** Hundreds of runs follow each other, and no core is free to help collecting; see also src/cli/memory.ts. */
 const COLLECTOR = [
@@ -36,7 +40,7 @@ function bundled(name: string, include: string[], exclude: string[]) {
   const server = { deps: { external: [BUNDLE] } };
   return {
     plugins: [engine],
-    test: { ...timeouts, name, include, exclude, isolate: false, execArgv: COLLECTOR, server },
+    test: { ...common, name, include, exclude, isolate: false, execArgv: COLLECTOR, server },
   };
 }
 
@@ -47,7 +51,7 @@ export default defineConfig({
       bundled('quick', QUICK, SLOW),
       bundled('long', ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.mjs'], [...QUICK, ...UNBUNDLED]),
       bundled('slow', SLOW, []),
-      { test: { ...timeouts, name: 'unbundled', include: UNBUNDLED } },
+      { test: { ...common, name: 'unbundled', include: UNBUNDLED } },
     ],
   },
 });

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect, openAt, test, thing } from './helpers.ts';
+import { expect, openAt, painted, test, thing } from './helpers.ts';
 
 /** The darkest grey that the map has painted inside a thing, 0 (black) to 255: what stands back is pale. */
 async function darkest(page: Page, target: Locator): Promise<number> {
@@ -35,8 +35,7 @@ test('with a Region chosen, the others stand back as far as one wishes', async (
   await leader(page, 2).click();
   const choose = async (density: string) => {
     await page.getByRole('button', { name: density, exact: true }).click();
-    await page.evaluate(() => window.raftide.idle());
-    await page.waitForTimeout(300);
+    await painted(page);
   };
   const strengths = async () => ({
     own: await darkest(page, leader(page, 2)),

@@ -235,15 +235,15 @@ test('paused, the page asks for no animation frames', async ({ page }) => {
     page.evaluate(() => (window as Window & { askedForFrames?: number }).askedForFrames ?? 0);
   const whilePlaying = await counted();
   expect(whilePlaying).toBeGreaterThan(0);
-  // What is fetched after the first picture may still arrive and be painted once; then the page is at rest.
-  await expect(async () => {
-    const from = await counted();
-    await page.waitForTimeout(1_000);
-    expect((await counted()) - from).toBe(0);
-  }).toPass({ timeout: 8_000 });
-  const rested = await counted();
-  await page.waitForTimeout(2_000);
-  expect((await counted()) - rested).toBe(0);
+  // What is fetched after the first picture is painted once when it arrives, however late that is.
+  const QUIET_MS = 3_000;
+  let [last, since] = [whilePlaying, Date.now()];
+  const quietFor = async () => {
+    const now = await counted();
+    if (now !== last) [last, since] = [now, Date.now()];
+    return Date.now() - since;
+  };
+  await expect.poll(quietFor, { timeout: 30_000 }).toBeGreaterThan(QUIET_MS);
 });
 
 test('stories of the gallery open and play', async ({ page }) => {

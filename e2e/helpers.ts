@@ -53,6 +53,15 @@ export async function seek(page: Page, at: string | number): Promise<void> {
   expect(error).toBe('');
 }
 
+/** Waits until the engine has answered everything, and the canvases have drawn the answer. */
+export async function painted(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    await window.raftide.idle();
+    // A canvas asks for its frame when React has rendered, which may itself take until the next one.
+    for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
+  });
+}
+
 export async function frameOf(page: Page): Promise<WordedFrame> {
   const frame = await page.evaluate(async () => {
     await window.raftide.idle();

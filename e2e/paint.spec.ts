@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, open, pause, test } from './helpers.ts';
+import { expect, open, painted, pause, test } from './helpers.ts';
 
 /** Pixels of the map's own canvas, without messages. */
 async function keepPicture(page: Page, name: string): Promise<void> {
@@ -44,14 +44,15 @@ for (const story of ['first-light', 'large']) {
       .poll(() => page.evaluate(async () => (await window.raftide.frame())?.at ?? 0), { timeout: 60_000 })
       .toBeGreaterThan(300_000);
     await pause(page);
-    await page.waitForTimeout(500);
+    await painted(page);
     await keepPicture(page, 'pieces');
     // Another theme and back: everything is painted from nothing.
     await page.emulateMedia({ colorScheme: 'dark' });
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await painted(page);
     await page.emulateMedia({ colorScheme: 'light' });
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
-    await page.waitForTimeout(500);
+    await painted(page);
     await keepPicture(page, 'whole');
     const { pixels, most, of } = await compare(page);
     // Rounded corners that were painted twice are a little fuller.

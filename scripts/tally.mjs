@@ -9,13 +9,13 @@
  * @returns {Tally | null} null when it is not such a report
  */
 export function fromVitest(report) {
-  const r =
+  const written =
     /** @type {{ testResults?: { status: string, assertionResults: { status: string }[] }[] } | null} */ (
       report
     );
-  if (!Array.isArray(r?.testResults)) return null;
+  if (!Array.isArray(written?.testResults)) return null;
   const tally = { passed: 0, failed: 0, skipped: 0 };
-  for (const file of r.testResults) {
+  for (const file of written.testResults) {
     let failedHere = 0;
     for (const { status } of file.assertionResults) {
       if (status === 'passed') tally.passed++;
@@ -52,34 +52,18 @@ export function failedFiles(report) {
 }
 
 /**
- * The first report, with the results of the files that were run again in place of their first ones.
- *
- * @param {unknown} first @param {unknown} second both from vitest's json reporter
- * @returns {VitestReport}
- */
-export function withSecondTry(first, second) {
-  const again = /** @type {VitestReport | null} */ (second)?.testResults ?? [];
-  const { testResults } = /** @type {VitestReport} */ (first);
-  return { testResults: testResults.map((file) => again.find(({ name }) => name === file.name) ?? file) };
-}
-
-/**
  * @param {unknown} report what Playwright's json reporter wrote
  * @returns {Tally | null} null when it is not such a report
  */
 export function fromPlaywright(report) {
-  const r =
+  const written =
     /** @type {{ stats?: { expected: number, unexpected: number, flaky: number, skipped: number }, errors?: unknown[] } | null} */ (
       report
     );
-  if (r?.stats === undefined) return null;
-  const { expected, unexpected, flaky, skipped } = r.stats;
-  return { passed: expected + flaky, failed: unexpected + (r.errors?.length ?? 0), skipped };
-}
-
-/** How many end-to-end tests needed their second try. @param {unknown} report what Playwright's json reporter wrote */
-export function flakyCount(report) {
-  return /** @type {{ stats?: { flaky: number } } | null} */ (report)?.stats?.flaky ?? 0;
+  if (written?.stats === undefined) return null;
+  const { expected, unexpected, flaky, skipped } = written.stats;
+  // A test that passed only on a retry, which a command line can still ask for, has failed.
+  return { passed: expected, failed: unexpected + flaky + (written.errors?.length ?? 0), skipped };
 }
 
 /** @param {Tally} tally */

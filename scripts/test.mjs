@@ -4,7 +4,7 @@ import process from 'node:process';
 import { ensureInstalled } from './install.mjs';
 import { runNode } from './run.mjs';
 import { root } from './sources.mjs';
-import { closingLine, failedFiles, flakyCount, fromPlaywright, fromVitest, withSecondTry } from './tally.mjs';
+import { closingLine, failedFiles, fromPlaywright, fromVitest } from './tally.mjs';
 
 /**
  * Runs one of the two tiers of tests: the quick one (`npm test`) or, with `--long`, exactly the rest (`npm run test:long`). Either
@@ -17,8 +17,7 @@ import { closingLine, failedFiles, flakyCount, fromPlaywright, fromVitest, withS
 const MINUTE_MS = 60_000;
 const isLong = process.argv.includes('--long');
 const REPORTS = `.reports/${isLong ? 'long' : 'quick'}`;
-/** More failed files than this are no accident. */
-const SECOND_TRIES_MAX = 10;
+
 const E2E_REPORT = `${REPORTS}/e2e.json`;
 
 /** @type {Tally} */
@@ -121,36 +120,15 @@ async function staticChecks() {
   await format;
 }
 
-/** @param {string} name of the report @param {readonly string[]} args */
-async function vitest(name, args) {
-  const file = `${REPORTS}/${name}.json`;
+async function unit() {
+  const file = `${REPORTS}/unit.json`;
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
   const tier = `--project=${isLong ? '!quick' : 'quick'}`;
-  const ended = await node(
-    ['node_modules/vitest/vitest.mjs', 'run', tier, ...reporters, ...args],
-    {},
-    30 * MINUTE_MS,
-  );
-  return { ended, report: readReport(file) };
-}
-
-/** Test files share their modules and their cores. In CI, one that fails is run once more by itself, and is named either way. */
-async function unit() {
-  const { ended, report } = await vitest('unit', []);
-  const failed = failedFiles(report);
-  details.push(...failed.map(({ file, why }) => `${path.relative(root, file)} failed: ${why}`));
-  const mayRetry = process.env.CI !== undefined && failed.length > 0 && failed.length <= SECOND_TRIES_MAX;
-  if (!mayRetry || 'words' in ended) return tested(ended, fromVitest(report));
-  const second = await vitest('unit-again', [
-    '--isolate',
-    '--maxWorkers=1',
-    ...failed.map(({ file }) => file),
-  ]);
-  const flaky = failed.length - failedFiles(second.report).length;
-  return {
-    ...tested(second.ended, fromVitest(withSecondTry(report, second.report))),
-    ...(flaky === 0 ? {} : { words: `${flaky} of the files passed only on the second try` }),
-  };
+  const ended = await node(['node_modules/vitest/vitest.mjs', 'run', tier, ...reporters], {}, 30 * MINUTE_MS);
+  const report = readReport(file);
+  for (const failed of failedFiles(report))
+    details.push(`${path.relative(root, failed.file)} failed: ${failed.why}`);
+  return tested(ended, fromVitest(report));
 }
 
 async function endToEnd() {
@@ -173,12 +151,7 @@ async function endToEnd() {
     env,
     40 * MINUTE_MS,
   );
-  const report = readReport(E2E_REPORT);
-  const flaky = flakyCount(report);
-  return {
-    ...tested(ended, fromPlaywright(report)),
-    ...(flaky === 0 ? {} : { words: `${flaky} passed only on the second try` }),
-  };
+  return tested(ended, fromPlaywright(readReport(E2E_REPORT)));
 }
 
 if (!existsSync(path.join(root, 'package-lock.json'))) process.stdout.write('package-lock.json is missing\n');

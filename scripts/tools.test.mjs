@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { missingFromLock } from './check-lock.mjs';
 import { firstScripts } from './size.mjs';
-import { closingLine, failedFiles, flakyCount, fromPlaywright, fromVitest, withSecondTry } from './tally.mjs';
+import { closingLine, failedFiles, fromPlaywright, fromVitest } from './tally.mjs';
 
 describe('the closing line', () => {
   test('sums what vitest reports, and a file that did not load is a failure', () => {
@@ -18,7 +18,7 @@ describe('the closing line', () => {
     expect(fromVitest(report)).toEqual({ passed: 3, failed: 2, skipped: 1 });
   });
 
-  test('names the files that failed, and counts their second try in place of the first', () => {
+  test('names the files that failed, each with its reason', () => {
     const passed = { status: 'passed' };
     const failed = { status: 'failed', title: 'adds', failureMessages: ['expected 2\n    at b'] };
     const first = {
@@ -32,14 +32,11 @@ describe('the closing line', () => {
       { file: 'a', why: 'no such module' },
       { file: 'b', why: 'adds: expected 2' },
     ]);
-    const second = { testResults: [{ name: 'a', status: 'passed', assertionResults: [passed, passed] }] };
-    expect(fromVitest(withSecondTry(first, second))).toEqual({ passed: 4, failed: 1, skipped: 0 });
   });
 
-  test('sums what Playwright reports; a test that passed on its second try passed, and is named', () => {
+  test('sums what Playwright reports; a test that needed a retry has failed', () => {
     const report = { stats: { expected: 7, unexpected: 1, flaky: 1, skipped: 2 }, errors: [{}] };
-    expect(fromPlaywright(report)).toEqual({ passed: 8, failed: 2, skipped: 2 });
-    expect(flakyCount(report)).toBe(1);
+    expect(fromPlaywright(report)).toEqual({ passed: 7, failed: 3, skipped: 2 });
   });
 
   test('does not count a report that is not there', () => {

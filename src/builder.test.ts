@@ -118,7 +118,7 @@ test(
           if (start.beats.length === 0) expect(engine.violations).toEqual([]);
         }
       }),
-      { seed: 40, numRuns: 40 },
+      { numRuns: 40 },
     );
     expect(made.size).toBeGreaterThan(20);
   },

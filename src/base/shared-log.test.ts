@@ -33,6 +33,6 @@ test('copies that go different ways hold what a list of their own would hold', (
         expect(log.at(list.length - 1)?.value).toBe(list.at(-1));
       });
     }),
-    { seed: 1, numRuns: 300 },
+    { numRuns: 300 },
   );
 });

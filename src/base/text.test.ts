@@ -15,7 +15,6 @@ test('a file reads the same in each encoding, with a byte-order mark and without
       for (const bytes of [Buffer.from(mark + text), wide(), wide().swap16()])
         expect(decodeText(bytes)).toBe(text);
     }),
-    { seed: 1 },
   );
 });
 
@@ -29,6 +28,5 @@ test('JSON means the same when it is printable', () => {
     fc.property(anyText, (text) => {
       expect(JSON.parse(printable(JSON.stringify({ text }, null, 2)))).toEqual({ text });
     }),
-    { seed: 1 },
   );
 });

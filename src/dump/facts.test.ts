@@ -317,7 +317,7 @@ test('damage anywhere in a text gets words', () => {
       expect(answerTo(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
       expect(simulationOf(dumpFrom(damaged))).toHaveProperty('doc');
     }),
-    { seed: 5, numRuns: 1_000 },
+    { numRuns: 1_000 },
   );
 });
 
@@ -349,7 +349,7 @@ test('losses are those of a plain count, and lie within the bounds that stores a
         seen.bounds++;
       }
     }),
-    { seed: 3, numRuns: 100 },
+    { numRuns: 100 },
   );
   expect(Math.min(seen.pairs, seen.bounds)).toBeGreaterThan(300);
 });

@@ -8,7 +8,7 @@ import { decoded, describeKey, readKey, tableOf } from './keys.ts';
 import { unique } from './lists.ts';
 import { momentMs, tsoMs, utc } from './time.ts';
 
-const SEEDED = { seed: 11, numRuns: 300 };
+const RUNS = { numRuns: 300 };
 const hexOf = (text: string | Uint8Array): string => Buffer.from(text).toString('hex');
 const anyBytes = fc.uint8Array({ maxLength: 40, size: 'max' });
 const id = fc.oneof(fc.integer({ min: 1, max: 120 }), fc.integer({ min: 1, max: 0xffff_ffff_ffff }));
@@ -26,7 +26,7 @@ test('a key is the same in hexadecimal and in the escapes of old versions, with 
       expect([readKey(key.toUpperCase()), readKey(escaped.join(''))]).toEqual([key, key]);
       expect(decoded(key)).toBe(hexOf(raw));
     }),
-    SEEDED,
+    RUNS,
   );
 });
 
@@ -36,7 +36,7 @@ test('keys that the simulated stores encode are read back as TiDB writes them', 
       const text = `t${table}_r${row}`;
       expect(describeKey(Buffer.from(encodeRawKey(text), 'latin1').toString('hex'))).toBe(text);
     }),
-    SEEDED,
+    RUNS,
   );
 });
 
@@ -46,7 +46,7 @@ test('any text is a key of whole bytes, or none', () => {
     fc.property(text, (each) => {
       expect(readKey(each) ?? '').toMatch(/^([\da-f]{2})*$/);
     }),
-    SEEDED,
+    RUNS,
   );
 });
 
@@ -73,9 +73,9 @@ test('boundaries keep their order and their tables, and leave room for the load'
         expect(borders(names.map(tableOfBoundary))).toEqual(borders(keys.map(tableOf)));
       }
     }),
-    SEEDED,
+    RUNS,
   );
-  expect(spelled).toBeGreaterThan(0.8 * SEEDED.numRuns);
+  expect(spelled).toBeGreaterThan(0.8 * RUNS.numRuns);
 });
 
 test.each([
@@ -103,6 +103,6 @@ test('times agree with the platform', () => {
       expect(momentMs(iso.replace('Z', '-05:30'))).toBe(ms + 19_800_000);
       expect(utc(ms)).toBe(`${iso.slice(0, 19).replace('T', ' ')} UTC`);
     }),
-    SEEDED,
+    RUNS,
   );
 });

@@ -29,6 +29,6 @@ test('what Raftide prints it reads again', () => {
       expect(parseDuration(formatInstant(us))).toBe(us);
       expect(Math.abs((parseDuration(formatDuration(us)) ?? NaN) - us)).toBeLessThanOrEqual(us / 200);
     }),
-    { seed: 1, numRuns: 500 },
+    { numRuns: 500 },
   );
 });

@@ -14,5 +14,5 @@ test('a padded value has the size and the text of one with all its dots, also wi
       expect(writtenOut(kept)).toBe(whole);
     },
   );
-  fc.assert(property, { seed: 1 });
+  fc.assert(property);
 });

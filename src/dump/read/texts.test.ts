@@ -388,6 +388,6 @@ test('damage anywhere in these texts gets words', () => {
         expect(simulationOf(dumpFrom(damaged))).toHaveProperty('doc');
       },
     ),
-    { seed: 7, numRuns: 150 },
+    { numRuns: 150 },
   );
 });

@@ -32,7 +32,7 @@ test('after an action in the past, the journal is that of a run which only ever 
         expect(engine.journal(0, 6 * S)).toEqual(plain.journal(0, 6 * S));
       },
     ),
-    { seed: 35, numRuns: 4 },
+    { numRuns: 4 },
   );
 });
 

@@ -28,7 +28,6 @@ test('a link opens whole however mail and chat have wrapped and decorated it', a
         value: { doc, view, ignored: [] },
       });
     }),
-    { seed: 1 },
   );
 });
 
@@ -39,6 +38,5 @@ test('a comparison keeps the punctuation that it ends with', async () => {
       const link = await encodeLink(aStoreDies, view);
       expect(await decodeLink(`(${link.ok ? link.value : ''})`)).toMatchObject({ value: { view } });
     }),
-    { seed: 1 },
   );
 });

@@ -40,7 +40,7 @@ test('a spoilt print is none, but for one in some thousands', () => {
       if (spoilt !== text && parsePrint(spoilt, 'x 1') !== null) taken++;
       if (parsePrint(text, 'x 2') !== null) taken++;
     }),
-    { seed: 1, numRuns: 2_000 },
+    { numRuns: 2_000 },
   );
   expect(taken).toBeLessThan(5);
 });

@@ -60,5 +60,5 @@ test.each([
     for (const row of rows) downstream.add({ row, weight: -1 });
     expect(downstream.all).toEqual([]);
   });
-  fc.assert(holds, { seed: 1, numRuns: 60 });
+  fc.assert(holds, { numRuns: 60 });
 });

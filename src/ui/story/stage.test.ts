@@ -10,7 +10,7 @@ import { Exchanges } from '../state/exchanges.ts';
 import { keyAxisOf } from '../stage/key-axis.ts';
 import { layoutStage } from '../stage/layout.ts';
 
-const SEEDED = { seed: 35, numRuns: 60 };
+const RUNS = { numRuns: 60 };
 const BOX = { x: 100, w: 720 };
 
 function regionsAt(keys: readonly string[]): RegionRow[] {
@@ -56,7 +56,7 @@ describe('the key axis', () => {
           true,
         ]);
       }),
-      SEEDED,
+      RUNS,
     );
   });
 });
@@ -116,7 +116,7 @@ test('the rows of the stage and the plots of its chart lie inside it and apart, 
           expect([lag?.y, lag?.h]).toEqual([expect.closeTo(tide.y), expect.closeTo(tide.h)]);
       },
     ),
-    SEEDED,
+    RUNS,
   );
 });
 

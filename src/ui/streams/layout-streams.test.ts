@@ -43,5 +43,5 @@ test('each view has a cell of its own, right of its input and inside the line of
       );
     }
   });
-  fc.assert(holds, { seed: 1 });
+  fc.assert(holds);
 });
