@@ -1,6 +1,6 @@
 /**
  * What may not stand in a source file, read from its syntax tree. The same RunSpec must give the same
- * fingerprint everywhere, so in the pure rooms there is no clock but the simulated one, no chance but the
+ * fingerprint everywhere, so in the pure folders there is no clock but the simulated one, no chance but the
  * named streams, no locale, and no arithmetic whose last bit differs between JavaScript engines.
  *
  * @typedef {import('./module-facts.mjs').Node} Node
@@ -79,7 +79,7 @@ function everywhereNode(node) {
  * @param {ModuleFacts} facts
  * @returns {{ line: number, what: string }[]}
  */
-export function inPureRooms(facts) {
+export function inPureFolders(facts) {
   const found = [];
   for (const node of facts.nodes) {
     const what = pureNode(node);

@@ -1,7 +1,7 @@
 import { parseSync } from 'vite';
 
 /**
- * What the law needs to know about one module, read from its syntax tree.
+ * What the import rules need to know about one module, read from its syntax tree.
  *
  * @typedef {object} Import
  * @property {string} specifier

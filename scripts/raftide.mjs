@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { ensureInstalled } from './install.mjs';
 import { nodeIsNewEnough } from './node-version.mjs';
 import { runNode } from './run.mjs';
-import { isTest } from './law.mjs';
+import { isTest } from './import-rules.mjs';
 import { listFiles, root } from './sources.mjs';
 
 /**

@@ -104,14 +104,14 @@ function pathsIn(text, markdown) {
 }
 
 /**
- * A path may be shortened from the left (`raftstore/poll.ts`). A file's name alone means one of the same room.
+ * A path may be shortened from the left (`raftstore/poll.ts`). A file's name alone means one of the same folder.
  *
  * @param {string} path
  * @param {string} from the file that names it
  * @param {Project} project
  */
 function isThere(path, from, { files, endings }) {
-  const room = /^src\/(?:systems\/)?[\w-]+\//.exec(from)?.[0];
-  if (path.includes('/') || room === undefined) return endings.has(path);
-  return files.some((file) => file.startsWith(room) && file.endsWith(`/${path}`));
+  const folder = /^src\/(?:systems\/)?[\w-]+\//.exec(from)?.[0];
+  if (path.includes('/') || folder === undefined) return endings.has(path);
+  return files.some((file) => file.startsWith(folder) && file.endsWith(`/${path}`));
 }

@@ -36,7 +36,7 @@ const small = projectOf(
     'src/raft/log.ts',
     'src/raft/script/format.ts',
     'src/sim/world.ts',
-    'scripts/law.mjs',
+    'scripts/import-rules.mjs',
   ],
   { 'docs/protocols/regions.md': '# Regions\n\n## Region epoch\n\n| H4a | a history | `h4a` |\n' },
 );
@@ -52,7 +52,7 @@ describe('a reference', () => {
     ['to an entry that is not there', '// docs/protocols/regions.md#' + 'epochs\n'],
     ['to a history that is not there', '// H' + '9\n'],
     ['to a file that is not there', '/** See `former' + '.ts`. */\n'],
-    ['to a file of another room by its name alone', '/** See world' + '.ts. */\n'],
+    ['to a file of another folder by its name alone', '/** See world' + '.ts. */\n'],
     ['to a path that is not there', 'go(); // script/text' + '.ts\n'],
     ['to a folder that is not there', '// src/att' + 'ic/\n'],
   ])('%s is dead', (_what, source) => {
@@ -61,7 +61,7 @@ describe('a reference', () => {
 
   test.each([
     '// docs/protocols/regions.md#region-epoch, H4a; what is known: facts, figures',
-    '// log.ts, script/format.ts, sim/world.ts, scripts/law.mjs and src/raft/',
+    '// log.ts, script/format.ts, sim/world.ts, scripts/import-rules.mjs and src/raft/',
     '// tikv: src/storage/mod.rs, tikv#12156, Raft thesis, 3.6; *.test.ts',
     'const path = "gone.ts";',
   ])('is alive: %s', (source) => {

@@ -3,13 +3,13 @@ import path from 'node:path';
 import { root } from './sources.mjs';
 
 /**
- * The import rules, in one list. `law.test.mjs` checks every source file against it. There are no exceptions: move the code that
+ * The import rules, in one list. `import-rules.test.mjs` checks every source file against it. There are no exceptions: move the code that
  * needs a forbidden import, or change the rule here and say why.
  *
- * A room may import itself and what `may` names. A name that ends in `/` is a folder, any other a file; `*`
- * stands for one path segment. The room of a file is the longest one that contains it.
+ * A folder may import itself and what `may` names. A name that ends in `/` is a folder, any other a file; `*`
+ * stands for one path segment. The longest listed folder that contains a file decides.
  *
- * @typedef {object} Room
+ * @typedef {object} Folder
  * @property {string} path folder that the rule is about
  * @property {readonly string[]} may folders and files that it may import, besides itself
  * @property {readonly string[]} [never] parts of itself or of `may` that stay closed to it
@@ -44,7 +44,58 @@ const SERVER = [
   'src/systems/tikv-client/',
 ];
 
-/** @type {readonly Room[]} */
+/**
+ * The folders of the page, lowest first. Each may import those of earlier rows; the folders of one row do not know each other.
+ */
+const UI_ROWS = [
+  ['strings', 'theme'],
+  ['base'],
+  ['subjects', 'offers'],
+  ['narration'],
+  ['state'],
+  ['widgets'],
+  ['glossary', 'actions'],
+  ['stage'],
+  ['tide', 'chart'],
+  ['pictures', 'transport'],
+  ['panels', 'streams', 'recovery', 'cluster'],
+  ['story'],
+  ['breaking', 'instruments'],
+  ['hunt', 'course', 'builder', 'compare', 'share', 'help'],
+  ['shell'],
+].map((row) => row.map((name) => `${UI}${name}/`));
+
+/** What every folder of the page sees of the rest. */
+const BELOW_UI = [
+  BASE,
+  MODEL,
+  FAULTS,
+  SCENARIO,
+  DUMP,
+  HUNT,
+  'src/worker/protocol.ts',
+  'src/database/client.ts',
+];
+
+const UI_PACKAGES = [
+  'cmdk',
+  'd3-array',
+  'd3-axis',
+  'd3-scale',
+  'd3-selection',
+  'd3-shape',
+  'fflate',
+  'html-to-image',
+  'lucide-react',
+  'mediabunny',
+  'radix-ui',
+  'react',
+  'react-dom',
+  'tinykeys',
+  'zustand',
+];
+
+/** @type {readonly Folder[]} */
 const listed = [
   { path: BASE, may: [], pure: true },
   { path: MODEL, may: [BASE], pure: true },
@@ -94,27 +145,13 @@ const listed = [
   // SQLite beside a run: never a part of it.
   { path: 'src/database/', may: [BASE, MODEL, FORMATS], packages: ['comlink', 'sql.js'] },
   { path: WORKER, may: [BASE, MODEL, SCENARIO, HUNT, ENGINE], packages: ['comlink'] },
-  {
-    path: UI,
-    may: [BASE, MODEL, FAULTS, SCENARIO, DUMP, HUNT, 'src/worker/protocol.ts', 'src/database/client.ts'],
-    packages: [
-      'cmdk',
-      'd3-array',
-      'd3-axis',
-      'd3-scale',
-      'fflate',
-      'html-to-image',
-      'mediabunny',
-      'd3-selection',
-      'd3-shape',
-      'lucide-react',
-      'radix-ui',
-      'react',
-      'react-dom',
-      'tinykeys',
-      'zustand',
-    ],
-  },
+  ...UI_ROWS.flatMap((row, index) =>
+    row.map((folder) => ({
+      path: folder,
+      may: [...BELOW_UI, ...UI_ROWS.slice(0, index).flat()],
+      packages: UI_PACKAGES,
+    })),
+  ),
   {
     path: 'src/app/',
     may: [BASE, MODEL, SCENARIO, HUNT, WORKER, UI, 'src/database/'],
@@ -158,23 +195,23 @@ const listed = [
 const plainServers = readdirSync(path.join(root, 'src/systems'), { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map((entry) => `src/systems/${entry.name}/`)
-  .filter((folder) => !listed.some((room) => room.path === folder))
+  .filter((folder) => !listed.some((rule) => rule.path === folder))
   .toSorted()
   .map((folder) => ({ path: folder, may: SERVER, pure: true }));
 
-/** @type {readonly Room[]} */
-const rooms = [...listed, ...plainServers];
+/** @type {readonly Folder[]} */
+const folders = [...listed, ...plainServers];
 
-/** A test directly in `src/` checks several layers against each other, so it may import all of them. @type {Room} */
+/** A test directly in `src/` checks several layers against each other, so it may import all of them. @type {Folder} */
 const crossLayerTests = { path: 'src/', may: [], packages: ['sql.js', 'ajv'] };
 
-/** What a test may import on top of what its room may: shared benches, and the oracles to judge by. */
+/** What a test may import on top of what its folder may: shared benches, and the oracles to judge by. */
 const tests = {
   may: ['src/systems/testing/', CHECKS],
   packages: ['vitest', 'fast-check', 'node:*'],
 };
 
-/** Folders that the rest of their room imports only through `index.ts`. */
+/** Folders that the rest of their folder imports only through `index.ts`. */
 const SUBSYSTEMS = ['src/engine/recovery/', 'src/engine/streaming/'];
 
 /** The only places that may start a worker: the root of the page, and the threads of the headless runner. */
@@ -184,17 +221,18 @@ export const workerStarters = ['src/app/', 'src/cli/jobs.ts'];
 export const isTest = (file) => /\.test\.(ts|tsx|mjs)$/.test(file);
 
 /**
- * The room that a file belongs to, null outside all of them.
+ * The folder that a file belongs to, null outside all of them.
  *
  * @param {string} file path from the project's root
- * @returns {Room | null}
+ * @returns {Folder | null}
  */
-export function roomOf(file) {
+export function folderOf(file) {
   if (isTest(file) && path.posix.dirname(file) === 'src') return crossLayerTests;
-  /** @type {Room | null} */
+  /** @type {Folder | null} */
   let best = null;
-  for (const room of rooms) {
-    if (file.startsWith(room.path) && (best === null || room.path.length > best.path.length)) best = room;
+  for (const folder of folders) {
+    if (file.startsWith(folder.path) && (best === null || folder.path.length > best.path.length))
+      best = folder;
   }
   return best;
 }
@@ -206,9 +244,9 @@ export function roomOf(file) {
 export function covers(pattern, file) {
   const wanted = pattern.split('/');
   const got = file.split('/');
-  const folder = wanted.at(-1) === '';
-  if (folder) wanted.pop();
-  if (folder ? got.length <= wanted.length : got.length !== wanted.length) return false;
+  const isFolder = wanted.at(-1) === '';
+  if (isFolder) wanted.pop();
+  if (isFolder ? got.length <= wanted.length : got.length !== wanted.length) return false;
   return wanted.every((part, i) => part === '*' || part === got[i]);
 }
 
@@ -222,13 +260,13 @@ export function breachOfFile(from, to) {
   const subsystem = SUBSYSTEMS.find((folder) => to.startsWith(folder) && !from.startsWith(folder));
   if (subsystem !== undefined && to !== `${subsystem}index.ts` && !isTest(from))
     return `${from} imports ${to}; the entry point is ${subsystem}index.ts`;
-  const room = roomOf(from);
-  if (room === null) return `${from} is in no room of the import law`;
-  const open = [room.path, ...room.may, ...(isTest(from) ? tests.may : [])];
-  const closed = (room.never ?? []).some((p) => covers(p, to));
-  if (!closed && open.some((p) => covers(p, to))) return null;
-  return `${from} imports ${to}; ${room.path} sees only ${[...new Set(open)].join(', ')}${
-    room.never ? `, never ${room.never.join(', ')}` : ''
+  const folder = folderOf(from);
+  if (folder === null) return `${from} is in no folder that the import rules name`;
+  const open = [folder.path, ...folder.may, ...(isTest(from) ? tests.may : [])];
+  const closed = (folder.never ?? []).some((pattern) => covers(pattern, to));
+  if (!closed && open.some((pattern) => covers(pattern, to))) return null;
+  return `${from} imports ${to}; ${folder.path} sees only ${[...new Set(open)].join(', ')}${
+    folder.never ? `, never ${folder.never.join(', ')}` : ''
   }`;
 }
 
@@ -239,12 +277,14 @@ export function breachOfFile(from, to) {
  * @param {string} specifier
  */
 export function breachOfPackage(from, specifier) {
-  const room = roomOf(from);
-  if (room === null) return `${from} is in no room of the import law`;
-  const open = [...(room.packages ?? []), ...(isTest(from) ? tests.packages : [])];
-  const allowed = open.some((p) =>
-    p.endsWith('*') ? specifier.startsWith(p.slice(0, -1)) : specifier === p || specifier.startsWith(`${p}/`),
+  const folder = folderOf(from);
+  if (folder === null) return `${from} is in no folder that the import rules name`;
+  const open = [...(folder.packages ?? []), ...(isTest(from) ? tests.packages : [])];
+  const allowed = open.some((name) =>
+    name.endsWith('*')
+      ? specifier.startsWith(name.slice(0, -1))
+      : specifier === name || specifier.startsWith(`${name}/`),
   );
   if (allowed) return null;
-  return `${from} imports the package ${specifier}; ${room.path} may use ${open.join(', ') || 'none'}`;
+  return `${from} imports the package ${specifier}; ${folder.path} may use ${open.join(', ') || 'none'}`;
 }

@@ -2,19 +2,19 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { everywhere } from './bans.mjs';
-import { checkLaw } from './law-check.mjs';
+import { checkSources } from './check-sources.mjs';
 import { readModule } from './module-facts.mjs';
 import { listFiles, readSource, root } from './sources.mjs';
 
 /** @param {Record<string, string>} sources */
-const lawOn = (sources) => checkLaw(new Map(Object.entries(sources)), () => false);
+const breachesIn = (sources) => checkSources(new Map(Object.entries(sources)), () => false);
 
 describe('the tree', () => {
-  test('keeps the import law and the bans in every source file', () => {
+  test('keeps the import rules and the bans in every source file', () => {
     const files = listFiles('src');
     const sources = new Map(files.map((file) => [file, readSource(file)]));
     expect(sources.size).toBeGreaterThan(0);
-    expect(checkLaw(sources, (file) => existsSync(path.join(root, file)))).toEqual([]);
+    expect(checkSources(sources, (file) => existsSync(path.join(root, file)))).toEqual([]);
   });
 
   test('has no marks and suppressions in scripts and end-to-end tests either', () => {
@@ -27,24 +27,42 @@ describe('the tree', () => {
 
 describe('imports', () => {
   test('that go down the list pass', () => {
-    const clean = lawOn({
+    const clean = breachesIn({
       'src/base/hash.ts': 'export const hash32 = () => 0;',
       'src/model/ids.ts': "import { hash32 } from '../base/hash.ts'; export const id = hash32();",
       'src/systems/pd/msg.ts': "import { id } from '../../model/ids.ts'; export const pd = id;",
       'src/systems/timestamps/tso.ts': "import { id } from '../../model/ids.ts'; export const tso = id;",
       'src/systems/tikv/store.ts':
         "import { pd } from '../pd/msg.ts'; import { tso } from '../timestamps/tso.ts'; export const s = [pd, tso];",
-      'src/worker/protocol.ts': 'export interface Door { readonly open: boolean }',
-      'src/ui/panel.tsx':
-        "import type { Door } from '../worker/protocol.ts'; import { create } from 'zustand'; export const d: Door | typeof create = create;",
+      'src/worker/protocol.ts': 'export interface Client { readonly open: boolean }',
+      'src/ui/panels/log.tsx':
+        "import type { Client } from '../../worker/protocol.ts'; import { create } from 'zustand'; export const d: Client | typeof create = create;",
     });
     expect(clean).toEqual([]);
   });
 
   test.each([
     ['a pure core that sees the model', 'src/raft/core.ts', '../model/ids.ts', 'src/raft/ sees only'],
-    ['a page that sees the engine', 'src/ui/panel.tsx', '../engine/run.ts', 'src/ui/ sees only'],
-    ['a page that sees more of the worker than its types', 'src/ui/a.ts', '../worker/client.ts', 'src/ui/'],
+    ['a page that sees the engine', 'src/ui/shell/a.tsx', '../../engine/run.ts', 'src/ui/shell/ sees only'],
+    [
+      'a page that sees more of the worker than its types',
+      'src/ui/state/a.ts',
+      '../../worker/client.ts',
+      'src/ui/state/',
+    ],
+    [
+      'a story view that sees the instruments',
+      'src/ui/story/a.tsx',
+      '../instruments/b.tsx',
+      'src/ui/story/ sees only',
+    ],
+    [
+      'a feature that sees another one of its row',
+      'src/ui/hunt/a.ts',
+      '../course/b.ts',
+      'src/ui/hunt/ sees only',
+    ],
+    ['a file of the page outside its listed folders', 'src/ui/attic/a.ts', '../base/b.ts', 'in no folder'],
     ['a check that shares code with what it judges', 'src/checks/a.ts', '../raft/quorum.ts', 'src/checks/'],
     ['a server that sees into another', 'src/systems/ticdc/a.ts', '../tikv/store.ts', 'src/systems/ticdc/'],
     ['a raft store that knows who listens', 'src/systems/tikv/raftstore/a.ts', '../cdc/b.ts', 'never'],
@@ -67,7 +85,7 @@ describe('imports', () => {
       `export const y = new URL('${specifier}', import.meta.url);`,
     ];
     for (const form of forms) {
-      const breaches = lawOn({ [from]: form, [target]: 'export const x = 1; export type X = 1;' });
+      const breaches = breachesIn({ [from]: form, [target]: 'export const x = 1; export type X = 1;' });
       expect(breaches, form).toHaveLength(1);
       expect(breaches[0]).toContain(words);
     }
@@ -79,27 +97,29 @@ describe('imports', () => {
         "import { test } from 'vitest'; import { x } from '../testing/bench.ts'; test('x', () => x);",
       'src/systems/testing/bench.ts': 'export const x = 1;',
     };
-    expect(lawOn(sources)).toEqual([]);
+    expect(breachesIn(sources)).toEqual([]);
   });
 
   test('of every layer are open to a test directly in src/, and to no other file', () => {
-    const layers = { 'src/engine/a.ts': '', 'src/ui/b.ts': '' };
-    const both = "import './engine/a.ts'; import './ui/b.ts';";
-    expect(lawOn({ ...layers, 'src/both.test.ts': both })).toEqual([]);
-    expect(lawOn({ ...layers, 'src/both.ts': both })).toHaveLength(2);
-    expect(lawOn({ ...layers, 'src/ui/b.test.ts': "import '../engine/a.ts';" })).toHaveLength(1);
+    const layers = { 'src/engine/a.ts': '', 'src/ui/base/b.ts': '' };
+    const both = "import './engine/a.ts'; import './ui/base/b.ts';";
+    expect(breachesIn({ ...layers, 'src/both.test.ts': both })).toEqual([]);
+    expect(breachesIn({ ...layers, 'src/both.ts': both })).toHaveLength(2);
+    expect(breachesIn({ ...layers, 'src/ui/base/b.test.ts': "import '../../engine/a.ts';" })).toHaveLength(1);
   });
 
-  test('of a package that the room has no business with are a breach', () => {
-    expect(lawOn({ 'src/sim/a.ts': "import fs from 'node:fs'; export const f = fs;" })).toHaveLength(1);
+  test('of a package that the folder has no business with are a breach', () => {
+    expect(breachesIn({ 'src/sim/a.ts': "import fs from 'node:fs'; export const f = fs;" })).toHaveLength(1);
     expect(
-      lawOn({ 'src/engine/a.ts': "import { create } from 'zustand'; export const f = create;" }),
+      breachesIn({ 'src/engine/a.ts': "import { create } from 'zustand'; export const f = create;" }),
     ).toHaveLength(1);
   });
 
   test('of a file that is not there, or with a computed path, are a breach', () => {
-    expect(lawOn({ 'src/sim/a.ts': "import './gone.ts';" })[0]).toContain('which is not there');
-    expect(lawOn({ 'src/ui/a.ts': 'export const f = (p: string) => import(p);' })[0]).toContain('computed');
+    expect(breachesIn({ 'src/sim/a.ts': "import './gone.ts';" })[0]).toContain('which is not there');
+    expect(breachesIn({ 'src/ui/base/a.ts': 'export const f = (p: string) => import(p);' })[0]).toContain(
+      'computed',
+    );
   });
 
   test('that close a cycle are a breach, unless only types go round', () => {
@@ -109,16 +129,16 @@ describe('imports', () => {
       'src/sim/b.ts': "import { c } from './c.ts'; export const b = c;",
       'src/sim/c.ts': "import { a } from './a.ts'; export const c = a;",
     });
-    expect(lawOn(round(''))).toEqual([
+    expect(breachesIn(round(''))).toEqual([
       'import cycle: src/sim/a.ts → src/sim/b.ts → src/sim/c.ts → src/sim/a.ts',
     ]);
-    expect(lawOn(round('type'))).toEqual([]);
+    expect(breachesIn(round('type'))).toEqual([]);
   });
 
-  test('from a folder that the law does not name are a breach', () => {
-    expect(lawOn({ 'src/attic/a.ts': "import '../base/hash.ts';", 'src/base/hash.ts': '' })[0]).toContain(
-      'in no room',
-    );
+  test('from a folder that the rules do not name are a breach', () => {
+    expect(
+      breachesIn({ 'src/attic/a.ts': "import '../base/hash.ts';", 'src/base/hash.ts': '' })[0],
+    ).toContain('in no folder');
   });
 });
 
@@ -143,8 +163,8 @@ describe('where a run is computed', () => {
     "console.log('x');",
     'const w = { Date };',
   ])('%s is a breach', (line) => {
-    expect(lawOn({ 'src/sim/a.ts': `${line}\nexport {};` })).toHaveLength(1);
-    expect(lawOn({ 'src/sim/a.test.ts': `${line}\nexport {};` })).toEqual([]);
+    expect(breachesIn({ 'src/sim/a.ts': `${line}\nexport {};` })).toHaveLength(1);
+    expect(breachesIn({ 'src/sim/a.test.ts': `${line}\nexport {};` })).toEqual([]);
   });
 
   test('names that only look like a clock pass', () => {
@@ -153,7 +173,7 @@ describe('where a run is computed', () => {
       'export interface Row { readonly Date: number }\n' +
       'export const words = `Date.now() and 2 ** 3`; // Math.random() is not used here\n' +
       'export const x = [row.Date, Math.floor(1.5), Math.imul(2, 3), Math.sqrt(4)];\n';
-    expect(lawOn({ 'src/sim/a.ts': source })).toEqual([]);
+    expect(breachesIn({ 'src/sim/a.ts': source })).toEqual([]);
   });
 });
 
@@ -167,8 +187,8 @@ describe('anywhere', () => {
     ['// @ts-' + 'ignore\nexport const x = 1;', '@ts-' + 'ignore'],
     ['// oxlint-' + 'disable-next-line\nexport const x = 1;', 'oxlint-' + 'disable'],
   ])('%s is a breach', (source, words) => {
-    for (const file of ['src/ui/a.ts', 'src/sim/a.ts', 'src/sim/a.test.ts']) {
-      const breaches = lawOn({ [file]: source });
+    for (const file of ['src/ui/base/a.ts', 'src/sim/a.ts', 'src/sim/a.test.ts']) {
+      const breaches = breachesIn({ [file]: source });
       expect(breaches).toHaveLength(1);
       expect(breaches[0]).toContain(words);
     }
@@ -176,9 +196,9 @@ describe('anywhere', () => {
 
   test('a worker is started by the root of the page and by the jobs of the runner only', () => {
     const source = 'export const w = new Worker("x");';
-    expect(lawOn({ 'src/ui/a.ts': source })).toHaveLength(1);
-    expect(lawOn({ 'src/app/main.ts': source })).toEqual([]);
-    expect(lawOn({ 'src/cli/jobs.ts': source })).toEqual([]);
-    expect(lawOn({ 'src/cli/sweep.ts': source })).toHaveLength(1);
+    expect(breachesIn({ 'src/ui/base/a.ts': source })).toHaveLength(1);
+    expect(breachesIn({ 'src/app/main.ts': source })).toEqual([]);
+    expect(breachesIn({ 'src/cli/jobs.ts': source })).toEqual([]);
+    expect(breachesIn({ 'src/cli/sweep.ts': source })).toHaveLength(1);
   });
 });

@@ -1,16 +1,16 @@
 import path from 'node:path';
-import { everywhere, inPureRooms, workerStarts } from './bans.mjs';
-import { breachOfFile, breachOfPackage, isTest, roomOf, workerStarters } from './law.mjs';
+import { everywhere, inPureFolders, workerStarts } from './bans.mjs';
+import { breachOfFile, breachOfPackage, isTest, folderOf, workerStarters } from './import-rules.mjs';
 import { readModule } from './module-facts.mjs';
 
 /**
- * Holds sources against the law. A pure function of them, so a test can plant a breach and see it caught.
+ * Holds sources against the import rules and the bans. A pure function of them, so a test can plant a breach and see it caught.
  *
  * @param {ReadonlyMap<string, string>} sources path from the project's root → text
  * @param {(file: string) => boolean} exists for imports of what is not a source (styles, JSON)
  * @returns {string[]} one line for each breach, in the order of the files
  */
-export function checkLaw(sources, exists) {
+export function checkSources(sources, exists) {
   /** @type {string[]} */
   const breaches = [];
   /** @type {Map<string, string[]>} */
@@ -22,8 +22,9 @@ export function checkLaw(sources, exists) {
       for (const { line, what } of found) breaches.push(`${file}:${line}: ${what}`);
     };
     report(everywhere(facts));
-    if (!isTest(file) && roomOf(file)?.pure === true) report(inPureRooms(facts));
-    if (!isTest(file) && !workerStarters.some((room) => file.startsWith(room))) report(workerStarts(facts));
+    if (!isTest(file) && folderOf(file)?.pure === true) report(inPureFolders(facts));
+    if (!isTest(file) && !workerStarters.some((folder) => file.startsWith(folder)))
+      report(workerStarts(facts));
 
     const targets = [];
     for (const { specifier, type, url, line } of facts.imports) {
@@ -57,8 +58,8 @@ function resolve(file, specifier) {
 }
 
 /**
- * Cycles among modules that load each other. Types alone may refer to each other: within a room that is how
- * two nouns know of each other, and between rooms the law leaves no way back.
+ * Cycles among modules that load each other. Types alone may refer to each other: within a folder that is how
+ * two nouns know of each other, and between folders the rules leave no way back.
  *
  * @param {ReadonlyMap<string, readonly string[]>} edges
  * @returns {string[][]} each as a path that closes on its first file
