@@ -1,4 +1,5 @@
 import type { AlertGauge } from '../../model/frame.ts';
+import { firstTrue } from '../base/first-true.ts';
 import { decimal } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
@@ -55,11 +56,11 @@ export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]
                 x={bar.x + barW / 2}
                 y={y}
                 align="middle"
-                tone={fires ? 'on' : heldS === null ? 'quiet' : 'ink'}
+                tone={firstTrue({ on: fires, quiet: heldS === null }, 'ink')}
                 size={0.9}
                 isBold={heldS !== null}
               >
-                {fires ? words.firing : heldS === null ? words.silent : words.pending(heldS, forS)}
+                {stateOf(fires, heldS, forS)}
               </Text>
             </g>
           );
@@ -68,7 +69,14 @@ export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]
   );
 }
 
+function stateOf(fires: boolean, heldS: number | null, forS: number): string {
+  const words = say.pictures.alerts;
+  if (fires) return words.firing;
+  return heldS === null ? words.silent : words.pending(heldS, forS);
+}
+
 /** A rule that waits or fires comes first, then one whose metric has left 0. */
 function rankOf({ heldS, value, comparison }: AlertGauge): number {
-  return heldS !== null ? 2 : comparison !== '<' && comparison !== '>=' && (value ?? 0) > 0 ? 1 : 0;
+  if (heldS !== null) return 2;
+  return comparison !== '<' && comparison !== '>=' && (value ?? 0) > 0 ? 1 : 0;
 }

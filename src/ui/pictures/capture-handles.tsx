@@ -6,6 +6,7 @@ import { say } from '../strings/index.ts';
 import { Spot } from '../stage/spot.tsx';
 import { Mend } from '../stage/zone-rows.tsx';
 import { nameOf } from './drawing.tsx';
+import { statusOf } from './status.ts';
 
 /** Over a picture that draws the captures itself: each can be chosen, and restarted when it is down. */
 export function CaptureHandles({
@@ -19,7 +20,7 @@ export function CaptureHandles({
 }) {
   const words = say.story.stage;
   return frame.captures.map(({ process, health, owner }, index) => {
-    const role = health !== 'up' ? words.health[health] : owner ? words.owner : '';
+    const role = statusOf(health, owner ? words.owner : '');
     const verb = health === 'down' ? 'restart' : 'resume';
     return (
       <Fragment key={process}>

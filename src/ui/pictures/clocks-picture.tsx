@@ -1,30 +1,30 @@
 import type { Ts } from '../../model/ts.ts';
 import { LOGICAL_PER_TICK, physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { firstTrue } from '../base/first-true.ts';
 import { age, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';
 import { short } from './short.ts';
+import { statusOf } from './status.ts';
 
 /** A dial's hand goes round once in this time. */
 const TURN_MS = 4_000;
 
 /** Each clock and each version of a key at its place in timestamp order. Nothing new may be stamped in the shaded past. */
 export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
-  const { clocks, key, pastTs, versions, read } = picture;
+  const { clocks, key, pastTs } = picture;
   const { w, h, em, hasLabels } = sheet;
   const words = say.pictures.clocks;
   const left = hasLabels ? 5.6 * em : 0;
   const top = hasLabels ? 1.7 * em : 0.4 * em;
-  const axisY = h - (key === null ? 0.5 : hasLabels ? 3.9 : 0.8) * em;
+  const underKey = hasLabels ? 3.9 : 0.8;
+  const axisY = h - (key === null ? 0.5 : underKey) * em;
   const rowH = (axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
   const x = scaleOf(picture, left + 2.2 * em, w - (hasLabels ? 7.4 : 2.4) * em);
   const edge = pastTs === TS_ZERO ? left : x(pastTs);
-  const [former, last] = [versions.at(-2), versions.at(-1)];
-  const isInverted = former !== undefined && last !== undefined && last.ts <= former.ts;
-  const isLost = read !== null && last !== undefined && read.value !== last.value;
-  const pinY = axisY - 2.4 * em;
+
   return (
     <Drawing sheet={sheet} name={words.name}>
       <rect className="drawing-past" x={left} y={0} width={edge - left} height={axisY} />
@@ -41,13 +41,34 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
         <ClockRow key={clock.process} {...{ clock, sheet, x, rowH, pastTs }} y={top + (index + 0.5) * rowH} />
       ))}
       <Arrow from={[left, axisY]} to={[w - 2, axisY]} tone="ink" />
+      <Versions {...{ picture, sheet, x, axisY }} />
+    </Drawing>
+  );
+}
+
+interface VersionsProps {
+  readonly picture: Picture;
+  readonly sheet: Sheet;
+  readonly x: (ts: Ts) => number;
+  readonly axisY: number;
+}
+
+/** The versions of the key pinned to the axis, and what a reader gets. */
+function Versions({ picture: { key, versions, read }, sheet: { w, h, em }, x, axisY }: VersionsProps) {
+  const words = say.pictures.clocks;
+  const [former, last] = [versions.at(-2), versions.at(-1)];
+  const isInverted = former !== undefined && last !== undefined && last.ts <= former.ts;
+  const isLost = read !== null && last !== undefined && read.value !== last.value;
+  const pinY = axisY - 2.4 * em;
+  return (
+    <>
       {key !== null && (
         <Text x={0} y={pinY + 0.9 * em} tone="ink" isBold>
           {words.key(short(key))}
         </Text>
       )}
       {versions.map((version, index) => {
-        const tone = version !== last ? 'ink' : isInverted ? 'accent' : index > 0 ? 'water' : 'ink';
+        const tone = version === last ? firstTrue({ accent: isInverted, water: index > 0 }, 'ink') : 'ink';
         const label = (version.value ?? '∅').slice(0, 4);
         return (
           <g
@@ -87,7 +108,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
           {words.read(short(key ?? ''), read.value === null ? say.breaking.nothing : short(read.value))}
         </Text>
       )}
-    </Drawing>
+    </>
   );
 }
 
@@ -100,16 +121,12 @@ interface RowProps {
   readonly pastTs: Ts;
 }
 
-function ClockRow({ clock, sheet: { em }, x, y, rowH, pastTs }: RowProps) {
-  const { process, health, leads, ts, isBehind, jumpedFrom, boundTs } = clock;
-  const words = say.pictures.clocks;
-  const r = Math.min(rowH * 0.42, (leads ? 1.45 : 1.1) * em);
-  const tone = isBehind ? 'accent' : jumpedFrom !== null ? 'water' : leads ? 'ink' : 'quiet';
-  const role = health !== 'up' ? say.story.stage.health[health] : leads ? words.leader : '';
+function ClockName({ clock, em, y, rowH }: { clock: Clock; em: number; y: number; rowH: number }) {
+  const { process, health, leads } = clock;
+  const role = statusOf(health, leads ? say.pictures.clocks.leader : '');
   const hasTwoLines = role !== '' && rowH > 2.1 * em;
-  const isShown = ts !== TS_ZERO && health !== 'down';
   return (
-    <g>
+    <>
       <Text x={0} y={hasTwoLines ? y - 0.5 * em : y} tone={leads ? 'ink' : 'quiet'} isBold={leads}>
         {nameOf(process)}
         {!hasTwoLines && health !== 'up' && ' ✕'}
@@ -119,23 +136,37 @@ function ClockRow({ clock, sheet: { em }, x, y, rowH, pastTs }: RowProps) {
           {role}
         </Text>
       )}
+    </>
+  );
+}
+
+function ClockRow({ clock, sheet: { em }, x, y, rowH, pastTs }: RowProps) {
+  const { health, leads, ts, isBehind, jumpedFrom, boundTs } = clock;
+  const words = say.pictures.clocks;
+  const radius = Math.min(rowH * 0.42, (leads ? 1.45 : 1.1) * em);
+  const tone = firstTrue({ accent: isBehind, water: jumpedFrom !== null, ink: leads }, 'quiet');
+
+  const isShown = ts !== TS_ZERO && health !== 'down';
+  return (
+    <g>
+      <ClockName {...{ clock, em, y, rowH }} />
       {isShown && boundTs !== null && boundTs > ts && (
-        <Box x={x(ts)} y={y + 0.55 * r} w={x(boundTs) - x(ts)} h={0.4 * r} tone="shallow" />
+        <Box x={x(ts)} y={y + 0.55 * radius} w={x(boundTs) - x(ts)} h={0.4 * radius} tone="shallow" />
       )}
-      {isShown && jumpedFrom !== null && x(ts) - x(jumpedFrom) > 3 * r && (
+      {isShown && jumpedFrom !== null && x(ts) - x(jumpedFrom) > 3 * radius && (
         <>
-          <Dial x={x(jumpedFrom)} y={y} r={0.75 * r} ts={jumpedFrom} tone="quiet" />
-          <Arrow from={[x(jumpedFrom) + r, y]} to={[x(ts) - r - 3, y]} tone="water" />
-          <Text x={x(jumpedFrom) + r + 4} y={y - 0.8 * em} tone="water" size={0.9} isBold>
+          <Dial x={x(jumpedFrom)} y={y} r={0.75 * radius} ts={jumpedFrom} tone="quiet" />
+          <Arrow from={[x(jumpedFrom) + radius, y]} to={[x(ts) - radius - 3, y]} tone="water" />
+          <Text x={x(jumpedFrom) + radius + 4} y={y - 0.8 * em} tone="water" size={0.9} isBold>
             {words.jumped}
           </Text>
         </>
       )}
       {isShown && (
         <g transform={`translate(${x(ts)} 0)`} className="drawing-moves">
-          <Dial x={0} y={y} r={r} ts={ts} tone={tone} />
+          <Dial x={0} y={y} r={radius} ts={ts} tone={tone} />
           <Text
-            x={r + 0.4 * em}
+            x={radius + 0.4 * em}
             y={boundTs === null ? y : y - 0.3 * em}
             tone={tone}
             isBold={leads || isBehind}

@@ -1,3 +1,4 @@
+import { firstTrue } from '../base/first-true.ts';
 import { count, tenths } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -20,7 +21,8 @@ export function layoutGate({ lanes, partitions, captures }: Picture, { w, h, em,
   const gap = isWide ? 8 : 4;
   const cardH = (hasLabels ? 3.2 : 2) * em;
   const footH = Math.max(cardH, (partitions?.tapes.length ?? 0) * (hasLabels ? 1.5 : 1.2) * em);
-  const jobsW = (w - left) * (isWide ? 0.2 : hasLabels ? 0.25 : 0.16);
+  const narrowShare = hasLabels ? 0.25 : 0.16;
+  const jobsW = (w - left) * (isWide ? 0.2 : narrowShare);
   const laneW = (w - left - jobsW) / Math.max(1, lanes.length);
   const tide = rect(left, cardH + 0.4 * em, w - left, h - cardH - footH - 1.1 * em);
   const jobs = { ...tide, x: w - jobsW, w: jobsW };
@@ -161,7 +163,7 @@ function Dots({
   layout: { yOf },
   sheet: { em },
 }: Props & { lane: Lane; box: Rect }) {
-  const r = Math.max(1.6, 0.2 * em);
+  const radius = Math.max(1.6, 0.2 * em);
   return dots.map(([ageMs, handle, isWrong], i) => (
     <circle
       key={i}
@@ -169,9 +171,9 @@ function Dots({
       data-tone={isWrong ? 'accent' : 'water'}
       data-filled={isWrong || ageMs >= (resolvedMs ?? Infinity) || undefined}
       // Multiples of the golden ratio spread neighbouring rows over the lane.
-      cx={box.x + 2 * r + (box.w - 4 * r) * ((handle * 0.618) % 1)}
-      cy={Math.max(box.y + r, yOf(ageMs) - r)}
-      r={r}
+      cx={box.x + 2 * radius + (box.w - 4 * radius) * ((handle * 0.618) % 1)}
+      cy={Math.max(box.y + radius, yOf(ageMs) - radius)}
+      r={radius}
     />
   ));
 }
@@ -338,8 +340,10 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
       {labelled.map(({ gate, box, labelY }, i) => {
         const text = labelOf(gate, box.w - 2 * em, em);
         const half = widthOf(text, em) / 2;
-        const tone =
-          gate.is === 'open' || gate.is === 'replayed' ? 'hollow' : gate.is === 'closed' ? 'pale' : 'accent';
+        const tone = firstTrue(
+          { hollow: gate.is === 'open' || gate.is === 'replayed', pale: gate.is === 'closed' },
+          'accent',
+        );
         return (
           <Tag
             key={i}
@@ -369,12 +373,8 @@ function labelOf({ verb, column, is, runningUs }: Gate, room: number, em: number
   const state = runningUs === null ? words.gates[is] : words.running(tenths(runningUs));
   const choices = [`${verb} ${column}`.trim(), verb].map((name) => `${name} · ${state}`);
   const short = verb.replace(' TABLE', '');
-  const least =
-    URGENCY.indexOf(is) < URGENCY.indexOf('running')
-      ? `${short} · ${state}`
-      : runningUs === null
-        ? short
-        : `${short} · ${tenths(runningUs)}`;
+  const timed = runningUs === null ? short : `${short} · ${tenths(runningUs)}`;
+  const least = URGENCY.indexOf(is) < URGENCY.indexOf('running') ? `${short} · ${state}` : timed;
   return choices.find((text) => widthOf(text, 0.92 * em) < room) ?? least;
 }
 
@@ -386,7 +386,7 @@ function Captures({ picture: { captures }, layout: { capture }, sheet: { em } }:
     const text = isOwner && box.w > 4.5 * em ? `${name} · ${say.story.stage.owner}` : name;
     return (
       <g key={process}>
-        <Box {...box} tone={health !== 'up' ? 'dead' : isOwner ? 'ink' : 'band'} round={5} />
+        <Box {...box} tone={firstTrue({ dead: health !== 'up', ink: isOwner }, 'band')} round={5} />
         <Text
           x={box.x + 0.5 * em}
           y={box.y + box.h / 2}

@@ -1,4 +1,5 @@
 import type { SqlTableRow } from '../../model/frame.ts';
+import { firstTrue } from '../base/first-true.ts';
 import { count, lettersOf } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -44,7 +45,10 @@ export function TableCard({
   const [own, others] = [partsOf(table), other === null ? null : partsOf(other)];
   const gaps = showsGaps ? (others ?? []).filter((part) => !own.includes(part)) : [];
   const chips = [...own, ...gaps].map((part) => {
-    const tone: Tone = gaps.includes(part) ? 'pale' : others?.includes(part) === false ? 'accent' : 'shallow';
+    const tone: Tone = firstTrue(
+      { pale: gaps.includes(part), accent: others?.includes(part) === false },
+      'shallow',
+    );
     return { tone, words: tone === 'pale' ? words.lacks(part) : part };
   });
   const pad = 0.4 * em;
@@ -97,7 +101,7 @@ export function TableCard({
               y={chipY + 0.62 * em}
               align="middle"
               size={0.85}
-              tone={chip.tone === 'accent' ? 'on' : chip.tone === 'pale' ? 'accent' : 'ink'}
+              tone={firstTrue({ on: chip.tone === 'accent', accent: chip.tone === 'pale' }, 'ink')}
             >
               {chip.words}
             </Text>
@@ -156,7 +160,7 @@ export function PartitionTapes({
           <g key={x}>
             <Box {...rect(x, y, step - 2, h)} tone={TONES[message]} round={3} />
             <Text x={x + step / 2 - 1} y={y + h / 2} align="middle" size={0.75} tone="on">
-              {message === 'without' ? '' : message === 'null' ? 'NULL' : column?.slice(0, 4)}
+              {message !== 'without' && (message === 'null' ? 'NULL' : column?.slice(0, 4))}
             </Text>
           </g>
         ))}
@@ -171,7 +175,8 @@ export function PartitionTapes({
               tone={hasDdl ? 'on' : 'accent'}
               isBold
             >
-              {!hasDdl ? words.noDdl : cutW > 5 * em ? 'ADD COLUMN' : 'DDL'}
+              {hasDdl && (cutW > 5 * em ? 'ADD COLUMN' : 'DDL')}
+              {!hasDdl && words.noDdl}
             </Text>
           </>
         )}

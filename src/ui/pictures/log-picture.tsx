@@ -38,9 +38,7 @@ export function LogPicture({
             <tr key={row.store}>
               <th scope="row">
                 {say.map.storeName(row.store)}
-                <small>
-                  {row.role === 'follows' ? '' : row.role === 'down' ? say.breaking.down : say.breaking.leads}
-                </small>
+                <small>{{ follows: '', down: say.breaking.down, leads: say.breaking.leads }[row.role]}</small>
               </th>
               {columns.map((index) => (
                 <td key={index} data-line={index === line || undefined}>

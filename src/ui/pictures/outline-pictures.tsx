@@ -1,3 +1,4 @@
+import { firstTrue } from '../base/first-true.ts';
 import { age, tenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -42,7 +43,7 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
         <Text x={0} y={band.y + band.h / 2} tone={isTroubled ? 'accent' : 'ink'}>
           {nameOf(`store-${id}`)}
         </Text>
-        <Box {...band} tone={health !== 'up' ? 'dead' : isTroubled ? 'pale' : 'band'} />
+        <Box {...band} tone={firstTrue({ dead: health !== 'up', pale: isTroubled }, 'band')} />
         {health !== 'down' &&
           cells.map(
             (cell, column) =>

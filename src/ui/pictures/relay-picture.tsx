@@ -1,3 +1,4 @@
+import { firstTrue } from '../base/first-true.ts';
 import { bytesPerS, usd } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -6,6 +7,7 @@ import { say } from '../strings/index.ts';
 import type { RelayPicture as Picture, RelayStore } from '../subjects/relay.ts';
 import { Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';
+import { statusOf } from './status.ts';
 
 /** A ribbon of this rate is one `em` wide. The scale is fixed, so that two pictures can be compared. */
 const BYTES_PER_EM = 160_000;
@@ -25,14 +27,12 @@ export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet) 
     const storeH = Math.min(2.7 * em, (area.h - 8) / Math.max(2, own.length) - 3);
     for (const [place, { id }] of sorted.entries()) {
       const down = (area.h - storeH - 10) * (own.length === 1 ? 0.5 : place / (own.length - 1));
-      stores.set(
-        id,
-        index > 0
-          ? rect(area.x + storeW * (place === 0 ? 0.15 : 1.65), area.y + 5 + down, storeW, storeH)
-          : place === 0
-            ? rect(storeW * 0.2, area.y + area.h * 0.2, storeW, area.h * 0.36)
-            : rect(storeW * 0.2, area.y + area.h - place * (storeH + 6), storeW, storeH),
-      );
+      const far = rect(area.x + storeW * (place === 0 ? 0.15 : 1.65), area.y + 5 + down, storeW, storeH);
+      const home =
+        place === 0
+          ? rect(storeW * 0.2, area.y + area.h * 0.2, storeW, area.h * 0.36)
+          : rect(storeW * 0.2, area.y + area.h - place * (storeH + 6), storeW, storeH);
+      stores.set(id, index === 0 ? home : far);
     }
     return area;
   });
@@ -101,49 +101,9 @@ export function RelayPicture({
       ))}
       {zones
         .flatMap((zone) => zone.stores)
-        .map(({ id, health, role }) => {
-          const box = stores.get(id) ?? rect(0, 0, 0, 0);
-          const [x, y] = [box.x + box.w / 2, box.y + box.h / 2];
-          const hasTwoLines = box.h > 2.1 * em;
-          return (
-            <g key={id}>
-              <Box
-                {...box}
-                tone={
-                  health !== 'up'
-                    ? 'dead'
-                    : role === 'leader'
-                      ? 'ink'
-                      : role === 'relay'
-                        ? 'shallow'
-                        : 'hollow'
-                }
-                round={6}
-              />
-              <Text
-                x={x}
-                y={hasTwoLines ? y - 0.5 * em : y}
-                align="middle"
-                tone={role === 'leader' && health === 'up' ? 'on' : 'ink'}
-                size={0.95}
-                isBold
-              >
-                {nameOf(`store-${id}`)}
-              </Text>
-              {hasTwoLines && (
-                <Text
-                  x={x}
-                  y={y + 0.6 * em}
-                  align="middle"
-                  tone={role === 'leader' && health === 'up' ? 'on' : 'ink'}
-                  size={0.8}
-                >
-                  {health === 'up' ? words.roles[role] : say.story.stage.health[health]}
-                </Text>
-              )}
-            </g>
-          );
-        })}
+        .map((store) => (
+          <Store key={store.id} store={store} box={stores.get(store.id) ?? rect(0, 0, 0, 0)} em={em} />
+        ))}
       <Text x={0} y={h - 1.2 * em} tone="accent" size={2.2} isBold isKept>
         ${usd(usdPerMonth)}
         {sheet.hasLabels && (
@@ -178,4 +138,42 @@ function within(from: Rect, to: Rect): string {
   if (from.x === to.x) return `M${x} ${from.y + from.h / 2}V${to.y + to.h / 2}`;
   const y = from.y + from.h / 2;
   return `M${from.x + from.w / 2} ${y}H${(from.x + from.w + x) / 2}Q${x} ${y} ${x} ${to.y + to.h / 2}`;
+}
+
+function Store({ store: { id, health, role }, box, em }: { store: RelayStore; box: Rect; em: number }) {
+  const [x, y] = [box.x + box.w / 2, box.y + box.h / 2];
+  const hasTwoLines = box.h > 2.1 * em;
+  return (
+    <g>
+      <Box
+        {...box}
+        tone={firstTrue(
+          { dead: health !== 'up', ink: role === 'leader', shallow: role === 'relay' },
+          'hollow',
+        )}
+        round={6}
+      />
+      <Text
+        x={x}
+        y={hasTwoLines ? y - 0.5 * em : y}
+        align="middle"
+        tone={role === 'leader' && health === 'up' ? 'on' : 'ink'}
+        size={0.95}
+        isBold
+      >
+        {nameOf(`store-${id}`)}
+      </Text>
+      {hasTwoLines && (
+        <Text
+          x={x}
+          y={y + 0.6 * em}
+          align="middle"
+          tone={role === 'leader' && health === 'up' ? 'on' : 'ink'}
+          size={0.8}
+        >
+          {statusOf(health, say.pictures.relay.roles[role])}
+        </Text>
+      )}
+    </g>
+  );
 }

@@ -1,3 +1,4 @@
+import { firstTrue } from '../base/first-true.ts';
 import { count, tenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -5,6 +6,7 @@ import { say } from '../strings/index.ts';
 import type { SinkPicture as Picture, SinkTarget, Tape, Tile } from '../subjects/sink.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet, Tone } from './drawing.tsx';
+import { statusOf } from './status.ts';
 
 /** A capture's bar is full with this many rows. */
 const BACKLOG_FULL = 300;
@@ -16,7 +18,8 @@ const STRIPES_MAX = 7;
 export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: Sheet) {
   const isWide = w > 40 * em;
   const left = !hasLabels ? 0 : (isWide ? 7.2 : 2.4) * em;
-  const right = w - (targets.length !== 1 && !hasLabels ? 0 : isWide || !hasLabels ? 7 : 5.4) * em;
+  const margin = isWide || !hasLabels ? 7 : 5.4;
+  const right = targets.length === 1 || hasLabels ? w - margin * em : w;
   const senderW = (w - left + 6) / Math.max(1, senders.length);
   return {
     isWide,
@@ -99,11 +102,10 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet
 function Sender({ sender, box, sheet }: { sender: Picture['senders'][number]; box: Rect; sheet: Sheet }) {
   const { process, health, sends, waiting } = sender;
   const words = say.pictures.sink;
-  const state =
-    health !== 'up' ? say.story.stage.health[health] : waiting > 0 ? words.waiting(count(waiting)) : '';
+  const state = statusOf(health, waiting > 0 ? words.waiting(count(waiting)) : '');
   return (
     <>
-      <Box {...box} tone={health !== 'up' ? 'dead' : sends ? 'ink' : 'hollow'} />
+      <Box {...box} tone={firstTrue({ dead: health !== 'up', ink: sends }, 'hollow')} />
       {sends && waiting > BACKLOG_HIGH && (
         <Box {...box} w={box.w * Math.min(1, waiting / BACKLOG_FULL)} tone="accent" />
       )}

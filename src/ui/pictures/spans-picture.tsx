@@ -1,3 +1,4 @@
+import { firstTrue } from '../base/first-true.ts';
 import { lettersOf, tenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -7,6 +8,7 @@ import type { SpansPicture as Picture } from '../subjects/spans.ts';
 import { Arrow, Box, Drawing, nameOf, Text } from './drawing.tsx';
 import type { Sheet } from './drawing.tsx';
 import { tableName } from './gate-target.tsx';
+import { statusOf } from './status.ts';
 
 const SQUARES_MAX = 5;
 /** A span that is further behind than this is late. */
@@ -31,20 +33,14 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
   const { captures, columns } = picture;
   const { em } = sheet;
   const words = say.pictures.spans;
-  const { lane, cell, target } = layoutSpans(picture, sheet);
-  const floor = lane(captures.length).y;
+  const layout = layoutSpans(picture, sheet);
+  const { lane, target } = layout;
   return (
     <Drawing sheet={sheet} name={words.name}>
       {captures.map(({ process, health, isOwner }, row) => {
         const box = lane(row);
-        const role =
-          health !== 'up'
-            ? say.story.stage.health[health]
-            : isOwner
-              ? say.story.stage.owner
-              : columns.some(({ holdings }) => holdings[row] !== null)
-                ? ''
-                : words.idle;
+        const idle = columns.some(({ holdings }) => holdings[row] !== null) ? '' : words.idle;
+        const role = statusOf(health, isOwner ? say.story.stage.owner : idle);
         return (
           <g key={process}>
             <Box {...box} tone={health === 'up' ? 'band' : 'dead'} round={8} />
@@ -65,116 +61,135 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
       <Text x={0} y={target.y + target.h / 2} tone="ink" isBold>
         {words.target}
       </Text>
-      {columns.map(({ span, startWords, endWords, table, holdings, lagUs }, column) => {
-        const writers = holdings.flatMap((holding, row) => (canWrite(holding) ? [row] : []));
-        const isShared = writers.filter((row) => captures[row]?.health === 'up').length > 1;
-        const head = cell(0, column);
-        const range =
-          table === undefined ? say.story.stage.range(startWords, endWords) : tableName(table, head.w, em);
-        const middle = head.x + head.w / 2;
-        const [first = 0, last = first] = [writers[0], writers.at(-1)];
-        const isLate = (lagUs ?? 0) > LATE_US;
+      {columns.map((span, column) => (
+        <SpanColumn key={span.span} {...{ span, column, captures, layout, em }} />
+      ))}
+    </Drawing>
+  );
+}
+
+interface ColumnProps {
+  readonly span: Picture['columns'][number];
+  readonly column: number;
+  readonly captures: Picture['captures'];
+  readonly layout: ReturnType<typeof layoutSpans>;
+  readonly em: number;
+}
+
+/** One span: who holds it, the rows on their way down, and its lag at the target. */
+function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em }: ColumnProps) {
+  const { startWords, endWords, table, holdings, lagUs } = span;
+  const words = say.pictures.spans;
+  const floor = lane(captures.length).y;
+  const writers = holdings.flatMap((holding, row) => (canWrite(holding) ? [row] : []));
+  const isShared = writers.filter((row) => captures[row]?.health === 'up').length > 1;
+  const head = cell(0, column);
+  const range =
+    table === undefined ? say.story.stage.range(startWords, endWords) : tableName(table, head.w, em);
+  const middle = head.x + head.w / 2;
+  const [first = 0, last = first] = [writers[0], writers.at(-1)];
+  const isLate = (lagUs ?? 0) > LATE_US;
+  return (
+    <g>
+      {head.w + (table === undefined ? 0 : 14) > 0.58 * em * lettersOf(range) && (
+        <Text x={middle} y={0.7 * em} align="middle">
+          {range}
+        </Text>
+      )}
+      {isShared && (
+        <Box
+          {...rect(
+            head.x - 4,
+            lane(first).y - 2,
+            head.w + 8,
+            lane(last).y + lane(last).h - lane(first).y + 4,
+          )}
+          tone="pale"
+          round={9}
+        />
+      )}
+      {writers.map((row, index) => {
+        const x = middle + (isShared ? (index - 0.5) * head.w * 0.5 : 0);
+        const { inFlight = 0, health } = captures[row] ?? {};
+        // A capture's rows in flight are not told apart by span. A handful is ordinary.
+        const squares = Math.min(
+          SQUARES_MAX,
+          Math.ceil((inFlight - 8) / 8),
+          (target.y - floor - 10) / (0.95 * em),
+        );
+        const tone = firstTrue({ accent: isShared, water: squares >= 1 }, 'quiet');
         return (
-          <g key={span}>
-            {head.w + (table === undefined ? 0 : 14) > 0.58 * em * lettersOf(range) && (
-              <Text x={middle} y={0.7 * em} align="middle">
-                {range}
-              </Text>
-            )}
-            {isShared && (
-              <Box
-                {...rect(
-                  head.x - 4,
-                  lane(first).y - 2,
-                  head.w + 8,
-                  lane(last).y + lane(last).h - lane(first).y + 4,
-                )}
-                tone="pale"
-                round={9}
-              />
-            )}
-            {writers.map((row, index) => {
-              const x = middle + (isShared ? (index - 0.5) * head.w * 0.5 : 0);
-              const { inFlight = 0, health } = captures[row] ?? {};
-              // A capture's rows in flight are not told apart by span. A handful is ordinary.
-              const squares = Math.min(
-                SQUARES_MAX,
-                Math.ceil((inFlight - 8) / 8),
-                (target.y - floor - 10) / (0.95 * em),
-              );
-              const tone = isShared ? 'accent' : squares >= 1 ? 'water' : 'quiet';
-              return (
-                (health === 'up' || squares >= 1) && (
-                  <g key={row}>
-                    <Arrow from={[x, cell(row, column).y + head.h]} to={[x, target.y - 3]} tone={tone} />
-                    {Array.from({ length: Math.max(0, Math.floor(squares)) }, (_, i) => (
-                      <Box
-                        key={i}
-                        {...rect(x - 0.38 * em, floor + i * 0.95 * em, 0.76 * em, 0.76 * em)}
-                        tone={tone}
-                        round={2}
-                      />
-                    ))}
-                  </g>
-                )
-              );
-            })}
-            {holdings.map((holding, row) => {
-              if (holding === null) return null;
-              const box = cell(row, column);
-              const isFrozen = captures[row]?.health === 'paused';
-              const isSolid = canWrite(holding);
-              const tone = !isSolid
-                ? holding === 'orphan'
-                  ? 'pale'
-                  : 'hollow'
-                : isShared
-                  ? 'accent'
-                  : holding === 'stops' || isFrozen
-                    ? 'quiet'
-                    : 'ink';
-              return (
-                <g key={row}>
-                  <Box {...box} tone={tone} round={6} />
-                  {box.w > 4.5 * em && (
-                    <Text
-                      x={middle}
-                      y={box.y + box.h / 2}
-                      align="middle"
-                      tone={isSolid ? 'on' : 'ink'}
-                      isBold
-                      size={box.w > 8 * em ? 1 : 0.85}
-                    >
-                      {words.holdings[isFrozen && isSolid ? 'frozen' : holding]}
-                    </Text>
-                  )}
-                </g>
-              );
-            })}
-            <Box
-              {...rect(head.x, target.y, head.w, target.h)}
-              tone={isLate || isShared ? 'pale' : 'shallow'}
-              round={6}
-            />
-            <Text
-              x={middle}
-              y={target.y + target.h / 2}
-              align="middle"
-              tone="ink"
-              isBold={isLate}
-              size={0.95}
-            >
-              {isShared
-                ? words.twoWriters
-                : lagUs === null
-                  ? ''
-                  : head.w > 7 * em
-                    ? say.story.stage.behind(lagUs)
-                    : tenths(lagUs)}
-            </Text>
-          </g>
+          (health === 'up' || squares >= 1) && (
+            <g key={row}>
+              <Arrow from={[x, cell(row, column).y + head.h]} to={[x, target.y - 3]} tone={tone} />
+              {Array.from({ length: Math.max(0, Math.floor(squares)) }, (_, i) => (
+                <Box
+                  key={i}
+                  {...rect(x - 0.38 * em, floor + i * 0.95 * em, 0.76 * em, 0.76 * em)}
+                  tone={tone}
+                  round={2}
+                />
+              ))}
+            </g>
+          )
         );
       })}
-    </Drawing>
+      {holdings.map(
+        (holding, row) =>
+          holding !== null && (
+            <Held
+              key={row}
+              {...{ holding, isShared, em }}
+              box={cell(row, column)}
+              isFrozen={captures[row]?.health === 'paused'}
+            />
+          ),
+      )}
+      <Box
+        {...rect(head.x, target.y, head.w, target.h)}
+        tone={isLate || isShared ? 'pale' : 'shallow'}
+        round={6}
+      />
+      <Text x={middle} y={target.y + target.h / 2} align="middle" tone="ink" isBold={isLate} size={0.95}>
+        {isShared ? words.twoWriters : lagWords(lagUs, head.w > 7 * em)}
+      </Text>
+    </g>
+  );
+}
+
+function lagWords(lagUs: number | null, hasRoom: boolean): string {
+  if (lagUs === null) return '';
+  return hasRoom ? say.story.stage.behind(lagUs) : tenths(lagUs);
+}
+
+interface HeldProps {
+  readonly holding: NonNullable<ColumnProps['span']['holdings'][number]>;
+  readonly box: Rect;
+  readonly isShared: boolean;
+  readonly isFrozen: boolean;
+  readonly em: number;
+}
+
+/** A span in a capture's lane. It is solid while that capture can write. */
+function Held({ holding, box, isShared, isFrozen, em }: HeldProps) {
+  const isSolid = canWrite(holding);
+  const solid = firstTrue({ accent: isShared, quiet: holding === 'stops' || isFrozen }, 'ink');
+  const outlined = holding === 'orphan' ? 'pale' : 'hollow';
+  return (
+    <g>
+      <Box {...box} tone={isSolid ? solid : outlined} round={6} />
+      {box.w > 4.5 * em && (
+        <Text
+          x={box.x + box.w / 2}
+          y={box.y + box.h / 2}
+          align="middle"
+          tone={isSolid ? 'on' : 'ink'}
+          isBold
+          size={box.w > 8 * em ? 1 : 0.85}
+        >
+          {say.pictures.spans.holdings[isFrozen && isSolid ? 'frozen' : holding]}
+        </Text>
+      )}
+    </g>
   );
 }

@@ -24,13 +24,22 @@ export function StageSubject({
   const picture = useMemo(() => pictureOf(subject, frame, records), [subject, frame, records]);
   return (
     <>
-      {picture.is === 'spans' ? (
-        <SpansStage picture={picture} frame={frame} />
-      ) : picture.is === 'gate' ? (
-        <GateStage picture={picture} frame={frame} />
-      ) : picture.is === 'relay' ? (
-        <RelayStage picture={picture} />
-      ) : picture.is === 'sink' ? (
+      <WithHandles picture={picture} frame={frame} />
+      {subject.is !== 'log' && subject.is !== 'key' && <ScriptStrip />}
+    </>
+  );
+}
+
+function WithHandles({ picture, frame }: { picture: ReturnType<typeof pictureOf>; frame: Frame }) {
+  switch (picture.is) {
+    case 'spans':
+      return <SpansStage picture={picture} frame={frame} />;
+    case 'gate':
+      return <GateStage picture={picture} frame={frame} />;
+    case 'relay':
+      return <RelayStage picture={picture} />;
+    case 'sink':
+      return (
         <Sized>
           {(sheet) => {
             const { sender } = layoutSink(picture, sheet);
@@ -46,10 +55,8 @@ export function StageSubject({
             );
           }}
         </Sized>
-      ) : (
-        <SubjectPicture picture={picture} />
-      )}
-      {subject.is !== 'log' && subject.is !== 'key' && <ScriptStrip />}
-    </>
-  );
+      );
+    default:
+      return <SubjectPicture picture={picture} />;
+  }
 }

@@ -1,6 +1,6 @@
 import type { ClusterName } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { TraceRecord } from '../../model/trace.ts';
+import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 
 export interface AccountRow {
@@ -33,11 +33,34 @@ interface Lock {
   readonly value: string | null;
 }
 
+/** What one cluster has of the accounts. */
+interface Ledger {
+  readonly held: Map<string, { readonly ts: Ts; readonly value: string | null }>;
+  readonly locks: Map<string, Lock>;
+  /** Start ts and key of each commit. */
+  readonly committed: Set<string>;
+}
+
+function enter({ held, locks, committed }: Ledger, event: TraceEvent): void {
+  if (event.kind === 'txn.prewrite-proposed') {
+    if (event.op !== 'lock' && balanceOf(event.value) !== null)
+      locks.set(event.key, { startTs: event.startTs, primary: event.primary, value: event.value });
+  } else if (event.kind === 'txn.commit-proposed') {
+    committed.add(`${event.startTs}/${event.key}`);
+    const before = held.get(event.key);
+    const value = event.value ?? locks.get(event.key)?.value ?? null;
+    if (balanceOf(value) !== null && (before === undefined || before.ts <= event.ts))
+      held.set(event.key, { ts: event.ts, value });
+    if (locks.get(event.key)?.startTs === event.startTs) locks.delete(event.key);
+  } else if (event.kind === 'txn.rollback-proposed' && locks.get(event.key)?.startTs === event.startTs) {
+    locks.delete(event.key);
+  }
+}
+
 /** The accounts of the bank as a reader would find them at `at`: a lock counts once its transaction's primary is committed. */
 export function accountsAt(records: readonly TraceRecord[], at: SimTime): AccountsPicture {
-  const held = new Map<string, { readonly ts: Ts; readonly value: string | null }>();
-  const locks = new Map<string, Lock>();
-  const committed = new Set<string>();
+  const ledger: Ledger = { held: new Map(), locks: new Map(), committed: new Set() };
+  const { held, locks, committed } = ledger;
   const reads: SumRead[] = [];
   const cluster = records.some((record) => record.at <= at && leavesUpstream(record))
     ? 'recovery'
@@ -62,20 +85,7 @@ export function accountsAt(records: readonly TraceRecord[], at: SimTime): Accoun
         reads.push({ at: record.at, client, balances, sum: sumOf([...balances.values()]) });
       continue;
     }
-    if (!('cluster' in event) || event.cluster !== cluster) continue;
-    if (event.kind === 'txn.prewrite-proposed') {
-      if (event.op !== 'lock' && balanceOf(event.value) !== null)
-        locks.set(event.key, { startTs: event.startTs, primary: event.primary, value: event.value });
-    } else if (event.kind === 'txn.commit-proposed') {
-      committed.add(`${event.startTs}/${event.key}`);
-      const before = held.get(event.key);
-      const value = event.value ?? locks.get(event.key)?.value ?? null;
-      if (balanceOf(value) !== null && (before === undefined || before.ts <= event.ts))
-        held.set(event.key, { ts: event.ts, value });
-      if (locks.get(event.key)?.startTs === event.startTs) locks.delete(event.key);
-    } else if (event.kind === 'txn.rollback-proposed' && locks.get(event.key)?.startTs === event.startTs) {
-      locks.delete(event.key);
-    }
+    if ('cluster' in event && event.cluster === cluster) enter(ledger, event);
   }
   const accounts = [...new Set([...held.keys(), ...locks.keys()])].sort().flatMap((key): AccountRow[] => {
     const lock = locks.get(key);

@@ -48,7 +48,6 @@ function around(
   events: readonly TraceEvent[],
 ): Partitions {
   const column = job?.column ?? null;
-  const hasDefault = job?.after?.columns.at(-1)?.default !== undefined;
   const tapes = Array.from({ length: Math.min(count, PARTITIONS_MAX) }, () => ({
     before: [] as Message[],
     after: [] as Message[],
@@ -63,12 +62,7 @@ function around(
     for (const [i, key] of event.keys.entries()) {
       if (tableOfKey(key) !== table.id) continue;
       const text = isCanal ? (event.messageValues[i] ?? '') : event.messageValues.join();
-      const isOlder = (event.tss[i] ?? 0) <= (job?.ts ?? Infinity);
-      const has = column !== null && text.includes(`"${column}":`);
-      const isNull = hasDefault && text.includes(`"${column}":null`);
-      tapes[event.partition]?.[hasArrived ? 'after' : 'before'].push(
-        !has ? 'without' : isOlder ? 'early' : isNull ? 'null' : 'with',
-      );
+      tapes[event.partition]?.[hasArrived ? 'after' : 'before'].push(kindOf(text, event.tss[i] ?? 0, job));
     }
   }
   return {
@@ -80,4 +74,13 @@ function around(
       after: after.slice(0, SIDE_MAX),
     })),
   };
+}
+
+/** How a message with a row committed at `ts` carries the column that `job` adds. */
+function kindOf(text: string, ts: number, job: DoneJob | null): Message {
+  const column = job?.column ?? null;
+  if (job === null || column === null || !text.includes(`"${column}":`)) return 'without';
+  if (ts <= job.ts) return 'early';
+  const hasDefault = job.after?.columns.at(-1)?.default !== undefined;
+  return hasDefault && text.includes(`"${column}":null`) ? 'null' : 'with';
 }

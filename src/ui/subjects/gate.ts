@@ -197,6 +197,12 @@ interface Change {
   readonly ts: Ts;
 }
 
+function deliveredBy(event: TraceEvent): readonly Change[] {
+  if (event.kind !== 'sql.committed' && event.kind !== 'queue.appended' && event.kind !== 'storage.put')
+    return [];
+  return event.keys.map((key, i) => ({ key, ts: event.tss[i] ?? TS_ZERO }));
+}
+
 function changesOf(line: TableLine, { frame, catalogue, events, checkpoint }: Known) {
   const owed = new Map<string, Change>();
   const arrived = new Set<string>();
@@ -212,17 +218,12 @@ function changesOf(line: TableLine, { frame, catalogue, events, checkpoint }: Kn
       if (cluster !== 'upstream') arrived.add(`${key} ${sourceTs}`);
       // A row that was committed after its table's end is dropped by the mounter.
       else if (ts <= (endOfTable(catalogue, id)?.ts ?? Infinity)) owed.set(`${key} ${ts}`, { key, ts });
-    } else if (
-      event.kind === 'sql.committed' ||
-      event.kind === 'queue.appended' ||
-      event.kind === 'storage.put'
-    )
-      for (const [i, key] of event.keys.entries()) {
-        const ts = event.tss[i] ?? TS_ZERO;
-        arrived.add(`${key} ${ts}`);
-        if (isOutOfOrder && ts > (ahead[0]?.ts ?? Infinity) && hasId(line, tableOfKey(key)))
-          early.push({ key, ts });
-      }
+    }
+    for (const { key, ts } of deliveredBy(event)) {
+      arrived.add(`${key} ${ts}`);
+      if (isOutOfOrder && ts > (ahead[0]?.ts ?? Infinity) && hasId(line, tableOfKey(key)))
+        early.push({ key, ts });
+    }
   }
   const missing = [...owed].flatMap(([id, change]) => (arrived.has(id) ? [] : [change]));
   // After a disaster nothing is on its way any more.

@@ -48,7 +48,7 @@ export function logAt(
   for (const { at: when, event } of records) {
     if (when > at) break;
     if (event.kind === 'process.crashed' || event.kind === 'process.started') {
-      const log = logs.get(Number(/^store-(\d+)$/.exec(event.process)?.[1] ?? 0));
+      const log = logs.get(storeOf(event.process));
       if (log !== undefined) log.role = event.kind === 'process.crashed' ? 'down' : 'follows';
       continue;
     }
@@ -107,4 +107,9 @@ export function logAt(
       value: key === null ? undefined : values.get(key),
     }));
   return { region, key, rows };
+}
+
+/** 0 for a process that is no store. */
+function storeOf(process: string): StoreId {
+  return Number(/^store-(\d+)$/.exec(process)?.[1] ?? 0);
 }

@@ -52,7 +52,8 @@ function cellOf(region: RegionRow, store: number, peer: PeerRow | undefined): Ce
   if (peer.note === 'merging' || peer.note === 'snapshot' || peer.note === 'transferring') return 'busy';
   if (peer.role === 'leader') return 'leader';
   if (peer.learner) return 'learner';
-  return peer.role !== 'follower' ? 'candidate' : region.leader === 0 ? 'leaderless' : 'follower';
+  if (peer.role !== 'follower') return 'candidate';
+  return region.leader === 0 ? 'leaderless' : 'follower';
 }
 
 export interface TidePicture extends ClusterPicture {

@@ -34,7 +34,8 @@ export function relayAt(frame: Frame): RelayPicture {
     const peer = frame.peers.find((each) => each.store === store && each.region === region?.id);
     if (store === region?.leader) return 'leader';
     if (peer === undefined) return 'empty';
-    return peer.learner ? 'learner' : peer.note === 'relaying' ? 'relay' : 'follower';
+    if (peer.learner) return 'learner';
+    return peer.note === 'relaying' ? 'relay' : 'follower';
   };
   // Without a leader the zones keep their places.
   const home = zoneOf(region?.leader) ?? zoneOf(all.toSorted((a, b) => b.bytesPerS - a.bytesPerS)[0]?.from);

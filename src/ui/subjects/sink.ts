@@ -74,6 +74,16 @@ export function sinkAt(frame: Frame, records: readonly TraceRecord[]): SinkPictu
 
 type Placed = { -readonly [Field in keyof Tile]: Tile[Field] } & { at: number; partition: number | null };
 
+/** A change that came before makes its tile a repeat, and the tile that first had it an original. */
+function noteChange(firsts: Map<string, Placed>, change: string, tile: Placed): void {
+  const first = firsts.get(change);
+  if (first === undefined) firsts.set(change, tile);
+  if (first === undefined || first === tile) return;
+  tile.is = 'repeat';
+  tile.repeated++;
+  if (first.is === 'new') first.is = 'original';
+}
+
 function tapesOf(records: readonly TraceRecord[], partitions: readonly (number | null)[]): Tape[] {
   const firsts = new Map<string, Placed>();
   const tiles: Placed[] = [];
@@ -90,15 +100,7 @@ function tapesOf(records: readonly TraceRecord[], partitions: readonly (number |
     for (const changes of groupsOf(event)) {
       const key = event.kind === 'queue.appended' ? accountNumber(changes[0]?.[0] ?? '') : '';
       const tile: Placed = { ...blank, is: 'new', key, rows: changes.length };
-      for (const change of changes) {
-        const first = firsts.get(change.join());
-        if (first === undefined) firsts.set(change.join(), tile);
-        else if (first !== tile) {
-          tile.is = 'repeat';
-          tile.repeated++;
-          if (first.is === 'new') first.is = 'original';
-        }
-      }
+      for (const change of changes) noteChange(firsts, change.join(), tile);
       tiles.push(tile);
       if (tile.is !== 'repeat') continue;
       if (at - lastRepeatAt > REPLAY_US) replayAt = at;
