@@ -33,7 +33,8 @@ export function contains(box: Rect, point: Point): boolean {
 }
 
 export function clamp(value: number, low: number, high: number): number {
-  return value < low ? low : value > high ? high : value;
+  if (value < low) return low;
+  return value > high ? high : value;
 }
 
 /** Space between the map's edge and what stands on it. */

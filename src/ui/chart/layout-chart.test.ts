@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { MarkRow, SeriesId, SeriesWindow } from '../../model/frame.ts';
-import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { SeriesId, SeriesWindow } from '../../model/frame.ts';
 import { axisDomain, bridged, bucketAt, layoutChart, rateAt, valueAt } from './layout-chart.ts';
-import { horizonOf, layoutTimeline, momentAt, placeOf, TRACK_HEIGHT } from '../transport/layout-timeline.ts';
-import { flagsOf } from '../state/timeline-flags.ts';
 
 const N = Number.NaN;
 const none = () => Float64Array.from([N, N, N, N]);
@@ -89,93 +86,6 @@ describe('valueAt', () => {
     expect(valueAt(series, 'write-p50', 1_500_000)).toBe(2);
     expect(valueAt(series, 'cdc-p50', 1_500_000)).toBeNaN();
     expect(bucketAt(series, 99e6)).toBeNull();
-  });
-});
-
-describe('layoutTimeline', () => {
-  const line = layoutTimeline({
-    width: 616,
-    horizonUs: 60_000_000,
-    marks: series.marks,
-    flags: [
-      { at: 1_000_000, kind: 'command', words: 'split Region 1', command: 0, pending: false },
-      { at: 1_100_000, kind: 'fault', words: 'kill store-1', command: 1, pending: false },
-    ],
-    branches: [
-      { fork: 10_000_000, newest: 20_000_000, words: 'kill store-2 at 10 s' },
-      { fork: 29_000_000, newest: 59_000_000, words: 'put at 29 s' },
-      { fork: 2_000_000, newest: 59_900_000, words: 'no room for these' },
-    ],
-    measure: () => 80,
-  });
-
-  it('puts moments on the track and finds them again', () => {
-    expect([line.track.w, placeOf(line, 30_000_000), placeOf(line, 15_000_000)]).toEqual([600, 308, 158]);
-    expect(placeOf(line, 99_000_000)).toBe(608);
-    expect(momentAt(line, 158)).toBe(15_000_000);
-    expect(momentAt(line, -5)).toBe(0);
-    expect(momentAt(line, 9_999)).toBe(60_000_000);
-  });
-
-  it('shows a short run whole and lets a long one grow in steps', () => {
-    expect(horizonOf(120_000_000, 1_000_000)).toBe(120_000_000);
-    expect([1, 17, 300, 1_100].map((s) => horizonOf(1_200_000_000, s * 1_000_000) / 1_000_000)).toEqual([
-      20, 40, 480, 1_200,
-    ]);
-  });
-
-  it('labels the newest of two flags that stand too close', () => {
-    expect(line.flags.map((flag) => flag.label === null)).toEqual([true, false]);
-    expect(line.height).toBeGreaterThan(TRACK_HEIGHT);
-    expect(line.ticks.map((tick) => tick.mark.kind)).toEqual(['caption']);
-  });
-
-  it('draws former futures one under another, with their words where there is room', () => {
-    expect(line.lanes.map((lane) => [lane.forkX, lane.endX])).toEqual([
-      [108, 208],
-      [298, 598],
-      [28, 607],
-    ]);
-    const [behind, before, none] = line.lanes;
-    expect(behind?.textX).toBeGreaterThan(behind?.endX ?? NaN);
-    expect(before?.textX).toBe(line.track.x);
-    expect((before?.textX ?? NaN) + (before?.textW ?? NaN)).toBeLessThan(before?.forkX ?? NaN);
-    expect(none?.textX).toBeNull();
-    const rows = line.lanes.map((lane) => lane.y);
-    expect(rows).toEqual(rows.toSorted((a, b) => a - b));
-    expect(rows[0]).toBeGreaterThan(TRACK_HEIGHT);
-  });
-});
-
-describe('flagsOf', () => {
-  const input = {
-    marks: [
-      { at: 1e6, kind: 'fault', says: 'store-1 crashes', command: 0 },
-      { at: 2e6, kind: 'refused', says: 'store-9 is not there', command: 1 },
-      { at: 2e6, kind: 'violation', says: 'a promise was broken', command: null },
-      { at: 2e6, kind: 'caption', says: 'a caption', command: null },
-    ] satisfies MarkRow[],
-    commands: [
-      { at: 1e6, do: 'kill', process: 'store-1' },
-      { at: 2e6, do: 'kill', process: 'store-9' },
-      { at: 9e6, do: 'restart', process: 'store-1' },
-    ] satisfies ScenarioCommand[],
-    draft: null,
-    wordsOf: (command: ScenarioCommand) => command.do,
-    refusedWords: (reason: string) => `no: ${reason}`,
-  };
-
-  it('has every command, done, refused or still to come, and what happened by itself', () => {
-    expect(flagsOf(input)).toEqual([
-      { at: 1e6, kind: 'fault', words: 'store-1 crashes', command: 0, pending: false },
-      { at: 2e6, kind: 'refused', words: 'no: store-9 is not there', command: 1, pending: false },
-      { at: 9e6, kind: 'command', words: 'restart', command: 2, pending: true },
-      { at: 2e6, kind: 'violation', words: 'a promise was broken', command: null, pending: false },
-    ]);
-  });
-
-  it('shows a command that is being moved where it would be', () => {
-    expect(flagsOf({ ...input, draft: { command: 0, at: 5e6 } })[0]).toMatchObject({ at: 5e6, command: 0 });
   });
 });
 

@@ -1,3 +1,4 @@
+import { sidewaysStep } from '../base/arrow-keys.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showView } from '../state/show-view.ts';
 import { isPanel, offeredOf, VIEWS } from '../state/views.ts';
@@ -28,7 +29,7 @@ export function NarrowBody() {
             tabIndex={view === id ? 0 : -1}
             onClick={() => showView(controller, id)}
             onKeyDown={(event) => {
-              const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+              const by = sidewaysStep(event.key);
               const next = views[(index + by + views.length) % views.length];
               if (by === 0 || next === undefined) return;
               event.preventDefault();

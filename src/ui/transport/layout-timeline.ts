@@ -89,7 +89,7 @@ export function layoutTimeline(input: TimelineInput): TimelineLayout {
       x: xOf(flag.at) + 7,
       width: input.measure(flag.words),
       // Later ones first: what was just done must be readable.
-      priority: (flag.kind === 'violation' ? 1e6 : flag.pending ? -1e6 : 0) + index,
+      priority: rankOf(flag) * flags.length + index,
     })),
     { low: track.x, high: track.x + track.w, rows: 1, gap: 16, poles: flags.map((flag) => xOf(flag.at)) },
   );
@@ -141,4 +141,10 @@ function axisLabels(untilUs: SimTime, width: number): readonly SimTime[] {
 
 export function momentAt({ track, horizonUs }: TimelineAxis, x: number): SimTime {
   return Math.round(clamp((x - track.x) / track.w, 0, 1) * horizonUs);
+}
+
+/** A violation gets its label first, and a command that is still to come last. */
+function rankOf({ kind, pending }: Flag): number {
+  if (kind === 'violation') return 1;
+  return pending ? -1 : 0;
 }

@@ -1,4 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
+import { firstTrue } from '../base/first-true.ts';
 import type { Palette } from '../theme/palette.ts';
 import { seconds } from '../strings/format.ts';
 import type { Brush } from '../base/canvas.ts';
@@ -84,7 +85,7 @@ export function paintTimeline(ctx: Brush, layout: TimelineLayout, colours: Palet
   ctx.fillStyle = colours.ink3;
   layout.labels.forEach(({ at, x }, index) => {
     const last = index === layout.labels.length - 1;
-    ctx.textAlign = index === 0 ? 'left' : last && x > track.x + track.w - 24 ? 'right' : 'center';
+    ctx.textAlign = firstTrue({ left: index === 0, right: last && x > track.x + track.w - 24 }, 'center');
     ctx.fillText(seconds(at), x, track.y + track.h + 11);
   });
 

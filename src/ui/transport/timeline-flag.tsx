@@ -1,6 +1,7 @@
 import { useRef } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { sameCommand } from '../../scenario/document/commands.ts';
+import type { Page } from '../state/page.ts';
 import type { Flag } from '../state/timeline-flags.ts';
 import { usePage } from '../state/context.ts';
 import { moveCommand, removeCommand } from '../state/command-edits.ts';
@@ -10,6 +11,16 @@ import { useListeners } from '../widgets/listeners.ts';
 /** A hand that trembles is no drag. */
 const DRAG_MIN_PX = 4;
 
+interface FlagProps {
+  readonly flag: Flag;
+  readonly x: number;
+  readonly width: number;
+  readonly isStop: boolean;
+  readonly onFocus: (command: number) => void;
+  readonly horizonUs: number;
+  readonly moment: (clientX: number) => number;
+}
+
 /**
  * A flag as something to hold: a click goes there; a command can be dragged to another moment, moved with the arrow keys,
  * edited with Enter or a double click, and removed with Delete. One flag is a stop of the Tab key; page keys go to others.
@@ -17,44 +28,14 @@ const DRAG_MIN_PX = 4;
  *     resting ──pointer moves 4 px, or an arrow key──▶ moving (a draft) ──released──▶ the command is moved
  *                                                            └────────Escape────▶ resting
  */
-export function FlagButton({
-  flag,
-  x,
-  width,
-  isStop,
-  onFocus,
-  horizonUs,
-  moment,
-}: {
-  flag: Flag;
-  x: number;
-  width: number;
-  isStop: boolean;
-  onFocus: (command: number) => void;
-  horizonUs: number;
-  moment: (clientX: number) => number;
-}) {
-  const { store, controller } = usePage();
+export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment }: FlagProps) {
+  const page = usePage();
+  const { store, controller } = page;
   const button = useRef<HTMLButtonElement>(null);
   const pressedX = useRef<number | null>(null);
   const dragged = useRef(false);
   const { command } = flag;
-  const commit = () => {
-    const { draft, commands } = store.getState();
-    const moving = draft === null ? undefined : commands[draft.command];
-    if (draft === null || moving === undefined) return;
-    const moved = { ...moving, at: Math.round(draft.at) };
-    if (moved.at === moving.at) {
-      store.setState({ draft: null });
-      return;
-    }
-    void moveCommand(controller, draft.command, draft.at).then(() => {
-      store.setState({ draft: null });
-      // Moving past another command changes its place among them: the focus goes with it.
-      const place = store.getState().commands.findIndex((each) => sameCommand(each, moved));
-      focusFlag(button.current, place);
-    });
-  };
+  const commit = () => commitDraft(page, button.current);
   const cancel = () => {
     pressedX.current = null;
     store.setState({ draft: null });
@@ -133,6 +114,24 @@ export function FlagButton({
       style={{ left: isStop ? x - 9 : x - 4, width: isStop ? 24 : width, top: -2, height: 24 }}
     />
   );
+}
+
+/** Moves the command to where its flag was let go. */
+function commitDraft({ store, controller }: Page, button: HTMLElement | null): void {
+  const { draft, commands } = store.getState();
+  const moving = draft === null ? undefined : commands[draft.command];
+  if (draft === null || moving === undefined) return;
+  const moved = { ...moving, at: Math.round(draft.at) };
+  if (moved.at === moving.at) {
+    store.setState({ draft: null });
+    return;
+  }
+  void moveCommand(controller, draft.command, draft.at).then(() => {
+    store.setState({ draft: null });
+    // Moving past another command changes its place among them: the focus goes with it.
+    const place = store.getState().commands.findIndex((each) => sameCommand(each, moved));
+    focusFlag(button, place);
+  });
 }
 
 /** Focuses the flag of a command beside `button`, when there is one. */

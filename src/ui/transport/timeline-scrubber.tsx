@@ -71,16 +71,13 @@ function lanesOf({ versions }: Pick<UiState, 'versions'>, all: boolean): readonl
 
 /** The run as one line: scrub anywhere, flags of what is done to it, and former futures under it. */
 export function Scrubber() {
-  const { store, controller } = usePage();
+  const { controller } = usePage();
   const view = useRef<HTMLDivElement>(null);
-  const input = useRef<HTMLInputElement>(null);
-  const wasPlaying = useRef(false);
+
   const [all, setAll] = useState(false);
   /** The command whose flag is the one stop of the Tab key. */
   const [stop, setStop] = useState(0);
-  const { at, newest, horizonUs, marks, commands, draft, versions } = useUi((state) => ({
-    at: state.shownAt,
-    newest: state.shownNewest,
+  const { horizonUs, marks, commands, draft, versions } = useUi((state) => ({
     horizonUs: horizonOf(state.untilUs, state.newest),
     marks: state.marks,
     commands: state.commands,
@@ -94,8 +91,8 @@ export function Scrubber() {
   const size = useMemo(() => ({ w: box.w, h: height }), [box.w, height]);
   const paint = useCallback<Paint>(
     (ctx, state, colours) => {
-      const horizonUs = horizonOf(state.untilUs, state.newest);
-      paintTimeline(ctx, layoutOf({ ...state, horizonUs }, lanesOf(state, all), size.w), colours);
+      const shown = { ...state, horizonUs: horizonOf(state.untilUs, state.newest) };
+      paintTimeline(ctx, layoutOf(shown, lanesOf(state, all), size.w), colours);
     },
     [size, all],
   );
@@ -111,62 +108,14 @@ export function Scrubber() {
     () => layoutOf({ horizonUs, marks, commands, draft }, lanesOf({ versions }, all), size.w),
     [horizonUs, marks, commands, draft, versions, all, size],
   );
-  useListeners(input, {
-    pointermove: (event) => {
-      const left = view.current?.getBoundingClientRect().left ?? 0;
-      store.setState({ hoverAt: momentAt(layout, event.clientX - left) });
-    },
-    pointerleave: () => store.setState({ hoverAt: null }),
-    pointerdown: () => {
-      wasPlaying.current = store.getState().playing;
-      controller.pause();
-    },
-    pointerup: () => {
-      if (wasPlaying.current) controller.play();
-      wasPlaying.current = false;
-    },
-    keydown: (event) => {
-      const share = layout.horizonUs / (event.shiftKey ? 10 : 100);
-      const actions: Readonly<Record<string, () => unknown>> = {
-        ArrowLeft: () => controller.seekBy(-share),
-        ArrowDown: () => controller.seekBy(-share),
-        ArrowRight: () => controller.seekBy(share),
-        ArrowUp: () => controller.seekBy(share),
-        PageDown: () => controller.seekBy(-layout.horizonUs / 10),
-        PageUp: () => controller.seekBy(layout.horizonUs / 10),
-        Home: () => controller.seek(0),
-        End: () => controller.seek(store.getState().newest),
-      };
-      const run = actions[event.key];
-      if (run === undefined || event.ctrlKey || event.metaKey) return;
-      event.preventDefault();
-      event.stopPropagation();
-      void run();
-    },
-  });
+  const momentUnder = (clientX: number) =>
+    momentAt(layout, clientX - (view.current?.getBoundingClientRect().left ?? 0));
   return (
     <div ref={view} className="relative min-w-[240px] flex-1" style={{ height }}>
       <Layer size={size} paint={paintUnder} depends={trackDepends} className="absolute inset-0" />
       <Layer size={size} paint={paint} depends={depends} className="absolute inset-0" />
       <Layer size={size} paint={paintOver} depends={needleDepends} className="absolute inset-0" />
-      <input
-        ref={input}
-        type="range"
-        min={0}
-        max={Math.max(1, Math.round(layout.horizonUs / 1_000))}
-        step={1}
-        value={Math.round(at / 1_000)}
-        aria-label={say.timeline.label}
-        aria-valuetext={`${formatMoment(at)}, ${say.timeline.computed(formatMoment(newest))}`}
-        onChange={(event) => void controller.seek(Number(event.target.value) * 1_000)}
-        className="scrubber absolute"
-        style={{
-          left: layout.track.x,
-          width: layout.track.w,
-          top: layout.track.y,
-          height: layout.track.h + 6,
-        }}
-      />
+      <Slider layout={layout} momentUnder={momentUnder} />
       {layout.flags.map(({ flag, x, label }, index) => (
         <FlagButton
           key={flag.command === null ? `${flag.at}/${index}` : `command ${flag.command}`}
@@ -176,7 +125,7 @@ export function Scrubber() {
           isStop={flag.command === Math.min(stop, commands.length - 1)}
           onFocus={setStop}
           horizonUs={layout.horizonUs}
-          moment={(clientX) => momentAt(layout, clientX - (view.current?.getBoundingClientRect().left ?? 0))}
+          moment={momentUnder}
         />
       ))}
       {layout.lanes.map(({ branch, forkX, endX, y, words }) => {
@@ -206,5 +155,69 @@ export function Scrubber() {
         </button>
       )}
     </div>
+  );
+}
+
+/** The playhead as a range input. The run pauses while it is held. */
+function Slider({
+  layout,
+  momentUnder,
+}: {
+  layout: ReturnType<typeof layoutOf>;
+  momentUnder: (clientX: number) => SimTime;
+}) {
+  const { store, controller } = usePage();
+  const { at, newest } = useUi((state) => ({ at: state.shownAt, newest: state.shownNewest }));
+  const input = useRef<HTMLInputElement>(null);
+  const wasPlaying = useRef(false);
+  useListeners(input, {
+    pointermove: (event) => store.setState({ hoverAt: momentUnder(event.clientX) }),
+    pointerleave: () => store.setState({ hoverAt: null }),
+    pointerdown: () => {
+      wasPlaying.current = store.getState().playing;
+      controller.pause();
+    },
+    pointerup: () => {
+      if (wasPlaying.current) controller.play();
+      wasPlaying.current = false;
+    },
+    keydown: (event) => {
+      const share = layout.horizonUs / (event.shiftKey ? 10 : 100);
+      const actions: Readonly<Record<string, () => unknown>> = {
+        ArrowLeft: () => controller.seekBy(-share),
+        ArrowDown: () => controller.seekBy(-share),
+        ArrowRight: () => controller.seekBy(share),
+        ArrowUp: () => controller.seekBy(share),
+        PageDown: () => controller.seekBy(-layout.horizonUs / 10),
+        PageUp: () => controller.seekBy(layout.horizonUs / 10),
+        Home: () => controller.seek(0),
+        End: () => controller.seek(store.getState().newest),
+      };
+      const run = actions[event.key];
+      if (run === undefined || event.ctrlKey || event.metaKey) return;
+      event.preventDefault();
+      event.stopPropagation();
+      void run();
+    },
+  });
+  return (
+    <input
+      ref={input}
+      type="range"
+      min={0}
+      max={Math.max(1, Math.round(layout.horizonUs / 1_000))}
+      step={1}
+      value={Math.round(at / 1_000)}
+      aria-label={say.timeline.label}
+      aria-valuetext={`${formatMoment(at)}, ${say.timeline.computed(formatMoment(newest))}`}
+      onChange={(event) => void controller.seek(Number(event.target.value) * 1_000)}
+      className="scrubber absolute"
+      style={{
+        left: layout.track.x,
+        width: layout.track.w,
+        top: layout.track.y,
+        height: layout.track.h + 6,
+      }}
+    />
   );
 }

@@ -20,17 +20,12 @@ const SPEEDS = [0.01, 0.05, 0.25, 0.5, 1, 2, 5];
 export function Transport({ state, narrative }: { state: UiState; narrative: Narrative }) {
   const { controller, store } = usePage();
   const hasOpened = useHasOpened();
-  const { playing, cursor, rate, pace, episode, reducedMotion, frame, embed } = state;
+  const { playing, cursor, rate, pace, episode, frame, embed } = state;
   const words = say.story.transport;
   const paced = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);
-  const slow = paced.filter((stretch) => stretch.rate < rate);
+
   const now = rateAt(paced, cursor, rate);
-  const next = narrative.steps.find(({ at }) => at !== null && at > cursor)?.at ?? null;
-  const replay = async (at: number) => {
-    await controller.seek(at);
-    store.setState({ skipped: false });
-    controller.play();
-  };
+
   return (
     <div className="story-transport">
       <button
@@ -80,34 +75,54 @@ export function Transport({ state, narrative }: { state: UiState; narrative: Nar
             {words.undo}
           </button>
         )}
-        {reducedMotion && next !== null ? (
-          <button
-            type="button"
-            className="btn"
-            onClick={() => {
-              controller.pause();
-              void controller.seek(next);
-            }}
-          >
-            {words.next}
-          </button>
-        ) : slow.some(({ to }) => to > cursor) && narrative.steps.length > 0 ? (
-          <button
-            type="button"
-            className="btn"
-            data-optional=""
-            onClick={() => store.setState({ skipped: true })}
-          >
-            {words.skip}
-          </button>
-        ) : (
-          episode?.isMine === true && (
-            <button type="button" className="btn" data-optional="" onClick={() => void replay(episode.from)}>
-              {words.replay}
-            </button>
-          )
-        )}
+        <PaceButton state={state} steps={narrative.steps} />
       </span>
     </div>
+  );
+}
+
+/** Next step where motion is reduced, Skip during slow motion, and after that Replay. */
+function PaceButton({ state, steps }: { state: UiState; steps: Narrative['steps'] }) {
+  const { controller, store } = usePage();
+  const { cursor, rate, pace, episode, reducedMotion } = state;
+  const words = say.story.transport;
+  const next = steps.find(({ at }) => at !== null && at > cursor)?.at ?? null;
+  const replay = async (at: number) => {
+    await controller.seek(at);
+    store.setState({ skipped: false });
+    controller.play();
+  };
+  if (reducedMotion && next !== null)
+    return (
+      <button
+        type="button"
+        className="btn"
+        onClick={() => {
+          controller.pause();
+          void controller.seek(next);
+        }}
+      >
+        {words.next}
+      </button>
+    );
+  const isSlowAhead = pace.some(
+    (stretch) => stretch.rate > 0 && stretch.rate < rate && stretch.to > Math.max(stretch.from, cursor),
+  );
+  if (isSlowAhead && steps.length > 0)
+    return (
+      <button
+        type="button"
+        className="btn"
+        data-optional=""
+        onClick={() => store.setState({ skipped: true })}
+      >
+        {words.skip}
+      </button>
+    );
+  if (episode?.isMine !== true) return null;
+  return (
+    <button type="button" className="btn" data-optional="" onClick={() => void replay(episode.from)}>
+      {words.replay}
+    </button>
   );
 }

@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { sidewaysStep } from '../base/arrow-keys.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showView } from '../state/show-view.ts';
 import { offeredOf, STAGES } from '../state/views.ts';
@@ -36,7 +37,7 @@ export const StageTabs = memo(function StageTabs() {
           }}
           onClick={() => showView(controller, id)}
           onKeyDown={(event) => {
-            const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+            const by = sidewaysStep(event.key);
             const next = stages[(index + by + stages.length) % stages.length];
             if (by === 0 || next === undefined) return;
             event.preventDefault();

@@ -88,13 +88,9 @@ function stateOf({ way, claimedTs, rtoMs }: RecoveryReport): string {
  */
 function Standing({ downstream, lagUs }: { downstream: DownstreamRow; lagUs: number | null }) {
   const differ = downstream.missing + downstream.stale + downstream.extra;
-  const [figure, words] = downstream.drained
-    ? differ === 0
-      ? [say.lane.same, say.lane.drained]
-      : [count(differ), say.lane.lost]
-    : lagUs === null
-      ? ['–', say.lane.lagUnknown]
-      : [age(lagUs / 1_000), say.lane.behind];
+  const atRest = differ === 0 ? [say.lane.same, say.lane.drained] : [count(differ), say.lane.lost];
+  const underWay = lagUs === null ? ['–', say.lane.lagUnknown] : [age(lagUs / 1_000), say.lane.behind];
+  const [figure, words] = downstream.drained ? atRest : underWay;
   return (
     <>
       <div

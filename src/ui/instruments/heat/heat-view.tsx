@@ -77,11 +77,11 @@ export function HeatView() {
     },
     keydown: (event) => {
       if (heat === null) return;
-      const by = STEPS[event.key];
-      if (by === undefined && event.key !== 'Enter') return;
+      const step = STEPS[event.key];
+      if (step === undefined && event.key !== 'Enter') return;
       event.preventDefault();
       event.stopPropagation();
-      if (by !== undefined) setFocus(moved(heat, focus, by[0], by[1]));
+      if (step !== undefined) setFocus(moved(heat, focus, ...step));
       else if (focus !== null) goTo(focus);
     },
   });
@@ -90,20 +90,7 @@ export function HeatView() {
       <header className="flex min-h-[38px] shrink-0 flex-wrap items-center gap-x-3 gap-y-1 px-[14px] py-1">
         <h2 className="sr-only">{say.views.heat}</h2>
         <StageTabs />
-        <fieldset className="ml-auto flex items-center gap-1">
-          <legend className="sr-only">{say.heat.by}</legend>
-          {MODES.map((mode) => (
-            <button
-              key={mode}
-              type="button"
-              aria-pressed={by === mode}
-              className={`h-7 rounded-md px-[8px] text-2xs ${by === mode ? 'bg-shade font-semibold text-ink' : 'text-ink-3 hover:bg-shade'}`}
-              onClick={() => store.setState({ heatBy: mode })}
-            >
-              {say.heat[mode]}
-            </button>
-          ))}
-        </fieldset>
+        <ColourChoice by={by} />
       </header>
       <div ref={view} className="relative min-h-0 flex-1 overflow-hidden">
         <Layer size={size} paint={paint} depends={depends} className="absolute inset-0" />
@@ -176,5 +163,25 @@ function Legend({ by, top, heat, theme }: { by: HeatBy; top: number; heat: HeatW
       />
       {words} {by === 'writes' ? say.heat.writes : ''}
     </p>
+  );
+}
+
+function ColourChoice({ by }: { by: HeatBy }) {
+  const { store } = usePage();
+  return (
+    <fieldset className="ml-auto flex items-center gap-1">
+      <legend className="sr-only">{say.heat.by}</legend>
+      {MODES.map((mode) => (
+        <button
+          key={mode}
+          type="button"
+          aria-pressed={by === mode}
+          className={`h-7 rounded-md px-[8px] text-2xs ${by === mode ? 'bg-shade font-semibold text-ink' : 'text-ink-3 hover:bg-shade'}`}
+          onClick={() => store.setState({ heatBy: mode })}
+        >
+          {say.heat[mode]}
+        </button>
+      ))}
+    </fieldset>
   );
 }

@@ -88,14 +88,14 @@ function paintCells(
 ): void {
   const colour = heatColour(colours, by, top);
   const values = by === 'lag' ? heat.lags : heat.writes;
-  for (let c = 0; c < heat.columns; c++) {
-    const x = Math.floor(plot.x + c * columnW);
-    const w = Math.ceil(plot.x + (c + 1) * columnW) - x;
+  for (let column = 0; column < heat.columns; column++) {
+    const x = Math.floor(plot.x + column * columnW);
+    const w = Math.ceil(plot.x + (column + 1) * columnW) - x;
     for (let b = 0; b < heat.bands;) {
-      const cell = c * heat.bands + b;
+      const cell = column * heat.bands + b;
       let end = b + 1;
       // One rectangle a Region: its bands have one colour.
-      while (end < heat.bands && heat.regions[c * heat.bands + end] === heat.regions[cell]) end++;
+      while (end < heat.bands && heat.regions[column * heat.bands + end] === heat.regions[cell]) end++;
       const y = plot.y + b * bandH;
       ctx.fillStyle = colour(values[cell] ?? 0, heat.leaders[cell] ?? 0);
       ctx.globalAlpha = selectedRegion === null || heat.regions[cell] === selectedRegion ? 1 : 0.35;
@@ -120,13 +120,13 @@ function paintBoundaries(
   for (let b = 1; b < heat.bands; b++) {
     const y = Math.round(plot.y + b * bandH) + 0.5;
     let since = -1;
-    for (let c = 0; c <= heat.columns; c++) {
-      const at = c * heat.bands + b;
-      const apart = c < heat.columns && heat.regions[at] !== heat.regions[at - 1];
-      if (apart && since < 0) since = c;
+    for (let column = 0; column <= heat.columns; column++) {
+      const at = column * heat.bands + b;
+      const apart = column < heat.columns && heat.regions[at] !== heat.regions[at - 1];
+      if (apart && since < 0) since = column;
       if (!apart && since >= 0) {
         ctx.moveTo(plot.x + since * columnW, y);
-        ctx.lineTo(plot.x + c * columnW, y);
+        ctx.lineTo(plot.x + column * columnW, y);
         since = -1;
       }
     }

@@ -1,6 +1,7 @@
 import type { Frame } from '../../../model/frame.ts';
 import { dropsFor } from '../../offers/drops.ts';
 import type { Drop } from '../../offers/drops.ts';
+import type { ReadyOffer } from '../../offers/offer.ts';
 import { cutsOf, offersTo } from '../../offers/offers.ts';
 import { refTo, regionOf } from '../../base/refs.ts';
 import { linksCrossed } from './drag-geometry.ts';
@@ -15,13 +16,9 @@ import { say } from '../../strings/index.ts';
 export function DragOverlay({ grab, frame, layout }: { grab: Grab; frame: Frame; layout: MapLayout }) {
   return (
     <div className="pointer-events-none absolute inset-0 z-10" data-grab={grab.what}>
-      {grab.what === 'replica' ? (
-        <Replica grab={grab} frame={frame} layout={layout} />
-      ) : grab.what === 'stroke' ? (
-        <Stroke grab={grab} frame={frame} layout={layout} />
-      ) : (
-        <Zone grab={grab} frame={frame} layout={layout} />
-      )}
+      {grab.what === 'replica' && <Replica grab={grab} frame={frame} layout={layout} />}
+      {grab.what === 'stroke' && <Stroke grab={grab} frame={frame} layout={layout} />}
+      {grab.what === 'zone' && <Zone grab={grab} frame={frame} layout={layout} />}
     </div>
   );
 }
@@ -45,11 +42,7 @@ function Replica({ grab, frame, layout }: Of<'replica'>) {
             data-drop={drop.store}
             data-possible={possible}
             className={`absolute flex items-end justify-center rounded-[9px] border-2 p-[6px] ${
-              possible
-                ? isOver
-                  ? 'border-accent bg-accent-soft'
-                  : 'border-dashed border-accent'
-                : 'border-dashed border-line bg-paper/60'
+              possible ? outlineOf(isOver) : 'border-dashed border-line bg-paper/60'
             }`}
             style={at(box)}
           >
@@ -129,20 +122,12 @@ function Zone({ grab, frame, layout }: Of<'zone'>) {
   const possible = offer !== undefined && offer.impossible === '';
   return (
     <output
-      className={`absolute flex items-start justify-center rounded-[11px] border-2 pt-[34px] ${
-        possible ? 'border-accent bg-accent-soft' : 'border-dashed border-accent'
-      }`}
+      className={`absolute flex items-start justify-center rounded-[11px] border-2 pt-[34px] ${outlineOf(
+        possible,
+      )}`}
       style={at(zone.box)}
     >
-      <Words
-        text={
-          offer === undefined
-            ? say.drag.zoneHint(name)
-            : possible
-              ? say.drag.letGo(offer.words)
-              : `${offer.words}: ${offer.impossible}`
-        }
-      />
+      <Words text={offer === undefined ? say.drag.zoneHint(name) : offerWords(offer)} />
     </output>
   );
 }
@@ -157,4 +142,12 @@ function Words({ text }: { text: string }) {
 
 function at(box: Rect) {
   return { left: box.x, top: box.y, width: box.w, height: box.h };
+}
+
+function outlineOf(isReady: boolean): string {
+  return isReady ? 'border-accent bg-accent-soft' : 'border-dashed border-accent';
+}
+
+function offerWords({ words, impossible }: ReadyOffer): string {
+  return impossible === '' ? say.drag.letGo(words) : `${words}: ${impossible}`;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { overlaps } from '../../base/geometry.ts';
-import { layoutMap } from './layout-map.ts';
+import { BUTTONS_MAX, layoutMap } from './layout-map.ts';
 import { capacityFor, detailFor, gridFor } from './layout-store.ts';
 import { testFrame } from '../../base/testing.ts';
 
@@ -126,5 +126,26 @@ describe('gridFor', () => {
 
   it('leaves out details that would not be readable', () => {
     expect([detailFor(80, 60), detailFor(30, 24), detailFor(9, 9)]).toEqual(['full', 'compact', 'dot']);
+  });
+});
+
+describe('semantic zoom', () => {
+  const details = (regions: number) => {
+    const keys = Array.from({ length: regions - 1 }, (_, i) => `k${String(i).padStart(4, '0')}`);
+    const layout = layoutMap(testFrame(3, keys), 900, 700);
+    expect(layout.peers).toHaveLength(regions * 3);
+    return { detail: [...new Set(layout.peers.map((peer) => peer.detail))], peers: layout.peers };
+  };
+
+  it('shows everything of few replicas, less of more, and a mark of each of very many', () => {
+    expect(details(6).detail).toEqual(['full']);
+    expect(details(24).detail).toEqual(['compact']);
+    const many = details(1_000);
+    expect(many.detail).toEqual(['dot']);
+    expect(many.peers.length).toBeGreaterThan(BUTTONS_MAX);
+    for (const { box } of many.peers) {
+      expect(box.w).toBeGreaterThanOrEqual(3);
+      expect(box.x + box.w).toBeLessThanOrEqual(900);
+    }
   });
 });

@@ -223,6 +223,6 @@ function distanceTo({ from, to }: Arrow, point: Point): number {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = dx * dx + dy * dy;
-  const t = length === 0 ? 0 : clamp(((point.x - from.x) * dx + (point.y - from.y) * dy) / length, 0, 1);
-  return Math.hypot(from.x + t * dx - point.x, from.y + t * dy - point.y);
+  const along = length === 0 ? 0 : clamp(((point.x - from.x) * dx + (point.y - from.y) * dy) / length, 0, 1);
+  return Math.hypot(from.x + along * dx - point.x, from.y + along * dy - point.y);
 }

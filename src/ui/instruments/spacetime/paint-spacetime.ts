@@ -1,5 +1,6 @@
 import type { EntityRef } from '../../../model/frame.ts';
 import type { SimTime } from '../../../model/time.ts';
+import { firstTrue } from '../../base/first-true.ts';
 import { regionOf } from '../../base/refs.ts';
 import type { Palette } from '../../theme/palette.ts';
 import type { Causality } from './causality.ts';
@@ -150,7 +151,8 @@ function paintAxis(ctx: Brush, layout: SpaceTimeLayout, colours: Palette): void 
 function digitsOf({ ticks }: SpaceTimeLayout): number {
   const [first, second] = ticks;
   const step = first === undefined || second === undefined ? 1_000 : second.at - first.at;
-  return step >= 1_000 ? 3 : step >= 100 ? 4 : 6;
+  if (step >= 1_000) return 3;
+  return step >= 100 ? 4 : 6;
 }
 
 function paintLanes(
@@ -207,12 +209,8 @@ function paintNote(ctx: Brush, { note, at, major }: NoteMark, view: SpaceTimeVie
   const related =
     causality === null || causality.causes.includes(note.item) || causality.effects.has(note.item);
   ctx.globalAlpha = related ? 1 : 0.3;
-  ctx.fillStyle =
-    note.event.kind === 'check.violated' || note.event.kind === 'process.crashed'
-      ? colours.bad
-      : major
-        ? colours.ink
-        : colours.ink3;
+  const bad = note.event.kind === 'check.violated' || note.event.kind === 'process.crashed';
+  ctx.fillStyle = colours[firstTrue({ bad, ink: major }, 'ink3')];
   ctx.beginPath();
   if (major) {
     ctx.moveTo(at.x, at.y - 5);

@@ -26,12 +26,8 @@ export function ChainRow({
   const steps = causality.causes.map((seq) => {
     const item = items.get(seq);
     const message = item?.message ?? pending.get(seq) ?? null;
-    const words =
-      message === null
-        ? item === undefined
-          ? ''
-          : workWords(item)
-        : say.spacetime.message(message.label, message.from, message.to);
+    const work = item === undefined ? '' : workWords(item);
+    const words = message === null ? work : say.spacetime.message(message.label, message.from, message.to);
     return { seq, words, isMessage: message !== null };
   });
   return (
