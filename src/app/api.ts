@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { Action } from '../model/command.ts';
+import type { RunCondition } from '../model/condition.ts';
 import type { Moment, RaftideApi, TimedText } from '../model/page-api.ts';
 import { parseDuration } from '../model/time.ts';
 import { say, tellStory } from '../ui/strings/index.ts';
@@ -20,7 +20,14 @@ declare global {
 }
 
 export function createApi(page: Page, ready: Promise<true>): RaftideApi {
-  const api = callsOf(page, ready);
+  const api: RaftideApi = {
+    version: say.app.version,
+    ready,
+    moment: () => ready.then(() => momentOf(page)),
+    ...playingCalls(page, ready),
+    ...editingCalls(page, ready),
+    ...lookingCalls(page, ready),
+  };
   for (const name of [
     'load',
     'runUntil',
@@ -42,22 +49,10 @@ export function createApi(page: Page, ready: Promise<true>): RaftideApi {
   return api;
 }
 
-function callsOf(page: Page, ready: Promise<true>): RaftideApi {
-  const { controller, store, door } = page;
-  const moment = (): Moment => {
-    const { cursor, frame, playing } = store.getState();
-    return { at: Math.round(cursor), fingerprint: frame?.fingerprint ?? '', playing };
-  };
-  const withMoment = async (done: Result<true, Refused>): Promise<Result<Moment>> => {
-    if (done.ok) return { ok: true, value: moment() };
-    return fail((await import('./worded.ts')).wordedRefusal(done.error));
-  };
-  const act = async (action: Result<Action>): Promise<Result<Moment>> => {
-    return action.ok ? withMoment(await controller.act(action.value)) : action;
-  };
+/** Opening a run and moving through it. */
+function playingCalls(page: Page, ready: Promise<true>) {
+  const { controller, store } = page;
   return {
-    version: say.app.version,
-    ready,
     async idle() {
       await ready;
       await controller.idle();
@@ -91,36 +86,50 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
     async step(what) {
       await ready;
       await controller.step(what);
-      return moment();
+      return momentOf(page);
     },
     async runUntil(condition) {
       await ready;
       const read = parseCondition(condition);
       if (!read.ok) return read;
       const met = await controller.runUntil(read.value);
-      return met.ok ? { ok: true, value: { ...moment(), met: met.value } } : met;
+      return met.ok ? { ok: true, value: { ...momentOf(page), met: met.value } } : met;
     },
     async playUntil(goal) {
       await ready;
-      const isTime = typeof goal === 'number' || (typeof goal === 'string' && /^\d/.test(goal));
-      const read =
-        goal === 'outcome' ? ok('outcome' as const) : isTime ? readTime(goal) : parseCondition(goal);
+      const read = readGoal(goal);
       if (!read.ok) return read;
       const met = await (await import('./presenting.ts')).playUntil(page, read.value);
-      return met.ok ? ok({ ...moment(), met: met.value }) : met;
+      return met.ok ? ok({ ...momentOf(page), met: met.value }) : met;
     },
-    async show(wanted) {
+    async seek(at) {
       await ready;
-      return (await import('./presenting.ts')).show(page, wanted);
+      const us = readTime(at);
+      if (!us.ok) return us;
+      await controller.seek(us.value);
+      const { crash } = store.getState();
+      return crash === null ? { ok: true, value: momentOf(page) } : fail(crash.error);
     },
-    moment: () => ready.then(moment),
+  } satisfies Partial<RaftideApi>;
+}
+
+/** Acting on the run, and changing what was done to it. */
+function editingCalls(page: Page, ready: Promise<true>) {
+  const { controller, store } = page;
+  return {
+    async do(action) {
+      await ready;
+      const { parseAction, parseActionObject } = await import('../scenario/actions/parse-action.ts');
+      const read = typeof action === 'string' ? parseAction(action) : parseActionObject(action);
+      return read.ok ? withMoment(page, await controller.act(read.value)) : read;
+    },
     async undo() {
       await ready;
-      return withMoment(await undo(controller));
+      return withMoment(page, await undo(controller));
     },
     async redo() {
       await ready;
-      return withMoment(await redo(controller));
+      return withMoment(page, await redo(controller));
     },
     async commands() {
       await ready;
@@ -128,9 +137,9 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
     },
     async edit(index, command) {
       await ready;
-      if (command === null) return withMoment(await removeCommand(controller, index));
+      if (command === null) return withMoment(page, await removeCommand(controller, index));
       const at = readTime(command.at);
-      return at.ok ? withMoment(await editCommand(controller, index, at.value, command.action)) : at;
+      return at.ok ? withMoment(page, await editCommand(controller, index, at.value, command.action)) : at;
     },
     async branches() {
       await ready;
@@ -148,20 +157,18 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
       const branch = store.getState().versions.branches[index];
       return branch === undefined
         ? fail(say.timeline.noBranch)
-        : withMoment(await openBranch(controller, branch));
+        : withMoment(page, await openBranch(controller, branch));
     },
-    async seek(at) {
+  } satisfies Partial<RaftideApi>;
+}
+
+/** What the page shows, and what it knows. */
+function lookingCalls(page: Page, ready: Promise<true>) {
+  const { controller, store, door } = page;
+  return {
+    async show(wanted) {
       await ready;
-      const us = readTime(at);
-      if (!us.ok) return us;
-      await controller.seek(us.value);
-      const { crash } = store.getState();
-      return crash === null ? { ok: true, value: moment() } : fail(crash.error);
-    },
-    async do(action) {
-      await ready;
-      const { parseAction, parseActionObject } = await import('../scenario/actions/parse-action.ts');
-      return act(typeof action === 'string' ? parseAction(action) : parseActionObject(action));
+      return (await import('./presenting.ts')).show(page, wanted);
     },
     async inspect(ref) {
       await ready;
@@ -188,7 +195,23 @@ function callsOf(page: Page, ready: Promise<true>): RaftideApi {
       const { frame } = store.getState();
       return frame === null ? null : (await import('./worded.ts')).wordedFrame(frame);
     },
-  };
+  } satisfies Partial<RaftideApi>;
+}
+
+function momentOf({ store }: Page): Moment {
+  const { cursor, frame, playing } = store.getState();
+  return { at: Math.round(cursor), fingerprint: frame?.fingerprint ?? '', playing };
+}
+
+async function withMoment(page: Page, done: Result<true, Refused>): Promise<Result<Moment>> {
+  if (done.ok) return ok(momentOf(page));
+  return fail((await import('./worded.ts')).wordedRefusal(done.error));
+}
+
+function readGoal(goal: Parameters<RaftideApi['playUntil']>[0]): Result<RunCondition | number | 'outcome'> {
+  if (goal === 'outcome') return ok('outcome');
+  const isTime = typeof goal === 'number' || (typeof goal === 'string' && /^\d/.test(goal));
+  return isTime ? readTime(goal) : parseCondition(goal);
 }
 
 /** Microseconds from a number of seconds, or from a text with a unit. */

@@ -16,8 +16,10 @@ void (async () => {
       code.replace(/(import\()?(["'`])\.\/([\w.-]+\.js)\2/g, (_, dynamic, quote, name) =>
         dynamic === undefined ? quote + urlOf(name) + quote : `import(raftideModule('${name}')`,
       );
-    const urlOf = (name) =>
-      (urls[name] ??= URL.createObjectURL(new Blob([link(modules[name])], { type: 'text/javascript' })));
+    const urlOf = (name) => {
+urls[name] ??= URL.createObjectURL(new Blob([link(modules[name])], { type: 'text/javascript' }));
+return urls[name];
+};
     return urlOf;
   };
   // From a file no worker starts as a module, but it may load one that it has made itself. What it is told before is told again.

@@ -49,15 +49,7 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
     const loaded = await page.controller.load(both.doc, { at: both.damage.at, selection: null });
     if (!loaded.ok) page.controller.toast('problem', loaded.error);
   };
-  const isOver = both !== null && at >= both.damage.at;
-  const words =
-    'error' in state
-      ? say.breaking.failed(state.error)
-      : 'share' in state
-        ? say.breaking.working
-        : both === null
-          ? say.breaking.held(((story?.untilUs ?? 0) / 1e6).toFixed(1))
-          : say.breaking.damage(both.damage.says);
+
   return (
     <>
       {header ?? <StoryHeader title={tellStory(story?.id, story?.title ?? '')} />}
@@ -69,7 +61,7 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
       >
         <p className="story-caption chart-voice" data-caption="" aria-live="polite">
           <span>
-            {piecesOf(words).map((piece, index) =>
+            {piecesOf(captionOf(state, story)).map((piece, index) =>
               piece.marked ? <mark key={index}>{piece.words}</mark> : piece.words,
             )}
           </span>
@@ -77,23 +69,7 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
         {'share' in state && (
           <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
         )}
-        {both !== null && (
-          <>
-            <div className="breaking-sides">
-              <Side side="safe" both={both} at={at} />
-              <Side side="broken" both={both} at={at} />
-            </div>
-            <p className="breaking-why" data-over={isOver || undefined}>
-              <strong>
-                {both.subject === null || both.subject.is === 'copy'
-                  ? say.breaking.whatBroke
-                  : say.breaking.noOrder}
-              </strong>{' '}
-              {explained(both) ?? tell(both.damage.says)}
-            </p>
-            <Fork both={both} at={at} />
-          </>
-        )}
+        {both !== null && <BothRuns both={both} at={at} />}
         <footer className="breaking-foot">
           <p>
             <strong>{say.breaking.ruleOff}</strong> {tellRule(rule)} <code>{rule.id}</code>
@@ -134,9 +110,38 @@ export function BreakView({ rule: id, header, onward }: BreakProps) {
   );
 }
 
+function captionOf(state: State, story: ScenarioDoc | null): string {
+  if ('error' in state) return say.breaking.failed(state.error);
+  if ('share' in state) return say.breaking.working;
+  if (state.both === null) return say.breaking.held(((story?.untilUs ?? 0) / 1e6).toFixed(1));
+  return say.breaking.damage(state.both.damage.says);
+}
+
+function BothRuns({ both, at }: { both: Both; at: SimTime }) {
+  const isOver = at >= both.damage.at;
+  return (
+    <>
+      <div className="breaking-sides">
+        <Side side="safe" both={both} at={at} />
+        <Side side="broken" both={both} at={at} />
+      </div>
+      <p className="breaking-why" data-over={isOver || undefined}>
+        <strong>
+          {both.subject === null || both.subject.is === 'copy'
+            ? say.breaking.whatBroke
+            : say.breaking.noOrder}
+        </strong>{' '}
+        {explained(both) ?? tell(both.damage.says)}
+      </p>
+      <Fork both={both} at={at} />
+    </>
+  );
+}
+
 function Side({ side, both, at }: { side: 'safe' | 'broken'; both: Both; at: SimTime }): ReactNode {
   const isSafe = side === 'safe';
   const holds = isSafe && both.alsoBroken === null;
+  const safeTitle = holds ? say.breaking.withRule : say.breaking.alsoBroken;
   const until = isSafe && at >= both.damage.at ? at + GRACE_US : at;
   const share = (at - both.from) / Math.max(1, both.damage.at - both.from);
   const picture = both[side][Math.floor(share * (both[side].length - 1))];
@@ -148,7 +153,7 @@ function Side({ side, both, at }: { side: 'safe' | 'broken'; both: Both; at: Sim
     >
       <h2>
         <i aria-hidden="true">{holds ? <Check /> : <X />}</i>
-        {!isSafe ? say.breaking.without : holds ? say.breaking.withRule : say.breaking.alsoBroken}
+        {isSafe ? safeTitle : say.breaking.without}
       </h2>
       {picture !== undefined && <SubjectPicture picture={picture} />}
       <Steps rows={both.rows} side={side} at={until} />

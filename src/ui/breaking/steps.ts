@@ -34,15 +34,13 @@ type Records = readonly TraceRecord[];
 export function rowsOf(damage: Damage, subject: Damaged | null, safe: Records, broken: Records): Row[] {
   const { at } = damage;
   const end = safe.at(-1)?.at ?? at;
-  const pairs =
-    subject === null || subject.is === 'copy'
-      ? ofEvents(damage, safe, broken)
-      : subject.is === 'key'
-        ? paired(ofKey(safe, subject.key, end), ofKey(broken, subject.key, at))
-        : subject.is === 'accounts'
-          ? inStep(ofSums(safe, end), ofSums(broken, at))
-          : paired(ofLine(safe, subject, end), ofLine(broken, subject, at));
-  const rows = pairs.map(([a, b]) => ({ safe: a, broken: b }));
+  const pairsOf = (): readonly Pair[] => {
+    if (subject === null || subject.is === 'copy') return ofEvents(damage, safe, broken);
+    if (subject.is === 'key') return paired(ofKey(safe, subject.key, end), ofKey(broken, subject.key, at));
+    if (subject.is === 'accounts') return inStep(ofSums(safe, end), ofSums(broken, at));
+    return paired(ofLine(safe, subject, end), ofLine(broken, subject, at));
+  };
+  const rows = pairsOf().map(([a, b]) => ({ safe: a, broken: b }));
   const [inSafe, inBroken] = (['safe', 'broken'] as const).map((side) =>
     rows.filter((row) => row[side] !== null).sort((a, b) => (a[side]?.at ?? 0) - (b[side]?.at ?? 0)),
   );

@@ -3,6 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { firstTrue } from '../base/first-true.ts';
 import { count, unbrokenTs, usd } from '../strings/format.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import type { SpareEngine } from '../state/page.ts';
@@ -75,7 +76,7 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
       among('client.acked', from),
       among('client.acked', first.at - (last.at - from)),
     ];
-    const right = during > 0 ? 'one' : among('client.failed', from) > 0 ? 'fail' : 'wait';
+    const right = firstTrue({ one: during > 0, fail: among('client.failed', from) > 0 }, 'wait');
     return { right: [right], words: say.course.answers.write(during, before, last.at - from) };
   },
   async leader(run) {
@@ -100,7 +101,7 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     const percent = Math.round(
       (100 * reads.filter((key) => key < (second?.startWords ?? '')).length) / Math.max(1, reads.length),
     );
-    const right = second === undefined ? 'never' : Math.abs(percent - 50) <= 20 ? 'reads' : 'edge';
+    const right = firstTrue({ never: second === undefined, reads: Math.abs(percent - 50) <= 20 }, 'edge');
     return { right: [right], words: say.course.answers.split(second?.startWords ?? null, percent) };
   },
   async clock(run) {
@@ -116,7 +117,7 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
   async resolved(run) {
     const { columns, checkpointAgeMs } = tideAt((await run()).last);
     const stuck = columns.filter(({ ageMs }) => (ageMs ?? 0) > LATE_MS).length;
-    const right = (checkpointAgeMs ?? 0) > LATE_MS ? 'all' : stuck > 0 ? 'region' : 'nobody';
+    const right = firstTrue({ all: (checkpointAgeMs ?? 0) > LATE_MS, region: stuck > 0 }, 'nobody');
     return {
       right: [right],
       words: say.course.answers.resolved(stuck, columns.length, (checkpointAgeMs ?? 0) * 1_000),
@@ -132,12 +133,13 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
           : found,
       TS_ZERO,
     );
-    const right =
-      held === undefined || start === TS_ZERO
-        ? 'beginning'
-        : start <= held.checkpointTs
-          ? 'checkpoint'
-          : 'resolved';
+    const right = firstTrue(
+      {
+        beginning: held === undefined || start === TS_ZERO,
+        checkpoint: start <= (held?.checkpointTs ?? TS_ZERO),
+      },
+      'resolved',
+    );
     return {
       right: [right],
       words: say.course.answers.capture(unbrokenTs(start), unbrokenTs(held?.resolvedTs ?? TS_ZERO)),
@@ -147,7 +149,7 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     const { reader, difference } = (await run()).last.targets[0] ?? {};
     const [twice, lost] = [reader?.repeated ?? 0, (difference?.missing ?? 0) + (difference?.stale ?? 0)];
     return {
-      right: [twice > 0 ? 'twice' : lost > 0 ? 'lost' : 'once'],
+      right: [firstTrue({ twice: twice > 0, lost: lost > 0 }, 'once')],
       words: say.course.answers.sink(twice, lost),
     };
   },
@@ -155,7 +157,7 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     const { first, last, records } = await run(kindsFor({ is: 'accounts' }));
     const [before, after] = [accountsAt(records, first.at).sum, accountsAt(records, last.at).sum];
     const { lostTxns = 0, tornTxns = 0 } = last.recovery ?? {};
-    const right = after !== before ? 'wrong' : lostTxns > 0 ? 'older' : 'same';
+    const right = firstTrue({ wrong: after !== before, older: lostTxns > 0 }, 'same');
     return {
       right: [right],
       words: say.course.answers.disaster(count(after), count(before), lostTxns, tornTxns),
@@ -165,13 +167,13 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     const relayed = (await run()).last.replication?.usdPerMonth ?? 0;
     const direct = (await run([], otherReplication)).last.replication?.usdPerMonth ?? 0;
     const percent = direct === 0 ? 0 : Math.round(100 * (1 - relayed / direct));
-    const right = percent < 25 ? 'little' : percent < 70 ? 'half' : 'most';
+    const right = firstTrue({ little: percent < 25, half: percent < 70 }, 'most');
     return { right: [right], words: say.course.answers.zones(usd(direct), usd(relayed), percent) };
   },
   async views(run) {
     const [global = [], partial = []] = (await run()).last.streams.map(({ views }) => views);
     const late = (views: typeof global) => views.filter(({ ageUs }) => (ageUs ?? 0) > 2_000 * LATE_MS).length;
-    const right = late(global) === 0 ? 'none' : late(global) === global.length ? 'all' : 'one';
+    const right = firstTrue({ none: late(global) === 0, all: late(global) === global.length }, 'one');
     return { right: [right], words: say.course.answers.views(late(global), late(partial), global.length) };
   },
 };

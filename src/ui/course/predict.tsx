@@ -17,9 +17,8 @@ export function Predict({ chapter, onward }: { chapter: Chapter; onward: () => v
   const hasArrived = useUi(({ cursor, frame }) => cursor >= chapter.answeredAt || frame?.run !== 'running');
   if (stage === 'playing' && hasArrived) setStage('shown');
   useEffect(() => {
-    store.setState({
-      holdAt: stage === 'asking' ? chapter.askedAt : stage === 'playing' ? chapter.answeredAt : null,
-    });
+    const holds = { asking: chapter.askedAt, playing: chapter.answeredAt, shown: null };
+    store.setState({ holdAt: holds[stage] });
     if (stage === 'playing') controller.play();
     else controller.pause();
   }, [controller, store, chapter, stage]);
@@ -69,17 +68,17 @@ export function Predict({ chapter, onward }: { chapter: Chapter; onward: () => v
           </button>
         ))}
       </fieldset>
-      {stage === 'asking' ? (
-        isMany && (
-          <button type="button" className="btn btn-ink" onClick={() => setStage('playing')}>
-            {words.see}
-          </button>
-        )
-      ) : shown === null ? (
+      {stage === 'asking' && isMany && (
+        <button type="button" className="btn btn-ink" onClick={() => setStage('playing')}>
+          {words.see}
+        </button>
+      )}
+      {stage !== 'asking' && shown === null && (
         <button type="button" className="btn" onClick={() => void controller.seek(chapter.answeredAt)}>
           {words.toAnswer}
         </button>
-      ) : (
+      )}
+      {stage !== 'asking' && shown !== null && (
         <button type="button" className="btn btn-ink" onClick={onward}>
           {words.toTask}
         </button>

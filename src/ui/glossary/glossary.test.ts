@@ -13,7 +13,9 @@ afterEach(() => speak('en'));
 
 describe('the glossary', () => {
   it('names each thing once', () => {
-    const names = ALL.flatMap(({ names, zh = [] }) => [...names, ...zh]).map((name) => name.toLowerCase());
+    const names = ALL.flatMap((term) => [...term.names, ...(term.zh ?? [])]).map((name) =>
+      name.toLowerCase(),
+    );
     expect(new Set(names).size).toBe(names.length);
   });
 

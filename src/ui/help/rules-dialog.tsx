@@ -83,41 +83,15 @@ export function RulesDialog() {
       )}
       {rules.length === 0 && <p className="chart-voice py-4 text-[15px] text-ink-3">{say.rules.none}</p>}
       <ul>
-        {rules.map((rule) => {
-          const on = holds(switched, rule.id);
-          return (
-            <li key={rule.id} className="flex items-start gap-4 border-t border-hairline py-[7px]">
-              <Switch.Root
-                checked={on}
-                aria-label={rule.id}
-                onCheckedChange={(checked) => setSwitched(withRule(switched, rule.id, checked))}
-                className="relative mt-[2px] h-[18px] w-[32px] shrink-0 rounded-full border border-line bg-shade transition-colors data-[state=checked]:border-ink data-[state=checked]:bg-ink"
-              >
-                <Switch.Thumb className="block size-[12px] translate-x-[3px] rounded-full bg-ink-3 transition-transform data-[state=checked]:translate-x-[15px] data-[state=checked]:bg-on-ink" />
-              </Switch.Root>
-              <div className="min-w-0 flex-1 text-xs">
-                <div className={on ? '' : 'text-warn'}>
-                  <Said pieces={splitTerms(tellRule(rule), seen)} />
-                </div>
-                <div className="num text-2xs text-ink-3">
-                  {rule.id} · <span className="font-sans">{say.rules.guards}</span> {rule.guards.join(', ')}
-                </div>
-              </div>
-              {rule.guards.length > 0 && (
-                <button
-                  type="button"
-                  className="btn btn-ghost shrink-0 px-[6px]"
-                  aria-label={say.hunt.forRule(rule.id)}
-                  title={say.hunt.forRule(rule.id)}
-                  onClick={() => openHunt(store, { rule: rule.id })}
-                >
-                  <Crosshair size={14} aria-hidden="true" />
-                  <span className="max-sm:hidden">{say.hunt.title}</span>
-                </button>
-              )}
-            </li>
-          );
-        })}
+        {rules.map((rule) => (
+          <RuleRow
+            key={rule.id}
+            rule={rule}
+            pieces={splitTerms(tellRule(rule), seen)}
+            on={holds(switched, rule.id)}
+            onSwitch={(on) => setSwitched(withRule(switched, rule.id, on))}
+          />
+        ))}
       </ul>
     </Sheet>
   );
@@ -133,4 +107,48 @@ function changesOf(before: RuleSet | undefined, after: RuleSet, modes: readonly 
   const ids = (on: boolean) => moved.filter(({ id }) => holds(after, id) === on).map(({ id }) => id);
   const set = modes.map((mode) => `config.replication.mode=${mode}`);
   return formatChanges({ ...NO_CHANGES, on: ids(true), off: ids(false), set });
+}
+
+interface RowProps {
+  readonly rule: (typeof RULES)[number];
+  /** What the rule demands, with its terms marked. */
+  readonly pieces: ReturnType<typeof splitTerms>;
+  readonly on: boolean;
+  readonly onSwitch: (on: boolean) => void;
+}
+
+function RuleRow({ rule, pieces, on, onSwitch }: RowProps) {
+  const { store } = usePage();
+  return (
+    <li className="flex items-start gap-4 border-t border-hairline py-[7px]">
+      <Switch.Root
+        checked={on}
+        aria-label={rule.id}
+        onCheckedChange={onSwitch}
+        className="relative mt-[2px] h-[18px] w-[32px] shrink-0 rounded-full border border-line bg-shade transition-colors data-[state=checked]:border-ink data-[state=checked]:bg-ink"
+      >
+        <Switch.Thumb className="block size-[12px] translate-x-[3px] rounded-full bg-ink-3 transition-transform data-[state=checked]:translate-x-[15px] data-[state=checked]:bg-on-ink" />
+      </Switch.Root>
+      <div className="min-w-0 flex-1 text-xs">
+        <div className={on ? '' : 'text-warn'}>
+          <Said pieces={pieces} />
+        </div>
+        <div className="num text-2xs text-ink-3">
+          {rule.id} · <span className="font-sans">{say.rules.guards}</span> {rule.guards.join(', ')}
+        </div>
+      </div>
+      {rule.guards.length > 0 && (
+        <button
+          type="button"
+          className="btn btn-ghost shrink-0 px-[6px]"
+          aria-label={say.hunt.forRule(rule.id)}
+          title={say.hunt.forRule(rule.id)}
+          onClick={() => openHunt(store, { rule: rule.id })}
+        >
+          <Crosshair size={14} aria-hidden="true" />
+          <span className="max-sm:hidden">{say.hunt.title}</span>
+        </button>
+      )}
+    </li>
+  );
 }

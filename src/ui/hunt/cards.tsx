@@ -152,12 +152,11 @@ export function DamageCard({ shown: { state, harm, plan } }: { shown: Session })
   const finding = state.shrunk?.finding;
   const says = harm?.says ?? finding?.says ?? null;
   const { goal } = plan;
-  const what =
-    says !== null
-      ? tell(says)
-      : finding?.check === GOAL_MET && goal.on === 'lag'
-        ? words.above(say.hunt.goal.lags[goal.of], goal.aboveMs / 1_000)
-        : finding?.words;
+  const found =
+    finding?.check === GOAL_MET && goal.on === 'lag'
+      ? words.above(say.hunt.goal.lags[goal.of], goal.aboveMs / 1_000)
+      : finding?.words;
+  const what = says === null ? found : tell(says);
   return (
     <Card
       number={3}

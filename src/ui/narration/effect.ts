@@ -60,17 +60,7 @@ export function effectWords(
   const target = targetOf(frame, impact.changefeed);
   switch (effectOf(impact)) {
     case 'waited':
-      return [
-        words.waited(a.waited, a.slowestUs ?? 0, b.waited),
-        hasMoreLag(impact) ? words.lagReached(a.worstLagUs ?? 0) : '',
-        a.waiting > 0
-          ? words.stillWaiting(a.waiting)
-          : a.unanswered > 0
-            ? words.unanswered(a.unanswered)
-            : words.noneLost,
-      ]
-        .filter((sentence) => sentence !== '')
-        .join(say.story.space);
+      return waitedWords(impact);
     case 'relieved':
       return words.relieved(b.waiting);
     case 'lagged':
@@ -98,4 +88,14 @@ export function effectWords(
 /** What a changefeed writes to, for a sentence; null for the second cluster. */
 export function targetOf({ targets }: Frame, changefeed: string | null): string | null {
   return targets.find((row) => row.changefeed === changefeed)?.process ?? null;
+}
+
+function waitedWords(impact: ExperimentView['impact']): string {
+  const { with: a, without: b } = impact;
+  const words = say.story.effects;
+  const sentences = [words.waited(a.waited, a.slowestUs ?? 0, b.waited)];
+  if (hasMoreLag(impact)) sentences.push(words.lagReached(a.worstLagUs ?? 0));
+  if (a.waiting > 0) sentences.push(words.stillWaiting(a.waiting));
+  else sentences.push(a.unanswered > 0 ? words.unanswered(a.unanswered) : words.noneLost);
+  return sentences.join(say.story.space);
 }

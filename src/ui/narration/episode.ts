@@ -47,11 +47,11 @@ export function episodesOf(
     const gap = at - (last?.lastAt ?? -Infinity);
     if (last?.isMine === true && !isMine && gap < ANSWER_US) continue;
     const joins = last?.isMine === isMine && (isMine ? gap < OBSERVED_US || joined.has(at) : gap === 0);
-    const group = joins ? episodes.pop() : undefined;
+    const group = (joins ? episodes.pop() : undefined) ?? { spec: { commands: [] }, commands: [], from: at };
     episodes.push({
-      spec: { commands: [...(group?.spec.commands ?? []), index], horizonUs },
-      commands: [...(group?.commands ?? []), command],
-      from: group?.from ?? at,
+      spec: { commands: [...group.spec.commands, index], horizonUs },
+      commands: [...group.commands, command],
+      from: group.from,
       lastAt: at,
       isMine,
     });

@@ -21,12 +21,8 @@ export async function resultOf(doc: ScenarioDoc, frame: Frame, ask: Ask): Promis
     : ofPicture(pictureOf(subject, frame, await recordsFor(subject, frame.at, ask)), frame);
   const judged = frame.checks.filter(({ evaluations }) => evaluations > 0);
   const violated = judged.filter(({ violations }) => violations > 0).length;
-  const verdict =
-    violated > 0
-      ? words.violated(violated)
-      : frame.caveats.length > 0
-        ? words.withCaveat
-        : words.held(judged.length);
+  const held = frame.caveats.length > 0 ? words.withCaveat : words.held(judged.length);
+  const verdict = violated > 0 ? words.violated(violated) : held;
   return words.sentence(own ?? ofLoad(frame), verdict);
 }
 
@@ -115,12 +111,10 @@ function ofLoad(frame: Frame): string {
   const { downstream, workloads } = frame;
   const regions = upstreamRegions(frame.regions);
   const lagUs = frame.changefeeds[0]?.checkpointLagUs ?? null;
+  const led = regions.filter(({ leader }) => leader !== 0).length;
+  const isCopied = downstream !== null && downstream.keys > 0 && downstream.equal === downstream.keys;
   // Under load the second cluster is never equal, and how far it is behind says more.
-  const state =
-    downstream !== null && downstream.keys > 0 && downstream.equal === downstream.keys
-      ? words.copied(count(downstream.keys))
-      : lagUs !== null
-        ? words.behind(lagUs)
-        : words.regions(regions.filter(({ leader }) => leader !== 0).length, regions.length);
+  const standing = lagUs === null ? words.regions(led, regions.length) : words.behind(lagUs);
+  const state = isCopied ? words.copied(count(downstream.keys)) : standing;
   return workloads.some(({ acked }) => acked > 0) ? words.and(acknowledged(frame), state) : state;
 }

@@ -109,7 +109,6 @@ function sentenceOf(
 ): Sentence {
   const last = must(told.at(-1), 'a command of an episode');
   const { evidence, reply } = last;
-  const { experiment } = evidence;
   const then = (at: SimTime, words: string | null): Sentence => ({
     at,
     words: [deed, words ?? ''].filter((part) => part !== '').join(say.story.space),
@@ -124,43 +123,67 @@ function sentenceOf(
     return episode.isMine ? then(broken.at, words) : { at: broken.at, words };
   }
   if (last.refusal !== null) return then(evidence.at, say.story.refused(last.refusal));
-  // The frame has a disaster's figures only from its next sample on.
-  const hasStruck = told.some(({ command, refusal }) => command.do === 'disaster' && refusal === null);
-  const recovery = recoveryWords(frame) ?? (hasStruck ? say.story.recovery.struck : null);
+  const recovery = recoveryOf(told, frame);
   const isFailure = hasHappened(reply, evidence) && last.command.do !== 'restore';
-  const isOfDisaster =
-    !episode.isMine ||
-    episode.commands.some((command) => OF_A_DISASTER.has(command.do)) ||
-    last.command.do === 'heal';
-  if (recovery !== null && isOfDisaster && !isFailure) return { at: recoveredAt(frame), words: recovery };
+  if (recovery !== null && isOfDisaster(episode) && !isFailure)
+    return { at: recoveredAt(frame), words: recovery };
   const cancelled = cancellationOf(evidence);
   if (hasHappened(cancelled, evidence)) return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason)));
   const lasting = recovery === null ? lastingTrouble(frame) : null;
-  const effect = isClosed && experiment !== null ? effectOf(experiment.impact) : 'none';
+  const closed = isClosed ? evidence.experiment : null;
+  const effect = closed === null ? 'none' : effectOf(closed.impact);
   if (hasHappened(reply, evidence) && effect !== 'waited' && effect !== 'aged')
     return then(reply.at, reply.words);
-  if (isClosed && experiment !== null) {
-    const closedAt = experiment.closedAt ?? now;
-    if (experiment.isPending && effect === 'none')
-      return then(closedAt, mergeObstacle(last) ?? say.story.unfinished(closedAt - evidence.at));
-    const alone = told.length === 1;
-    const tookUs = alone && last.doneAt !== undefined ? last.doneAt - evidence.at : null;
-    const words = effectWords(experiment, frame, { tookUs, clientZone: alone ? clientZoneOf(last) : null });
-    return then(closedAt, lasting !== null && experiment.impact.with.waiting > 0 ? lasting : words);
-  }
+  if (closed !== null) return then(closed.closedAt ?? now, closingWords(told, closed, lasting));
   if (lasting !== null) return then(evidence.at, lasting);
-  const election = 'region' in last.command ? null : electionOf(evidence);
+  const { at, words } = meanwhile(last, recovery !== null);
+  return then(at, words);
+}
+
+/** The frame has a disaster's figures only from its next sample on. */
+function recoveryOf(told: readonly ToldCommand[], frame: Frame): string | null {
+  const hasStruck = told.some(({ command, refusal }) => command.do === 'disaster' && refusal === null);
+  return recoveryWords(frame) ?? (hasStruck ? say.story.recovery.struck : null);
+}
+
+function isOfDisaster({ isMine, commands }: Episode): boolean {
+  return (
+    !isMine || commands.some((command) => OF_A_DISASTER.has(command.do)) || commands.at(-1)?.do === 'heal'
+  );
+}
+
+/** What the commands caused, once their experiment has closed. `lasting` is trouble that has outlived it. */
+function closingWords(
+  told: readonly ToldCommand[],
+  experiment: ExperimentView,
+  lasting: string | null,
+): string {
+  const last = must(told.at(-1), 'a command of an episode');
+  const { at, frame, now } = last.evidence;
+  if (experiment.isPending && effectOf(experiment.impact) === 'none')
+    return mergeObstacle(last) ?? say.story.unfinished((experiment.closedAt ?? now) - at);
+  if (lasting !== null && experiment.impact.with.waiting > 0) return lasting;
+  const alone = told.length === 1;
+  const tookUs = alone && last.doneAt !== undefined ? last.doneAt - at : null;
+  return effectWords(experiment, frame, { tookUs, clientZone: alone ? clientZoneOf(last) : null });
+}
+
+/** What is happening while the experiment is still open. */
+function meanwhile(last: ToldCommand, isRecovering: boolean): { at: SimTime; words: string | null } {
+  const { command, evidence } = last;
+  const { frame, now } = evidence;
+  const election = 'region' in command ? null : electionOf(evidence);
   if (election !== null && election.from <= now) {
     const { region, store, at } = election.won;
     const voters = regionsById(frame.regions).get(region)?.stores.length ?? 0;
-    return then(election.from, say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now));
+    return {
+      at: election.from,
+      words: say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now),
+    };
   }
-  return then(
-    evidence.at,
-    (recovery === null
-      ? passingTrouble(frame, 'process' in last.command ? last.command.process : null)
-      : null) ?? ledNothing(last),
-  );
+  const process = 'process' in command ? command.process : null;
+  const trouble = isRecovering ? null : passingTrouble(frame, process);
+  return { at: evidence.at, words: trouble ?? ledNothing(last) };
 }
 
 /** TiKV puts a merge off while a follower is far behind, as the one on a dead store soon is. */

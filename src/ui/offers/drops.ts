@@ -30,10 +30,10 @@ export function dropsFor(frame: Frame, ref: EntityRef): readonly Drop[] {
   return frame.stores
     .filter((row) => row.cluster === region.cluster && row.id !== from)
     .map(({ id: store }) => {
+      const transfer: readonly Action[] =
+        region.leader === from ? [{ do: 'transferLeader', region: id, store }] : [];
       const wanted: readonly Action[] = region.stores.includes(store)
-        ? region.leader === from
-          ? [{ do: 'transferLeader', region: id, store }]
-          : []
+        ? transfer
         : [
             { do: 'movePeer', region: id, from, to: store },
             { do: 'addPeer', region: id, store },

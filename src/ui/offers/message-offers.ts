@@ -16,9 +16,10 @@ export function messageOffers(frame: Frame, ref: EntityRef): readonly Offer[] {
   if (message === null) return [];
   const flight = flightOf(ref, frame);
   const { why } = say.offers;
-  const gone = flight === null ? why.arrived : flight.doomed ? why.doomed : '';
-  const late = gone !== '' ? gone : isSenderDown(frame, flight) ? why.senderDown : '';
-  const twice = gone !== '' ? gone : flight?.family === 'raft' ? '' : why.once;
+  const doomed = flight?.doomed === true ? why.doomed : '';
+  const gone = flight === null ? why.arrived : doomed;
+  const late = gone || (isSenderDown(frame, flight) ? why.senderDown : '');
+  const twice = gone || (flight?.family === 'raft' ? '' : why.once);
   const about = [ref];
   const { dropMessage, delayMessage, delayBy, duplicateMessage, duplicateLater } = say.offers;
   return [

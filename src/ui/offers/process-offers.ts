@@ -16,10 +16,11 @@ export function processOffers(frame: Frame): readonly Offer[] {
     const name = processWords(frame, id);
     const to = (kind: 'kill' | 'restart' | 'pause' | 'resume', refusal: string) =>
       offer('processes', { do: kind, process: id }, say.offers[kind](name), refusal, about);
+    const lost = isLost(frame, id) ? why.diskLost : '';
     return [
       to('kill', health === 'down' ? why.alreadyDown : ''),
-      to('restart', health !== 'down' ? why.running : isLost(frame, id) ? why.diskLost : ''),
-      to('pause', health === 'down' ? why.down : health === 'paused' ? why.pausedAlready : ''),
+      to('restart', health !== 'down' ? why.running : lost),
+      to('pause', { up: '', paused: why.pausedAlready, down: why.down }[health]),
       to('resume', health === 'paused' ? '' : why.notPaused),
     ];
   });

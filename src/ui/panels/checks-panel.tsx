@@ -1,4 +1,5 @@
 import { Check, TriangleAlert } from 'lucide-react';
+import type { CheckRow } from '../../model/frame.ts';
 import { formatMoment } from '../../model/time.ts';
 import { count } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -57,28 +58,11 @@ export function ChecksPanel() {
           const broken = check.violations > 0;
           return (
             <li key={check.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
-              {broken ? (
-                <TriangleAlert size={14} className="shrink-0 text-bad" aria-hidden="true" />
-              ) : caveats.some((caveat) => caveat.check === check.id) ? (
-                <TriangleAlert size={14} className="shrink-0 text-warn" aria-hidden="true" />
-              ) : check.evaluations > 0 ? (
-                <Check size={14} className="shrink-0 text-ok" aria-hidden="true" />
-              ) : (
-                <span
-                  aria-hidden="true"
-                  className="mx-[4px] size-[6px] shrink-0 rounded-full border border-ink-3"
-                />
-              )}
+              <CheckIcon check={check} hasCaveat={caveats.some((caveat) => caveat.check === check.id)} />
               <span className={`min-w-0 flex-1 ${broken ? 'font-semibold text-bad' : ''}`}>
                 <Said pieces={splitTerms(tellCheck(check.id, check.title), seen)} />
               </span>
-              <span className="num shrink-0 text-2xs text-ink-3">
-                {broken
-                  ? say.checks.violated(count(check.violations))
-                  : check.evaluations > 0
-                    ? count(check.evaluations)
-                    : say.checks.never}
-              </span>
+              <span className="num shrink-0 text-2xs text-ink-3">{tallyOf(check)}</span>
             </li>
           );
         })}
@@ -103,4 +87,19 @@ export function ChecksPanel() {
       )}
     </div>
   );
+}
+
+function CheckIcon({ check, hasCaveat }: { check: CheckRow; hasCaveat: boolean }) {
+  if (check.violations > 0)
+    return <TriangleAlert size={14} className="shrink-0 text-bad" aria-hidden="true" />;
+  if (hasCaveat) return <TriangleAlert size={14} className="shrink-0 text-warn" aria-hidden="true" />;
+  if (check.evaluations > 0) return <Check size={14} className="shrink-0 text-ok" aria-hidden="true" />;
+  return (
+    <span aria-hidden="true" className="mx-[4px] size-[6px] shrink-0 rounded-full border border-ink-3" />
+  );
+}
+
+function tallyOf({ violations, evaluations }: CheckRow): string {
+  if (violations > 0) return say.checks.violated(count(violations));
+  return evaluations > 0 ? count(evaluations) : say.checks.never;
 }

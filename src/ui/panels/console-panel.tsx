@@ -9,14 +9,11 @@ import { say, tell, tellEvent } from '../strings/index.ts';
 
 const TYPED: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
 
-/** RawKV and the tools of disaster recovery by hand: a line is typed, sent at the cursor, and answered by the cluster. Arrow keys fetch earlier lines. */
+/** RawKV and the tools of disaster recovery by hand: a line is typed, sent at the cursor, and answered by the cluster. */
 export function ConsolePanel() {
   const { controller } = usePage();
   const answers = useUi((state) => state.console);
-  const [line, setLine] = useState('');
-  const [problem, setProblem] = useState('');
-  const [typed, setTyped] = useState<readonly string[]>([]);
-  const [back, setBack] = useState(0);
+
   const scroller = useRef<HTMLDivElement>(null);
   const records = answers?.records ?? [];
   const lastN = records.at(-1)?.n ?? -1;
@@ -26,32 +23,6 @@ export function ConsolePanel() {
   useEffect(() => {
     if (lastN >= 0) scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
   }, [lastN]);
-
-  const send = async (): Promise<void> => {
-    const [word = ''] = line.trim().split(/\s/);
-    if (!TYPED.has(word) && !Object.hasOwn(DISASTER_ACTIONS, word) && !isCommandLine(line)) {
-      setProblem(say.console.notTyped(word, [...TYPED].join(', ')));
-      return;
-    }
-    const action = parseAction(line.trim());
-    if (!action.ok) {
-      setProblem(action.error);
-      return;
-    }
-    setTyped((before) => [...before, line.trim()]);
-    setBack(0);
-    setLine('');
-    setProblem('');
-    const done = await controller.act(action.value);
-    if (!done.ok) setProblem(tell(done.error));
-    controller.refresh();
-  };
-
-  const recall = (by: number): void => {
-    const next = Math.max(0, Math.min(typed.length, back + by));
-    setBack(next);
-    setLine(next === 0 ? '' : (typed[typed.length - next] ?? ''));
-  };
 
   return (
     <div className="flex h-full flex-col" data-view="console">
@@ -84,49 +55,87 @@ export function ConsolePanel() {
           ),
         )}
       </div>
-      <form
-        className="border-t border-hairline px-[14px] py-2"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void send();
-        }}
-      >
-        <div className="flex gap-2">
-          <input
-            type="text"
-            aria-label={say.console.line}
-            aria-describedby="console-hint"
-            autoComplete="off"
-            spellCheck={false}
-            value={line}
-            placeholder={RAW_ACTIONS.put.example ?? ''}
-            onChange={(event) => setLine(event.target.value)}
-            onKeyDown={(event) => {
-              const by = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : 0;
-              if (by === 0) return;
-              event.preventDefault();
-              recall(by);
-            }}
-            className="num h-[28px] min-w-0 flex-1 rounded-md border border-line bg-panel px-2 text-xs placeholder:text-ink-3"
-          />
-          <button
-            type="submit"
-            className="h-[28px] rounded-md border border-line bg-panel px-3 text-xs hover:bg-shade"
-          >
-            {say.console.send}
-          </button>
-        </div>
-        <p id="console-hint" className="mt-1 text-2xs text-ink-3">
-          {say.console.hint([...TYPED].join(', '))}
-          <br />
-          {say.console.tools}
-        </p>
-        {problem !== '' && (
-          <p role="alert" className="mt-1 text-2xs text-bad">
-            {problem}
-          </p>
-        )}
-      </form>
+      <Prompt />
     </div>
+  );
+}
+
+/** The line that is typed. Arrow keys fetch earlier ones. */
+function Prompt() {
+  const { controller } = usePage();
+  const [line, setLine] = useState('');
+  const [problem, setProblem] = useState('');
+  const [typed, setTyped] = useState<readonly string[]>([]);
+  const [back, setBack] = useState(0);
+
+  const send = async (): Promise<void> => {
+    const [word = ''] = line.trim().split(/\s/);
+    if (!TYPED.has(word) && !Object.hasOwn(DISASTER_ACTIONS, word) && !isCommandLine(line)) {
+      setProblem(say.console.notTyped(word, [...TYPED].join(', ')));
+      return;
+    }
+    const action = parseAction(line.trim());
+    if (!action.ok) {
+      setProblem(action.error);
+      return;
+    }
+    setTyped((before) => [...before, line.trim()]);
+    setBack(0);
+    setLine('');
+    setProblem('');
+    const done = await controller.act(action.value);
+    if (!done.ok) setProblem(tell(done.error));
+    controller.refresh();
+  };
+
+  const recall = (by: number): void => {
+    const next = Math.max(0, Math.min(typed.length, back + by));
+    setBack(next);
+    setLine(next === 0 ? '' : (typed[typed.length - next] ?? ''));
+  };
+
+  return (
+    <form
+      className="border-t border-hairline px-[14px] py-2"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void send();
+      }}
+    >
+      <div className="flex gap-2">
+        <input
+          type="text"
+          aria-label={say.console.line}
+          aria-describedby="console-hint"
+          autoComplete="off"
+          spellCheck={false}
+          value={line}
+          placeholder={RAW_ACTIONS.put.example ?? ''}
+          onChange={(event) => setLine(event.target.value)}
+          onKeyDown={(event) => {
+            if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
+            event.preventDefault();
+            recall(event.key === 'ArrowUp' ? 1 : -1);
+          }}
+          className="num h-[28px] min-w-0 flex-1 rounded-md border border-line bg-panel px-2 text-xs placeholder:text-ink-3"
+        />
+        <button
+          type="submit"
+          className="h-[28px] rounded-md border border-line bg-panel px-3 text-xs hover:bg-shade"
+        >
+          {say.console.send}
+        </button>
+      </div>
+      <p id="console-hint" className="mt-1 text-2xs text-ink-3">
+        {say.console.hint([...TYPED].join(', '))}
+        <br />
+        {say.console.tools}
+      </p>
+      {problem !== '' && (
+        <p role="alert" className="mt-1 text-2xs text-bad">
+          {problem}
+        </p>
+      )}
+    </form>
   );
 }

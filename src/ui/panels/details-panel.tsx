@@ -1,5 +1,6 @@
 import { Suspense } from 'react';
 import type { ComponentType } from 'react';
+import { sidewaysStep } from '../base/arrow-keys.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showView } from '../state/show-view.ts';
 import { PANELS } from '../state/views.ts';
@@ -41,7 +42,7 @@ export function DetailsPanel() {
             tabIndex={panel === id ? 0 : -1}
             onClick={() => showView(controller, id)}
             onKeyDown={(event) => {
-              const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+              const by = sidewaysStep(event.key);
               const next = PANELS[(index + by + PANELS.length) % PANELS.length];
               if (by === 0 || next === undefined) return;
               event.preventDefault();

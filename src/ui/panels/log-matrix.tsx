@@ -1,4 +1,5 @@
 import { useRef } from 'react';
+import type { CSSProperties } from 'react';
 import type { LogMatrix, LogMatrixRow } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
@@ -96,19 +97,7 @@ function Row({
           <td key={i} className="p-0 align-top">
             <div
               className="num relative flex h-[19px] w-[19px] items-center justify-center rounded-[4px] text-[11px]"
-              style={
-                term === 0
-                  ? { border: '1px solid var(--hairline)' }
-                  : committed
-                    ? {
-                        background: applied
-                          ? 'color-mix(in srgb, var(--shallow) 75%, var(--panel))'
-                          : 'color-mix(in srgb, var(--shallow) 40%, var(--panel))',
-                        border: '1px solid var(--water)',
-                        color: 'var(--ink)',
-                      }
-                    : { border: '1px dashed var(--water)', color: 'var(--ink-2)' }
-              }
+              style={entryStyle(term, committed, applied)}
             >
               {term === 0 ? '' : term}
             </div>
@@ -129,4 +118,14 @@ function Row({
       </td>
     </tr>
   );
+}
+
+function entryStyle(term: number, committed: boolean, applied: boolean): CSSProperties {
+  if (term === 0) return { border: '1px solid var(--hairline)' };
+  if (!committed) return { border: '1px dashed var(--water)', color: 'var(--ink-2)' };
+  return {
+    background: `color-mix(in srgb, var(--shallow) ${applied ? 75 : 40}%, var(--panel))`,
+    border: '1px solid var(--water)',
+    color: 'var(--ink)',
+  };
 }

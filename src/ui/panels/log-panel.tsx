@@ -16,12 +16,7 @@ const OVERSCAN = 10;
 /** Plain words for everything that was observed up to the cursor; a line leads to its moment and its thing. */
 export function LogPanel() {
   const { controller, store } = usePage();
-  const { log, filter, at, selection } = useUi((state) => ({
-    log: state.log,
-    filter: state.logFilter,
-    at: state.shownAt,
-    selection: state.selection,
-  }));
+  const { log, at } = useUi((state) => ({ log: state.log, at: state.shownAt }));
   const scroller = useRef<HTMLDivElement>(null);
   const records = log?.records ?? [];
   const [top, setTop] = useState(0);
@@ -40,41 +35,7 @@ export function LogPanel() {
   }, [controller]);
   return (
     <div className="flex h-full flex-col">
-      <div className="flex flex-wrap items-center gap-2 px-[14px] py-[7px] text-2xs">
-        <select
-          aria-label={say.log.families}
-          value={filter.family}
-          onChange={(event) => controller.setLogFilter({ family: event.target.value })}
-          className="h-[26px] rounded-md border border-line bg-panel px-1 text-xs"
-        >
-          <option value="">{say.log.all}</option>
-          {FAMILIES.map((family) => (
-            <option key={family} value={family}>
-              {family}
-            </option>
-          ))}
-        </select>
-        <input
-          type="search"
-          aria-label={say.log.filter}
-          placeholder={say.log.filter}
-          value={filter.text}
-          onChange={(event) => controller.setLogFilter({ text: event.target.value })}
-          className="h-[26px] min-w-[100px] flex-1 rounded-md border border-line bg-panel px-2 text-xs placeholder:text-ink-3"
-        />
-        <label className={`flex items-center gap-1 ${selection === null ? 'text-ink-3' : 'text-ink-2'}`}>
-          <input
-            type="checkbox"
-            checked={filter.selectionOnly}
-            disabled={selection === null}
-            onChange={(event) => controller.setLogFilter({ selectionOnly: event.target.checked })}
-          />
-          {say.log.onlySelection}
-        </label>
-        <span className="num text-ink-3">
-          {log === null ? '' : say.log.matched(count(records.length), count(log.matched))}
-        </span>
-      </div>
+      <Filters />
       <div
         ref={scroller}
         className="min-h-0 flex-1 overflow-auto border-t border-hairline"
@@ -114,6 +75,52 @@ export function LogPanel() {
           })}
         </div>
       </div>
+    </div>
+  );
+}
+
+function Filters() {
+  const { controller } = usePage();
+  const { log, filter, selection } = useUi((state) => ({
+    log: state.log,
+    filter: state.logFilter,
+    selection: state.selection,
+  }));
+  return (
+    <div className="flex flex-wrap items-center gap-2 px-[14px] py-[7px] text-2xs">
+      <select
+        aria-label={say.log.families}
+        value={filter.family}
+        onChange={(event) => controller.setLogFilter({ family: event.target.value })}
+        className="h-[26px] rounded-md border border-line bg-panel px-1 text-xs"
+      >
+        <option value="">{say.log.all}</option>
+        {FAMILIES.map((family) => (
+          <option key={family} value={family}>
+            {family}
+          </option>
+        ))}
+      </select>
+      <input
+        type="search"
+        aria-label={say.log.filter}
+        placeholder={say.log.filter}
+        value={filter.text}
+        onChange={(event) => controller.setLogFilter({ text: event.target.value })}
+        className="h-[26px] min-w-[100px] flex-1 rounded-md border border-line bg-panel px-2 text-xs placeholder:text-ink-3"
+      />
+      <label className={`flex items-center gap-1 ${selection === null ? 'text-ink-3' : 'text-ink-2'}`}>
+        <input
+          type="checkbox"
+          checked={filter.selectionOnly}
+          disabled={selection === null}
+          onChange={(event) => controller.setLogFilter({ selectionOnly: event.target.checked })}
+        />
+        {say.log.onlySelection}
+      </label>
+      <span className="num text-ink-3">
+        {log === null ? '' : say.log.matched(count(log.records.length), count(log.matched))}
+      </span>
     </div>
   );
 }

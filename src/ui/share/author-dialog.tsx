@@ -48,7 +48,8 @@ function Form({ doc }: { doc: ScenarioDoc }) {
 
   const apply = async (): Promise<boolean> => {
     const beats = beatsOf(lines, doc.untilUs);
-    const wrong = title.trim() === '' ? say.author.emptyTitle : typeof beats === 'string' ? beats : '';
+    const wrongBeat = typeof beats === 'string' ? beats : '';
+    const wrong = title.trim() === '' ? say.author.emptyTitle : wrongBeat;
     setProblem(wrong);
     if (wrong !== '' || typeof beats === 'string') return false;
     const done = await controller.retell({ title: title.trim(), shows: shows.trim(), beats });
@@ -92,33 +93,7 @@ function Form({ doc }: { doc: ScenarioDoc }) {
           className="field h-auto field-sizing-content resize-y py-2 text-xs leading-[17px]"
         />
       </label>
-      <section aria-label={say.author.captions}>
-        <h3 className="text-sm font-semibold">{say.author.captions}</h3>
-        {lines.length === 0 && <p className="mt-1 text-xs text-ink-2">{say.author.noCaptions}</p>}
-        <ol>
-          {lines.map((line, index) => (
-            <CaptionLine
-              key={line.beat.id}
-              line={line}
-              number={index + 1}
-              change={(next) => setLines(lines.with(index, next))}
-              remove={() => setLines(lines.toSpliced(index, 1))}
-            />
-          ))}
-        </ol>
-        <NewCaption
-          add={(caption, on, at) => {
-            const beats = withCaption(
-              lines.map(({ beat }) => beat),
-              caption,
-              on,
-              at,
-              store.getState().marks,
-            );
-            setLines(beats.map((beat) => lines.find((line) => line.beat.id === beat.id) ?? lineOf(beat)));
-          }}
-        />
-      </section>
+      <Captions lines={lines} setLines={setLines} />
       <p className="min-h-[16px] text-2xs text-warn" role="alert">
         {problem}
       </p>
@@ -137,6 +112,45 @@ function Form({ doc }: { doc: ScenarioDoc }) {
         </button>
       </div>
     </form>
+  );
+}
+
+function Captions({
+  lines,
+  setLines,
+}: {
+  lines: readonly Line[];
+  setLines: (lines: readonly Line[]) => void;
+}) {
+  const { store } = usePage();
+  return (
+    <section aria-label={say.author.captions}>
+      <h3 className="text-sm font-semibold">{say.author.captions}</h3>
+      {lines.length === 0 && <p className="mt-1 text-xs text-ink-2">{say.author.noCaptions}</p>}
+      <ol>
+        {lines.map((line, index) => (
+          <CaptionLine
+            key={line.beat.id}
+            line={line}
+            number={index + 1}
+            change={(next) => setLines(lines.with(index, next))}
+            remove={() => setLines(lines.toSpliced(index, 1))}
+          />
+        ))}
+      </ol>
+      <NewCaption
+        add={(caption, on, at) => {
+          const beats = withCaption(
+            lines.map(({ beat }) => beat),
+            caption,
+            on,
+            at,
+            store.getState().marks,
+          );
+          setLines(beats.map((beat) => lines.find((line) => line.beat.id === beat.id) ?? lineOf(beat)));
+        }}
+      />
+    </section>
   );
 }
 

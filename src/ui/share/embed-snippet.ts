@@ -9,8 +9,6 @@ export function embedAddress(link: string, view: EmbedView): string {
 
 /** HTML to paste into another page. */
 export function embedSnippet(link: string, view: EmbedView, title: string): string {
-  const words = title.replace(/[&"<]/g, (sign) =>
-    sign === '&' ? '&amp;' : sign === '"' ? '&quot;' : '&lt;',
-  );
+  const words = title.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
   return `<iframe src="${embedAddress(link, view).replace(/&/g, '&amp;')}" title="${words}" width="900" height="600" loading="lazy" style="border:1px solid #ccc;border-radius:8px"></iframe>`;
 }

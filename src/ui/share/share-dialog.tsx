@@ -111,7 +111,7 @@ function EmbedPart() {
   const link = useLink();
   const { title, view } = useUi((state) => ({
     title: state.title,
-    view: state.look === 'story' ? ('story' as const) : state.stage === 'stores' ? 'story' : state.stage,
+    view: state.look === 'story' || state.stage === 'stores' ? ('story' as const) : state.stage,
   }));
   const snippet = link === '' ? '' : embedSnippet(link, view, title);
   return (
@@ -205,8 +205,8 @@ function FilmPart() {
       ? null
       : { from: fromUs, to: toUs, rate: state.rate };
   const frames = plan === null ? 0 : framesOf(plan);
-  const problem =
-    plan === null ? say.share.filmRange : frames > FILM_FRAMES_MAX ? say.share.filmLong(FILM_FRAMES_MAX) : '';
+  const tooLong = frames > FILM_FRAMES_MAX ? say.share.filmLong(FILM_FRAMES_MAX) : '';
+  const problem = plan === null ? say.share.filmRange : tooLong;
   const record = async () => {
     const name = viewElement('story') === null ? store.getState().stage : 'story';
     const view = viewElement(name);

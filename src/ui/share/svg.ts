@@ -91,12 +91,12 @@ function drawBox(
     left: `M${x} ${y}v${height}`,
     right: `M${x + width} ${y}v${height}`,
   };
-  const borders = Object.entries(sides).flatMap(([side, d]) => {
+  const borders = Object.entries(sides).flatMap(([side, path]) => {
     const thick = parseFloat(style.getPropertyValue(`border-${side}-width`));
     return thick > 0
       ? [
           {
-            d,
+            path,
             line: {
               fill: 'none',
               stroke: rgba(style.getPropertyValue(`border-${side}-color`)),
@@ -107,7 +107,7 @@ function drawBox(
       : [];
   });
   if (borders.length === 4) add(into, 'rect', { ...box, rx, ...borders[0]?.line });
-  else for (const { d, line } of borders) add(into, 'path', { d, ...line });
+  else for (const { path, line } of borders) add(into, 'path', { d: path, ...line });
 }
 
 function drawText(node: Text, style: CSSStyleDeclaration, into: Element): void {
@@ -164,8 +164,8 @@ function rgba(colour: string): string {
   pen().clearRect(0, 0, 1, 1);
   pen().fillStyle = colour;
   pen().fillRect(0, 0, 1, 1);
-  const [r, g, b, a = 0] = pen().getImageData(0, 0, 1, 1).data;
-  return a === 0 ? 'none' : `rgba(${r}, ${g}, ${b}, ${(a / 255).toFixed(2)})`;
+  const [red, green, blue, alpha = 0] = pen().getImageData(0, 0, 1, 1).data;
+  return alpha === 0 ? 'none' : `rgba(${red}, ${green}, ${blue}, ${(alpha / 255).toFixed(2)})`;
 }
 
 let context: CanvasRenderingContext2D | null = null;

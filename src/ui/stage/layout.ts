@@ -1,3 +1,4 @@
+import { clamp, rect } from '../base/geometry.ts';
 import type { AzRow, Frame, StoreRow } from '../../model/frame.ts';
 import type { Rect, Size } from '../base/geometry.ts';
 import { storeZones } from '../base/lookup.ts';

@@ -35,12 +35,8 @@ export async function lastEventOf(
   const [record] = (await door.trace({ ...about, limit: 1, kinds: null })).records;
   if (record === undefined) return null;
   const { kind } = record.event;
-  const narrow =
-    region !== null && isOf(record, { region })
-      ? { region }
-      : process !== null && isOf(record, { process })
-        ? { process }
-        : {};
+  const ofProcess = process !== null && isOf(record, { process }) ? { process } : {};
+  const narrow = region !== null && isOf(record, { region }) ? { region } : ofProcess;
   const all = await door.trace({
     ...about,
     region: null,

@@ -26,5 +26,8 @@ export function strengthOf(
     for (const other of [frame.regions[at - 1], frame.regions[at + 1]])
       if (at >= 0 && other !== undefined && other.cluster === mine?.cluster) near.add(other.id);
   }
-  return (region) => (region === own ? 1 : near.has(region) ? NEIGHBOUR : DIMMED);
+  return (region) => {
+    if (region === own) return 1;
+    return near.has(region) ? NEIGHBOUR : DIMMED;
+  };
 }

@@ -89,27 +89,8 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
       };
     }
     case 'process':
-    case 'capture': {
-      const process = frame.processes.find((row) => row.id === id);
-      const capture = frame.captures.find((row) => row.process === id || row.capture === id);
-      if (capture !== undefined) {
-        return {
-          name: say.aria.capture(
-            capture.process,
-            say.health[capture.health],
-            capture.owner,
-            capture.spans.length,
-          ),
-          lines: [zoneNameIn(frame, capture.az)],
-        };
-      }
-      if (process === undefined) return null;
-      const work = frame.workloads.filter((row) => row.process === id).map((row) => tell(row.says));
-      return {
-        name: say.aria.process(process.id, say.health[process.health]),
-        lines: [zoneNameIn(frame, process.az), ...work],
-      };
-    }
+    case 'capture':
+      return describeProcess(frame, id);
     case 'az': {
       const az = frame.azs.find((row) => row.id === id);
       return az === undefined
@@ -119,23 +100,8 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
             lines: frame.processes.filter((row) => row.az === id).map((row) => row.id),
           };
     }
-    case 'link': {
-      const [from = '', to = ''] = id.split('/');
-      const nameOf = (az: string) => zoneNameIn(frame, az);
-      const rows = frame.links.filter(
-        (row) => (row.from === from && row.to === to) || (row.from === to && row.to === from),
-      );
-      return {
-        name: say.map.linkBetween(nameOf(from), nameOf(to)),
-        lines: [
-          ...rows.map(
-            (row) =>
-              `${nameOf(row.from)} → ${nameOf(row.to)}: ${linkTrouble(row) || say.map.linkCarries(bytesPerS(row.bytesPerS), count(row.messagesPerS))}`,
-          ),
-          say.map.linkBill(usd(rows.reduce((sum, row) => sum + row.usdPerMonth, 0))),
-        ],
-      };
-    }
+    case 'link':
+      return describeLink(frame, id);
     case 'message': {
       const flight = frame.flights.find((row) => row.id === Number(id));
       if (flight === undefined) return null;
@@ -157,3 +123,43 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
 }
 
 export const isLinkRef = (ref: EntityRef): boolean => ref.startsWith('link:');
+
+function describeProcess(frame: Frame, id: string): Description | null {
+  const process = frame.processes.find((row) => row.id === id);
+  const capture = frame.captures.find((row) => row.process === id || row.capture === id);
+  if (capture !== undefined) {
+    return {
+      name: say.aria.capture(
+        capture.process,
+        say.health[capture.health],
+        capture.owner,
+        capture.spans.length,
+      ),
+      lines: [zoneNameIn(frame, capture.az)],
+    };
+  }
+  if (process === undefined) return null;
+  const work = frame.workloads.filter((row) => row.process === id).map((row) => tell(row.says));
+  return {
+    name: say.aria.process(process.id, say.health[process.health]),
+    lines: [zoneNameIn(frame, process.az), ...work],
+  };
+}
+
+function describeLink(frame: Frame, id: string): Description {
+  const [from = '', to = ''] = id.split('/');
+  const nameOf = (az: string) => zoneNameIn(frame, az);
+  const rows = frame.links.filter(
+    (row) => (row.from === from && row.to === to) || (row.from === to && row.to === from),
+  );
+  return {
+    name: say.map.linkBetween(nameOf(from), nameOf(to)),
+    lines: [
+      ...rows.map(
+        (row) =>
+          `${nameOf(row.from)} → ${nameOf(row.to)}: ${linkTrouble(row) || say.map.linkCarries(bytesPerS(row.bytesPerS), count(row.messagesPerS))}`,
+      ),
+      say.map.linkBill(usd(rows.reduce((sum, row) => sum + row.usdPerMonth, 0))),
+    ],
+  };
+}

@@ -26,5 +26,6 @@ export const PULL_PX = 36;
 
 /** What letting a zone go would do: nothing before it is pulled far enough. */
 export function pullOf(pulled: number): 'killAz' | 'restartAz' | null {
-  return pulled >= PULL_PX ? 'killAz' : pulled <= -PULL_PX ? 'restartAz' : null;
+  if (Math.abs(pulled) < PULL_PX) return null;
+  return pulled > 0 ? 'killAz' : 'restartAz';
 }

@@ -14,7 +14,8 @@ export function messageBeside(
     .filter((row) => !familiesOff.includes(row.family))
     .toSorted((a, b) => a.dueAt - b.dueAt || a.id - b.id);
   const at = rows.findIndex((row) => refTo.message(row.id) === selection);
-  const next = at < 0 ? (by === 1 ? 0 : rows.length - 1) : (at + by + rows.length) % rows.length;
+  const first = by === 1 ? 0 : rows.length - 1;
+  const next = at < 0 ? first : (at + by + rows.length) % rows.length;
   const row = rows[next];
   return row === undefined ? null : refTo.message(row.id);
 }

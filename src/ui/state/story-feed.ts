@@ -1,5 +1,6 @@
 import { lagAt } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { EngineDoor } from '../../worker/protocol.ts';
 import { pastShownUs } from './chart-window.ts';
@@ -87,23 +88,27 @@ export class StoryFeed {
     }
   }
 
+  /** Groups the commands into episodes anew. A click that came before the answer to the last one joins it. */
+  private regroup(original: ScenarioDoc, doc: ScenarioDoc): void {
+    const { commands, cursor, episode: known, experiment } = this.store.getState();
+    if (this.madeFrom?.doc !== doc) this.joined = new Set();
+    const newest = commands.findLast(({ at }) => at <= cursor)?.at ?? -1;
+    if (known?.isMine === true && newest > known.lastAt && newest < (experiment?.closedAt ?? Infinity))
+      this.joined.add(newest);
+    this.episodes = episodesOf(original, doc, commands, this.joined);
+    this.madeFrom = { original, doc, commands };
+    this.hasFollowed = false;
+  }
+
   /** Finds the episode at the playhead. */
   private track(): void {
-    const { original, doc, commands, cursor, episode: known, experiment } = this.store.getState();
+    const { original, doc, commands, cursor, episode: known } = this.store.getState();
     if (original === null || doc === null) return;
     const isNew =
       this.madeFrom?.original !== original ||
       this.madeFrom.doc !== doc ||
       this.madeFrom.commands !== commands;
-    if (isNew) {
-      if (this.madeFrom?.doc !== doc) this.joined = new Set();
-      const newest = commands.findLast(({ at }) => at <= cursor)?.at ?? -1;
-      if (known?.isMine === true && newest > known.lastAt && newest < (experiment?.closedAt ?? Infinity))
-        this.joined.add(newest);
-      this.episodes = episodesOf(original, doc, commands, this.joined);
-      this.madeFrom = { original, doc, commands };
-      this.hasFollowed = false;
-    }
+    if (isNew) this.regroup(original, doc);
     const episode = episodeAt(this.episodes, cursor);
     if (!isNew && episode?.spec.commands.join() === known?.spec.commands.join()) {
       // Each caption and each command of a script ends a quiet stretch.
@@ -190,13 +195,8 @@ export class StoryFeed {
   }
 
   private paceOf(state: UiState): readonly Stretch[] {
-    const { look, doc, rate, reducedMotion, screen, skipped, episode, experiment, followed, frame, cursor } =
-      state;
-    // A visitor who speeds the run up wants no slow motion.
-    if (look !== 'story' || doc === null || rate > doc.rate || reducedMotion || brokenRuleOf(screen) !== null)
-      return [];
-    // An imported cluster has no steps, and its sentence promises one speed.
-    if (isImported(doc)) return [];
+    const { doc, rate, skipped, episode, experiment, followed, frame, cursor } = state;
+    if (doc === null || !isPaced(state, doc)) return [];
     if (state.tracedFrom === Infinity)
       return skipped ? [] : quietStretchOf(doc, progressOf(doc, state.marks, cursor));
     // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
@@ -209,4 +209,11 @@ export class StoryFeed {
     const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);
     return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
   }
+}
+
+function isPaced({ look, rate, reducedMotion, screen }: UiState, doc: ScenarioDoc): boolean {
+  // A visitor who speeds the run up wants no slow motion.
+  if (look !== 'story' || rate > doc.rate || reducedMotion || brokenRuleOf(screen) !== null) return false;
+  // An imported cluster has no steps, and its sentence promises one speed.
+  return !isImported(doc);
 }

@@ -41,7 +41,9 @@ export function followRun(
     isBusy = true;
     // A closed or crashed engine has no more frames, and the page's own run goes on without it.
     void catchUp().then(
-      () => (isBusy = false),
+      () => {
+        isBusy = false;
+      },
       () => undefined,
     );
   };

@@ -1,5 +1,6 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useRef } from 'react';
+import { firstTrue } from '../base/first-true.ts';
 import { brief, count } from '../strings/format.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
@@ -57,7 +58,7 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
         <button
           key={`${index} ${step.words}`}
           type="button"
-          data-state={!isDone(step) ? 'ahead' : index === newest && !isOver ? 'current' : 'done'}
+          data-state={firstTrue({ ahead: !isDone(step), current: index === newest && !isOver }, 'done')}
           aria-current={index === newest ? 'step' : undefined}
           disabled={step.at === null}
           onClick={() => go(step.at ?? 0)}

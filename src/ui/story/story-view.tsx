@@ -1,6 +1,9 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
-import type { EntityRef } from '../../model/frame.ts';
+import type { EntityRef, Frame } from '../../model/frame.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
+import { sidewaysStep } from '../base/arrow-keys.ts';
+import { firstTrue } from '../base/first-true.ts';
 import { lettersOf } from '../strings/format.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { usePage } from '../state/context.ts';
@@ -46,7 +49,6 @@ export function StoryView() {
   const state = useShown();
   const narrative = useNarrative(state);
   const venue = useVenue();
-  const hasOpened = useHasOpened();
   const [previewed, preview] = useState<VerbId | null>(null);
   useCaptionKeys();
   const { frame, doc, selection } = state;
@@ -61,18 +63,12 @@ export function StoryView() {
           narrative.highlights.transfer,
           isChanging(state.episode, state.cursor),
         );
-  // The newest first: a long list is shortened at its end.
-  const named = [...new Set(frame?.faults.map(({ says }) => withZoneNames(tell(says), frame)))]
-    .reverse()
-    .join('; ');
+
   const isReal = isImported(doc);
-  const faults = doc !== null && isReal ? withRealIds(named, doc) : named;
+
   const caveat = frame?.caveats.find(({ kind }) => kind === 'damage') ?? frame?.caveats[0];
-  const pieces = piecesOf(narrative.words);
-  const withoutTerms = pieces.map(({ words, marked }, index) =>
-    marked ? <mark key={`${index}/${words}`}>{words}</mark> : words,
-  );
-  const lit = new Set<EntityRef>(pieces.flatMap(({ refs }) => refs));
+
+  const lit = new Set<EntityRef>(piecesOf(narrative.words).flatMap(({ refs }) => refs));
   return (
     <main
       className="story"
@@ -82,30 +78,11 @@ export function StoryView() {
       data-still={venue.isStill || undefined}
       aria-label={say.story.view}
     >
-      <p
-        className="story-caption chart-voice"
-        data-caption=""
-        data-length={lengthOf(narrative.words)}
-        aria-live="polite"
-      >
-        <span>
-          {state.phase === 'loading' ? (
-            say.app.loading
-          ) : (
-            <Suspense fallback={withoutTerms}>
-              {hasOpened ? <Termed pieces={pieces} /> : withoutTerms}
-            </Suspense>
-          )}
-        </span>
-      </p>
+      <Caption words={narrative.words} isLoading={state.phase === 'loading'} />
       <div className="story-under">
         <BackAndNext />
         {!isReal && <Steps state={state} narrative={narrative} />}
-        {faults !== '' && (
-          <em className="story-fault truncate" title={faults}>
-            {faults}
-          </em>
-        )}
+        {frame !== null && <Faults frame={frame} doc={doc} />}
       </div>
       {caveat !== undefined && (
         <p className="story-caveat">
@@ -144,6 +121,39 @@ export function StoryView() {
   );
 }
 
+function Caption({ words, isLoading }: { words: string; isLoading: boolean }) {
+  const hasOpened = useHasOpened();
+  const pieces = piecesOf(words);
+  const withoutTerms = pieces.map((piece, index) =>
+    piece.marked ? <mark key={`${index}/${piece.words}`}>{piece.words}</mark> : piece.words,
+  );
+  return (
+    <p className="story-caption chart-voice" data-caption="" data-length={lengthOf(words)} aria-live="polite">
+      <span>
+        {isLoading ? (
+          say.app.loading
+        ) : (
+          <Suspense fallback={withoutTerms}>{hasOpened ? <Termed pieces={pieces} /> : withoutTerms}</Suspense>
+        )}
+      </span>
+    </p>
+  );
+}
+
+/** The faults in force, the newest first: a long list is shortened at its end. */
+function Faults({ frame, doc }: { frame: Frame; doc: ScenarioDoc | null }) {
+  const named = [...new Set(frame.faults.map(({ says }) => withZoneNames(tell(says), frame)))]
+    .reverse()
+    .join('; ');
+  if (named === '') return null;
+  const faults = doc !== null && isImported(doc) ? withRealIds(named, doc) : named;
+  return (
+    <em className="story-fault truncate" title={faults}>
+      {faults}
+    </em>
+  );
+}
+
 /** The story has been told to its end, as it was written. An embed and a chapter have endings of their own. */
 function hasEnded(state: UiState): boolean {
   const { doc, original, commands, frame, marks, cursor, embed, screen, journey } = state;
@@ -165,7 +175,7 @@ function useCaptionKeys(): void {
     // A search for the next sentence takes several seeks, so a second key waits for it.
     let going = Promise.resolve();
     const press = (event: KeyboardEvent) => {
-      const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+      const by = sidewaysStep(event.key);
       const { target } = event;
       const isTaken =
         target instanceof Element &&
@@ -184,5 +194,5 @@ function useCaptionKeys(): void {
 /** Long sentences are set smaller, so that they keep their place. */
 function lengthOf(words: string): 'short' | 'middling' | 'long' | 'longest' {
   const length = lettersOf(plainOf(words));
-  return length > 210 ? 'longest' : length > 108 ? 'long' : length > 84 ? 'middling' : 'short';
+  return firstTrue({ longest: length > 210, long: length > 108, middling: length > 84 }, 'short');
 }

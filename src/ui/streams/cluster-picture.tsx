@@ -124,11 +124,8 @@ function Pipe({
         <path key={i} className="streams-flag" d={`M${x - 18 - i * 9} ${y}v-14l6 3.5l-6 3.5`} />
       ))}
       <text x={x - 9} y={y + 15} textAnchor="end">
-        {pipe.rows > 0
-          ? say.streams.rows(pipe.rows)
-          : pipe.kind === 'channel'
-            ? ''
-            : say.streams.pipes[pipe.kind]}
+        {pipe.rows > 0 && say.streams.rows(pipe.rows)}
+        {pipe.rows === 0 && pipe.kind !== 'channel' && say.streams.pipes[pipe.kind]}
       </text>
     </g>
   );

@@ -33,13 +33,19 @@ export function brief(us: number): string {
   return us < 999_500 ? `${Math.round(us / 1_000)} ms` : tenths(us);
 }
 
+const UNIT_PAIRS = [
+  { belowS: 3_600, large: 'min', small: 's', smallS: 1, per: 60 },
+  // The last half minute of a day rounds up to 24 h.
+  { belowS: 86_370, large: 'h', small: 'min', smallS: 60, per: 60 },
+];
+const DAYS = { large: 'd', small: 'h', smallS: 3_600, per: 24 };
+
 /** Up to days, in two units at most: `40 s`, `2 min 30 s`, `1 h 42 min`, `3 d 4 h`. */
 export function longSpan(us: number): string {
-  const s = Math.round(us / US_PER_S);
-  if (s < 60) return s < 10 ? seconds(us) : `${s} s`;
-  const [large, small, smallS, per] =
-    s < 3_600 ? ['min', 's', 1, 60] : s < 86_370 ? ['h', 'min', 60, 60] : ['d', 'h', 3_600, 24];
-  const all = Math.round(s / smallS);
+  const whole = Math.round(us / US_PER_S);
+  if (whole < 60) return whole < 10 ? seconds(us) : `${whole} s`;
+  const { large, small, smallS, per } = UNIT_PAIRS.find(({ belowS }) => whole < belowS) ?? DAYS;
+  const all = Math.round(whole / smallS);
   return `${Math.floor(all / per)} ${large}${all % per === 0 ? '' : ` ${all % per} ${small}`}`;
 }
 
@@ -91,7 +97,8 @@ export function shortTs(ts: Ts): string {
 
 /** Signed, for clocks: `+38 ms`. */
 export function offset(us: number): string {
-  return us > 0 ? `+${formatDuration(us)}` : us < 0 ? `−${formatDuration(-us)}` : '±0';
+  if (us > 0) return `+${formatDuration(us)}`;
+  return us < 0 ? `−${formatDuration(-us)}` : '±0';
 }
 
 /** Fingerprint in two halves of eight digits. */

@@ -62,8 +62,10 @@ export const imported = {
       `${isAsPlanned ? `[[|Done after ${longSpan(us)}]]` : `PD stopped after ${longSpan(us)}`} on your clock: ${list(work)}.`,
     restarted: (stores: number) => `restarted ${some(stores, 'store')}`,
     dropped: (replicas: number) => `removed ${some(replicas, 'replica')}`,
-    moved: (replicas: number, bytes: number, across: number) =>
-      `moved ${some(replicas, 'replica')} (${size(bytes / MIB)}), ${across === 0 ? 'none' : across === bytes ? 'all' : size(across / MIB)} of them between zones`,
+    moved: (replicas: number, bytes: number, across: number) => {
+      const part = across === bytes ? 'all' : size(across / MIB);
+      return `moved ${some(replicas, 'replica')} (${size(bytes / MIB)}), ${across === 0 ? 'none' : part} of them between zones`;
+    },
     nothingDone: 'PD found nothing to move.',
     planHad: (planned: number) => `The plan had ${count(planned)}.`,
     noneStopped: 'No Region stood still.',

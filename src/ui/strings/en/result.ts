@@ -15,12 +15,10 @@ export const result = {
     violated: (checks: number) => `${plural(checks, 'check')} ${checks === 1 ? 'was' : 'were'} violated`,
     requests: (us: number, acknowledged: string, failed: number) =>
       `in ${tenths(us)}, clients got answers to ${plural(acknowledged, 'request')}${failed === 0 ? '' : ` (${failed} more failed or timed out)`}`,
-    regions: (led: number, all: number) =>
-      led < all
-        ? `${led} of ${all} Regions have a leader`
-        : all === 1
-          ? 'one Region remains, with a leader'
-          : `all ${all} Regions have a leader`,
+    regions: (led: number, all: number) => {
+      if (led < all) return `${led} of ${all} Regions have a leader`;
+      return all === 1 ? 'one Region remains, with a leader' : `all ${all} Regions have a leader`;
+    },
     copied: (keys: string) => `both clusters hold the same ${keys === '1' ? 'key' : `${keys} keys`}`,
     behind: (us: number) => `the changefeed is ${tenths(us)} behind`,
     stamped: (key: string, ts: string) => `the only acknowledged write to ${key} was stamped ${ts}`,

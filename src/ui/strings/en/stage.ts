@@ -28,8 +28,10 @@ export const stage = {
     inZone: (zone: string) => `in ${zone}`,
     write: (op: string, key: string, ts: string) =>
       key === '' ? `${op} ${ts}` : `${op} “${key}”${ts === '' ? '' : ` at ts ${ts}`}`,
-    wait: (count: number, isBrief: boolean, isSample: boolean) =>
-      `${count}${isSample ? '+' : ''}${isBrief ? '' : count === 1 ? ' write' : ' writes'} wait${count === 1 ? 's' : ''}`,
+    wait: (count: number, isBrief: boolean, isSample: boolean) => {
+      const [writes, wait] = count === 1 ? [' write', 'waits'] : [' writes', 'wait'];
+      return `${count}${isSample ? '+' : ''}${isBrief ? '' : writes} ${wait}`;
+    },
     pdDoes: 'timestamps, routes',
     regions: 'Regions',
     keys: (regions: number) => (regions > 12 ? `${grouped(regions)} Regions, by key` : 'Keys, in order'),
@@ -63,14 +65,10 @@ export const stage = {
     stuck: (us: number) => `stuck, ${tenths(us)} old`,
     lagReached: (us: number) => `the lag reached ${tenths(us)}`,
     owner: 'owner',
-    range: (from: string, to: string) =>
-      from === '−∞'
-        ? to === '+∞'
-          ? 'all keys'
-          : `up to ${to}`
-        : to === '+∞'
-          ? `from ${from}`
-          : `${from} to ${to}`,
+    range: (from: string, to: string) => {
+      if (from === '−∞') return to === '+∞' ? 'all keys' : `up to ${to}`;
+      return to === '+∞' ? `from ${from}` : `${from} to ${to}`;
+    },
     span: {
       copies: (range: string) => `copies ${range}`,
       waits: (range: string) => `waiting: ${range}`,
@@ -110,12 +108,10 @@ export const stage = {
     /** The first words of a deed are enough beside its line. */
     mark: (deed: string, count: number) =>
       count > 1 ? `${count} actions` : deed.replace(/( in two| of Region .*)?\.$/, ''),
-    ghost: (isMine: boolean, clicks: number, isDeath: boolean) =>
-      isMine
-        ? `without your ${clicks === 1 ? 'click' : `${clicks} clicks`}`
-        : isDeath
-          ? 'without the crash'
-          : 'without it',
+    ghost: (isMine: boolean, clicks: number, isDeath: boolean) => {
+      if (isMine) return `without your ${clicks === 1 ? 'click' : `${clicks} clicks`}`;
+      return isDeath ? 'without the crash' : 'without it';
+    },
     timeline: 'Timeline',
     described: (moment: string, medianUs: number | null) =>
       medianUs === null ? moment : `${moment}; median write latency ${brief(medianUs)}`,

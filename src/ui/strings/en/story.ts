@@ -133,7 +133,8 @@ export const story = {
         `Writes were answered again; otherwise ${number(without)} would have waited on.`,
       lagged: (target: string | null, us: number, isUnnoticed: boolean, isGrowing: boolean) => {
         const fell = `${target ?? 'the second cluster'} fell ${tenths(us)} behind${isGrowing ? ', and more' : ''}.`;
-        return isUnnoticed ? `No write noticed, but ${fell}` : target === null ? sentenceCase(fell) : fell;
+        if (isUnnoticed) return `No write noticed, but ${fell}`;
+        return target === null ? sentenceCase(fell) : fell;
       },
       caughtUp: (us: number, withoutUs: number) =>
         `The lag came down to ${tenths(us)}; otherwise it would have been ${tenths(withoutUs)}.`,

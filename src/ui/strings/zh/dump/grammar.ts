@@ -3,4 +3,6 @@ import type { Ids } from '../../../../dump/words/figures.ts';
 
 export const regions = (ids: Ids): string =>
   ids.length === 1 ? `Region ${some(ids)}` : `${num(ids.length)} 个 Region（${some(ids)}）`;
-export const flow = (of: string): string => (of === 'read' ? '读取' : of === 'write' ? '写入' : '流量');
+
+const FLOWS: Readonly<Record<string, string>> = { read: '读取', write: '写入' };
+export const flow = (of: string): string => FLOWS[of] ?? '流量';

@@ -1,16 +1,21 @@
 import { num, size, some } from '../../../../dump/words/figures.ts';
 import type { lossWords } from '../../../../dump/words/losses.ts';
 
-const outcome = (least: number, most: number): string =>
-  least > 0 ? '所有 Region 都停止服务' : most > 0 ? '可能有 Region 停止服务' : '各 Region 仍保有多数派';
+function outcome(least: number, most: number): string {
+  if (least > 0) return '所有 Region 都停止服务';
+  return most > 0 ? '可能有 Region 停止服务' : '各 Region 仍保有多数派';
+}
+
 const anyOf = (count: number): string => `若${count === 1 ? '一' : '两'}个 store 宕机`;
 
 export const lossesZh: typeof lossWords = {
   'all.any-machine': '有 store 共用机器，但任意一台机器宕机都不会让 Region 停止服务。',
   'loss.machine': (machine, ids, stop, isAll) =>
     `机器 ${machine} 上有 store ${some(ids)}。若它宕机，${isAll ? '' : '至少 '}${num(stop)} 个 Region 停止服务。`,
-  'loss.machine-bounds': (machine, ids, isSure, isAll) =>
-    `机器 ${machine} 上有 store ${some(ids)}。若它宕机，${isAll ? '所有' : isSure ? '部分' : '可能有'} Region 停止服务。`,
+  'loss.machine-bounds': (machine, ids, isSure, isAll) => {
+    const part = isSure ? '部分' : '可能有';
+    return `机器 ${machine} 上有 store ${some(ids)}。若它宕机，${isAll ? '所有' : part} Region 停止服务。`;
+  },
   'loss.host-label': '没有标签告诉 PD 它们在同一台机器上：请给它们相同的 `host`，并列入 `location-labels`。',
   'loss.any-bounds': (count, least, most, all) =>
     most === 0

@@ -12,12 +12,11 @@ export const pdLines: LinesFor<PdEvent['kind']> = {
   'pd.operator-finished': ({ region, words }) => `Region ${region}：operator 完成：${words}`,
   'pd.operator-cancelled': ({ region, pd, words, reason }) =>
     `Region ${region}：${pd} 取消 operator：${words}（${reason}）`,
-  'pd.store-state': ({ pd, store, state }) =>
-    state === 'Tombstone'
-      ? `${pd} 已清空 store ${store}：它现在是 ${state}，不再回来`
-      : state === 'Offline'
-        ? `${pd} 让 store ${store} 下线：清空之前是 ${state}`
-        : `${pd} 仍让 store ${store} 服务`,
+  'pd.store-state': ({ pd, store, state }) => {
+    if (state === 'Tombstone') return `${pd} 已清空 store ${store}：它现在是 ${state}，不再回来`;
+    if (state === 'Offline') return `${pd} 让 store ${store} 下线：清空之前是 ${state}`;
+    return `${pd} 仍让 store ${store} 服务`;
+  },
   'pd.unsafe-recovery': ({ pd, words }) => `${pd} 的 unsafe recovery：${words}`,
   'pd.resting': ({ pd, scheduler, reason }) => `${pd} 的 ${scheduler} 无事可做：${reason}`,
   'pd.service-safe-point': ({ pd, service, ts, min, refused }) =>

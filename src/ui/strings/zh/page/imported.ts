@@ -16,8 +16,10 @@ export const imported: Said<typeof english> = {
     list: (items) => items.join('、'),
 
     away: (who, _, isDown) => `${who} ${isDown ? '已宕机' : '没有响应'}`,
-    standStill: (cause, stopped, all, lost) =>
-      `${cause === null ? '' : `${cause}：`}[[|${count(all)} 个 Region 中有 ${count(stopped)} 个停止服务]]${lost === 0 ? '' : lost === stopped ? '，已失去多数派' : `，其中 ${count(lost)} 个失去多数派`}。`,
+    standStill: (cause, stopped, all, lost) => {
+      const majority = lost === stopped ? '，已失去多数派' : `，其中 ${count(lost)} 个失去多数派`;
+      return `${cause === null ? '' : `${cause}：`}[[|${count(all)} 个 Region 中有 ${count(stopped)} 个停止服务]]${lost === 0 ? '' : majority}。`;
+    },
     unharmed: (cause) => `${cause}，但没有 Region 停止服务。`,
     recovered: (cause, peak, us) =>
       `${cause === null ? '' : `${cause}，但`}所有 Region 都已恢复。最多有 ${count(peak)} 个停止服务，按模拟时间持续了 ${tenths(us)}。`,
@@ -43,8 +45,10 @@ export const imported: Said<typeof english> = {
       `${isAsPlanned ? `[[|实际用时 ${longSpan(us)} 后完成]]` : `实际用时 ${longSpan(us)} 后 PD 停止`}：${work.join('，')}。`,
     restarted: (stores) => `重启了 ${stores} 个 store`,
     dropped: (replicas) => `删除了 ${count(replicas)} 个副本`,
-    moved: (replicas, bytes, across) =>
-      `迁移了 ${count(replicas)} 个副本（${size(bytes / MIB)}），${across === 0 ? '均未' : across === bytes ? '全部' : `其中 ${size(across / MIB)} `}跨可用区`,
+    moved: (replicas, bytes, across) => {
+      const part = across === bytes ? '全部' : `其中 ${size(across / MIB)} `;
+      return `迁移了 ${count(replicas)} 个副本（${size(bytes / MIB)}），${across === 0 ? '均未' : part}跨可用区`;
+    },
     nothingDone: 'PD 没有需要迁移的副本。',
     planHad: (planned) => `计划是 ${count(planned)} 个。`,
     noneStopped: '没有 Region 停止过服务。',

@@ -67,14 +67,10 @@ export const stage: Said<typeof english> = {
     stuck: (us) => `停滞 ${tenths(us)}`,
     lagReached: (us) => `复制延迟曾达 ${tenths(us)}`,
     owner: 'owner',
-    range: (from, to) =>
-      from === '−∞'
-        ? to === '+∞'
-          ? '全部键'
-          : `${to} 之前`
-        : to === '+∞'
-          ? `${from} 之后`
-          : `${from} 到 ${to}`,
+    range: (from, to) => {
+      if (from === '−∞') return to === '+∞' ? '全部键' : `${to} 之前`;
+      return to === '+∞' ? `${from} 之后` : `${from} 到 ${to}`;
+    },
     span: {
       copies: (range) => `复制 ${range}`,
       waits: (range) => `${range} 等待`,
@@ -110,12 +106,10 @@ export const stage: Said<typeof english> = {
     noWrites: '没有写入',
     thisWrite: (us) => `这次写入：${brief(us)}`,
     mark: (deed, count) => (count > 1 ? `${count} 个操作` : deed.replace(/。$/, '')),
-    ghost: (isMine, clicks, isDeath) =>
-      isMine
-        ? `如果没有你的${clicks === 1 ? '' : ` ${clicks} 次`}点击`
-        : isDeath
-          ? '如果它没有崩溃'
-          : '如果没有发生',
+    ghost: (isMine, clicks, isDeath) => {
+      if (isMine) return `如果没有你的${clicks === 1 ? '' : ` ${clicks} 次`}点击`;
+      return isDeath ? '如果它没有崩溃' : '如果没有发生';
+    },
     timeline: '时间轴',
     described: (moment, medianUs) =>
       medianUs === null ? moment : `${moment}；写入延迟中位数 ${brief(medianUs)}`,
@@ -178,12 +172,10 @@ export const stage: Said<typeof english> = {
   },
   transport: {
     speed: '速度',
-    at: (rate) =>
-      rate === 1
-        ? '实时'
-        : rate > 1
-          ? `${Math.round(rate * 10) / 10} 倍速`
-          : `1/${Number((1 / rate).toPrecision(2))} 速度`,
+    at: (rate) => {
+      if (rate === 1) return '实时';
+      return rate > 1 ? `${Math.round(rate * 10) / 10} 倍速` : `1/${Number((1 / rate).toPrecision(2))} 速度`;
+    },
     skip: '跳过',
     next: '下一步',
     undo: '撤销',

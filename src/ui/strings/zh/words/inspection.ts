@@ -224,8 +224,10 @@ const range = (from: number, to: number): string => (from === to ? `${from}` : `
 export const inspectionZh: typeof inspectionWords = {
   'inspect.label': (id) => LABELS[id],
   'inspect.verbatim': (text) => text,
-  'inspect.process': (kind, cluster, health) =>
-    `${SERVERS[kind]}，${serverKind(kind).apart === true ? '在 TiKV 集群之外' : cluster === 'upstream' ? '上游集群' : '恢复集群'}，${health}`,
+  'inspect.process': (kind, cluster, health) => {
+    const inside = cluster === 'upstream' ? '上游集群' : '恢复集群';
+    return `${SERVERS[kind]}，${serverKind(kind).apart === true ? '在 TiKV 集群之外' : inside}，${health}`;
+  },
   'inspect.lane': (waiting, held) => `${waiting} 个等待${held === 0 ? '' : `，其中 ${held} 个被故障扣留`}`,
   'inspect.clock-offset': (time, isAhead) => `${isAhead ? '快' : '慢'} ${time}`,
   'inspect.part-of': (part, all) => `${all} 中的 ${part}`,

@@ -1,0 +1,202 @@
+import { answerFor, when } from '../../../model/words/violations/cases.ts';
+import type { Case } from '../../../model/words/violations/cases.ts';
+import type { ViolationStatement } from '../../../model/words/violations/index.ts';
+
+const value = (text: string | null): string => (text === null ? 'nothing' : `“${text}”`);
+
+const DAMAGE: readonly Case<string>[] = [
+  when(
+    ['linearizability.read'],
+    (says) =>
+      `Without the rule, [[|a newer write is lost]]: a read of ${says[1]} still finds ${value(says[3])}.`,
+  ),
+  when(
+    ['read-your-writes.older'],
+    (says) => `Without the rule, [[|a read is stale]]: it finds ${value(says[3])} and not ${value(says[4])}.`,
+  ),
+  when(
+    ['linearizability.swapped', 'linearizability.not-swapped'],
+    () => 'Without the rule, [[|two clients win]] where only one can.',
+  ),
+  when(
+    ['bank-sum.other-sum'],
+    (says) =>
+      `Without the rule, [[|money ${says[4] > says[7] ? 'appears' : 'vanishes'}]]: ${says[4]} where there were ${says[7]}.`,
+  ),
+  when(
+    ['state-machine-safety.other-command'],
+    (says) =>
+      `Without the rule, [[|stores ${says[5]} and ${says[2]} disagree]] about entry ${says[3]} of their log.`,
+  ),
+  when(
+    ['checkpoint-soundness.lacks'],
+    () =>
+      'Without the rule, [[|a change is missing]] in the second cluster, although the checkpoint covers it.',
+  ),
+  when(
+    ['point-in-time.differs'],
+    () => 'Without the rule, a syncpoint names [[|a state that upstream never had]].',
+  ),
+  when(
+    ['store-id.outdated'],
+    () => 'Without the rule, the capture [[|keeps asking for a store that is gone]], and copies nothing.',
+  ),
+  when(
+    ['no-loop.came-back'],
+    () => 'Without the rule, [[|a change comes back]] to the cluster that it was copied from.',
+  ),
+  when(
+    ['redo-coverage.outrun'],
+    () =>
+      'Without the rule, the second cluster is [[|ahead of the redo log]], which could not make it consistent now.',
+  ),
+  when(
+    ['downstream-equality.differs'],
+    () => 'Without the rule, the second cluster ends up [[|with different data]].',
+  ),
+  when(
+    ['causality.earlier'],
+    (says) => `Without the rule, [[|a newer write of ${says[1]} counts as older]]: nobody will read it.`,
+  ),
+  when(
+    ['tso-monotonic.granted-again'],
+    (says) => `Without the rule, ${says[1]} hands out [[|timestamps from the past]].`,
+  ),
+  when(
+    ['tso-window.bound-fell', 'tso-window.not-saved'],
+    () => 'Without the rule, PD forgets [[|how far its timestamps have gone]].',
+  ),
+  when(
+    ['provider-order.went-back'],
+    (says) => `Without the rule, store ${says[1]} stamps a write with [[|an old timestamp]].`,
+  ),
+  when(['write-availability.refused'], () => 'Without the rule, [[|writes fail]] as soon as PD is gone.'),
+  when(
+    ['resolved-ts-safety.late-write', 'resolved-ts-safety.sent'],
+    () => 'Without the rule, a store publishes a resolved ts, and [[|an older write follows]].',
+  ),
+  when(
+    ['resolved-ts-safety.published', 'resolved-ts-safety.initialized'],
+    () => 'Without the rule, a store publishes a resolved ts [[|before its scan is complete]].',
+  ),
+  when(
+    ['resolved-ts-quorum.no-majority'],
+    () => 'Without the rule, a store answers for a Region that [[|it may no longer lead]].',
+  ),
+  when(
+    [
+      'resolved-ts-progress.stands-still',
+      'resolved-ts-progress.never-told',
+      'resolved-ts-progress.dead-lock',
+    ],
+    (says) => `Without the rule, [[|the replication of Region ${says[1]} stands still]].`,
+  ),
+  when(
+    ['snapshot-cut.out-of-order'],
+    () => 'Without the rule, a store sends its changes [[|in the wrong order]].',
+  ),
+  when(['snapshot-cut.not-sent'], () => 'Without the rule, a store [[|leaves a change out]].'),
+  when(
+    ['sink-memory.over-quota'],
+    (says) => `Without the rule, store ${says[1]} keeps [[|more than its memory allows]] for a slow capture.`,
+  ),
+  when(['single-writer.former-holder'], () => 'Without the rule, [[|two captures write]] the same keys.'),
+  when(
+    ['ddl-order.row-early', 'ddl-order.row-late'],
+    (says) => `Without the rule, rows and ${says[4]} reach the target [[|in the wrong order]].`,
+  ),
+  when(
+    ['ddl-once.again'],
+    (says) => `Without the rule, ${says[2]} [[|runs a second time]], after newer rows have arrived.`,
+  ),
+  when(
+    ['ddl-complete.lost'],
+    (says) => `Without the rule, ${says[3]} [[|never reaches the target]], and the checkpoint goes on.`,
+  ),
+  when(
+    ['tables-covered.checkpoint'],
+    (says) => `Without the rule, [[|nobody replicates ${says[3]}]], and the checkpoint goes on.`,
+  ),
+  when(
+    ['tables-covered.redo'],
+    (says) => `Without the rule, the redo log [[|lacks rows of ${says[3]}]] that it claims to have.`,
+  ),
+  when(
+    ['target-contents.untrue'],
+    (says) => `Without the rule, ${says[4]} gets [[|a row that upstream never had]].`,
+  ),
+  when(
+    ['sink-order.older', 'sink-order.beyond-resolved'],
+    () => 'Without the rule, the second cluster gets changes [[|too early]] or in the wrong order.',
+  ),
+  when(
+    ['owner-writes.former-owner', 'owner-writes.went-back'],
+    () => 'Without the rule, [[|a former owner overwrites]] what its successor has stored.',
+  ),
+  when(
+    ['gc-safe-point.collected'],
+    () => 'Without the rule, [[|garbage collection removes versions]] that are still needed.',
+  ),
+  when(
+    ['txn-atomicity.carried-in-part'],
+    () => 'Without the rule, the second cluster shows [[|half a transaction]].',
+  ),
+  when(
+    ['txn-atomicity.half', 'txn-atomicity.never-committed', 'txn-atomicity.told-too-much'],
+    () => 'Without the rule, [[|half a transaction]] stays.',
+  ),
+  when(
+    ['election-safety.two-leaders', 'election-safety.other-leader'],
+    (says) => `Without the rule, Region ${says[1]} has [[|two leaders in one term]].`,
+  ),
+  when(
+    ['merge-completeness.late-write'],
+    (says) => `Without the rule, Region ${says[1]} takes a write [[|after PrepareMerge]].`,
+  ),
+  when(
+    ['merge-completeness.source-gone', 'merge-completeness.source-behind'],
+    (says) => `Without the rule, a merge [[|leaves writes behind]] on store ${says[1]}.`,
+  ),
+  when(
+    ['merge-rollback.both'],
+    (says) => `Without the rule, store ${says[4]} [[|rolls back a merge]] that store ${says[3]} has applied.`,
+  ),
+  when(
+    ['stream-content.differs'],
+    (says) => `Without the rule, ${says[2]} publishes [[|rows that TiKV never had]] at that position.`,
+  ),
+  when(
+    ['stream-alignment.took'],
+    (says) => `Without the rule, the join ${says[2]} [[|mixes rows of two epochs]].`,
+  ),
+  when(
+    ['stream-one-epoch.differs'],
+    (says) =>
+      `Without the rule, ${says[2]} restarts with old rows and a newer position: [[|it skips changes]].`,
+  ),
+  when(
+    ['stream-epoch-order.not-next'],
+    (says) => `Without the rule, ${says[2]} restarts from [[|an older epoch than it publishes]].`,
+  ),
+  when(
+    ['stream-upstream-first.ahead', 'stream-created-below.ahead'],
+    (says) => `Without the rule, ${says[2]} is [[|ahead of the view that it reads]].`,
+  ),
+  when(
+    ['stream-log-kept.truncated'],
+    (says) => `Without the rule, [[|changes are truncated]] that ${says[4]} has not read.`,
+  ),
+  when(
+    ['leader-calm.lonely'],
+    (says) => `Without the rule, store ${says[2]} is alone and [[|starts one election after another]].`,
+  ),
+  when(
+    ['leader-calm.still-leads'],
+    (says) => `Without the rule, store ${says[2]} [[|believes that it still leads]], and its clients wait.`,
+  ),
+];
+
+/** What went wrong, for somebody who sees it for the first time. `[[|…]]` marks the damage. */
+export function damage(says: ViolationStatement): string {
+  return answerFor(DAMAGE, says) ?? 'Without the rule, [[|a promise is broken]].';
+}
