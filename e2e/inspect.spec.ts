@@ -81,10 +81,10 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   await expect(page.locator('[data-caption]')).toContainText(
     /1 of \d+ Regions stands still, without a majority/,
   );
-  const carried = async () =>
-    JSON.stringify(
-      await decodeLink(new URL(await copiedBy(page, page.getByRole('button', { name: 'Copy link' }))).hash),
-    );
+  const carried = async () => {
+    const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
+    return JSON.stringify(await decodeLink(new URL(link).hash));
+  };
   const hidden = await carried();
   expect(hidden).toContain('Zone 2');
   expect(hidden).not.toMatch(/north|t108|example|machine|payroll|hunter2/);

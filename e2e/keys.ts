@@ -38,9 +38,9 @@ export async function focusByArrows(page: Page, name: RegExp): Promise<void> {
     const across = Math.abs(dx) > Math.abs(dy) === !visited.has(label);
     visited.add(label);
     trail.push(label);
-    await page.keyboard.press(
-      across ? (dx > 0 ? 'ArrowRight' : 'ArrowLeft') : dy > 0 ? 'ArrowDown' : 'ArrowUp',
-    );
+    const sideways = dx > 0 ? 'ArrowRight' : 'ArrowLeft';
+    const upright = dy > 0 ? 'ArrowDown' : 'ArrowUp';
+    await page.keyboard.press(across ? sideways : upright);
   }
   throw new Error(`the arrow keys do not reach ${name}: ${[...trail].join(' → ')}`);
 }

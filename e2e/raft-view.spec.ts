@@ -154,7 +154,9 @@ test('a raft message tells every field in words', async ({ page }) => {
     const frame = await frameOf(page);
     for (const flight of frame.flights.filter((row) => row.family === 'raft')) {
       const facts = await page.evaluate((id) => window.raftide.inspect(`message:${id}`), flight.id);
-      const group = [...open.keys()].find((each) => facts?.facts.some((f) => f.group.endsWith(`: ${each}`)));
+      const group = [...open.keys()].find((each) =>
+        facts?.facts.some((fact) => fact.group.endsWith(`: ${each}`)),
+      );
       if (group === undefined) continue;
       await page.evaluate((id) => window.raftide.select(`message:${id}`), flight.id);
       await page.evaluate(() => window.raftide.idle());

@@ -34,21 +34,20 @@ export function unreadable(page: Page): Promise<readonly string[]> {
       if (box.left < -1 || box.right > innerWidth + 1)
         found.push(`outside the window: "${words.slice(0, 60)}"`);
     }
-    for (let i = 0; i < pieces.length; i++) {
-      for (let j = i + 1; j < pieces.length; j++) {
-        const a = pieces[i];
-        const b = pieces[j];
-        if (a === undefined || b === undefined || a.element === b.element) continue;
-        if (a.element.contains(b.element) || b.element.contains(a.element)) continue;
-        const across = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
-        const down = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
-        // Lines of one paragraph touch by their leading.
-        if (across > 2 && down > 5)
-          found.push(`over each other: "${a.words.slice(0, 40)}" and "${b.words.slice(0, 40)}"`);
-      }
+    for (const [i, a] of pieces.entries()) {
+      for (const b of pieces.slice(i + 1).filter((other) => overlap(a, other)))
+        found.push(`over each other: "${a.words.slice(0, 40)}" and "${b.words.slice(0, 40)}"`);
     }
     if (document.documentElement.scrollWidth > innerWidth + 1) found.push('the page scrolls sideways');
     return found;
+
+    function overlap(a: Piece, b: Piece): boolean {
+      if (a.element.contains(b.element) || b.element.contains(a.element)) return false;
+      const across = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
+      const down = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
+      // Lines of one paragraph touch by their leading.
+      return across > 2 && down > 5;
+    }
 
     /** `hidden`: scrolled away or shortened on purpose; `cut`: a person would want to see it and cannot. */
     function clipOf(element: Element, box: DOMRect): 'whole' | 'hidden' | 'cut' {

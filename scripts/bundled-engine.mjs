@@ -27,7 +27,8 @@ export function bundledEngine() {
     enforce: 'pre',
     async resolveId(source, importer = '') {
       if (!ENTRIES.includes(path.resolve(path.dirname(importer), source))) return null;
-      return path.join(await (bundled ??= bundle()), `${path.basename(source, '.ts')}.mjs`);
+      bundled ??= bundle();
+      return path.join(await bundled, `${path.basename(source, '.ts')}.mjs`);
     },
   };
 }

@@ -34,16 +34,16 @@ export function checkSources(sources, exists) {
       };
       // A test may name a file to read it.
       if (isTest(file) && url) continue;
-      if (specifier === '(computed)') {
-        breach('an import whose path is computed');
-      } else if (!specifier.startsWith('.')) {
-        breach(breachOfPackage(file, specifier));
-      } else {
-        const target = resolve(file, specifier);
-        if (!sources.has(target) && !exists(target)) breach(`imports ${specifier}, which is not there`);
-        breach(breachOfFile(file, target));
-        if (sources.has(target) && !type) targets.push(target);
+      if (!specifier.startsWith('.')) {
+        breach(
+          specifier === '(computed)' ? 'an import whose path is computed' : breachOfPackage(file, specifier),
+        );
+        continue;
       }
+      const target = resolve(file, specifier);
+      if (!sources.has(target) && !exists(target)) breach(`imports ${specifier}, which is not there`);
+      breach(breachOfFile(file, target));
+      if (sources.has(target) && !type) targets.push(target);
     }
     edges.set(file, targets);
   }

@@ -44,7 +44,7 @@ export function readModule(file, source) {
   return {
     imports: nodes.flatMap((node) => importOf(node, lineAt)),
     nodes,
-    comments: parsed.comments.map((c) => ({ text: c.value, line: lineAt(c.start) })),
+    comments: parsed.comments.map(({ value, start }) => ({ text: value, line: lineAt(start) })),
     lineAt,
   };
 }
@@ -120,7 +120,7 @@ function importOf(node, lineAt) {
 /** @param {unknown} specifiers @param {string} kind */
 function onlyTypes(specifiers, kind) {
   const list = /** @type {Node[]} */ (specifiers);
-  return list.length > 0 && list.every((s) => s[kind] === 'type');
+  return list.length > 0 && list.every((specifier) => specifier[kind] === 'type');
 }
 
 /** @param {Node} node */

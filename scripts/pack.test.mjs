@@ -86,7 +86,8 @@ let executablePath;
 beforeAll(async () => {
   const browser = await ensureBrowser();
   if ('error' in browser) throw new Error(browser.error);
-  executablePath = env.CHROMIUM_PATH = browser.path;
+  executablePath = browser.path;
+  env.CHROMIUM_PATH = browser.path;
 }, 2 * BUILD_MS);
 
 // The tests of each are the steps of one user, in one folder.

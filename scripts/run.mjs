@@ -26,8 +26,10 @@ export function run(program, args, { env = {}, output = 'inherit', timeoutMs = 0
       detached: grouped,
     });
     let text = '';
-    child.stdout?.on('data', (chunk) => (text += chunk));
-    child.stderr?.on('data', (chunk) => (text += chunk));
+    for (const stream of [child.stdout, child.stderr])
+      stream?.on('data', (chunk) => {
+        text += chunk;
+      });
 
     /** @param {'SIGTERM' | 'SIGKILL'} signal */
     const end = (signal) => {

@@ -28,5 +28,7 @@ const button = find(document, 'button');
 button.disabled = false;
 button.addEventListener('click', () => {
   button.disabled = true;
-  void Promise.all(crashes.map((crash) => crash())).finally(() => (button.disabled = false));
+  void Promise.all(crashes.map((crash) => crash())).finally(() => {
+    button.disabled = false;
+  });
 });

@@ -72,7 +72,11 @@ function watchClick({ mark, patienceMs }) {
       patienceMs,
     );
     let clickedAt = NaN;
-    addEventListener('click', ({ timeStamp }) => (clickedAt = timeStamp), { capture: true, once: true });
+    /** @param {Event} event */
+    const noteClick = ({ timeStamp }) => {
+      clickedAt = timeStamp;
+    };
+    addEventListener('click', noteClick, { capture: true, once: true });
     const finish = () => {
       const ms = performance.now() - clickedAt;
       const timer = setInterval(() => {

@@ -4,9 +4,10 @@ import process from 'node:process';
 export function line(what, value, unit, { max, min } = {}) {
   const isMissed = Number.isNaN(value) || value > (max ?? Infinity) || value < (min ?? -Infinity);
   if (isMissed) process.exitCode = 1;
-  const shown = `${value.toFixed(Number.isInteger(value) || value >= 100 ? 0 : value < 10 ? 2 : 1)} ${unit}`;
-  const wanted =
-    max !== undefined ? `goal ≤ ${max} ${unit}` : min !== undefined ? `goal ≥ ${min} ${unit}` : '';
+  const decimals = value < 10 ? 2 : 1;
+  const shown = `${value.toFixed(Number.isInteger(value) || value >= 100 ? 0 : decimals)} ${unit}`;
+  const atLeast = min === undefined ? '' : `goal ≥ ${min} ${unit}`;
+  const wanted = max === undefined ? atLeast : `goal ≤ ${max} ${unit}`;
   process.stdout.write(
     `${what.padEnd(54)} ${shown.padStart(12)}  ${wanted.padEnd(20)} ${isMissed ? 'missed' : ''}\n`,
   );
