@@ -145,9 +145,11 @@ describe('the agent', () => {
   });
 });
 
+const START = { epoch: 1, checkpoint: 5 as Ts, resolved: 5 as Ts };
+
 class CoordinatorBench {
   readonly context: CaptureContext & { ctx: FakeContext };
-  readonly coordinator = new Coordinator(SPEC, 1, 7, 5 as Ts, 5 as Ts, 0, 60_000_000);
+  readonly coordinator = new Coordinator(SPEC, START, 7, 0, 60_000_000);
   alive = ['capture-a', 'capture-b'];
 
   constructor(off: readonly string[] = []) {
@@ -248,7 +250,7 @@ describe('the coordinator', () => {
   test('R-CKPT-MIN off: the checkpoint leaves behind a span that nobody replicates', () => {
     const run = (off: readonly string[]): Ts => {
       const bench = new CoordinatorBench(off);
-      const two = new Coordinator({ ...SPEC, spans: 2 }, 1, 7, 5 as Ts, 5 as Ts, 0, 60_000_000);
+      const two = new Coordinator({ ...SPEC, spans: 2 }, START, 7, 0, 60_000_000);
       const captures = [{ process: 'capture-a', capture: 'capture-a#1' }];
       const tables = [
         {

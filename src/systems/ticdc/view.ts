@@ -1,5 +1,10 @@
-import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
-import { TS_ZERO, type Ts } from '../../model/ts.ts';
+import type { CaptureRow, CaptureSpanRow, ChangefeedRow } from '../../model/frame.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { physicalMs, TS_ZERO, type Ts } from '../../model/ts.ts';
+import type { Coordinator } from './coordinator.ts';
+import { isRunning } from './keys.ts';
+import type { ChangefeedStatus } from './keys.ts';
+import { BEGINNING } from './lifecycle.ts';
 import type { Table } from './table.ts';
 
 /** The capture's row of the page, from its tables. `rowsPerTick`: rows received in each of the last ticks. */
@@ -41,4 +46,37 @@ function smallestGate(tables: readonly Table[]): Ts {
   let min: Ts | null = null;
   for (const { gateTs } of tables) if (min === null || gateTs < min) min = gateTs;
   return min ?? TS_ZERO;
+}
+
+/** A changefeed as the owner sees it. `status` is absent until it is created, and `coordinator` unless it runs. */
+export function changefeedRow(
+  id: ChangefeedId,
+  status: ChangefeedStatus | undefined,
+  coordinator: Coordinator | undefined,
+  pdNow: Ts,
+): ChangefeedRow {
+  const checkpointTs = status?.checkpoint ?? TS_ZERO;
+  const resolvedTs = status?.resolved ?? TS_ZERO;
+  const state = status?.state ?? 'creating';
+  return {
+    id,
+    state,
+    checkpointTs,
+    resolvedTs,
+    checkpointLagUs: lagUs(checkpointTs, pdNow),
+    resolvedLagUs: lagUs(resolvedTs, pdNow),
+    spans: coordinator?.spanRows() ?? [],
+    ...coordinator?.ddlRow(),
+    heldBy: standsStill(state) ? [['held.changefeed-stands-still', state]] : (coordinator?.blame() ?? []),
+  };
+}
+
+function lagUs(ts: Ts, pdNow: Ts): number | null {
+  if (ts <= BEGINNING || pdNow === TS_ZERO) return null;
+  return Math.max(0, physicalMs(pdNow) - physicalMs(ts)) * 1_000;
+}
+
+/** Its captures have given its spans up. */
+function standsStill(state: ChangefeedRow['state']): boolean {
+  return state !== 'creating' && !isRunning(state);
 }

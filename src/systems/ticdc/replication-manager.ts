@@ -1,0 +1,268 @@
+import { ruleOn } from '../../model/config.ts';
+import type { ChangefeedRow } from '../../model/frame.ts';
+import type { CaptureId } from '../../model/ids.ts';
+import type { Table } from '../../model/table-row.ts';
+import { maxTs, minTs, TS_MAX, type Ts } from '../../model/ts.ts';
+import type { Held } from '../../model/words/held.ts';
+import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { CaptureManager } from './capture-manager.ts';
+import type { DdlManager } from './ddl/ddl-manager.ts';
+import type { Placement } from './schedulers.ts';
+import type { CaptureContext } from './capture-context.ts';
+import type { ChangefeedSpec, Span, TableStatus } from './msg.ts';
+import { ReplicationSet, type Order } from './replication-set.ts';
+import { spansOf, spansOfTable } from './span.ts';
+
+export const R_CKPT_MIN = 'R-CKPT-MIN';
+export const R_REDISPATCH_FROM_CKPT = 'R-REDISPATCH-FROM-CKPT';
+export const R_WAIT_UNDETERMINED = 'R-WAIT-UNDETERMINED';
+
+/** An order for a capture, with the span that it is about and where the capture is to begin. */
+export interface Dispatch extends Order {
+  readonly span: Span;
+  readonly checkpoint: Ts;
+}
+
+/**
+ * The spans of one changefeed, a replication set for each, and how far all of them are (tiflow: cdc/scheduler/internal/v3/replication).
+ * It sends nothing: orders and failures wait until the coordinator takes them.
+ */
+export class ReplicationManager {
+  /** The tables that `spans` was made for. */
+  private tables: readonly Table[] = [];
+  private sets = new Map<string, ReplicationSet>();
+  private heldBy = new Map<string, readonly Held[]>();
+  /** By span, why its sink is being rebuilt. */
+  private warnings = new Map<string, FeedStateReason>();
+  /** The resolved ts that each span reported last; kept only without R-REDO-MONOTONE. */
+  private reported = new Map<string, Ts>();
+  private dispatches: Dispatch[] = [];
+  private failure: FeedStateReason | null = null;
+
+  constructor(
+    private readonly spec: ChangefeedSpec,
+    private spans: readonly Span[],
+    private checkpointTs: Ts,
+    private resolvedTs: Ts,
+  ) {}
+
+  get checkpoint(): Ts {
+    return this.checkpointTs;
+  }
+
+  get resolved(): Ts {
+    return this.resolvedTs;
+  }
+
+  /** Why a sink is being rebuilt; null while none is. */
+  get warning(): FeedStateReason | null {
+    const [first = null] = this.warnings.values();
+    return first;
+  }
+
+  all(): Iterable<ReplicationSet> {
+    return this.sets.values();
+  }
+
+  setOf(span: string): ReplicationSet | undefined {
+    return this.sets.get(span);
+  }
+
+  /** The set with the smallest checkpoint; null without spans. */
+  slowest(): ReplicationSet | null {
+    let slowest: ReplicationSet | null = null;
+    for (const set of this.sets.values())
+      if (slowest === null || set.checkpoint < slowest.checkpoint) slowest = set;
+    return slowest;
+  }
+
+  /** What holds a span back, as its capture last said. */
+  blame(span: string): readonly Held[] {
+    return this.heldBy.get(span) ?? [];
+  }
+
+  /** The ids of the spans in which a capture has a role. */
+  spansOn(capture: CaptureId): readonly string[] {
+    const spans: string[] = [];
+    for (const set of this.sets.values()) if (set.roleOf(capture) !== null) spans.push(set.span.id);
+    return spans;
+  }
+
+  /** For the spans that have none, from what the captures have reported. */
+  addSets(captures: CaptureManager, context: CaptureContext): void {
+    for (const span of this.spans) {
+      if (this.sets.has(span.id)) continue;
+      const set = this.newSet(span, context);
+      this.change(set, context, () => {
+        set.rebuild(captures.reportsOf(span.id));
+        return [];
+      });
+      this.sets.set(span.id, set);
+    }
+  }
+
+  /** One span for each table that there is at the checkpoint. */
+  followTables(tables: readonly Table[], captures: CaptureManager, context: CaptureContext): void {
+    if (tables === this.tables) return;
+    this.tables = tables;
+    this.spans = spansOf(this.spec, tables);
+    const wanted = new Set(this.spans.map(({ id }) => id));
+    for (const [span, set] of this.sets) {
+      if (wanted.has(span)) continue;
+      this.change(set, context, () => set.giveUp());
+      for (const map of [this.sets, this.heldBy, this.warnings, this.reported]) map.delete(span);
+    }
+    this.addSets(captures, context);
+  }
+
+  /** Captures that are gone, sets that ended, and failures. */
+  followSets(captures: CaptureManager, context: CaptureContext): void {
+    for (const set of this.sets.values()) {
+      for (const capture of [...set.captures])
+        if (!captures.members.has(capture)) this.carryOut(set, context, () => set.captureGone(capture));
+      if (set.failure !== null) this.failure = set.failure;
+      if (set.removed) this.change(set, context, () => set.becomeAddable());
+    }
+  }
+
+  onReport(capture: CaptureId, table: TableStatus, ddl: DdlManager | null, context: CaptureContext): void {
+    const set = this.sets.get(table.span);
+    if (set === undefined) {
+      this.removeIfGone(capture, table, ddl, context);
+      return;
+    }
+    if (capture === (set.primary ?? set.secondary)) {
+      this.heldBy.set(table.span, table.heldBy);
+      if (table.warning === undefined) this.warnings.delete(table.span);
+      else this.warnings.set(table.span, ['feed.sink-failed', capture, table.warning]);
+    }
+    if (table.state === 'Replicating' && !ruleOn(context.env.rules, 'R-REDO-MONOTONE'))
+      this.reported.set(table.span, table.resolved);
+    if (table.error !== undefined) this.failure = ['feed.sink-failed', capture, table.error];
+    this.carryOut(set, context, () => set.onReport(capture, table));
+  }
+
+  add(placements: readonly Placement[], context: CaptureContext): void {
+    for (const { set, to } of placements) this.carryOut(set, context, () => set.add(to));
+  }
+
+  move(placements: readonly Placement[], context: CaptureContext): void {
+    for (const { set, to } of placements) this.carryOut(set, context, () => set.move(to));
+  }
+
+  takeDispatches(): readonly Dispatch[] {
+    const { dispatches } = this;
+    this.dispatches = [];
+    return dispatches;
+  }
+
+  /** The newest failure of a span since the last call; null for none. */
+  takeFailure(): FeedStateReason | null {
+    const { failure } = this;
+    this.failure = null;
+    return failure;
+  }
+
+  /** The smallest of all spans, also of those that no capture has (R-CKPT-MIN). */
+  advance(ddl: DdlManager | null, context: CaptureContext): void {
+    const all = ruleOn(context.env.rules, R_CKPT_MIN);
+    let checkpoint = ddl?.checkpointMax ?? TS_MAX;
+    let resolved = ddl?.coveredTs ?? TS_MAX;
+    for (const set of this.sets.values()) {
+      if (!all && set.state !== 'Replicating') continue;
+      checkpoint = minTs(checkpoint, set.checkpoint);
+      resolved = minTs(resolved, set.resolved);
+    }
+    if (checkpoint === TS_MAX) return;
+    this.checkpointTs = checkpoint;
+    this.resolvedTs = maxTs(this.resolvedTs, resolved);
+  }
+
+  /** Up to where every span has its rows in the redo log. */
+  logged(ddl: DdlManager | null, { env }: CaptureContext): Ts {
+    const all = ruleOn(env.rules, 'R-REDO-ALL-SPANS');
+    // The rows of a table that has no span yet are in no log (R-REDO-DDL).
+    let logged = (ruleOn(env.rules, 'R-REDO-DDL') ? ddl?.coveredTs : ddl?.resolvedTs) ?? TS_MAX;
+    for (const [span, set] of this.sets)
+      if (all || set.state === 'Replicating') logged = minTs(logged, this.reported.get(span) ?? set.resolved);
+    return logged === TS_MAX ? this.resolvedTs : logged;
+  }
+
+  rows(): ChangefeedRow['spans'] {
+    return this.spans.map((span) => {
+      const set = this.sets.get(span.id);
+      const table = this.tables.find(({ id }) => id === span.table);
+      return {
+        span: span.id,
+        startWords: span.startKey === '' ? '−∞' : span.startKey,
+        endWords: span.endKey === '' ? '+∞' : span.endKey,
+        state: set?.state ?? 'Absent',
+        primary: set?.primary ?? null,
+        secondary: set?.secondary ?? null,
+        checkpointTs: set?.checkpoint ?? this.checkpointTs,
+        ...(table === undefined ? {} : { table: { id: table.id, name: table.name } }),
+      };
+    });
+  }
+
+  clone(): ReplicationManager {
+    const copy = new ReplicationManager(this.spec, this.spans, this.checkpointTs, this.resolvedTs);
+    copy.tables = this.tables;
+    for (const [span, set] of this.sets) copy.sets.set(span, set.clone());
+    copy.heldBy = new Map(this.heldBy);
+    copy.warnings = new Map(this.warnings);
+    copy.reported = new Map(this.reported);
+    copy.dispatches = this.dispatches.slice();
+    copy.failure = this.failure;
+    return copy;
+  }
+
+  private newSet(span: Span, context: CaptureContext): ReplicationSet {
+    const wait = ruleOn(context.env.rules, R_WAIT_UNDETERMINED);
+    return new ReplicationSet(span, this.checkpointTs, this.resolvedTs, wait);
+  }
+
+  /** A capture is told to stop the span of a dropped or truncated table for as long as it reports it. */
+  private removeIfGone(
+    to: CaptureId,
+    { span: id, table, state }: TableStatus,
+    ddl: DdlManager | null,
+    context: CaptureContext,
+  ): void {
+    if (table === undefined || state === 'Stopped' || ddl?.isGone(table) !== true) return;
+    const span = spansOfTable(table, this.spec).find((each) => each.id === id);
+    if (span !== undefined)
+      this.carryOut(this.newSet(span, context), context, () => [{ to, action: 'remove', secondary: false }]);
+  }
+
+  /** Changes a set, and queues the orders that follow from the change. */
+  private carryOut(set: ReplicationSet, context: CaptureContext, act: () => readonly Order[]): void {
+    for (const order of this.change(set, context, act)) {
+      // From the resolved ts: what the dead capture had received but not written is lost (R-REDISPATCH-FROM-CKPT).
+      const checkpoint = ruleOn(context.env.rules, R_REDISPATCH_FROM_CKPT) ? set.checkpoint : set.resolved;
+      this.dispatches.push({ ...order, span: set.span, checkpoint });
+    }
+  }
+
+  /** Changes a set, and traces its new state. */
+  private change(
+    set: ReplicationSet,
+    context: CaptureContext,
+    act: () => readonly Order[],
+  ): readonly Order[] {
+    const { state: from, primary, secondary } = set;
+    const orders = act();
+    if (set.state !== from || set.primary !== primary || set.secondary !== secondary) {
+      context.ctx.trace({
+        kind: 'span.state-changed',
+        changefeed: this.spec.id,
+        span: set.span.id,
+        from,
+        to: set.state,
+        primary: set.primary,
+        secondary: set.secondary,
+      });
+    }
+    return orders;
+  }
+}

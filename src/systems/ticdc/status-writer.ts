@@ -1,0 +1,87 @@
+import { ruleOn } from '../../model/config.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { EtcdCompare, EtcdOp, EtcdTxnResponse } from '../etcd/msg.ts';
+import type { EtcdClient } from './etcd-client.ts';
+import { encodeInfo, encodeStatus, infoKey, statusKey, type ChangefeedStatus } from './keys.ts';
+import type { CaptureContext } from './capture-context.ts';
+import type { Mirror, StoredStatus } from './mirror.ts';
+import type { ChangefeedSpec } from './msg.ts';
+
+export const R_OWNER_TXN_GUARD = 'R-OWNER-TXN-GUARD';
+
+export interface StatusWrite {
+  readonly status: ChangefeedStatus;
+  /** Why the state changes; null where only progress is saved. */
+  readonly reason: FeedStateReason | null;
+  /** The changefeed's new configuration, saved in the same transaction. */
+  readonly info?: ChangefeedSpec;
+}
+
+/**
+ * The owner's writes to etcd: one at a time per changefeed, guarded by the owner key and by the status that was read
+ * (R-OWNER-TXN-GUARD).
+ */
+export class StatusWriter {
+  private saving = new Set<ChangefeedId>();
+  /** Of the newest write that succeeded. */
+  private writtenRevision = 0;
+
+  constructor(
+    private readonly ownerKey: string,
+    private readonly ownerRevision: number,
+  ) {}
+
+  isSaving(changefeed: ChangefeedId): boolean {
+    return this.saving.has(changefeed);
+  }
+
+  /** The mirror must have seen our own last write before anything depends on it. */
+  isAheadOf(mirror: Mirror): boolean {
+    return mirror.revision < this.writtenRevision;
+  }
+
+  /** Does nothing while another write of the changefeed is under way. */
+  save(
+    { id: changefeed, modRevision }: Pick<StoredStatus, 'id' | 'modRevision'>,
+    write: StatusWrite,
+    etcd: EtcdClient,
+    context: CaptureContext,
+  ): void {
+    if (this.saving.has(changefeed)) return;
+    this.saving.add(changefeed);
+    const compares: EtcdCompare[] = [];
+    if (ruleOn(context.env.rules, R_OWNER_TXN_GUARD)) {
+      compares.push({ target: 'create', key: this.ownerKey, op: '=', revision: this.ownerRevision });
+      compares.push({ target: 'mod', key: statusKey(changefeed), op: '=', revision: modRevision });
+    }
+    const { status, reason } = write;
+    etcd.txn({ for: 'status', changefeed, status, reason }, compares, opsOf(changefeed, write), context);
+  }
+
+  onAnswer(changefeed: ChangefeedId, answer: EtcdTxnResponse): void {
+    this.saving.delete(changefeed);
+    // A refused write has left nothing that the watch could show: its revision may be that of other keys (tiflow: pkg/orchestrator/etcd_worker.go).
+    if (answer.succeeded) this.writtenRevision = Math.max(this.writtenRevision, answer.revision);
+  }
+
+  onEtcdDisconnected(): void {
+    this.saving.clear();
+  }
+
+  clone(): StatusWriter {
+    const copy = new StatusWriter(this.ownerKey, this.ownerRevision);
+    copy.saving = new Set(this.saving);
+    copy.writtenRevision = this.writtenRevision;
+    return copy;
+  }
+}
+
+function opsOf(changefeed: ChangefeedId, { status, info }: StatusWrite): EtcdOp[] {
+  const key = statusKey(changefeed);
+  if (status.state === 'removed')
+    return [key, infoKey(changefeed)].map((gone) => ({ type: 'delete', key: gone, prefix: false }));
+  const put: EtcdOp = { type: 'put', key, value: encodeStatus(status), lease: 0 };
+  if (info === undefined) return [put];
+  return [{ type: 'put', key: infoKey(changefeed), value: encodeInfo(info), lease: 0 }, put];
+}
