@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
-import type { EntityRef } from '../model/frame.ts';
+import type { EntityRef } from '../model/inspection.ts';
 import type { SimTime } from '../model/time.ts';
 import { english } from '../model/words/index.ts';
 import { wordedInspection } from '../model/words/worded-inspection.ts';

@@ -1,4 +1,4 @@
-import type { EntityRef, Inspection } from '../model/frame.ts';
+import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { Report } from '../model/report.ts';
 import { reportOf } from './analysis/report.ts';
 import type { WrittenFile } from './api.ts';

@@ -1,6 +1,5 @@
 import type { Catalogue } from './catalogue.ts';
-import type { Census, CensusPoint } from './census.ts';
-import type { Action } from './command.ts';
+import type { Census } from './census.ts';
 import type {
   AzId,
   CaptureId,
@@ -23,10 +22,7 @@ import type { Ts } from './ts.ts';
 import type { Caveat } from './verdict.ts';
 import type { FaultStatement } from './words/faults.ts';
 import type { Held } from './words/held.ts';
-import type { MarkStatement } from './words/marks.ts';
 import type { OperatorStatement } from './words/operators.ts';
-import type { RefusalStatement } from './words/refusals.ts';
-import type { Phrase, Statement } from './words/index.ts';
 import type { WorkloadStatement } from './words/workloads.ts';
 import type { StreamRow } from './streaming/rows.ts';
 
@@ -456,109 +452,12 @@ export interface ReplicationRow {
   readonly usdPerMonth: number;
 }
 
-/* ---- series ------------------------------------------------------------------------------------------ */
-
-export type SeriesId =
-  | 'write-p50'
-  | 'write-p99'
-  | 'pre-propose-p99'
-  | 'cdc-p50'
-  | 'cdc-p99'
-  | 'resolved-ts-lag'
-  | 'checkpoint-lag'
-  | 'write-qps'
-  | 'read-qps';
-
-/** The age of a materialized view: `age:cluster/view`. */
-export type AgeId = `age:${string}`;
-export type LineId = SeriesId | AgeId;
-
-/** Columns for charts: one value per bucket of simulated time; NaN where a bucket has no data. */
-export interface SeriesWindow {
-  readonly bucketUs: number;
-  /** Start of each bucket, µs. */
-  readonly t: Float64Array;
-  /** Milliseconds (lags and latencies) or operations per second. */
-  readonly values: Readonly<Record<LineId, Float64Array>>;
-  /** Of an imported cluster: its counts over the whole run, whatever the window. */
-  readonly census?: readonly CensusPoint[];
-  /** Commands and faults on the same axis. */
-  readonly marks: readonly MarkRow[];
-}
-
-export interface MarkRow {
-  readonly at: SimTime;
-  readonly kind: 'command' | 'fault' | 'heal' | 'refused' | 'violation' | 'outage' | 'caption' | 'drained';
-  /** A caption is plain text from the document; other marks are statements. */
-  readonly says: string | MarkStatement;
-  /** The index of its command in the document; null if no command caused it. */
-  readonly command: number | null;
-}
-
-/* ---- inspection --------------------------------------------------------------------------------------- */
-
-/** What can be selected: `region:3`, `store:2`, `peer:3@2`, `capture:capture-a`, `message:123`, `process:pd-1`, `changefeed:cf-1`. */
-export type EntityRef = string;
-
-/** Full detail of one thing, on selection. `Text` is `string` once it has been put into a language. */
-export interface Inspection<Text = Phrase> {
-  readonly ref: EntityRef;
-  readonly title: Text;
-  readonly subtitle: Text;
-  readonly facts: readonly InspectionFact<Text>[];
-  /** Raft logs of a Region's peers in aligned columns; null for other things. */
-  readonly log: LogMatrix | null;
-  /** Actions that make sense here; an impossible one carries the reason. */
-  readonly actions: readonly OfferedAction[];
-}
-
-export interface InspectionFact<Text = Phrase> {
-  readonly group: Text;
-  readonly name: Text;
-  readonly value: Text;
-  /** The statement behind a translated value, if that is a reason or an operator. */
-  readonly says?: Statement;
-  /** Glossary term explaining `name`, '' when plain. */
-  readonly term: string;
-}
-
-export interface LogMatrix {
-  /** Index of the first column. */
-  readonly first: number;
-  readonly rows: readonly LogMatrixRow[];
-}
-
-export interface LogMatrixRow {
-  readonly store: StoreId;
-  readonly leader: boolean;
-  /** Term per column, 0 where the peer has no entry (compacted or not yet there). */
-  readonly terms: readonly number[];
-  readonly commit: number;
-  readonly applied: number;
-  readonly persisted: number;
-  /** As the leader sees this peer; null on the leader itself or with no leader. */
-  readonly progress: FollowerProgress | null;
-}
-
-/** What a leader knows of one follower. */
-export interface FollowerProgress {
-  readonly match: number;
-  readonly next: number;
-  readonly state: 'probe' | 'replicate' | 'snapshot';
-  /** The number of unacknowledged appends. */
-  readonly inflight: number;
-  /** The leader sends no appends until the follower responds. */
-  readonly paused: boolean;
-  /** The index of the snapshot in flight; 0 for none. */
-  readonly pendingSnapshot: number;
-  /** The follower has responded since the last quorum check. */
-  readonly recentActive: boolean;
-}
-
-export interface OfferedAction {
-  /** English, for scripts. */
-  readonly words: string;
-  readonly action: Action;
-  /** Why it cannot be done now; null when it can. */
-  readonly impossible: RefusalStatement | null;
-}
+export type {
+  EntityRef,
+  FollowerProgress,
+  Inspection,
+  InspectionFact,
+  LogMatrix,
+  LogMatrixRow,
+} from './inspection.ts';
+export type { AgeId, LineId, MarkRow, SeriesId, SeriesWindow } from './series.ts';

@@ -1,16 +1,7 @@
 import type { Result } from '../base/result.ts';
 import type { Condition } from './condition.ts';
-import type {
-  ChangefeedRow,
-  EntityRef,
-  FaultRow,
-  Frame,
-  Inspection,
-  OfferedAction,
-  PdRow,
-  RegionRow,
-  WorkloadRow,
-} from './frame.ts';
+import type { ChangefeedRow, FaultRow, Frame, PdRow, RegionRow, WorkloadRow } from './frame.ts';
+import type { EntityRef, Inspection, OfferedAction } from './inspection.ts';
 import type { Report } from './report.ts';
 import type { SqlAnswer, StreamRow, ViewRow } from './streaming/rows.ts';
 

@@ -8,7 +8,8 @@ export type { Action } from '../model/command.ts';
 export { describe } from '../model/describe.ts';
 export type { Condition, RunCondition } from '../model/condition.ts';
 export type { CompareReport, Figure } from '../model/figures.ts';
-export type { EntityRef, Frame, Inspection } from '../model/frame.ts';
+export type { Frame } from '../model/frame.ts';
+export type { EntityRef, Inspection } from '../model/inspection.ts';
 export type {
   BranchInfo,
   Moment,

@@ -1,5 +1,6 @@
 import { samePlain } from '../base/same.ts';
-import type { Frame, MarkRow, PeerRow } from '../model/frame.ts';
+import type { Frame, PeerRow } from '../model/frame.ts';
+import type { MarkRow } from '../model/series.ts';
 import { SINGLE_NAMES, TABLE_NAMES, TABLES } from './frame-packet.ts';
 import type { FrameHead, FramePacket, PeersPacket, RowsPacket } from './frame-packet.ts';
 import { PEER_COLUMNS, samePeer, writePeer } from './peer-columns.ts';

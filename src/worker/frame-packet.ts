@@ -1,4 +1,5 @@
-import type { Frame, MarkRow } from '../model/frame.ts';
+import type { Frame } from '../model/frame.ts';
+import type { MarkRow } from '../model/series.ts';
 import type { EngineDoor } from './protocol.ts';
 
 /**

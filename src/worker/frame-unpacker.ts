@@ -1,5 +1,6 @@
 import { assert, must } from '../base/assert.ts';
-import type { Frame, MarkRow, PeerRow } from '../model/frame.ts';
+import type { Frame, PeerRow } from '../model/frame.ts';
+import type { MarkRow } from '../model/series.ts';
 import { SINGLE_NAMES, TABLE_NAMES } from './frame-packet.ts';
 import type { FramePacket, PeersPacket, RowsPacket } from './frame-packet.ts';
 import { PEER_COLUMNS, readPeer } from './peer-columns.ts';

@@ -1,7 +1,8 @@
 import { expose } from 'comlink';
 import { afterEach, describe, expect, test } from 'vitest';
 import { libraryDoc } from '../scenario/library/index.ts';
-import type { Frame, MarkRow } from '../model/frame.ts';
+import type { Frame } from '../model/frame.ts';
+import type { MarkRow } from '../model/series.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { createEngineClient } from './client.ts';
 import type { EngineClient, WorkerPort } from './client.ts';

@@ -257,14 +257,14 @@ function boundsFor(
     startKey: startKey === '' ? '' : encodeRawKey(startKey),
     endKey: endKey === '' ? '' : encodeRawKey(endKey),
   };
-  const { service } = pdOf(world);
-  const regions = service
+  const pd = pdOf(world).state;
+  const regions = pd
     .regions()
     .filter(({ region }) => rangesOverlap(region, range))
     .toSorted((a, b) => (a.region.startKey < b.region.startKey ? -1 : 1))
     .map(({ region }) => ({
       startKey: region.startKey === '' ? '' : decodeRawKey(region.startKey),
-      writtenKeys: service.writtenKeysOf(region.id),
+      writtenKeys: pd.writtenKeysOf(region.id),
     }));
   const count = captures(world).filter(({ health }) => health === 'up').length;
   const bounds = (by === 'written-keys' ? boundsByWrites : boundsByRegions)(regions, count);

@@ -10,7 +10,7 @@ import { whyNoPd } from './refusals.ts';
 export const PD_HANDLERS = {
   removeOperator: {
     whyNot: ({ region }, { world }) =>
-      whyNoPd(world) ?? (pdOf(world).service.isBusy(region) ? null : ['no.operator', region]),
+      whyNoPd(world) ?? (pdOf(world).state.isBusy(region) ? null : ['no.operator', region]),
     perform: ({ region }, { world }) => {
       const order: RemoveOperator = { kind: 'pd.remove-operator', bytes: ORDER_BYTES, region };
       world.inject(pdLeader(world), order);
@@ -20,7 +20,7 @@ export const PD_HANDLERS = {
     whyNot: ({ store, zone }, { world }) => {
       const down = whyNoPd(world);
       if (down !== null) return down;
-      const label = pdOf(world).service.zoneOf(store);
+      const label = pdOf(world).state.zoneOf(store);
       if (label === null) return ['no.store', store];
       return label === zone ? ['no.label-change', store, zone] : null;
     },
@@ -33,7 +33,7 @@ export const PD_HANDLERS = {
     whyNot: ({ name, state }, { world }) => {
       const down = whyNoPd(world);
       if (down !== null) return down;
-      const on = pdOf(world).service.schedulers().includes(name);
+      const on = pdOf(world).state.schedulers().includes(name);
       return on === (state === 'on') ? ['no.scheduler-change', name, state] : null;
     },
     perform: ({ name, state }, { world }) => {
@@ -45,7 +45,7 @@ export const PD_HANDLERS = {
   pdConfig: {
     whyNot: ({ name, value }, { world }) =>
       whyNoPd(world) ??
-      (name === 'max-replicas' && !pdOf(world).service.followsMaxReplicas ? ['no.default-rule'] : null) ??
+      (name === 'max-replicas' && !pdOf(world).state.followsMaxReplicas ? ['no.default-rule'] : null) ??
       (readPdOption(name, value) === null ? ['no.option-value', name, value] : null),
     perform: ({ name, value }, { world }) => {
       const settings = must(readPdOption(name, value), 'a value that was judged');

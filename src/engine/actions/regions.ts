@@ -18,11 +18,11 @@ export const REGION_HANDLERS = {
     whyNot: ({ region: id, key }, { doc, world }) => {
       const down = whyNoPd(world);
       if (down !== null) return down;
-      const { service } = pdOf(world);
+      const pd = pdOf(world).state;
       const region = regionOf(id, world);
       if (region !== null && key !== undefined && !isInside(region, encodeRawKey(key)))
         return keyOutside(key, region);
-      const highest = Math.max(...service.regions().map((each) => each.region.id));
+      const highest = Math.max(...pd.regions().map((each) => each.region.id));
       if (highest + 1 >= firstRecoveryRegion(doc)) return ['no.region-ids-left'];
       return whyPd(id, splitAt(key), world);
     },
@@ -80,7 +80,7 @@ export function mergeTarget(id: RegionId, world: World): Region | null {
   const source = regionOf(id, world);
   if (source === null || source.endKey === '') return null;
   const after = pdOf(world)
-    .service.regions()
+    .state.regions()
     .find(({ region }) => region.startKey === source.endKey);
   return after?.region ?? null;
 }
@@ -91,7 +91,7 @@ function targetOf(id: RegionId, target: RegionId | undefined, world: World): Reg
 
 /** As PD knows it. */
 function regionOf(id: RegionId, world: World): Region | null {
-  return pdOf(world).service.regionById(id)?.region ?? null;
+  return pdOf(world).state.regionById(id)?.region ?? null;
 }
 
 function splitAt(key: string | undefined): Step {
@@ -120,10 +120,10 @@ function whyChangePeers(
 
 /** What PD itself would say. */
 function whyPd(id: RegionId, step: Step | Order, world: World): RefusalStatement | null {
-  const { service } = pdOf(world);
-  const refusal = service.refusal(id, step);
+  const pd = pdOf(world).state;
+  const refusal = pd.refusal(id, step);
   if (refusal !== null) return refusal;
-  const leader = service.regionById(id)?.leaderStore ?? 0;
+  const leader = pd.regionById(id)?.leaderStore ?? 0;
   if (leader === 0) return ['no.leader', id];
   const process = storeProcess(leader);
   const { health } = world.process(process);

@@ -61,7 +61,7 @@ export function roll(rolling: RollingRestart, doc: ScenarioDoc, world: World): R
       return onTo('evicting', tickUs);
     case 'evicting': {
       const leads = pdOf(world)
-        .service.regions()
+        .state.regions()
         .some(({ leaderStore }) => leaderStore === store);
       if (leads && now - since < PATIENCE * doc.config.pd.operatorTimeoutUs) return later;
       if (process.health === 'up') world.kill(process.id);

@@ -16,11 +16,11 @@ import { beginRolling, evictLeaders } from './rolling-restart.ts';
 /** Stores that come and go, as `pd-ctl` and `tiup` have it. */
 export const STORE_HANDLERS = {
   deleteStore: {
-    whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).service.whyNotLeave(store),
+    whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).state.whyNotLeave(store),
     perform: ({ store }, { world }) => setLeaving(store, true, world),
   },
   cancelDeleteStore: {
-    whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).service.whyNotStay(store),
+    whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).state.whyNotStay(store),
     perform: ({ store }, { world }) => setLeaving(store, false, world),
   },
   addStore: {
@@ -52,7 +52,7 @@ export const STORE_HANDLERS = {
       const down = whyNoPd(world);
       if (down !== null) return down;
       if (!storeIds(world).includes(store)) return ['no.store', store];
-      const evicted = pdOf(world).service.evicted().includes(store);
+      const evicted = pdOf(world).state.evicted().includes(store);
       if (state === 'off') return evicted ? null : ['no.eviction', store];
       return evicted ? ['no.eviction-twice', store] : null;
     },
@@ -66,7 +66,7 @@ export const STORE_HANDLERS = {
   },
   removeFailedStores: {
     whyNot: ({ stores }, { world }) =>
-      whyNoPd(world) ?? pdOf(world).service.whyNotFailed(idsOf(stores), world.now),
+      whyNoPd(world) ?? pdOf(world).state.whyNotFailed(idsOf(stores), world.now),
     perform: ({ stores }, { world }) => {
       const order: RemoveFailedStores = {
         ...{ kind: 'pd.remove-failed-stores', bytes: ORDER_BYTES, stores: idsOf(stores) },
@@ -99,7 +99,7 @@ function whyNoAddress(store: StoreId, zone: AzId, world: World): RefusalStatemen
   if (!storeIds(world).includes(store)) return ['no.store', store];
   const { id, az, successor } = world.process(storeProcess(store));
   if (az !== zone) return ['no.address-in-zone', store, az];
-  const isFree = successor === null && pdOf(world).service.storeStanding(store)?.state === 'Tombstone';
+  const isFree = successor === null && pdOf(world).state.storeStanding(store)?.state === 'Tombstone';
   return isFree ? null : ['no.free-address', successor ?? id];
 }
 

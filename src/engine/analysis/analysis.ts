@@ -1,7 +1,7 @@
 import { Basis, COMMON_CHECKS, named } from '../../checks/common.ts';
 import type { CheckSpec, Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import type { MarkRow } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import { hasPrecautions } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';

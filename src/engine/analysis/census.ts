@@ -49,12 +49,12 @@ export class CensusTaker {
 
     const stores = countStores(regions, leaders, doc);
     const held = (store: StoreId) => stores.find(({ id }) => id === store)?.replicas ?? 0;
-    const { service } = pdOf(world);
+    const pd = pdOf(world).state;
     const hasPd = whyNoPd(world) === null;
     const leaving = !hasPd
       ? before.leaving
       : storeIds(world)
-          .filter((id) => (service.storeStanding(id)?.state ?? 'Up') !== 'Up')
+          .filter((id) => (pd.storeStanding(id)?.state ?? 'Up') !== 'Up')
           .map((id) => before.leaving.find((each) => each.id === id) ?? { id, had: held(id) });
     const done =
       rehearsal === null
@@ -69,7 +69,7 @@ export class CensusTaker {
       !isWaiting || !hasPd || now - doneAt < PATIENCE_US
         ? null
         : now % US_PER_S === 0
-          ? service.obstacle(now)
+          ? pd.obstacle(now)
           : before.obstacle;
 
     const count = weigh(stopped, doc);

@@ -111,7 +111,7 @@ export function regionsOf(world: World, leftOut = new IdArray<true>()): Map<Regi
   }
   if (!upstreamStores(world).some(({ store }) => store.diskLost)) return regions;
   // Only PD remembers a Region that has lost every replica.
-  for (const { region } of pdOf(world).service.regions())
+  for (const { region } of pdOf(world).state.regions())
     if (region.peers.every(({ storeId }) => !hasDisk(world.process(storeProcess(storeId)))))
       regions.set(region.id, region);
   return regions;

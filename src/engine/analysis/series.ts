@@ -1,5 +1,5 @@
 import { Sketch } from '../../base/sketch.ts';
-import type { AgeId, LineId, SeriesId, SeriesWindow } from '../../model/frame.ts';
+import type { AgeId, LineId, SeriesId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { SAMPLE_US } from '../run/rates.ts';

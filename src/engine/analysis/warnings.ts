@@ -31,7 +31,7 @@ export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: b
   }
   for (const { store, replicas, sinceUs, reason } of conductor.lost
     ? []
-    : pdOf(world).service.stalled(world.now))
+    : pdOf(world).state.stalled(world.now))
     warnings.push(
       `store ${store} is Offline and has made no progress since ${formatMoment(sinceUs)}, with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} left${reason === null ? '' : `: ${put(reason, english)}`}`,
     );

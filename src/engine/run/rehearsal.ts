@@ -64,9 +64,9 @@ export function judgeRehearsal(
   isRolling: boolean,
 ): Rehearsal {
   const { now } = world;
-  const { service } = pdOf(world);
+  const pd = pdOf(world).state;
   const hasPd = whyNoPd(world) === null;
-  if (isRolling || (hasPd && service.operators().some(([kind]) => kind in EFFECTS)))
+  if (isRolling || (hasPd && pd.operators().some(([kind]) => kind in EFFECTS)))
     return { ...before, state: 'moving', busyAt: now };
   if (now - before.busyAt < IDLE_US + (60 * US_PER_S) / doc.config.pd.storeLimitPerMinute) return before;
   // While a store is away, PD may only be waiting for it.
@@ -76,7 +76,7 @@ export function judgeRehearsal(
       doc.cluster.stores[id - 1]?.offline === true ||
       isKilledAtOnce(id, doc),
   );
-  const state = hasPd && isWhole && !service.hasWorkLeft(now) ? 'done' : 'stalled';
+  const state = hasPd && isWhole && !pd.hasWorkLeft(now) ? 'done' : 'stalled';
   return state === before.state ? before : { ...before, state };
 }
 

@@ -110,5 +110,5 @@ function leaderOf(world: World, what: 'serving' | 'leading'): ProcessId | null {
 
 /** An unsafe recovery has made this store Tombstone. A real one would be turned away by PD at its start. */
 export function isGivenUp(id: ProcessId, world: World): boolean {
-  return pdOf(world).service.hasFailed(id);
+  return pdOf(world).state.hasFailed(id);
 }

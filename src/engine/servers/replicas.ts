@@ -6,7 +6,7 @@ import { hasDisk, storeOf, storeProcess } from './stores.ts';
 /** Upstream Regions whose replicas do not all hold the same log and data right now; those on lost disks or stores do not count. */
 export function unequalRegions(world: World): readonly RegionId[] {
   const unequal: RegionId[] = [];
-  for (const { region } of pdOf(world).service.regions()) {
+  for (const { region } of pdOf(world).state.regions()) {
     const [first, ...others] = region.peers
       .filter(({ storeId }) => hasDisk(world.process(storeProcess(storeId))))
       .filter(({ storeId }) => !isGivenUp(storeProcess(storeId), world))

@@ -120,7 +120,7 @@ function storeViews(world: World): ShownStore[] {
 
 function storeRow({ view, health, fsyncUs }: ShownStore, world: World): StoreRow {
   const { id, process, cluster } = view.store;
-  const standing = cluster === 'upstream' ? pdOf(world).service.storeStanding(id) : null;
+  const standing = cluster === 'upstream' ? pdOf(world).state.storeStanding(id) : null;
   const row = {
     ...view.store,
     ...{ health, fsyncUs, diskLost: health === 'down' && !hasDisk(world.process(process)) },

@@ -1,4 +1,4 @@
-import type { InspectionFact } from '../../model/frame.ts';
+import type { InspectionFact } from '../../model/inspection.ts';
 import type { Phrase } from '../../model/words/index.ts';
 import type { Label } from '../../model/words/inspection.ts';
 import type { Message } from '../../sim/actor.ts';

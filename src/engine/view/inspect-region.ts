@@ -1,3 +1,4 @@
+import type { RegionRow } from '../../model/frame.ts';
 import type {
   FollowerProgress,
   Inspection,
@@ -5,8 +6,7 @@ import type {
   LogMatrix,
   LogMatrixRow,
   OfferedAction,
-  RegionRow,
-} from '../../model/frame.ts';
+} from '../../model/inspection.ts';
 import type { Phrase, Statement } from '../../model/words/index.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { formatDuration } from '../../model/time.ts';
@@ -202,7 +202,7 @@ function detailFacts(detail: PeerDetail): InspectionFact[] {
 /** Why PD leaves the Region as it is. */
 function idleFacts(id: RegionId, { world }: Run): InspectionFact[] {
   return pdOf(world)
-    .service.idleAbout(id, world.now)
+    .state.idleAbout(id, world.now)
     .map(([name, why]) => fact('nothingToDo', verbatim(name), why));
 }
 
@@ -262,7 +262,7 @@ function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): Inspec
 function regionActions(row: RegionRow, run: Run): OfferedAction[] {
   const { id } = row;
   const actions = [offer(`split Region ${id} in the middle`, { do: 'splitRegion', region: id }, run)];
-  const rows = pdOf(run.world).service.regions();
+  const rows = pdOf(run.world).state.regions();
   const at = rows.findIndex(({ region }) => region.id === id);
   const before = rows[at - 1]?.region;
   const after = mergeTarget(id, run.world);

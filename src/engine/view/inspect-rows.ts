@@ -1,6 +1,6 @@
 import { ACCOUNTS_ONLY, lastDefinition, tableAt } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
-import type { InspectionFact } from '../../model/frame.ts';
+import type { InspectionFact } from '../../model/inspection.ts';
 import type { Phrase, Statement } from '../../model/words/index.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import { decodeRow, isRow, readableValue, storedColumns } from '../../model/table-row.ts';

@@ -1,5 +1,5 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
-import type { InspectionFact } from '../../model/frame.ts';
+import type { InspectionFact } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import type { Process } from '../../sim/process.ts';
@@ -33,7 +33,7 @@ export function pdFacts(process: Process, { world }: Run): InspectionFact[] {
     ...row.operators.map((says, i) => fact('operators', verbatim(i + 1), says, 'operator')),
     ...(row.leader
       ? pdOf(world, process.id)
-          .service.idle(world.now)
+          .state.idle(world.now)
           .map(([name, why]) => fact('nothingToDo', verbatim(name), why))
       : []),
   ];

@@ -1,4 +1,4 @@
-import type { InspectionFact, OfferedAction } from '../../model/frame.ts';
+import type { InspectionFact, OfferedAction } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { formatDuration } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -40,8 +40,8 @@ function behind(clockTs: Ts, run: Run): string {
 function standingFacts(process: Process, { world, doc }: Run): InspectionFact[] {
   const { store } = storeActor(process).view(world.now);
   if (store.cluster !== 'upstream') return [];
-  const { service } = pdOf(world);
-  const standing = service.storeStanding(store.id);
+  const pd = pdOf(world).state;
+  const standing = pd.storeStanding(store.id);
   if (standing === null) return [];
   const facts = [...realFacts(doc.cluster.stores[store.id - 1]), fact('pd', 'state', standing.state)];
   const labels = Object.entries(standing.labels).map(([key, value]) => `${key}=${value}`);
@@ -49,18 +49,16 @@ function standingFacts(process: Process, { world, doc }: Run): InspectionFact[] 
   if (standing.evicted) facts.push(fact('pd', 'mayLead', label('no')));
   if (!hasDisk(process)) facts.push(fact('disk', 'lost', label('yes')));
   if (standing.state !== 'Offline') return facts;
-  const left = service
-    .regions()
-    .filter(({ region }) => region.peers.some(({ storeId }) => storeId === store.id));
+  const left = pd.regions().filter(({ region }) => region.peers.some(({ storeId }) => storeId === store.id));
   facts.push(fact('pd', 'replicasLeft', left.length));
   for (const { region } of left.slice(0, REGIONS_MAX))
-    for (const [name, why] of service.idleAbout(region.id, world.now))
+    for (const [name, why] of pd.idleAbout(region.id, world.now))
       if (name === 'rule-checker') facts.push(fact('stillThere', verbatim(`Region ${region.id}`), why));
   return facts;
 }
 
 export function storeActions(store: StoreId, run: Run): OfferedAction[] {
-  const standing = pdOf(run.world).service.storeStanding(store);
+  const standing = pdOf(run.world).state.storeStanding(store);
   return [
     standing?.state === 'Offline'
       ? offer(`keep store ${store} in service`, { do: 'cancelDeleteStore', store }, run)

@@ -1,4 +1,5 @@
-import type { InspectionFact, SqlTableRow } from '../../model/frame.ts';
+import type { SqlTableRow } from '../../model/frame.ts';
+import type { InspectionFact } from '../../model/inspection.ts';
 import type { Statement } from '../../model/words/index.ts';
 import type { Process } from '../../sim/process.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';

@@ -1,4 +1,4 @@
-import type { EntityRef, Inspection, InspectionFact } from '../../model/frame.ts';
+import type { EntityRef, Inspection, InspectionFact } from '../../model/inspection.ts';
 import type { Phrase } from '../../model/words/index.ts';
 import { formatDuration, formatInstant } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';

@@ -1,5 +1,5 @@
 import type { Action } from '../../model/command.ts';
-import type { InspectionFact, OfferedAction } from '../../model/frame.ts';
+import type { InspectionFact, OfferedAction } from '../../model/inspection.ts';
 import type { Phrase, Statement } from '../../model/words/index.ts';
 import type { Label } from '../../model/words/inspection.ts';
 import { impossible } from '../actions/index.ts';

@@ -1,4 +1,4 @@
-import type { InspectionFact } from '../../model/frame.ts';
+import type { InspectionFact } from '../../model/inspection.ts';
 import type { ProcessKind } from '../../model/servers.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';

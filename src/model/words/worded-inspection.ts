@@ -1,4 +1,4 @@
-import type { Inspection } from '../frame.ts';
+import type { Inspection } from '../inspection.ts';
 import type { Phrase } from './index.ts';
 import { put } from './statement.ts';
 import type { Vocabulary } from './statement.ts';

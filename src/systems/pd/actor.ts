@@ -11,12 +11,13 @@ import type { Known, PdWork } from './disk.ts';
 import { Election } from './election.ts';
 import type { ElectionNews, ElectionTimer } from './election.ts';
 import type { GcTimer } from './gc-worker.ts';
+import { ANSWER_BYTES } from './msg.ts';
 import type { PdMessage, PdNotLeader } from './msg.ts';
 import type { PatrolTimer } from './patrol.ts';
 import { SavingContext } from './saving-context.ts';
 import type { OperatorTimer } from './scheduler.ts';
-import { ANSWER_BYTES, PdService } from './service.ts';
-import type { PdSettings } from './service.ts';
+import { PdService } from './service.ts';
+import type { PdSettings, PdState } from './state.ts';
 import { TsoService } from './tso-service.ts';
 import type { TsoTimer } from './tso-service.ts';
 
@@ -51,8 +52,7 @@ export class PdActor implements Actor {
   /** What the cluster was created with: every member knows it. */
   private first: PdDisk;
   private tso: TsoService;
-  /** What it knows and does where it leads. */
-  service: PdService;
+  private service: PdService;
   /** Null where there is only one member. */
   private election: Election | null;
   private leads: boolean;
@@ -67,6 +67,11 @@ export class PdActor implements Actor {
     const leaseUs = options.config.pd.leaderLeaseUs;
     this.election = etcd === undefined ? null : new Election({ process, etcd, leaseUs, rules });
     this.leads = this.election === null;
+  }
+
+  /** What it knows of the cluster where it leads. */
+  get state(): PdState {
+    return this.service.state;
   }
 
   /** It leads and grants timestamps. */
@@ -100,7 +105,7 @@ export class PdActor implements Actor {
     for (const record of known?.stores ?? []) this.disk.apply({ kind: 'pd.save-store', record });
     // Stores do not report that they are leaving, and dead ones report nothing: whoever is elected must find it saved.
     if (known !== undefined) this.first = this.disk.clone();
-    this.service.bootstrap(regions, leaders, known);
+    this.state.bootstrap(regions, leaders, known);
   }
 
   /* ---- looking ------------------------------------------------------------------------------------ */
@@ -112,7 +117,7 @@ export class PdActor implements Actor {
       leader: this.serving,
       tso: this.tso.now,
       savedMs: this.tso.savedMs,
-      operators: this.service.operators(),
+      operators: this.state.operators(),
     };
   }
 
@@ -259,7 +264,7 @@ export class PdActor implements Actor {
     this.leads = false;
     ctx.trace({ kind: 'pd.stepped-down', pd: process, cluster, reason });
     this.tso.stop(ctx);
-    this.service.forgetOperators();
+    this.state.forgetOperators();
     this.election.stepDown(ctx);
   }
 

@@ -33,7 +33,7 @@ function leaders(c: MiniCluster, stores: number): number[] {
     { length: stores },
     (_, i) =>
       pd(c)
-        .service.regions()
+        .state.regions()
         .filter((route) => route.leaderStore === i + 1).length,
   );
 }
@@ -43,7 +43,7 @@ function peers(c: MiniCluster, stores: number): number[] {
     { length: stores },
     (_, i) =>
       pd(c)
-        .service.regions()
+        .state.regions()
         .filter((route) => route.region.peers.some((peer) => peer.storeId === i + 1)).length,
   );
 }
@@ -57,7 +57,7 @@ function created(c: MiniCluster, words: RegExp): number {
 /** All leaders on store 1. */
 function gather(c: MiniCluster): void {
   c.run(1);
-  for (const { region } of pd(c).service.regions())
+  for (const { region } of pd(c).state.regions())
     if (region.id !== 1) c.admin(region.id, { type: 'transfer-leader', toStore: 1 });
 }
 
@@ -113,7 +113,7 @@ describe('balance-region', () => {
     expect(spread(peers(c, 5))).toBe(2);
     expect(
       pd(c)
-        .service.regions()
+        .state.regions()
         .some((route) => isJoint(route.region)),
     ).toBe(false);
     expect(c.count('workload.finished')).toBe(1);
@@ -133,7 +133,7 @@ describe('replica-checker', () => {
     expect(created(c, /is down/)).toBe(0);
     c.run(8);
     expect(created(c, /is down/)).toBe(2);
-    for (const { region } of pd(c).service.regions())
+    for (const { region } of pd(c).state.regions())
       expect(region.peers.map((peer) => peer.storeId).sort((a, b) => a - b)).toEqual([1, 2, 4]);
     expect(c.count('workload.finished')).toBe(1);
   });
@@ -154,7 +154,7 @@ describe('merge-checker', () => {
   it('merges small Regions when they are old enough', () => {
     const c = scheduled(['merge-checker'], { splitKeys: ['d', 'm', 's'] });
     c.run(10);
-    expect(pd(c).service.regions()).toHaveLength(1);
+    expect(pd(c).state.regions()).toHaveLength(1);
     expect(c.count('workload.finished')).toBe(1);
   });
 
@@ -177,11 +177,11 @@ describe('merge-checker', () => {
     c.run(4);
     c.admin(1, { type: 'split', splitKeys: [] });
     c.run(1);
-    expect(pd(c).service.regions()).toHaveLength(2);
-    const [, merge] = pd(c).service.idleAbout(1, c.world.now);
+    expect(pd(c).state.regions()).toHaveLength(2);
+    const [, merge] = pd(c).state.idleAbout(1, c.world.now);
     expect(merge?.[1][0]).toBe('rest.split-lately');
     c.run(5);
-    expect(pd(c).service.regions()).toHaveLength(1);
+    expect(pd(c).state.regions()).toHaveLength(1);
   });
 });
 
@@ -192,8 +192,8 @@ describe('operators', () => {
     c.world.external(() => c.world.kill('store-4'));
     c.admin(1, { type: 'add-peer', store: 4 });
     c.run(0.5);
-    expect(pd(c).service.isBusy(1)).toBe(true);
+    expect(pd(c).state.isBusy(1)).toBe(true);
     c.world.external(() => c.world.inject('pd-1', REMOVE));
-    expect(pd(c).service.isBusy(1)).toBe(false);
+    expect(pd(c).state.isBusy(1)).toBe(false);
   });
 });

@@ -1,0 +1,108 @@
+import type { ClusterName, ProcessId } from '../../model/ids.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { Context } from '../../sim/actor.ts';
+import type { PdDisk, PdWork } from './disk.ts';
+import { GC_WORKER, GC_WORKER_TTL_US } from './gc-worker.ts';
+import type { GcTimer, GcWorker } from './gc-worker.ts';
+import type {
+  GetGcSafePoint,
+  GetGcSafePointResponse,
+  UpdateSafePoint,
+  UpdateSafePointResponse,
+} from './msg.ts';
+import { ANSWER_BYTES } from './msg.ts';
+import { SafePoints } from './safe-points.ts';
+
+const SAFE_POINT_BYTES = 40;
+
+/** Which PD it is. */
+export interface PdPlace {
+  readonly pd: ProcessId;
+  readonly cluster: ClusterName;
+}
+
+/** PD's part in garbage collection: it takes the safe points of services, moves the cluster's safe point, and tells it to the stores. */
+export class GcService {
+  private safePoints: SafePoints;
+  /** The durable one. */
+  private gcSafePoint: Ts;
+
+  constructor(
+    disk: PdDisk,
+    private readonly place: PdPlace,
+    private readonly worker: GcWorker,
+  ) {
+    this.safePoints = new SafePoints(disk.safePoints);
+    this.gcSafePoint = disk.gcSafePoint;
+  }
+
+  /** After a crash or an election. */
+  anew(disk: PdDisk): GcService {
+    return new GcService(disk, this.place, this.worker.afterCrash());
+  }
+
+  start(ctx: Context): void {
+    this.worker.start(ctx);
+  }
+
+  onUpdateSafePoint(from: ProcessId, request: UpdateSafePoint, ctx: Context): void {
+    const { id, service, ts, ttlUs } = request;
+    const nowMs = ctx.wallMs();
+    const safePoint = this.safePoints.update(service, ts, ttlUs, nowMs);
+    const refused = safePoint === null;
+    if (!refused) save({ kind: 'pd.save-safe-point', safePoint }, ctx);
+    const min = this.safePoints.min(nowMs);
+    if (ttlUs > 0) ctx.trace({ kind: 'pd.service-safe-point', ...this.place, service, ts, min, refused });
+    if (id === undefined) return;
+    const response: UpdateSafePointResponse = {
+      kind: 'pd.update-safe-point-response',
+      bytes: ANSWER_BYTES,
+      id,
+      service,
+      min,
+      refused,
+    };
+    ctx.send(from, response);
+  }
+
+  onGetGcSafePoint(from: ProcessId, request: GetGcSafePoint, ctx: Context): void {
+    this.worker.onPoll(request, ctx);
+    const response: GetGcSafePointResponse = {
+      kind: 'pd.get-gc-safe-point-response',
+      bytes: ANSWER_BYTES,
+      ts: this.gcSafePoint,
+    };
+    ctx.send(from, response);
+  }
+
+  /** Its own entry goes first: it holds back whoever asks for an older safe point from now on. */
+  onTimer(timer: GcTimer, ctx: Context): void {
+    if (!this.worker.isCurrent(timer)) return;
+    this.worker.arm(ctx);
+    const wanted = this.worker.wanted(ctx);
+    if (wanted === TS_ZERO) return;
+    const nowMs = ctx.wallMs();
+    const own = this.safePoints.update(GC_WORKER, wanted, GC_WORKER_TTL_US, nowMs);
+    if (own !== null) save({ kind: 'pd.save-safe-point', safePoint: own }, ctx);
+    const ts = this.worker.allowed(this.gcSafePoint, this.safePoints.min(nowMs), ctx);
+    if (ts > this.gcSafePoint) save({ kind: 'pd.save-gc-safe-point', ts }, ctx);
+  }
+
+  /** The cluster's safe point is durable. */
+  onSaved(ts: Ts, ctx: Context): void {
+    this.gcSafePoint = ts;
+    ctx.trace({ kind: 'pd.gc-safe-point', ...this.place, ts });
+  }
+
+  clone(disk: PdDisk): GcService {
+    const copy = new GcService(disk, this.place, this.worker.clone());
+    copy.safePoints = this.safePoints.clone();
+    copy.gcSafePoint = this.gcSafePoint;
+    return copy;
+  }
+}
+
+function save(work: PdWork, ctx: Context): void {
+  ctx.write(work, SAFE_POINT_BYTES);
+}

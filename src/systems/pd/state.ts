@@ -1,0 +1,237 @@
+import type { PdSchedulerName, SystemConfig } from '../../model/config.ts';
+import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import { isSatisfied } from '../../model/placement/fit.ts';
+import type { Region } from '../../model/region.ts';
+import { staysVoter } from '../../model/region.ts';
+import type { OperatorStatement } from '../../model/words/operators.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import type { RestStatement } from '../../model/words/rests.ts';
+import { touchesLeaving } from './cluster-view.ts';
+import type { Known, PdDisk } from './disk.ts';
+import { IdAllocator } from './id-allocator.ts';
+import type { Order, RegionRoute, Step } from './msg.ts';
+import { idleCheckers, idleSchedulers, obstacleOf, stalledStores } from './idle.ts';
+import type { Idle, Stalled } from './idle.ts';
+import { Patrol } from './patrol.ts';
+import { Picture } from './picture.ts';
+import type { Around } from './picture.ts';
+import type { Placement } from './placement-rules.ts';
+import { BY_ZONE, followsMaxReplicas } from './placement-rules.ts';
+import { RegionService } from './region-service.ts';
+import { Scheduler } from './scheduler.ts';
+import type { SchedulerWorld } from './scheduler.ts';
+import { STATES, StoreRegistry } from './store-registry.ts';
+import type { StoreStanding } from './store-registry.ts';
+import type { UnsafeRecovery } from './unsafe-recovery.ts';
+
+/** PD's own settings, and what it learns from its stores: the size at which they split Regions. */
+export type PdSettings = Pick<SystemConfig, 'pd'> & {
+  readonly store?: Pick<SystemConfig['store'], 'regionSplitBytes'>;
+  readonly placement?: Placement;
+};
+
+/**
+ * What the member that leads PD knows of the cluster: Regions, stores, ids, operators and schedulers. `service.ts` changes it; the
+ * engine only asks it questions.
+ */
+export class PdState {
+  ids: IdAllocator;
+  regionService: RegionService;
+  stores: StoreRegistry;
+  /** Null: none is under way. */
+  recovery: UnsafeRecovery | null = null;
+
+  constructor(
+    disk: PdDisk,
+    public scheduler: Scheduler,
+    readonly patrol: Patrol,
+  ) {
+    this.ids = new IdAllocator(disk.regionBound, disk.peerBound);
+    this.regionService = RegionService.fromDisk(disk.regions);
+    this.stores = new StoreRegistry(disk.stores);
+  }
+
+  static first({ pd, store, placement = BY_ZONE }: PdSettings, disk: PdDisk): PdState {
+    const patrol = new Patrol(new Picture(pd, store?.regionSplitBytes ?? 0, placement));
+    return new PdState(disk, new Scheduler(pd.operatorTimeoutUs), patrol);
+  }
+
+  /** After a crash or an election: operators are forgotten, and who leads the Regions is learnt from heartbeats. */
+  anew(disk: PdDisk): PdState {
+    return new PdState(disk, this.scheduler.afterCrash(), this.patrol.anew(disk.schedule));
+  }
+
+  /** The Regions of a new cluster; `leaders[i]` is the store expected to lead `regions[i]`. */
+  bootstrap(regions: readonly Region[], leaders: readonly StoreId[], known?: Known): void {
+    if (known !== undefined)
+      this.stores = new StoreRegistry(new Map(known.stores.map((each) => [each.store, each])));
+    this.patrol.picture.replicas = known?.replicas ?? regions[0]?.peers.filter(staysVoter).length ?? 0;
+    regions.forEach((region, i) => {
+      this.regionService.table.upsert({
+        region,
+        leaderStore: leaders[i] ?? 0,
+        term: 0,
+        bytes: 0,
+        keys: 0,
+        pending: [],
+        ...known?.reports[i],
+      });
+    });
+  }
+
+  /** This member leads no more: its operators are another's to order. */
+  forgetOperators(): void {
+    this.scheduler = this.scheduler.afterCrash();
+  }
+
+  clone(disk: PdDisk): PdState {
+    const copy = new PdState(disk, this.scheduler.clone(), this.patrol.clone());
+    copy.ids = this.ids.clone();
+    copy.regionService = this.regionService.clone();
+    copy.stores = this.stores.clone();
+    copy.recovery = this.recovery;
+    return copy;
+  }
+
+  /** What checkers and schedulers see. */
+  around(nowUs: number): Around {
+    return { scheduler: this.scheduler, records: this.stores.all(), world: this.world(nowUs) };
+  }
+
+  /** What operators need to know. */
+  world(nowUs: number): SchedulerWorld {
+    const { picture } = this.patrol;
+    return {
+      regions: this.regionService,
+      ids: this.ids,
+      leavesJointStates: picture.isOn('joint-state-checker'),
+      isGone: (store) => this.stores.get(store)?.leaving === 'tombstone',
+      isTiFlash: (store) => this.stores.isTiFlash(store),
+      mayLead: (region, store) => picture.mayLead(region, store, this.stores.all(), nowUs),
+      processOf: (store) => this.processOf(store),
+    };
+  }
+
+  /* ---- looking ------------------------------------------------------------------------------------ */
+
+  /** Every Region PD knows, in key order. */
+  regions(): readonly RegionRoute[] {
+    return this.regionService.allRoutes();
+  }
+
+  /** Keys written to the Region between its two newest heartbeats. */
+  writtenKeysOf(region: RegionId): number {
+    return this.patrol.picture.writtenKeysOf(region);
+  }
+
+  regionById(id: RegionId): RegionRoute | null {
+    const row = this.regionService.table.byId(id);
+    return row === null ? null : { region: row.region, leaderStore: row.leaderStore };
+  }
+
+  /** Process of a registered store, null when it has not announced itself. */
+  processOf(store: StoreId): ProcessId | null {
+    return this.stores.processOf(store);
+  }
+
+  /** The zone that a store's label names, null when it has not announced itself. */
+  zoneOf(store: StoreId): string | null {
+    return this.stores.get(store)?.az ?? null;
+  }
+
+  /** Why an admin request would be refused now, null when it would be accepted. */
+  refusal(region: RegionId, step: Step | Order): RefusalStatement | null {
+    return this.scheduler.refusal(region, step, this.world(0));
+  }
+
+  /** How a store stands with PD; null: it has not announced itself. */
+  storeStanding(store: StoreId): StoreStanding | null {
+    const record = this.stores.get(store);
+    if (record === null) return null;
+    const evicted = this.patrol.picture.withoutLeaders.includes(store);
+    return {
+      state: record.leaving === undefined ? 'Up' : STATES[record.leaving],
+      evicted,
+      labels: record.labels ?? {},
+    };
+  }
+
+  /** Stores that a person keeps free of leaders. */
+  evicted(): readonly StoreId[] {
+    return this.patrol.picture.schedule.evicted;
+  }
+
+  /** Why a store cannot be taken out of service, or kept in it; null when it can. */
+  whyNotLeave(store: StoreId): RefusalStatement | null {
+    const { maxReplicas, withoutLeaders } = this.patrol.picture;
+    return this.stores.whyNotLeave(store, maxReplicas, withoutLeaders);
+  }
+
+  get followsMaxReplicas(): boolean {
+    return followsMaxReplicas(this.patrol.picture.placement);
+  }
+
+  whyNotStay(store: StoreId): RefusalStatement | null {
+    return this.stores.whyNotStay(store);
+  }
+
+  /** Why these cannot be given up as lost; null when they can. */
+  whyNotFailed(stores: readonly StoreId[], nowUs: number): RefusalStatement | null {
+    if (this.recovery !== null) return ['no.recovery-twice'];
+    const { picture } = this.patrol;
+    for (const store of stores) {
+      if (this.stores.get(store) === null) return ['no.store', store];
+      if (this.stores.get(store)?.leaving === undefined && picture.stateOf(store, nowUs) === 'up')
+        return ['no.store-failed', store];
+    }
+    return stores.length === 0 ? ['no.stores-named'] : null;
+  }
+
+  /** An unsafe recovery gave up the store of this process. */
+  hasFailed(process: ProcessId): boolean {
+    return this.stores.failed.some((store) => this.processOf(store) === process);
+  }
+
+  /** An operator is under way for the Region. */
+  isBusy(region: RegionId): boolean {
+    return this.scheduler.isBusy(region);
+  }
+
+  /** Schedulers and checkers that are on. */
+  schedulers(): readonly PdSchedulerName[] {
+    return this.patrol.on;
+  }
+
+  operators(): readonly OperatorStatement[] {
+    return this.scheduler.operators().map(({ says }) => says);
+  }
+
+  /** Whether a store is yet to be emptied, or the rule checker has a Region that does not meet its rules. */
+  hasWorkLeft(nowUs: number): boolean {
+    const { picture } = this.patrol;
+    const view = picture.view(this.around(nowUs), nowUs);
+    return view.regions.some(
+      (row) =>
+        touchesLeaving(view, row) ||
+        (picture.keepsReplicas && row.leaderStore !== 0 && !isSatisfied(view.fit(row))),
+    );
+  }
+
+  /** Why schedulers that are on do nothing now. */
+  idle(nowUs: number): readonly Idle[] {
+    return idleSchedulers(this.patrol.picture, this.around(nowUs), nowUs);
+  }
+
+  /** Why the checkers leave a Region as it is. */
+  idleAbout(region: RegionId, nowUs: number): readonly Idle[] {
+    return idleCheckers(region, this.patrol.picture, this.around(nowUs), nowUs);
+  }
+
+  obstacle(nowUs: number): RestStatement | null {
+    return obstacleOf(this.patrol.picture, this.around(nowUs), nowUs);
+  }
+
+  stalled(nowUs: number): readonly Stalled[] {
+    return stalledStores(this.stores.offline, this.patrol.picture, this.around(nowUs), nowUs);
+  }
+}
