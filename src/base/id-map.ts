@@ -26,7 +26,8 @@ export class IdArray<V> {
 /** Leaves no holes: V8 turns a list with many into a hash table. */
 function put<T>(list: (T | undefined)[], at: number, value: T): T {
   while (list.length < at) list.push(undefined);
-  return (list[at] = value);
+  list[at] = value;
+  return value;
 }
 
 /** A `Map` by id that looks up as an {@link IdArray} does. */

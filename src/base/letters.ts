@@ -10,7 +10,8 @@ export function readLetters(from: ByteReader, count: number, isWide: boolean): s
   let text = '';
   for (let left = count; left > 0; left -= LETTERS_MAX) {
     const length = Math.min(left, LETTERS_MAX);
-    const letters = (LETTERS[length] ??= Array.from({ length }, () => 0));
+    LETTERS[length] ??= Array.from({ length }, () => 0);
+    const letters = LETTERS[length];
     for (let i = 0; i < length; i++) letters[i] = isWide ? from.varint() : from.byte();
     text += String.fromCharCode(...letters);
   }

@@ -75,7 +75,8 @@ export class Statistics {
 
   /** Those of a section, which are to be noted in `all`, too. */
   of(section: number): Counts {
-    return (this.sections[section] ??= newCounts());
+    this.sections[section] ??= newCounts();
+    return this.sections[section];
   }
 }
 

@@ -131,7 +131,7 @@ function treeDepths(weights: Uint32Array): Uint8Array {
   for (let node = nodes.length - 2; node >= 0; node--)
     below[node] = (below[parents[node] as number] as number) + 1;
   // A symbol that is alone needs a word too.
-  leaves.forEach((symbol, i) => (depths[symbol] = Math.max(1, below[i] as number)));
+  for (const [i, symbol] of leaves.entries()) depths[symbol] = Math.max(1, below[i] as number);
   return depths;
 }
 

@@ -12,10 +12,10 @@ const REROLL_DRAWS_MAX = 1_024;
  */
 export class Rng {
   private constructor(
-    private a: number,
-    private b: number,
-    private c: number,
-    private d: number,
+    private s0: number,
+    private s1: number,
+    private s2: number,
+    private counter: number,
   ) {}
 
   /** The root stream of a run. `seed` is any safe integer. */
@@ -25,16 +25,16 @@ export class Rng {
     return Rng.fromWords(seed | 0, high | 0, 0x9e3779b9 | 0);
   }
 
-  private static fromWords(x: number, y: number, z: number): Rng {
-    const rng = new Rng(x, y, z, 1);
+  private static fromWords(s0: number, s1: number, s2: number): Rng {
+    const rng = new Rng(s0, s1, s2, 1);
     for (let i = 0; i < 12; i++) rng.next();
     return rng;
   }
 
   /** An independent stream for `name`; the parent is not advanced. */
   fork(name: string): Rng {
-    let h1 = this.a ^ 0x811c9dc5;
-    let h2 = this.b ^ 0x01000193;
+    let h1 = this.s0 ^ 0x811c9dc5;
+    let h2 = this.s1 ^ 0x01000193;
     for (let i = 0; i < name.length; i++) {
       const code = name.charCodeAt(i);
       h1 = Math.imul(h1 ^ code, 0x85ebca6b);
@@ -42,18 +42,18 @@ export class Rng {
       h2 = Math.imul(h2 ^ code, 0xc2b2ae35);
       h2 ^= h2 >>> 16;
     }
-    return Rng.fromWords(h1, h2, this.c ^ this.d);
+    return Rng.fromWords(h1, h2, this.s2 ^ this.counter);
   }
 
   /** The next 32 random bits as an unsigned integer. */
   next(): number {
-    const t = (((this.a + this.b) | 0) + this.d) | 0;
-    this.d = (this.d + 1) | 0;
-    this.a = this.b ^ (this.b >>> 9);
-    this.b = (this.c + (this.c << 3)) | 0;
-    this.c = (this.c << 21) | (this.c >>> 11);
-    this.c = (this.c + t) | 0;
-    return t >>> 0;
+    const sum = (((this.s0 + this.s1) | 0) + this.counter) | 0;
+    this.counter = (this.counter + 1) | 0;
+    this.s0 = this.s1 ^ (this.s1 >>> 9);
+    this.s1 = (this.s2 + (this.s2 << 3)) | 0;
+    this.s2 = (this.s2 << 21) | (this.s2 >>> 11);
+    this.s2 = (this.s2 + sum) | 0;
+    return sum >>> 0;
   }
 
   /** A whole number in `[0, n)`; `n` is 1 … 2^32. Unbiased (rejection). */
@@ -84,29 +84,29 @@ export class Rng {
 
   /** Writes down where it stands: {@link RNG_WORDS} words from `at` on. */
   save(words: Int32Array, at: number): void {
-    words[at] = this.a;
-    words[at + 1] = this.b;
-    words[at + 2] = this.c;
-    words[at + 3] = this.d;
+    words[at] = this.s0;
+    words[at + 1] = this.s1;
+    words[at + 2] = this.s2;
+    words[at + 3] = this.counter;
   }
 
   /** Goes to `draws` draws after what was saved at `at`. */
   restore(words: Int32Array, at: number, draws: number): void {
-    this.a = words[at] as number;
-    this.b = words[at + 1] as number;
-    this.c = words[at + 2] as number;
-    this.d = words[at + 3] as number;
+    this.s0 = words[at] as number;
+    this.s1 = words[at + 1] as number;
+    this.s2 = words[at + 2] as number;
+    this.counter = words[at + 3] as number;
     for (let i = 0; i < draws; i++) this.next();
   }
 
   /** Draws since it was saved at `at`. */
   drawsSince(words: Int32Array, at: number): number {
-    const draws = (this.d - (words[at + 3] as number)) | 0;
+    const draws = (this.counter - (words[at + 3] as number)) | 0;
     assert(draws >= 0, 'a stream stands before where it was saved');
     return draws;
   }
 
   clone(): Rng {
-    return new Rng(this.a, this.b, this.c, this.d);
+    return new Rng(this.s0, this.s1, this.s2, this.counter);
   }
 }

@@ -62,14 +62,25 @@ export class Basis {
   ) {
     this.watchdogUs = watchdogUs;
     this.hasPoints = hasPoints;
-    this.keys = from?.keys ?? new KeyTable();
-    this.rows = from?.rows.clone() ?? new RegionRows();
-    this.writes = from?.writes.clone(this.rows) ?? new EffectiveWrites(this.rows, catalogue);
-    this.txns = from?.txns.clone(this.rows) ?? new EffectiveTxns(this.rows);
-    this.logs = from?.logs.clone(this.rows) ?? new PeerLogs(this.rows);
-    this.acked = from?.acked.clone() ?? new AckedVersions();
-    this.choices = from?.choices.clone() ?? new Choices(feeds.flatMap(({ sink }) => sink ?? []));
-    this.lost = from?.lost.clone(this) ?? new LostWrites(this);
+    if (from === undefined) {
+      this.keys = new KeyTable();
+      this.rows = new RegionRows();
+      this.writes = new EffectiveWrites(this.rows, catalogue);
+      this.txns = new EffectiveTxns(this.rows);
+      this.logs = new PeerLogs(this.rows);
+      this.acked = new AckedVersions();
+      this.choices = new Choices(feeds.flatMap(({ sink }) => sink ?? []));
+      this.lost = new LostWrites(this);
+      return;
+    }
+    this.keys = from.keys;
+    this.rows = from.rows.clone();
+    this.writes = from.writes.clone(this.rows);
+    this.txns = from.txns.clone(this.rows);
+    this.logs = from.logs.clone(this.rows);
+    this.acked = from.acked.clone();
+    this.choices = from.choices.clone();
+    this.lost = from.lost.clone(this);
   }
 
   /** For a run with these settings. */

@@ -73,26 +73,24 @@ class Causality extends CheckBase {
     const begun = this.begun.get(write.request);
     // A batch has one request and several keys; the client names the first.
     if (begun === undefined || begun.key !== this.keys.idOf(write.key)) return;
-    this.compare(begun, write.key, write.ts, applied, write.region, write.store, write.request, report);
+    this.compare(begun, write, applied, write.region, write.store, report);
   }
 
   private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: Report): void {
     const begun = this.begun.get(event.request);
     if (begun === undefined) return;
     // The write was judged when it took effect; here the answer to the client is.
-    this.compare(begun, event.key, event.ts, record, 0, 0, event.request, report);
+    this.compare(begun, event, record, 0, 0, report);
     this.begun.delete(event.request);
     if (event.ts > this.acked.get(begun.key)) this.acked.set(begun.key, event.ts);
   }
 
   private compare(
     begun: Begun,
-    key: string,
-    ts: Ts,
+    { key, ts, request }: Pick<Proposal, 'key' | 'ts' | 'request'>,
     where: { readonly at: number; readonly n: number },
     region: number,
     store: number,
-    request: number,
     report: Report,
   ): void {
     if (begun.floor === 0) return;

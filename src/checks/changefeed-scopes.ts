@@ -2,11 +2,12 @@ import { isJobFeed } from '../model/catalogue.ts';
 import type { ChangefeedId, ClusterName } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { KeyRange } from '../model/region.ts';
-import { rangeContains } from '../model/region.ts';
+import { rangeContains, rangeCovers } from '../model/region.ts';
 import { writesToTikv } from '../model/sink-uri.ts';
 import type { EventOf, TraceEvent } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
-import { maxTs, TS_ZERO } from '../model/ts.ts';
+import { maxTs, minTs, TS_ZERO } from '../model/ts.ts';
+import { hullOf } from './key-ranges.ts';
 
 /** What a changefeed has promised to carry: the changes of these keys after `startTs`. */
 export interface Scope extends KeyRange {
@@ -79,7 +80,12 @@ export class ChangefeedScopes {
       this.set(event.changefeed, scope);
       return true;
     }
-    if (event.kind !== 'cdc.subscribed' || this.removed.has(event.changefeed)) return false;
+    return event.kind === 'cdc.subscribed' && this.onSubscribed(event);
+  }
+
+  /** True for the first sign of a changefeed. */
+  private onSubscribed(event: EventOf<'cdc.subscribed'>): boolean {
+    if (this.removed.has(event.changefeed)) return false;
     // An undo reads the second cluster, and owes it nothing.
     if (event.capture.startsWith('tool-') || isJobFeed(event.changefeed)) return false;
     const { startKey, endKey } = event;
@@ -90,19 +96,9 @@ export class ChangefeedScopes {
       this.set(event.changefeed, { startKey, endKey, subscribed: true, startTs });
       return known === undefined;
     }
-    const wider = {
-      startKey: startKey < known.startKey ? startKey : known.startKey,
-      endKey: endKey === '' || known.endKey === '' ? '' : endKey > known.endKey ? endKey : known.endKey,
-      subscribed: true,
-      startTs: checkpointTs < known.startTs ? checkpointTs : known.startTs,
-    };
-    if (
-      wider.startKey !== known.startKey ||
-      wider.endKey !== known.endKey ||
-      wider.startTs !== known.startTs
-    ) {
-      this.set(event.changefeed, wider);
-    }
+    if (rangeCovers(known, event) && known.startTs <= checkpointTs) return false;
+    const startTs = minTs(known.startTs, checkpointTs);
+    this.set(event.changefeed, { ...hullOf(known, event), subscribed: true, startTs });
     return false;
   }
 

@@ -8,6 +8,7 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import { TS_ZERO } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
 import type { Cause } from '../model/verdict.ts';
+import { hullOf } from './key-ranges.ts';
 
 /**
  * Something an operator did that the real system allows and that forfeits a guarantee.
@@ -220,11 +221,7 @@ export class Choices {
     const ended = this.former.findLast((each) => each.changefeed === changefeed);
     const writer = this.writerOf(changefeed);
     if (!this.writers.has(changefeed) && ended !== undefined && !isNewer(writer, ended)) return;
-    const known = writer.range ?? { startKey, endKey };
-    const range = {
-      startKey: startKey < known.startKey ? startKey : known.startKey,
-      endKey: endKey === '' || known.endKey === '' ? '' : endKey > known.endKey ? endKey : known.endKey,
-    };
+    const range = writer.range === null ? { startKey, endKey } : hullOf(writer.range, { startKey, endKey });
     if (writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey) return;
     this.set({ ...writer, range });
     const shares = (other: Writer) =>
@@ -276,6 +273,7 @@ export function targetOf(sink: string): string {
   if (!parsed.ok) return sink;
   const spec = parsed.value;
   if (!('server' in spec)) return spec.kind;
-  const place = 'topic' in spec ? [spec.topic] : 'root' in spec ? [spec.root] : [];
-  return [spec.kind, spec.server, ...place].join(' ');
+  const server = `${spec.kind} ${spec.server}`;
+  if ('topic' in spec) return `${server} ${spec.topic}`;
+  return 'root' in spec ? `${server} ${spec.root}` : server;
 }

@@ -91,12 +91,12 @@ export class TripleChunks {
     return data?.[(index % TripleChunks.SIZE) * 3 + field] ?? 0;
   }
 
-  set(index: number, a: number, b: number, c: number): void {
+  set(index: number, first: number, second: number, third: number): void {
     const data = this.own(Math.floor(index / TripleChunks.SIZE));
     const offset = (index % TripleChunks.SIZE) * 3;
-    data[offset] = a;
-    data[offset + 1] = b;
-    data[offset + 2] = c;
+    data[offset] = first;
+    data[offset + 1] = second;
+    data[offset + 2] = third;
   }
 
   clone(): TripleChunks {

@@ -1,5 +1,6 @@
 import { InFlight } from '../base/in-flight.ts';
 import type { RegionId, StoreId } from '../model/ids.ts';
+import type { EventOf, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
@@ -54,38 +55,18 @@ class KeyGuard extends CheckBase {
       return;
     }
     const { region, store } = event;
-    const { locked, stamped } = this.writesOf(store);
+    const writes = this.writesOf(store);
+    const { locked, stamped } = writes;
     switch (event.kind) {
       case 'raw.locked':
         locked.set(event.request, event.ts);
         return;
-      case 'raw.stamped': {
-        const { request, ts, lockFree = false } = event;
-        const lockTs = locked.get(request) ?? 0;
-        locked.delete(request);
-        stamped.set(ts, { region, request, index: 0, item: lockFree ? record.item : null });
-        this.evaluations++;
-        if (lockFree || (lockTs > 0 && lockTs < ts)) return;
-        const what = lockTs === 0 ? 'key-guard.no-lock' : 'key-guard.lock-not-earlier';
-        report(this.violation(record, region, store, [what, region, request, store, ts]));
+      case 'raw.stamped':
+        this.onStamped(event, writes, record, report);
         return;
-      }
-      case 'raw.proposed': {
-        const write = stamped.get(event.ts);
-        if (write === undefined) return;
-        if (write.index === 0 && write.item !== null && write.item !== record.item)
-          report(
-            this.violation(record, region, store, [
-              'key-guard.no-lock',
-              region,
-              write.request,
-              store,
-              event.ts,
-            ]),
-          );
-        write.index = event.index;
+      case 'raw.proposed':
+        this.onProposed(event, writes, record, report);
         return;
-      }
       case 'raw.unlocked':
         if (!stamped.delete(event.ts)) return;
         this.evaluations++;
@@ -122,6 +103,36 @@ class KeyGuard extends CheckBase {
         stamped: new InFlight([...stamped].map(([ts, write]) => [ts, { ...write }])),
       });
     return copy;
+  }
+
+  private onStamped(
+    event: EventOf<'raw.stamped'>,
+    { locked, stamped }: StoreWrites,
+    record: TraceRecord,
+    report: Report,
+  ): void {
+    const { region, store, request, ts, lockFree = false } = event;
+    const lockTs = locked.get(request) ?? 0;
+    locked.delete(request);
+    stamped.set(ts, { region, request, index: 0, item: lockFree ? record.item : null });
+    this.evaluations++;
+    if (lockFree || (lockTs > 0 && lockTs < ts)) return;
+    const what = lockTs === 0 ? 'key-guard.no-lock' : 'key-guard.lock-not-earlier';
+    report(this.violation(record, region, store, [what, region, request, store, ts]));
+  }
+
+  private onProposed(
+    event: EventOf<'raw.proposed'>,
+    { stamped }: StoreWrites,
+    record: TraceRecord,
+    report: Report,
+  ): void {
+    const { region, store, ts } = event;
+    const write = stamped.get(ts);
+    if (write === undefined) return;
+    if (write.index === 0 && write.item !== null && write.item !== record.item)
+      report(this.violation(record, region, store, ['key-guard.no-lock', region, write.request, store, ts]));
+    write.index = event.index;
   }
 
   private writesOf(store: StoreId): StoreWrites {

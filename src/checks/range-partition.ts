@@ -1,3 +1,4 @@
+import { compareStrings } from '../base/compare.ts';
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../model/ids.ts';
 import type { KeyRange } from '../model/region.ts';
 import { rangesOverlap } from '../model/region.ts';
@@ -6,6 +7,7 @@ import { keysOf } from '../model/words/formats.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
+import { endsBefore } from './key-ranges.ts';
 
 const INFO = {
   id: 'range-partition',
@@ -162,9 +164,9 @@ class RangePartition extends CheckBase {
     } else if (order === 0 && known !== undefined) {
       this.evaluations++;
       if (known.startKey !== event.startKey || known.endKey !== event.endKey) {
-        const { region, version, store } = event;
-        const views = [keysOf(event), store, keysOf(known), known.store] as const;
-        const says = ['range-partition.two-ranges', region, version, ...views] as const;
+        const { region, store } = event;
+        const ranges = [keysOf(event), store, keysOf(known), known.store] as const;
+        const says = ['range-partition.two-ranges', region, version, ...ranges] as const;
         report(this.violation(record, region, store, says));
       }
     }
@@ -244,46 +246,10 @@ class RangePartition extends CheckBase {
       if (region.cluster === cluster && !region.merged) regions.push(region);
     }
     if (regions.length === 0) return;
-    regions.sort((a, b) => (a.startKey < b.startKey ? -1 : a.startKey > b.startKey ? 1 : a.id - b.id));
+    regions.sort((a, b) => compareStrings(a.startKey, b.startKey) || a.id - b.id);
     this.evaluations++;
-    const found: { readonly says: ViolationStatement; readonly region: RegionId; readonly store: StoreId }[] =
-      [];
-    /** The Region that reaches furthest so far. */
-    let reach: Authority | null = null;
-    for (const region of regions) {
-      if (reach === null ? region.startKey !== '' : reach.endKey !== '' && reach.endKey < region.startKey) {
-        const gap = { startKey: reach?.endKey ?? '', endKey: region.startKey };
-        found.push({
-          says: ['range-partition.gap', cluster, keysOf(gap)],
-          region: region.id,
-          store: region.store,
-        });
-      } else if (reach !== null && rangesOverlap(reach, region)) {
-        found.push({
-          says: [
-            'range-partition.overlap',
-            cluster,
-            ...([reach.id, keysOf(reach)] as const),
-            ...([region.id, keysOf(region)] as const),
-          ],
-          region: region.id,
-          store: region.store,
-        });
-      }
-      if (reach === null || (reach.endKey !== '' && (region.endKey === '' || region.endKey > reach.endKey))) {
-        reach = region;
-      }
-    }
-    if (reach !== null && reach.endKey !== '') {
-      const gap = { startKey: reach.endKey, endKey: '' };
-      found.push({
-        says: ['range-partition.gap', cluster, keysOf(gap)],
-        region: reach.id,
-        store: reach.store,
-      });
-    }
     const standing = new Set<string>();
-    for (const { says, region, store } of found) {
+    for (const { says, region, store } of gapsAndOverlaps(cluster, regions)) {
       const name = says.join(' ');
       standing.add(name);
       if (!this.standing[cluster].has(name)) report(this.violation(record, region, store, says));
@@ -299,11 +265,44 @@ class RangePartition extends CheckBase {
       if (otherId === id || other.merging) continue;
       this.evaluations++;
       if (!rangesOverlap(view, other)) continue;
-      const views = [id, keysOf(view), otherId, keysOf(other)] as const;
-      report(this.violation(record, id, store, ['range-partition.overlap-on-store', store, ...views]));
+      const ranges = [id, keysOf(view), otherId, keysOf(other)] as const;
+      report(this.violation(record, id, store, ['range-partition.overlap-on-store', store, ...ranges]));
       return;
     }
   }
+}
+
+interface Flaw {
+  readonly says: ViolationStatement;
+  readonly region: RegionId;
+  readonly store: StoreId;
+}
+
+/** `regions` are in the order of their start keys. */
+function gapsAndOverlaps(cluster: ClusterName, regions: readonly Authority[]): readonly Flaw[] {
+  const found: Flaw[] = [];
+  /** The Region that reaches furthest so far. */
+  let reach: Authority | null = null;
+  for (const region of regions) {
+    if (reach === null ? region.startKey !== '' : reach.endKey !== '' && reach.endKey < region.startKey) {
+      found.push(gapAt(region, cluster, { startKey: reach?.endKey ?? '', endKey: region.startKey }));
+    } else if (reach !== null && rangesOverlap(reach, region)) {
+      const both = [reach.id, keysOf(reach), region.id, keysOf(region)] as const;
+      found.push({
+        says: ['range-partition.overlap', cluster, ...both],
+        region: region.id,
+        store: region.store,
+      });
+    }
+    if (reach === null || endsBefore(reach, region)) reach = region;
+  }
+  if (reach !== null && reach.endKey !== '')
+    found.push(gapAt(reach, cluster, { startKey: reach.endKey, endKey: '' }));
+  return found;
+}
+
+function gapAt({ id, store }: Authority, cluster: ClusterName, gap: KeyRange): Flaw {
+  return { says: ['range-partition.gap', cluster, keysOf(gap)], region: id, store };
 }
 
 function compareEpochs(

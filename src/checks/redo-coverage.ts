@@ -115,15 +115,12 @@ class RedoCoverage extends CheckBase {
     return copy;
   }
 
-  private onEffective(
-    { cluster, key, ts, sourceTs, region, store }: Proposal,
-    applied: Applied,
-    report: Report,
-  ): void {
+  private onEffective(write: Proposal, applied: Applied, report: Report): void {
+    const { cluster, key, ts, sourceTs } = write;
     for (const log of this.logs) {
       if (!isRecordKey(key) || !feedHolds(log.feed, key)) continue;
       if (cluster === 'upstream') log.unlogged.set(`${ts} ${key}`, { key, ts });
-      else if (sourceTs > 0) this.onDownstream(log, key, sourceTs, applied, report, region, store);
+      else if (sourceTs > 0) this.onDownstream(log, key, sourceTs, applied, report, write);
     }
   }
 
@@ -133,12 +130,13 @@ class RedoCoverage extends CheckBase {
     ts: Ts,
     where: Omit<Applied, 'store'>,
     report: Report,
-    region = 0,
-    store = 0,
+    /** Absent where the downstream is a database. */
+    write?: Proposal,
   ): void {
     this.evaluations++;
-    if (ts > resolved)
-      report(this.violation(where, region, store, ['redo-coverage.outrun', feed.id, key, ts, resolved]));
+    if (ts <= resolved) return;
+    const says = ['redo-coverage.outrun', feed.id, key, ts, resolved] as const;
+    report(this.violation(where, write?.region ?? 0, write?.store ?? 0, says));
   }
 
   private onReached(log: Log, resolved: Ts, record: TraceRecord, report: Report): void {

@@ -82,7 +82,8 @@ export class ByRegion<V> {
   }
 
   set(region: RegionId, value: V): V {
-    return (this.rows.rowOf(region)[this.column] = value);
+    this.rows.rowOf(region)[this.column] = value;
+    return value;
   }
 
   delete(region: RegionId): void {
@@ -103,7 +104,8 @@ export class ByPeer<V> {
 
   set(region: RegionId, store: StoreId, value: V): V {
     const row = this.rows.rowOf(region);
-    return (row[this.rows.peerIn(row, store) + this.column] = value);
+    row[this.rows.peerIn(row, store) + this.column] = value;
+    return value;
   }
 
   delete(region: RegionId, store: StoreId): void {

@@ -87,7 +87,7 @@ export function loseAttempt(register: RegisterState, attempt: Operation): Regist
 
 /** The operation was answered so. No states left: nothing explains it. */
 export function answer(register: RegisterState, operation: Operation, outcome: Outcome): RegisterState {
-  const writes = operation.op === 'put' || operation.op === 'delete' || outcome.swapped;
+  const writes = hasWritten(operation, outcome);
   // Most operations have their key to themselves: then a put or a delete needs no explanation.
   const alone = register.open.every((other) => other.id === operation.id) && register.states.length === 1;
   if (alone && operation.op !== 'cas' && writes && register.states[0]?.done.length === 0)
@@ -117,6 +117,10 @@ export function answer(register: RegisterState, operation: Operation, outcome: O
     if (met.size > STATES_MAX || found.size > STATES_MAX) return GIVEN_UP;
   }
   return { open: others, states: [...found.values()], givenUp: false };
+}
+
+function hasWritten({ op }: Operation, { swapped }: Outcome): boolean {
+  return op === 'put' || op === 'delete' || swapped;
 }
 
 function holding(value: number): RegisterState {

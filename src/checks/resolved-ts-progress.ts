@@ -98,17 +98,9 @@ class ResolvedTsProgress extends CheckBase {
       case 'process.started':
       case 'process.crashed':
       case 'process.paused':
-      case 'process.resumed': {
-        this.calmSince = at;
-        const store = storeOf(event.process);
-        const others = this.down.filter((each) => each !== store);
-        this.down =
-          event.kind === 'process.crashed' || event.kind === 'process.paused' ? [...others, store] : others;
-        // Its connections break, which tells every subscriber. It may come back without a single peer.
-        if (event.kind === 'process.crashed')
-          for (const [name, each] of [...this.subscriptions]) if (each.store === store) this.end(name);
+      case 'process.resumed':
+        this.onProcess(event, at);
         return;
-      }
       case 'tso.granted': {
         const store = storeOf(event.to);
         if (store !== null) this.grantedAt.set(store, at);
@@ -271,6 +263,19 @@ class ResolvedTsProgress extends CheckBase {
     this.reported.add(name);
     const held = [region, lock.startTs, lock.key, store, at - lock.until] as const;
     report(this.violation(record, region, store, ['resolved-ts-progress.dead-lock', ...held]));
+  }
+
+  private onProcess(
+    { kind, process }: EventOf<'process.started' | 'process.crashed' | 'process.paused' | 'process.resumed'>,
+    at: SimTime,
+  ): void {
+    this.calmSince = at;
+    const store = storeOf(process);
+    const others = this.down.filter((each) => each !== store);
+    this.down = kind === 'process.crashed' || kind === 'process.paused' ? [...others, store] : others;
+    if (kind !== 'process.crashed') return;
+    // Its connections break, which tells every subscriber. It may come back without a single peer.
+    for (const [name, each] of [...this.subscriptions]) if (each.store === store) this.end(name);
   }
 
   private depose({ region, store }: { readonly region: RegionId; readonly store: StoreId }): void {

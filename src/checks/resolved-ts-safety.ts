@@ -10,6 +10,7 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
+import { intersection } from './key-ranges.ts';
 import { RangeMap } from './range-map.ts';
 
 const INFO = {
@@ -213,12 +214,8 @@ class ResolvedTsSafety extends CheckBase {
       return;
     }
     const { region, store, requestId } = event;
-    const state: SubscriptionState =
-      known === undefined
-        ? ['subscription.unknown']
-        : known.state === 'ended'
-          ? ['subscription.ended']
-          : ['subscription.initialized'];
+    const past = known?.state === 'ended' ? 'subscription.ended' : 'subscription.initialized';
+    const state: SubscriptionState = [known === undefined ? 'subscription.unknown' : past];
     const says = ['resolved-ts-safety.initialized', region, store, requestId, state] as const;
     report(this.violation(record, region, store, says));
   }
@@ -284,12 +281,6 @@ function nested<K, L, V>(map: Map<K, Map<L, V>>, key: K): Map<L, V> {
     map.set(key, inner);
   }
   return inner;
-}
-
-function intersection(a: KeyRange, b: KeyRange): KeyRange | null {
-  const startKey = a.startKey > b.startKey ? a.startKey : b.startKey;
-  const endKey = a.endKey === '' ? b.endKey : b.endKey === '' || a.endKey < b.endKey ? a.endKey : b.endKey;
-  return endKey === '' || startKey < endKey ? { startKey, endKey } : null;
 }
 
 export const resolvedTsSafety: CheckSpec = { ...INFO, create: (basis) => new ResolvedTsSafety(basis) };

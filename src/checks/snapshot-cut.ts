@@ -73,7 +73,10 @@ class SnapshotCut extends CheckBase {
 
   constructor({ rows, writes, hasPoints }: Basis) {
     super(INFO, writes);
-    this.recent = rows.byRegion(INFO.id, ({ writes, forgotten }) => ({ writes: writes.slice(), forgotten }));
+    this.recent = rows.byRegion(INFO.id, (recent) => ({
+      writes: recent.writes.slice(),
+      forgotten: recent.forgotten,
+    }));
     this.writes = writes;
     this.both = hasPoints;
   }
@@ -166,12 +169,11 @@ class SnapshotCut extends CheckBase {
       const skipped = known.expected[0];
       const { region, requestId, store, key, ts } = event;
       const sent = [region, requestId, store, key, ts] as const;
+      const unexpected = known.cut < 0 ? 'snapshot-cut.before-snapshot' : 'snapshot-cut.sent-again';
       const says: ViolationStatement =
         at > 0 && skipped !== undefined
           ? ['snapshot-cut.out-of-order', ...sent, skipped.key, skipped.ts]
-          : known.cut < 0
-            ? ['snapshot-cut.before-snapshot', ...sent]
-            : ['snapshot-cut.sent-again', ...sent];
+          : [unexpected, ...sent];
       if (at > 0 || !known.partial) report(this.violation(record, region, store, says));
     }
     known.expected.splice(0, at + 1);

@@ -12,6 +12,7 @@ import type { Basis } from './basis.ts';
 import type { Choices } from './choices.ts';
 import { targetOf } from './choices.ts';
 import { NumberChunks } from './chunks.ts';
+import { hullOf } from './key-ranges.ts';
 import type { KeyTable } from './key-table.ts';
 import type { CheckInfo, CheckSpec, Comparison, RecordFor, Report, TargetComparison } from './check.ts';
 import { CheckBase } from './check.ts';
@@ -189,7 +190,9 @@ class TargetCompleteness extends CheckBase {
         if (Math.abs(newest) <= startTs && !scanned.has(key)) continue;
         if (!rangeContains(range, encodeRawKey(key))) continue;
         if (newest < 0) counts.extra += there > 0 && there < -newest ? 1 : 0;
-        else counts[there === 0 ? 'missing' : there < newest ? 'stale' : 'equal']++;
+        else if (there === 0) counts.missing++;
+        else if (there < newest) counts.stale++;
+        else counts.equal++;
       }
     return { keys: counts.equal + counts.missing + counts.stale, ...counts };
   }
@@ -232,13 +235,7 @@ class TargetCompleteness extends CheckBase {
     if (debt === undefined) return;
     this.feeds.set(requestId, changefeed);
     const { range, startTs } = debt;
-    debt.range =
-      range === null
-        ? { startKey, endKey }
-        : {
-            startKey: startKey < range.startKey ? startKey : range.startKey,
-            endKey: endKey === '' || range.endKey === '' ? '' : endKey > range.endKey ? endKey : range.endKey,
-          };
+    debt.range = range === null ? { startKey, endKey } : hullOf(range, { startKey, endKey });
     if (startTs === null || (checkpointTs < startTs && !debt.overwritten)) debt.startTs = checkpointTs;
   }
 

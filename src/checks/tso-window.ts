@@ -55,8 +55,8 @@ class TsoWindow extends CheckBase {
       if (before === undefined || after === undefined) continue;
       this.evaluations++;
       if (after.savedMs >= before.savedMs) continue;
-      const bounds = [after.pd, after.savedMs, before.pd, before.savedMs] as const;
-      report(this.violation(record, 0, 0, ['tso-window.bound-fell', ...bounds]));
+      const both = [after.pd, after.savedMs, before.pd, before.savedMs] as const;
+      report(this.violation(record, 0, 0, ['tso-window.bound-fell', ...both]));
     }
     this.bounds.set(event.cluster, [...bounds.slice(0, place), mine, ...bounds.slice(place)].slice(-KEPT));
   }

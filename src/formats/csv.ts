@@ -9,9 +9,13 @@ export function csvLine({ type, schema, table, commitTs, data }: RowChange, with
     quoted(schema),
     ...(withTs ? [wireTs(commitTs)] : []),
   ];
-  for (const value of data)
-    cells.push(value === null ? '\\N' : /^-?\d+$/.test(value) ? value : quoted(value));
+  for (const value of data) cells.push(cellOf(value));
   return cells.join(',');
+}
+
+function cellOf(value: string | null): string {
+  if (value === null) return '\\N';
+  return /^-?\d+$/.test(value) ? value : quoted(value);
 }
 
 function quoted(text: string): string {

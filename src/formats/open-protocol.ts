@@ -119,9 +119,13 @@ export function openWatermark(ts: Ts): OpenMessage {
 
 function cell(column: ColumnInfo, value: string | null | undefined): string {
   const flags = column.key ? KEY_FLAGS : FLAGS[column.type];
-  const text =
-    value === null || value === undefined ? 'null' : column.type === 'int' ? value : JSON.stringify(value);
+  const text = literalOf(column, value ?? null);
   return `{"t":${CODES[column.type]}${column.key ? ',"h":true' : ''},"f":${flags},"v":${text}}`;
+}
+
+function literalOf({ type }: ColumnInfo, value: string | null): string {
+  if (value === null) return 'null';
+  return type === 'int' ? value : JSON.stringify(value);
 }
 
 /** Eight bytes, the highest first. */

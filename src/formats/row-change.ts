@@ -69,8 +69,9 @@ export function rowChangeOf({ key, value, oldValue = null, ts, table }: ChangedR
   );
   const data = after ?? before;
   if (data === null) return null;
+  const written = before === null ? 'INSERT' : 'UPDATE';
   return {
-    type: after === null ? 'DELETE' : before === null ? 'INSERT' : 'UPDATE',
+    type: after === null ? 'DELETE' : written,
     ...describedTable(table),
     data,
     old: after === null ? null : before,

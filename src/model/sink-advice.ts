@@ -1,7 +1,7 @@
 import { goBool, goDurationUs, readParameters } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
 import { parseSinkUri } from './sink-uri.ts';
-import type { SinkKind } from './sink-uri.ts';
+import type { SinkKind, SinkSpec } from './sink-uri.ts';
 
 /** What is wrong with a sink URI that still runs. Saved runs have such URIs and must open, so `parseSinkUri` lets them pass. */
 
@@ -45,14 +45,7 @@ export function ignoredParameters(uri: string): string | null {
   if (!spec.ok) return null;
   const target = spec.value;
   const read = READ[target.kind].split(' ');
-  const idle =
-    target.kind === 'kafka'
-      ? target.protocol === 'canal-json'
-        ? 'max-batch-size'
-        : 'enable-tidb-extension'
-      : target.kind === 'mysql' && !target.tidb
-        ? 'max-multi-update-row-size'
-        : '';
+  const idle = idleParameter(target);
   const given = [...parametersOf(uri).keys()];
   const ignored = given.filter((name) => !read.includes(name));
   if (target.kind === 'kafka' && /^[^/]*\/\/[^/]*,/.test(uri)) ignored.push('every broker but the first');
@@ -61,4 +54,11 @@ export function ignoredParameters(uri: string): string | null {
     ...(given.includes(idle) ? [`${idle} has no effect with this format`] : []),
   ];
   return remarks.length === 0 ? null : remarks.join('; ');
+}
+
+/** The parameter that this kind of sink reads, but not with its format or server; empty for none. */
+function idleParameter(sink: SinkSpec): string {
+  if (sink.kind === 'kafka')
+    return sink.protocol === 'canal-json' ? 'max-batch-size' : 'enable-tidb-extension';
+  return sink.kind === 'mysql' && !sink.tidb ? 'max-multi-update-row-size' : '';
 }

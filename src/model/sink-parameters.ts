@@ -8,11 +8,8 @@ export const HOST = /^([A-Za-z0-9][A-Za-z0-9.-]*)(?::\d{1,5})?$/;
 
 /** The spellings of Go's `strconv.ParseBool`; null for anything else. */
 export function goBool(text: string): boolean | null {
-  return /^(?:1|t|T|true|True|TRUE)$/.test(text)
-    ? true
-    : /^(?:0|f|F|false|False|FALSE)$/.test(text)
-      ? false
-      : null;
+  if (/^(?:1|t|T|true|True|TRUE)$/.test(text)) return true;
+  return /^(?:0|f|F|false|False|FALSE)$/.test(text) ? false : null;
 }
 
 export function readParameters(query: string): Parameters {

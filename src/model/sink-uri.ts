@@ -7,6 +7,7 @@ import type { Parameters } from './sink-parameters.ts';
 import type { ProcessKind } from './servers.ts';
 import { sqlOf } from './sql-target.ts';
 import type { SqlTarget } from './sql-target.ts';
+import { US_PER_S } from './time.ts';
 
 /** The list of sinks: where a changefeed writes to, parsed from the URI that the real products take. */
 export type SinkSpec = TikvTarget | QueueTarget | StorageTarget | SqlTarget | { readonly kind: 'blackhole' };
@@ -115,7 +116,6 @@ const TOPIC = /^[A-Za-z0-9._-]{1,249}$/;
 const OTHER_SCHEMES = /^(?:file|gcs|gs|azblob|azure|noop|pulsar(?:\+(?:ssl|https?))?)$/;
 const OTHER_PROTOCOLS = /^(?:canal|maxwell|avro|flat-avro|craft|debezium|simple)$/;
 
-const S = 1_000_000;
 const MIB = 1_048_576;
 
 /** The servers that exist anyway; a sink cannot be one of them. */
@@ -158,14 +158,8 @@ function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> 
   if (topic === '') return fail('CDC:ErrKafkaInvalidConfig: no topic is specified in sink-uri');
   if (!TOPIC.test(topic))
     return fail(`expected a topic of letters, digits, ".", "_" and "-", got ${JSON.stringify(topic)}`);
-  const protocol = given
-    .get('protocol')
-    ?.toLowerCase()
-    .replace(/^default$/, 'open-protocol');
-  if (OTHER_PROTOCOLS.test(protocol ?? ''))
-    return fail(`Raftide does not model protocol=${protocol}; there are canal-json and open-protocol`);
-  if (protocol !== 'canal-json' && protocol !== 'open-protocol')
-    return fail(unknownProtocol(protocol, 'canal-json or open-protocol'));
+  const protocol = queueProtocolOf(given);
+  if (!protocol.ok) return protocol;
   const dispatcher = given.get('partition') ?? 'table';
   if (dispatcher !== 'table' && dispatcher !== 'index-value' && dispatcher !== 'ts')
     return fail(`partition: expected table, index-value or ts, got ${JSON.stringify(dispatcher)}`);
@@ -178,12 +172,24 @@ function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> 
   return ok({
     kind: 'kafka',
     server: /^[a-z]/i.test(server) ? server : `kafka-${server}`,
-    ...{ topic, protocol, dispatcher, extension: hasExtension(given) },
+    ...{ topic, protocol: protocol.value, dispatcher, extension: hasExtension(given) },
     partitions: partitions.value,
     partitionsGiven: given.has('partition-num'),
     messageBytesMax: messageBytesMax.value,
     batchMax: batchMax.value,
   });
+}
+
+function queueProtocolOf(given: UriParts['parameters']): Result<'canal-json' | 'open-protocol'> {
+  const protocol = given
+    .get('protocol')
+    ?.toLowerCase()
+    .replace(/^default$/, 'open-protocol');
+  if (OTHER_PROTOCOLS.test(protocol ?? ''))
+    return fail(`Raftide does not model protocol=${protocol}; there are canal-json and open-protocol`);
+  if (protocol !== 'canal-json' && protocol !== 'open-protocol')
+    return fail(unknownProtocol(protocol, 'canal-json or open-protocol'));
+  return ok(protocol);
 }
 
 function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<SinkSpec> {
@@ -194,7 +200,7 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
     return fail(unknownProtocol(protocol, 'canal-json or csv'));
   // What is out of bounds becomes the nearest bound (tiflow: pkg/sink/cloudstorage/config.go). A saved run may have an interval
   // that is no duration: it keeps the default, and `whyRefused` in sink-advice.ts refuses it in a new action.
-  const flushIntervalUs = goDurationUs(given.get('flush-interval') ?? '') ?? 5 * S;
+  const flushIntervalUs = goDurationUs(given.get('flush-interval') ?? '') ?? 5 * US_PER_S;
   const fileSize = given.get('file-size') || String(64 * MIB);
   if (!/^[+-]?\d{1,18}$/.test(fileSize))
     return fail(
@@ -203,7 +209,7 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
   return ok({
     ...{ kind: 's3', server: 's3', root: `${bucket}${prefix}`, protocol },
     extension: hasExtension(given),
-    flushIntervalUs: Math.min(Math.max(flushIntervalUs, 2 * S), 600 * S),
+    flushIntervalUs: Math.min(Math.max(flushIntervalUs, 2 * US_PER_S), 600 * US_PER_S),
     fileBytesMax: Math.min(Math.max(Number(fileSize), MIB), 512 * MIB),
   });
 }

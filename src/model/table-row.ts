@@ -124,8 +124,7 @@ function cellOf(type: Column['type'], bytes: string | null): Cell {
 
 /** Integers take one, two, four or eight bytes, little-endian, in two's complement. */
 function encodeNumber(value: number): string {
-  const size =
-    value >= -128 && value < 128 ? 1 : value >= -32_768 && value < 32_768 ? 2 : fitsIn32(value) ? 4 : 8;
+  const size = sizeOfNumber(value);
   let out = '';
   let rest = value;
   for (let i = 0; i < size; i++) {
@@ -136,8 +135,10 @@ function encodeNumber(value: number): string {
   return out;
 }
 
-function fitsIn32(value: number): boolean {
-  return value >= -2_147_483_648 && value < 2_147_483_648;
+function sizeOfNumber(value: number): number {
+  if (value >= -128 && value < 128) return 1;
+  if (value >= -32_768 && value < 32_768) return 2;
+  return value >= -2_147_483_648 && value < 2_147_483_648 ? 4 : 8;
 }
 
 function decodeNumber(bytes: string): number {

@@ -14,9 +14,9 @@ export const TS_ZERO = 0 as Ts;
 /** Larger than every timestamp; "no constraint". */
 export const TS_MAX = Number.MAX_SAFE_INTEGER as Ts;
 
-export function composeTs(physicalMs: number, logical: number): Ts {
-  const ts = physicalMs * LOGICAL_PER_TICK + logical;
-  assert(Number.isSafeInteger(ts) && ts >= 0, `timestamp out of range: ${physicalMs} ms + ${logical}`);
+export function composeTs(ms: number, logical: number): Ts {
+  const ts = ms * LOGICAL_PER_TICK + logical;
+  assert(Number.isSafeInteger(ts) && ts >= 0, `timestamp out of range: ${ms} ms + ${logical}`);
   return ts as Ts;
 }
 

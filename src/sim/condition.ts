@@ -27,12 +27,12 @@ export class Conditions {
   version = 0;
 
   begin(id: string, effects: readonly Effect[], now: SimTime): void {
-    this.faults = [...this.faults.filter((f) => f.id !== id), { id, since: now, effects }];
+    this.faults = [...this.faults.filter((fault) => fault.id !== id), { id, since: now, effects }];
     this.version++;
   }
 
   heal(id: string): boolean {
-    const rest = this.faults.filter((f) => f.id !== id);
+    const rest = this.faults.filter((fault) => fault.id !== id);
     const found = rest.length !== this.faults.length;
     this.faults = rest;
     this.version++;

@@ -114,7 +114,9 @@ export class World {
   /** Everything that is still to be handled; a message counts as its parts. */
   countWaiting(partsOf: (message: Message) => number): number {
     let count = 0;
-    const add = (item: Item) => void (count += item.type === 'deliver' ? partsOf(item.message) : 1);
+    const add = (item: Item) => {
+      count += item.type === 'deliver' ? partsOf(item.message) : 1;
+    };
     this.queue.forEach(add);
     for (const { held, disk, lanes } of this.processes.values()) {
       held.forEach(add);

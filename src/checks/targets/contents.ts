@@ -1,6 +1,7 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { isRowKey, tableOfKey } from '../../model/record-key.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
+import type { SinkSpec } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
@@ -8,6 +9,7 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Culprit, Mistake } from '../../model/words/violations/targets.ts';
 import type { Basis } from '../basis.ts';
 import { ChangefeedScopes, scopeHolds } from '../changefeed-scopes.ts';
+import type { Scope } from '../changefeed-scopes.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { tablesOfChanges } from './as-mounted.ts';
@@ -52,6 +54,12 @@ const DATA_FILE = /^(.*)(?:\/[^/]+){4}\/CDC\d+\.\w+$/;
 interface Durable {
   readonly fault: string;
   readonly places: ReadonlyMap<string, Holdings>;
+}
+
+/** A key that the target does not hold as upstream wrote it, and who wrote it there last. */
+interface Wrong {
+  readonly key: string;
+  readonly last: LastWrite | undefined;
 }
 
 type Say = (says: ViolationStatement, cause?: Cause | null) => void;
@@ -148,7 +156,7 @@ class TargetContents extends CheckBase {
     if (!spec.ok || !('server' in spec.value)) return;
     const target = spec.value;
     const { server } = target;
-    const place = `${server} ${'topic' in target ? target.topic : 'root' in target ? target.root : ''}`;
+    const place = `${server} ${topicOrRoot(target)}`;
     this.abandoned.delete(place);
     this.feeds.set(id, {
       ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
@@ -249,13 +257,37 @@ class TargetContents extends CheckBase {
 
   /** Judges the versions that the checkpoint has passed. `finished`: later ones will never come. */
   private judge(feed: Feed, finished: boolean, say: Say): void {
-    const { history } = this;
-    const { id, checkpoint, due } = feed;
+    const { id, checkpoint } = feed;
     const scope = feed.scopes.get(id);
     if (scope === null) return;
+    const wrong = this.settleDue(feed, scope, finished);
+    const [first] = wrong;
+    if (first === undefined) return;
+    const { key, last } = first;
+    const culprit = last?.culprit ?? ['culprit.none'];
+    const says: ViolationStatement = feed.isDatabase
+      ? ['target-contents.differs', id, feed.server, ...this.compareRows(feed), key, culprit]
+      : ['target-contents.lacks', id, feed.server, wrong.length, checkpoint, key, culprit];
+    const cause = this.causeOf(feed, last);
+    if (cause !== null || (last?.changefeed ?? id) === id) say(says, cause);
+    else feed.shared = { count: (feed.shared?.count ?? 0) + 1, first: feed.shared?.first ?? says };
+  }
+
+  /** The action that is to blame for what a write left, if one is. */
+  private causeOf({ id }: Feed, last: LastWrite | undefined): Cause | null {
+    const { choices } = this.basis;
+    if (last === undefined) return null;
+    if (last.culprit[1]?.startsWith('tool-') === true) return choices.command('recover');
+    return last.changefeed === id ? null : (choices.newest('second-writer', id)?.cause ?? null);
+  }
+
+  /** Takes the versions that can be judged now off the list of those due, and returns the wrong ones. */
+  private settleDue(feed: Feed, scope: Scope, finished: boolean): readonly Wrong[] {
+    const { history } = this;
+    const { checkpoint, due } = feed;
     while (feed.seen < history.count) due.add(++feed.seen);
     const { copies, overwritten, rows } = this.holdingsAt(feed.place);
-    const wrong: { readonly key: string; readonly last: LastWrite | undefined }[] = [];
+    const wrong: Wrong[] = [];
     feed.ahead = 0;
     for (const version of due) {
       const ts = history.get(version, 'ts');
@@ -283,29 +315,24 @@ class TargetContents extends CheckBase {
       this.evaluations++;
       if (!feed.isDatabase) {
         if (copies.get(version) === 0) wrong.push({ key, last: overwritten.get(version) });
-      } else if (digestOf(row?.value ?? null) === history.digest(version)) feed.neverCopied.delete(key);
-      else if (row === undefined && history.get(history.asOf(keyId, scope.startTs), 'digest') > 0)
-        feed.neverCopied.add(key);
-      else wrong.push({ key, last: row });
+      } else if (this.isRowWrong(feed, version, scope)) wrong.push({ key, last: row });
     }
-    const [first] = wrong;
-    if (first === undefined) return;
-    const { key, last } = first;
-    const culprit = last?.culprit ?? ['culprit.none'];
-    const says: ViolationStatement = feed.isDatabase
-      ? ['target-contents.differs', id, feed.server, ...this.compareRows(feed), key, culprit]
-      : ['target-contents.lacks', id, feed.server, wrong.length, checkpoint, key, culprit];
-    const cause = this.causeOf(feed, last);
-    if (cause !== null || (last?.changefeed ?? id) === id) say(says, cause);
-    else feed.shared = { count: (feed.shared?.count ?? 0) + 1, first: feed.shared?.first ?? says };
+    return wrong;
   }
 
-  /** The action that is to blame for what a write left, if one is. */
-  private causeOf({ id }: Feed, last: LastWrite | undefined): Cause | null {
-    const { choices } = this.basis;
-    if (last === undefined) return null;
-    if (last.culprit[1]?.startsWith('tool-') === true) return choices.command('recover');
-    return last.changefeed === id ? null : (choices.newest('second-writer', id)?.cause ?? null);
+  /** A missing row that is older than the changefeed is not wrong: it is noted as never copied. */
+  private isRowWrong(feed: Feed, version: number, { startTs }: Scope): boolean {
+    const { history } = this;
+    const keyId = history.get(version, 'key');
+    const key = this.basis.keys.keyOf(keyId);
+    const row = this.holdingsAt(feed.place).rows.get(keyId);
+    if (digestOf(row?.value ?? null) === history.digest(version)) {
+      feed.neverCopied.delete(key);
+      return false;
+    }
+    const neverCopied = row === undefined && history.get(history.asOf(keyId, startTs), 'digest') > 0;
+    if (neverCopied) feed.neverCopied.add(key);
+    return !neverCopied;
   }
 
   /** Another changefeed has yet to catch up on the row. What a former writer left counts at rest: a later update mends it. */
@@ -364,6 +391,12 @@ class TargetContents extends CheckBase {
     this.places.set(place, holdings);
     return holdings;
   }
+}
+
+/** Empty for a database. */
+function topicOrRoot(sink: SinkSpec): string {
+  if ('topic' in sink) return sink.topic;
+  return 'root' in sink ? sink.root : '';
 }
 
 function cloned(places: ReadonlyMap<string, Holdings>): Map<string, Holdings> {

@@ -109,7 +109,8 @@ function readOpenEvent(key: string, value: string, named: TableNamed): readonly 
   const { u, p, d } = parsed(value) as Partial<Record<'u' | 'p' | 'd', Columns>>;
   const cellsOf = (columns: Columns = {}): Cells =>
     Object.fromEntries(Object.entries(columns).map(([name, { v }]) => [name, v]));
-  const type = u === undefined ? 'DELETE' : p === undefined ? 'INSERT' : 'UPDATE';
+  const written = p === undefined ? 'INSERT' : 'UPDATE';
+  const type = u === undefined ? 'DELETE' : written;
   return [
     rowChange(type, named(`${scm}.${tbl}`), cellsOf(u ?? d), type === 'INSERT' ? null : cellsOf(p ?? d), ts),
   ];

@@ -22,8 +22,10 @@ export function readStatement(text: string, named = accountsOnly): readonly RowW
     strings.push(inner.replaceAll(/\\(.)/gs, (__, letter: string) => ESCAPED[letter] ?? letter));
     return `$${strings.length - 1}`;
   });
-  const literal = (word = '') =>
-    word === 'NULL' ? null : word.startsWith('$') ? strings[Number(word.slice(1))] : word;
+  const literal = (word = '') => {
+    if (word === 'NULL') return null;
+    return word.startsWith('$') ? strings[Number(word.slice(1))] : word;
+  };
   const [, verb, schema, table, rest = ''] = must(STATEMENT.exec(shape), 'statement');
   const write = (cells: Cells): RowWrite => {
     const { key, value } = tracedRow(named(`${schema}.${table}`), cells);

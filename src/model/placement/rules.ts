@@ -1,3 +1,4 @@
+import { compareStrings } from '../../base/compare.ts';
 import type { KeyRange } from '../region.ts';
 import type { LabelConstraint, Labelled } from './labels.ts';
 import { labelOf, meetsConstraints } from './labels.ts';
@@ -93,12 +94,14 @@ export function buildRuleList(rules: readonly PlacementRule[], groups: readonly 
   const sorted = rules.toSorted(
     (a, b) =>
       groupIndex(a) - groupIndex(b) ||
-      compare(groupOf(a), groupOf(b)) ||
+      compareStrings(groupOf(a), groupOf(b)) ||
       (a.index ?? 0) - (b.index ?? 0) ||
-      compare(a.id, b.id),
+      compareStrings(a.id, b.id),
   );
   const bounds = new Set(['', ...rules.flatMap(({ startKey = '', endKey = '' }) => [startKey, endKey])]);
-  const list = [...bounds].sort(compare).map((startKey) => ({ startKey, rules: [] as PlacementRule[] }));
+  const list = [...bounds]
+    .sort(compareStrings)
+    .map((startKey) => ({ startKey, rules: [] as PlacementRule[] }));
   for (const rule of sorted) {
     const { startKey = '', endKey = '' } = rule;
     const group = groupOf(rule);
@@ -157,8 +160,4 @@ function indexOf(list: RuleList, key: string): number {
     else high = middle - 1;
   }
   return low;
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -31,9 +31,13 @@ export const PD_OPTIONS = Object.keys(OPTIONS) as readonly PdOption[];
 /** Reads `64`, or `10s` where the option is a time; null when it is neither or out of range. */
 export function readPdOption(option: PdOption, text: string): Partial<PdConfig> | null {
   const [setting, unit] = OPTIONS[option];
-  const given = unit === 'duration' ? parseDuration(text) : /^\d{1,12}$/.test(text) ? Number(text) : null;
+  const given = unit === 'duration' ? parseDuration(text) : parseWhole(text);
   const { kind } = PD[setting];
   if (given === null || (kind.type !== 'whole' && kind.type !== 'time')) return null;
   const value = unit === 'MiB' ? given * MIB : given;
   return value < kind.min || value > kind.max ? null : { [setting]: value };
+}
+
+function parseWhole(text: string): number | null {
+  return /^\d{1,12}$/.test(text) ? Number(text) : null;
 }

@@ -12,12 +12,12 @@ export const pdLines: LinesFor<PdEvent['kind']> = {
   'pd.operator-finished': ({ region, words }) => `Region ${region}: the operator has finished: ${words}`,
   'pd.operator-cancelled': ({ region, pd, words, reason }) =>
     `Region ${region}: ${pd} cancels the operator: ${words} (${reason})`,
-  'pd.store-state': ({ pd, store, state }) =>
-    state === 'Tombstone'
-      ? `${pd} has emptied store ${store}: it is ${state}, gone for good`
-      : state === 'Offline'
-        ? `${pd} takes store ${store} out of service: it is ${state} until it is empty`
-        : `${pd} keeps store ${store} in service after all`,
+  'pd.store-state': ({ pd, store, state }) => {
+    if (state === 'Tombstone') return `${pd} has emptied store ${store}: it is ${state}, gone for good`;
+    if (state === 'Offline')
+      return `${pd} takes store ${store} out of service: it is ${state} until it is empty`;
+    return `${pd} keeps store ${store} in service after all`;
+  },
   'pd.unsafe-recovery': ({ pd, words }) => `${pd}, unsafe recovery: ${words}`,
   'pd.resting': ({ pd, scheduler, reason }) => `${pd}, ${scheduler}: nothing to do, ${reason}`,
   'pd.service-safe-point': ({ pd, service, ts, min, refused }) =>
