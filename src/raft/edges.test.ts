@@ -45,8 +45,12 @@ describe('elections', () => {
     const cluster = new TestCluster(3);
     const follower = cluster.node(2);
     const snapshot = { index: 1, term: 1, confState: MEMBERS, data: null };
-    for (const fields of [{}, { index: 1, logTerm: 1 }, { snapshot }]) {
-      const type = 'snapshot' in fields ? 'MsgSnap' : 'index' in fields ? 'MsgApp' : 'MsgHeartbeat';
+    const words = [
+      ['MsgHeartbeat', {}],
+      ['MsgApp', { index: 1, logTerm: 1 }],
+      ['MsgSnap', { snapshot }],
+    ] as const;
+    for (const [type, fields] of words) {
       follower.step(makeMessage(type, 1, 2, { term: 1, ...fields }));
       expect([type, follower.electionElapsed, follower.lead]).toEqual([type, 0, 1]);
       cluster.tick(2, 5);

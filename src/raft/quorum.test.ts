@@ -32,7 +32,8 @@ function dumbVote(voters: readonly PeerId[], known: ReadonlyMap<PeerId, boolean>
   if (voters.length === 0) return 'won';
   const wins = (missingSay: boolean): boolean =>
     voters.filter((id) => known.get(id) ?? missingSay).length * 2 > voters.length;
-  return wins(false) ? 'won' : wins(true) ? 'pending' : 'lost';
+  if (wins(false)) return 'won';
+  return wins(true) ? 'pending' : 'lost';
 }
 
 describe('quorum arithmetic equals its definition', () => {
@@ -69,7 +70,7 @@ describe('quorum arithmetic equals its definition', () => {
     fc.assert(
       fc.property(ids, ids, votes, (incoming, outgoing, known) => {
         const halves = [dumbVote(incoming, known), dumbVote(outgoing, known)];
-        const expected = halves.includes('lost') ? 'lost' : halves.includes('pending') ? 'pending' : 'won';
+        const expected = ['lost', 'pending', 'won'].find((worst) => halves.includes(worst));
         expect(jointVote(incoming, outgoing, known)).toBe(expected);
       }),
     );

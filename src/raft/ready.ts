@@ -157,7 +157,7 @@ export function takeReady(r: Raft, owed: Owed): Ready {
     snapshot,
     committedEntries,
     messages: asyncStorageWrites
-      ? withStorageWork(r, msgs, promises, entries, hardState, snapshot, committedEntries)
+      ? withApplyWork(r, withAppendWork(r, msgs, promises, entries, hardState, snapshot), committedEntries)
       : withPromises(r, msgs, promises, snapshot, committedEntries, owed),
     mustSync: sync,
   };
@@ -194,43 +194,42 @@ function withPromises(
   return out ?? EMPTY;
 }
 
-/** Asynchronous: the storage work becomes messages that carry the promises. */
-function withStorageWork(
+/** Asynchronous: what is to be written becomes a message that carries the promises. */
+function withAppendWork(
   r: Raft,
   msgs: Message[] | null,
   promises: readonly Message[],
   entries: readonly Entry[],
   hardState: HardState | null,
   snapshot: Snapshot | null,
-  committed: readonly Entry[],
 ): readonly Message[] {
   const write = entries.length > 0 || hardState !== null || snapshot !== null || promises.length > 0;
-  let out: readonly Message[] = msgs ?? EMPTY;
-  if (write) {
-    const m: Draft = draft('MsgStorageAppend', r.id, APPEND_THREAD);
-    m.entries = entries;
-    if (hardState !== null) {
-      m.term = hardState.term;
-      m.vote = hardState.vote;
-      m.commit = hardState.commit;
-    }
-    m.snapshot = snapshot;
-    // The node's own acknowledgement comes before the one that drops the entries from memory.
-    if (r.log.unstable.entries.length > 0 || snapshot !== null) {
-      m.responses =
-        promises.length === 0 ? [appendResponse(r, snapshot)] : [...promises, appendResponse(r, snapshot)];
-    } else {
-      m.responses = promises;
-    }
-    out = pushed(out, m);
+  if (!write) return msgs ?? EMPTY;
+  const m: Draft = draft('MsgStorageAppend', r.id, APPEND_THREAD);
+  m.entries = entries;
+  if (hardState !== null) {
+    m.term = hardState.term;
+    m.vote = hardState.vote;
+    m.commit = hardState.commit;
   }
-  if (committed.length > 0) {
-    const m: Draft = draft('MsgStorageApply', r.id, APPLY_THREAD);
-    m.entries = committed;
-    m.responses = [applyResponse(r, committed)];
-    out = pushed(out, m);
+  m.snapshot = snapshot;
+  // The node's own acknowledgement comes before the one that drops the entries from memory.
+  if (r.log.unstable.entries.length > 0 || snapshot !== null) {
+    m.responses =
+      promises.length === 0 ? [appendResponse(r, snapshot)] : [...promises, appendResponse(r, snapshot)];
+  } else {
+    m.responses = promises;
   }
-  return out;
+  return pushed(msgs ?? EMPTY, m);
+}
+
+/** Asynchronous: committed entries become a message to the apply thread. */
+function withApplyWork(r: Raft, msgs: readonly Message[], committed: readonly Entry[]): readonly Message[] {
+  if (committed.length === 0) return msgs;
+  const m: Draft = draft('MsgStorageApply', r.id, APPLY_THREAD);
+  m.entries = committed;
+  m.responses = [applyResponse(r, committed)];
+  return pushed(msgs, m);
 }
 
 /**

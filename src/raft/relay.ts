@@ -129,20 +129,7 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
   if (msgs === null || msgs.length - from < 2) return;
   const own = r.trk.get(r.id)?.zone ?? 0;
   if (own === 0) return;
-  const zones = new Map<number, Message[]>();
-  for (let i = from; i < msgs.length; i++) {
-    const m = msgs[i] as Message;
-    const pr = r.trk.get(m.to) as Progress;
-    note(pr, { agent: 0 });
-    // A probe asks for an answer, and an empty append costs nothing to speak of.
-    if (m.type !== 'MsgApp' || m.entries.length === 0 || pr.state !== 'replicate') continue;
-    if (pr.relay?.missed === true) continue;
-    if (pr.zone === 0 || pr.zone === own) continue;
-    const group = zones.get(pr.zone);
-    if (group === undefined) zones.set(pr.zone, [m]);
-    else group.push(m);
-  }
-  for (const [zone, group] of zones) {
+  for (const [zone, group] of appendsByZone(r, msgs, from, own)) {
     if (group.length < 2) continue;
     const agent = chooseAgent(
       r,
@@ -159,10 +146,7 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
     if (targets.length === 0) continue;
     for (const { to } of targets) note(r.trk.get(to) as Progress, { agent: carrier.to });
     if (settings.mode === 'pull') {
-      for (let i = from; i < msgs.length; i++) {
-        const m = msgs[i] as Message;
-        if (targets.includes(m)) msgs[i] = requestOf(r, m, m.to, carrier.to);
-      }
+      for (const m of targets) msgs[msgs.indexOf(m, from)] = requestOf(r, m, m.to, carrier.to);
       continue;
     }
     const merged = broadcastOf(r, carrier, targets, settings.mode);
@@ -175,6 +159,24 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
   }
 }
 
+/** The appends from position `from` on that an agent could carry, by zone. Every receiver loses the agent that it had. */
+function appendsByZone(r: Raft, msgs: readonly Message[], from: number, own: number): Map<number, Message[]> {
+  const zones = new Map<number, Message[]>();
+  for (let i = from; i < msgs.length; i++) {
+    const m = msgs[i] as Message;
+    const pr = r.trk.get(m.to) as Progress;
+    note(pr, { agent: 0 });
+    // A probe asks for an answer, and an empty append costs nothing to speak of.
+    if (m.type !== 'MsgApp' || m.entries.length === 0 || pr.state !== 'replicate') continue;
+    if (pr.relay?.missed === true) continue;
+    if (pr.zone === 0 || pr.zone === own) continue;
+    const group = zones.get(pr.zone);
+    if (group === undefined) zones.set(pr.zone, [m]);
+    else group.push(m);
+  }
+  return zones;
+}
+
 /** Appends to one peer that was behind, queued from position `from` on: a neighbour that has the entries is asked to send them. */
 export function shareCatchUp(r: Raft, from: number, id: PeerId): void {
   const { msgs, trk } = r;
@@ -185,14 +187,19 @@ export function shareCatchUp(r: Raft, from: number, id: PeerId): void {
   for (let i = from; i < msgs.length; i++) {
     const m = msgs[i] as Message;
     if (m.type !== 'MsgApp' || m.to !== id || m.entries.length === 0) continue;
-    for (const known of trk.progress) {
-      const other = known.id;
-      if (other === id || known.zone !== pr.zone || !mayRelay(known) || !willHave(known, endOf(m))) continue;
-      msgs[i] = requestOf(r, m, other, NONE);
-      note(pr, { agent: other, askedAt: pr.match });
-      break;
-    }
+    const agent = neighbourWith(r, pr, endOf(m));
+    if (agent === NONE) continue;
+    msgs[i] = requestOf(r, m, agent, NONE);
+    note(pr, { agent, askedAt: pr.match });
   }
+}
+
+/** The first other peer in the zone of `pr` that may relay and will have the entries up to `end`; NONE without one. */
+function neighbourWith(r: Raft, pr: Progress, end: number): PeerId {
+  for (const other of r.trk.progress)
+    if (other.id !== pr.id && other.zone === pr.zone && mayRelay(other) && willHave(other, end))
+      return other.id;
+  return NONE;
 }
 
 /** Its entries come by another peer. */

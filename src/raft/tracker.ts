@@ -99,13 +99,10 @@ export class Tracker {
       if (vote === true) granted++;
       else if (vote === false) rejected++;
     }
-    if (survivors !== null)
-      return {
-        granted,
-        rejected,
-        result: rejected > 0 ? 'lost' : granted === survivors.length ? 'won' : 'pending',
-      };
-    return { granted, rejected, result: jointVote(this.config.incoming, this.config.outgoing, votes) };
+    if (survivors === null)
+      return { granted, rejected, result: jointVote(this.config.incoming, this.config.outgoing, votes) };
+    if (rejected > 0) return { granted, rejected, result: 'lost' };
+    return { granted, rejected, result: granted === survivors.length ? 'won' : 'pending' };
   }
 
   /** A copy that goes its own way. */

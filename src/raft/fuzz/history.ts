@@ -100,13 +100,8 @@ class History {
     const drawn = PROFILES[rng.below(PROFILES.length)] as Profile;
     this.profile = options.profile === 'random' ? drawn : options.profile;
     this.wheel = wheelOf(WEIGHTS[this.profile]);
-    const voters = rng.chance(1, 2) ? 3 : rng.chance(1, 2) ? 5 : 4;
-    const total =
-      this.profile === 'elections'
-        ? voters
-        : this.profile === 'membership' || this.profile === 'joint'
-          ? 2 * voters
-          : voters + 2;
+    const voters = mostly(rng, 3, 5, 4);
+    const total = voters + sparePeers(this.profile, voters);
     const settings = this.settings();
     this.oracle = new Oracle(BASE, settings.checkQuorum === true ? settings.electionTick : null);
     this.stage = new Stage(rng, this.oracle);
@@ -140,7 +135,7 @@ class History {
       stepDownOnRemoval: rng.chance(1, 2),
       skipBcastCommit: rng.chance(1, 4),
       voteCarriesCommit: rng.chance(1, 2),
-      maxSizePerMsg: limited || this.profile === 'rivals' ? (rng.chance(1, 2) ? 1 : 60) : Infinity,
+      maxSizePerMsg: limited || this.profile === 'rivals' ? smallMessageSize(rng) : Infinity,
       maxCommittedSizePerReady: limited ? 100 : Infinity,
       maxInflightMsgs: limited ? 3 : 64,
       maxInflightBytes: limited ? 200 : Infinity,
@@ -266,19 +261,15 @@ class History {
     const target = this.stage.leader() ?? peer;
     const changes: ConfChangeSingle[] = [];
     const swap = this.profile === 'membership' && rng.chance(1, 3);
-    const count = swap ? 0 : rng.chance(1, 2) ? 1 : rng.below(4);
+    const count = swap ? 0 : changeCount(rng);
     if (swap) changes.push(...swapAll(target, this.stage.peers));
     for (let i = 0; i < count; i++) {
-      const type = rng.chance(1, 2) ? 'add-node' : rng.chance(1, 2) ? 'remove-node' : 'add-learner-node';
+      const type = mostly(rng, 'add-node', 'remove-node', 'add-learner-node');
       changes.push({ type, nodeId: this.stage.pick().id });
     }
     if (wouldEmpty(target, changes) || (!this.votesCarryCommit && strands(target, changes))) return;
     this.confChanges++;
-    const transition: ConfChangeTransition = rng.chance(1, 2)
-      ? 'auto'
-      : rng.chance(1, 2)
-        ? 'joint-implicit'
-        : 'joint-explicit';
+    const transition: ConfChangeTransition = mostly(rng, 'auto', 'joint-implicit', 'joint-explicit');
     if (count === 1 && rng.chance(1, 2)) {
       target.raw.proposeConfChange({ ...(changes[0] as ConfChangeSingle), v: 1, context: null });
     } else {
@@ -341,4 +332,26 @@ class History {
     );
     return `nothing moved for ${CALM_ROUNDS_MAX} rounds: ${peers.join('; ')}`;
   }
+}
+
+/** `usual` in half of the draws, and each of the others in a quarter. */
+function mostly<const T>(rng: Rng, usual: T, second: T, third: T): T {
+  if (rng.chance(1, 2)) return usual;
+  return rng.chance(1, 2) ? second : third;
+}
+
+/** Peers that are no voters at first. */
+function sparePeers(profile: Profile, voters: number): number {
+  if (profile === 'elections') return 0;
+  return profile === 'membership' || profile === 'joint' ? voters : 2;
+}
+
+/** Room for one entry, or for a few. */
+function smallMessageSize(rng: Rng): number {
+  return rng.chance(1, 2) ? 1 : 60;
+}
+
+/** Of one change of membership: most often a single step, at times none. */
+function changeCount(rng: Rng): number {
+  return rng.chance(1, 2) ? 1 : rng.below(4);
 }

@@ -42,6 +42,20 @@ function stepElection(stage: Stage): void {
   for (let i = 0; i < 8; i++) stage.deliverOne();
 }
 
+/** Unlike {@link elect}, it leaves the network as it is. */
+function campaignAmong(stage: Stage, candidate: FuzzPeer, voters: readonly FuzzPeer[]): void {
+  for (let attempt = 0; attempt < 2 && candidate.raw.role !== 'leader'; attempt++) {
+    for (const voter of voters) voter.raw.forgetLeader();
+    stage.campaign(candidate);
+    for (let i = 0; i < 6; i++) stage.exchange();
+  }
+}
+
+/** Stops as soon as the leader has committed its whole log, before the others hear of that. */
+function exchangeUntilCommitted(stage: Stage, leader: FuzzPeer): void {
+  for (let i = 0; i < 6 && leader.raw.committed < leader.raw.lastIndex; i++) stage.exchange();
+}
+
 /** Two voters and the others of the present membership; null when there are too few. */
 function cast(stage: Stage): readonly [FuzzPeer, FuzzPeer, readonly FuzzPeer[]] | null {
   const { rng } = stage;
@@ -204,11 +218,7 @@ export function playJointCut(stage: Stage, votesCarryCommit: boolean): boolean {
   const away = stage.peers.filter((peer) => side(peer.id) === 1);
   const rival = away[rng.below(Math.max(1, away.length))];
   if (rival === undefined) return true;
-  for (let attempt = 0; attempt < 2 && rival.raw.role !== 'leader'; attempt++) {
-    for (const voter of away) voter.raw.forgetLeader();
-    stage.campaign(rival);
-    for (let i = 0; i < 6; i++) stage.exchange();
-  }
+  campaignAmong(stage, rival, away);
   stage.heal();
   return true;
 }
@@ -232,7 +242,7 @@ export function playLateRelay(stage: Stage): void {
   const { term } = old.raw;
   // That the last one is committed only the agent hears, and applies it.
   stage.propose(old, 8);
-  for (let i = 0; i < 6 && old.raw.committed < old.raw.lastIndex; i++) stage.exchange();
+  exchangeUntilCommitted(stage, old);
   stage.silence();
   const commit = Math.min(old.raw.committed, old.raw.matchOf(agent.id));
   if (old.raw.role !== 'leader' || old.raw.term !== term || commit < 1) return;
@@ -255,7 +265,7 @@ export function playLateRelay(stage: Stage): void {
   agent.startFetches();
   if (elect(stage, next, others)) {
     // The first entry of the new term is committed, and only the new leader knows.
-    for (let i = 0; i < 6 && next.raw.committed < next.raw.lastIndex; i++) stage.exchange();
+    exchangeUntilCommitted(stage, next);
     stage.silence();
     stage.heal();
   }

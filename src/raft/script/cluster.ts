@@ -164,34 +164,39 @@ export class Cluster {
 
   /** Does everything that `ids` have to do, in rounds, until nothing is left. */
   stabilize(ids: readonly PeerId[]): void {
+    let idle = false;
+    while (!idle) idle = this.playRound(ids);
+  }
+
+  /** Readies first, then messages, then the storage threads. True when there was nothing to do. */
+  private playRound(ids: readonly PeerId[]): boolean {
     const block = (title: string, body: () => void): void => {
       this.output.line(`> ${title}`);
       this.output.indented(body);
     };
-    for (let idle = false; !idle;) {
-      idle = true;
+    let idle = true;
+    for (const id of ids) {
+      if (!this.node(id).raw.hasReady()) continue;
+      idle = false;
+      block(`${id} handling Ready`, () => this.processReady(id));
+    }
+    for (const id of ids) {
+      if (!this.hasMail(id)) continue;
+      idle = false;
+      block(`${id} receiving messages`, () => this.deliver([{ id, drop: false }], null));
+    }
+    for (const thread of ['append', 'apply'] as const) {
       for (const id of ids) {
-        if (!this.node(id).raw.hasReady()) continue;
+        const { appendWork, applyWork } = this.node(id);
+        const work = thread === 'append' ? appendWork : applyWork;
+        if (work.length === 0) continue;
         idle = false;
-        block(`${id} handling Ready`, () => this.processReady(id));
-      }
-      for (const id of ids) {
-        if (!this.hasMail(id)) continue;
-        idle = false;
-        block(`${id} receiving messages`, () => this.deliver([{ id, drop: false }], null));
-      }
-      for (const thread of ['append', 'apply'] as const) {
-        for (const id of ids) {
-          const { appendWork, applyWork } = this.node(id);
-          const work = thread === 'append' ? appendWork : applyWork;
-          if (work.length === 0) continue;
-          idle = false;
-          block(`${id} processing ${thread} thread`, () => {
-            while (work.length > 0) this.processThread(id, thread);
-          });
-        }
+        block(`${id} processing ${thread} thread`, () => {
+          while (work.length > 0) this.processThread(id, thread);
+        });
       }
     }
+    return idle;
   }
 }
 

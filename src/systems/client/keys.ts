@@ -1,7 +1,7 @@
 import { padded } from '../../model/value.ts';
 
 const LETTERS = 26;
-const A = 97;
+const LOWER_A = 97;
 /** Coprime to 26: one thread's successive keys, and neighbouring threads, visit every letter equally often. */
 const KEY_STRIDE = 11;
 const THREAD_STRIDE = 7;
@@ -14,7 +14,7 @@ const THREAD_STRIDE = 7;
 export function keyOf(thread: number, i: number): string {
   const first = (thread * THREAD_STRIDE + i * KEY_STRIDE) % LETTERS;
   const second = (Math.floor(i / LETTERS) + thread) % LETTERS;
-  const letters = String.fromCharCode(A + first, A + second);
+  const letters = String.fromCharCode(LOWER_A + first, LOWER_A + second);
   return `${letters}-t${String(thread).padStart(3, '0')}k${String(i).padStart(4, '0')}`;
 }
 

@@ -54,5 +54,6 @@ export function rest(slot: Slot, workload: Workload, host: ThreadHost, ctx: Cont
 }
 
 function rngOf(slot: Slot, workload: Workload, ctx: Context): Rng {
-  return ctx.rng((slot.stream ||= `workload/${workload.id}/${slot.thread}`));
+  slot.stream ||= `workload/${workload.id}/${slot.thread}`;
+  return ctx.rng(slot.stream);
 }

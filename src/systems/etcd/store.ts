@@ -113,8 +113,8 @@ export class EtcdStore {
     if (compare.target === 'value') {
       return kv !== undefined && ordered(kv.value, compare.op, compare.value);
     }
-    const revision = kv === undefined ? 0 : compare.target === 'create' ? kv.createRevision : kv.modRevision;
-    return ordered(revision, compare.op, compare.revision);
+    const revision = compare.target === 'create' ? kv?.createRevision : kv?.modRevision;
+    return ordered(revision ?? 0, compare.op, compare.revision);
   }
 }
 

@@ -123,11 +123,14 @@ export function fitOf(view: ClusterView, row: RegionRow): RegionFit<Member> {
   const members = row.region.peers.map((peer): Member => {
     const store = peer.storeId;
     const facts = factsOf(view, store) ?? { ...UNKNOWN_STORE, store };
-    const role = store === row.leaderStore ? 'leader' : staysVoter(peer) ? 'follower' : 'learner';
+    const unlessLeader = staysVoter(peer) ? 'follower' : 'learner';
+    const role = store === row.leaderStore ? 'leader' : unlessLeader;
     return { ...facts, role, peer: peer.id, pending: row.pending.includes(peer.id) };
   });
-  const trouble = ({ state, leaving, pending }: Member): number =>
-    state !== 'up' ? 3 : leaving ? 2 : Number(pending);
+  const trouble = ({ state, leaving, pending }: Member): number => {
+    if (state !== 'up') return 3;
+    return leaving ? 2 : Number(pending);
+  };
   const sizes = members.length > replicasOf(rules) ? view.load().sizes : null;
   const keepsRather = (a: Member, b: Member): number =>
     sizes === null

@@ -19,8 +19,10 @@ export class IdAllocator {
 
   /** The bounds found on disk: everything below may have been given out. */
   constructor(regionBound: RegionId, peerBound: PeerId) {
-    this.nextRegion = this.regionBound = regionBound;
-    this.nextPeer = this.peerBound = peerBound;
+    this.nextRegion = regionBound;
+    this.nextPeer = peerBound;
+    this.regionBound = regionBound;
+    this.peerBound = peerBound;
   }
 
   /** Bounds to save now, or null. Call after every use. */

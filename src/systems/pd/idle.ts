@@ -38,10 +38,10 @@ export function idleCheckers(
   if (row === null) return [];
   const view = picture.view(around, nowUs);
   const rules = picture.keepsReplicas || touchesLeaving(view, row);
-  const ask = (name: string, on: boolean, check: () => Advice): readonly [string, Advice] => [
-    name,
-    !on ? ['rest.off', name] : view.busy(region) ? ['rest.busy', region] : check(),
-  ];
+  const ask = (name: string, on: boolean, check: () => Advice): readonly [string, Advice] => {
+    if (!on) return [name, ['rest.off', name]];
+    return [name, view.busy(region) ? ['rest.busy', region] : check()];
+  };
   return resting([
     ask('rule-checker', rules, () => checkRules(rowToCheck(row, around), view)),
     ask('merge-checker', picture.isOn('merge-checker'), () => checkMerge(rowToCheck(row, around), view)),

@@ -8,11 +8,11 @@ import type { NoTimestamp } from '../../model/words/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { RecoveryMessage } from './recovery-msg.ts';
 
+export type * from './recovery-msg.ts';
+
 /** The size of an answer of PD, and what each Region or store in it adds. */
 export const ANSWER_BYTES = 48;
 export const ROUTE_BYTES = 120;
-
-export type * from './recovery-msg.ts';
 
 /** Messages of the placement driver. Requests carry an `id` that the answer repeats. */
 

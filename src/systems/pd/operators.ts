@@ -160,39 +160,56 @@ export function progress(operator: Operator, table: RegionTable<RegionRow>): Pro
       if (row.leaderStore === step.toStore) return FINISHED;
       if (step.awayFrom !== undefined && row.leaderStore !== 0 && row.leaderStore !== step.awayFrom)
         return FINISHED;
-      return changed(origin, region) ? cancelled('cancel.region-changed', origin.id) : RUNNING;
-    case 'split': {
-      if (region.epoch.version === origin.epoch.version) {
-        return region.epoch.confVer === origin.epoch.confVer
-          ? RUNNING
-          : cancelled('cancel.region-changed', origin.id);
-      }
-      const smaller =
-        region.startKey > origin.startKey ||
-        (origin.endKey === '' ? region.endKey !== '' : region.endKey < origin.endKey && region.endKey !== '');
-      return smaller ? FINISHED : cancelled('cancel.region-changed', origin.id);
-    }
-    case 'change-peer': {
-      const peer = peerOnStore(region, step.store);
-      if (step.change === 'add-learner' && peer !== null) {
-        if (step.peer !== 0 && peer.id !== step.peer) return cancelled('cancel.peer-replaced');
-        return row.pending.includes(peer.id) ? RUNNING : FINISHED;
-      }
-      const done = step.change === 'remove' ? peer === null : peer?.role === 'voter';
-      if (done) return FINISHED;
-      return changed(origin, region) ? cancelled('cancel.region-changed', origin.id) : RUNNING;
-    }
-    case 'enter-joint': {
-      const roleOf = (id: PeerId): string => region.peers.find((peer) => peer.id === id)?.role ?? 'gone';
-      const entered =
-        step.promote.every(({ peer }) => ['incoming', 'voter'].includes(roleOf(peer))) &&
-        step.demote.every(({ peer }) => roleOf(peer) !== 'voter' && roleOf(peer) !== 'incoming');
-      if (entered) return FINISHED;
-      return changed(origin, region) ? cancelled('cancel.region-changed', origin.id) : RUNNING;
-    }
+      return unfinished(origin, region);
+    case 'split':
+      return splitProgress(origin, region);
+    case 'change-peer':
+      return changePeerProgress(origin, step, row);
+    case 'enter-joint':
+      return hasEnteredJoint(region, step) ? FINISHED : unfinished(origin, region);
     case 'leave-joint':
       return isJoint(region) ? RUNNING : FINISHED;
   }
+}
+
+/** A step that is not done goes on, unless something else has changed its Region. */
+function unfinished(origin: Region, region: Region): Progress {
+  return changed(origin, region) ? cancelled('cancel.region-changed', origin.id) : RUNNING;
+}
+
+function splitProgress(origin: Region, region: Region): Progress {
+  if (region.epoch.version === origin.epoch.version)
+    return region.epoch.confVer === origin.epoch.confVer
+      ? RUNNING
+      : cancelled('cancel.region-changed', origin.id);
+  const smaller =
+    region.startKey > origin.startKey ||
+    (origin.endKey === '' ? region.endKey !== '' : region.endKey < origin.endKey && region.endKey !== '');
+  return smaller ? FINISHED : cancelled('cancel.region-changed', origin.id);
+}
+
+function changePeerProgress(
+  origin: Region,
+  step: Extract<Step, { type: 'change-peer' }>,
+  { region, pending }: RegionRow,
+): Progress {
+  const peer = peerOnStore(region, step.store);
+  if (step.change === 'add-learner' && peer !== null) {
+    if (step.peer !== 0 && peer.id !== step.peer) return cancelled('cancel.peer-replaced');
+    return pending.includes(peer.id) ? RUNNING : FINISHED;
+  }
+  const done = step.change === 'remove' ? peer === null : peer?.role === 'voter';
+  return done ? FINISHED : unfinished(origin, region);
+}
+
+function hasEnteredJoint(
+  region: Region,
+  { promote, demote }: Extract<Step, { type: 'enter-joint' }>,
+): boolean {
+  const roleOf = (id: PeerId): string => region.peers.find((peer) => peer.id === id)?.role ?? 'gone';
+  const votes = ({ peer }: { readonly peer: PeerId }): boolean =>
+    ['incoming', 'voter'].includes(roleOf(peer));
+  return promote.every(votes) && !demote.some(votes);
 }
 
 function changed(origin: Region, now: Region): boolean {

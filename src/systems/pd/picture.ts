@@ -194,7 +194,10 @@ export class Picture {
     const view: ClusterView = {
       ...{ config, stores, leaving },
       rules: this.rules(stores),
-      load: () => (load ??= new Load(view)),
+      load: () => {
+        load ??= new Load(view);
+        return load;
+      },
       fit: (row) => {
         const fit = fits.get(row) ?? cachedFit(row, circumstances, () => fitOf(view, row));
         fits.set(row, fit);

@@ -31,8 +31,7 @@ export function orderRefusal(
 ): RefusalStatement | null {
   const id = region.id;
   if (isJoint(region)) return ['no.stable-peers', id];
-  const arriving = order.type === 'add-peer' ? order.store : order.type === 'move-peer' ? order.to : null;
-  const leaving = order.type === 'remove-peer' ? order.store : order.type === 'move-peer' ? order.from : null;
+  const { arriving, leaving } = storesOfOrder(order);
   if (leaving !== null) {
     const peer = peerOnStore(region, leaving);
     if (peer === null) return ['no.peer', id, leaving];
@@ -152,4 +151,19 @@ export function planLeave(region: Region, turn: number): readonly Step[] {
 function otherVoter(region: Region, not: Peer, turn: number): StoreId {
   const others = region.peers.filter((peer) => peer.id !== not.id && staysVoter(peer));
   return others[turn % Math.max(1, others.length)]?.storeId ?? 0;
+}
+
+/** The store that gains a peer and the one that loses one; null for none. */
+function storesOfOrder(order: Order): {
+  readonly arriving: StoreId | null;
+  readonly leaving: StoreId | null;
+} {
+  switch (order.type) {
+    case 'add-peer':
+      return { arriving: order.store, leaving: null };
+    case 'remove-peer':
+      return { arriving: null, leaving: order.store };
+    case 'move-peer':
+      return { arriving: order.to, leaving: order.from };
+  }
 }

@@ -75,16 +75,15 @@ function onBest({ row, view }: Check, best: readonly StoreFacts[], act: (to: Sto
   return [first.state === 'up' ? 'rest.store-limit' : 'rest.store-silent', row.region.id, first.store];
 }
 
-function remove(row: RegionRow, { store, role, state, leaving }: Member): Proposal {
-  const what =
-    role === 'learner'
-      ? 'operator.remove-orphaned-learner'
-      : state === 'down'
-        ? 'operator.remove-down-replica'
-        : leaving
-          ? 'operator.remove-offline-replica'
-          : 'operator.remove-extra-replica';
-  return propose(row, { type: 'remove-peer', store }, [what, row.region.id, store]);
+function remove(row: RegionRow, member: Member): Proposal {
+  const { store } = member;
+  return propose(row, { type: 'remove-peer', store }, [removalOf(member), row.region.id, store]);
+}
+
+function removalOf({ role, state, leaving }: Member) {
+  if (role === 'learner') return 'operator.remove-orphaned-learner';
+  if (state === 'down') return 'operator.remove-down-replica';
+  return leaving ? 'operator.remove-offline-replica' : 'operator.remove-extra-replica';
 }
 
 function promote(row: RegionRow, { store, peer, pending }: Member): Advice {

@@ -2,7 +2,7 @@ import type { PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import { isJoint, sameEpoch } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import type { CancelStatement, OperatorStatement } from '../../model/words/operators.ts';
+import type { CancelStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { Proposal } from './cluster-view.ts';
@@ -114,7 +114,7 @@ export class Scheduler {
     const steps = this.planned(step, row, world);
     if (!isPlan(steps)) return false;
     this.lastId = id;
-    this.begin(id, kind, row.region, steps, says, world, ctx);
+    this.begin({ id, kind, origin: row.region, says }, steps, world, ctx);
     return true;
   }
 
@@ -130,25 +130,18 @@ export class Scheduler {
     const refused = this.refusal(region, request.step, world);
     const row = world.regions.table.byId(region);
     const steps =
-      refused !== null
-        ? refused
-        : row === null
-          ? (['no.region', region] as const)
-          : this.planned(request.step, row, world);
+      refused ?? (row === null ? (['no.region', region] as const) : this.planned(request.step, row, world));
     if (!isPlan(steps) || row === null) {
       const reason = steps as CancelStatement;
       ctx.trace({ kind: 'pd.operator-cancelled', pd: ctx.self, operator: id, region, says, reason });
       return;
     }
-    this.begin(id, 'admin', row.region, steps, says, world, ctx);
+    this.begin({ id, kind: 'admin', origin: row.region, says }, steps, world, ctx);
   }
 
   private begin(
-    id: number,
-    kind: OperatorKind,
-    origin: Region,
+    { id, kind, origin, says }: Omit<Operator, 'step' | 'then'>,
     steps: readonly Step[],
-    says: OperatorStatement,
     world: SchedulerWorld,
     ctx: Context,
   ): void {
@@ -202,15 +195,8 @@ export class Scheduler {
     const row = world.regions.table.byId(region);
     if (!world.leavesJointStates || row === null || row.leaderStore === 0 || !isJoint(row.region)) return;
     const id = ++this.lastId;
-    this.begin(
-      id,
-      'joint',
-      row.region,
-      planLeave(row.region, id),
-      ['operator.leave-joint-state', region],
-      world,
-      ctx,
-    );
+    const says = ['operator.leave-joint-state', region] as const;
+    this.begin({ id, kind: 'joint', origin: row.region, says }, planLeave(row.region, id), world, ctx);
   }
 
   onStepFailed(failed: OperatorStepFailed, ctx: Context): void {

@@ -43,7 +43,10 @@ export class Operators {
     if (column === undefined) return changes.length;
     const other = this.table(input === 0 ? 'right' : 'left');
     let left = pairs;
-    const over = changes.findIndex(({ row }) => (left -= other.matches([row[column] ?? null])) < 0);
+    const over = changes.findIndex(({ row }) => {
+      left -= other.matches([row[column] ?? null]);
+      return left < 0;
+    });
     return over < 0 ? changes.length : Math.max(1, over);
   }
 
@@ -142,5 +145,7 @@ export class Operators {
 function passes(row: Row, { column, op, value }: Plan['where'][number]): boolean {
   const cell = row[column] ?? null;
   if (cell === null) return false;
-  return (op === '!=' ? '<>' : op).includes(cell < value ? '<' : cell > value ? '>' : '=');
+  const accepted = op === '!=' ? '<>' : op;
+  if (cell < value) return accepted.includes('<');
+  return accepted.includes(cell > value ? '>' : '=');
 }

@@ -119,12 +119,10 @@ export function logBytesOf(view: StoredView): number {
 
 /** The view has every change of the feed up to here. */
 export function upToTsOf({ history }: StoredView): Ts {
-  const lowest = (position: Position[number]): Ts =>
-    position === null
-      ? TS_ZERO
-      : typeof position === 'number'
-        ? position
-        : position.map(lowest).reduce(minTs);
+  const lowest = (position: Position[number]): Ts => {
+    if (position === null) return TS_ZERO;
+    return typeof position === 'number' ? position : position.map(lowest).reduce(minTs);
+  };
   return lowest(history.at(-1)?.position ?? null);
 }
 

@@ -145,7 +145,7 @@ function build(): { world: World; finished: EventOf<'workload.finished'>[] } {
   });
   // Half of the leaders PD believes in are wrong.
   pd.bootstrap(REGIONS, [1, 2, 2, 1]);
-  const client = new ClientActor({
+  const actor = new ClientActor({
     process: 'client-1',
     pd: 'pd-1',
     config: CONFIG,
@@ -163,7 +163,7 @@ function build(): { world: World; finished: EventOf<'workload.finished'>[] } {
       actor: new PlainStore(store),
     });
   }
-  world.addProcess({ ...base, id: 'client-1', kind: 'client', az: 'az-1', actor: client });
+  world.addProcess({ ...base, id: 'client-1', kind: 'client', az: 'az-1', actor });
   const finished: EventOf<'workload.finished'>[] = [];
   world.onRecord = (record: TraceRecord): void => {
     if (record.event.kind === 'workload.finished') finished.push(record.event);

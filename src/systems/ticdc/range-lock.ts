@@ -1,3 +1,4 @@
+import { compareStrings } from '../../base/compare.ts';
 import { rangesOverlap, type KeyRange } from '../../model/region.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -75,7 +76,7 @@ function sameLock(a: LockedRange, b: LockedRange): boolean {
 
 /** The parts of `range` that none of `covers` holds, in key order. */
 function subtract(range: KeyRange, covers: readonly KeyRange[]): readonly KeyRange[] {
-  const sorted = [...covers].sort((a, b) => (a.startKey < b.startKey ? -1 : a.startKey > b.startKey ? 1 : 0));
+  const sorted = [...covers].sort((a, b) => compareStrings(a.startKey, b.startKey));
   const free: KeyRange[] = [];
   let at = range.startKey;
   for (const cover of sorted) {

@@ -274,7 +274,8 @@ export class Table {
       heldBy: this.heldBy(nowUs),
     };
     const warning = this.sink?.warning ?? null;
-    return error !== null ? { ...status, error } : warning !== null ? { ...status, warning } : status;
+    if (error !== null) return { ...status, error };
+    return warning !== null ? { ...status, warning } : status;
   }
 
   clone(): Table {

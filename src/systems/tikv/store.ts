@@ -182,9 +182,6 @@ export class StoreActor implements Actor {
       case 'raft.check-stale-peer':
         onCheckStalePeer(s, m, ctx);
         return;
-      case 'pd.validate-peer-response':
-        onPeerValidated(s, m satisfies ValidatePeerResponse, ctx);
-        return;
       case 'raft.pre-transfer':
         onPreTransfer(s, m, ctx);
         return;
@@ -249,6 +246,14 @@ export class StoreActor implements Actor {
       case 'net.misdirected':
         onMisdirected(s, from, m, ctx);
         return;
+      default:
+        this.receiveFromPd(from, m, ctx);
+    }
+  }
+
+  private receiveFromPd(from: ProcessId, m: Incoming, ctx: Context): void {
+    const { s } = this;
+    switch (m.kind) {
       case 'pd.tso-response':
         onTsoResponse(s, this.raw, m satisfies TsoResponse, ctx);
         return;
@@ -257,6 +262,9 @@ export class StoreActor implements Actor {
         return;
       case 'pd.operator-step':
         onOperatorStep(s, m satisfies OperatorStep, ctx);
+        return;
+      case 'pd.validate-peer-response':
+        onPeerValidated(s, m satisfies ValidatePeerResponse, ctx);
         return;
       case 'pd.ask-peers':
       case 'pd.force-leader':

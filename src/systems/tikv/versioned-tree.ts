@@ -193,5 +193,6 @@ function newTree(): SortedBTree<string, Entry> {
 }
 
 function compareKeys(a: string, b: string): number {
-  return a < b ? -1 : a === b ? 0 : 1;
+  if (a < b) return -1;
+  return a === b ? 0 : 1;
 }

@@ -113,7 +113,8 @@ export class BatchTsoProvider {
    */
   requestRenew(needFlush: boolean, waiter: number | null = null): TsoCall | null {
     this.list.finishClear();
-    const repeated = waiter === null && this.queue.some((r) => r.waiter === null && r.flush === needFlush);
+    const repeated =
+      waiter === null && this.queue.some((each) => each.waiter === null && each.flush === needFlush);
     if (!repeated) this.queue.push({ waiter, flush: needFlush });
     return this.call === null ? this.nextCall() : null;
   }
@@ -198,14 +199,15 @@ export class BatchTsoProvider {
   }
 
   private finish(error: NoTimestamp | null, firstTs: Ts): RenewOutcome {
-    const flush = this.call?.flush === true ? (error === null ? 'flushed' : 'failed') : null;
+    const outcome = error === null ? 'flushed' : 'failed';
+    const flush = this.call?.flush === true ? outcome : null;
+    const refusal: BusyReason | null = error === null ? null : ['busy.no-timestamps', error];
     const ended: EndedRenew[] = [];
     for (const request of this.calling) {
       if (request.waiter === null) continue;
       const ts = error === null && request.flush ? this.getTs() : null;
       const usedUp = error === null && request.flush && ts === null;
-      const why: BusyReason | null =
-        error !== null ? ['busy.no-timestamps', error] : usedUp ? ['busy.timestamps-used-up'] : null;
+      const why: BusyReason | null = usedUp ? ['busy.timestamps-used-up'] : refusal;
       ended.push({ waiter: request.waiter, flush: request.flush, ts, error: why });
     }
     this.call = null;

@@ -44,10 +44,12 @@ export class Input {
 }
 
 export function rowsIn(items: readonly InputItem[]): number {
-  return items.reduce(
-    (sum, item) => sum + (item.is === 'rows' ? item.changes.length : item.is === 'object' ? item.changes : 0),
-    0,
-  );
+  let rows = 0;
+  for (const item of items) {
+    if (item.is === 'rows') rows += item.changes.length;
+    else if (item.is === 'object') rows += item.changes;
+  }
+  return rows;
 }
 
 /** Removes at most `count` rows from the item at `place`. */

@@ -73,7 +73,7 @@ function broadcast(c: CdcState, delegate: Delegate, rows: readonly CdcRow[], ctx
       endRegion(c, delegate.region, delegate.observeId, { type: 'Congested' }, ctx);
       return;
     }
-    sendRows(c, downstream, delegate.region, mine, 'delta', false, ctx);
+    sendRows(c, downstream, delegate.region, mine, 'delta', ctx);
   }
 }
 

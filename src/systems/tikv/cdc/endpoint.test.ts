@@ -26,9 +26,10 @@ describe('the event feed', () => {
     c.run(1);
     expect(ear.rows(7)).toHaveLength(20);
     expect(ear.rows(7).every((row) => row.value?.includes('=2') === true)).toBe(true);
-    const kinds = ear.heard.map((m) =>
-      m.kind === 'cdc.resolved' ? 'resolved' : m.initialized ? 'initialized' : 'rows',
-    );
+    const kinds = ear.heard.map((m) => {
+      if (m.kind === 'cdc.resolved') return 'resolved';
+      return m.initialized ? 'initialized' : 'rows';
+    });
     expect(kinds.indexOf('initialized')).toBeGreaterThanOrEqual(0);
     expect(kinds.indexOf('resolved')).toBeGreaterThan(kinds.indexOf('initialized'));
   });

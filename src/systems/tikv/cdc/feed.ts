@@ -20,16 +20,19 @@ export function rowBytes(rows: readonly CdcRow[]): number {
   return bytes;
 }
 
+/** Rows were just applied, or come from the incremental scan, whose last batch initializes the subscription. */
+type RowSource = 'delta' | 'scan' | 'end-of-scan';
+
 export function sendRows(
   c: CdcState,
   downstream: Downstream,
   region: RegionId,
   rows: readonly CdcRow[],
-  from: 'scan' | 'delta',
-  initialized: boolean,
+  source: RowSource,
   ctx: Context,
 ): void {
   const { requestId } = downstream;
+  const from: 'delta' | 'scan' = source === 'delta' ? 'delta' : 'scan';
   const store = c.s.storeId;
   for (const row of rows) {
     const op = row.value === null ? 'delete' : 'put';
@@ -41,7 +44,7 @@ export function sendRows(
     region,
     requestId,
     rows,
-    initialized,
+    initialized: source === 'end-of-scan',
     error: null,
   };
   c.channels.send(downstream.stream, message, ctx);
@@ -61,11 +64,11 @@ export function sendTxnRows(
   downstream: Downstream,
   region: RegionId,
   txns: readonly CdcTxnRow[],
-  from: 'scan' | 'delta',
-  initialized: boolean,
+  source: RowSource,
   ctx: Context,
 ): void {
   const { requestId } = downstream;
+  const from: 'delta' | 'scan' = source === 'delta' ? 'delta' : 'scan';
   for (const { phase, key, op, startTs, commitTs } of txns) {
     const common = { store: c.s.storeId, region, requestId, key, from };
     if (phase === 'prewrite' || phase === 'rollback') {
@@ -81,7 +84,7 @@ export function sendTxnRows(
     requestId,
     rows: [],
     txns,
-    initialized,
+    initialized: source === 'end-of-scan',
     error: null,
   };
   c.channels.send(downstream.stream, message, ctx);

@@ -107,8 +107,9 @@ function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: Context): voi
   // Where transactions never wrote, the raw part is all there is.
   const commits = chunk.next === null && chunk.cf === 'default' && hasCommits(scan);
   const done = chunk.next === null && !commits;
-  if (chunk.cf === 'default') sendRows(c, downstream, region, chunk.rows, 'scan', done, ctx);
-  else sendTxnRows(c, downstream, region, wantedBy(chunk.txns, downstream), 'scan', done, ctx);
+  const source = done ? 'end-of-scan' : 'scan';
+  if (chunk.cf === 'default') sendRows(c, downstream, region, chunk.rows, source, ctx);
+  else sendTxnRows(c, downstream, region, wantedBy(chunk.txns, downstream), source, ctx);
   if (!done) {
     const next: Scan = commits
       ? { ...scan, cf: 'write', position: scan.range.startKey, rows }

@@ -19,8 +19,7 @@ export function sendLocks(c: CdcState, scan: Scan, ctx: Context): void {
     delegate.locks.prepare(c.rules.scanLocks ? locks : [], ctx.monotonicUs());
   }
   const mine = wantedBy(rows, scan.downstream);
-  if (c.rules.scanLocks && mine.length > 0)
-    sendTxnRows(c, scan.downstream, scan.region, mine, 'scan', false, ctx);
+  if (c.rules.scanLocks && mine.length > 0) sendTxnRows(c, scan.downstream, scan.region, mine, 'scan', ctx);
 }
 
 /** What transactions changed, to everybody who subscribed. */
@@ -39,7 +38,7 @@ export function broadcastTxns(
       endRegion(c, delegate.region, delegate.observeId, { type: 'Congested' }, ctx);
       return;
     }
-    sendTxnRows(c, downstream, delegate.region, mine, 'delta', false, ctx);
+    sendTxnRows(c, downstream, delegate.region, mine, 'delta', ctx);
   }
 }
 

@@ -1,3 +1,4 @@
+import { compareStrings } from '../../../base/compare.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { askSplitByLoad } from './pd-tasks.ts';
 import type { LoadSample, Peer } from './peer.ts';
@@ -57,7 +58,7 @@ function closeWindow(s: Store, load: LoadSample): LoadSample {
 
 /** The key that parts the samples most evenly, null when none does well enough (one key takes all the reads). */
 export function balancedKey(samples: readonly string[]): string | null {
-  const sorted = [...samples].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  const sorted = [...samples].sort(compareStrings);
   let best: string | null = null;
   let bestDifference = Infinity;
   sorted.forEach((key, i) => {

@@ -145,13 +145,10 @@ export function changedRegion(region: Region, command: ChangePeersCommand): Regi
     peers.map((peer) => (peer.id === id ? { ...peer, role } : peer));
   if (command.mode === 'leave-joint') {
     changed = peers.filter((peer) => peer.role === 'incoming' || peer.role === 'demoting').length;
-    peers = peers.map((peer) =>
-      peer.role === 'incoming'
-        ? { ...peer, role: 'voter' }
-        : peer.role === 'demoting'
-          ? { ...peer, role: 'learner' }
-          : peer,
-    );
+    peers = peers.map((peer) => {
+      if (peer.role === 'incoming') return { ...peer, role: 'voter' };
+      return peer.role === 'demoting' ? { ...peer, role: 'learner' } : peer;
+    });
   }
   const joint = command.mode === 'enter-joint';
   for (const { change, peer: id, store } of command.changes) {

@@ -25,29 +25,33 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
     return;
   }
-  if (peer.asleep) {
-    const { type } = item.message;
-    const vote = type === 'MsgVote' || type === 'MsgPreVote' || type === 'MsgTimeoutNow';
-    if (!vote && item.fromPeer === peer.raft.lead) hearLeader(peer);
-    else wake(peer);
-  }
+  if (peer.asleep) hearWhileAsleep(peer, item);
   // Whoever this peer does not know yet gets its answers all the same (TiKV's peer cache).
   if (peer.peerById(item.fromPeer) === null) (peer.contacts ??= new Map()).set(item.fromPeer, item.fromStore);
   if (item.targets !== undefined) learnTargets(peer, item, item.targets);
   const { message } = item;
   if (votesTooEarly(s, message, ctx)) return;
-  if (
-    message.type === 'MsgSnap' &&
-    message.snapshot !== null &&
-    message.snapshot.index > peer.raft.committed
-  ) {
-    if (!admitSnapshot(s, message.snapshot, item.region, ctx)) return;
-  }
+  if (message.type === 'MsgSnap' && refusesSnapshot(s, peer, item, ctx)) return;
   if (message.type === 'MsgHeartbeatResp') peer.heardUs?.set(item.fromPeer, ctx.monotonicUs());
   peer.raft.step(message);
   // Whoever still leads will campaign for the new Regions, once it has applied the split.
   if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0) peer.unled = EMPTY;
   s.touch(peer, ctx);
+}
+
+/** Only its leader can talk to a hibernating peer without waking it, and not about an election. */
+function hearWhileAsleep(peer: Peer, { message: { type }, fromPeer }: RegionRaftMessage): void {
+  const vote = type === 'MsgVote' || type === 'MsgPreVote' || type === 'MsgTimeoutNow';
+  if (!vote && fromPeer === peer.raft.lead) hearLeader(peer);
+  else wake(peer);
+}
+
+/** An outdated snapshot needs no admission: Raft ignores it. */
+function refusesSnapshot(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Context): boolean {
+  const { snapshot } = item.message;
+  return (
+    snapshot !== null && snapshot.index > peer.raft.committed && !admitSnapshot(s, snapshot, item.region, ctx)
+  );
 }
 
 function receiverOf(s: Store, item: RegionRaftMessage, ctx: Context): Peer | null {

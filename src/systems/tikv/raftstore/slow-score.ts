@@ -43,7 +43,9 @@ export class SlowScore {
       this.slow === 0
         ? Math.max(1, this.value - (100 * this.ticks) / RECOVERY_TICKS)
         : Math.min(100, this.value * (1 + share));
-    this.ticks = this.slow = this.total = 0;
+    this.ticks = 0;
+    this.slow = 0;
+    this.total = 0;
     return this.value === 100;
   }
 

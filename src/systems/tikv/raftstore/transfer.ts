@@ -116,7 +116,9 @@ export function onPreTransferResponse(s: Store, message: PreTransferResponse, ct
  */
 function readyToLead(s: Store, { raft }: Peer, applied: number): boolean {
   let snapshotUnderWay = false;
-  raft.forEachProgress((_id, pr) => (snapshotUnderWay ||= pr.state === 'snapshot'));
+  raft.forEachProgress((_id, pr) => {
+    if (pr.state === 'snapshot') snapshotUnderWay = true;
+  });
   if (snapshotUnderWay || raft.pendingConfIndex > applied) return false;
   return !tooFarBehind(s, raft.lastIndex - applied);
 }

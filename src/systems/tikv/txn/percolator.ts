@@ -1,4 +1,5 @@
 import { unreachable } from '../../../base/assert.ts';
+import { EMPTY } from '../../../base/lists.ts';
 import { encodeRawKey, decodeRawKey } from '../../../model/key.ts';
 import { isExpired, maxTs, TS_MAX, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -146,6 +147,8 @@ export class Actions {
     // The commit ts must be above every timestamp that was read at or promised to subscribers.
     const pushed = message.asyncCommit && this.rules.maxTsPush ? ((maxReadTs + 1) as Ts) : TS_ZERO;
     const type = mutation.op === 'insert' ? 'put' : mutation.op;
+    // Only the primary lock lists the others.
+    const secondaries = mutation.key === message.primary ? message.secondaries : EMPTY;
     const lock: Lock = {
       type,
       primary: encodeRawKey(message.primary),
@@ -153,11 +156,7 @@ export class Actions {
       ttlMs: message.ttlMs,
       minCommitTs: maxTs(message.minCommitTs, pushed),
       shortValue: short ? mutation.value : null,
-      secondaries: message.asyncCommit
-        ? mutation.key === message.primary
-          ? message.secondaries.map(encodeRawKey)
-          : []
-        : null,
+      secondaries: message.asyncCommit ? secondaries.map(encodeRawKey) : null,
       asyncCommit: message.asyncCommit,
       source: message.source,
     };
