@@ -109,14 +109,9 @@ function recount(
             at >= from &&
             event.kind === (action.do === 'splitRegion' ? 'region.split-proposed' : 'region.merge-committed'),
         )?.event;
-        const region =
-          moved?.kind === 'region.split-proposed'
-            ? moved.newRegion
-            : action.do === 'mergeRegion'
-              ? action.target
-              : 'region' in action
-                ? action.region
-                : 0;
+        const named = 'region' in action ? action.region : 0;
+        const surviving = action.do === 'mergeRegion' ? action.target : named;
+        const region = moved?.kind === 'region.split-proposed' ? moved.newRegion : surviving;
         const ready = runs.a.find(
           ({ at, event }) => at >= from && event.kind === 'ts.synced' && event.region === region,
         );

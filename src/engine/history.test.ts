@@ -49,7 +49,7 @@ describe('the trace store', () => {
     const newest = store.window(ALL, Infinity);
     expect(newest.oldestKept).toBe(150);
     expect(newest.matched).toBe(100);
-    expect(newest.records.map((record) => record.n)).toEqual([245, 246, 247, 248, 249]);
+    expect(newest.records.map(({ n }) => n)).toEqual([245, 246, 247, 248, 249]);
     expect(store.window({ ...ALL, before: 2_005 }, Infinity).records.at(-1)?.n).toBe(200);
     expect(store.window(ALL, 180).records.at(-1)?.n).toBe(179);
     expect(store.window({ ...ALL, before: 10 }, Infinity)).toMatchObject({ matched: 0, records: [] });
@@ -74,9 +74,7 @@ describe('the trace store', () => {
     for (let n = 0; n < 60; n++) store.push(record(n));
     store.truncate(40);
     store.push(record(40, 9_999));
-    expect(store.window({ ...ALL, limit: 2 }, Infinity).records.map((record) => record.at)).toEqual([
-      390, 9_999,
-    ]);
+    expect(store.window({ ...ALL, limit: 2 }, Infinity).records.map(({ at }) => at)).toEqual([390, 9_999]);
   });
 });
 
@@ -179,7 +177,7 @@ describe('the trace of the far past', () => {
     }
     engine.seek(1_000_000);
     expect(engine.act({ do: 'kill', process: 'store-1' })).toEqual({ ok: true, value: null });
-    const kinds = engine.trace({ ...ALL, before: Infinity }).records.map((record) => record.event.kind);
+    const kinds = engine.trace({ ...ALL, before: Infinity }).records.map(({ event }) => event.kind);
     expect(kinds).toContain('process.crashed');
   });
 });

@@ -209,9 +209,9 @@ describe('a PD with etcd inside', () => {
     const engine = engineOf(storyOf('nemesis-tikv', { commands, untilUs: 7 * US_PER_S }), false);
     engine.advance(7 * US_PER_S);
     expect(engine.violations.map(({ check }) => check)).toEqual([]);
-    expect(
-      engine.frame().pd.find(({ leader, cluster }) => leader && cluster === 'upstream')?.process,
-    ).not.toBe('pd-1');
+    expect(engine.frame().pd.find((row) => row.leader && row.cluster === 'upstream')?.process).not.toBe(
+      'pd-1',
+    );
   });
 });
 
@@ -223,7 +223,7 @@ test('with the real clocks, PD has a new leader as soon as real etcd gives the l
       ...{ seed, config: DEFAULT_CONFIG, workload: [] },
       cluster: { ...cluster, etcd: null, splitKeys: [], captures: [], changefeeds: [], recovery: null },
     });
-    const elected = outcome.records.find(({ at, event }) => at > killedAt && event.kind === 'pd.elected');
+    const elected = outcome.records.find((each) => each.at > killedAt && each.event.kind === 'pd.elected');
     return ((elected?.at ?? Infinity) - killedAt) / US_PER_S;
   }).toSorted((a, b) => a - b);
   expect(seconds[0]).toBeGreaterThan(10.4);

@@ -44,8 +44,10 @@ function started(doc: ReturnType<typeof parsed>, ...script: string[]) {
   const layoutAt = (seconds: number) =>
     at(seconds).map(({ id, leader, stores }) => {
       const learners = engine.frame().peers.filter(({ region, learner }) => region === id && learner);
-      const mark = (store: number) =>
-        store === leader ? '*' : learners.some((each) => each.store === store) ? 'L' : '';
+      const mark = (store: number) => {
+        if (store === leader) return '*';
+        return learners.some((each) => each.store === store) ? 'L' : '';
+      };
       return stores
         .toSorted((a, b) => a - b)
         .map((store) => `${store}${mark(store)}`)

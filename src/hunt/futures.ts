@@ -53,7 +53,10 @@ export async function exploreFutures(
 ): Promise<void> {
   const { doc } = run;
   let futures: Futures = { dropped: [], kept: [], inevitable: null };
-  const update = (change: Partial<Futures>) => onFutures((futures = { ...futures, ...change }));
+  const update = (change: Partial<Futures>) => {
+    futures = { ...futures, ...change };
+    onFutures(futures);
+  };
   const add = (later: Later, branching: Branching) =>
     update({ [later]: [...futures[later], branching].sort((a, b) => a.at - b.at) });
   const jobsAt = (at: SimTime, later: Later): HuntJob[] =>

@@ -26,7 +26,10 @@ export async function hunt(
   if (!trials.ok) return trials;
   const runner = new Runner(runJobs, stop);
   let state = startOf(plan);
-  const update = (change: Partial<HuntState>) => onState((state = { ...state, ...change }));
+  const update = (change: Partial<HuntState>) => {
+    state = { ...state, ...change };
+    onState(state);
+  };
   const searching = () => state.find === null && state.tried.events < plan.budget && !runner.halted;
 
   update({});
@@ -97,7 +100,8 @@ function afterTrial(state: HuntState, played: Played, plan: HuntPlan): Partial<H
     },
   };
   if (finding === null || outcome === 'not-at-rest') return counted;
-  const control = outcome === 'unrelated' ? 'fails' : plan.off.length > 0 ? 'clean' : 'none';
+  const otherwise = plan.off.length > 0 ? 'clean' : 'none';
+  const control = outcome === 'unrelated' ? 'fails' : otherwise;
   const find: Find = { trial, base: doc.id, doc, finding, print, control };
   if (outcome === 'failed') {
     const kept = doc.commands.map((_, i) => i);

@@ -171,12 +171,7 @@ export function unitsOf(commands: readonly ScenarioCommand[]): readonly (readonl
   const units: number[][] = [];
   const open = new Map<string, number[]>();
   for (const [i, command] of commands.entries()) {
-    const subject =
-      command.do === 'fault' || command.do === 'heal'
-        ? `fault ${command.id}`
-        : 'process' in command
-          ? `process ${command.process}`
-          : '';
+    const subject = subjectOf(command);
     const known = open.get(subject);
     if (known !== undefined) {
       known.push(i);
@@ -188,4 +183,10 @@ export function unitsOf(commands: readonly ScenarioCommand[]): readonly (readonl
     if (command.do === 'restart' || command.do === 'resume' || command.do === 'heal') open.delete(subject);
   }
   return units;
+}
+
+/** What a command begins or ends; empty for one that stands alone. */
+function subjectOf(command: ScenarioCommand): string {
+  if (command.do === 'fault' || command.do === 'heal') return `fault ${command.id}`;
+  return 'process' in command ? `process ${command.process}` : '';
 }

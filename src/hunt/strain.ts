@@ -20,6 +20,13 @@ const STRAINS: readonly Strain[] = [
   [/\.gc(?!Ttl).*Us$/, (level) => (250 * US_PER_MS) << level],
 ];
 
+/** The settings that are numbers, with their upper bounds. */
+const BOUNDED = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group, settings]) =>
+  Object.entries(settings).flatMap(([name, { kind }]) =>
+    'max' in kind ? { group, name, max: kind.max } : [],
+  ),
+);
+
 /**
  * A trial is too short and too small to fill a quota, to keep a worker busy or to see garbage collected. So this shrinks one or two
  * such limits to its size, or stretches the timeouts that would otherwise cover up a hang.
@@ -29,12 +36,11 @@ export function strained(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
   const drawn = [rng.below(STRAINS.length), rng.below(STRAINS.length)];
   for (const [names, valueAt] of STRAINS.filter((_, i) => drawn.includes(i))) {
     const level = rng.below(4);
-    for (const [group, settings] of Object.entries(SETTINGS as Groups<Setting<unknown>>))
-      for (const [name, { kind }] of Object.entries(settings)) {
-        if (!('max' in kind) || !names.test(`${group}.${name}`)) continue;
-        const value = Math.min(kind.max, valueAt(level, Number(config[group]?.[name])));
-        config[group] = { ...config[group], [name]: value };
-      }
+    for (const { group, name, max } of BOUNDED) {
+      if (!names.test(`${group}.${name}`)) continue;
+      const value = Math.min(max, valueAt(level, Number(config[group]?.[name])));
+      config[group] = { ...config[group], [name]: value };
+    }
   }
   const changed = { ...doc, config: config as SystemConfig };
   return validate(changed) === null ? changed : doc;

@@ -57,12 +57,7 @@ export const CHANGEFEED_HANDLERS = {
         ...{ id: changefeed, startKey, endKey, spans: 1 },
         ...(sink === undefined ? {} : { sink }),
       };
-      const start =
-        startTs === 'backup'
-          ? must(standing.failover?.backupTs, 'backup ts')
-          : startTs === 'now' || startTs === 'beginning'
-            ? startTs
-            : tsOf(startTs);
+      const start = startOf(startTs, on);
       const target = targetTs === undefined ? undefined : tsOf(targetTs);
       orderFeed(creationOrder(spec, start, target, standing.generations.get(changefeed)), on);
     },
@@ -190,6 +185,14 @@ function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'removed', on: 
 function notePaused(changefeed: ChangefeedId, paused: boolean, { standing }: Stage): void {
   const others = [...standing.paused].filter((each) => each !== changefeed);
   standing.paused = new Set(paused ? [...others, changefeed] : others);
+}
+
+function startOf(
+  startTs: NonNullable<ActionOf['createChangefeed']['startTs']>,
+  { standing }: Situation,
+): Ts | 'now' | 'beginning' {
+  if (startTs === 'now' || startTs === 'beginning') return startTs;
+  return startTs === 'backup' ? must(standing.failover?.backupTs, 'backup ts') : tsOf(startTs);
 }
 
 /** A moment of PD's clock in µs, or a TSO. */

@@ -2,6 +2,9 @@ import { AssertionError } from '../../base/assert.ts';
 import type { FaultKind, FaultParams } from '../../faults/index.ts';
 import { findFault } from '../../faults/index.ts';
 import type { ActionOf } from '../../model/command.ts';
+import type { AzId } from '../../model/ids.ts';
+import type { RefusalStatement } from '../../model/words/refusals.ts';
+import type { World } from '../../sim/world.ts';
 import { zoneIds, zoneOfEndpoint } from '../servers/zones.ts';
 import type { Handlers } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
@@ -19,10 +22,7 @@ export const FAULT_HANDLERS = {
       for (const param of kind.value.params) {
         const value = params.value[param.name];
         if (typeof value !== 'string') continue;
-        const zone = param.type === 'az' ? value : param.type === 'endpoint' ? zoneOfEndpoint(value) : null;
-        const isProcess = param.type === 'process' || (param.type === 'endpoint' && zone === null);
-        const missing =
-          zone !== null ? whyNoZone(zone, zones) : isProcess ? whyNoProcess(value, world) : null;
+        const missing = whyNoSubject(param.type, value, zones, world);
         if (missing !== null) return missing;
       }
       return null;
@@ -52,6 +52,20 @@ export const FAULT_HANDLERS = {
   },
   reroll: { whyNot: () => null, perform: ({ salt }, { world }) => world.reroll(salt) },
 } satisfies Partial<Handlers>;
+
+/** The zone or process that a parameter names must exist. An endpoint is either. */
+function whyNoSubject(
+  type: FaultKind['params'][number]['type'],
+  value: string,
+  zones: readonly AzId[],
+  world: World,
+): RefusalStatement | null {
+  if (type === 'az') return whyNoZone(value, zones);
+  if (type === 'process') return whyNoProcess(value, world);
+  if (type !== 'endpoint') return null;
+  const zone = zoneOfEndpoint(value);
+  return zone === null ? whyNoProcess(value, world) : whyNoZone(zone, zones);
+}
 
 /** The action must have been validated. */
 function checked(action: ActionOf['fault']): { readonly kind: FaultKind; readonly params: FaultParams } {

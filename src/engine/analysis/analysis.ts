@@ -75,36 +75,46 @@ export class Analysis {
   ) {
     this.doc = doc;
     this.forPage = forPage;
-    const hasStreams = doc.cluster.streaming !== undefined;
-    this.streams = from?.streams?.clone() ?? (hasStreams ? new (part('streaming').StreamStats)(doc) : null);
     this.judges =
       from?.judges.clone() ??
       Judges.of(
         Basis.of(doc.config, hasPoints(doc), doc.cluster.changefeeds, doc.cluster.tables),
         checksOf(doc, checks),
       );
-    this.beats = from?.beats.clone() ?? new Beats(doc.beats);
-    this.series = from?.series.clone() ?? new Series();
-    this.heat = from?.heat.clone() ?? new Heat();
-    this.totals = from?.totals.clone() ?? new Totals();
-    this.outages = from?.outages.clone() ?? new Outages(doc.config.raft);
+    const { basis } = this.judges;
     this.census = forPage && isImported(doc) ? new CensusTaker(doc, from?.census) : null;
-    this.collector = from?.collector.clone() ?? new Collector(hasRawKeys(doc));
-    this.alerts = from?.alerts.clone() ?? new Alerts(paceOf(doc.config).factor);
     this.freshness = new Freshness(
       doc.cluster.stores.map(({ az }) => az),
-      this.judges.basis.rows,
+      basis.rows,
     );
-    this.losses =
-      from?.losses.clone(this.judges.basis) ??
-      new Losses(
-        new AckedWrites(this.judges.basis, feedIntoDatabase(doc)?.id),
-        feedWithPoints(doc)?.id ?? null,
-      );
-    this.writes = from?.writes.clone() ?? new WriteTracker();
     this.uncarried = new Map(from?.uncarried);
     this.checkpoints = new Map(from?.checkpoints);
-    if (from === null) return;
+    if (from === null) {
+      this.streams = doc.cluster.streaming === undefined ? null : new (part('streaming').StreamStats)(doc);
+      this.beats = new Beats(doc.beats);
+      this.series = new Series();
+      this.heat = new Heat();
+      this.totals = new Totals();
+      this.outages = new Outages(doc.config.raft);
+      this.collector = new Collector(hasRawKeys(doc));
+      this.alerts = new Alerts(paceOf(doc.config).factor);
+      this.losses = new Losses(
+        new AckedWrites(basis, feedIntoDatabase(doc)?.id),
+        feedWithPoints(doc)?.id ?? null,
+      );
+      this.writes = new WriteTracker();
+      return;
+    }
+    this.streams = from.streams?.clone() ?? null;
+    this.beats = from.beats.clone();
+    this.series = from.series.clone();
+    this.heat = from.heat.clone();
+    this.totals = from.totals.clone();
+    this.outages = from.outages.clone();
+    this.collector = from.collector.clone();
+    this.alerts = from.alerts.clone();
+    this.losses = from.losses.clone(basis);
+    this.writes = from.writes.clone();
     this.marks = from.marks;
     this.incidents = from.incidents;
     this.length = from.length;

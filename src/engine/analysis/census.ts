@@ -59,18 +59,13 @@ export class CensusTaker {
     const done =
       rehearsal === null
         ? leaving.reduce((sum, { id, had }) => sum + Math.max(0, had - held(id)), 0)
-        : rehearsesRestart(doc)
-          ? rehearsal.restarted
-          : rehearsal.moved + rehearsal.dropped;
+        : doneBy(rehearsal, doc);
     const doneAt = done === before.done ? before.doneAt : now;
     const isWaiting =
       rehearsal === null ? leaving.some(({ id }) => held(id) > 0) : rehearsal.state === 'stalled';
-    const obstacle =
-      !isWaiting || !hasPd || now - doneAt < PATIENCE_US
-        ? null
-        : now % US_PER_S === 0
-          ? pd.obstacle(now)
-          : before.obstacle;
+    const isStuck = isWaiting && hasPd && now - doneAt >= PATIENCE_US;
+    let obstacle = isStuck ? before.obstacle : null;
+    if (isStuck && now % US_PER_S === 0) obstacle = pd.obstacle(now);
 
     const count = weigh(stopped, doc);
     const outage = outageAfter(before.outage, count, now);
@@ -154,4 +149,9 @@ function weigh(regions: readonly { readonly id: RegionId }[], doc: ScenarioDoc):
 function outageAfter(before: Census['outage'], stopped: number, now: number): Census['outage'] {
   if (before?.until !== null) return stopped === 0 ? before : { since: now, until: null, peak: stopped };
   return stopped === 0 ? { ...before, until: now } : { ...before, peak: Math.max(before.peak, stopped) };
+}
+
+/** Stores restarted, or replicas moved and dropped. */
+function doneBy(rehearsal: RehearsalProgress, doc: ScenarioDoc): number {
+  return rehearsesRestart(doc) ? rehearsal.restarted : rehearsal.moved + rehearsal.dropped;
 }

@@ -34,6 +34,9 @@ const NOTHING: Omit<Standing, 'checks'> = {
   census: null,
 };
 
+/** The standing of a run that nobody judges. */
+export const UNJUDGED: Standing = { ...NOTHING, checks: [] };
+
 interface Found {
   /** Ordinal of the record that showed it. */
   readonly n: number;

@@ -1,3 +1,4 @@
+import { compareStrings } from '../../base/compare.ts';
 import type { HeatWindow } from '../../model/heat.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { describeBoundary } from '../../model/key.ts';
@@ -81,7 +82,7 @@ export class Heat {
     const end = Math.min(this.columns.length, Math.ceil(to / this.columnUs));
     const every = Math.max(1, Math.ceil((end - first) / columnsMax));
     const columns: Column[] = [];
-    for (let c = first; c < end; c += every) columns.push(merged(this.columns.slice(c, c + every)));
+    for (let i = first; i < end; i += every) columns.push(merged(this.columns.slice(i, i + every)));
     const columnUs = this.columnUs * every;
     return paint(columns, first * this.columnUs, columnUs, bandsOf(columns, bandsMax));
   }
@@ -150,7 +151,7 @@ export class Heat {
 
   private halve(): void {
     const halves: Column[] = [];
-    for (let c = 0; c < this.columns.length; c += 2) halves.push(merged(this.columns.slice(c, c + 2)));
+    for (let i = 0; i < this.columns.length; i += 2) halves.push(merged(this.columns.slice(i, i + 2)));
     this.columns = halves;
     this.columnUs *= 2;
   }
@@ -181,7 +182,7 @@ function merged(columns: readonly Column[]): Column {
 function bandsOf(columns: readonly Column[], bandsMax: number): string[] {
   const all = new Set(['']);
   for (const { rows } of columns) for (const { startKey } of rows) all.add(startKey);
-  const keys = [...all].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  const keys = [...all].sort(compareStrings);
   const every = Math.ceil(keys.length / bandsMax);
   return keys.filter((_, index) => index % every === 0);
 }
@@ -198,25 +199,25 @@ function paint(
   const leaders = new Int16Array(size);
   const writes = new Float32Array(size);
   const lags = new Float32Array(size).fill(-1);
-  columns.forEach(({ rows }, c) => {
-    let r = 0;
-    for (let b = 0; b < bands;) {
-      const start = startKeys[b] ?? '';
-      while (r + 1 < rows.length && (rows[r + 1]?.startKey ?? '') <= start) r++;
-      const next = rows[r + 1]?.startKey;
-      let end = b + 1;
+  columns.forEach(({ rows }, column) => {
+    let place = 0;
+    for (let band = 0; band < bands;) {
+      const start = startKeys[band] ?? '';
+      while (place + 1 < rows.length && (rows[place + 1]?.startKey ?? '') <= start) place++;
+      const next = rows[place + 1]?.startKey;
+      let end = band + 1;
       while (end < bands && (next === undefined || (startKeys[end] ?? '') < next)) end++;
-      const row = rows[r];
+      const row = rows[place];
       if (row !== undefined) {
-        const perBand = (row.writes * US_PER_S) / columnUs / (end - b);
-        for (let cell = c * bands + b; cell < c * bands + end; cell++) {
+        const perBand = (row.writes * US_PER_S) / columnUs / (end - band);
+        for (let cell = column * bands + band; cell < column * bands + end; cell++) {
           regions[cell] = row.region;
           leaders[cell] = row.leader;
           writes[cell] = perBand;
           lags[cell] = row.lagMs;
         }
       }
-      b = end;
+      band = end;
     }
   });
   return {

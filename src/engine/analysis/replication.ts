@@ -5,6 +5,8 @@ import type { World } from '../../sim/world.ts';
 import { usdOf } from './bill.ts';
 import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
 
+const NO_TRAFFIC = { payloadBytes: 0, ackBytes: 0, heartbeatBytes: 0, snapshotBytes: 0, restBytes: 0 };
+
 /** How the logs of upstream Regions travelled, from the meters of all stores. */
 export function replicationOf(
   doc: ScenarioDoc,
@@ -32,7 +34,7 @@ export function replicationOf(
     const from = process.az;
     sum.entries += meter.entries;
     sum.zoneNews += meter.zoneNews;
-    for (const [deed, count] of meter.deeds) agents.set(deed, (agents.get(deed) ?? 0) + count);
+    addCounts(agents, meter.deeds);
     for (const [store, traffic] of meter.stores) {
       const to = azOf(store);
       const crosses = from !== to;
@@ -44,18 +46,17 @@ export function replicationOf(
       if (crosses) {
         sum.copiesAcrossAz += traffic.copies;
         sum.payloadAcrossAzBytes += traffic.payload;
-        for (const [cause, count] of traffic.direct)
-          fallbacks.set(cause, (fallbacks.get(cause) ?? 0) + count);
+        addCounts(fallbacks, traffic.direct);
       }
       const name = `${from} ${to}`;
-      const link = links.get(name);
+      const link = links.get(name) ?? NO_TRAFFIC;
       links.set(name, {
         ...{ from, to },
-        payloadBytes: (link?.payloadBytes ?? 0) + traffic.payload,
-        ackBytes: (link?.ackBytes ?? 0) + traffic.acks,
-        heartbeatBytes: (link?.heartbeatBytes ?? 0) + traffic.heartbeats,
-        snapshotBytes: (link?.snapshotBytes ?? 0) + traffic.snapshots,
-        restBytes: (link?.restBytes ?? 0) + traffic.rest,
+        payloadBytes: link.payloadBytes + traffic.payload,
+        ackBytes: link.ackBytes + traffic.acks,
+        heartbeatBytes: link.heartbeatBytes + traffic.heartbeats,
+        snapshotBytes: link.snapshotBytes + traffic.snapshots,
+        restBytes: link.restBytes + traffic.rest,
       });
     }
   }
@@ -70,6 +71,10 @@ export function replicationOf(
     links: [...links].sort(byName).map(([, link]) => link),
     costUsd: usdOf(crossAzBytes, doc),
   };
+}
+
+function addCounts(sums: Map<string, number>, counts: Iterable<readonly [string, number]>): void {
+  for (const [name, count] of counts) sums.set(name, (sums.get(name) ?? 0) + count);
 }
 
 function byName([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {

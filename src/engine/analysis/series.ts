@@ -92,19 +92,19 @@ export class Series {
     const end = Math.min(this.buckets.length, Math.max(first, Math.ceil(to / this.bucketUs)));
     const step = Math.max(1, Math.ceil((end - first) / Math.max(1, points)));
     const length = Math.ceil((end - first) / step);
-    const t = new Float64Array(length);
+    const starts = new Float64Array(length);
     const values: Record<LineId, Float64Array> = emptyColumns(length);
     const bucketUs = this.bucketUs * step;
     for (let i = 0; i < length; i++) {
       const start = first + i * step;
-      t[i] = start * this.bucketUs;
+      starts[i] = start * this.bucketUs;
       const merged =
         step === 1 ? (this.buckets[start] as Bucket) : this.mergedFrom(start, Math.min(end, start + step));
       fill(values, i, merged, bucketUs);
       for (const [id, us] of merged.ages ?? [])
         (values[id] ??= new Float64Array(length).fill(NaN))[i] = ms(us);
     }
-    return { bucketUs, t, values };
+    return { bucketUs, t: starts, values };
   }
 
   clone(): Series {

@@ -101,7 +101,8 @@ export class Experiment {
     this.lastAt = must(this.commands.at(-1), 'last command').at;
     this.reached = this.from - 1;
     const lasts = this.commands.some((command) => command.do === 'fault' || command.do === 'pause');
-    this.observedUs = doc.cluster.streaming === undefined ? (lasts ? LASTING_US : OBSERVED_US) : VIEWS_US;
+    const withoutViewsUs = lasts ? LASTING_US : OBSERVED_US;
+    this.observedUs = doc.cluster.streaming === undefined ? withoutViewsUs : VIEWS_US;
     const ghost = run.clone();
     ghost.doc = { ...doc, commands: doc.commands.filter((_, index) => !spec.commands.includes(index)) };
     this.runs = {

@@ -42,25 +42,29 @@ export class WriteFollower {
     return write === undefined || this.steps === null ? null : { write, ...this.steps };
   }
 
-  private note({ at, event }: TraceRecord): void {
-    const { steps } = this;
-    if (steps === null) {
-      if (at <= this.from) return;
-      if (event.kind === 'client.invoked' && event.op === 'put') this.puts.set(event.request, event.key);
-      if (event.kind !== 'raw.stamped' || event.region !== this.region || !this.puts.has(event.request))
-        return;
-      this.request = event.request;
-      const { region, store, ts } = event;
-      const later = {
-        committedAt: null,
-        answeredAt: null,
-        resolvedAt: null,
-        copiedAt: null,
-        checkpointedAt: null,
-      };
-      this.steps = { region, store, ts, stampedAt: at, ...later };
-      return;
-    }
+  private note(record: TraceRecord): void {
+    if (this.steps === null) this.choose(record);
+    else this.follow(this.steps, record);
+  }
+
+  /** Waits for the first put that gets its timestamp in the Region. */
+  private choose({ at, event }: TraceRecord): void {
+    if (at <= this.from) return;
+    if (event.kind === 'client.invoked' && event.op === 'put') this.puts.set(event.request, event.key);
+    if (event.kind !== 'raw.stamped' || event.region !== this.region || !this.puts.has(event.request)) return;
+    this.request = event.request;
+    const { region, store, ts } = event;
+    const later = {
+      committedAt: null,
+      answeredAt: null,
+      resolvedAt: null,
+      copiedAt: null,
+      checkpointedAt: null,
+    };
+    this.steps = { region, store, ts, stampedAt: at, ...later };
+  }
+
+  private follow(steps: Steps, { at, event }: TraceRecord): void {
     switch (event.kind) {
       case 'raw.proposed':
         if (event.request === this.request) this.index = event.index;

@@ -108,10 +108,10 @@ export class ClientHistory {
     }
   }
 
-  private begin(request: number, carrier: number, f: Operation['f'], value: Edn): void {
+  private begin(request: number, carrier: number, verb: Operation['f'], value: Edn): void {
     const { slot, who } = must(this.carriers.get(carrier), 'the thread of a request');
     const { ttlS } = slot.spec as SingleSpec;
-    const operation = { who, f, value, ttlS, invoked: this.now(), ending: null };
+    const operation = { who, f: verb, value, ttlS, invoked: this.now(), ending: null };
     this.operations.push(operation);
     this.open.set(request, { slot, who, carrier, operation });
   }

@@ -53,7 +53,7 @@ class Writer {
     const { message } = item;
     if (message !== null) this.message(item.seq, message);
     if (message?.dropped !== true) {
-      const name = message === null ? (item.label === '' ? item.type : item.label) : message.label;
+      const name = message?.label ?? (item.label === '' ? item.type : item.label);
       this.slice(
         item.process,
         item.type,

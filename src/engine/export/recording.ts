@@ -2,6 +2,7 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { SpaceTimeItem } from '../../model/spacetime.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { createEngine } from '../engine.ts';
@@ -39,12 +40,7 @@ export function record(doc: ScenarioDoc): Result<Recording> {
     const { ended } = engine.advance(to);
     for (let at = from; at <= to;) {
       const part = engine.spaceTime(at, to);
-      for (const item of part.items) {
-        // A window that was cut in the middle of a moment begins with that moment again.
-        if (item.at === at && steps.length > 0 && steps.slice(seen).some((each) => each.seq === item.seq))
-          continue;
-        steps.push(item);
-      }
+      appendNew(steps, part.items, at, seen);
       seen = Math.max(0, steps.length - part.items.length);
       if (!part.cut || part.to <= at) break;
       at = part.to;
@@ -72,4 +68,12 @@ export function record(doc: ScenarioDoc): Result<Recording> {
     outside,
     ok: engine.report().ok,
   });
+}
+
+/** A window that was cut in the middle of a moment begins with that moment, `at`, again. The window before begins at `steps[seen]`. */
+function appendNew(steps: SpaceTimeItem[], items: readonly SpaceTimeItem[], at: SimTime, seen: number): void {
+  for (const item of items) {
+    const isRepeated = item.at === at && steps.slice(seen).some((each) => each.seq === item.seq);
+    if (!isRepeated) steps.push(item);
+  }
 }

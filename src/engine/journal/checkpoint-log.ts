@@ -2,7 +2,7 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { Checkpoint, LagCurve, LagPoint } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { TraceRecord } from '../../model/trace.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 
 /** A checkpoint that was published, or null for the end of the changefeed. */
@@ -18,15 +18,7 @@ export class CheckpointLog {
 
   note({ n, at, event }: TraceRecord): void {
     if (event.kind === 'changefeed.checkpoint') {
-      const entries = this.feeds.get(event.changefeed) ?? [];
-      const last = entries.at(-1)?.checkpoint ?? null;
-      if (event.checkpoint === TS_ZERO || event.checkpoint === last?.ts) return;
-      const ageUs = Math.max(0, physicalMs(event.pdNow) - physicalMs(event.checkpoint)) * US_PER_MS;
-      // The shorter of the last two gaps, because a stall says nothing about the usual rhythm.
-      const earlier = entries.at(-2)?.at ?? -Infinity;
-      const periodUs = last === null ? 0 : Math.min(at - last.at, last.at - earlier);
-      entries.push({ n, at, checkpoint: { at, ts: event.checkpoint, ageUs, periodUs } });
-      this.feeds.set(event.changefeed, entries);
+      this.onCheckpoint(event, n, at);
     } else if (event.kind === 'changefeed.state-changed') {
       if (event.state === 'removed' || event.state === 'finished')
         this.feeds.get(event.changefeed)?.push({ n, at, checkpoint: null });
@@ -68,5 +60,17 @@ export class CheckpointLog {
       curves.push({ changefeed, points: points.reverse(), checkpoint: entries[end]?.checkpoint ?? null });
     }
     return curves;
+  }
+
+  private onCheckpoint(event: EventOf<'changefeed.checkpoint'>, n: Entry['n'], at: SimTime): void {
+    const entries = this.feeds.get(event.changefeed) ?? [];
+    const last = entries.at(-1)?.checkpoint ?? null;
+    if (event.checkpoint === TS_ZERO || event.checkpoint === last?.ts) return;
+    const ageUs = Math.max(0, physicalMs(event.pdNow) - physicalMs(event.checkpoint)) * US_PER_MS;
+    // The shorter of the last two gaps, because a stall says nothing about the usual rhythm.
+    const earlier = entries.at(-2)?.at ?? -Infinity;
+    const periodUs = last === null ? 0 : Math.min(at - last.at, last.at - earlier);
+    entries.push({ n, at, checkpoint: { at, ts: event.checkpoint, ageUs, periodUs } });
+    this.feeds.set(event.changefeed, entries);
   }
 }

@@ -73,7 +73,8 @@ function inputSeries(scrapes: readonly Scrape[]) {
     let there = false;
     const values = scrapes.map(({ samples }) => {
       const sample = samples.find((one) => one.name === name && labelsText(one.labels) === series);
-      const word = sample === undefined ? (there ? 'stale' : '_') : String(sample.value);
+      const gap = there ? 'stale' : '_';
+      const word = sample === undefined ? gap : String(sample.value);
       there = sample !== undefined;
       return word;
     });

@@ -10,16 +10,7 @@ import type { FamilyName, Scrape } from './families.ts';
 export function openMetrics(scrapes: readonly Scrape[], dated: boolean): string {
   const lines: string[] = [];
   for (const name of Object.keys(FAMILIES) as FamilyName[]) {
-    const series = new Map<string, string[]>();
-    for (const { at, samples } of scrapes)
-      for (const sample of samples) {
-        if (sample.name !== name) continue;
-        const labels = labelsText(sample.labels);
-        const values = series.get(labels) ?? [];
-        series.set(labels, values);
-        const when = dated ? ` ${wireMs(Math.floor(at / US_PER_MS)) / 1_000}` : '';
-        values.push(`${name}${labels} ${sample.value}${when}`);
-      }
+    const series = seriesOf(name, scrapes, dated);
     if (series.size === 0) continue;
     // Counters must end in `_total` there; the real names do not.
     const type = FAMILIES[name].type === 'counter' ? 'unknown' : 'gauge';
@@ -27,4 +18,19 @@ export function openMetrics(scrapes: readonly Scrape[], dated: boolean): string 
     for (const values of series.values()) lines.push(...values);
   }
   return `${[...lines, '# EOF'].join('\n')}\n`;
+}
+
+/** The lines of one family, by their labels. */
+function seriesOf(name: FamilyName, scrapes: readonly Scrape[], dated: boolean): Map<string, string[]> {
+  const series = new Map<string, string[]>();
+  for (const { at, samples } of scrapes)
+    for (const sample of samples) {
+      if (sample.name !== name) continue;
+      const labels = labelsText(sample.labels);
+      const values = series.get(labels) ?? [];
+      series.set(labels, values);
+      const when = dated ? ` ${wireMs(Math.floor(at / US_PER_MS)) / 1_000}` : '';
+      values.push(`${name}${labels} ${sample.value}${when}`);
+    }
+  return series;
 }

@@ -83,15 +83,10 @@ export class AckedWrites {
           for (const [i, key] of event.keys.entries()) this.show(key, event.tss[i] ?? TS_ZERO);
         return;
       case 'recovery.ended':
-        // A row that came and went since is not written back, and is as it was then.
-        for (const { key, ts, value } of this.versions)
-          if (value === null && ts > event.claimedTs && ts === this.shownOf(key))
-            this.show(key, event.claimedTs);
+        this.onRecovered(event.claimedTs);
         return;
       case 'backup.restored':
-        // A backup has no deletions: the key is just not in it.
-        for (const { key, ts, deletes } of this.told.toReversed())
-          if (deletes && this.shownOf(key) === 0) this.show(key, ts);
+        this.onRestored();
         return;
       default:
         return;
@@ -151,6 +146,18 @@ export class AckedWrites {
       this.locks.set(lock.key, { ...lock, before: this.shownOf(lock.key) });
       this.show(lock.key, lock.value === null ? this.nextDeletion(lock.key) : this.sourceOf(lock));
     }
+  }
+
+  /** A row that came and went since `claimedTs` is not written back, and is as it was then. */
+  private onRecovered(claimedTs: Ts): void {
+    for (const { key, ts, value } of this.versions)
+      if (value === null && ts > claimedTs && ts === this.shownOf(key)) this.show(key, claimedTs);
+  }
+
+  /** A backup has no deletions: the key is just not in it. */
+  private onRestored(): void {
+    for (const { key, ts, deletes } of this.told.toReversed())
+      if (deletes && this.shownOf(key) === 0) this.show(key, ts);
   }
 
   private sourceOf({ key, value }: Written): Ts {

@@ -109,7 +109,8 @@ export function whyNotToolAgain(process: ProcessId, at: Situation): RefusalState
   const name = tools.find(({ id }) => id === process)?.tool.name;
   if (name === undefined) return null;
   if (tools.at(-1)?.id !== process) return ['no.tool-again', process];
-  return name === 'backup' ? null : name === 'restore' ? whyNotRestore(at) : whyNotRecover(name, at);
+  if (name === 'backup') return null;
+  return name === 'restore' ? whyNotRestore(at) : whyNotRecover(name, at);
 }
 
 function whyNotItsParameters({

@@ -78,10 +78,12 @@ export class Churn {
     const before = this.versions;
     const versions = new Map<RegionId, { readonly version: number; readonly since: SimTime }>();
     const settled = new Set<RegionId>();
+    // At the first look, every Region counts as settled.
+    const changedAt = before === null ? now - SETTLED_AFTER_US : now;
     for (const { region } of regions) {
       const known = before?.get(region.id);
       const { version } = region.epoch;
-      const since = known?.version === version ? known.since : before === null ? now - SETTLED_AFTER_US : now;
+      const since = known?.version === version ? known.since : changedAt;
       versions.set(region.id, { version, since });
       if (now - since >= SETTLED_AFTER_US) settled.add(region.id);
     }

@@ -243,10 +243,9 @@ function keysOfFirstRound(doc: ScenarioDoc): Set<string> {
   const keys = new Set<string>();
   let firstThread = 0;
   for (const spec of doc.workload) {
-    if (spec.kind === 'counter') {
-      for (let thread = 0; thread < spec.threads; thread++) {
-        for (let i = 0; i < spec.keys; i++) keys.add(keyOf(firstThread + thread, i));
-      }
+    const keysEach = spec.kind === 'counter' ? spec.keys : 0;
+    for (let thread = 0; thread < spec.threads; thread++) {
+      for (let i = 0; i < keysEach; i++) keys.add(keyOf(firstThread + thread, i));
     }
     firstThread += spec.threads;
   }

@@ -37,8 +37,9 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
   const config = start.rules === null ? own : withPlacement(own, builder.doc.cluster, start.rules);
   const members = membersOf(cluster, builder.doc);
   const hasEtcd = cluster === 'upstream' && builder.doc.cluster.etcd === null;
+  const separateEtcd = members.length > 1 ? { etcd: ETCD } : {};
   members.forEach((process, i) => {
-    const etcd = hasEtcd ? { etcd: process } : members.length > 1 ? { etcd: ETCD } : {};
+    const etcd = hasEtcd ? { etcd: process } : separateEtcd;
     const pd = new PdActor({ process, cluster, config, rules, firstRegionId, firstPeerId, ...etcd });
     pd.bootstrap(start.regions, start.leaders, start.known);
     const actor: Actor = hasEtcd ? new PdServer(pd, etcdMember(process, members, builder)) : pd;

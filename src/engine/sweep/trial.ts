@@ -78,22 +78,7 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
   const mix = options.mix === true ? new Mix(doc) : null;
   const chance = mix ?? nemesis;
   const mustRest = mix === null && (doc.stopWhenDrained || nemesis !== null);
-  const judged: ScenarioDoc = {
-    ...doc,
-    stopOnViolation: true,
-    // Replicas still have to hear what is committed.
-    stopWhenDrained: false,
-    beats: [],
-    untilUs: mix?.healedByUs ?? (nemesis === null ? doc.untilUs : endOfHealing(doc)),
-    ...(mix === null ? {} : { commands: [] }),
-    ...(chance === null
-      ? {}
-      : {
-          workload: doc.workload.map((spec) =>
-            endingBy(mix === null ? spec : lightened(spec), chance.untilUs),
-          ),
-        }),
-  };
+  const judged = scenarioToJudge(doc, mix, nemesis);
   const built = createEngine(judged, { history: false, checks: options.checks });
   if (!built.ok) return built;
   const engine = built.value;
@@ -102,16 +87,12 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
     paths.observe(record.event);
     nemesis?.observe(record);
   };
-  let failure: Failure | null = null;
-  try {
+  const failure = catchingAssertions(engine, () => {
     if (chance !== null) trouble(engine, chance);
     if (mustRest || mix !== null) settle(engine, { ...doc, commands: judged.commands }, chance);
     else engine.advance(judged.untilUs);
-    failure = verdict(engine, mustRest);
-  } catch (error) {
-    if (!(error instanceof AssertionError)) throw error;
-    failure = { id: 'assertion', words: error.message, at: engine.at };
-  }
+    return verdict(engine, mustRest);
+  });
   const { doc: played } = engine;
   const { damage, notJudged, replication } = engine.report();
   return ok({
@@ -119,17 +100,7 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
     failure,
     damage,
     notJudged,
-    // As it was given, so that a library story keeps its short link.
-    doc:
-      failure === null && options.keepDoc !== true
-        ? null
-        : {
-            ...doc,
-            workload: judged.workload,
-            commands: played.commands,
-            untilUs: failure === null ? engine.at : judged.untilUs,
-            stopWhenDrained: failure !== null && UNSETTLED.includes(failure.id),
-          },
+    doc: failure === null && options.keepDoc !== true ? null : scenarioToReplay(doc, judged, engine, failure),
     print: engine.print(failure?.at ?? 0),
     events: engine.events,
     commands: played.commands.length,
@@ -143,6 +114,45 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
     refused: engine.refusals.map(formatTimed),
     fingerprint: engine.fingerprint,
   });
+}
+
+/** The scenario as a trial plays it: it stops at a violation, and its load ends with the trouble. */
+function scenarioToJudge(doc: ScenarioDoc, mix: Mix | null, nemesis: Nemesis | null): ScenarioDoc {
+  // Replicas still have to hear what is committed, so it goes on when drained.
+  const judged: ScenarioDoc = { ...doc, stopOnViolation: true, stopWhenDrained: false, beats: [] };
+  if (mix !== null) {
+    const workload = doc.workload.map((spec) => endingBy(lightened(spec), mix.untilUs));
+    return { ...judged, untilUs: mix.healedByUs, commands: [], workload };
+  }
+  if (nemesis === null) return judged;
+  const workload = doc.workload.map((spec) => endingBy(spec, nemesis.untilUs));
+  return { ...judged, untilUs: endOfHealing(doc), workload };
+}
+
+/** It stays close to the scenario that was given, so that a library story keeps its short link. */
+function scenarioToReplay(
+  doc: ScenarioDoc,
+  judged: ScenarioDoc,
+  engine: Engine,
+  failure: Failure | null,
+): ScenarioDoc {
+  return {
+    ...doc,
+    workload: judged.workload,
+    commands: engine.doc.commands,
+    untilUs: failure === null ? engine.at : judged.untilUs,
+    stopWhenDrained: failure !== null && UNSETTLED.includes(failure.id),
+  };
+}
+
+/** A bug of the simulator is a failure of the trial too. */
+function catchingAssertions(engine: Engine, play: () => Failure | null): Failure | null {
+  try {
+    return play();
+  } catch (error) {
+    if (!(error instanceof AssertionError)) throw error;
+    return { id: 'assertion', words: error.message, at: engine.at };
+  }
 }
 
 function deedsOf(commands: ScenarioDoc['commands']): Readonly<Record<string, number>> {

@@ -31,6 +31,7 @@ import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
 import { lagUs } from '../run/watch.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
+import { UNJUDGED } from '../analysis/findings.ts';
 import type { Standing } from '../analysis/findings.ts';
 import { part } from '../parts/index.ts';
 import { zonesOf } from '../servers/zones.ts';
@@ -38,7 +39,7 @@ import { zonesOf } from '../servers/zones.ts';
 /** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
 export function frameOf(run: Run): Frame {
   const { world, watch, conductor, doc } = run;
-  const standing = run.witness?.standing(run) ?? null;
+  const standing = run.witness?.standing(run) ?? UNJUDGED;
   const stores = storeViews(world);
   const changefeeds = changefeedRows(run);
   const sent = watch.rates.replication();
@@ -57,22 +58,20 @@ export function frameOf(run: Run): Frame {
     pd: pdRows(world),
     etcd: etcdRow(world),
     captures: captureRows(world),
-    targets: targetRows(run, standing?.targets ?? []),
+    targets: targetRows(run, standing.targets),
     tables: tablesRow(run, standing),
     changefeeds,
     streams: doc.cluster.streaming === undefined ? [] : part('streaming').streamRows(doc, world),
     workloads: clients(world).flatMap((client) => client.view()),
     downstream:
-      standing === null || standing.comparison === null
-        ? null
-        : { ...standing.comparison, drained: watch.progress.drained },
-    checks: standing?.checks ?? [],
-    caveats: caveatsWhile(run.state, standing?.caveats ?? []),
-    alerts: standing?.alerts ?? [],
-    alertGauges: standing?.alertGauges ?? [],
-    recovery: standing?.recovery ?? null,
+      standing.comparison === null ? null : { ...standing.comparison, drained: watch.progress.drained },
+    checks: standing.checks,
+    caveats: caveatsWhile(run.state, standing.caveats),
+    alerts: standing.alerts,
+    alertGauges: standing.alertGauges,
+    recovery: standing.recovery,
     rehearsal: progressOf(watch.rehearsal),
-    census: standing?.census ?? null,
+    census: standing.census,
     faults: conductor.faults,
     links: watch.rates.links().map((link) => ({
       ...link,
@@ -87,13 +86,13 @@ export function frameOf(run: Run): Frame {
 /** What is committed comes from the checks, so it is as old as their last sample. */
 export function tablesRow(
   run: Run,
-  standing: Standing | null = run.witness?.standing(run) ?? null,
+  standing: Standing = run.witness?.standing(run) ?? UNJUDGED,
 ): TablesRow | null {
   const { tables } = run.doc.cluster;
   if (tables === undefined) return null;
   return {
     submitted: run.conductor.schema,
-    ...(standing?.tables ?? { catalogue: { initial: initialTables(tables), jobs: [] }, rows: {} }),
+    ...(standing.tables ?? { catalogue: { initial: initialTables(tables), jobs: [] }, rows: {} }),
   };
 }
 

@@ -34,50 +34,50 @@ export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
 type Field = readonly [name: Label, value: Phrase | number, term?: string];
 
 /** What a field means depends on the type of the message. */
-function fields(m: RaftMessage): Field[] {
-  const out: Field[] = [['term', m.term === 0 ? label('localMessage') : m.term, 'term']];
-  switch (m.type) {
+function fields(message: RaftMessage): Field[] {
+  const out: Field[] = [['term', message.term === 0 ? label('localMessage') : message.term, 'term']];
+  switch (message.type) {
     case 'MsgApp':
     case 'MsgBroadcast':
-      out.push(['comesAfter', ['inspect.entry', m.index, m.logTerm]]);
-      out.push(['entries', entriesWords(m.entries)]);
-      out.push(['committedUpTo', m.commit, 'committed']);
-      for (const { to } of m.responses) out.push(['relayTo', `peer ${to}`, 'peer']);
+      out.push(['comesAfter', ['inspect.entry', message.index, message.logTerm]]);
+      out.push(['entries', entriesWords(message.entries)]);
+      out.push(['committedUpTo', message.commit, 'committed']);
+      for (const { to } of message.responses) out.push(['relayTo', `peer ${to}`, 'peer']);
       break;
     case 'MsgBroadcastResp':
-      for (const { to } of m.responses) out.push(['noSnapshotFor', `peer ${to}`, 'peer']);
+      for (const { to } of message.responses) out.push(['noSnapshotFor', `peer ${to}`, 'peer']);
       break;
     case 'MsgAppResp':
-      if (m.reject) {
-        out.push(['answer', ['inspect.append-refused', m.index]]);
-        out.push(['hint', ['inspect.try-from', m.rejectHint, m.logTerm]]);
-        if (m.requestSnapshot > 0)
-          out.push(['asksFor', ['inspect.snapshot-wanted', m.requestSnapshot], 'snapshot']);
-      } else out.push(['answer', ['inspect.holds-up-to', m.index], 'match']);
-      if (m.commit > 0) out.push(['committedUpTo', m.commit, 'committed']);
+      if (message.reject) {
+        out.push(['answer', ['inspect.append-refused', message.index]]);
+        out.push(['hint', ['inspect.try-from', message.rejectHint, message.logTerm]]);
+        if (message.requestSnapshot > 0)
+          out.push(['asksFor', ['inspect.snapshot-wanted', message.requestSnapshot], 'snapshot']);
+      } else out.push(['answer', ['inspect.holds-up-to', message.index], 'match']);
+      if (message.commit > 0) out.push(['committedUpTo', message.commit, 'committed']);
       break;
     case 'MsgVote':
     case 'MsgPreVote':
-      out.push(['lastEntry', ['inspect.index-of-term', m.index, m.logTerm]]);
-      out.push(['kind', m.context === '' ? label('afterATimeout') : label('afterTransfer'), 'vote']);
-      if (m.commitTerm > 0)
-        out.push(['knowsAsCommitted', ['inspect.entry', m.commit, m.commitTerm], 'committed']);
-      if (m.priority !== 0) out.push(['priority', m.priority, 'vote']);
+      out.push(['lastEntry', ['inspect.index-of-term', message.index, message.logTerm]]);
+      out.push(['kind', message.context === '' ? label('afterATimeout') : label('afterTransfer'), 'vote']);
+      if (message.commitTerm > 0)
+        out.push(['knowsAsCommitted', ['inspect.entry', message.commit, message.commitTerm], 'committed']);
+      if (message.priority !== 0) out.push(['priority', message.priority, 'vote']);
       break;
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
-      out.push(['answer', label(m.reject ? 'against' : 'for'), 'vote']);
+      out.push(['answer', label(message.reject ? 'against' : 'for'), 'vote']);
       break;
     case 'MsgHeartbeat':
-      out.push(['committedUpTo', m.commit, 'committed']);
-      out.push(['confirmsReads', readsWords(m.context), 'read index']);
+      out.push(['committedUpTo', message.commit, 'committed']);
+      out.push(['confirmsReads', readsWords(message.context), 'read index']);
       break;
     case 'MsgHeartbeatResp':
-      out.push(['confirmsReads', readsWords(m.context), 'read index']);
-      if (m.commit > 0) out.push(['committedUpTo', m.commit, 'committed']);
+      out.push(['confirmsReads', readsWords(message.context), 'read index']);
+      if (message.commit > 0) out.push(['committedUpTo', message.commit, 'committed']);
       break;
     case 'MsgSnap': {
-      const snapshot = m.snapshot;
+      const snapshot = message.snapshot;
       if (snapshot !== null) {
         out.push(['snapshotUpTo', ['inspect.entry', snapshot.index, snapshot.term], 'snapshot']);
         out.push(['data', ['inspect.bytes', snapshot.data?.bytes ?? 0]]);
@@ -92,10 +92,10 @@ function fields(m: RaftMessage): Field[] {
       out.push(['asks', label('campaignNow'), 'leader transfer']);
       break;
     default:
-      out.push(['index', m.index]);
-      out.push(['entries', entriesWords(m.entries)]);
-      out.push(['committedUpTo', m.commit, 'committed']);
-      if (m.reject) out.push(['answer', label('refused')]);
+      out.push(['index', message.index]);
+      out.push(['entries', entriesWords(message.entries)]);
+      out.push(['committedUpTo', message.commit, 'committed']);
+      if (message.reject) out.push(['answer', label('refused')]);
   }
   return out;
 }

@@ -157,17 +157,17 @@ function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionF
   const storeOf = (id: number): number => region.peers.find((each) => each.id === id)?.storeId ?? 0;
   return status.progress
     .filter((pr) => pr.id !== peer)
-    .map((pr) => {
-      const from: Statement =
-        pr.state === 'snapshot' && pr.agent !== 0
-          ? ['inspect.snapshot-from', storeOf(pr.agent)]
-          : pr.direct !== null
-            ? ['inspect.from-leader', pr.direct]
-            : pr.agent === 0
-              ? label('fromLeaderAsRelay')
-              : ['inspect.from-relay', storeOf(pr.agent)];
-      return fact('getsEntries', verbatim(`store ${storeOf(pr.id)}`), from);
-    });
+    .map((pr) => fact('getsEntries', verbatim(`store ${storeOf(pr.id)}`), sourceOf(pr, storeOf(pr.agent))));
+}
+
+/** From whom a follower gets its entries. `agentStore` is the store of its agent, if it has one. */
+function sourceOf(
+  { state, agent, direct }: PeerDetail['status']['progress'][number],
+  agentStore: StoreId,
+): Statement {
+  if (state === 'snapshot' && agent !== 0) return ['inspect.snapshot-from', agentStore];
+  if (direct !== null) return ['inspect.from-leader', direct];
+  return agent === 0 ? label('fromLeaderAsRelay') : ['inspect.from-relay', agentStore];
 }
 
 function voteFacts({ region, status }: PeerDetail): InspectionFact[] {
@@ -325,7 +325,7 @@ function logMatrix(row: RegionRow, details: readonly Detail[], run: Run): LogMat
     const seen =
       leader === undefined || leader.store === store
         ? undefined
-        : leader.peer.status.progress.find((p) => p.id === detail.peer);
+        : leader.peer.status.progress.find(({ id }) => id === detail.peer);
     return {
       store,
       leader: leader?.store === store,

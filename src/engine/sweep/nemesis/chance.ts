@@ -13,7 +13,11 @@ export function oneOf<T>(all: readonly T[], rng: Rng): T | undefined {
 export function byWeight<T>(all: readonly T[], weight: (each: T) => number, rng: Rng): T | undefined {
   const total = all.reduce((sum, each) => sum + weight(each), 0);
   let left = rng.below(Math.max(1, total));
-  return all.find((each) => (left -= weight(each)) < 0);
+  for (const each of all) {
+    left -= weight(each);
+    if (left < 0) return each;
+  }
+  return undefined;
 }
 
 /** Up to `count` different ones. */

@@ -103,7 +103,9 @@ export class Nemesis implements Troublemaker {
     const { tables } = given.cluster;
     if (tables !== undefined)
       this.repeat((swarm.untilUs - FROM_US) / 2, (engine) => this.changeSchema(engine, tables));
-    this.plan(FROM_US, () => (this.watched = swarm.cues));
+    this.plan(FROM_US, () => {
+      this.watched = swarm.cues;
+    });
   }
 
   get untilUs(): SimTime {
@@ -149,7 +151,9 @@ export class Nemesis implements Troublemaker {
       this.play(engine, theme.move, frame, busy, duration(this.electionUs / 2, 3, rng));
     });
     const restUs = theme === undefined ? 4 * swarm.gapUs : this.electionUs;
-    this.plan(at + duration(restUs, 2, rng), () => (this.watched = [...this.watched, cue]));
+    this.plan(at + duration(restUs, 2, rng), () => {
+      this.watched = [...this.watched, cue];
+    });
   }
 
   private plan(at: SimTime, run: Task['run']): void {

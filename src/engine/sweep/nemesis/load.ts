@@ -34,15 +34,9 @@ export function drawLoad(
       Math.ceil((threads * lengthUs) / operations / US_PER_MS) * US_PER_MS,
       THINK_ELECTIONS * electionUsOf(doc),
     );
-  const [banks, raw] = [
-    given.filter(({ kind }) => kind === 'bank'),
-    given.filter(({ kind }) => kind === 'mixed'),
-  ];
+  const banks = given.filter(({ kind }) => kind === 'bank');
   const [needsBank, needsRaw] = [needs.includes('transactions'), needs.includes('raw keys')];
-  const alone =
-    banks.length > 0 && raw.length > 0 && doc.commands.length === 0
-      ? oneOf(needsBank ? ['bank'] : needsRaw ? ['mixed'] : ['bank', 'mixed', null], rng)
-      : null;
+  const alone = drawOnlyKind(doc, needs, rng);
   if (alone !== null) names.push(alone === 'bank' ? 'transactions only' : 'raw keys only');
 
   const workload = given.flatMap((spec): WorkloadSpec[] => {
@@ -115,4 +109,18 @@ export function drawLoad(
     });
   }
   return { workload, names: [...new Set(names)] };
+}
+
+/** Of a scenario with both transactions and raw keys, the one kind of workload that runs; null when all do. */
+function drawOnlyKind(
+  { workload, commands }: ScenarioDoc,
+  needs: readonly Need[],
+  rng: Rng,
+): 'bank' | 'mixed' | null {
+  const hasBoth =
+    workload.some(({ kind }) => kind === 'bank') && workload.some(({ kind }) => kind === 'mixed');
+  if (!hasBoth || commands.length > 0) return null;
+  // A choice of one takes a draw too, and every later draw of a seed depends on that.
+  if (needs.includes('transactions')) return oneOf(['bank'], rng);
+  return oneOf(needs.includes('raw keys') ? ['mixed'] : ['bank', 'mixed', null], rng);
 }

@@ -6,6 +6,8 @@ import { US_PER_MS } from '../../../model/time.ts';
 import { oneOf } from './chance.ts';
 import type { Need } from './troubles.ts';
 
+type Groups<T> = Record<string, Readonly<Record<string, T>> | undefined>;
+
 type Choices = {
   readonly [G in keyof SystemConfig]?: {
     readonly [N in keyof SystemConfig[G]]?: readonly SystemConfig[G][N][];
@@ -49,21 +51,24 @@ export function drawSettings(
   needs: readonly Need[],
   rng: Rng,
 ): { config: SystemConfig; names: string[] } {
-  type Groups<T> = Record<string, Readonly<Record<string, T>> | undefined>;
   const config = { ...given } as Groups<unknown>;
   const names: string[] = [];
   for (const [variation, choices] of Object.entries(variationsOf(given))) {
     const isNeeded = needs.some((need) => need === variation);
     if (!isNeeded && !rng.chance(1, FREQUENT.includes(variation) ? 2 : 3)) continue;
-    for (const [group, settings] of Object.entries(choices as Groups<readonly unknown[]>)) {
-      for (const [name, values] of Object.entries(settings ?? {})) {
-        const [now, drawn] = [config[group]?.[name], oneOf(values, rng)];
-        const setting = (SETTINGS as Groups<Setting<unknown>>)[group]?.[name];
-        if (drawn === now || (now !== setting?.real && now !== setting?.watchable)) continue;
-        config[group] = { ...config[group], [name]: drawn };
-        if (!names.includes(variation)) names.push(variation);
-      }
+    for (const { group, name, values } of settingsOf(choices)) {
+      const [now, drawn] = [config[group]?.[name], oneOf(values, rng)];
+      const setting = (SETTINGS as Groups<Setting<unknown>>)[group]?.[name];
+      if (drawn === now || (now !== setting?.real && now !== setting?.watchable)) continue;
+      config[group] = { ...config[group], [name]: drawn };
+      if (!names.includes(variation)) names.push(variation);
     }
   }
   return { config: config as SystemConfig, names };
+}
+
+function settingsOf(choices: Choices) {
+  return Object.entries(choices as Groups<readonly unknown[]>).flatMap(([group, settings]) =>
+    Object.entries(settings ?? {}).map(([name, values]) => ({ group, name, values })),
+  );
 }
