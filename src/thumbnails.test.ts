@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { must } from './base/assert.ts';
 import { createEngine } from './engine/index.ts';
 import { US_PER_S } from './model/time.ts';
+import { rowOf } from './scenario/library/catalogue.ts';
 import { libraryDoc, libraryList } from './scenario/library/index.ts';
-import { SUBJECTS } from './scenario/library/subjects.ts';
 import { readRecordings, writeRecordings } from './ui/course/gallery/thumbnails.ts';
 import type { Recorded } from './ui/course/gallery/thumbnails.ts';
 import { writtenCaptions } from './ui/narration/narrate.ts';
@@ -122,7 +122,8 @@ test('every story has a thumbnail of its subject', async () => {
       writeRecordings(Object.fromEntries(Object.entries(all).filter(([id]) => stories.includes(id)))),
     );
   }
-  expect(new Map(Object.entries(known()).map(([id, { picture }]) => [id, picture.is]))).toEqual(SUBJECTS);
+  const subjects = new Map(libraryList().map(({ id }) => [id, rowOf(id)?.subject]));
+  expect(new Map(Object.entries(known()).map(([id, { picture }]) => [id, picture.is]))).toEqual(subjects);
 }, 1_200_000);
 
 test('no thumbnail serves more than three stories', () => {

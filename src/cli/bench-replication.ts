@@ -4,7 +4,7 @@ import type { Report } from '../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
 import type { ClusterSpec, ScenarioDoc } from '../scenario/document/document.ts';
 import { DEFAULT_CONFIG } from '../scenario/document/defaults.ts';
-import { story } from '../scenario/library/story.ts';
+import { scenarioOf } from '../scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../scenario/workloads/mixed.ts';
 import { drive } from './drive.ts';
 import type { Io } from './io.ts';
@@ -65,7 +65,7 @@ export function placementDoc(
   zones.forEach(({ learners }, i) =>
     stores.push(...Array.from({ length: learners }, () => ({ az: azOf(i), learners: true }))),
   );
-  return story({
+  return scenarioOf({
     id: 'bench-replication',
     title: name,
     shows: '',

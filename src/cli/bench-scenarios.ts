@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../model/time.ts';
 import { DEFAULT_CHANGEFEED, DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
-import { story } from '../scenario/library/story.ts';
+import { scenarioOf } from '../scenario/library/story.ts';
 import { DEFAULT_COUNTER } from '../scenario/workloads/counter.ts';
 import { DEFAULT_MIXED } from '../scenario/workloads/mixed.ts';
 import { must } from '../base/assert.ts';
@@ -20,7 +20,7 @@ export function firstLightBench(): ScenarioDoc {
 
 /** 100 Regions with three replicas on nine stores, captured by two, under a load of every Region. */
 export function largeBench(): ScenarioDoc {
-  return story({
+  return scenarioOf({
     id: 'bench-large',
     title: '100 Regions on 9 stores',
     shows: '',
@@ -69,7 +69,7 @@ export function regionsBench(regions: number): ScenarioDoc {
 
 /** Writes only, three replicas, nobody captures: the path from client to quorum alone. */
 export function writesBench(): ScenarioDoc {
-  return story({
+  return scenarioOf({
     id: 'bench-writes',
     title: 'Writes at three replicas',
     shows: '',

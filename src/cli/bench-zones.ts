@@ -4,7 +4,7 @@ import { US_PER_S } from '../model/time.ts';
 import { DEFAULT_CONFIG } from '../scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { keyAt } from '../scenario/library/many-regions.ts';
-import { story } from '../scenario/library/story.ts';
+import { scenarioOf } from '../scenario/library/story.ts';
 import type { Io } from './io.ts';
 import type { HeadlessEngine, Parts } from './parts.ts';
 import { table } from './table.ts';
@@ -41,7 +41,7 @@ interface Row {
 /** Five replicas of each Region, all on the same stores, so that PD moves nothing before it merges. */
 function zonesDoc(home: Home, regions: number): ScenarioDoc {
   const azs = ['az-1', 'az-1', 'az-2', 'az-2', 'az-3'];
-  return story({
+  return scenarioOf({
     id: 'bench-zones',
     title: `${regions} Regions`,
     shows: '',

@@ -3,7 +3,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { libraryDoc } from '../library/index.ts';
-import { story } from '../library/story.ts';
+import { scenarioOf } from '../library/story.ts';
 import { GEOGRAPHIES } from './distances.ts';
 import { applyEdit, type Edit } from './edits.ts';
 import { changed } from './refusal.ts';
@@ -13,7 +13,7 @@ export type Preset = (typeof PRESETS)[number];
 
 const OWN_ID = 'my-scenario';
 
-const EMPTY = story({
+const EMPTY: ScenarioDoc = scenarioOf({
   id: OWN_ID,
   title: '',
   shows: '',

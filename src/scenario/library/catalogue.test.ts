@@ -1,16 +1,21 @@
 import { expect, test } from 'vitest';
-import { CATALOGUE, KEYWORDED, storyAfter } from './catalogue.ts';
+import { CATALOGUE, GROUPS, LEVELS, storyAfter } from './catalogue.ts';
 import { libraryList } from './index.ts';
-import { SUBJECTS } from './subjects.ts';
 
 const stories = libraryList()
   .map(({ id }) => id)
   .sort();
 
-test('every story is listed once in catalogue.ts, and has a subject in subjects.ts', () => {
+test('every row has a story in index.ts', () => {
   expect(CATALOGUE.map(({ id }) => id).sort()).toEqual(stories);
-  expect([...SUBJECTS.keys()].sort()).toEqual(stories);
-  expect(KEYWORDED.filter((id) => !stories.includes(id))).toEqual([]);
+});
+
+test('the rows are ordered by topic, then by level', () => {
+  const ordered = CATALOGUE.toSorted(
+    (a, b) =>
+      GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group) || LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level),
+  );
+  expect(CATALOGUE).toEqual(ordered);
 });
 
 test('the next story leads through the whole library', () => {

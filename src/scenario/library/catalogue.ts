@@ -1,7 +1,13 @@
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 
-/** How the stories are found: by topic, by level, and by the words that people know. The page has the names of topics and levels. */
+/**
+ * One row for each story: how it is found and presented. None of this enters its document, so a row can change without
+ * changing a link. This file imports no story, so the page can read it without loading the library.
+ */
 
+/** The topics. The page has the names of topics and levels. */
 export const GROUPS = [
   'first',
   'regions',
@@ -22,84 +28,311 @@ export type GroupId = (typeof GROUPS)[number];
 export const LEVELS = ['beginner', 'intermediate', 'advanced'] as const;
 export type Level = (typeof LEVELS)[number];
 
-/** Each topic's stories by level, in the order in which to watch them. A test fails for a story that is missing. */
-const TOPICS: Readonly<Record<GroupId, Partial<Record<Level, string>>>> = {
-  first: { beginner: 'a-store-dies first-light resolved-ts ycsb-a busy-feed' },
-  regions: {
-    beginner:
-      'ack-before-disk store-lost store-replaced hot-region balance az-move lonely-candidate deaf-leader',
-    intermediate: `slow-disk-evicted majority-lost incomplete-log vote-before-disk deposed-reader read-across-split merge-meets-transfer
-      merge-restart`,
-    advanced: `old-term-entry joint-halves read-before-own-term late-heartbeat forgotten-lease lease-in-merge merge-generations
-      merge-rollback-minority merge-crash-in-snapshot`,
+/** What a story is about. The page has one picture for each subject. */
+export type SubjectId =
+  | 'cluster'
+  | 'tide'
+  | 'clocks'
+  | 'relay'
+  | 'sink'
+  | 'gate'
+  | 'spans'
+  | 'alerts'
+  | 'accounts'
+  | 'log'
+  | 'key'
+  | 'copies'
+  | 'views';
+
+/** How the story view presents a story, beyond what its document says. */
+export interface Staging {
+  /** Where a first visit starts, so that its first picture is alive. */
+  readonly opensAt: SimTime;
+  /** The trace tells the story throughout. Its written captions are for the instruments. */
+  readonly isToldFromTrace: boolean;
+  /** One write from this moment on is followed into the second cluster; null: none. */
+  readonly followsWriteFrom: SimTime | null;
+}
+
+export interface StoryRow {
+  readonly topic: GroupId;
+  readonly level: Level;
+  readonly subject: SubjectId;
+  /** Search terms beyond those of its topic, the most specific first. */
+  readonly keywords?: readonly string[];
+  readonly staging?: Staging;
+}
+
+/** In the order of watching: by topic, then by level. */
+const ROWS = {
+  'a-store-dies': {
+    topic: 'first',
+    level: 'beginner',
+    subject: 'cluster',
+    keywords: ['leader election', 'failover'],
+    staging: { opensAt: 2 * US_PER_S, isToldFromTrace: true, followsWriteFrom: 2_600 * US_PER_MS },
   },
-  timestamps: {
-    beginner: 'hlc-transfer write-without-pd',
-    intermediate:
-      'hlc-split hlc-merge h1-transfer-without-flush h5-merge-without-flush pd-failover-and-back pd-leader-paused h8-lock-after-ts',
-    advanced: `h2-flush-too-late h3-flush-too-early h4a-stamped-before-elected h4b-stamped-then-deposed h6-merge-on-one-store
-      h7-snapshot-without-max-ts hlc-unapplied h9-cas-order h10-failed-flush h11-pd-falls-back h12-clear-after-insert pd-late-save`,
+  'first-light': { topic: 'first', level: 'beginner', subject: 'cluster' },
+  'resolved-ts': { topic: 'first', level: 'beginner', subject: 'tide', keywords: ['watermark'] },
+  'ycsb-a': { topic: 'first', level: 'beginner', subject: 'cluster' },
+  'busy-feed': { topic: 'first', level: 'beginner', subject: 'tide' },
+
+  'ack-before-disk': { topic: 'regions', level: 'beginner', subject: 'log', keywords: ['fsync'] },
+  'store-lost': { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['failover'] },
+  'store-replaced': { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['scale-in'] },
+  'hot-region': { topic: 'regions', level: 'beginner', subject: 'cluster' },
+  balance: { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['scale-out'] },
+  'az-move': { topic: 'regions', level: 'beginner', subject: 'cluster', keywords: ['joint consensus'] },
+  'lonely-candidate': {
+    topic: 'regions',
+    level: 'beginner',
+    subject: 'cluster',
+    keywords: ['leader election'],
   },
-  txn: {
-    beginner: 'txn-bank',
-    intermediate: 'half-committed async-commit txn-lock-holds-resolved-ts stuck-lock',
-    advanced: 'late-lock locks-before-feed old-observation',
+  'deaf-leader': {
+    topic: 'regions',
+    level: 'beginner',
+    subject: 'cluster',
+    keywords: ['split brain', 'leader election'],
   },
-  capture: {
-    beginner: 'late-feed capture-joins full-hands',
-    intermediate: `owner-switch lost-lease zombie-writer span-hot-key two-feeds one-lock-holds-all stuck-quorum slow-capture silent-store
-      collected-too-early both-directions`,
-    advanced: `former-owner late-status address-reused merged-away scan-meets-split rts-before-init merge-subscribed-twice one-batch-twice
-      merge-resolved-ts split-behind-leader stale-leader rts-lock-free`,
+  'slow-disk-evicted': { topic: 'regions', level: 'intermediate', subject: 'cluster', keywords: ['fsync'] },
+  'majority-lost': {
+    topic: 'regions',
+    level: 'intermediate',
+    subject: 'cluster',
+    keywords: ['unsafe recovery'],
   },
-  sinks: {
-    beginner: 'mq-consumer storage-sink sql-sink many-changefeeds',
-    intermediate: 'mq-order-lost slow-sink-backpressure alerts-fire',
+  'incomplete-log': {
+    topic: 'regions',
+    level: 'intermediate',
+    subject: 'log',
+    keywords: ['leader election'],
   },
-  schemas: {
-    beginner: 'ddl-index-stops-checkpoint ddl-every-kind',
-    intermediate: 'ddl-job-lock ddl-column-first ddl-no-way-back',
-    advanced: 'ddl-lost-alter ddl-truncated-twice ddl-paused-midway',
+  'vote-before-disk': {
+    topic: 'regions',
+    level: 'intermediate',
+    subject: 'cluster',
+    keywords: ['leader election', 'fsync'],
   },
-  disaster: {
-    beginner: 'dr-nothing dr-syncpoint dr-undo dr-redo',
-    intermediate: 'dr-flashback dr-switchover br-restore-then-follow dr-gc-too-short',
-    advanced: 'dr-store-outage dr-syncpoint-race',
+  'deposed-reader': {
+    topic: 'regions',
+    level: 'intermediate',
+    subject: 'key',
+    keywords: ['split brain', 'linearizability'],
   },
-  zones: {
-    beginner: 'fr-vs-leader fr-three-az-learners fr-2-2-1',
-    intermediate: 'fr-agent-crash fr-agent-partition fr-zone-change fr-trouble',
-    advanced: 'fr-async-fetch fr-own-ack fr-late-read',
+  'read-across-split': {
+    topic: 'regions',
+    level: 'intermediate',
+    subject: 'key',
+    keywords: ['linearizability'],
   },
-  streaming: {
-    beginner: 'ckpt-whole-way ckpt-slow-view ckpt-global-vs-partial',
-    intermediate: 'ckpt-view-fails ckpt-two-databases ckpt-backfill',
-    advanced: 'ckpt-upload-fails ckpt-query-epoch ckpt-retention ckpt-barrier-rpc',
+  'merge-meets-transfer': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
+  'merge-restart': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
+  'old-term-entry': { topic: 'regions', level: 'advanced', subject: 'log' },
+  'joint-halves': {
+    topic: 'regions',
+    level: 'advanced',
+    subject: 'log',
+    keywords: ['split brain', 'joint consensus'],
   },
-  rawkv: {
-    intermediate:
-      'rawkv-case-1 rawkv-case-2-between rawkv-case-2-after rawkv-case-3-1-split rawkv-case-3-2-merge rawkv-case-3-3-transfer',
+  'read-before-own-term': {
+    topic: 'regions',
+    level: 'advanced',
+    subject: 'key',
+    keywords: ['linearizability'],
   },
-  trouble: { advanced: 'nemesis-tikv nemesis-streaming' },
-  scale: { intermediate: 'large huge' },
-};
+  'late-heartbeat': { topic: 'regions', level: 'advanced', subject: 'key', keywords: ['linearizability'] },
+  'forgotten-lease': {
+    topic: 'regions',
+    level: 'advanced',
+    subject: 'key',
+    keywords: ['split brain', 'linearizability'],
+  },
+  'lease-in-merge': { topic: 'regions', level: 'advanced', subject: 'key', keywords: ['linearizability'] },
+  'merge-generations': { topic: 'regions', level: 'advanced', subject: 'cluster' },
+  'merge-rollback-minority': { topic: 'regions', level: 'advanced', subject: 'cluster' },
+  'merge-crash-in-snapshot': { topic: 'regions', level: 'advanced', subject: 'cluster' },
+
+  'hlc-transfer': { topic: 'timestamps', level: 'beginner', subject: 'clocks' },
+  'write-without-pd': { topic: 'timestamps', level: 'beginner', subject: 'clocks' },
+  'hlc-split': { topic: 'timestamps', level: 'intermediate', subject: 'clocks' },
+  'hlc-merge': { topic: 'timestamps', level: 'intermediate', subject: 'clocks' },
+  'h1-transfer-without-flush': { topic: 'timestamps', level: 'intermediate', subject: 'clocks' },
+  'h5-merge-without-flush': { topic: 'timestamps', level: 'intermediate', subject: 'clocks' },
+  'pd-failover-and-back': {
+    topic: 'timestamps',
+    level: 'intermediate',
+    subject: 'clocks',
+    keywords: ['failover'],
+  },
+  'pd-leader-paused': {
+    topic: 'timestamps',
+    level: 'intermediate',
+    subject: 'clocks',
+    keywords: ['split brain'],
+  },
+  'h8-lock-after-ts': { topic: 'timestamps', level: 'intermediate', subject: 'tide' },
+  'h2-flush-too-late': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
+  'h3-flush-too-early': { topic: 'timestamps', level: 'advanced', subject: 'tide' },
+  'h4a-stamped-before-elected': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
+  'h4b-stamped-then-deposed': { topic: 'timestamps', level: 'advanced', subject: 'tide' },
+  'h6-merge-on-one-store': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
+  'h7-snapshot-without-max-ts': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
+  'hlc-unapplied': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
+  'h9-cas-order': { topic: 'timestamps', level: 'advanced', subject: 'key' },
+  'h10-failed-flush': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
+  'h11-pd-falls-back': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
+  'h12-clear-after-insert': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
+  'pd-late-save': { topic: 'timestamps', level: 'advanced', subject: 'clocks', keywords: ['fencing'] },
+
+  'txn-bank': { topic: 'txn', level: 'beginner', subject: 'accounts' },
+  'half-committed': { topic: 'txn', level: 'intermediate', subject: 'accounts' },
+  'async-commit': { topic: 'txn', level: 'intermediate', subject: 'accounts' },
+  'txn-lock-holds-resolved-ts': { topic: 'txn', level: 'intermediate', subject: 'tide' },
+  'stuck-lock': { topic: 'txn', level: 'intermediate', subject: 'tide' },
+  'late-lock': { topic: 'txn', level: 'advanced', subject: 'accounts' },
+  'locks-before-feed': { topic: 'txn', level: 'advanced', subject: 'tide' },
+  'old-observation': { topic: 'txn', level: 'advanced', subject: 'copies' },
+
+  'late-feed': { topic: 'capture', level: 'beginner', subject: 'tide' },
+  'capture-joins': { topic: 'capture', level: 'beginner', subject: 'spans', keywords: ['failover'] },
+  'full-hands': { topic: 'capture', level: 'beginner', subject: 'spans', keywords: ['failover'] },
+  'owner-switch': { topic: 'capture', level: 'intermediate', subject: 'spans', keywords: ['failover'] },
+  'lost-lease': { topic: 'capture', level: 'intermediate', subject: 'spans', keywords: ['split brain'] },
+  'zombie-writer': {
+    topic: 'capture',
+    level: 'intermediate',
+    subject: 'spans',
+    keywords: ['split brain', 'fencing'],
+  },
+  'span-hot-key': { topic: 'capture', level: 'intermediate', subject: 'spans' },
+  'two-feeds': { topic: 'capture', level: 'intermediate', subject: 'tide' },
+  'one-lock-holds-all': { topic: 'capture', level: 'intermediate', subject: 'tide', keywords: ['watermark'] },
+  'stuck-quorum': { topic: 'capture', level: 'intermediate', subject: 'tide', keywords: ['watermark'] },
+  'slow-capture': { topic: 'capture', level: 'intermediate', subject: 'tide', keywords: ['backpressure'] },
+  'silent-store': { topic: 'capture', level: 'intermediate', subject: 'tide' },
+  'collected-too-early': { topic: 'capture', level: 'intermediate', subject: 'copies', keywords: ['GC'] },
+  'both-directions': { topic: 'capture', level: 'intermediate', subject: 'accounts', keywords: ['BDR'] },
+  'former-owner': {
+    topic: 'capture',
+    level: 'advanced',
+    subject: 'spans',
+    keywords: ['split brain', 'fencing'],
+  },
+  'late-status': { topic: 'capture', level: 'advanced', subject: 'spans' },
+  'address-reused': { topic: 'capture', level: 'advanced', subject: 'tide' },
+  'merged-away': { topic: 'capture', level: 'advanced', subject: 'tide' },
+  'scan-meets-split': { topic: 'capture', level: 'advanced', subject: 'tide' },
+  'rts-before-init': { topic: 'capture', level: 'advanced', subject: 'tide' },
+  'merge-subscribed-twice': { topic: 'capture', level: 'advanced', subject: 'tide' },
+  'one-batch-twice': { topic: 'capture', level: 'advanced', subject: 'key' },
+  'merge-resolved-ts': { topic: 'capture', level: 'advanced', subject: 'tide' },
+  'split-behind-leader': { topic: 'capture', level: 'advanced', subject: 'tide' },
+  'stale-leader': { topic: 'capture', level: 'advanced', subject: 'tide' },
+  'rts-lock-free': { topic: 'capture', level: 'advanced', subject: 'tide' },
+
+  'mq-consumer': { topic: 'sinks', level: 'beginner', subject: 'sink', keywords: ['watermark'] },
+  'storage-sink': { topic: 'sinks', level: 'beginner', subject: 'sink' },
+  'sql-sink': { topic: 'sinks', level: 'beginner', subject: 'sink' },
+  'many-changefeeds': { topic: 'sinks', level: 'beginner', subject: 'sink' },
+  'mq-order-lost': { topic: 'sinks', level: 'intermediate', subject: 'sink' },
+  'slow-sink-backpressure': {
+    topic: 'sinks',
+    level: 'intermediate',
+    subject: 'sink',
+    keywords: ['backpressure'],
+  },
+  'alerts-fire': { topic: 'sinks', level: 'intermediate', subject: 'alerts', keywords: ['Prometheus'] },
+
+  'ddl-index-stops-checkpoint': { topic: 'schemas', level: 'beginner', subject: 'gate' },
+  'ddl-every-kind': { topic: 'schemas', level: 'beginner', subject: 'gate' },
+  'ddl-job-lock': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
+  'ddl-column-first': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
+  'ddl-no-way-back': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
+  'ddl-lost-alter': { topic: 'schemas', level: 'advanced', subject: 'gate' },
+  'ddl-truncated-twice': { topic: 'schemas', level: 'advanced', subject: 'gate' },
+  'ddl-paused-midway': { topic: 'schemas', level: 'advanced', subject: 'gate' },
+
+  'dr-nothing': { topic: 'disaster', level: 'beginner', subject: 'accounts' },
+  'dr-syncpoint': { topic: 'disaster', level: 'beginner', subject: 'accounts' },
+  'dr-undo': { topic: 'disaster', level: 'beginner', subject: 'accounts' },
+  'dr-redo': { topic: 'disaster', level: 'beginner', subject: 'accounts' },
+  'dr-flashback': { topic: 'disaster', level: 'intermediate', subject: 'accounts', keywords: ['PITR'] },
+  'dr-switchover': { topic: 'disaster', level: 'intermediate', subject: 'accounts' },
+  'br-restore-then-follow': {
+    topic: 'disaster',
+    level: 'intermediate',
+    subject: 'copies',
+    keywords: ['PITR'],
+  },
+  'dr-gc-too-short': { topic: 'disaster', level: 'intermediate', subject: 'accounts', keywords: ['GC'] },
+  'dr-store-outage': { topic: 'disaster', level: 'advanced', subject: 'tide' },
+  'dr-syncpoint-race': { topic: 'disaster', level: 'advanced', subject: 'spans' },
+
+  'fr-vs-leader': { topic: 'zones', level: 'beginner', subject: 'relay' },
+  'fr-three-az-learners': { topic: 'zones', level: 'beginner', subject: 'relay' },
+  'fr-2-2-1': { topic: 'zones', level: 'beginner', subject: 'relay' },
+  'fr-agent-crash': { topic: 'zones', level: 'intermediate', subject: 'relay' },
+  'fr-agent-partition': { topic: 'zones', level: 'intermediate', subject: 'relay' },
+  'fr-zone-change': { topic: 'zones', level: 'intermediate', subject: 'relay' },
+  'fr-trouble': { topic: 'zones', level: 'intermediate', subject: 'relay' },
+  'fr-async-fetch': { topic: 'zones', level: 'advanced', subject: 'relay' },
+  'fr-own-ack': { topic: 'zones', level: 'advanced', subject: 'log' },
+  'fr-late-read': { topic: 'zones', level: 'advanced', subject: 'relay' },
+
+  'ckpt-whole-way': { topic: 'streaming', level: 'beginner', subject: 'views' },
+  'ckpt-slow-view': { topic: 'streaming', level: 'beginner', subject: 'views', keywords: ['backpressure'] },
+  'ckpt-global-vs-partial': { topic: 'streaming', level: 'beginner', subject: 'views' },
+  'ckpt-view-fails': { topic: 'streaming', level: 'intermediate', subject: 'views' },
+  'ckpt-two-databases': { topic: 'streaming', level: 'intermediate', subject: 'views' },
+  'ckpt-backfill': { topic: 'streaming', level: 'intermediate', subject: 'views' },
+  'ckpt-upload-fails': { topic: 'streaming', level: 'advanced', subject: 'views' },
+  'ckpt-query-epoch': { topic: 'streaming', level: 'advanced', subject: 'views' },
+  'ckpt-retention': { topic: 'streaming', level: 'advanced', subject: 'views' },
+  'ckpt-barrier-rpc': { topic: 'streaming', level: 'advanced', subject: 'views' },
+
+  'rawkv-case-1': { topic: 'rawkv', level: 'intermediate', subject: 'copies' },
+  'rawkv-case-2-between': { topic: 'rawkv', level: 'intermediate', subject: 'copies' },
+  'rawkv-case-2-after': { topic: 'rawkv', level: 'intermediate', subject: 'copies' },
+  'rawkv-case-3-1-split': { topic: 'rawkv', level: 'intermediate', subject: 'cluster' },
+  'rawkv-case-3-2-merge': { topic: 'rawkv', level: 'intermediate', subject: 'cluster' },
+  'rawkv-case-3-3-transfer': { topic: 'rawkv', level: 'intermediate', subject: 'clocks' },
+
+  'nemesis-tikv': { topic: 'trouble', level: 'advanced', subject: 'cluster' },
+  'nemesis-streaming': { topic: 'trouble', level: 'advanced', subject: 'views' },
+
+  large: { topic: 'scale', level: 'intermediate', subject: 'cluster' },
+  huge: { topic: 'scale', level: 'intermediate', subject: 'cluster' },
+} satisfies Record<string, StoryRow>;
+
+/** Ids are fixed: links rely on them. */
+export type StoryId = keyof typeof ROWS;
+
+export function isStoryId(id: string): id is StoryId {
+  return Object.hasOwn(ROWS, id);
+}
+
+/** Undefined for a scenario that is not in the library. */
+export function rowOf(id: string): StoryRow | undefined {
+  return isStoryId(id) ? ROWS[id] : undefined;
+}
 
 export interface Listing {
-  readonly id: string;
+  readonly id: StoryId;
   readonly group: GroupId;
   readonly level: Level;
 }
 
-export const CATALOGUE: readonly Listing[] = GROUPS.flatMap((group) =>
-  LEVELS.flatMap((level) => TOPICS[group][level]?.split(/\s+/).map((id) => ({ id, group, level })) ?? []),
-);
+export const CATALOGUE: readonly Listing[] = Object.keys(ROWS)
+  .filter(isStoryId)
+  .map((id) => ({ id, group: ROWS[id].topic, level: ROWS[id].level }));
 
 export function groupOf(id: string): GroupId | undefined {
-  return CATALOGUE.find((listing) => listing.id === id)?.group;
+  return rowOf(id)?.topic;
 }
 
 /** The last story leads back to the first. Null for a document that is not in the library. */
-export function storyAfter(id: string): string | null {
+export function storyAfter(id: string): StoryId | null {
   const place = CATALOGUE.findIndex((listing) => listing.id === id);
   return place < 0 ? null : (CATALOGUE[(place + 1) % CATALOGUE.length]?.id ?? null);
 }
@@ -118,47 +351,19 @@ const OF_TOPIC: Partial<Readonly<Record<GroupId, readonly string[]>>> = {
   trouble: ['chaos', 'Jepsen', 'nemesis'],
 };
 
-const OF_STORY: readonly (readonly [keyword: string, stories: string])[] = [
-  [
-    'split brain',
-    'deposed-reader deaf-leader joint-halves forgotten-lease zombie-writer lost-lease former-owner pd-leader-paused',
-  ],
-  ['leader election', 'a-store-dies lonely-candidate incomplete-log vote-before-disk deaf-leader'],
-  ['failover', 'a-store-dies store-lost pd-failover-and-back owner-switch full-hands capture-joins'],
-  [
-    'linearizability',
-    'deposed-reader read-before-own-term late-heartbeat forgotten-lease lease-in-merge read-across-split',
-  ],
-  ['fsync', 'ack-before-disk vote-before-disk slow-disk-evicted'],
-  ['fencing', 'zombie-writer former-owner pd-late-save'],
-  ['joint consensus', 'joint-halves az-move'],
-  ['watermark', 'resolved-ts one-lock-holds-all stuck-quorum mq-consumer'],
-  ['unsafe recovery', 'majority-lost'],
-  ['scale-in', 'store-replaced'],
-  ['scale-out', 'balance'],
-  ['backpressure', 'slow-sink-backpressure slow-capture ckpt-slow-view'],
-  ['Prometheus', 'alerts-fire'],
-  ['BDR', 'both-directions'],
-  ['PITR', 'dr-flashback br-restore-then-follow'],
-  ['GC', 'collected-too-early dr-gc-too-short'],
-];
-
 const SINKS: Readonly<Record<string, string>> = { kafka: 'Kafka', s3: 'S3', mysql: 'MySQL' };
 
 /** The names under which people look for what a story shows, the most specific first. */
 export function keywordsOf({ id, cluster, config }: ScenarioDoc): readonly string[] {
   // A streaming cluster always reads a topic, but its stories are not about that.
   const feeds = cluster.streaming === undefined ? cluster.changefeeds : [];
-  const group = groupOf(id);
+  const row = rowOf(id);
   return [
     ...new Set([
       ...feeds.flatMap(({ sink = '' }) => SINKS[sink.split(':')[0] ?? ''] ?? []),
       ...(config.causalTs.generation === 'hlc' ? ['HLC', 'hybrid logical clock'] : []),
-      ...OF_STORY.flatMap(([keyword, stories]) => (stories.split(' ').includes(id) ? [keyword] : [])),
-      ...((group === undefined ? undefined : OF_TOPIC[group]) ?? []),
+      ...(row?.keywords ?? []),
+      ...((row === undefined ? undefined : OF_TOPIC[row.topic]) ?? []),
     ]),
   ];
 }
-
-/** For the test that each is a story. */
-export const KEYWORDED: readonly string[] = OF_STORY.flatMap(([, stories]) => stories.split(' '));

@@ -2,9 +2,10 @@ import { REDO_DEFAULTS, REDO_STORE } from '../../model/recovery.ts';
 import type { Precautions } from '../../model/recovery.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from '../document/document.ts';
+import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
+import type { Story } from './story.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
@@ -37,14 +38,13 @@ const MENDED = { at: 6 * US_PER_S, do: 'heal', id: 'cut' } as const;
 const OWNER_DIES = { at: 3_500 * US_PER_MS, do: 'kill', process: 'cdc-owner' } as const;
 const BACKUP = 's3://backup/monday';
 
-type Told = Pick<ScenarioDoc, 'id' | 'title' | 'shows' | 'commands' | 'beats'> &
-  Partial<Pick<ScenarioDoc, 'config'>>;
+type Told = Pick<Story, 'id' | 'title' | 'shows' | 'commands' | 'beats'> & Partial<Pick<Story, 'config'>>;
 
 function disasterStory(
   told: Told,
   prepared: Precautions,
   recovery: ClusterSpec['recovery'] = SECOND_CLUSTER,
-): ScenarioDoc {
+): Story {
   return story({
     config: DISASTER_CONFIG,
     ...told,
@@ -92,7 +92,7 @@ const LOGGED = {
     'The redo log in the object store is complete up to a timestamp that its meta file records. Only changes up to there may go downstream.',
 } as const;
 
-export const DISASTER_STORIES: readonly ScenarioDoc[] = [
+export const DISASTER_STORIES: readonly Story[] = [
   disasterStory(
     {
       id: 'dr-nothing',

@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import type { ScenarioCommand, ScenarioDoc, WorkloadSpec } from '../document/document.ts';
-import type { StoryParts } from './story.ts';
+import type { ScenarioCommand, WorkloadSpec } from '../document/document.ts';
+import type { Story, StoryParts } from './story.ts';
 import { story } from './story.ts';
 
 /**
@@ -49,7 +49,7 @@ export function release(when: number, id: string): ScenarioCommand {
 
 export function drill(
   parts: Pick<StoryParts, 'id' | 'title' | 'shows' | 'commands' | 'beats'> & Partial<StoryParts>,
-): ScenarioDoc {
+): Story {
   const { cluster, ...rest } = parts;
   return story({
     seed: 1,

@@ -1,7 +1,7 @@
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import type { ScenarioDoc } from '../document/document.ts';
 import { at, drill, DRILL_LOAD, release } from './drill.ts';
 import { cutBetween, cutWay } from './line-faults.ts';
+import type { Story } from './story.ts';
 
 /** Follower replication (tikv/rfcs#98): proposed for TiKV, never shipped. */
 
@@ -29,7 +29,7 @@ const THREE_AND_LEARNERS = {
 /** Writes alone, of a size that a bill notices. */
 const WRITES = { ...DRILL_LOAD, readPercent: 0, valueBytes: 1_000, thinkUs: 10_000 };
 
-export const FOLLOWER_REPLICATION_STORIES: readonly ScenarioDoc[] = [
+export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
   drill({
     id: 'fr-three-az-learners',
     title: 'Follower replication: one copy per zone',

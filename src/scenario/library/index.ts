@@ -64,9 +64,10 @@ import { REGION_STORIES } from './region-stories.ts';
 import { rawkvCase33Transfer } from './rawkv-case-3-3-transfer.ts';
 import { writeWithoutPd } from './write-without-pd.ts';
 import { STREAMING_STORIES } from './streaming.ts';
+import type { Story } from './story.ts';
 
-/** The stories, in the order of the gallery. Ids are fixed: links rely on them. */
-const STORIES: readonly ScenarioDoc[] = [
+/** In the order of `raftide list`. The gallery follows catalogue.ts. */
+const STORIES: readonly Story[] = [
   firstLight,
   aStoreDies,
   resolvedTs,

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioDoc } from '../document/document.ts';
-import { RULES } from '../rules/index.ts';
 import { libraryDoc, libraryList } from './index.ts';
 
 const stories = libraryList().map((entry) => [entry.id, libraryDoc(entry.id) as ScenarioDoc] as const);
@@ -84,10 +83,4 @@ describe('the matrix', () => {
     for (const doc of matrix)
       for (const churn of doc.churn) expect(churn.everyUs * churn.count).toBeGreaterThan(doc.untilUs / 2);
   });
-});
-
-test('a rule names a story only when there is one', () => {
-  const named = RULES.filter((rule) => rule.story !== '');
-  expect(named.length).toBeGreaterThan(0);
-  expect(named.filter((rule) => libraryDoc(rule.story) === null)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
+import type { ClusterSpec } from '../document/document.ts';
 import { story } from './story.ts';
 
 /**
@@ -31,7 +31,7 @@ function clusterOf(stores: number, regions: number): Partial<ClusterSpec> {
 }
 
 /** A hundred Regions: small cells, each still with its number. */
-export const large: ScenarioDoc = story({
+export const large = story({
   id: 'large',
   title: 'A hundred Regions on nine stores',
   shows:
@@ -77,7 +77,7 @@ export const large: ScenarioDoc = story({
 });
 
 /** A thousand Regions: marks. Those that nobody writes to fall asleep, which is what makes such a number possible. */
-export const huge: ScenarioDoc = story({
+export const huge = story({
   id: 'huge',
   title: 'A thousand Regions on thirty stores',
   shows:

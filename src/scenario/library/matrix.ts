@@ -1,14 +1,8 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import type {
-  ChangefeedSpec,
-  ChurnSpec,
-  ClusterSpec,
-  ScenarioDoc,
-  WorkloadSpec,
-} from '../document/document.ts';
-import type { StoryParts } from './story.ts';
+import type { ChangefeedSpec, ChurnSpec, ClusterSpec, WorkloadSpec } from '../document/document.ts';
+import type { Story, StoryParts } from './story.ts';
 import { FOUR_ZONES, story } from './story.ts';
 
 /**
@@ -77,7 +71,7 @@ export function churning(kind: ChurnSpec['do'], everyUs: number, afterUs: number
 
 export function matrixCase(
   parts: Pick<StoryParts, 'id' | 'title' | 'shows' | 'cluster'> & Partial<StoryParts>,
-): ScenarioDoc {
+): Story {
   return story({
     seed: 1,
     config: MATRIX_CONFIG,

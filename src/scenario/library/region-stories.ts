@@ -1,4 +1,3 @@
-import type { ScenarioDoc } from '../document/document.ts';
 import { azMove } from './az-move.ts';
 import { balance } from './balance.ts';
 import { forgottenLease } from './forgotten-lease.ts';
@@ -18,9 +17,10 @@ import { majorityLost } from './majority-lost.ts';
 import { slowDiskEvicted } from './slow-disk-evicted.ts';
 import { storeLost } from './store-lost.ts';
 import { storeReplaced } from './store-replaced.ts';
+import type { Story } from './story.ts';
 
 /** Directed schedules about Regions: what PD does with them, and merges that go wrong. */
-export const REGION_STORIES: readonly ScenarioDoc[] = [
+export const REGION_STORIES: readonly Story[] = [
   storeLost,
   storeReplaced,
   slowDiskEvicted,

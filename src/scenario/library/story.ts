@@ -1,15 +1,24 @@
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
+import type { StoryId } from './catalogue.ts';
+
+/** A scenario whose id the compiler knows: by default, one with a row in the catalogue. */
+export type Story<Id extends string = StoryId> = ScenarioDoc & { readonly id: Id };
 
 /** What a story has to say; the rest are the defaults. */
-export type StoryParts = Partial<Omit<ScenarioDoc, 'v' | 'cluster'>> &
-  Pick<ScenarioDoc, 'id' | 'title' | 'shows'> & { readonly cluster: Partial<ClusterSpec> };
+export type StoryParts<Id extends string = StoryId> = Partial<Omit<ScenarioDoc, 'v' | 'id' | 'cluster'>> &
+  Pick<ScenarioDoc, 'title' | 'shows'> & { readonly id: Id; readonly cluster: Partial<ClusterSpec> };
 
 /** The three default zones, and a distant one for the second cluster. */
 export const FOUR_ZONES: ClusterSpec['azs'] = [...DEFAULT_CLUSTER.azs, { id: 'dr', name: 'Recovery site' }];
 
-/** A complete document from a story's own parts. */
-export function story(parts: StoryParts): ScenarioDoc {
+/** A story of the library. An id without a row does not compile. */
+export function story(parts: StoryParts): Story {
+  return scenarioOf(parts);
+}
+
+/** A complete scenario from the parts that differ from the defaults. Benchmarks and the builder give it ids of their own. */
+export function scenarioOf<Id extends string>(parts: StoryParts<Id>): Story<Id> {
   const { id, cluster, ...rest } = parts;
   return {
     v: 1,

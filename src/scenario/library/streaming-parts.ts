@@ -1,11 +1,10 @@
 import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import type { ScenarioDoc } from '../document/document.ts';
 import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
 import { QUEUE_CONFIG, TRANSFERS } from './queue-parts.ts';
-import { story } from './story.ts';
-import type { StoryParts } from './story.ts';
+import { scenarioOf } from './story.ts';
+import type { Story, StoryParts } from './story.ts';
 
 function view(name: string, sql: string, node = 1): ViewSpec {
   return { name, sql, ...DEFAULT_VIEW, node };
@@ -44,13 +43,13 @@ export const SLOW_TRANSFERS = {
 };
 
 /** The smallest TiKV that feeds these clusters: one store, one capture, a topic of two partitions. */
-export function streamingStory(
+export function streamingStory<Id extends string>(
   streaming: readonly StreamingSpec[],
-  { cluster, ...parts }: Omit<StoryParts, 'cluster'> & Partial<StoryParts>,
-): ScenarioDoc {
+  { cluster, ...parts }: Omit<StoryParts<Id>, 'cluster'> & Partial<Pick<StoryParts, 'cluster'>>,
+): Story<Id> {
   const sink =
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=2&partition=index-value';
-  return story({
+  return scenarioOf({
     rate: 0.5,
     config: QUEUE_CONFIG,
     workload: [SLOW_TRANSFERS],

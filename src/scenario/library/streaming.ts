@@ -2,8 +2,9 @@ import { DEFAULT_VIEW, metaOf, nodeOf, SCOPES } from '../../model/streaming/spec
 import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CLUSTER } from '../document/defaults.ts';
-import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
+import type { ScenarioCommand } from '../document/document.ts';
 import { SLOW_TRANSFERS, stream, streamingStory, VIEWS } from './streaming-parts.ts';
+import type { Story } from './story.ts';
 
 const { accounts, levels, rich, total, alike, ledger, auditAccounts, auditRich, auditTotal } = VIEWS;
 
@@ -34,7 +35,7 @@ function farFromMeta(id: string): ScenarioCommand[] {
   }));
 }
 
-export const STREAMING_STORIES: readonly ScenarioDoc[] = [
+export const STREAMING_STORIES: readonly Story[] = [
   streamingStory([stream([accounts, levels, rich, total])], {
     id: 'ckpt-whole-way',
     title: 'From a write to a materialized view',

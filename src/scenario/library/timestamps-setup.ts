@@ -1,8 +1,8 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import type { Beat, ScenarioCommand, ScenarioDoc } from '../document/document.ts';
-import type { StoryParts } from './story.ts';
+import type { Beat, ScenarioCommand } from '../document/document.ts';
+import type { Story, StoryParts } from './story.ts';
 import { story } from './story.ts';
 
 /**
@@ -49,7 +49,7 @@ export function lagging(store: number, at = ms(500)): ScenarioCommand {
 /** For stories of timestamps alone: nobody captures. */
 export function timestampStory(
   parts: Pick<StoryParts, 'id' | 'title' | 'shows'> & Partial<StoryParts>,
-): ScenarioDoc {
+): Story {
   const { cluster = {}, ...rest } = parts;
   return story({
     config: CONFIG,
@@ -82,7 +82,7 @@ export const OLDER_CACHE_BEATS: readonly Beat[] = [
 export function olderCacheStory(
   parts: Pick<StoryParts, 'id' | 'title' | 'shows'> &
     Required<Pick<StoryParts, 'beats'>> & { readonly then: readonly ScenarioCommand[] },
-): ScenarioDoc {
+): Story {
   const { then, beats, ...rest } = parts;
   return timestampStory({
     ...rest,

@@ -1,4 +1,3 @@
-import type { ScenarioDoc } from '../document/document.ts';
 import { h1TransferWithoutFlush } from './h1-transfer-without-flush.ts';
 import { h10FailedFlush } from './h10-failed-flush.ts';
 import { h11PdFallsBack } from './h11-pd-falls-back.ts';
@@ -17,9 +16,10 @@ import { hlcUnapplied } from './hlc-unapplied.ts';
 import { pdFailoverAndBack } from './pd-failover-and-back.ts';
 import { pdLateSave } from './pd-late-save.ts';
 import { pdLeaderPaused } from './pd-leader-paused.ts';
+import type { Story } from './story.ts';
 
-/** The stories of timestamps, in the order of the gallery. */
-export const TIMESTAMP_STORIES: readonly ScenarioDoc[] = [
+/** The stories of timestamps. */
+export const TIMESTAMP_STORIES: readonly Story[] = [
   h1TransferWithoutFlush,
   h2FlushTooLate,
   h3FlushTooEarly,

@@ -1,3 +1,5 @@
+import type { StoryId } from '../library/catalogue.ts';
+
 /**
  * A protocol rule that a scenario can switch. With one off, the checks named here must catch what the real systems
  * suffered. docs/protocols.md#sources explains the short names of sources.
@@ -10,7 +12,7 @@ export interface RuleSpec {
   readonly guards: readonly string[];
   readonly source: string;
   /** Library story that shows it, '' when there is none: it runs well as it is, and breaks with the rule off. */
-  readonly story: string;
+  readonly story: StoryId | '';
   /** Settings with which the story shows it, as for `--set`: what they stand for is wrong whether the rule holds or not. */
   readonly given?: readonly string[];
   /** Most rules hold unless `rules.off` names them. A rule that the real systems lack holds only where `rules.on` does. */
@@ -22,7 +24,7 @@ export const rule = (
   words: string,
   guards: readonly string[],
   source: string,
-  story = '',
+  story: RuleSpec['story'] = '',
 ): RuleSpec => ({ id, words, guards, source, story, initially: 'on' });
 
 /** A rule that matters only in a system with a fault of its own: the story shows it with these settings. */

@@ -1,6 +1,7 @@
 import type { Action } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import type { StoryId } from '../../scenario/library/catalogue.ts';
 
 export type ChapterId =
   'write' | 'leader' | 'split' | 'clock' | 'resolved' | 'capture' | 'sink' | 'disaster' | 'zones' | 'views';
@@ -8,7 +9,7 @@ export type ChapterId =
 /** Watch a story up to a question, predict, do something in the same story, and break a rule in the rule's own. */
 export interface Chapter {
   readonly id: ChapterId;
-  readonly story: string;
+  readonly story: StoryId;
   /** The story waits for the reader's guess here, and has shown the answer by `answeredAt`. */
   readonly askedAt: SimTime;
   readonly answeredAt: SimTime;

@@ -1,16 +1,16 @@
 import type { TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { SUBJECTS } from '../../scenario/library/subjects.ts';
-import type { SubjectId } from '../../scenario/library/subjects.ts';
+import { rowOf } from '../../scenario/library/catalogue.ts';
+import type { StoryId, SubjectId } from '../../scenario/library/catalogue.ts';
 import { CLIENT_KINDS, kindsFor } from './kinds.ts';
 import type { Subject } from './subject.ts';
 
 /** Stories about where the load is: leaders show what they are asked. */
-const HEATED: ReadonlySet<string> = new Set(['balance', 'hot-region', 'ycsb-a']);
+const HEATED: ReadonlySet<string> = new Set<StoryId>(['balance', 'hot-region', 'ycsb-a']);
 
 /** What a document is about: what the library says of its story, or else what its contents suggest. */
 export function subjectFor(doc: ScenarioDoc): Subject {
-  const is = SUBJECTS.get(doc.id) ?? guessed(doc);
+  const is = rowOf(doc.id)?.subject ?? guessed(doc);
   if (is === 'log') return { is, region: 1, line: null };
   if (is === 'clocks') return { is, key: keyOf(doc) };
   // The lock workload's first key.

@@ -1,7 +1,7 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { SubjectId } from '../../scenario/library/subjects.ts';
+import type { SubjectId } from '../../scenario/library/catalogue.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import { kindsFor } from './kinds.ts';
 

@@ -1,3 +1,4 @@
+import { isStoryId } from '../../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import type { Catalogues } from '../index.ts';
 import { CHECKS_ZH } from './checks.ts';
@@ -11,8 +12,9 @@ export const cataloguesZh: Catalogues = {
   rules: RULES_ZH,
   checks: CHECKS_ZH,
   story(id, text) {
-    const [doc, zh] = [libraryDoc(id), STORIES_ZH[id]];
-    if (doc === null || zh === undefined) return undefined;
+    const doc = libraryDoc(id);
+    if (doc === null || !isStoryId(id)) return undefined;
+    const zh = STORIES_ZH[id];
     if (text === doc.title) return zh.title;
     if (text === doc.shows) return zh.shows;
     return zh.beats[doc.beats.find(({ caption }) => caption === text)?.id ?? ''];

@@ -1,8 +1,8 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
 const PLACED_IN_C = 'span 的分配由机会决定。中间的要在 capture C，如果它还不在那里。';
 
-export const CAPTURE: Readonly<Record<string, StoryWords>> = {
+export const CAPTURE = {
   'capture-joins': {
     title: 'Capture 加入，capture 死去',
     shows:
@@ -299,4 +299,4 @@ export const CAPTURE: Readonly<Record<string, StoryWords>> = {
       healed: '链路恢复。store 1 得知新任期，告诉订阅者 NotLeader。',
     },
   },
-};
+} satisfies SomeStories;

@@ -1,4 +1,4 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
 const START = '钱在十个账户之间移动。两个 capture 把变更带到第二个集群，各管五个账户。';
 const POINT =
@@ -7,7 +7,7 @@ const POINT =
 const LOGGED =
   '对象存储中的 redo log 有到某一刻为止的每个变更，那里的一个小文件写明这一刻。到这一刻为止的变更可以发往下游，更晚的不行。';
 
-export const DISASTERS: Readonly<Record<string, StoryWords>> = {
+export const DISASTERS = {
   'dr-nothing': {
     title: '毫无准备的灾难',
     shows:
@@ -137,4 +137,4 @@ export const DISASTERS: Readonly<Record<string, StoryWords>> = {
       equal: '两个集群的内容又相同了。',
     },
   },
-};
+} satisfies SomeStories;

@@ -1,6 +1,6 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
-export const FIRST: Readonly<Record<string, StoryWords>> = {
+export const FIRST = {
   'a-store-dies': {
     title: '一个 store 崩溃',
     shows:
@@ -81,4 +81,4 @@ export const FIRST: Readonly<Record<string, StoryWords>> = {
       drained: '两个集群相等。现在关掉一条规则再运行一次。',
     },
   },
-};
+} satisfies SomeStories;

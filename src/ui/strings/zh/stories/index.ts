@@ -1,3 +1,4 @@
+import type { StoryId } from '../../../../scenario/library/catalogue.ts';
 import { CAPTURE } from './capture.ts';
 import { DISASTERS } from './disasters.ts';
 import { FIRST } from './first.ts';
@@ -14,7 +15,7 @@ import type { StoryWords } from './words.ts';
 import { STREAMING } from './streaming.ts';
 
 /** 故事，按 id；每个书架一个文件。 */
-export const STORIES_ZH: Readonly<Record<string, StoryWords>> = {
+export const STORIES_ZH: Readonly<Record<StoryId, StoryWords>> = {
   ...CAPTURE,
   ...DISASTERS,
   ...FIRST,

@@ -1,8 +1,8 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
 const COMPARED = '两个集群逐键比对：每个键都必须是 v + 1。';
 
-export const RAWKV: Readonly<Record<string, StoryWords>> = {
+export const RAWKV = {
   'rawkv-case-1': {
     title: 'RawKV 案例 1：管道',
     shows:
@@ -64,4 +64,4 @@ export const RAWKV: Readonly<Record<string, StoryWords>> = {
       drained: COMPARED,
     },
   },
-};
+} satisfies SomeStories;

@@ -1,9 +1,9 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
 const LATE_ORDER = 'store 1 命令 store 3 接管。它们的线路很慢：命令在途中很久。';
 const MERGE_SOON = 'Region 2 即将并入 Region 1。';
 
-export const REGIONS: Readonly<Record<string, StoryWords>> = {
+export const REGIONS = {
   'store-replaced': {
     title: '客户端写入时更换一个 store',
     shows:
@@ -295,4 +295,4 @@ export const REGIONS: Readonly<Record<string, StoryWords>> = {
       asked: '客户端问 store 1。它问 peer 自己是否仍领导，什么也没听到。',
     },
   },
-};
+} satisfies SomeStories;

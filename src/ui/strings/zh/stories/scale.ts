@@ -1,6 +1,6 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
-export const SCALE: Readonly<Record<string, StoryWords>> = {
+export const SCALE = {
   large: {
     title: '九个 store 上的一百个 Region',
     shows:
@@ -21,4 +21,4 @@ export const SCALE: Readonly<Record<string, StoryWords>> = {
       asleep: '没有工作的 Region 休眠，心跳停止。副本陆续休眠，store 随之变色。',
     },
   },
-};
+} satisfies SomeStories;

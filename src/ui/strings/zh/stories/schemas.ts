@@ -1,6 +1,6 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
-export const SCHEMAS: Readonly<Record<string, StoryWords>> = {
+export const SCHEMAS = {
   'ddl-every-kind': {
     title: '各种 schema 变更',
     shows:
@@ -85,4 +85,4 @@ export const SCHEMAS: Readonly<Record<string, StoryWords>> = {
       drained: '每条消息带的列，都是它的表在其 commit ts 时的列。',
     },
   },
-};
+} satisfies SomeStories;

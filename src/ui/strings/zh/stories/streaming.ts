@@ -1,6 +1,6 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
-export const STREAMING: Readonly<Record<string, StoryWords>> = {
+export const STREAMING = {
   'ckpt-whole-way': {
     title: '从一次写入到物化视图',
     shows:
@@ -132,4 +132,4 @@ export const STREAMING: Readonly<Record<string, StoryWords>> = {
       fail: '让一个 actor 失败，看看还有谁重启。',
     },
   },
-};
+} satisfies SomeStories;

@@ -1,6 +1,6 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
-export const TARGETS: Readonly<Record<string, StoryWords>> = {
+export const TARGETS = {
   'mq-consumer': {
     title: 'Kafka sink：崩溃后的重复消息',
     shows:
@@ -101,4 +101,4 @@ export const TARGETS: Readonly<Record<string, StoryWords>> = {
         '另一个 capture 向索引询问最新的文件，并写入后续文件。有些变更在两个文件里：消费者必须跳过重复的变更。',
     },
   },
-};
+} satisfies SomeStories;

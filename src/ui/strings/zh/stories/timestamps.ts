@@ -1,4 +1,4 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
 const CACHED =
   'Region 1 止于 m，由 store 1 领导。半秒之后 store 2 失去到 PD 的线路，它缓存的时间戳逐渐变旧。';
@@ -6,7 +6,7 @@ const FIRST_WRITE = 'a 的第一次写得到确认，时间戳来自 store 1 的
 const APART =
   '混合逻辑时钟（HLC）：每个 store 有自己的时钟。半秒之后 store 2 失去到 PD 的线路，它的时钟停住。';
 
-export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
+export const TIMESTAMPS = {
   'h1-transfer-without-flush': {
     title: '新 leader 必须刷新缓存的时间戳',
     shows:
@@ -235,4 +235,4 @@ export const TIMESTAMPS: Readonly<Record<string, StoryWords>> = {
       back: '缓存空之前 PD 回来了。',
     },
   },
-};
+} satisfies SomeStories;

@@ -1,6 +1,6 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
-export const TROUBLE: Readonly<Record<string, StoryWords>> = {
+export const TROUBLE = {
   'nemesis-tikv': {
     title: 'TiKV 与变更捕获中的随机故障',
     shows:
@@ -11,4 +11,4 @@ export const TROUBLE: Readonly<Record<string, StoryWords>> = {
       finished: '负载结束。不论弄坏过什么，每个变更现在都必须到达远端。',
     },
   },
-};
+} satisfies SomeStories;

@@ -1,6 +1,6 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
-export const TXN: Readonly<Record<string, StoryWords>> = {
+export const TXN = {
   'txn-bank': {
     title: 'Percolator 事务：一家银行',
     shows:
@@ -111,4 +111,4 @@ export const TXN: Readonly<Record<string, StoryWords>> = {
       drained: '每次转账都完整到达。',
     },
   },
-};
+} satisfies SomeStories;

@@ -1,8 +1,8 @@
-import type { StoryWords } from './words.ts';
+import type { SomeStories } from './words.ts';
 
 const STORE_3 = 'store 3 收下可用区 2 的写入，再转发给 store 4。';
 
-export const ZONES: Readonly<Record<string, StoryWords>> = {
+export const ZONES = {
   'fr-three-az-learners': {
     title: 'Follower replication：每个可用区一份',
     shows:
@@ -109,4 +109,4 @@ export const ZONES: Readonly<Record<string, StoryWords>> = {
       asked: '其余三个是多数派。已答复的必须还在。',
     },
   },
-};
+} satisfies SomeStories;
