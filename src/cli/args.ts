@@ -2,9 +2,18 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 
-/** How a flag is written: alone, with a value, or several times with a value each. */
-export type FlagKind = 'switch' | 'value' | 'many';
-export type FlagSpec = Readonly<Record<string, FlagKind>>;
+/** A text of the help. The full stop keeps an empty one from compiling. */
+export type HelpText = `${string}.`;
+
+export interface Flag {
+  /** The placeholder of its value, such as `FILE`. A switch has none. */
+  readonly value?: string;
+  /** It may be given several times, with a value each. */
+  readonly repeats?: true;
+  readonly about: HelpText;
+}
+
+export type FlagSpec = Readonly<Record<string, Flag>>;
 
 export interface Args {
   readonly positional: readonly string[];
@@ -30,12 +39,12 @@ export function readArgs(argv: readonly string[], flags: FlagSpec): Result<Args>
     }
     const equals = word.indexOf('=');
     const flag = equals < 0 ? word : word.slice(0, equals);
-    const kind = Object.hasOwn(flags, flag) ? flags[flag] : undefined;
-    if (kind === undefined)
+    const spec = Object.hasOwn(flags, flag) ? flags[flag] : undefined;
+    if (spec === undefined)
       return fail(
         `no flag ${flag}${didYouMean(flag, Object.keys(flags)) || ` here; there are ${Object.keys(flags).join(', ') || 'none'}`}`,
       );
-    if (kind === 'switch') {
+    if (spec.value === undefined) {
       if (equals >= 0) return fail(`${flag}: takes no value`);
       given.set(flag, []);
       continue;
@@ -43,7 +52,7 @@ export function readArgs(argv: readonly string[], flags: FlagSpec): Result<Args>
     const value = equals < 0 ? argv[++i] : word.slice(equals + 1);
     if (value === undefined) return fail(`${flag}: a value is missing`);
     const values = given.get(flag) ?? [];
-    if (kind === 'value' && values.length > 0) return fail(`${flag}: is given twice`);
+    if (spec.repeats !== true && values.length > 0) return fail(`${flag}: is given twice`);
     given.set(flag, [...values, value]);
   }
   return ok({
@@ -52,6 +61,13 @@ export function readArgs(argv: readonly string[], flags: FlagSpec): Result<Args>
     value: (flag) => given.get(flag)?.[0] ?? null,
     all: (flag) => given.get(flag) ?? [],
   });
+}
+
+/** `--help` counts anywhere. `-h` does not as the value of a flag or after `--`, where it may name a file. */
+export function asksForHelp(argv: readonly string[], flags: FlagSpec): boolean {
+  if (argv.includes('--help')) return true;
+  const at = argv.findIndex((word, i) => word === '-h' && flags[argv[i - 1] ?? '']?.value === undefined);
+  return at >= 0 && !argv.slice(0, at).includes('--');
 }
 
 /** Those of `flags` that were given, as words of a command line again. */

@@ -3,7 +3,8 @@ import { fail, ok } from '../base/result.ts';
 import type { Report } from '../model/report.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { didYouMean } from '../scenario/nearest.ts';
-import type { Args } from './args.ts';
+import type { Args, Flag, HelpText } from './args.ts';
+import type { Command } from './command.ts';
 import { benchPlans } from './bench-plans.ts';
 import { RAFT_BENCHES } from './bench-raft.ts';
 import { benchCheckpoint } from './bench-checkpoint.ts';
@@ -32,7 +33,7 @@ const RUNS_MAX = 101;
 
 type Measure = (runs: number, io: Io, parts: Parts) => Promise<Result<readonly BenchFigure[]>>;
 
-/** Every benchmark by its name; a new one is a line here. */
+/** The benchmarks that run when none is named. A new one is a line here and in `ABOUT`. */
 const BENCHES: Readonly<Record<string, Measure>> = {
   'first-light': (runs, io, parts) => scenarioBench('first-light', firstLightBench(), runs, io, parts),
   large: (runs, io, parts) => scenarioBench('large', largeBench(), runs, io, parts),
@@ -64,21 +65,66 @@ const INSPECT = 'inspect';
 const PLANS = 'plans';
 /** Which rules a hunt finds: it takes rules and flags of its own, and runs only when named. */
 const HUNT = 'hunt';
-export const BENCH_NAMES: readonly string[] = [
-  CALIBRATION,
-  ...Object.keys(BENCHES),
-  ...Object.keys(STUDIES),
-  SEEK,
-  INSPECT,
-  PLANS,
-  HUNT,
-];
+
+/** Every benchmark that can be named. */
+const ABOUT: Readonly<Record<string, HelpText>> = {
+  [CALIBRATION]: 'A fixed loop of integer work, by which machines can be compared.',
+  'first-light': "The engine's speed on the story first-light.",
+  large: "The engine's speed with 100 Regions under load and capture.",
+  writes: "The engine's speed with writes alone, and no capture.",
+  raft: 'The speed of the Raft core alone, in CPU time.',
+  overhead: 'What capture costs writers and where that reaches 10 %, in simulated time (takes minutes).',
+  failover: 'What the loss of a zone costs, in simulated time.',
+  replication: 'What one copy per zone saves and costs, in simulated time.',
+  zones: 'Where stores may keep what they know of zones, in simulated time.',
+  checkpoint: 'Who suffers from a slow or failed view under each scope, in simulated time.',
+  recovery: 'What a disaster costs with each way to recover, in simulated time.',
+  memory: 'The scenarios that hold the most memory, against their budget.',
+  regions: 'What the number of Regions costs in CPU time.',
+  tables: 'What the number of tables costs in CPU time.',
+  [SEEK]: 'What going back in time costs (takes minutes).',
+  [INSPECT]: 'How long it takes to read and simulate a large imported cluster.',
+  [PLANS]: 'How well the figures of `inspect --plan` agree with their rehearsals.',
+  [HUNT]: 'Which rules a hunt finds, and how soon (takes an hour).',
+};
+const BENCH_NAMES = Object.keys(ABOUT);
+
+export const BENCH: Command = {
+  name: 'bench',
+  summary: 'Run benchmarks.',
+  details: `Without a name it runs these: ${[CALIBRATION, ...Object.keys(BENCHES)].join(', ')}.`,
+  usage: ['[name]', 'hunt [rule]…'],
+  arguments: {
+    '[rule]': 'A rule to switch off and hunt for (default: each that is on and guarded by a check).',
+    '[name]': 'One of the following.',
+    ...ABOUT,
+  },
+  words: [0, 1_000],
+  flags: {
+    '--json': { about: 'Print the figures as JSON.' },
+    '--runs': {
+      value: 'N',
+      about: `Take medians of this many runs, from ${RUNS_MIN} (the default) to ${RUNS_MAX}. It applies to the default benchmarks, overhead and inspect.`,
+    },
+    '--seconds': {
+      value: 'N',
+      about: `Only for seek: simulate this many seconds, from 1 to ${SEEK_BENCH_S} (the default).`,
+    },
+    ...Object.fromEntries(Object.entries(SEARCH_FLAGS).map(([name, flag]) => [name, onlyForHunt(flag)])),
+  },
+  example: 'bench first-light --runs 5',
+  run: benchCommand,
+};
+
+function onlyForHunt(flag: Flag): Flag {
+  return { ...flag, about: `${flag.about} Only for hunt.` };
+}
 
 /**
  * Measures how fast this machine runs Raftide. The calibration is a fixed loop of integer work, so that figures from
  * different machines can be compared: each rate is also given per unit of it.
  */
-export async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const chosen = args.positional[0];
   const only = BENCH_NAMES.find((name) => name === chosen);
   if (chosen !== undefined && only === undefined)

@@ -6,25 +6,46 @@ import type { Report } from '../model/report.ts';
 import { splitWords } from '../scenario/document/variant.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { readArgs } from './args.ts';
+import type { Command } from './command.ts';
+import { JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import { drive } from './drive.ts';
 import type { Io } from './io.ts';
 import type { Parts } from './parts.ts';
-import { loadSource, SCENARIO_FLAGS } from './source.ts';
+import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from './source.ts';
 import { table } from './table.ts';
 
-export const COMPARE_FLAGS: FlagSpec = {
-  ...SCENARIO_FLAGS,
-  '--a': 'value',
-  '--b': 'value',
-  '--json': 'switch',
-  '--progress': 'switch',
+export const COMPARE: Command = {
+  name: 'compare',
+  summary: 'Run two variants of a scenario and print every figure side by side.',
+  details:
+    'Both have the same seed and length, so they see the same arrivals. Flags outside --a and --b apply to both.',
+  ...ONE_SCENARIO,
+  usage: ['<scenario> --a FLAGS --b FLAGS'],
+  flags: {
+    ...SCENARIO_FLAGS,
+    '--a': {
+      value: 'FLAGS',
+      about:
+        "The first variant: any of --set, --off, --on and --do in one quoted word, such as '--off R-SORT'. An empty word changes nothing.",
+    },
+    '--b': { value: 'FLAGS', about: 'The second variant, written like the first.' },
+    '--json': JSON_FLAG,
+    '--progress': PROGRESS_FLAG,
+  },
+  example: "compare ycsb-a --until 2s --a '' --b '--set workload.threads=8'",
+  run: compare,
 };
 
 /** What a variant may change. Not the seed, nor the length: both see the same arrivals. */
-const VARIANT_FLAGS: FlagSpec = { '--set': 'many', '--off': 'many', '--on': 'many', '--do': 'many' };
+const VARIANT_FLAGS: FlagSpec = {
+  '--set': SCENARIO_FLAGS['--set'],
+  '--off': SCENARIO_FLAGS['--off'],
+  '--on': SCENARIO_FLAGS['--on'],
+  '--do': SCENARIO_FLAGS['--do'],
+};
 
 /** One scenario and seed, two variants, every figure of their reports side by side. */
-export async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const sides: Variant[] = [];
   for (const side of ['a', 'b'] as const) {
     const flags = args.value(`--${side}`);

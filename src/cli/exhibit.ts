@@ -7,7 +7,9 @@ import { RULES, withRule } from '../scenario/rules/index.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import { setPaths } from '../scenario/document/set.ts';
 import type { Seeds } from '../headless/sweep-report.ts';
-import type { Args, FlagSpec } from './args.ts';
+import type { Args } from './args.ts';
+import type { Command } from './command.ts';
+import { JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import { Counter } from './counter.ts';
 import type { Io } from './io.ts';
 import type { Parts } from './parts.ts';
@@ -15,14 +17,26 @@ import { readJobs, readSeeds } from './seeds.ts';
 import { table } from './table.ts';
 import type { ExhibitAnswer, ExhibitTask } from './tasks.ts';
 
-export const EXHIBIT_FLAGS: FlagSpec = {
-  '--seeds': 'value',
-  '--jobs': 'value',
-  '--json': 'switch',
-  '--progress': 'switch',
-};
-
 const STANDARD_SEEDS = '0..199';
+
+export const EXHIBIT: Command = {
+  name: 'exhibit',
+  summary: "Run each protocol rule's story with the rule and without it, on many seeds.",
+  usage: ['[rule]…'],
+  arguments: { '[rule]': 'A rule that has a story and a check that guards it (default: all of them).' },
+  words: [0, 1_000],
+  flags: {
+    '--seeds': {
+      value: 'RANGE',
+      about: `Run these seeds: a range or a single one (default: ${STANDARD_SEEDS}).`,
+    },
+    '--jobs': JOBS_FLAG,
+    '--json': JSON_FLAG,
+    '--progress': PROGRESS_FLAG,
+  },
+  example: 'exhibit R-FLUSH-LEADER --seeds 0..9',
+  run: exhibit,
+};
 
 /** A rule with a story and guards: what can be shown. */
 const EXHIBITS = RULES.filter((rule) => rule.story !== '' && rule.guards.length > 0);
@@ -39,7 +53,7 @@ interface Exhibit {
 }
 
 /** Each protocol rule with its story, on and off, on many seeds: what the rule is for, and that it is enough. */
-export async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
   if (!seeds.ok) return seeds;
   const jobs = readJobs(args.value('--jobs'), parts.cpus);

@@ -8,34 +8,73 @@ import { US_PER_MS } from '../model/time.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { baseOf } from '../headless/release.ts';
 import type { Args, FlagSpec } from './args.ts';
+import type { Command } from './command.ts';
+import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import { huntReport, huntText } from './hunt-report.ts';
 import type { Io } from './io.ts';
 import type { Parts } from './parts.ts';
 import { Pool } from './pool.ts';
 import { ProgressLine } from './progress-line.ts';
 import { readJobs } from './seeds.ts';
-import { loadSource } from './source.ts';
+import { loadSource, SCENARIO_FLAGS } from './source.ts';
 
 /** They change a scenario, and so need one. */
-const CHANGES: FlagSpec = { '--until': 'value', '--set': 'many', '--on': 'many', '--do': 'many' };
+const CHANGES: FlagSpec = {
+  '--until': SCENARIO_FLAGS['--until'],
+  '--set': SCENARIO_FLAGS['--set'],
+  '--on': SCENARIO_FLAGS['--on'],
+  '--do': SCENARIO_FLAGS['--do'],
+};
 
 /** What `hunt` and `bench hunt` share. */
-export const SEARCH_FLAGS: FlagSpec = { '--seed': 'value', '--budget': 'value', '--jobs': 'value' };
+export const SEARCH_FLAGS: FlagSpec = {
+  '--seed': { value: 'N', about: `Choose the series of trials (default: ${DEFAULT_PLAN.seed}).` },
+  '--budget': {
+    value: 'EVENTS',
+    about: `Start no new trial once a hunt has simulated this many events (default: ${DEFAULT_PLAN.budget}).`,
+  },
+  '--jobs': JOBS_FLAG,
+};
 
-export const HUNT_FLAGS: FlagSpec = {
-  '--off': 'many',
-  '--goal': 'value',
-  ...SEARCH_FLAGS,
-  '--from': 'value',
-  '--futures': 'switch',
-  ...CHANGES,
-  '--base': 'value',
-  '--json': 'switch',
-  '--progress': 'switch',
+export const HUNT: Command = {
+  name: 'hunt',
+  summary: 'Search for a run that fails, and shrink it.',
+  details:
+    'With --off, a failing run is repeated with the rule on, as a control. --until, --set, --on and --do need a scenario.',
+  usage: ['[scenario]'],
+  arguments: {
+    '[scenario]':
+      "A story of the library, a JSON file, or a link. Without it the hunt starts from the stories of the rule's area, or without --off from one story per subsystem.",
+  },
+  words: [0, 1],
+  flags: {
+    '--off': {
+      value: 'RULE',
+      repeats: true,
+      about: 'Switch a protocol rule off in the trials; `raftide rules` lists them.',
+    },
+    '--goal': {
+      value: 'GOAL',
+      about:
+        "Search for this: violation (the default), 'lag checkpoint 30s' (or resolved-ts, or write), 'log WORDS' or 'leader region=3'.",
+    },
+    ...SEARCH_FLAGS,
+    '--from': {
+      value: 'TRIAL',
+      about: `Start at the trial of this number, to continue an earlier hunt (default: ${DEFAULT_PLAN.from}).`,
+    },
+    '--futures': { about: 'Also find the moment from which the failure was inevitable.' },
+    ...CHANGES,
+    '--base': BASE_FLAG,
+    '--json': JSON_FLAG,
+    '--progress': PROGRESS_FLAG,
+  },
+  example: 'hunt --off R-VOTE-LOG-CHECK --futures',
+  run: huntCommand,
 };
 
 /** Searches for a run that fails, and prints the few commands that it takes. */
-export async function huntCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function huntCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
   const jobs = readJobs(args.value('--jobs'), parts.cpus);

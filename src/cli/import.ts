@@ -1,13 +1,31 @@
 import { fail } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import type { Args, FlagSpec } from './args.ts';
-import { printDocument, readDump } from './inspect.ts';
+import type { Args } from './args.ts';
+import type { Command } from './command.ts';
+import { printDocument, readDump, ZONE_LABEL_FLAG } from './inspect.ts';
 import type { Io } from './io.ts';
 
-export const IMPORT_FLAGS: FlagSpec = { '--stores': 'value', '--regions': 'value', '--zone-label': 'value' };
+export const IMPORT: Command = {
+  name: 'import',
+  summary: "Print a scenario like a real cluster, from PD's stores and Regions.",
+  details: 'It is `inspect --document --keep-names` for these two files.',
+  usage: ['pd --stores FILE --regions FILE'],
+  arguments: { pd: 'The source of the files; there is no other.' },
+  words: [1, 1],
+  flags: {
+    '--stores': { value: 'FILE', about: "Read the stores from this JSON of `pd-ctl store`, or of PD's API." },
+    '--regions': {
+      value: 'FILE',
+      about: "Read the Regions from this JSON of `pd-ctl region`, or of PD's API.",
+    },
+    '--zone-label': ZONE_LABEL_FLAG,
+  },
+  example: 'import pd --stores stores.json --regions regions.json',
+  run: importCommand,
+};
 
 /** `inspect --document --keep-names` for two files. */
-export async function importCommand(args: Args, io: Io): Promise<Result<number>> {
+async function importCommand(args: Args, io: Io): Promise<Result<number>> {
   const [what] = args.positional;
   if (what !== 'pd') return fail(`import: expected pd, got ${JSON.stringify(what)}`);
   const names: string[] = [];

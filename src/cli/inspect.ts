@@ -10,17 +10,43 @@ import { num, percent, size } from '../dump/words/figures.ts';
 import type { InspectReport } from '../headless/inspect.ts';
 import { dumpByLabel, inspectReport, inWords, planBy } from '../headless/inspect.ts';
 import { toSparse } from '../scenario/document/sparse.ts';
-import type { Args, FlagSpec } from './args.ts';
+import type { Args, Flag } from './args.ts';
+import type { Command } from './command.ts';
+import { JSON_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import { table, wrap } from './table.ts';
 
-export const INSPECT_FLAGS: FlagSpec = {
-  '--json': 'switch',
-  '--zone-label': 'value',
-  '--price': 'value',
-  '--plan': 'value',
-  '--document': 'switch',
-  '--keep-names': 'switch',
+export const ZONE_LABEL_FLAG: Flag = {
+  value: 'LABEL',
+  about: 'Take zones from this store label (default: inferred from the labels and settings).',
+};
+
+export const INSPECT: Command = {
+  name: 'inspect',
+  summary: "Print the facts in a real cluster's output, or plan a change to it.",
+  usage: ['<file>…'],
+  arguments: { '<file>': 'Output of pd-ctl or cdc cli, log lines or await-trees; - is standard input.' },
+  words: [1, 10_000],
+  flags: {
+    '--json': JSON_FLAG,
+    '--zone-label': ZONE_LABEL_FLAG,
+    '--price': {
+      value: 'DOLLARS',
+      about: `Price a GB of cross-zone traffic at this (default: ${USD_PER_GB}).`,
+    },
+    '--plan': {
+      value: 'STEPS',
+      about:
+        "Say what a change would move and how long it takes: 'remove 1 4; add 2 zone=east; replicas 5; limit 60', or 'restart 30s'.",
+    },
+    '--document': {
+      about:
+        'Instead of the report, print the imported cluster, or the rehearsal of the plan, as a scenario document. Zone names and keys are replaced.',
+    },
+    '--keep-names': { about: 'With --document: keep zone names and keys.' },
+  },
+  example: "inspect stores.json regions.json --plan 'remove 1 4; add 2 zone=east'",
+  run: inspectCommand,
 };
 
 /** What the files say together; `-` is standard input. */
@@ -53,7 +79,7 @@ export async function printDocument(
 }
 
 /** The facts in what a real cluster says of itself. A broken cluster is no failure of the command. */
-export async function inspectCommand(args: Args, io: Io): Promise<Result<number>> {
+async function inspectCommand(args: Args, io: Io): Promise<Result<number>> {
   const price = args.value('--price') ?? String(USD_PER_GB);
   if (!/^\d{0,6}\.?\d{1,6}$/.test(price))
     return fail(`--price: expected dollars a GB, such as 0.02, got ${JSON.stringify(price)}`);

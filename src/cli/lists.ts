@@ -4,11 +4,45 @@ import { jsonSchemaText } from '../scenario/document/json-schema.ts';
 import { libraryList } from '../scenario/library/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
-import type { Args } from './args.ts';
+import type { Args, HelpText } from './args.ts';
+import type { Command } from './command.ts';
+import { NO_ARGUMENTS } from './command.ts';
 import type { Io } from './io.ts';
 import { wrap } from './table.ts';
 
 const WIDTH = 100;
+
+export const LIST_STORIES = listCommand('list', 'List the stories of the library.', printLibrary);
+export const LIST_RULES = listCommand(
+  'rules',
+  'List the protocol rules that can be switched on or off.',
+  printRules,
+);
+export const LIST_CHECKS = listCommand(
+  'checks',
+  'List the checks: what is verified during a run.',
+  printChecks,
+);
+export const LIST_FAULTS = listCommand('faults', 'List the faults that can be injected.', printFaults);
+export const LIST_ACTIONS = listCommand(
+  'actions',
+  'List the actions that a scenario or --do can perform.',
+  printActions,
+);
+
+export const SCHEMA: Command = {
+  name: 'schema',
+  summary: 'Print the JSON Schema of scenario documents, for editors.',
+  ...NO_ARGUMENTS,
+  flags: { '--json': { about: 'Has no effect: the output is always JSON.' } },
+  example: 'schema',
+  run: printSchema,
+};
+
+function listCommand(name: string, summary: HelpText, run: Command['run']): Command {
+  const flags = { '--json': { about: 'Print the list as JSON.' } } as const;
+  return { name, summary, ...NO_ARGUMENTS, flags, example: `${name} --json`, run };
+}
 
 /** An entry of a list for people: the id, then its lines indented. */
 function entry(id: string, ...lines: readonly string[]): string {
@@ -22,7 +56,7 @@ async function print(io: Io, args: Args, json: unknown, entries: readonly string
   return 0;
 }
 
-export function printLibrary(args: Args, io: Io): Promise<number> {
+function printLibrary(args: Args, io: Io): Promise<number> {
   const stories = libraryList();
   return print(
     io,
@@ -37,7 +71,7 @@ function shownBy({ story, given = [] }: RuleSpec): string {
   return `shown by ${[story, ...given.map((setting) => `--set ${setting}`)].join(' ')}`;
 }
 
-export function printRules(args: Args, io: Io): Promise<number> {
+function printRules(args: Args, io: Io): Promise<number> {
   return print(
     io,
     args,
@@ -52,7 +86,7 @@ export function printRules(args: Args, io: Io): Promise<number> {
   );
 }
 
-export function printChecks(args: Args, io: Io): Promise<number> {
+function printChecks(args: Args, io: Io): Promise<number> {
   const checks = checkList();
   return print(
     io,
@@ -68,7 +102,7 @@ export function printChecks(args: Args, io: Io): Promise<number> {
   );
 }
 
-export function printFaults(args: Args, io: Io): Promise<number> {
+function printFaults(args: Args, io: Io): Promise<number> {
   const faults = faultList();
   return print(
     io,
@@ -88,7 +122,7 @@ export function printFaults(args: Args, io: Io): Promise<number> {
   );
 }
 
-export function printActions(args: Args, io: Io): Promise<number> {
+function printActions(args: Args, io: Io): Promise<number> {
   return print(
     io,
     args,
@@ -106,7 +140,7 @@ export function printActions(args: Args, io: Io): Promise<number> {
   );
 }
 
-export async function printSchema(_: Args, io: Io): Promise<number> {
+async function printSchema(_: Args, io: Io): Promise<number> {
   await io.out(jsonSchemaText());
   return 0;
 }

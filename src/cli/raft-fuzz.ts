@@ -3,20 +3,15 @@ import { fail, ok } from '../base/result.ts';
 import type { FuzzReport, HistoryReport, RuleId } from '../raft/fuzz.ts';
 import { RULE_IDS } from '../raft/fuzz.ts';
 import { didYouMean } from '../scenario/nearest.ts';
-import type { Args, FlagSpec } from './args.ts';
+import type { Args } from './args.ts';
+import type { Command } from './command.ts';
+import { NO_ARGUMENTS } from './command.ts';
+import { JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import type { Parts } from './parts.ts';
 import { Counter } from './counter.ts';
 import { readJobs, readSeeds } from './seeds.ts';
 import type { FuzzTask } from './tasks.ts';
-
-export const RAFT_FUZZ_FLAGS: FlagSpec = {
-  '--seeds': 'value',
-  '--off': 'many',
-  '--jobs': 'value',
-  '--json': 'switch',
-  '--progress': 'switch',
-};
 
 const STANDARD_SEEDS = '0..9999';
 /** Small enough to keep all threads busy to the end, large enough not to be mostly talk between them. */
@@ -24,11 +19,33 @@ const SEEDS_PER_TASK = 50;
 /** A broken variant breaks hundreds of histories; nobody reads on after this many. */
 const SHOWN_MAX = 20;
 
+export const RAFT_FUZZ: Command = {
+  name: 'raft-fuzz',
+  summary: 'Check random histories of the Raft core under every fault.',
+  ...NO_ARGUMENTS,
+  flags: {
+    '--seeds': {
+      value: 'RANGE',
+      about: `Run these seeds: a range or a single one (default: ${STANDARD_SEEDS}).`,
+    },
+    '--off': {
+      value: 'RULE',
+      repeats: true,
+      about: `Switch a rule of the core off, to see what it is for: ${RULE_IDS.join(', ')}.`,
+    },
+    '--jobs': JOBS_FLAG,
+    '--json': JSON_FLAG,
+    '--progress': PROGRESS_FLAG,
+  },
+  example: 'raft-fuzz --seeds 0..99 --off commit-own-term',
+  run: raftFuzz,
+};
+
 /**
  * Random histories of the consensus core under every fault it must survive, checked at each step and then healed and
  * required to make progress.
  */
-export async function raftFuzz(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function raftFuzz(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
   if (!seeds.ok) return seeds;
   const jobs = readJobs(args.value('--jobs'), parts.cpus);

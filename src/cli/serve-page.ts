@@ -5,12 +5,30 @@ import { fileURLToPath } from 'node:url';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Args } from './args.ts';
+import type { Command } from './command.ts';
+import { NO_ARGUMENTS } from './command.ts';
 import type { Io } from './io.ts';
 import { listenWithPage } from './page-server.ts';
 
+const DEFAULT_PORT = '4173';
+
+export const SERVE: Command = {
+  name: 'serve',
+  summary: 'Serve the page of an installed package, on this machine only.',
+  ...NO_ARGUMENTS,
+  flags: {
+    '--port': {
+      value: 'PORT',
+      about: `Listen on this port (default: $PORT, or else ${DEFAULT_PORT}); 0 picks a free one.`,
+    },
+  },
+  example: 'serve --port 8080',
+  run: servePage,
+};
+
 /** Serves the page that a package has beside its runner, until the process is ended. */
-export async function servePage(args: Args, io: Io): Promise<Result<number>> {
-  const word = args.value('--port') ?? process.env['PORT'] ?? '4173';
+async function servePage(args: Args, io: Io): Promise<Result<number>> {
+  const word = args.value('--port') ?? process.env['PORT'] ?? DEFAULT_PORT;
   if (!/^\d{1,5}$/.test(word) || Number(word) > 65_535)
     return fail(`serve: expected a port from 0 to 65535, got ${JSON.stringify(word)}`);
   const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'page');

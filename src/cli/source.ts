@@ -19,18 +19,39 @@ import { withChanges } from '../scenario/document/variant.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Io } from './io.ts';
 
+/** The arguments of a command that takes one scenario. */
+export const ONE_SCENARIO = {
+  usage: ['<scenario>'],
+  arguments: { '<scenario>': 'A story of the library, a JSON file, or a link.' },
+  words: [1, 1],
+} as const;
+
 /** Flags of every command that takes a scenario. */
-export const SCENARIO_FLAGS: FlagSpec = {
-  '--until': 'value',
-  '--seed': 'value',
-  '--set': 'many',
-  '--off': 'many',
-  '--on': 'many',
-  '--do': 'many',
-};
+export const SCENARIO_FLAGS = {
+  '--until': {
+    value: 'TIME',
+    about: "Set the scenario's length in simulated time, such as 60s (at most 1h).",
+  },
+  '--seed': { value: 'N', about: "Use this seed instead of the scenario's own." },
+  '--set': {
+    value: 'PATH=VALUE',
+    repeats: true,
+    about: 'Set a field of the document, such as workload.threads=8.',
+  },
+  '--off': { value: 'RULE', repeats: true, about: 'Switch a protocol rule off; `raftide rules` lists them.' },
+  '--on': { value: 'RULE', repeats: true, about: 'Switch a protocol rule on.' },
+  '--do': {
+    value: 'COMMAND',
+    repeats: true,
+    about: "Add an action with its time, such as 'at=5s splitRegion region=3'; `raftide actions` lists them.",
+  },
+} satisfies FlagSpec;
 
 /** Flags of the commands that show one run, which may be a seed of `sweep --nemesis`. */
-export const ONE_RUN_FLAGS: FlagSpec = { ...SCENARIO_FLAGS, '--nemesis': 'switch' };
+export const ONE_RUN_FLAGS: FlagSpec = {
+  ...SCENARIO_FLAGS,
+  '--nemesis': { about: 'Add the random faults and actions that `sweep --nemesis` adds for this seed.' },
+};
 
 export interface Source {
   readonly doc: ScenarioDoc;

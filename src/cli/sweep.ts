@@ -6,36 +6,63 @@ import { seedCount, Totals, WHOLE } from '../headless/sweep-report.ts';
 import type { Sweep } from '../headless/sweep.ts';
 import { findingsOf, sweepReport, tasksOf } from '../headless/sweep.ts';
 import { withoutSecretsInText } from '../model/secrets.ts';
-import { baseOf } from '../headless/release.ts';
+import { baseOf, RELEASE } from '../headless/release.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { flagWords } from './args.ts';
+import type { Command } from './command.ts';
+import { BASE_FLAG, CHECKS_FLAG, PROGRESS_FLAG } from './flags.ts';
 import { Counter } from './counter.ts';
 import type { Io } from './io.ts';
 import { readChecks } from './judged-by.ts';
 import type { Parts } from './parts.ts';
 import { readJobs, readSeeds } from './seeds.ts';
 import { shellLine } from './shell.ts';
-import { loadSource, SCENARIO_FLAGS } from './source.ts';
+import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from './source.ts';
 import { merge } from './sweep-merge.ts';
 import { printJob } from './sweep-print.ts';
 import { failureText, summaryText } from './sweep-text.ts';
 import { version } from './version.ts';
 
-export const SWEEP_FLAGS: FlagSpec = {
+const SWEEP_FLAGS: FlagSpec = {
   ...SCENARIO_FLAGS,
-  '--seeds': 'value',
-  '--nemesis': 'switch',
-  '--mix': 'switch',
-  '--shard': 'value',
-  '--jobs': 'value',
-  '--checks': 'value',
-  '--shrink': 'switch',
-  '--base': 'value',
-  '--json': 'switch',
-  '--progress': 'switch',
-  '--shards': 'value',
-  '--print': 'value',
-  '--image': 'value',
+  '--seed': { value: 'N', about: 'Not allowed: a sweep takes --seeds.' },
+  '--seeds': { value: 'RANGE', about: 'Run these seeds: a range such as 0..999, or a single one.' },
+  '--nemesis': { about: 'Add random faults and actions, then heal the cluster.' },
+  '--mix': { about: "Replace the scenario's commands with any actions in any order. Not with --nemesis." },
+  '--shard': {
+    value: 'I/N',
+    about: 'Run only shard I of N, counted from 0: the seeds that equal I modulo N.',
+  },
+  '--jobs': {
+    value: 'N',
+    about: 'Use this many threads (default: one per CPU, or with --print one per shard).',
+  },
+  '--checks': CHECKS_FLAG,
+  '--shrink': { about: 'Reduce each failure to a few commands that still cause it.' },
+  '--base': BASE_FLAG,
+  '--json': { about: 'Print the report as JSON. Failures are also printed on stderr as they are found.' },
+  '--progress': PROGRESS_FLAG,
+  '--shards': { value: 'N', about: 'With --print: split the job into this many shards.' },
+  '--print': {
+    value: 'SCHEDULER',
+    about: 'Run nothing, and print a job for slurm, kubernetes or github instead. Needs --shards.',
+  },
+  '--image': {
+    value: 'NAME',
+    about: `With --print kubernetes: the container image (default: raftide:${RELEASE}).`,
+  },
+};
+
+export const SWEEP: Command = {
+  name: 'sweep',
+  summary: 'Run a scenario with many seeds and print each failure as a link.',
+  details: '`sweep merge` adds up the reports of all shards, and takes no flag but --json.',
+  usage: ['<scenario> --seeds 0..999', 'merge <file>…'],
+  arguments: { ...ONE_SCENARIO.arguments, '<file>': 'The --json report of a shard; - is standard input.' },
+  words: [1, Infinity],
+  flags: SWEEP_FLAGS,
+  example: 'sweep nemesis-tikv --seeds 0..9 --nemesis --shrink',
+  run: sweep,
 };
 
 /** A sweep as its command line asks for it. */
@@ -44,7 +71,7 @@ export interface SweepPlan extends Sweep {
 }
 
 /** One scenario with many seeds; each failure becomes a link that replays it. */
-export async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const [first, ...rest] = args.positional;
   if (first === 'merge') {
     const flag = Object.keys(SWEEP_FLAGS).find((each) => each !== '--json' && args.has(each));

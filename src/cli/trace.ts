@@ -6,6 +6,8 @@ import { didYouMean } from '../scenario/nearest.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { TRACE_KINDS } from '../scenario/document/trace-kinds.ts';
 import type { Args } from './args.ts';
+import type { Command } from './command.ts';
+import { CHECKS_FLAG } from './flags.ts';
 import type { DriveOptions } from './drive.ts';
 import { drive } from './drive.ts';
 import type { Io } from './io.ts';
@@ -13,7 +15,7 @@ import { readChecks } from './judged-by.ts';
 import type { Parts } from './parts.ts';
 import { jsonOf, perfetto, record, shiviz, SHIVIZ_REGEX } from '../engine/export/index.ts';
 import type { Source } from './source.ts';
-import { loadRun } from './source.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO } from './source.ts';
 
 /** Characters gathered before they are written: large enough to be fast, small enough to stay in memory. */
 const CHUNK_CHARS = 65_536;
@@ -22,8 +24,30 @@ const CHUNK_LINES = 500;
 /** `text` and `jsonl` are written while the run goes on; the others need the whole run first. */
 const FORMATS = ['text', 'jsonl', 'perfetto', 'shiviz', 'jepsen'];
 
+export const TRACE: Command = {
+  name: 'trace',
+  summary: 'Run a scenario to its end and print what happened.',
+  ...ONE_SCENARIO,
+  flags: {
+    ...ONE_RUN_FLAGS,
+    '--kinds': {
+      value: 'KIND,…',
+      about: 'Print only these kinds of event, such as raft.*,client.acked. Not with --format jepsen.',
+    },
+    '--checks': { ...CHECKS_FLAG, about: `${CHECKS_FLAG.about} Not with --format perfetto or shiviz.` },
+    '--format': {
+      value: 'FORMAT',
+      about:
+        "Print text (the default), jsonl, perfetto, shiviz or jepsen. perfetto and shiviz are files for those tools; jepsen is the clients' history for Porcupine, Knossos and Elle.",
+    },
+    '--progress': { about: 'Show progress on stderr, except with --format perfetto or shiviz.' },
+  },
+  example: "trace first-light --until 5s --kinds 'raft.*,client.acked'",
+  run: traceCommand,
+};
+
 /** Prints the trace, one record a line. Nothing is printed but the trace, so that other programs can read it. */
-export async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const format = args.value('--format') ?? 'text';
   if (!FORMATS.includes(format))
     return fail(`--format: expected ${FORMATS.join(', ')}, got ${JSON.stringify(format)}`);

@@ -1,0 +1,50 @@
+import type { Result } from '../base/result.ts';
+import { fail } from '../base/result.ts';
+import type { Args, FlagSpec, HelpText } from './args.ts';
+import { readArgs } from './args.ts';
+import type { Io } from './io.ts';
+import type { Parts } from './parts.ts';
+
+export const EXIT_OK = 0;
+export const EXIT_FAILED = 1;
+export const EXIT_BAD_INPUT = 2;
+
+/** The entry of one command. The parser and the help both read it, so they cannot disagree about a flag. */
+export interface Command {
+  readonly name: string;
+  /** One line in the list of commands. */
+  readonly summary: HelpText;
+  /** What its own help says beyond the summary. */
+  readonly details?: HelpText;
+  /** Each form of what follows its name: the arguments, and the flags that are required. */
+  readonly usage: readonly [string, ...string[]];
+  readonly arguments: Readonly<Record<string, HelpText>>;
+  /** How many words follow the command: at least and at most. */
+  readonly words: readonly [number, number];
+  readonly flags: FlagSpec;
+  /** As typed in a shell, after `raftide`. */
+  readonly example: string;
+  run(args: Args, io: Io, parts: Parts): number | Result<number> | Promise<number | Result<number>>;
+}
+
+/** For a command that takes only flags. */
+export const NO_ARGUMENTS = { usage: [''], arguments: {}, words: [0, 0] } as const;
+
+/** Each form of a command, with its name. */
+export function formsOf({ name, usage }: Command): string[] {
+  return usage.map((form) => `${name} ${form}`.trimEnd());
+}
+
+/** Reads the words after a command's name. */
+export function parseCommand(command: Command, argv: readonly string[]): Result<Args> {
+  const { name, flags, words } = command;
+  const args = readArgs(argv, flags);
+  if (!args.ok) return fail(`${name}: ${args.error}`);
+  const { positional } = args.value;
+  const [least, most] = words;
+  const usage = `usage: ${formsOf(command).join(' | ')}; try help ${name}`;
+  if (positional.length < least) return fail(`${name}: something is missing; ${usage}`);
+  if (positional.length > most)
+    return fail(`${name}: too much: ${JSON.stringify(positional.at(-1))}; ${usage}`);
+  return args;
+}

@@ -1,0 +1,20 @@
+import { DEFAULT_BASE } from '../headless/release.ts';
+import type { Flag } from './args.ts';
+
+/** Flags that mean the same in several commands. Those that change a scenario are in `source.ts`. */
+
+export const JSON_FLAG: Flag = { about: 'Print the report as JSON.' };
+
+export const PROGRESS_FLAG: Flag = { about: 'Show progress on stderr even when it is not a terminal.' };
+
+export const JOBS_FLAG: Flag = { value: 'N', about: 'Use this many threads (default: one per CPU).' };
+
+export const CHECKS_FLAG: Flag = {
+  value: 'ID,…',
+  about: 'Run only these checks; `raftide checks` lists them.',
+};
+
+export const BASE_FLAG: Flag = {
+  value: 'ADDRESS',
+  about: `Begin links with this address (default: ${DEFAULT_BASE}).`,
+};

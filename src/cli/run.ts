@@ -1,0 +1,97 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import { DEFAULT_BASE } from '../headless/release.ts';
+import { fragmentOf } from '../scenario/link/pasted.ts';
+import type { Args, FlagSpec } from './args.ts';
+import type { Command } from './command.ts';
+import { EXIT_FAILED, EXIT_OK } from './command.ts';
+import { drive } from './drive.ts';
+import { CHECKS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
+import type { Io } from './io.ts';
+import { readChecks } from './judged-by.ts';
+import { MetricsOut } from './metrics-out.ts';
+import type { Parts } from './parts.ts';
+import { reportText } from './report-text.ts';
+import { prepareOut, writeOut } from './sink-out.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO } from './source.ts';
+
+const RUN_FLAGS: FlagSpec = {
+  ...ONE_RUN_FLAGS,
+  '--json': JSON_FLAG,
+  '--checks': CHECKS_FLAG,
+  '--sink-out': {
+    value: 'DIR',
+    about: 'Save what changefeeds wrote to queues, object storage and databases as files in this folder.',
+  },
+  '--metrics': {
+    value: 'FILE',
+    about: 'Save what Prometheus would scrape in each simulated second, in the OpenMetrics format.',
+  },
+  '--serve-metrics': {
+    value: 'PORT',
+    about:
+      'Serve the metrics to Prometheus during the run, on this machine only. The run then goes no faster than real time.',
+  },
+  '--progress': PROGRESS_FLAG,
+};
+
+export const RUN: Command = {
+  name: 'run',
+  summary: 'Run a scenario to its end and print a report.',
+  ...ONE_SCENARIO,
+  flags: RUN_FLAGS,
+  example: "run first-light --until 20s --do 'at=5s kill process=store-1'",
+  run,
+};
+
+export const OPEN: Command = {
+  name: 'open',
+  summary: 'Run the scenario of a link and print a report.',
+  usage: ['<link>'],
+  arguments: { '<link>': 'A link from the page or from `url`.' },
+  words: [1, 1],
+  flags: RUN_FLAGS,
+  example: `open '${DEFAULT_BASE}#/first-light?seed=7' --until 5s`,
+  run: open,
+};
+
+async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+  const checks = readChecks(args.value('--checks'), parts.checks);
+  if (!checks.ok) return checks;
+  const source = await loadRun(args, io, checks.value);
+  if (!source.ok) return source;
+  const { doc, origin, ignored, trial } = source.value;
+  if (ignored.length > 0) io.err(`note: the link has parts that cannot be read: ${ignored.join(', ')}\n`);
+  const folder = args.value('--sink-out');
+  const unusable = await prepareOut(folder, io);
+  if (unusable !== null) return fail(unusable);
+  const asked = await MetricsOut.asked(args, io);
+  if (!asked.ok) return asked;
+  const metrics = asked.value;
+  const unwritten: (string | null)[] = [];
+  const report = await drive(doc, parts, io, {
+    progress: io.errIsTerminal || args.has('--progress'),
+    checks: checks.value,
+    origin,
+    trial,
+    ...(metrics === null ? {} : { eachSecond: metrics.read }),
+    atEnd: async (engine) => {
+      unwritten.push(await writeOut(folder, engine, io), (await metrics?.write()) ?? null);
+    },
+  }).finally(() => metrics?.close());
+  if (!report.ok) return report;
+  await io.out(args.has('--json') ? `${JSON.stringify(report.value)}\n` : reportText(report.value));
+  // The report is printed even when a file could not be written: the run may have taken long.
+  const problems = unwritten.filter((problem) => problem !== null);
+  if (problems.length > 0) return fail(problems.join('; '));
+  return ok(report.value.ok ? EXIT_OK : EXIT_FAILED);
+}
+
+function open(args: Args, io: Io, parts: Parts): Promise<Result<number>> | Result<number> {
+  const word = args.positional[0] ?? '';
+  if (fragmentOf(word) === null)
+    return fail(
+      `open: expected a link such as ${DEFAULT_BASE}#/first-light?seed=7, got ${JSON.stringify(word)}`,
+    );
+  return run(args, io, parts);
+}

@@ -1,0 +1,29 @@
+import type { Result } from '../base/result.ts';
+import { ok } from '../base/result.ts';
+import { plain, toSparse } from '../scenario/document/sparse.ts';
+import type { Args } from './args.ts';
+import type { Command } from './command.ts';
+import { EXIT_OK } from './command.ts';
+import type { Io } from './io.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO } from './source.ts';
+
+export const SHOW: Command = {
+  name: 'show',
+  summary: "Print a scenario's document as JSON.",
+  ...ONE_SCENARIO,
+  flags: {
+    ...ONE_RUN_FLAGS,
+    '--json': { about: 'Has no effect: the output is always JSON.' },
+    '--full': { about: 'Also print the fields that have their default values.' },
+  },
+  example: 'show first-light --full',
+  run: show,
+};
+
+async function show(args: Args, io: Io): Promise<Result<number>> {
+  const source = await loadRun(args, io);
+  if (!source.ok) return source;
+  const { doc } = source.value;
+  await io.out(`${JSON.stringify(args.has('--full') ? plain(doc) : toSparse(doc), null, 2)}\n`);
+  return ok(EXIT_OK);
+}

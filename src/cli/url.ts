@@ -1,0 +1,57 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import { baseOf } from '../headless/release.ts';
+import { formatMoment } from '../model/time.ts';
+import { encodeLink } from '../scenario/link/codec.ts';
+import { isLook, SELECTION } from '../scenario/link/view.ts';
+import type { Args } from './args.ts';
+import type { Command } from './command.ts';
+import { EXIT_OK } from './command.ts';
+import { BASE_FLAG } from './flags.ts';
+import type { Io } from './io.ts';
+import type { Parts } from './parts.ts';
+import { printOf } from './print.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO, readMoment } from './source.ts';
+
+export const URL_COMMAND: Command = {
+  name: 'url',
+  summary: 'Print the link that shows a run in the page.',
+  ...ONE_SCENARIO,
+  flags: {
+    ...ONE_RUN_FLAGS,
+    '--at': { value: 'TIME', about: 'Open the page at this simulated time, such as 12.5s.' },
+    '--sel': { value: 'KIND:ID', about: 'Open the page with this selected, such as region:3.' },
+    '--look': { value: 'LOOK', about: 'Open the page in this look: story or instruments.' },
+    '--base': BASE_FLAG,
+  },
+  example: "url first-light --do 'at=5s splitRegion region=4' --at 6s",
+  run: url,
+};
+
+async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+  const source = await loadRun(args, io);
+  if (!source.ok) return source;
+  const at = readMoment('--at', args);
+  if (!at.ok) return at;
+  const selection = args.value('--sel');
+  if (selection !== null && !SELECTION.test(selection)) {
+    return fail(`--sel: expected something like region:3, got ${JSON.stringify(selection)}`);
+  }
+  const look = args.value('--look');
+  if (look !== null && !isLook(look))
+    return fail(`--look: expected story or instruments, got ${JSON.stringify(look)}`);
+  const { doc, view } = source.value;
+  const moment = at.value ?? view.at;
+  if (moment !== null && moment > doc.untilUs)
+    io.err(
+      `note: the run ends at ${formatMoment(doc.untilUs)}, and the link opens there; --until makes it longer\n`,
+    );
+  const link = await encodeLink(
+    doc,
+    { ...view, at: moment, selection: selection ?? view.selection, ...(look === null ? {} : { look }) },
+    printOf(doc, moment, parts),
+  );
+  if (!link.ok) return link;
+  await io.out(`${baseOf(args.value('--base'))}${link.value}\n`);
+  return ok(EXIT_OK);
+}
