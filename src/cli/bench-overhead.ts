@@ -103,16 +103,20 @@ export function sweepText({ build, varies, points, crossing }: Sweep): string {
   const title = isLoad
     ? `${BUILD_WORDS[build]}, by load`
     : `${BUILD_WORDS[build]}, by store.${varies} (modelled: ${amount(SETTINGS.store[varies].real)}), with ${THREADS} threads`;
-  const where =
-    crossing === null
-      ? `stays below ${GOAL_PERCENT} % up to ${amount(points.at(-1)?.value ?? 0)}`
-      : crossing.within === null
-        ? `is above ${GOAL_PERCENT} % from ${amount(crossing.beyond)} on`
-        : `crosses ${GOAL_PERCENT} % between ${crossing.within} and ${amount(crossing.beyond)}`;
-  return `${title}: the cost ${where}\n${figuresTable(
+  return `${title}: the cost ${crossingText(crossing, points, amount)}\n${figuresTable(
     '',
     points.map((point) => [amount(point.value), point]),
   )}`;
+}
+
+function crossingText(
+  crossing: Sweep['crossing'],
+  points: Sweep['points'],
+  amount: (value: number) => string,
+): string {
+  if (crossing === null) return `stays below ${GOAL_PERCENT} % up to ${amount(points.at(-1)?.value ?? 0)}`;
+  if (crossing.within === null) return `is above ${GOAL_PERCENT} % from ${amount(crossing.beyond)} on`;
+  return `crosses ${GOAL_PERCENT} % between ${crossing.within} and ${amount(crossing.beyond)}`;
 }
 
 function verdict(row: Row): string {

@@ -102,6 +102,11 @@ export function tablesBench(count: number): ScenarioDoc {
     workload: doc.workload.flatMap((spec) =>
       spec.kind === 'journal' ? [{ ...spec, threads: count / 5 }] : [],
     ),
-    commands: [3, 4, 5].map((s) => ({ at: s * US_PER_S, do: 'ddl', op: 'truncateTable', table: `t${s}` })),
+    commands: [3, 4, 5].map((second) => ({
+      at: second * US_PER_S,
+      do: 'ddl',
+      op: 'truncateTable',
+      table: `t${second}`,
+    })),
   };
 }

@@ -139,19 +139,9 @@ async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Result<nu
   if (only === HUNT) return benchHunt(args, io, parts);
   if (args.positional.length > 1)
     return fail(`bench: too much: ${JSON.stringify(args.positional.at(-1))}; it takes one benchmark`);
-  const runsText = args.value('--runs') ?? String(RUNS_MIN);
-  const runs = /^\d{1,3}$/.test(runsText) ? Number(runsText) : 0;
-  if (runs < RUNS_MIN || runs > RUNS_MAX)
-    return fail(
-      `--runs: expected a whole number from ${RUNS_MIN} to ${RUNS_MAX}, got ${JSON.stringify(runsText)}`,
-    );
-
-  const secondsText = args.value('--seconds') ?? String(SEEK_BENCH_S);
-  const seconds = /^\d{1,4}$/.test(secondsText) ? Number(secondsText) : 0;
-  if (seconds < 1 || seconds > SEEK_BENCH_S)
-    return fail(
-      `--seconds: expected a whole number from 1 to ${SEEK_BENCH_S}, got ${JSON.stringify(secondsText)}`,
-    );
+  const size = readSize(args);
+  if (!size.ok) return size;
+  const { runs, seconds } = size.value;
 
   const study = STUDIES[only ?? ''];
   if (study !== undefined) return study(args.has('--json'), io, parts, runs);
@@ -171,24 +161,44 @@ async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Result<nu
     if (!measured.ok) return measured;
     figures.push(...measured.value);
   }
-  if (args.has('--json')) {
-    await io.out(
-      `${JSON.stringify({ runs, figures: figures.map((figure) => ({ ...figure, perCalibration: ratio(figure, calibration) })) })}\n`,
-    );
-  } else {
-    const hasRaft = figures.some(({ name }) => name.startsWith('raft:'));
-    const head = ['benchmark', 'median', 'unit', 'per calibration'];
-    const rows = figures.map((figure) => [
-      figure.name,
-      number(figure.value),
-      figure.unit,
-      perCalibration(figure, calibration),
-    ]);
-    await io.out(
-      `${table([head, ...rows], [1, 3])}\nmedians of ${runs} runs${hasRaft ? '; raft in CPU time' : ''}\n`,
-    );
-  }
+  const report = args.has('--json') ? figuresJson : figuresText;
+  await io.out(report(figures, runs, calibration));
   return ok(0);
+}
+
+/** How much is measured: `--runs` and `--seconds`. */
+function readSize(args: Args): Result<{ readonly runs: number; readonly seconds: number }> {
+  const runsText = args.value('--runs') ?? String(RUNS_MIN);
+  const runs = /^\d{1,3}$/.test(runsText) ? Number(runsText) : 0;
+  if (runs < RUNS_MIN || runs > RUNS_MAX)
+    return fail(
+      `--runs: expected a whole number from ${RUNS_MIN} to ${RUNS_MAX}, got ${JSON.stringify(runsText)}`,
+    );
+
+  const secondsText = args.value('--seconds') ?? String(SEEK_BENCH_S);
+  const seconds = /^\d{1,4}$/.test(secondsText) ? Number(secondsText) : 0;
+  if (seconds < 1 || seconds > SEEK_BENCH_S)
+    return fail(
+      `--seconds: expected a whole number from 1 to ${SEEK_BENCH_S}, got ${JSON.stringify(secondsText)}`,
+    );
+  return ok({ runs, seconds });
+}
+
+function figuresJson(figures: readonly BenchFigure[], runs: number, calibration: number): string {
+  const rated = figures.map((figure) => ({ ...figure, perCalibration: ratio(figure, calibration) }));
+  return `${JSON.stringify({ runs, figures: rated })}\n`;
+}
+
+function figuresText(figures: readonly BenchFigure[], runs: number, calibration: number): string {
+  const hasRaft = figures.some(({ name }) => name.startsWith('raft:'));
+  const head = ['benchmark', 'median', 'unit', 'per calibration'];
+  const rows = figures.map((figure) => [
+    figure.name,
+    number(figure.value),
+    figure.unit,
+    perCalibration(figure, calibration),
+  ]);
+  return `${table([head, ...rows], [1, 3])}\nmedians of ${runs} runs${hasRaft ? '; raft in CPU time' : ''}\n`;
 }
 
 async function raftBench(runs: number, _: Io, parts: Parts): Promise<Result<readonly BenchFigure[]>> {

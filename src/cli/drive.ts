@@ -74,23 +74,29 @@ export async function drive(
   }
   progress.clear();
   await options.atEnd?.(engine);
-  const { print = null, mayDiffer = false } = options.origin ?? {};
+  const note = options.origin === undefined ? null : originNote(options.origin, engine);
+  if (note !== null) io.err(`note: ${note}\n`);
+  const report = { ...engine.report(), wallMs: Math.round(io.now() - startedMs) };
+  return ok(withTrialFailure(report, options.trial));
+}
+
+/** Null unless the sender of a link saw another run, or may have. */
+function originNote({ print, mayDiffer }: LinkOrigin, engine: HeadlessEngine): string | null {
   const from = print === null ? null : engine.differsFrom(print);
   if (from !== null)
-    io.err(
-      `note: this link was made with another version of the model: from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw\n`,
-    );
-  else if (mayDiffer)
-    io.err(
-      'note: this link was made with an earlier version: the run may differ from the one its sender saw\n',
-    );
-  const report = { ...engine.report(), wallMs: Math.round(io.now() - startedMs) };
-  const failure = options.trial?.failure ?? null;
-  if (failure === null || !report.ok) return ok(report);
-  // No check tells that a run never came to rest, or that its replicas differ.
+    return `this link was made with another version of the model: from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw`;
+  return mayDiffer
+    ? 'this link was made with an earlier version: the run may differ from the one its sender saw'
+    : null;
+}
+
+/** No check tells that a run never came to rest, or that its replicas differ: only its trial does. */
+function withTrialFailure(report: Report, trial: Source['trial']): Report {
+  const failure = trial?.failure ?? null;
+  if (failure === null || !report.ok) return report;
   const first = { atMs: failure.at / US_PER_MS, words: failure.words };
   const unsettled = { id: failure.id, evaluations: 1, violations: 1, first };
-  return ok({ ...report, ok: false, checks: [...report.checks, unsettled] });
+  return { ...report, ok: false, checks: [...report.checks, unsettled] };
 }
 
 function progressText(atUs: number, untilUs: number, seconds: number): string {

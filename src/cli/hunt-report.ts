@@ -82,10 +82,10 @@ function curvesOf({ dropped, kept, inevitable }: Futures): Curves {
   const failing = ({ fails }: Branching) => fails.filter(Boolean).length;
   return {
     each: FUTURES_PER_MOMENT,
-    moments: dropped.map((moment) => ({
-      atMs: moment.at / US_PER_MS,
-      dropped: failing(moment),
-      kept: kept.filter(({ at }) => at === moment.at).map(failing)[0] ?? null,
+    moments: dropped.map((branching) => ({
+      atMs: branching.at / US_PER_MS,
+      dropped: failing(branching),
+      kept: kept.filter(({ at }) => at === branching.at).map(failing)[0] ?? null,
     })),
     inevitable: inevitable && {
       atMs: inevitable.at / US_PER_MS,

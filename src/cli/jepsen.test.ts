@@ -24,8 +24,9 @@ function entryOf(line: string): Entry {
   const tokens = line.match(/"(?:\\.|[^"\\])*"|[[\]{}]|[^\s,[\]{}]+/g) ?? [];
   const read = (): unknown => {
     const token = must(tokens.shift(), 'a token');
-    if (token !== '[' && token !== '{')
-      return token === 'nil' ? null : token.startsWith(':') ? token.slice(1) : JSON.parse(token);
+    if (token === 'nil') return null;
+    if (token.startsWith(':')) return token.slice(1);
+    if (token !== '[' && token !== '{') return JSON.parse(token);
     const items: unknown[] = [];
     while (tokens[0] !== (token === '[' ? ']' : '}')) items.push(token === '[' ? read() : [read(), read()]);
     tokens.shift();
@@ -91,7 +92,8 @@ function anomaliesOf(history: readonly Op[]): string[] {
   const writers = new Map(appends.map(({ value, op }) => [value, op]));
   const found = new Set(writers.size === appends.length ? [] : ['element appended twice']);
   const longest = new Map<number, number[]>();
-  for (const { op, key, value } of steps.filter(({ f, op }) => f === 'r' && op.type === 'ok')) {
+  const reads = steps.filter(({ f, op }) => f === 'r' && op.type === 'ok');
+  for (const { op, key, value } of reads) {
     const list = (value ?? []) as number[];
     const known = longest.get(key) ?? [];
     if (list.some((element, i) => element !== (known[i] ?? element))) found.add('incompatible order');

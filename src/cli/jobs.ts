@@ -68,7 +68,9 @@ export async function runTasks<T extends Task>(
       if (heard === given || stop?.aborted === true) return;
       const reply = replies.get(heard);
       if (reply === undefined) {
-        await new Promise<void>((resolve) => (wake = resolve));
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
         continue;
       }
       replies.delete(heard++);

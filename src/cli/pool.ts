@@ -35,7 +35,9 @@ export class Pool {
         const index = given++;
         void this.give(job, (each) => arrived.push([each, index]));
       } else {
-        await new Promise<void>((resolve) => (this.wake = resolve));
+        await new Promise<void>((resolve) => {
+          this.wake = resolve;
+        });
       }
     }
   };

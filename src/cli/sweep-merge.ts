@@ -141,6 +141,12 @@ function fields(shapes: Readonly<Record<string, Shape>>): Shape {
   return (value) => isObject(value) && Object.entries(shapes).every(([name, shape]) => shape(value[name]));
 }
 
+const COVERAGE = fields({
+  ...{ from: whole, to: whole, next: orNull(whole), document: text, version: text },
+  shard: fields({ index: whole, of: whole }),
+  options: fields({ checks: orNull(listOf(text)), shrink: flag, base: text }),
+});
+
 const REPORT = fields({
   ...{ scenario: text, seeds: whole, events: whole, nemesis: flag, mix: flag },
   ...{ deeds: counts, agents: counts, paths: counts },
@@ -157,11 +163,7 @@ const REPORT = fields({
   damage: listOf(fields({ seed: whole, words: text, cause: orNull(text) })),
   notJudged: listOf(fields({ seed: whole, words: text })),
   refused: listOf(fields({ seed: whole, command: text })),
-  coverage: fields({
-    ...{ from: whole, to: whole, next: orNull(whole), document: text, version: text },
-    shard: fields({ index: whole, of: whole }),
-    options: fields({ checks: orNull(listOf(text)), shrink: flag, base: text }),
-  }),
+  coverage: COVERAGE,
 });
 
 function isReport(value: unknown): value is SweepReport {
