@@ -13,7 +13,7 @@ import {
 import { isTiflash, joined, newestStores } from './join.ts';
 import { replicationModeOf, rulesOf, storeLimitsOf } from './placement.ts';
 import type { LogKind } from './read/log-kinds.ts';
-import type { LogLine, Reading, Region, Store } from './read/reading.ts';
+import type { Kind, LogLine, Reading, Region, Store } from './read/reading.ts';
 import { settingsOf } from './settings.ts';
 import { MINUTE } from './time.ts';
 import type { Sentence } from './words/index.ts';
@@ -31,6 +31,12 @@ const ZONE_LABELS = [
   'region',
 ];
 const LOCAL_LABELS = ['rack', 'host', 'kubernetes.io/hostname'];
+
+/** How many voters most Regions have, by the list of all Regions or else by the counts of all stores. */
+function usualVoters(regions: readonly Region[], tikv: readonly Store[], whole: ReadonlySet<Kind>) {
+  if (whole.has('region')) return commonest(regions.map(({ voters }) => voters.length));
+  return whole.has('store') ? countedVoters(tikv) : undefined;
+}
 
 /** Adds readings up. Of two reports of one thing the newer counts; where neither tells its age, the later one. */
 export function dumpOf(pasted: readonly Reading[], chosenLabel: string | null = null) {
@@ -51,12 +57,7 @@ export function dumpOf(pasted: readonly Reading[], chosenLabel: string | null = 
     ...readings.map((each) => each.version),
   ];
   const version = (versions.find((each) => /\d\.\d/.test(each ?? '')) ?? '').replace(/^v/, '');
-  const voters = whole.has('region')
-    ? commonest(regions.map((region) => region.voters.length))
-    : whole.has('store')
-      ? countedVoters(tikv)
-      : undefined;
-  const settings = settingsOf(config, version, voters ?? 3);
+  const settings = settingsOf(config, version, usualVoters(regions, tikv, whole) ?? 3);
   const labels = unique(tikv.flatMap((store) => [...store.labels.keys()])).sort();
   const placement = rulesOf(readings, settings);
   const replicationMode = replicationModeOf(readings);

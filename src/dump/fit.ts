@@ -100,6 +100,16 @@ export function fitter(dump: Dump): (region: Region) => RegionFit<StoreReplica> 
   };
 }
 
+/** The role of a Region's replica on this store. */
+export function roleOf(
+  store: number,
+  leader: number | undefined,
+  voters: readonly number[],
+): Replica['role'] {
+  if (store === leader) return 'leader';
+  return voters.includes(store) ? 'follower' : 'learner';
+}
+
 function fit(region: Region, rules: readonly PlacementRule[], silent: readonly number[], dump: Dump) {
   const ids = replicasOf(region);
   const needsLabels = rules.some(({ constraints = [] }) => constraints.length > 0);
@@ -112,7 +122,7 @@ function fit(region: Region, rules: readonly PlacementRule[], silent: readonly n
     .map((id): StoreReplica => ({
       id,
       labels: labelled(id, dump).labels,
-      role: id === region.leader ? 'leader' : region.voters.includes(id) ? 'follower' : 'learner',
+      role: roleOf(id, region.leader, region.voters),
     }));
   return fitRegion(replicas, rules);
 }

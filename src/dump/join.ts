@@ -1,7 +1,7 @@
 import { bestOfEach, groupBy, highest, knowing, sum } from './lists.ts';
 import { inventedRegions } from './invent.ts';
 import { emptyReading } from './read/reading.ts';
-import type { Kind, Reading, Region, RegionDetail, Server, Store } from './read/reading.ts';
+import type { Extent, Kind, Reading, Region, RegionDetail, Server, Store } from './read/reading.ts';
 import { someVoter } from './read/regions.ts';
 
 /** Texts that each hold a part of a store or a Region are put together here: by id, and servers by address. */
@@ -52,10 +52,15 @@ const WITHOUT_IDS: readonly Kind[] = [
   'replication-mode',
 ];
 
+/** A file that names no labels gets a PD that isolates nothing. */
+const LAYOUT_DEFAULTS = [
+  ['location-labels', ''],
+  ['max-replicas', '3'],
+] as const;
+
 /** The readings between two more: the first has what any other text overrides, the last what was put together. */
 export function joined(pasted: readonly Reading[]) {
   const [first, last] = [emptyReading(''), emptyReading('')];
-  const has = (kind: Kind): boolean => pasted.some(({ kinds }) => kinds.has(kind));
   const { members, servers, extent } = serversOf(pasted);
   const listed = newestStores(
     pasted.flatMap(({ stores }) => stores),
@@ -63,41 +68,18 @@ export function joined(pasted: readonly Reading[]) {
   );
   const isWhole = (kind: Kind): boolean => [...pasted, last].some(({ whole }) => whole.has(kind));
   const isLikely = (kind: Kind): boolean => pasted.some(({ likelyWhole }) => likelyWhole.has(kind));
+  const judge = (kind: 'store' | 'region', verdict: Extent): void => {
+    if (verdict !== 'part') last.whole.add(kind);
+    if (verdict === 'likely') last.assumed.push([`assumed.all-${kind}s`]);
+  };
 
-  // A machine's earlier stores had the same address.
-  const storeAt = (server: Server): Store | undefined =>
-    highest(
-      listed.filter((store) => isAt(store, server)),
-      ({ id, state }) => (state === 'Tombstone' ? 0 : id),
-    );
-  const others = servers.filter((server) => storeAt(server) === undefined);
-  for (const server of servers) {
-    const id = storeAt(server)?.id;
-    if (id !== undefined) first.stores.push({ ...server, id });
-  }
-  const isNamed =
-    has('region') ||
-    has('operator') ||
-    has('hot') ||
-    pasted.some(({ evicted, granted }) => evicted.length + granted.length > 0);
-  const covers = listed.every(
-    (store) => store.state === 'Tombstone' || servers.some((server) => isAt(store, server)),
-  );
-  const hasAll = isWhole('store') || isLikely('store');
-  const adds = others.length > 0 && covers && !isNamed && !hasAll;
-  const lastId = highest(listed, ({ id }) => id)?.id ?? 0;
-  if (adds)
-    for (const [i, server] of others.entries())
-      first.stores.push({ ...server, id: lastId + i + 1, lacks: { ...server.lacks, id: true } });
-  const unmatched = adds ? [] : others.filter(({ state }) => state !== 'Tombstone');
-  if (unmatched.length > 0)
-    last.assumed.push(['assumed.unmatched', unmatched[0]?.address ?? '', unmatched.length - 1]);
-  const isCovered = servers.length > 0 && covers && unmatched.length === 0;
+  const mayNumber = !namesStores(pasted) && !isWhole('store') && !isLikely('store');
+  const { matched, numbered, unmatched, isCovered } = matchServers(servers, listed, mayNumber);
+  for (const store of [...matched, ...numbered]) first.stores.push(store);
   if (first.stores.length > 0) last.kinds.add('store');
-  if (!isWhole('store') && (isLikely('store') || (isCovered && extent !== 'part'))) {
-    if (!isCovered || extent !== 'all') last.assumed.push(['assumed.all-stores']);
-    last.whole.add('store');
-  }
+  if (unmatched[0] !== undefined)
+    last.assumed.push(['assumed.unmatched', unmatched[0].address, unmatched.length - 1]);
+  if (!isWhole('store')) judge('store', areAllStores(isCovered ? extent : 'part', isLikely('store')));
 
   const stores = newestStores([...first.stores, ...listed], ({ id }) => id);
   const details = mergedDetails(pasted.flatMap((each) => each.details));
@@ -106,27 +88,61 @@ export function joined(pasted: readonly Reading[]) {
     ({ id }) => id,
     () => 0,
   );
-  if (!isWhole('region') && isLikely('region') && isWhole('store')) {
-    const verdict = areAll(regions, stores);
-    if (verdict !== 'part') last.whole.add('region');
-    if (verdict === 'likely') last.assumed.push(['assumed.all-regions']);
-  }
+  if (!isWhole('region') && isLikely('region') && isWhole('store')) judge('region', areAll(regions, stores));
   for (const region of completed(regions, details, stores, isWhole('region'))) last.regions.push(region);
 
-  for (const { plannedConfig } of pasted)
-    for (const [name, value] of plannedConfig) first.config.set(name, value);
+  for (const [name, value] of pasted.flatMap(({ plannedConfig }) => [...plannedConfig]))
+    first.config.set(name, value);
   const isInvented =
-    adds &&
+    numbered.length > 0 &&
     listed.length === 0 &&
     isWhole('store') &&
     pasted.every(({ kinds }) => [...kinds].every((kind) => WITHOUT_IDS.includes(kind)));
   if (isInvented) {
-    // A file that names no labels gets a PD that isolates nothing.
-    first.config.set('location-labels', first.config.get('location-labels') ?? '');
-    first.config.set('max-replicas', first.config.get('max-replicas') ?? '3');
+    for (const [name, value] of LAYOUT_DEFAULTS) if (!first.config.has(name)) first.config.set(name, value);
     for (const region of inventedRegions([first, ...pasted], stores)) last.regions.push(region);
   }
   return { readings: [first, ...pasted, last], members, details, isInvented };
+}
+
+/** Whether a text refers to stores by id, so that numbers given out here could collide. */
+function namesStores(pasted: readonly Reading[]): boolean {
+  return pasted.some(
+    ({ kinds, evicted, granted }) =>
+      kinds.has('region') || kinds.has('operator') || kinds.has('hot') || evicted.length + granted.length > 0,
+  );
+}
+
+/** A server takes the id of the listed store at its address. The others get new ids if that is safe, and are unmatched otherwise. */
+function matchServers(servers: readonly Server[], listed: readonly Store[], mayNumber: boolean) {
+  const matched: Store[] = [];
+  const others: Server[] = [];
+  for (const server of servers) {
+    // A machine's earlier stores had the same address.
+    const store = highest(
+      listed.filter((each) => isAt(each, server)),
+      ({ id, state }) => (state === 'Tombstone' ? 0 : id),
+    );
+    if (store === undefined) others.push(server);
+    else matched.push({ ...server, id: store.id });
+  }
+  const covers = listed.every(
+    (store) => store.state === 'Tombstone' || servers.some((server) => isAt(store, server)),
+  );
+  const adds = covers && mayNumber;
+  const lastId = highest(listed, ({ id }) => id)?.id ?? 0;
+  const numbered = (adds ? others : []).map((server, i): Store => ({
+    ...server,
+    id: lastId + i + 1,
+    lacks: { ...server.lacks, id: true },
+  }));
+  const unmatched = adds ? [] : others.filter(({ state }) => state !== 'Tombstone');
+  return { matched, numbered, unmatched, isCovered: servers.length > 0 && covers && unmatched.length === 0 };
+}
+
+/** Whether all stores are there: the better of what the list of servers and the list of stores say. */
+function areAllStores(ofServers: Extent, isListLikely: boolean): Extent {
+  return ofServers === 'part' && isListLikely ? 'likely' : ofServers;
 }
 
 function isAt(store: Store, server: Server): boolean {
@@ -172,7 +188,7 @@ function serversOf(pasted: readonly Reading[]) {
 const COUNT_SLACK = 0.02;
 
 /** Whether a list without keys has all Regions: the stores count them too. */
-function areAll(regions: readonly Region[], stores: readonly Store[]): 'all' | 'likely' | 'part' {
+function areAll(regions: readonly Region[], stores: readonly Store[]): Extent {
   const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
   const agrees = (listed: number, counted: number) =>
     listed >= (1 - COUNT_SLACK) * counted ? 'all' : 'part';
@@ -218,7 +234,9 @@ function completed(
     const learners = region.voters.filter((id) => tiflash.has(id));
     const voters =
       learners.length < region.voters.length ? region.voters.filter((id) => !tiflash.has(id)) : region.voters;
-    const isLed = region.lacks?.leader !== true || voters.includes(named ?? 0);
+    const hasLeader = region.lacks?.leader !== true;
+    const leader = hasLeader ? region.leader : (named ?? 0);
+    const isLed = hasLeader || voters.includes(leader);
     return {
       ...{
         ...region,
@@ -227,8 +245,7 @@ function completed(
         learners: voters === region.voters ? region.learners : [...region.learners, ...learners],
       },
       ...(takesKeys ? {} : { start: region.start, end: region.end }),
-      leader:
-        region.lacks?.leader !== true ? region.leader : isLed ? (named ?? 0) : someVoter(region.id, voters),
+      leader: isLed ? leader : someVoter(region.id, voters),
       lacks: { ...region.lacks, leader: !isLed },
     };
   });

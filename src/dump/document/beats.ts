@@ -15,30 +15,34 @@ export function beatsOf(
   outage?: Outage,
   rehearsal?: ScenarioDoc['rehearsal'],
 ) {
-  const start = {
-    id: 'start',
-    on: { at: 0 },
-    caption:
-      rehearsal !== undefined
-        ? words['story.rehearsal'](rehearsal.replicas, rehearsal.speedup)
-        : each > 1
-          ? words['story.reduced'](each)
-          : dump.isInvented
-            ? words['story.invented'](dump.tikv.length, groups.length)
-            : words['story.start'],
-  };
+  const start = { id: 'start', on: { at: 0 }, caption: startCaption(dump, groups, each, words, rehearsal) };
   if (outage === undefined) return [start];
+  return [
+    start,
+    { id: 'outage', on: { at: UNTOUCHED_US }, caption: outageCaption(dump, groups, words, outage) },
+  ];
+}
+
+function startCaption(
+  dump: Dump,
+  groups: readonly Group[],
+  each: number,
+  words: Words,
+  rehearsal: ScenarioDoc['rehearsal'],
+): string {
+  if (rehearsal !== undefined) return words['story.rehearsal'](rehearsal.replicas, rehearsal.speedup);
+  if (each > 1) return words['story.reduced'](each);
+  return dump.isInvented ? words['story.invented'](dump.tikv.length, groups.length) : words['story.start'];
+}
+
+function outageCaption(dump: Dump, groups: readonly Group[], words: Words, outage: Outage): string {
   // In a run, replicas on living stores answer, and joint changes are over.
   const stopped = groups.filter(
     ({ like }) =>
       !hasMajority({ ...like, down: [], outgoing: [] }, dump, (store) => outage.stores.includes(store)),
   );
   const [first] = stopped;
-  const caption =
-    first === undefined
-      ? words['story.survives']
-      : dump.isInvented
-        ? words['story.invented-stop'](stopped.length, groups.length)
-        : words['story.stops'](stopped.length, groups.length, groups.indexOf(first) + 1, first.like.id);
-  return [start, { id: 'outage', on: { at: UNTOUCHED_US }, caption }];
+  if (first === undefined) return words['story.survives'];
+  if (dump.isInvented) return words['story.invented-stop'](stopped.length, groups.length);
+  return words['story.stops'](stopped.length, groups.length, groups.indexOf(first) + 1, first.like.id);
 }

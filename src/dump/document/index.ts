@@ -9,6 +9,7 @@ import { holding } from '../questions/fact.ts';
 import type { Maybe, Outage } from '../questions/fact.ts';
 import { zoneOfMember } from '../questions/loss-members.ts';
 import { ascending, idsOf, sum } from '../lists.ts';
+import type { Store } from '../read/reading.ts';
 import { english } from '../words/index.ts';
 import type { Sentence, Words } from '../words/index.ts';
 import { beatsOf } from './beats.ts';
@@ -56,34 +57,17 @@ export function simulationOf(
   const starts = groups.slice(1).map(({ members }) => members[0].start ?? '');
   const spelled = keepNames ? spelledKeys(starts) : null;
   const splitKeys = spelled ?? numberedKeys(starts);
-  const zones = dump.zones.size > LIMITS.azs ? [''] : [...dump.zones.keys()];
-  const nameOf = (zone: string): string =>
-    zone === '' ? 'no zone label' : keepNames ? zone : `Zone ${zones.indexOf(zone) + 1}`;
-  const azOf = (zone: string): string => `az-${Math.max(0, zones.indexOf(zone)) + 1}`;
+  const zones = zonesOf(dump, keepNames);
+  const { azOf, nameOf } = zones;
   // Clients and PD's first member stand where they can watch the outage.
-  const homes = zones.toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone)).map(azOf);
-  const members = Math.min(PD_MEMBERS_MAX, homes.length + 1 - (homes.length % 2));
-  const real = dump.members.map((member) => zoneOfMember(member, dump));
-  const isPdKnown =
-    real.length > 0 &&
-    real.length <= LIMITS.pdMembers &&
-    real.every((zone) => zone !== '' && zones.includes(zone));
-  const [pdAz, ...otherAzs] = isPdKnown
-    ? real.map(azOf)
-    : Array.from({ length: members }, (_, i) => homes[i % homes.length]);
+  const homes = zones.names
+    .toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone))
+    .map(azOf);
+  const { isKnown: isPdKnown, ...pd } = pdOf(dump, zones, homes);
   const here = (ids: readonly number[]): number[] => ids.map((id) => stores.indexOf(id) + 1).filter(Boolean);
-  const kills = (at: number, ids: readonly number[]) =>
-    here(ids).map((id) => ({ at, do: 'kill', process: `store-${id}` }));
   const dead = stores.filter((id) => isDead(id, dump));
-  // A plan counts replicas on stores that PD has removed as lost, and a rolling restart is rehearsed without any move.
-  const leaving =
-    plan === undefined
-      ? idsOf(listed.filter(({ state }) => state === 'Offline'))
-      : plan.restart === null
-        ? idsOf(plan.stores.filter(({ is }) => is === 'leaving'))
-        : [];
-  const hasOwnZones = zones.length === dump.zones.size && !zones.includes('');
-  const { labelsOf, ...placement } = placementOf(dump, groups, splitKeys, hasOwnZones ? azOf : null);
+  const leaving = leavingOf(listed, plan);
+  const { labelsOf, ...placement } = placementOf(dump, groups, splitKeys, zones.areOwn ? azOf : null);
   const config = configOf(dump, each > 1);
   const {
     notes: ofPlan = [],
@@ -94,10 +78,9 @@ export function simulationOf(
   const parsed = parseScenario({
     v: 1,
     id: 'imported',
-    title: words[dump.isInvented ? 'story.layout' : 'story.title'],
-    shows: words[dump.isInvented ? 'story.invented' : 'story.shows'](dump.tikv.length, dump.regions.length),
+    ...headingOf(dump, words),
     cluster: {
-      azs: zones.map((zone) => ({ id: azOf(zone), name: nameOf(zone) })),
+      azs: zones.names.map((zone) => ({ id: azOf(zone), name: nameOf(zone) })),
       stores: stores.map((id) => ({
         az: azOf(zoneOf(id, dump)),
         ...(Object.keys(labelsOf(id)).length > 0 ? { labels: labelsOf(id) } : {}),
@@ -108,27 +91,17 @@ export function simulationOf(
       regions: groups.map((group) => regionOf(group, here, dump)),
       replicas: Math.min(dump.settings.maxReplicas, stores.length),
       ...placement,
-      pd: { az: pdAz, otherAzs },
+      pd,
       etcd: null,
       clientAz: homes[0],
     },
     config,
-    workload: [
-      {
-        kind: 'ranges',
-        id: 'load',
-        ranges: rangesOf(groups, splitKeys, dump),
-        // A rehearsal is longer, and runs faster while most Regions hibernate.
-        ...(plan === undefined ? { endAtUs: UNTIL_US - 5 * US_PER_S } : { threads: REHEARSAL_THREADS }),
-      },
-    ],
+    workload: [workloadOf(rangesOf(groups, splitKeys, dump), plan)],
     commands: [
-      ...kills(0, dead),
+      ...kills(0, here(dead)),
       ...planned,
       ...here(dump.evicted).map((store) => ({ at: 0.9 * UNTOUCHED_US, do: 'evictLeader', store })),
-      ...(outage?.zone !== undefined && zones.length > 1
-        ? [{ at: UNTOUCHED_US, do: 'killAz', az: azOf(outage.zone) }]
-        : kills(UNTOUCHED_US, outage?.stores.filter((id) => !dead.includes(id)) ?? [])),
+      ...(outage === undefined ? [] : outageCommands(outage, zones, dead, here)),
     ],
     beats: beatsOf(
       dump,
@@ -143,17 +116,14 @@ export function simulationOf(
     ...rehearsed,
   });
   if (!parsed.ok) return { doc: null, why: ['run.invalid', parsed.error] };
-  const named = zones.filter((zone) => zone !== '' && !keepNames);
   const notes = holding<Sentence>([
     dump.isInvented && ['layout.invented', dump.regions.length],
     ...ofPlan,
     each > 1 && ['run.reduced', dump.regions.length, groups.length, alone, each],
     ['run.renumbered', stores.flatMap((id, i) => (id === i + 1 ? [] : `${id} → ${i + 1}`)).join(', ')],
-    named.length > 0 && ['run.renamed', named.map((zone) => `${zone} → ${nameOf(zone)}`).join(', ')],
+    renamedZones(zones, keepNames),
     spelled === null && ['run.keys-replaced'],
-    dead.length > 0 && ['run.dead', dead],
-    leaving.length > 0 && ['run.offline', leaving],
-    ...departures(dump, stores),
+    ...departures(dump, stores, dead, leaving),
     ['run.assumed', isPdKnown],
   ]);
   return { doc: parsed.value, notes };
@@ -168,6 +138,76 @@ function whyNoSimulation(dump: Dump, voting: readonly number[], stores: readonly
   if (!dump.whole.has('region')) return ['run.needs-regions'];
   if (!voting.some((id) => dump.stores.has(id))) return ['run.other-cluster'];
   return stores.length > LIMITS.stores ? ['run.too-many-stores', stores.length, LIMITS.stores] : null;
+}
+
+function headingOf({ isInvented, tikv, regions }: Dump, words: Words): Pick<ScenarioDoc, 'title' | 'shows'> {
+  return {
+    title: words[isInvented ? 'story.layout' : 'story.title'],
+    shows: words[isInvented ? 'story.invented' : 'story.shows'](tikv.length, regions.length),
+  };
+}
+
+/** The real zones that are simulated, with the id and the name that each gets. */
+interface Zones {
+  /** Only '' where there are more than a scenario can have. */
+  readonly names: readonly string[];
+  /** Every store has a zone, and each zone is simulated as one of its own. */
+  readonly areOwn: boolean;
+  readonly azOf: (zone: string) => string;
+  readonly nameOf: (zone: string) => string;
+}
+
+function zonesOf(dump: Dump, keepNames: boolean): Zones {
+  const names = dump.zones.size > LIMITS.azs ? [''] : [...dump.zones.keys()];
+  return {
+    names,
+    areOwn: names.length === dump.zones.size && !names.includes(''),
+    azOf: (zone) => `az-${Math.max(0, names.indexOf(zone)) + 1}`,
+    nameOf: (zone) => {
+      if (zone === '') return 'no zone label';
+      return keepNames ? zone : `Zone ${names.indexOf(zone) + 1}`;
+    },
+  };
+}
+
+function renamedZones({ names, nameOf }: Zones, keepNames: boolean): Sentence | false {
+  const renamed = keepNames ? [] : names.filter((zone) => zone !== '');
+  return renamed.length > 0 && ['run.renamed', renamed.map((zone) => `${zone} → ${nameOf(zone)}`).join(', ')];
+}
+
+/** PD's members stand in their real zones if all are known. Otherwise an odd number of them is spread over `homes`. */
+function pdOf(dump: Dump, { names, azOf }: Zones, homes: readonly string[]) {
+  const real = dump.members.map((member) => zoneOfMember(member, dump));
+  const isKnown =
+    real.length > 0 &&
+    real.length <= LIMITS.pdMembers &&
+    real.every((zone) => zone !== '' && names.includes(zone));
+  const members = Math.min(PD_MEMBERS_MAX, homes.length + 1 - (homes.length % 2));
+  const [az, ...otherAzs] = isKnown
+    ? real.map(azOf)
+    : Array.from({ length: members }, (_, i) => homes[i % homes.length]);
+  return { az, otherAzs, isKnown };
+}
+
+/** A plan counts replicas on stores that PD has removed as lost, and a rolling restart is rehearsed without any move. */
+function leavingOf(listed: readonly Store[], plan: Plan | undefined): readonly number[] {
+  if (plan === undefined) return idsOf(listed.filter(({ state }) => state === 'Offline'));
+  return plan.restart === null ? idsOf(plan.stores.filter(({ is }) => is === 'leaving')) : [];
+}
+
+function kills(at: number, stores: readonly number[]) {
+  return stores.map((id) => ({ at, do: 'kill', process: `store-${id}` }));
+}
+
+function outageCommands(
+  { zone, stores }: Outage,
+  zones: Zones,
+  dead: readonly number[],
+  here: (ids: readonly number[]) => number[],
+) {
+  if (zone !== undefined && zones.names.length > 1)
+    return [{ at: UNTOUCHED_US, do: 'killAz', az: zones.azOf(zone) }];
+  return kills(UNTOUCHED_US, here(stores.filter((id) => !dead.includes(id))));
 }
 
 /** `here` gives the simulated stores for real ones. */
@@ -195,6 +235,12 @@ function regionOf(
   };
 }
 
+function workloadOf(ranges: ReturnType<typeof rangesOf>, plan: Plan | undefined) {
+  // A rehearsal is longer, and runs faster while most Regions hibernate.
+  const extent = plan === undefined ? { endAtUs: UNTIL_US - 5 * US_PER_S } : { threads: REHEARSAL_THREADS };
+  return { kind: 'ranges', id: 'load', ranges, ...extent };
+}
+
 function rangesOf(groups: readonly Group[], splitKeys: readonly string[], dump: Dump) {
   const flow = sum(dump.regions, ({ written, read }) => written + read);
   return groups
@@ -207,9 +253,13 @@ function rangesOf(groups: readonly Group[], splitKeys: readonly string[], dump: 
 }
 
 /** What a simulation leaves out or has to assume. */
-function departures(dump: Dump, stores: readonly number[]): Maybe<Sentence> {
+function departures(
+  dump: Dump,
+  stores: readonly number[],
+  dead: readonly number[],
+  leaving: readonly number[],
+): Maybe<Sentence> {
   const leftOut = [...dump.stores.values()].filter(({ id }) => !stores.includes(id));
-
   const removed = stores.filter((id) => (dump.stores.get(id)?.state ?? 'Tombstone') === 'Tombstone');
   const recovering = dump.regions.filter(
     (region) =>
@@ -219,6 +269,8 @@ function departures(dump: Dump, stores: readonly number[]): Maybe<Sentence> {
         [...region.down, ...region.pending].some((id) => !isDead(id, dump))),
   );
   return [
+    dead.length > 0 && ['run.dead', dead],
+    leaving.length > 0 && ['run.offline', leaving],
     unplaced(dump),
     dump.zones.size > LIMITS.azs && ['run.one-zone', dump.zones.size, LIMITS.azs],
     leftOut.length > 0 && ['run.left-out', leftOut.length],

@@ -6,10 +6,10 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { sum, unique } from '../lists.ts';
 import type { Plan } from '../plan/index.ts';
-import { costOf } from '../plan/layout.ts';
 import { holding } from '../questions/fact.ts';
 import { SECOND } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
+import { costOf } from '../store-limit.ts';
 import { UNTOUCHED_US } from './config.ts';
 import type { Group } from './reduce.ts';
 

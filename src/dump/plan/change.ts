@@ -93,26 +93,15 @@ function removal(words: readonly string[], before: Change, dump: Dump): Result<C
 function addition(words: readonly string[], before: Change, dump: Dump): Result<Change, Sentence> {
   const { zoneLabel, zones } = dump;
   const known = [...zones.keys()].filter(Boolean);
-  const labels = new Map<string, string>();
-  let count: number | null = null;
-  let capacityMib: number | null = null;
-  for (const word of words) {
-    const [key, value] = labelIn(known.includes(word) ? `zone=${word}` : word, dump);
-    const [, amount, unit = ''] = /^capacity=(\d{1,6}(?:\.\d+)?)([gt])i?b?$/i.exec(word) ?? [];
-    if (/^\d{1,4}$/.test(word) && count === null) count = Number(word);
-    else if (Number(amount) > 0) capacityMib = Number(amount) * (MIB_OF[unit.toLowerCase()] ?? 1);
-    else if (value === undefined || key === 'capacity' || !LABEL_TEXT.test(key) || !LABEL_TEXT.test(value))
-      return fail(['plan.bad-addition', word.slice(0, 60)]);
-    else if (key === 'zone' && zoneLabel === null) return fail(['plan.no-zones']);
-    else labels.set(key, value);
-  }
+  const asked = readAddition(words, known, dump);
+  if (!asked.ok) return asked;
+  const { labels, capacityMib } = asked.value;
   const zone = labels.get(zoneLabel ?? '');
   const same = known.find((name) => name.toLowerCase() === zone?.toLowerCase());
   if (same !== undefined) labels.set(zoneLabel ?? '', same);
-  count ??=
-    zone === undefined || same !== undefined
-      ? 1
-      : (commonest([...zones.values()].map(({ length }) => length)) ?? 1);
+  const isNewZone = zone !== undefined && same === undefined;
+  const usualSize = commonest([...zones.values()].map(({ length }) => length)) ?? 1;
+  const count = asked.value.count ?? (isNewZone ? usualSize : 1);
   if (count < 1 || before.add.length + count > NEW_STORES_MAX)
     return fail(['plan.bad-number', 'add', 1, NEW_STORES_MAX, String(count)]);
   const add = [...before.add];
@@ -125,6 +114,28 @@ function addition(words: readonly string[], before: Change, dump: Dump): Result<
     add.push({ labels: isDealt ? new Map([...labels, [zoneLabel, smallest]]) : labels, capacityMib });
   }
   return ok({ ...before, add });
+}
+
+/** The words after `add`, in any order: a number, a capacity, labels, and one of the `known` zones by its bare name. */
+function readAddition(
+  words: readonly string[],
+  known: readonly string[],
+  dump: Dump,
+): Result<{ labels: Map<string, string>; count: number | null; capacityMib: number | null }, Sentence> {
+  const labels = new Map<string, string>();
+  let count: number | null = null;
+  let capacityMib: number | null = null;
+  for (const word of words) {
+    const [key, value] = labelIn(known.includes(word) ? `zone=${word}` : word, dump);
+    const [, amount, unit = ''] = /^capacity=(\d{1,6}(?:\.\d+)?)([gt])i?b?$/i.exec(word) ?? [];
+    if (/^\d{1,4}$/.test(word) && count === null) count = Number(word);
+    else if (Number(amount) > 0) capacityMib = Number(amount) * (MIB_OF[unit.toLowerCase()] ?? 1);
+    else if (value === undefined || key === 'capacity' || !LABEL_TEXT.test(key) || !LABEL_TEXT.test(value))
+      return fail(['plan.bad-addition', word.slice(0, 60)]);
+    else if (key === 'zone' && dump.zoneLabel === null) return fail(['plan.no-zones']);
+    else labels.set(key, value);
+  }
+  return ok({ labels, count, capacityMib });
 }
 
 function replicas(words: readonly string[], before: Change): Result<Change, Sentence> {

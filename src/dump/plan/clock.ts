@@ -1,5 +1,6 @@
 import { add } from '../lists.ts';
-import { costOf, type Site } from './layout.ts';
+import { costOf } from '../store-limit.ts';
+import type { Site } from './layout.ts';
 import { SNAPSHOT_MIB_PER_S } from './pace.ts';
 
 /** PD counts what is on its way to or from a store so many times, so that too much does not set out (pd: pkg/schedule/schedulers/utils.go). */

@@ -75,7 +75,8 @@ function space({ stores, changed, stuck }: Plan): Fact | false {
   );
   const { lowSpaceRatio } = changed.settings;
   const used = after.used ?? 0;
-  const says = used >= lowSpaceRatio ? 'plan.fills' : stuck.length > 0 ? 'plan.fullest' : 'plan.fits';
+  const withRoom = stuck.length > 0 ? 'plan.fullest' : 'plan.fits';
+  const says = used >= lowSpaceRatio ? 'plan.fills' : withRoom;
   return fact(
     used >= CROWDED ? 'risk' : 'fine',
     [says, id, before.used ?? 0, used],
@@ -86,13 +87,11 @@ function space({ stores, changed, stuck }: Plan): Fact | false {
 function time({ least: { ms, limit, stores, perMinute }, replicas, dropped, changed }: Plan): Fact | false {
   if (replicas + dropped === 0) return false;
   if (limit === 'none') return fact('note', ['plan.at-once']);
-  const why: Sentence =
-    limit === 'add-peer' || limit === 'remove-peer'
-      ? ['plan.store-limit', limit, stores, perMinute]
-      : limit === 'schedule-limit'
-        ? ['plan.schedule-limit', changed.settings.replicaLimit]
-        : ['plan.snapshot-rate', SNAPSHOT_MIB_PER_S];
-  return fact('note', ['plan.least', ms], [why]);
+  const boundBy = (why: Sentence): Fact => fact('note', ['plan.least', ms], [why]);
+  if (limit === 'add-peer' || limit === 'remove-peer')
+    return boundBy(['plan.store-limit', limit, stores, perMinute]);
+  if (limit === 'schedule-limit') return boundBy(['plan.schedule-limit', changed.settings.replicaLimit]);
+  return boundBy(['plan.snapshot-rate', SNAPSHOT_MIB_PER_S]);
 }
 
 function traffic(plan: Plan, usdPerGb: number): Fact | false {

@@ -9,7 +9,7 @@ import type { Sentence } from '../words/index.ts';
 import { balance } from './balance.ts';
 import { type Change, parseChange } from './change.ts';
 import { changedDump } from './changed.ts';
-import { isLed, type Layout, type Reason, zonesThatStop } from './layout.ts';
+import { isLed, type Layout, type Placed, type Reason, zonesThatStop } from './layout.ts';
 import { isStuck, obstacleOf } from './obstacle.ts';
 import { type Bound, leastTime, NO_BOUND } from './pace.ts';
 import { repair } from './repair.ts';
@@ -118,6 +118,8 @@ function figuresOf(layout: Layout, dump: Dump, changed: Dump, change: Change, ho
   const replicas = sum(sites, ({ gets }) => gets.replicas);
   const living = sites.filter(({ isDead }) => !isDead);
   const stuck = restartMs === null ? regions.filter((placed) => isStuck(layout, placed)) : [];
+  const whyStuck = (placed: Placed): Figures['obstacle'] =>
+    replicaLimit === 0 ? ['plan.no-limit'] : obstacleOf(layout, placed);
   return {
     ...{ replicas, dropped, crossZoneMib },
     mib: sum(sites, ({ gets }) => gets.mib),
@@ -132,9 +134,9 @@ function figuresOf(layout: Layout, dump: Dump, changed: Dump, change: Change, ho
           )
         : { ...NO_BOUND, limit: 'restart', stores: idsOf(living), ms: living.length * restartMs },
     stuck: stuck.map(({ region }) => region.id),
-    obstacle:
-      stuck[0] === undefined ? null : replicaLimit === 0 ? ['plan.no-limit'] : obstacleOf(layout, stuck[0]),
+    obstacle: stuck[0] === undefined ? null : whyStuck(stuck[0]),
     stores: sites.map(({ id, zone, isLost, mib, replicas: held, gets }) => {
+      const origin = dump.stores.has(id) ? 'staying' : 'new';
       const disk = diskOf(id, changed);
       const first = holdings.mib.get(id) ?? 0;
       const usedWith = (size: number): number | null =>
@@ -143,7 +145,7 @@ function figuresOf(layout: Layout, dump: Dump, changed: Dump, change: Change, ho
           : Math.max(0, disk.usedMib + (size - first) * holdings.onDisk) / disk.capacityMib;
       return {
         ...{ id, zone, gets: gets.replicas },
-        is: isLost ? 'leaving' : dump.stores.has(id) ? 'staying' : 'new',
+        is: isLost ? 'leaving' : origin,
         before: { replicas: holdings.replicas.get(id) ?? 0, mib: first, used: usedWith(first) },
         after: { replicas: held, mib, used: usedWith(mib) },
       };

@@ -4,6 +4,7 @@ import type { Labelled } from '../../model/placement/labels.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { add } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
+import { costOf } from '../store-limit.ts';
 
 /** A store, with what the plan has done to it so far. Sizes are MiB as PD counts them. */
 export interface Site extends Labelled {
@@ -54,11 +55,6 @@ export interface Demand {
   cost: number;
 }
 
-/** PD's store limit ignores empty Regions, and counts small ones as a fifth (pd: pkg/core/storelimit/store_limit.go). */
-export function costOf(mib: number): number {
-  return mib <= 1 ? 0 : mib <= 20 ? 0.2 : 1;
-}
-
 /** A cluster on paper: replicas are added and removed at once, and every step is counted. */
 export class Layout {
   readonly reasons = new Map<Reason, number>();
@@ -76,8 +72,10 @@ export class Layout {
 
   fitOf(placed: Placed): RegionFit<Copy> {
     // Of equally placed replicas PD keeps the healthy ones, and here the leader and those on emptier stores.
-    const rank = ({ site, role }: Copy): number =>
-      site.isDead ? 3 : site.isLost ? 2 : Number(role !== 'leader');
+    const rank = ({ site, role }: Copy): number => {
+      if (site.isDead) return 3;
+      return site.isLost ? 2 : Number(role !== 'leader');
+    };
     placed.fit ??= fitRegion(
       placed.copies.toSorted((a, b) => rank(a) - rank(b) || a.site.mib - b.site.mib),
       placed.rules,

@@ -20,8 +20,12 @@ export function randomChange(
   const any = <T>(items: readonly T[], otherwise: T): T =>
     items[rng.below(Math.max(1, items.length))] ?? otherwise;
   let lastId = 0;
+  const nextId = (): number => {
+    lastId += rng.between(1, 3);
+    return lastId;
+  };
   const zones = Array.from({ length: rng.between(3, 4) }, () =>
-    Array.from({ length: rng.between(2, 4) }, () => (lastId += rng.between(1, 3))),
+    Array.from({ length: rng.between(2, 4) }, nextId),
   );
   const tikv = zones.flat();
   const tiflash = rng.chance(1, 4) ? [lastId + 1, lastId + 2] : [];

@@ -53,24 +53,27 @@ function addMissing(layout: Layout, placed: Placed, { rule, replicas }: RuleFit<
 /** It moves no data, but decides who sends the snapshots and who counts in a majority. */
 function changeRole(layout: Layout, placed: Placed, { rule, wrongRole: [wrong] }: RuleFit<Copy>): boolean {
   if (wrong === undefined || wrong.site.isLost) return false;
-  const heir =
-    wrong.role === 'leader'
-      ? placed.copies.find(
-          (copy) => copy.role === 'follower' && !copy.site.isLost && allowsLeader(placed.rules, copy),
-        )
-      : wrong.role === 'follower' && rule.role === 'leader'
-        ? wrong
-        : null;
-  if (heir === undefined) return false;
-  const roleOf = (copy: Copy): Copy['role'] => {
-    if (heir !== null) return copy === heir ? 'leader' : copy.role === 'leader' ? 'follower' : copy.role;
-    return copy !== wrong ? copy.role : copy.role === 'learner' ? 'follower' : 'learner';
+  const setRoles = (roleOf: (copy: Copy) => Copy['role']): true => {
+    layout.set(
+      placed,
+      placed.copies.map((copy) => ({ ...copy, role: roleOf(copy) })),
+    );
+    return true;
   };
-  layout.set(
-    placed,
-    placed.copies.map((copy) => ({ ...copy, role: roleOf(copy) })),
-  );
-  return true;
+  const transferTo = (heir: Copy): true =>
+    setRoles((copy) => {
+      if (copy === heir) return 'leader';
+      return copy.role === 'leader' ? 'follower' : copy.role;
+    });
+  if (wrong.role === 'leader') {
+    const heir = placed.copies.find(
+      (copy) => copy.role === 'follower' && !copy.site.isLost && allowsLeader(placed.rules, copy),
+    );
+    return heir !== undefined && transferTo(heir);
+  }
+  if (wrong.role === 'follower' && rule.role === 'leader') return transferTo(wrong);
+  const otherRole = wrong.role === 'learner' ? 'follower' : 'learner';
+  return setRoles((copy) => (copy === wrong ? otherRole : copy.role));
 }
 
 /** `isolated` remembers the arrangements that no store improves, since trying all stores for all Regions would take minutes. */

@@ -1,4 +1,4 @@
-import { add, highest } from '../lists.ts';
+import { add, highest, unique } from '../lists.ts';
 import { isLed, type Layout, type Site } from './layout.ts';
 
 /** A rolling restart moves no replica. Its risk is that every Region in turn has one voter less. */
@@ -21,13 +21,14 @@ export function restartRisks({ regions }: Layout): RestartRisks {
       stopped.push(region.id);
       for (const { id } of living) vital.add(id);
     }
+    const zones = unique(living.map(({ zone }) => zone)).filter(Boolean);
     for (const down of living) {
       const byZone = stops.get(down) ?? new Map<string, number>();
       stops.set(down, byZone);
-      for (const zone of new Set(living.map((site) => site.zone))) {
-        const left = living.filter((site) => site !== down && site.zone !== zone).length;
-        if (zone !== '' && zone !== down.zone && 2 * left <= voters.length) add(byZone, zone, 1);
-      }
+      const isFatal = (zone: string): boolean =>
+        2 * living.filter((site) => site !== down && site.zone !== zone).length <= voters.length;
+      const otherZones = zones.filter((zone) => zone !== down.zone);
+      for (const zone of otherZones.filter(isFatal)) add(byZone, zone, 1);
     }
   }
   const pairs = [...stops].flatMap(([{ id }, byZone]) =>

@@ -1,6 +1,6 @@
 import { MIB } from '../../model/settings/setting.ts';
 import { type Dump, hasMajority, isDead, replicasOf, zoneOf } from '../dump.ts';
-import { labelled } from '../fit.ts';
+import { labelled, roleOf } from '../fit.ts';
 import { add, ascending, sum } from '../lists.ts';
 import { simulatedRules } from '../simulated-rules.ts';
 import { type Copy, Layout, type Placed, type Site, zonesThatStop } from './layout.ts';
@@ -70,7 +70,7 @@ export function firstLayout(dump: Dump, { mib, replicas, onDisk }: Holdings): La
       : undefined;
     const copies = [...voters, ...learners].flatMap((id): Copy[] => {
       const site = byId.get(id);
-      const role = id === leader ? 'leader' : voters.includes(id) ? 'follower' : 'learner';
+      const role = roleOf(id, leader, voters);
       return site === undefined ? [] : [{ site, labels: site.labels, role }];
     });
     const stopped = works ? zonesThatStop(copies) : [];

@@ -34,6 +34,7 @@ export function datedByCheckpoints(found: Fact | false, { atMs, fields }: LogLin
   );
   const stuckMs = tsoMs(checkpointts ?? committs ?? resolvedts) ?? 0;
   const isOver = feeds.length > 0 && feeds.every(({ checkpointMs }) => checkpointMs >= (atMs ?? Infinity));
+  if (isOver) return dated(found, atMs, dump, 'over');
   const lasts = changefeed !== undefined && feeds.some(({ checkpointMs }) => checkpointMs <= stuckMs);
-  return dated(found, atMs, dump, isOver ? 'over' : lasts ? 'lasts' : null);
+  return dated(found, atMs, dump, lasts ? 'lasts' : null);
 }

@@ -17,6 +17,12 @@ export function drAutoSync({ replicationMode: mode }: Dump): Fact | false {
     : fact('note', ['dr.mode', primary, dr], [['dr.waits', waitStoreMs]]);
 }
 
+/** The losses that name no stores, and how many die in each. */
+const ANY_STORES = new Map<Sentence[0], number>([
+  ['all.any-store', 1],
+  ['all.any-pair', 2],
+]);
+
 /** Corrects the losses that are harmless by majority alone. */
 export function underReplicationMode(losses: Maybe<Fact>, dump: Dump): Maybe<Fact> {
   const mode = dump.replicationMode;
@@ -33,8 +39,7 @@ export function underReplicationMode(losses: Maybe<Fact>, dump: Dump): Maybe<Fac
   return losses.map((loss) => {
     if (loss === false || loss.state !== 'fine' || loss.says[0] === 'region.answers') return loss;
     if (sites.length === 0) return { ...loss, state: 'unknown', says: ['dr.unknown'], more: [loss.says] };
-    const [id] = loss.says;
-    const any = id === 'all.any-store' ? 1 : id === 'all.any-pair' ? 2 : 0;
+    const any = ANY_STORES.get(loss.says[0]) ?? 0;
     const hit = needed.filter((ids) => ids.length <= any || ids.every((each) => loss.stores.includes(each)));
     if (hit.length === 0)
       return dump.whole.has('region') ? loss : { ...loss, state: 'unknown', more: [['dr.maybe']] };

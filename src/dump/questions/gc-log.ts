@@ -30,6 +30,12 @@ export function gcLog(dump: Dump): Maybe<Fact> {
   ) => dated(fact(state, says, more, { symptom: 'gc' }), line.atMs, dump, evidence, ROUNDS_MS);
   const untilRound = ({ atMs }: LogLine): Evidence =>
     (round?.atMs ?? 0) > (atMs ?? Infinity) ? 'over' : null;
+  const ofBlocker = (heldMs: number, isSession: boolean): Evidence => {
+    // A session holds TiDB's own safe point; a service holds only what is collected.
+    const ownMs = isSession ? (dump.safePoints.find(({ service }) => service === TIDB)?.atMs ?? 0) : 0;
+    if (Math.max(ownMs, collectedMs) > heldMs) return 'over';
+    return Math.max(ownMs, tsoMs(dump.gcSafePoint) ?? 0) >= heldMs - 1 ? 'lasts' : null;
+  };
   const last = (kind: LogLine['kind']): LogLine[] => linesOf(kind, dump).slice(-1);
 
   const blocked = (['gc-session', 'gc-service', 'gc-blocked'] as const).flatMap(last).map((line) => {
@@ -38,11 +44,7 @@ export function gcLog(dump: Dump): Maybe<Fact> {
     const ms = tsoMs(tso) ?? 0;
     const ageMs = Math.max(0, (line.atMs ?? ms) - ms);
     const isSession = line.kind === 'gc-session' || blockerdesc.includes('MinStartTS');
-    // A session holds TiDB's own safe point; a service holds only what is collected.
-    const ownMs = isSession ? (dump.safePoints.find(({ service }) => service === TIDB)?.atMs ?? 0) : 0;
-    const reached = Math.max(ownMs, collectedMs);
-    const lasts = ownMs >= ms - 1 || (tsoMs(dump.gcSafePoint) ?? 0) >= ms - 1;
-    const evidence = reached > ms ? 'over' : lasts ? 'lasts' : null;
+    const evidence = ofBlocker(ms, isSession);
     if (isSession) return tell(line, ['gc.session', ms, ageMs], [['gc.find-session', tso]], evidence, 'risk');
     const service = /BarrierID: \\?"([^"\\]+)/.exec(blockerdesc)?.[1];
     if (service !== undefined) return tell(line, ['gc.holder', service, ms], [], evidence, 'risk');

@@ -1,6 +1,7 @@
 import { unplaced } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { unique } from '../lists.ts';
+import type { Kind } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { barrier } from './barrier.ts';
 import { broken } from './broken.ts';
@@ -108,18 +109,25 @@ function mostUrgent(facts: Fact[]): Fact[] {
   return [...facts, fact(rest[0].state, ['more', rest.length], [], { regions, stores })];
 }
 
+const OF_CLUSTER: readonly Kind[] = ['store', 'region', 'servers'];
+
 function missing(dump: Dump, isAnswered: boolean): Sentence[] {
   const { kinds, whole, settings } = dump;
   if (dump.isInvented) return holding([unplaced(dump)]);
-  const ofCluster = kinds.has('store') || kinds.has('region') || kinds.has('servers');
+  // A list is asked for only where a pasted text would gain from it.
+  const lacks = (kind: Kind, wantedBy: readonly Kind[]): boolean =>
+    !whole.has(kind) && wantedBy.some((each) => kinds.has(each));
   return holding<Sentence>([
     !isAnswered && kinds.has('log') && dump.logs.length === 0 && ['log.quiet'],
     !isAnswered && kinds.size > 0 && ['missing.answer'],
-    ofCluster && !whole.has('store') && ['missing.store'],
-    (ofCluster || kinds.has('config')) && !whole.has('region') && ['missing.region'],
-    ofCluster &&
-      !whole.has('config') && ['missing.config', dump.hasRules ? 0 : settings.maxReplicas, settings.mergeMib],
-    (kinds.has('store') || kinds.has('scheduler')) && !whole.has('scheduler') && ['missing.scheduler'],
+    lacks('store', OF_CLUSTER) && ['missing.store'],
+    lacks('region', [...OF_CLUSTER, 'config']) && ['missing.region'],
+    lacks('config', OF_CLUSTER) && [
+      'missing.config',
+      dump.hasRules ? 0 : settings.maxReplicas,
+      settings.mergeMib,
+    ],
+    lacks('scheduler', ['store', 'scheduler']) && ['missing.scheduler'],
     whole.has('store') && unplaced(dump),
     dump.changefeeds.length > 0 && dump.nowMs === null && ['missing.time'],
     whole.has('region') && ['missing.rules', dump.hasRules || !settings.usesRules, dump.members.length > 0],

@@ -109,13 +109,18 @@ function barrier(line: LogLine): Fact | false {
   const { fields, atMs } = line;
   const ms = ageOf(fields['committs'], atMs);
   if (ms === null) return false;
-  const { selected, writerdispatcheradvanced: written } = fields;
-  const step =
-    selected === 'false' ? 'reach' : written === 'false' ? 'write' : written === 'true' ? 'pass' : null;
+  const step = barrierStep(line);
   return fact(
     ms > SLOW_MS ? 'broken' : 'note',
     ['wait.barrier', fields['issyncpoint'] === 'true', ms],
     [step !== null && [`wait.${step}`], feedOf(line)],
     { symptom: 'ddl' },
   );
+}
+
+function barrierStep({ fields }: LogLine): 'reach' | 'write' | 'pass' | null {
+  const { selected, writerdispatcheradvanced: written } = fields;
+  if (selected === 'false') return 'reach';
+  if (written === 'false') return 'write';
+  return written === 'true' ? 'pass' : null;
 }

@@ -81,11 +81,8 @@ function stuckRegions(dump: Dump): Maybe<Fact> {
   const tableOf = tableFinder(dump);
   const stuck = (region: number, line: LogLine): Fact => {
     const { kind, fields, atMs } = line;
-    const key = decoded(/[\da-f]{18,}/.exec(fields['span']?.toLowerCase() ?? '')?.[0] ?? '');
-    const isDdl = key.startsWith(DDL_JOBS) || DDL_TABLES.test(tableOf(line) ?? '');
+    const { isDdl, holds } = spanOf(line, tableOf(line));
     const about = { regions: [region], symptom: isDdl ? 'ddl' : 'unresolved' } as const;
-    const table = tableKey(key)?.table ?? Number(tableOf(line));
-    const holds: Sentence | false = isDdl ? ['lag.ddl'] : table > 0 && ['lag.table', table];
     const ms =
       kind === 'silent' ? null : (ageOf(fields['resolvedts'], atMs) ?? durationMs(fields['duration']));
     const old: Sentence | false = ms !== null && ['lag.unresolved', region, ms];
@@ -106,6 +103,17 @@ function stuckRegions(dump: Dump): Maybe<Fact> {
   return [...new Map([...silent, ...linesByRegion('unresolved', dump)])]
     .sort(([, a], [, b]) => since(a) - since(b))
     .map(([region, line]) => datedByCheckpoints(stuck(region, line), line, dump));
+}
+
+/** What the span of a line replicates: the DDL jobs, or a table. */
+function spanOf(
+  { fields }: LogLine,
+  tableId: string | undefined,
+): { isDdl: boolean; holds: Sentence | false } {
+  const key = decoded(/[\da-f]{18,}/.exec(fields['span']?.toLowerCase() ?? '')?.[0] ?? '');
+  if (key.startsWith(DDL_JOBS) || DDL_TABLES.test(tableId ?? '')) return { isDdl: true, holds: ['lag.ddl'] };
+  const table = tableKey(key)?.table ?? Number(tableId);
+  return { isDdl: false, holds: table > 0 && ['lag.table', table] };
 }
 
 /** Incremental scans that have not ended, unless a later line of their Region says that they have. */
@@ -174,14 +182,20 @@ function gap({ message, fields }: LogLine): Fact | false {
 export const hasRecovered = ({ state, checkpointMs, errorMs }: Changefeed): boolean =>
   (state === 'warning' || state === 'normal') && checkpointMs > (errorMs ?? Infinity);
 
+function urgencyOf(listed: Changefeed, isSlow: boolean): Fact['state'] {
+  const { state } = listed;
+  if (state === 'failed' || state === 'error') return 'broken';
+  const isHeld = ['stopped', 'warning', 'pending'].includes(state) && !hasRecovered(listed);
+  return isSlow || isHeld ? 'risk' : 'note';
+}
+
 function changefeed(feed: Changefeed, nowMs: number | null): Fact {
   const { id, state, checkpointMs, resolvedMs, error, errorMs } = feed;
   const ms = nowMs === null || nowMs <= checkpointMs ? null : nowMs - checkpointMs;
   const sinkMs = resolvedMs === null ? null : resolvedMs - checkpointMs;
   const isSlow = !['finished', 'removed'].includes(state) && Math.max(ms ?? 0, sinkMs ?? 0) > SLOW_MS;
-  const isHeld = ['stopped', 'warning', 'pending'].includes(state) && !hasRecovered(feed);
   return fact(
-    state === 'failed' || state === 'error' ? 'broken' : isSlow || isHeld ? 'risk' : 'note',
+    urgencyOf(feed, isSlow),
     ['feed.state', id, state, checkpointMs],
     [
       ms !== null && ['feed.lag', ms],

@@ -101,17 +101,7 @@ function balance(among: readonly Store[], dump: Dump): Fact | false {
   const [most, ...others] = stores.toSorted((a, b) => score(b) - score(a));
   const least = others.at(-1);
   if (most === undefined || least === undefined) return false;
-  const meanMib =
-    sum(stores, (store) => store.leaderMib ?? 0) /
-    Math.max(
-      1,
-      sum(stores, (store) => store.leaders),
-    );
-  const fullest = highest(stores, (store) => store.replicas ?? 0) ?? most;
-  const regions =
-    settings.tolerantSizeRatio ||
-    (bySize ? Math.max(1, (fullest.replicas ?? 0) * SIZE_TOLERANCE) : TOLERANCE);
-  const tolerance = regions * (bySize ? meanMib : 1) * (1 / most.leaderWeight + 1 / least.leaderWeight);
+  const tolerance = toleranceOf(stores, bySize, settings) * (1 / most.leaderWeight + 1 / least.leaderWeight);
   const difference = score(most) - score(least);
   const ends = [most.id, most.leaders, least.id, least.leaders] as const;
   const rule: Maybe<Sentence> = [
@@ -132,6 +122,19 @@ function balance(among: readonly Store[], dump: Dump): Fact | false {
     [...rule, runs(BALANCE_LEADER, dump) && settings.leaderLimit > 0 && cause],
     about,
   );
+}
+
+/** How far scores may differ before PD moves a leader, for a weight of 1: in leaders, or by size in MiB. */
+function toleranceOf(
+  stores: readonly Store[],
+  bySize: boolean,
+  { tolerantSizeRatio }: Dump['settings'],
+): number {
+  if (!bySize) return tolerantSizeRatio || TOLERANCE;
+  const count = sum(stores, (store) => store.leaders ?? 0);
+  const meanMib = sum(stores, (store) => store.leaderMib ?? 0) / Math.max(1, count);
+  const mostReplicas = highest(stores, (store) => store.replicas ?? 0)?.replicas ?? 0;
+  return (tolerantSizeRatio || Math.max(1, mostReplicas * SIZE_TOLERANCE)) * meanMib;
 }
 
 /** Counts may be even while one store leads nearly all data, in Regions that are larger than TiKV makes them. */

@@ -34,13 +34,21 @@ export function boundsBy(dump: Dump): ((dying: readonly Store[]) => Bounds) | nu
     // Each Region loses from `low` to `high` replicas, since a store has at most one of them.
     const low = Math.max(0, replicas - (holders.length - gone.length));
     const high = Math.min(replicas, gone.length);
-    const bounded = (count: number): number =>
-      high < fatal ? 0 : low >= fatal ? all : Math.min(all, Math.max(0, count));
+    const bounded = (count: number): number => {
+      if (high < fatal) return 0;
+      return low >= fatal ? all : Math.min(all, Math.max(0, count));
+    };
     const excess = lost - (fatal - 1) * all;
     const least = bounded(isCounted ? Math.ceil(excess / (high - fatal + 1)) : 0);
     const most = bounded(isCounted ? Math.floor((lost - low * all) / (fatal - low)) : 1);
     return { least, most, all, even: bounded(excess), isCounted };
   };
+}
+
+/** By how many Regions stop, at least and at most. */
+function stateOf(least: number, most: number): Fact['state'] {
+  if (least > 0) return 'risk';
+  return most > 0 ? 'unknown' : 'fine';
 }
 
 /** What the counts of all stores say about losses when the Regions are not there. */
@@ -64,7 +72,7 @@ export function lossBounds(dump: Dump): Fact[] {
         ? ['loss.stores-uncounted', stores, least, most]
         : ['loss.zone-uncounted', zone, least, most];
     return fact(
-      least > 0 ? 'risk' : most > 0 ? 'unknown' : 'fine',
+      stateOf(least, most),
       isCounted ? says(least, most, all) : blind,
       isCounted
         ? [least < most && ['loss.spread', even], ['loss.counted', replicas]]

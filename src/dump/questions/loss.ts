@@ -15,6 +15,7 @@ const PAIRS_MAX = 100;
 export function loss(dump: Dump): Maybe<Fact> {
   const working = dump.regions.filter((region) => hasMajority(region, dump));
   const isWhole = dump.whole.has('region');
+  if (isWhole && working.length === 0) return withMembers([], dump);
   const regions = idsOf(working.filter((region) => vitalOf(region, dump).length > 0));
   const stores = ascending(working.flatMap((region) => vitalOf(region, dump)));
   const fragile =
@@ -27,9 +28,7 @@ export function loss(dump: Dump): Maybe<Fact> {
   const anyStore = machines.every(({ state }) => state === 'fine') && fact('fine', ['all.any-store']);
   const few = dump.regions.length <= FEW ? working : [];
   const facts = isWhole
-    ? working.length === 0
-      ? []
-      : [...zones, ...machines, fragile || anyStore, pairLoss(working, dump)]
+    ? [...zones, ...machines, fragile || anyStore, pairLoss(working, dump)]
     : [...zones, ...machines, fragile, ...lossBounds(dump), ...few.map((region) => answers(region, dump))];
   return withMembers(holding(facts), dump);
 }

@@ -54,16 +54,8 @@ export function mergeVerdicts(dump: Dump): Verdict[] {
     if (start === null || end === null) return { region, why: 'unknown' };
     const next = regions[i + 1]?.start === end ? regions[i + 1] : undefined;
     const before = regions[i - 1]?.end === start ? regions[i - 1] : undefined;
-    if (
-      !dump.whole.has('region') &&
-      ((next === undefined && end !== '') || (before === undefined && start !== ''))
-    ) {
-      const isTable = tableKey(decoded(start))?.rest === '' && tableOf(start) !== tableOf(end);
-      return {
-        region,
-        why: isTable && !(dump.whole.has('config') && settings.crossTableMerge) ? 'whole-table' : 'unknown',
-      };
-    }
+    const lacksNeighbour = (next === undefined && end !== '') || (before === undefined && start !== '');
+    if (lacksNeighbour && !dump.whole.has('region')) return { region, why: whyByKeys(start, end, dump) };
     const neighbours = (settings.oneWayMerge ? [next] : [next, before]).filter((each) => each !== undefined);
     const reasons = neighbours.map((each) => whyApart(region, each, dump) ?? whyNot(each));
     const target = highest(
@@ -91,6 +83,12 @@ function whyUnfit(region: Region, fitOf: ReturnType<typeof fitter>, dump: Dump):
   const fit = fitOf(isListed ? region : { ...region, learners: [] });
   if (fit !== null && isSatisfied(fit)) return null;
   return fit === null || doubtOf(dump) !== false ? 'rules' : 'replicas';
+}
+
+/** What the keys of a Region tell when its neighbours were not pasted. */
+function whyByKeys(start: string, end: string, { whole, settings }: Dump): Reason {
+  const isTable = tableKey(decoded(start))?.rest === '' && tableOf(start) !== tableOf(end);
+  return isTable && !(whole.has('config') && settings.crossTableMerge) ? 'whole-table' : 'unknown';
 }
 
 function whyApart(region: Region, neighbour: Region, dump: Dump): Reason | null {

@@ -11,15 +11,16 @@ import { isSmall, mergeVerdicts } from './merge-checker.ts';
 /** PD reports 1 MiB for an empty Region, and 0 for one that it has not heard from. */
 const isEmpty = ({ mib }: Region): boolean => mib === 1;
 
+/** The setting whose 0 stops all merges; null when there is none. */
+function switchedOffBy({ mergeLimit, mergeMib }: Dump['settings']): string | null {
+  if (mergeLimit === 0) return 'merge-schedule-limit';
+  return mergeMib === 0 ? 'max-merge-region-size' : null;
+}
+
 /** Why small Regions are still there. */
 export function merges(dump: Dump): Maybe<Fact> {
   const { settings, whole } = dump;
-  const off =
-    settings.mergeLimit === 0
-      ? 'merge-schedule-limit'
-      : settings.mergeMib === 0
-        ? 'max-merge-region-size'
-        : null;
+  const off = switchedOffBy(settings);
   const small = mergeVerdicts(dump).filter(
     ({ region }) => isEmpty(region) || (region.mib > 0 && isSmall(region, settings)),
   );

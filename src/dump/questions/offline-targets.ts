@@ -8,6 +8,7 @@ import { fitter, labelled, ruleSetsOf, tiflashRule } from '../fit.ts';
 import { ascending, groupBy, idsOf, sum, unique } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
+import { costOf } from '../store-limit.ts';
 
 /** Where the replicas of a store that is leaving can go, and how fast. */
 
@@ -17,10 +18,6 @@ export interface Move {
   /** In replicas, as store limits count them. */
   readonly cost: number;
 }
-
-/** A small Region counts a fifth against a store limit, an empty one nothing (pd: pkg/schedule/operator/influence.go). */
-const SMALL_MIB = 20;
-export const costOf = (mib: number): number => (mib > SMALL_MIB ? 1 : mib > 1 ? 0.2 : 0);
 
 /** PD waits for a store that is only disconnected. */
 const staying = (dump: Dump): Store[] =>

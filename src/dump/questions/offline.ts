@@ -3,61 +3,95 @@ import { doubtOf, MOVING_SHARE } from '../doubt.ts';
 import { hasMajority, isTiflash, replicasOf, zoneOf } from '../dump.ts';
 import type { Dump } from '../dump.ts';
 import { highest, idsOf, knowing } from '../lists.ts';
-import type { Store } from '../read/reading.ts';
+import type { Region, Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
+import { costOf } from '../store-limit.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
-import { costOf, leastTime, likelyTargets, movesOf, ruleThatNeeds } from './offline-targets.ts';
+import { leastTime, likelyTargets, movesOf, ruleThatNeeds } from './offline-targets.ts';
 import type { Move } from './offline-targets.ts';
 
 /** Why a store is still Offline: PD buries it only when its last replica has left. */
 export function offline(dump: Dump): Fact[] {
   return [...dump.stores.values()]
     .filter(({ state }) => state === 'Offline')
-    .map((store) => leaving(store, dump));
+    .map((store) => departureOf(store, dump))
+    .map((departure) => blockage(departure, dump) ?? progress(departure, dump));
 }
 
-function leaving(store: Store, dump: Dump): Fact {
+/** What is known about the replicas that a store has left. */
+interface Departure {
+  readonly store: Store;
+  /** The pasted Regions that have a replica on it. */
+  readonly held: readonly Region[];
+  readonly replicas: number;
+  /** The stores and the rules tell where a replica can go. Otherwise `moves` is empty. */
+  readonly knowsTargets: boolean;
+  readonly moves: ReturnType<typeof movesOf>;
+  /** Regions whose replica no store can take. */
+  readonly stuck: readonly number[];
+  /** Without rules, a learner that has just been added looks like one more that TiDB has asked for. */
+  readonly isGuessed: boolean;
+  /** What the texts leave open about the rules. */
+  readonly open: Sentence | false;
+  readonly about: Pick<Fact, 'stores' | 'regions' | 'symptom'>;
+}
+
+function departureOf(store: Store, dump: Dump): Departure {
+  const held = dump.regions.filter((region) => replicasOf(region).includes(store.id));
+  const doubt = isTiflash(store) && !dump.kinds.has('rules') ? false : doubtOf(dump);
+  const knowsTargets = dump.whole.has('store') && doubt === false;
+  const moves = knowsTargets ? movesOf(store.id, held, dump) : [];
+  const stuck = moves.filter(({ targets }) => targets.length === 0).map(({ region }) => region);
+  const isGuessed = isTiflash(store) && !dump.hasRules;
+  return {
+    store,
+    held,
+    knowsTargets,
+    moves,
+    stuck,
+    isGuessed,
+    replicas: store.replicas || held.length,
+    open: doubt || (isGuessed && (held.length === 0 || stuck.length > 0) && ['doubt.tiflash']),
+    about: { stores: [store.id], regions: idsOf(held), symptom: 'offline' },
+  };
+}
+
+/** What keeps the store from ever becoming empty; null when nothing is known to. */
+function blockage(departure: Departure, dump: Dump): Fact | null {
+  const { store, held, replicas, knowsTargets, moves, stuck, isGuessed, about } = departure;
   const { id } = store;
-  const held = dump.regions.filter((region) => replicasOf(region).includes(id));
-  const about = { stores: [id], regions: idsOf(held), symptom: 'offline' } as const;
   const unled = idsOf(held.filter((region) => region.leader === 0 || !hasMajority(region, dump)));
   if (unled.length > 0)
     return fact('broken', ['offline.no-leader', id, unled], [['region.recover']], {
       ...about,
       regions: unled,
     });
-
-  const doubt = isTiflash(store) && !dump.kinds.has('rules') ? false : doubtOf(dump);
-  const knowsTargets = dump.whole.has('store') && doubt === false;
-  const replicas = store.replicas || held.length;
   const obstacle = knowsTargets && (replicas > 0 || !isTiflash(store)) && obstacleOf(store, dump);
   if (obstacle !== false) return fact('broken', obstacle, [], about);
-  const moves = knowsTargets ? movesOf(id, held, dump) : [];
-  const stuck = moves.filter(({ targets }) => targets.length === 0).map(({ region }) => region);
-  // Without rules, a learner that has just been added looks like one more that TiDB has asked for.
-  const isGuessed = isTiflash(store) && !dump.hasRules;
   if (stuck.length > (isGuessed ? MOVING_SHARE * moves.length : 0)) {
     const says: Sentence = isTiflash(store) ? ['offline.tiflash', id] : ['offline.no-target', id, stuck];
     return fact('broken', says, [], { ...about, regions: stuck });
   }
   if (dump.settings.replicaLimit === 0) return fact('broken', ['offline.no-limit', id], [], about);
+  return null;
+}
+
+/** What is left to move, and how long that takes. */
+function progress({ store, held, replicas, knowsTargets, moves, open, about }: Departure, dump: Dump): Fact {
+  const { id } = store;
   if (replicas === 0 && store.replicas === null && !dump.whole.has('region'))
     return fact('unknown', ['offline.uncounted', id], [], about);
   if (replicas === 0) return fact('note', ['offline.empty', id], [], about);
 
   const pace = paceOf(store, dump);
-  const open: Sentence | false =
-    doubt || (isGuessed && (held.length === 0 || stuck.length > 0) && ['doubt.tiflash']);
   if (open !== false && pace[0] === 'offline.again')
     return fact('unknown', ['offline.unknown', id], [open, pace], about);
   const isCounted = !dump.whole.has('region') && held.length < replicas;
   const targets = knowsTargets && isCounted ? likelyTargets(store, dump) : null;
   if (targets?.length === 0 && pace[0] !== 'offline.rate')
     return fact('broken', ['offline.full', id], [], about);
-  const first = moves.find((move) => move.targets.length > 0);
-  const near = first?.targets.find((target) => zoneOf(target, dump) === zoneOf(id, dump));
   const all =
     targets === null
       ? moves
@@ -67,12 +101,20 @@ function leaving(store: Store, dump: Dump): Fact {
     ['offline.left', id, replicas, store.replicaMib, store.leaders],
     [
       ...timeLeft(all, isCounted, dump),
-      first !== undefined && ['offline.target', first.region, near ?? first.targets[0] ?? 0],
+      exampleMove(id, moves, dump),
       store.sendingSnapshots > 0 && ['offline.sending', store.sendingSnapshots],
       pace,
     ],
     about,
   );
+}
+
+/** The first replica that can move, and where to: within its zone if possible. */
+function exampleMove(from: number, moves: Departure['moves'], dump: Dump): Sentence | false {
+  const first = moves.find(({ targets }) => targets.length > 0);
+  if (first === undefined) return false;
+  const near = first.targets.find((target) => zoneOf(target, dump) === zoneOf(from, dump));
+  return ['offline.target', first.region, near ?? first.targets[0] ?? 0];
 }
 
 /** What the list of stores alone shows. */

@@ -107,16 +107,14 @@ function misfits(dump: Dump): Maybe<Fact> {
   ];
 }
 
+const POLICY_STATES = { PENDING: 'risk', INPROGRESS: 'note', SCHEDULED: 'fine' } as const;
+
 function policies(dump: Dump): Maybe<Fact> {
   return (['PENDING', 'INPROGRESS', 'SCHEDULED'] as const).map((state) => {
     const targets = dump.policies.filter((each) => each.state === state).map(({ target }) => target);
     return (
       targets[0] !== undefined &&
-      fact(state === 'PENDING' ? 'risk' : state === 'SCHEDULED' ? 'fine' : 'note', [
-        `policy.${state}`,
-        targets[0],
-        targets.length - 1,
-      ])
+      fact(POLICY_STATES[state], [`policy.${state}`, targets[0], targets.length - 1])
     );
   });
 }

@@ -27,27 +27,36 @@ const SETTING =
 export function readAnswer(value: Json | undefined, source: Source): void {
   if (readPlacement(value, source)) return;
   if (Array.isArray(value)) return readList(value, source);
-  const { into, command, isWhole } = source;
+  const { into, isWhole } = source;
   const fields = fieldsOf(value);
   const has = (...names: string[]): boolean => names.some((name) => name in fields);
   if (has('regions')) return readRegionList(fields, source);
   if (has('stores') && !has('region_id')) return readStoreList(fields, source);
   if (has('service_gc_safe_points')) return readSafePoints(fields, source);
-  if (has('schedule', 'replication') || Object.keys(fields).some((name) => SETTING.test(name)))
-    return readConfig(fields, source);
+  if (isConfig(fields)) return readConfig(fields, source);
   if (has('items', 'record_regions'))
     return readList(listOf(fields['items'] ?? fields['record_regions']), source);
   if (has('summary', 'checkpoint_tso', 'checkpoint_ts', 'info')) return readChangefeed(fields, source);
   if (has('bytes-write-rate', 'bytes-read-rate')) return readStoreRates(fields, source);
-  if (has('store-id-ranges')) {
-    const stores = command.includes('grant-leader') ? into.granted : into.evicted;
-    for (const store of Object.keys(fieldsOf(fields['store-id-ranges']))) stores.push(numberOf(store) ?? 0);
-    into.kinds.add('scheduler');
-  } else if (has('log')) readLogLine(textOf(fields['log']), into);
+  if (has('store-id-ranges')) return readLeaderScheduler(fields, source);
+  if (has('log')) readLogLine(textOf(fields['log']), into);
   else if (has('level') && has('message')) readJsonLog(fields, into);
   else if (isWhole(fields['store'])) readStores([{ ...fields, isExcerpt: !isWhole(value) }], into);
   else if (has('peers') && has('id', 'region_id') && isWhole(value)) readRegion(fields, 'region', into);
   else readHeat(fields, source);
+}
+
+function isConfig(fields: Fields): boolean {
+  return Object.keys(fields).some(
+    (name) => name === 'schedule' || name === 'replication' || SETTING.test(name),
+  );
+}
+
+/** The configuration of evict-leader or grant-leader. Only the command tells which. */
+function readLeaderScheduler(fields: Fields, { into, command }: Source): void {
+  const stores = command.includes('grant-leader') ? into.granted : into.evicted;
+  for (const store of Object.keys(fieldsOf(fields['store-id-ranges']))) stores.push(numberOf(store) ?? 0);
+  into.kinds.add('scheduler');
 }
 
 function readList(list: Json[], source: Source): void {

@@ -22,12 +22,7 @@ export function grepped(text: string, at: number, isSaid: boolean): { rows: Fiel
     const [, name, given = ''] = MEMBER.exec(line) ?? [];
     const row = rows.at(-1) ?? {};
     if (name === 'key' || name === 'value') {
-      const labels = Array.isArray(row['labels']) ? row['labels'] : [];
-      const value = unquote(given);
-      row['labels'] =
-        name === 'key'
-          ? [...labels, { key: value }]
-          : [...labels.slice(0, -1), Object.assign({}, labels.at(-1), { value })];
+      addToLabels(row, name, given);
     } else if (name !== undefined) {
       isSure ||= name in row && !hasBraces;
       if (name in row || name === 'id') rows.push({ [name]: unquote(given) });
@@ -41,4 +36,14 @@ export function grepped(text: string, at: number, isSaid: boolean): { rows: Fiel
     end = next < 0 ? text.length : next + 1;
   }
   return isSure ? { rows, end } : null;
+}
+
+/** A key begins a label, and a value completes the last one. */
+function addToLabels(row: Fields, part: 'key' | 'value', given: string): void {
+  const labels = Array.isArray(row['labels']) ? row['labels'] : [];
+  const value = unquote(given);
+  row['labels'] =
+    part === 'key'
+      ? [...labels, { key: value }]
+      : [...labels.slice(0, -1), Object.assign({}, labels.at(-1), { value })];
 }

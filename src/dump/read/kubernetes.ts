@@ -130,11 +130,7 @@ function zonesOf(spec: Fields): readonly string[] {
   const { nodeAffinity, podAntiAffinity } = fieldsOf(spec['affinity']);
   for (const choice of [spec['nodeSelector'], nodeAffinity, spec['schedulePolicies']]) visit(choice, false);
   for (const rule of [spec['topologySpreadConstraints'], podAntiAffinity]) visit(rule, true);
-  return named.length > 1 && !isSpread && !('schedulePolicies' in spec)
-    ? []
-    : named.length > 0
-      ? unique(named)
-      : isSpread
-        ? USUAL_ZONES
-        : [];
+  if (named.length === 0) return isSpread ? USUAL_ZONES : [];
+  const mayGoAnywhere = named.length > 1 && !isSpread && !('schedulePolicies' in spec);
+  return mayGoAnywhere ? [] : unique(named);
 }

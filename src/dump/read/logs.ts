@@ -77,6 +77,11 @@ function seen(time: string, into: Reading): number | null {
   return atMs;
 }
 
+function operatorEnd(message: string): 'finished' | 'timeout' | 'running' {
+  if (message.includes('finish')) return 'finished';
+  return message.includes('timeout') ? 'timeout' : 'running';
+}
+
 function take(time: string, level: string, message: string, given: readonly Field[], into: Reading): void {
   const atMs = seen(time, into);
   const fields = withUsualNames(
@@ -87,7 +92,7 @@ function take(time: string, level: string, message: string, given: readonly Fiel
   const kind = kindOf(said, fields);
   if (kind === null) countWarning({ level, message, said, atMs, fields }, into.warnings);
   else if (kind === 'operator') {
-    const end = message.includes('finish') ? 'finished' : message.includes('timeout') ? 'timeout' : 'running';
+    const end = operatorEnd(message);
     const takesMs = durationMs(fields['takes']);
     if (!readOperator(fields['operator'] ?? '', into, { end, takesMs, atMs }))
       countWarning({ level: end === 'timeout' ? 'WARN' : level, message, said, atMs, fields }, into.warnings);

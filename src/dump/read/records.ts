@@ -31,20 +31,21 @@ export function kindOf(row: Fields): RecordKind | null {
   const hasId = numberOf(row['region_id'] ?? row['store_id'] ?? row['id']) !== null;
   if (hasId && storesIn(row).length > 0) return 'regions';
   if (has('hot_degree', 'flow_bytes')) return null;
-  if (has('region_id')) return has('store_id') ? 'peers' : has(...OF_REGIONS) ? 'details' : null;
+  if (has('region_id') && has('store_id')) return 'peers';
+  if (has('region_id')) return has(...OF_REGIONS) ? 'details' : null;
   if (has('store_id', 'id') && has('address', 'addr', ...OF_STORES, ...OF_DISKS))
     return has('store_id', 'available', ...OF_STORES) || /:\d+$/.test(textOf(row['address'] ?? row['addr']))
       ? 'stores'
       : null;
   if (has('address') && has(...OF_STORES, ...OF_DISKS)) return 'addresses';
-  if (!has('type') || !has('instance')) return null;
-  return has('value')
-    ? has('device_type')
-      ? null
-      : 'settings'
-    : has('status_address', 'version', 'uptime') || Object.keys(row).length === 2
-      ? 'servers'
-      : null;
+  return has('type') && has('instance') ? kindOfClusterRow(row) : null;
+}
+
+/** TiDB's `CLUSTER_*` tables all have `type` and `instance`. Those on hardware and load are not read. */
+function kindOfClusterRow(row: Fields): RecordKind | null {
+  if ('value' in row) return 'device_type' in row ? null : 'settings';
+  const isServer = ['status_address', 'version', 'uptime'].some((name) => name in row);
+  return isServer || Object.keys(row).length === 2 ? 'servers' : null;
 }
 
 const storesIn = (row: Fields): number[] =>
@@ -242,15 +243,19 @@ function readPeers(rows: readonly Fields[], { extent, query }: Origin, into: Rea
     );
   }
   // A list that is cut, or has a LIMIT, may end within its last Region.
-  const isShort =
-    mayEndEarly &&
-    (groups.at(-1)?.length ?? 0) < Math.min(...groups.slice(-20, -1).map(({ length }) => length)) &&
-    groups.length > 1;
+  const isShort = mayEndEarly && endsShort(groups);
   if (isShort) complain(into, ['read.last-region', into.name, regions.pop()?.id ?? 0]);
   const sound = regions.filter(
     ({ voters, learners }) => voters.length > 0 && voters.length + learners.length <= PEERS_MAX,
   );
   addRegions(sound, isShort || odd !== undefined || sound.length < regions.length ? 'part' : extent, into);
+}
+
+/** Whether the last Region has fewer replicas than each of those just before it. */
+function endsShort(groups: readonly (readonly Fields[])[]): boolean {
+  const sizes = groups.slice(-20).map(({ length }) => length);
+  const last = sizes.pop() ?? 0;
+  return sizes.length > 0 && last < Math.min(...sizes);
 }
 
 function regionOfPeers(peers: readonly Fields[]): Region {

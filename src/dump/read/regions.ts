@@ -27,16 +27,8 @@ export function readRegion(element: Json, path: string, into: Reading): void {
 function regionOf(fields: Fields, path: string, into: Reading): Region | null {
   const id = numberOf(fields['id'] ?? fields['region_id']);
   if (id === null || !Number.isSafeInteger(id)) return misread(into, `${path}.id`, 'a number', fields['id']);
-  const keys: (string | null)[] = [];
-  const hasKeys = fields['start_key'] !== undefined || fields['end_key'] !== undefined;
-  for (const name of hasKeys ? ['start_key', 'end_key'] : []) {
-    const text = textOf(fields[name]);
-    const key = readKey(text);
-    // With redact-info-log, PD prints a question mark. People mask and shorten keys too.
-    if (key === null && !/^\?$|xxx|yyy|\*|\.{3}|…/i.test(text))
-      return misread(into, `${path}.${name}`, 'hexadecimal digits', text);
-    keys.push(key);
-  }
+  const keys = keysOf(fields, path, into);
+  if (keys === null) return null;
   const peers = listOf(fields['peers']).map(fieldsOf);
   if (peers.length > PEERS_MAX) return misread(into, `${path}.peers`, `at most ${PEERS_MAX}`, peers.length);
   const roles = peers.map(roleOf);
@@ -69,6 +61,21 @@ function regionOf(fields: Fields, path: string, into: Reading): Region | null {
     written: figure('written_bytes'),
     read: figure('read_bytes'),
   };
+}
+
+/** The start and the end, each null where it is masked; empty where both are left out. Null when one is damaged. */
+function keysOf(fields: Fields, path: string, into: Reading): (string | null)[] | null {
+  if (fields['start_key'] === undefined && fields['end_key'] === undefined) return [];
+  const keys: (string | null)[] = [];
+  for (const name of ['start_key', 'end_key']) {
+    const text = textOf(fields[name]);
+    const key = readKey(text);
+    // With redact-info-log, PD prints a question mark. People mask and shorten keys too.
+    if (key === null && !/^\?$|xxx|yyy|\*|\.{3}|…/i.test(text))
+      return misread(into, `${path}.${name}`, 'hexadecimal digits', text);
+    keys.push(key);
+  }
+  return keys;
 }
 
 /** Where the text names no leader, the voters take turns. */

@@ -1,6 +1,6 @@
 import { fieldsOf, listOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
-import type { Reading, Server, Store } from './reading.ts';
+import type { Extent, Reading, Server, Store } from './reading.ts';
 import { elementOf, readStores } from './stores.ts';
 import { ELLIPSIS } from './table.ts';
 
@@ -99,7 +99,8 @@ export class DisplayReader {
   end(command: string, total: number | null = null): void {
     const { rows, hasHeader, hasGap } = this;
     this.rows = [];
-    this.hasHeader = this.hasGap = false;
+    this.hasHeader = false;
+    this.hasGap = false;
     if (rows.length === 0) return;
     const keeps = (role: string): boolean =>
       !hasGap &&
@@ -112,9 +113,14 @@ export class DisplayReader {
     // Rows are sorted by role, so other roles on both sides show that all of PD is there.
     const isFramed = (hasHeader || rows[0]?.role !== 'pd') && rows.at(-1)?.role !== 'pd';
     const hasAllMembers = keeps('pd') && !isCut && (isAll || isFramed || command.includes('grep'));
-    const extent = !keeps('tikv') || isCut ? 'part' : isAll ? 'all' : isLikely ? 'likely' : 'part';
+    const extent = keeps('tikv') && !isCut ? extentOf(isAll, isLikely) : 'part';
     addRows(rows, { extent, hasAllMembers }, this.into);
   }
+}
+
+function extentOf(isAll: boolean, isLikely: boolean): Extent {
+  if (isAll) return 'all';
+  return isLikely ? 'likely' : 'part';
 }
 
 const answers = (status: string): boolean => /^(?:up|healthy)/i.test(status);
@@ -130,9 +136,12 @@ function addRows(
     members.length === 0
       ? rows.some(({ role, status }) => role === 'tikv' && answers(status))
       : members.some(({ status }) => answers(status));
+  const stateOf = (role: string, status: string): Store['state'] | undefined => {
+    if (role === 'pd') return answers(status) ? 'Up' : 'Down';
+    return isAsked ? storeState(status) : undefined;
+  };
   const servers = rows.flatMap(({ address, role, ports, status }) => {
-    const state =
-      role === 'pd' ? (answers(status) ? 'Up' : 'Down') : isAsked ? storeState(status) : undefined;
+    const state = stateOf(role, status);
     return (
       serverOf(role, address, { ports: ports.split('/'), ...(state === undefined ? {} : { state }) }) ?? []
     );
@@ -150,11 +159,8 @@ function storeState(status: string): Store['state'] | undefined {
   if (/offline|leaving/i.test(status)) return 'Offline';
   if (/^(?:tombstone|n\/a)/i.test(status)) return 'Tombstone';
   if (/^disconnected/i.test(status)) return 'Disconnected';
-  return answers(status)
-    ? 'Up'
-    : /^(?:down|err|inactive|failed|unreachable)/i.test(status)
-      ? 'Down'
-      : undefined;
+  if (answers(status)) return 'Up';
+  return /^(?:down|err|inactive|failed|unreachable)/i.test(status) ? 'Down' : undefined;
 }
 
 /** `display --format json`, `member` and `health`. False for other values. */

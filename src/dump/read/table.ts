@@ -112,30 +112,28 @@ export class TableReader {
   }
 
   private goesOn(table: Table, line: string, words: string, at: number): boolean {
-    const { columns, split } = this;
     const count = FOOTER.exec(words)?.[1];
     if (count !== undefined) {
       table.isClosed = true;
-      if (Number(count) > table.rows.length && table.gap < 0) table.gap = at;
+      if (Number(count) > table.rows.length) markGap(table, at);
       this.end();
       return true;
     }
     if (/^[\s,;]*$/.test(words)) return true;
     if (ELLIPSIS.test(words)) {
-      if (table.gap < 0) table.gap = at;
+      markGap(table, at);
       return true;
     }
     if (BORDER.test(words) || UNDERLINE.test(words)) {
       table.isClosed = table.rows.length > 0;
       return true;
     }
-    if (split === null) {
-      if (RECORD.test(words)) return !/[ []1\./.test(words) && table.rows.push({}) > 0;
-      const [, name, value = ''] = FIELD.exec(words) ?? [];
-      const row = table.rows.at(-1);
-      if (name !== undefined && row !== undefined) row[columnName(name)] = valueOf(value);
-      return name !== undefined;
-    }
+    return this.split === null ? takeField(table, words) : this.takeRow(table, this.split, line, at);
+  }
+
+  private takeRow(table: Table, split: Split, line: string, at: number): boolean {
+    const { columns } = this;
+    const words = line.trim();
     const cells = split(line);
     const isData = split === byBars ? /^[|│]/.test(words) : /^["\s]*\d/.test(words) || cells.length > 1;
     if (!isData || (!/\d/.test(words) && (table.isClosed || split !== byBars))) return false;
@@ -145,9 +143,23 @@ export class TableReader {
       return true;
     }
     if (table.isClosed || (split !== byBars && !/^["\s]*\d/.test(words))) return false;
-    if (table.gap < 0) table.gap = at;
+    markGap(table, at);
     return true;
   }
+}
+
+/** A line of `\G`: a field, or the head of the next record. Record 1 begins another table. */
+function takeField(table: Table, words: string): boolean {
+  if (RECORD.test(words)) return !/[ []1\./.test(words) && table.rows.push({}) > 0;
+  const [, name, value = ''] = FIELD.exec(words) ?? [];
+  const row = table.rows.at(-1);
+  if (name !== undefined && row !== undefined) row[columnName(name)] = valueOf(value);
+  return name !== undefined;
+}
+
+/** Only the first gap is kept. */
+function markGap(table: Table, at: number): void {
+  if (table.gap < 0) table.gap = at;
 }
 
 const namesOf = (cells: readonly string[]): string[] => cells.map((cell) => columnName(cell.trim()));

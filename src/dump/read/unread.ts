@@ -29,8 +29,10 @@ const LINES: readonly (readonly [Unread, RegExp])[] = [
 export const unreadLine = (words: string): Unread | undefined =>
   LINES.find(([, form]) => form.test(words))?.[0];
 
-export const unreadJson = (fields: Fields, command: string): Unread =>
-  'v' in fields && 'cluster' in fields ? 'scenario' : /\b(?:jq|grep)\b/.test(command) ? 'excerpt' : 'json';
+export function unreadJson(fields: Fields, command: string): Unread {
+  if ('v' in fields && 'cluster' in fields) return 'scenario';
+  return /\b(?:jq|grep)\b/.test(command) ? 'excerpt' : 'json';
+}
 
 /** By the first bytes, as they are after decoding. */
 export function packingOf(text: string): 'gzip' | 'zip' | 'binary' | undefined {

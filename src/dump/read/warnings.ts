@@ -50,6 +50,11 @@ export function countWarning({ level, message, said, atMs, fields }: Line, into:
     warning.firstMs = Math.min(atMs, warning.firstMs ?? atMs);
     warning.lastMs = Math.max(atMs, warning.lastMs ?? atMs);
   }
+  addSubjects(warning, said, fields);
+}
+
+/** The Regions, stores, changefeeds and error codes that a line names. */
+function addSubjects(warning: Warning, said: string, fields: Line['fields']): void {
   const { regionid, changefeed, errcode, storeid = '' } = fields;
   for (const id of regionid === undefined ? [...said.matchAll(REGION)].map((found) => found[1]) : [regionid])
     if (Number(id) > 0) warning.regions.add(Number(id));

@@ -2,8 +2,10 @@ import { num, size } from './figures.ts';
 import type { Ids } from './figures.ts';
 import { does, n, stores } from './grammar.ts';
 
-const outcome = (least: number, most: number): string =>
-  least > 0 ? 'all Regions stop' : most > 0 ? 'Regions may stop' : 'Regions keep their majority';
+function outcome(least: number, most: number): string {
+  if (least > 0) return 'all Regions stop';
+  return most > 0 ? 'Regions may stop' : 'Regions keep their majority';
+}
 const anyOf = (count: number): string => (count === 1 ? 'one store dies' : 'two stores die');
 
 /** Machines, PD's members, losses without counts, and single Regions. */
@@ -11,8 +13,10 @@ export const lossWords = {
   'all.any-machine': 'Some stores share a machine, but any one machine may die: no Region stops for it.',
   'loss.machine': (machine: string, ids: Ids, stop: number, isAll: boolean) =>
     `The machine ${machine} has ${stores(ids)}. If it dies, ${isAll ? '' : 'at least '}${does(stop, 'Region', 'stop')}.`,
-  'loss.machine-bounds': (machine: string, ids: Ids, isSure: boolean, isAll: boolean) =>
-    `The machine ${machine} has ${stores(ids)}. If it dies, ${isAll ? 'all Regions' : isSure ? 'some Regions' : 'Regions may'} stop.`,
+  'loss.machine-bounds': (machine: string, ids: Ids, isSure: boolean, isAll: boolean) => {
+    const partly = isSure ? 'some Regions' : 'Regions may';
+    return `The machine ${machine} has ${stores(ids)}. If it dies, ${isAll ? 'all Regions' : partly} stop.`;
+  },
   'loss.host-label':
     'No label tells PD that they are one machine: give them the same `host`, and name it in `location-labels`.',
   'loss.any-bounds': (count: number, least: number, most: number, all: number) =>

@@ -6,6 +6,14 @@ const PASTE = 'Paste `pd-ctl config placement-rules show`.';
 const andOthers = (target: string, others: number): string =>
   `\`${target}\`${others === 0 ? '' : ` and ${n(others, 'other')}`}`;
 
+/** What a rule asks for, as in `3 voters for all keys, at most one in each zone`. */
+function demandOf(count: number, role: string, where: string, level: string, isEverywhere: boolean): string {
+  const keys = isEverywhere ? 'all keys' : 'a range of keys';
+  const constraints = where === '' ? '' : `, on stores with \`${where}\``;
+  const isolation = level === '' ? '' : `, at most one in each ${level}`;
+  return `${n(count, role)} for ${keys}${constraints}${isolation}`;
+}
+
 /** Placement rules, DR auto-sync and store limits. */
 export const placementWords = {
   'topic.placement': 'Placement rules and replication',
@@ -28,16 +36,8 @@ export const placementWords = {
   'rules.off': 'PD ignores the pasted rules: `enable-placement-rules` is off.',
   'rules.read': (count: number, overridden: number, isAll: boolean) =>
     `${n(count, 'placement rule')} ${isAll ? 'in force' : 'read'}${overridden === 0 ? '' : `, and ${num(overridden)} overridden`}.`,
-  'rules.asks': (
-    name: string,
-    others: number,
-    count: number,
-    role: string,
-    where: string,
-    level: string,
-    isEverywhere: boolean,
-  ) =>
-    `${andOthers(name, others)}: ${n(count, role)} for ${isEverywhere ? 'all keys' : 'a range of keys'}${where === '' ? '' : `, on stores with \`${where}\``}${level === '' ? '' : `, at most one in each ${level}`}.`,
+  'rules.asks': (name: string, others: number, ...rule: Parameters<typeof demandOf>) =>
+    `${andOthers(name, others)}: ${demandOf(...rule)}.`,
   'rules.unmet': (name: string, count: number, room: number) =>
     `The rule \`${name}\` cannot be met: it asks for ${n(count, 'replica')}, and the stores that stay can hold ${room}.`,
   'rules.needs': 'Add a store that meets its constraints and its isolation level, or change the rule.',
