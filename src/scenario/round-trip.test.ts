@@ -239,13 +239,13 @@ describe('what is written reads back the same', () => {
   });
 });
 
-test.each(ACTIONS.map(({ id, example }) => [id, example]))(
+test.each(ACTIONS.map((each) => [each.id, each.example]))(
   '%s survives link, document and link',
-  async (id, example) => {
+  async (kind, example) => {
     const timed = parseTimed(`at=1.5s ${example}`);
     if (!timed.ok) throw new Error(timed.error);
     const command = { at: timed.value.at, ...timed.value.action };
-    expect(command.do).toBe(id);
+    expect(command.do).toBe(kind);
     const doc = { ...(libraryDoc('first-light') as ScenarioDoc), commands: [command] };
     const open = async (run: ScenarioDoc) => {
       const link = await encodeLink(run, { at: null, selection: null });

@@ -83,8 +83,8 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
   // A few are enough: each costs what a hundred others do.
   const made: BadLink[] = bombs.map((link) => ({ kind: 'a bomb', link }));
   for (let i = made.length; i < count; i++) {
-    const [kind, spoil] = must(kinds[i % kinds.length], 'a kind of damage');
-    made.push({ kind, link: await spoil(pick(rng, whole)) });
+    const [kind, damage] = must(kinds[i % kinds.length], 'a kind of damage');
+    made.push({ kind, link: await damage(pick(rng, whole)) });
   }
   return made;
 }

@@ -46,7 +46,8 @@ const seconds = scalar(
   'whole seconds such as 10s, at least 1s',
   (input) => {
     const us = typeof input === 'string' ? parseDuration(input) : null;
-    const given = typeof input === 'number' ? input : us === null ? NaN : us / US_PER_S;
+    const given = us === null ? input : us / US_PER_S;
+    if (typeof given !== 'number') return undefined;
     return Number.isSafeInteger(given) && given >= 1 && given <= TTL_MAX_S ? given : undefined;
   },
   TEXT_OR_WHOLE,

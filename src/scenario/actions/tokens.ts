@@ -59,8 +59,10 @@ function closingQuote(source: string, open: number): number {
   return -1;
 }
 
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t' };
+
 function unescape(text: string): string {
-  return text.replace(/\\(.)/gs, (_, char: string) => (char === 'n' ? '\n' : char === 't' ? '\t' : char));
+  return text.replace(/\\(.)/gs, (_, char: string) => ESCAPES[char] ?? char);
 }
 
 function isBlank(char: string | undefined): boolean {

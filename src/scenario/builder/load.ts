@@ -27,7 +27,8 @@ export function loadOf({ workload }: ScenarioDoc): Load | null {
 
 /** The share of reads in the first workload; null where its kind decides that. */
 export function readPercentOf({ workload: [spec] }: ScenarioDoc): number | null {
-  return spec?.kind === 'mixed' ? spec.readPercent : spec?.kind === 'bank' ? spec.sumPercent : null;
+  if (spec?.kind === 'mixed') return spec.readPercent;
+  return spec?.kind === 'bank' ? spec.sumPercent : null;
 }
 
 /** The Regions and the changefeeds follow the keys of the new load. Tables and their schema changes belonged to the former one. */
@@ -75,14 +76,16 @@ export function setThreads(doc: ScenarioDoc, threads: number): Edited {
   const [spec] = doc.workload;
   if (spec === undefined) return 'no-load';
   if (threads < 1 || threads > LIMITS.threads) return 'limit';
-  // YCSB's target is that of all threads together, and a thread of a mixed load needs a key of its own.
-  const next =
-    spec.kind === 'ycsb'
-      ? { ...spec, threads, targetOpsPerS: Math.ceil((spec.targetOpsPerS * threads) / spec.threads) }
-      : spec.kind === 'mixed'
-        ? { ...spec, threads, keys: Math.max(spec.keys, threads) }
-        : { ...spec, threads };
-  return { ...doc, workload: doc.workload.with(0, next) };
+  return { ...doc, workload: doc.workload.with(0, withThreads(spec, threads)) };
+}
+
+function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
+  // YCSB's target is that of all threads together.
+  if (spec.kind === 'ycsb')
+    return { ...spec, threads, targetOpsPerS: Math.ceil((spec.targetOpsPerS * threads) / spec.threads) };
+  // A thread of a mixed load needs a key of its own.
+  if (spec.kind === 'mixed') return { ...spec, threads, keys: Math.max(spec.keys, threads) };
+  return { ...spec, threads };
 }
 
 export function setReads(doc: ScenarioDoc, percent: number): Edited {

@@ -44,7 +44,8 @@ function renamedCommand(command: ScenarioCommand, names: Renaming): ScenarioComm
   const zone = (value: unknown): unknown => (names.get(`az:${String(value)}`) === null ? null : value);
   const store = (value: unknown): unknown => {
     const name = names.get(`store-${String(value)}`);
-    return name === undefined ? value : name === null ? null : Number(name.slice('store-'.length));
+    if (name === undefined) return value;
+    return name === null ? null : Number(name.slice('store-'.length));
   };
   const fields = Object.entries(command).map(([field, value]: [string, unknown]): [string, unknown] => {
     const type = params[field]?.type;
@@ -54,16 +55,9 @@ function renamedCommand(command: ScenarioCommand, names: Renaming): ScenarioComm
       );
       return [field, given.some(([, each]) => each === null) ? null : Object.fromEntries(given)];
     }
-    return [
-      field,
-      type === 'store'
-        ? store(value)
-        : type === 'az'
-          ? zone(value)
-          : type === 'process'
-            ? rename(value)
-            : value,
-    ];
+    if (type === 'store') return [field, store(value)];
+    if (type === 'az') return [field, zone(value)];
+    return [field, type === 'process' ? rename(value) : value];
   });
   // Each field keeps its type.
   return fields.some(([, value]) => value === null) ? null : (Object.fromEntries(fields) as ScenarioCommand);

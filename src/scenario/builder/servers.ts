@@ -82,8 +82,13 @@ export function addServer(doc: ScenarioDoc, kind: ServerKind, az: AzId): Edited 
 
 /** `index` counts in `stores`, in `captures` or among the members of PD. */
 export function removeServer(doc: ScenarioDoc, kind: ServerKind, index: number): Edited {
-  const remove = kind === 'capture' ? removeCaptures : kind === 'pd' ? removePdMembers : removeStores;
-  return remove(doc, (i) => i === index);
+  const removers = {
+    store: removeStores,
+    learner: removeStores,
+    capture: removeCaptures,
+    pd: removePdMembers,
+  };
+  return removers[kind](doc, (i) => i === index);
 }
 
 export function setReplicas(doc: ScenarioDoc, replicas: number): Edited {

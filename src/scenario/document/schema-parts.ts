@@ -12,8 +12,8 @@ import { didYouMean } from '../nearest.ts';
 /** A value as it is shown in a message: JSON, cut short. */
 export function show(value: unknown): string {
   if (value === undefined) return 'nothing';
-  const text = JSON.stringify(value) ?? typeof value;
-  return text.length > 60 ? `${text.slice(0, 57)}…` : text;
+  const json = JSON.stringify(value) ?? typeof value;
+  return json.length > 60 ? `${json.slice(0, 57)}…` : json;
 }
 
 /**

@@ -66,7 +66,7 @@ function shapeOf(kind: SettingKind): v.GenericSchema {
 }
 
 function mapValues<A, B>(record: Readonly<Record<string, A>>, change: (value: A) => B): Record<string, B> {
-  return Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value)]));
+  return Object.fromEntries(Object.entries(record).map(([field, value]) => [field, change(value)]));
 }
 
 const az = section({ az: name });
@@ -90,7 +90,12 @@ const region = section({
   realId: v.exactOptional(amount),
   standsFor: v.exactOptional(numberId),
 });
-const c = DEFAULT_CLUSTER;
+
+const redo = section({
+  flushUs: or(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.flushUs),
+  metaFlushUs: or(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.metaFlushUs),
+  fileBytesMax: or(whole(1_048_576, 1_073_741_824), REDO_DEFAULTS.fileBytesMax),
+});
 
 const changefeed = section({
   id: name,
@@ -106,13 +111,7 @@ const changefeed = section({
   syncpointRetentionUs: v.exactOptional(time(US_PER_S)),
   bdrMode: v.exactOptional(flag),
   syncpointAlign: v.exactOptional(oneOf(SYNCPOINT_ALIGNMENTS)),
-  redo: v.exactOptional(
-    section({
-      flushUs: or(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.flushUs),
-      metaFlushUs: or(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.metaFlushUs),
-      fileBytesMax: or(whole(1_048_576, 1_073_741_824), REDO_DEFAULTS.fileBytesMax),
-    }),
-  ),
+  redo: v.exactOptional(redo),
 });
 
 const distance = section({
@@ -120,40 +119,41 @@ const distance = section({
   roundTripUs: time(2, LIMITS.roundTripUs),
 });
 
+const zone = section({ id: name, name: text(LIMITS.nameChars) });
+
+const pd = section({
+  az: or(name, DEFAULT_CLUSTER.pd.az),
+  otherAzs: v.optional(list(name, LIMITS.pdMembers - 1), () => []),
+});
+
+const recovery = section({
+  stores: or(whole(1, LIMITS.stores), 1),
+  replicas: or(whole(1, LIMITS.replicas), 1),
+  az: name,
+  splitKeys: v.exactOptional(list(key, LIMITS.spans)),
+  gcLifeTimeUs: v.exactOptional(time(US_PER_S)),
+});
+
+const table = section({ name: sqlName, rows: v.exactOptional(whole(0, 1_000_000_000)) });
+
 const cluster = section({
-  azs: v.optional(list(section({ id: name, name: text(LIMITS.nameChars) }), LIMITS.azs, 1), () => [...c.azs]),
+  azs: v.optional(list(zone, LIMITS.azs, 1), () => [...DEFAULT_CLUSTER.azs]),
   distances: v.exactOptional(list(distance, (LIMITS.azs * (LIMITS.azs - 1)) / 2)),
-  stores: v.optional(list(store, LIMITS.stores, 1), () => [...c.stores]),
-  splitKeys: v.optional(list(key, LIMITS.regions - 1), () => [...c.splitKeys]),
+  stores: v.optional(list(store, LIMITS.stores, 1), () => [...DEFAULT_CLUSTER.stores]),
+  splitKeys: v.optional(list(key, LIMITS.regions - 1), () => [...DEFAULT_CLUSTER.splitKeys]),
   regions: v.exactOptional(list(region, LIMITS.regions, 1)),
-  replicas: or(whole(1, LIMITS.replicas), c.replicas),
+  replicas: or(whole(1, LIMITS.replicas), DEFAULT_CLUSTER.replicas),
   leaderAz: v.exactOptional(name),
   placement: v.exactOptional(placementSchema),
-  pd: v.optional(
-    section({ az: or(name, c.pd.az), otherAzs: v.optional(list(name, LIMITS.pdMembers - 1), () => []) }),
-    () => ({ az: c.pd.az, otherAzs: [...c.pd.otherAzs] }),
-  ),
-  etcd: v.optional(v.nullable(az), () => c.etcd),
-  captures: v.optional(list(az, LIMITS.captures), () => [...c.captures]),
-  clientAz: or(name, c.clientAz),
-  clients: or(whole(1, 8), c.clients),
-  recovery: v.optional(
-    v.nullable(
-      section({
-        stores: or(whole(1, LIMITS.stores), 1),
-        replicas: or(whole(1, LIMITS.replicas), 1),
-        az: name,
-        splitKeys: v.exactOptional(list(key, LIMITS.spans)),
-        gcLifeTimeUs: v.exactOptional(time(US_PER_S)),
-      }),
-    ),
-    c.recovery,
-  ),
+  pd: v.optional(pd, () => ({ az: DEFAULT_CLUSTER.pd.az, otherAzs: [...DEFAULT_CLUSTER.pd.otherAzs] })),
+  etcd: v.optional(v.nullable(az), () => DEFAULT_CLUSTER.etcd),
+  captures: v.optional(list(az, LIMITS.captures), () => [...DEFAULT_CLUSTER.captures]),
+  clientAz: or(name, DEFAULT_CLUSTER.clientAz),
+  clients: or(whole(1, 8), DEFAULT_CLUSTER.clients),
+  recovery: v.optional(v.nullable(recovery), DEFAULT_CLUSTER.recovery),
   changefeeds: v.optional(list(changefeed, LIMITS.changefeeds), () => []),
   streaming: v.exactOptional(streamingSchema),
-  tables: v.exactOptional(
-    list(section({ name: sqlName, rows: v.exactOptional(whole(0, 1_000_000_000)) }), LIMITS.tables),
-  ),
+  tables: v.exactOptional(list(table, LIMITS.tables)),
 });
 
 /** Every action, with its moment. `do` is a literal here, so that the variant can tell them apart. */

@@ -71,10 +71,7 @@ function assign(root: MutableObject, assignment: string): string | null {
       return `${pathText(path)}: is ${JSON.stringify(parent)}, it has no field ${JSON.stringify(step)}`;
     }
     const fields = fieldsIn(shape, parent);
-    // A record takes any name, and the validator judges it.
-    shape =
-      fields.get(step) ??
-      (/^[a-z]\w*$/.test(step) && !(step in Object.prototype) ? inner(shape)?.value : undefined);
+    shape = fields.get(step) ?? entryShape(shape, step);
     if (shape === undefined && !Object.hasOwn(parent, step))
       return unknownPath(root, [...fields.keys()], path, step);
     const current: Mutable = parent[step] ?? emptyOf(shape);
@@ -87,6 +84,11 @@ function assign(root: MutableObject, assignment: string): string | null {
 
 function inner(shape: Shape | undefined): Shape | undefined {
   return shape?.wrapped === undefined ? shape : inner(shape.wrapped);
+}
+
+/** A record takes any name, and the validator judges it. Undefined where `shape` is no record. */
+function entryShape(shape: Shape | undefined, name: string): Shape | undefined {
+  return /^[a-z]\w*$/.test(name) && !(name in Object.prototype) ? inner(shape)?.value : undefined;
 }
 
 /** The fields that the validator allows in `value`, whether it has them or not. */

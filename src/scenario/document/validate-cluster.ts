@@ -2,7 +2,8 @@ import { encodeRawKey } from '../../model/key.ts';
 import { serverKind } from '../../model/servers.ts';
 import type { ProcessKind } from '../../model/servers.ts';
 import { DEFAULT_SINK, parseSinkUri, serverOf, sinkTraits } from '../../model/sink-uri.ts';
-import type { ScenarioDoc } from './document.ts';
+import type { SinkSpec } from '../../model/sink-uri.ts';
+import type { ChangefeedSpec, ScenarioDoc } from './document.ts';
 import type { Path } from './path-text.ts';
 import { expected, firstDuplicate, pathText } from './path-text.ts';
 import { validatePlacement } from './validate-placement.ts';
@@ -141,27 +142,8 @@ function validateChangefeeds(doc: ScenarioDoc): string | null {
     const path: Path = ['cluster', 'changefeeds', i];
     const sink = parseSinkUri(changefeed.sink ?? DEFAULT_SINK);
     if (!sink.ok) return `${pathText([...path, 'sink'])}: ${sink.error}`;
-    // A run has one downstream to recover.
-    const recoverable = cluster.recovery === null ? 'mysql' : 'tikv';
-    if (changefeed.redo !== undefined && sink.value.kind !== recoverable && sink.value.kind !== 'tikv')
-      return expected(
-        [...path, 'sink'],
-        `${DEFAULT_SINK}, whose tables the redo log is for, or mysql:// in a run without a second cluster`,
-        changefeed.sink,
-      );
-    if (changefeed.syncpointIntervalUs !== undefined && sink.value.kind !== 'tikv')
-      return `${pathText([...path, 'sink'])}: CDC:ErrSinkURIInvalid: syncpoints need tidb://, the second cluster`;
-    if (
-      changefeed.syncpointIntervalUs === undefined &&
-      (changefeed.syncpointAlign ?? changefeed.syncpointRetentionUs) !== undefined
-    )
-      return `${pathText(path)}: expected syncpointIntervalUs beside the other settings of syncpoints`;
-    if (changefeed.splitKeys !== undefined && sinkTraits(sink.value).wholeTables)
-      return expected(
-        [...path, 'splitKeys'],
-        'none, since files and SQL databases take whole tables',
-        changefeed.splitKeys,
-      );
+    const unfit = validateSinkOptions(changefeed, sink.value, doc, path);
+    if (unfit !== null) return unfit;
     const server = serverOf(sink.value);
     const known = server === null ? undefined : servers.get(server.id);
     if (server !== null && known !== undefined && known !== server.kind)
@@ -179,16 +161,47 @@ function validateChangefeeds(doc: ScenarioDoc): string | null {
         changefeed.endKey,
       );
     }
-    const waitsFor = doc.workload.filter(
-      (entry) => changefeed.after === 'workload' || entry.kind === 'counter',
-    );
-    if (changefeed.after !== undefined && waitsFor.length === 0) {
-      return expected(
-        [...path, 'after'],
-        changefeed.after === 'workload' ? 'a workload to wait for' : 'a counter workload to wait for',
-        changefeed.after,
-      );
-    }
+    const endless = validateAfter(changefeed, doc, path);
+    if (endless !== null) return endless;
   }
   return null;
+}
+
+/** The redo log, syncpoints and split keys each need a certain kind of sink. */
+function validateSinkOptions(
+  changefeed: ChangefeedSpec,
+  sink: SinkSpec,
+  { cluster }: ScenarioDoc,
+  path: Path,
+): string | null {
+  // A run has one downstream to recover.
+  const recoverable = cluster.recovery === null ? 'mysql' : 'tikv';
+  if (changefeed.redo !== undefined && sink.kind !== recoverable && sink.kind !== 'tikv')
+    return expected(
+      [...path, 'sink'],
+      `${DEFAULT_SINK}, whose tables the redo log is for, or mysql:// in a run without a second cluster`,
+      changefeed.sink,
+    );
+  if (changefeed.syncpointIntervalUs !== undefined && sink.kind !== 'tikv')
+    return `${pathText([...path, 'sink'])}: CDC:ErrSinkURIInvalid: syncpoints need tidb://, the second cluster`;
+  if (
+    changefeed.syncpointIntervalUs === undefined &&
+    (changefeed.syncpointAlign ?? changefeed.syncpointRetentionUs) !== undefined
+  )
+    return `${pathText(path)}: expected syncpointIntervalUs beside the other settings of syncpoints`;
+  if (changefeed.splitKeys !== undefined && sinkTraits(sink).wholeTables)
+    return expected(
+      [...path, 'splitKeys'],
+      'none, since files and SQL databases take whole tables',
+      changefeed.splitKeys,
+    );
+  return null;
+}
+
+/** A changefeed that starts after a workload needs one to wait for. */
+function validateAfter({ after }: ChangefeedSpec, { workload }: ScenarioDoc, path: Path): string | null {
+  if (after === undefined || workload.some(({ kind }) => after === 'workload' || kind === 'counter'))
+    return null;
+  const wanted = after === 'workload' ? 'a workload to wait for' : 'a counter workload to wait for';
+  return expected([...path, 'after'], wanted, after);
 }

@@ -14,8 +14,8 @@ const SLOW_STORAGE = { storeUs: 200 * US_PER_MS, commitUs: 100 * US_PER_MS };
 const SUM = 'SELECT sum(balance) FROM accounts';
 const JOINED = 'SELECT sum(a.balance) FROM accounts a JOIN levels l ON a.balance = l.balance';
 
-const s = (seconds: number) => Math.round(seconds * US_PER_S);
-const sql = (seconds: number, text: string): ScenarioCommand => ({ at: s(seconds), do: 'sql', text });
+const seconds = (count: number) => Math.round(count * US_PER_S);
+const sql = (second: number, text: string): ScenarioCommand => ({ at: seconds(second), do: 'sql', text });
 
 function sideBySide(views: readonly ViewSpec[], changes: Partial<StreamingSpec> = {}): StreamingSpec[] {
   return [
@@ -27,7 +27,7 @@ function sideBySide(views: readonly ViewSpec[], changes: Partial<StreamingSpec> 
 /** Meta is far from its compute nodes, so that each round trip can be seen. */
 function farFromMeta(id: string): ScenarioCommand[] {
   return [1, 2].map((node) => ({
-    at: s(2.5),
+    at: seconds(2.5),
     do: 'fault',
     id: `far-${id}-${node}`,
     fault: 'slow-link',
@@ -42,7 +42,7 @@ export const STREAMING_STORIES: readonly Story[] = [
     shows:
       'A client moves money in TiKV. A changefeed writes each transfer to a topic, materialized views consume it, a barrier starts a checkpoint, and a query ' +
       'reads the result. The topic offset commits together with the rows, so the total is 1000 at every epoch.',
-    untilUs: s(25),
+    untilUs: seconds(25),
     cluster: { stores: DEFAULT_CLUSTER.stores, replicas: 3 },
     commands: [sql(7.5, 'SELECT * FROM total'), sql(9.5, 'FLUSH'), sql(9.5, 'SELECT * FROM rich')],
     beats: [
@@ -54,30 +54,30 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
       {
         id: 'rows',
-        on: { at: s(1.5) },
+        on: { at: seconds(1.5) },
         caption:
           'Once a second, a watermark marks how far the topic is complete. The table “accounts” then takes in whole transfers and passes them on.',
       },
       {
         id: 'barrier',
-        on: { at: s(3.5) },
+        on: { at: seconds(3.5) },
         caption:
           'Once a second, the meta node sends a barrier through all views. Each uploads its changes, and one commit publishes them together.',
       },
       {
         id: 'age',
-        on: { at: s(5.5) },
+        on: { at: seconds(5.5) },
         caption:
           'Each card shows the age of the data that a query would read now. It drops with every commit.',
       },
       {
         id: 'answer',
-        on: { at: s(7.6) },
+        on: { at: seconds(7.6) },
         caption: 'A query reads the last committed epoch. The total is 1000: it never sees half a transfer.',
       },
       {
         id: 'flush',
-        on: { at: s(9.6) },
+        on: { at: seconds(9.6) },
         caption:
           'FLUSH starts a checkpoint at once and waits for it. The next query sees everything that the views had consumed.',
       },
@@ -89,10 +89,10 @@ export const STREAMING_STORIES: readonly Story[] = [
     shows:
       'Five views of one database commit together. The join view “alike” becomes slow, and barriers queue in front of it. The other four pass each barrier at ' +
       'once, but still cannot publish. Each late view names what holds it back.',
-    untilUs: s(18),
+    untilUs: seconds(18),
     commands: [
-      { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
-      { at: s(12), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
+      { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
+      { at: seconds(12), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
     ],
     beats: [
       {
@@ -103,19 +103,19 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
       {
         id: 'slow',
-        on: { at: s(3) },
+        on: { at: seconds(3) },
         caption: 'The join “alike” becomes slow. Rows and barriers queue in front of it.',
       },
       {
         id: 'all',
-        on: { at: s(7) },
+        on: { at: seconds(7) },
         caption:
           'The view “rich” does not read “alike”, but is just as stale: nothing is published until the slowest view is ready.',
         tryNext: 'sql text="ALTER SYSTEM SET scope = view"',
       },
       {
         id: 'quick',
-        on: { at: s(12) },
+        on: { at: seconds(12) },
         caption: 'The join is fast again. It drains its queue, and all five views catch up together.',
       },
     ],
@@ -126,10 +126,10 @@ export const STREAMING_STORIES: readonly Story[] = [
     shows:
       'Two streaming clusters read the same topic and have the same views. One commits all views together, and the other each view separately. The same view ' +
       'becomes slow in both. Partial checkpoints keep the other views fresh, at the price of a log.',
-    untilUs: s(20),
+    untilUs: seconds(20),
     commands: [
-      { at: s(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
-      { at: s(14), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
+      { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
+      { at: seconds(14), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
     ],
     beats: [
       {
@@ -138,23 +138,27 @@ export const STREAMING_STORIES: readonly Story[] = [
         caption:
           'Two clusters read one feed. The first publishes all views together, and the second each view separately.',
       },
-      { id: 'slow', on: { at: s(3) }, caption: 'In both clusters, the join view “alike” becomes slow.' },
+      {
+        id: 'slow',
+        on: { at: seconds(3) },
+        caption: 'In both clusters, the join view “alike” becomes slow.',
+      },
       {
         id: 'apart',
-        on: { at: s(6.5) },
+        on: { at: seconds(6.5) },
         caption:
           'With a global checkpoint, every view becomes stale. With partial checkpoints, only the join does.',
       },
       {
         id: 'price',
-        on: { at: s(10.5) },
+        on: { at: seconds(10.5) },
         caption:
           'The price is a log: the join’s inputs, “accounts” and “levels”, keep their changes until it has read them.',
         tryNext: 'sql text="ALTER SYSTEM SET max_lag_epochs = 3" stream=partial',
       },
       {
         id: 'quick',
-        on: { at: s(14) },
+        on: { at: seconds(14) },
         caption: 'The join is fast again. It catches up, and the logs are truncated.',
       },
     ],
@@ -165,14 +169,14 @@ export const STREAMING_STORIES: readonly Story[] = [
     shows:
       'Views that commit together also restart together. First the actor of the view “levels” fails, and then its compute node is down for three seconds. ' +
       'With a global checkpoint all views roll back to their last commit; with partial checkpoints only “levels” does. Queries continue in both.',
-    untilUs: s(25),
+    untilUs: seconds(25),
     commands: [
-      { at: s(3.25), do: 'failActor', view: 'levels' },
-      { at: s(5.5), do: 'kill', process: 'global-compute-2' },
-      { at: s(5.5), do: 'kill', process: 'partial-compute-2' },
+      { at: seconds(3.25), do: 'failActor', view: 'levels' },
+      { at: seconds(5.5), do: 'kill', process: 'global-compute-2' },
+      { at: seconds(5.5), do: 'kill', process: 'partial-compute-2' },
       sql(7.5, 'SELECT * FROM total'),
-      { at: s(8.5), do: 'restart', process: 'global-compute-2' },
-      { at: s(8.5), do: 'restart', process: 'partial-compute-2' },
+      { at: seconds(8.5), do: 'restart', process: 'global-compute-2' },
+      { at: seconds(8.5), do: 'restart', process: 'partial-compute-2' },
     ],
     beats: [
       {
@@ -182,19 +186,19 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
       {
         id: 'actor',
-        on: { at: s(3.25) },
+        on: { at: seconds(3.25) },
         caption:
           'The actor of “levels” fails. The first cluster restarts all three views, the second only “levels”.',
       },
       {
         id: 'node',
-        on: { at: s(5.5) },
+        on: { at: seconds(5.5) },
         caption:
           'Now its compute node dies. In the second cluster “accounts” continues, and “total” waits. Queries still read the last commit.',
       },
       {
         id: 'back',
-        on: { at: s(8.5) },
+        on: { at: seconds(8.5) },
         caption:
           'The node is back. After a back-off, the meta node restores the views at their committed epoch, and they continue from there.',
       },
@@ -206,13 +210,13 @@ export const STREAMING_STORIES: readonly Story[] = [
     shows:
       'Each database has its own checkpoints, as in RisingWave. A compute node with a view of the database “bank” dies, and “audit” continues. Then isolation ' +
       'is switched off, and the same failure stops both.',
-    untilUs: s(25),
+    untilUs: seconds(25),
     commands: [
-      { at: s(3.5), do: 'kill', process: 'mv-compute-2' },
-      { at: s(5.5), do: 'restart', process: 'mv-compute-2' },
+      { at: seconds(3.5), do: 'kill', process: 'mv-compute-2' },
+      { at: seconds(5.5), do: 'restart', process: 'mv-compute-2' },
       sql(9, 'ALTER SYSTEM SET isolation = off'),
-      { at: s(9.5), do: 'kill', process: 'mv-compute-2' },
-      { at: s(11.5), do: 'restart', process: 'mv-compute-2' },
+      { at: seconds(9.5), do: 'kill', process: 'mv-compute-2' },
+      { at: seconds(11.5), do: 'restart', process: 'mv-compute-2' },
     ],
     beats: [
       {
@@ -223,22 +227,22 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
       {
         id: 'kill',
-        on: { at: s(3.5) },
+        on: { at: seconds(3.5) },
         caption:
           'The compute node of the view “levels” dies. All of “bank” restarts, while “audit” continues.',
       },
       {
         id: 'back',
-        on: { at: s(5.5) },
+        on: { at: seconds(5.5) },
         caption: 'The node is back. “bank” resumes from its committed offset in the feed.',
       },
       {
         id: 'off',
-        on: { at: s(9.5) },
+        on: { at: seconds(9.5) },
         caption:
           'Isolation is off, and the same node dies. Now “audit” stops too, although none of its views runs there.',
       },
-      { id: 'again', on: { at: s(11.5) }, caption: 'The node is back, and both databases catch up.' },
+      { id: 'again', on: { at: seconds(11.5) }, caption: 'The node is back, and both databases catch up.' },
     ],
   }),
   streamingStory([stream([accounts, levels, rich])], {
@@ -247,29 +251,29 @@ export const STREAMING_STORIES: readonly Story[] = [
     shows:
       'A view is created while the others run. It backfills from a snapshot and then from the log, with its own checkpoints, so it holds no other view back. ' +
       'At first it is too slow ever to catch up, and reports that. Once it is faster, it joins its database.',
-    untilUs: s(25),
+    untilUs: seconds(25),
     commands: [
       sql(2.5, `CREATE MATERIALIZED VIEW alike WITH (node = 2, row_cost = '130ms') AS ${alike.sql}`),
       sql(10.5, 'SHOW JOBS'),
-      { at: s(12.5), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
+      { at: seconds(12.5), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
       sql(15, 'DROP MATERIALIZED VIEW levels'),
     ],
     beats: [
       { id: 'start', on: { at: 0 }, caption: 'Three views consume the feed.' },
       {
         id: 'create',
-        on: { at: s(2.5) },
+        on: { at: seconds(2.5) },
         caption:
           'A slow join is created. It backfills from a snapshot of “accounts” and “levels”, and commits its progress separately.',
       },
       {
         id: 'log',
-        on: { at: s(6.2) },
+        on: { at: seconds(6.2) },
         caption: 'Next it reads the later commits from the log. The other views are as fresh as before.',
       },
       {
         id: 'never',
-        on: { at: s(10.5) },
+        on: { at: seconds(10.5) },
         caption:
           'It needs more than a second for each second of changes. It will never catch up, and SHOW JOBS says so.',
       },
@@ -280,7 +284,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
       {
         id: 'drop',
-        on: { at: s(15) },
+        on: { at: seconds(15) },
         caption: 'The view “levels” can no longer be dropped: the error names the view that depends on it.',
       },
     ],
@@ -291,10 +295,10 @@ export const STREAMING_STORIES: readonly Story[] = [
     shows:
       'A checkpoint counts only when every upload and the commit have succeeded. A failed upload restarts the databases on its compute node, and a failed ' +
       'commit restarts all. The feed offset rolls back with the rows, so nothing is lost or counted twice.',
-    untilUs: s(25),
+    untilUs: seconds(25),
     commands: [
-      { at: s(3.9), do: 'failUpload', process: 'mv-compute-2' },
-      { at: s(6.9), do: 'failCommit' },
+      { at: seconds(3.9), do: 'failUpload', process: 'mv-compute-2' },
+      { at: seconds(6.9), do: 'failCommit' },
       sql(9.5, 'SELECT * FROM total'),
     ],
     beats: [
@@ -328,9 +332,9 @@ export const STREAMING_STORIES: readonly Story[] = [
     shows:
       'With partial checkpoints each view has its own epoch, so a query must choose one. The same join of a fresh and a stale view runs under several ' +
       'policies: consistent but old, fresh but wrong, or after a wait. Each result names the epoch that it read, and why.',
-    untilUs: s(25),
+    untilUs: seconds(25),
     commands: [
-      { at: s(2), do: 'slowView', view: 'levels', rowUs: 2 * SLOW_US },
+      { at: seconds(2), do: 'slowView', view: 'levels', rowUs: 2 * SLOW_US },
       sql(5.5, SUM),
       sql(7.5, JOINED),
       sql(9.5, "SET query_policy = 'latest'"),
@@ -339,7 +343,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       sql(11.5, SUM),
       sql(13.5, "SET query_policy = 'monotone'"),
       sql(13.5, JOINED),
-      { at: s(15.5), do: 'slowView', view: 'levels', rowUs: DEFAULT_VIEW.rowUs },
+      { at: seconds(15.5), do: 'slowView', view: 'levels', rowUs: DEFAULT_VIEW.rowUs },
       sql(17.5, "SET query_policy = 'pinned'"),
       sql(17.5, SUM),
       sql(19.5, SUM),
@@ -351,47 +355,51 @@ export const STREAMING_STORIES: readonly Story[] = [
         caption:
           'Each view is published separately. Soon the view “levels” becomes slow, and the epochs drift apart.',
       },
-      { id: 'fresh', on: { at: s(5.6) }, caption: 'A query of “accounts” alone reads its newest epoch.' },
+      {
+        id: 'fresh',
+        on: { at: seconds(5.6) },
+        caption: 'A query of “accounts” alone reads its newest epoch.',
+      },
       {
         id: 'back',
-        on: { at: s(7.6) },
+        on: { at: seconds(7.6) },
         caption:
           'A join with “levels” reads the newest epoch that both have. The sum is right, but the session has gone back in time.',
       },
       {
         id: 'latest',
-        on: { at: s(9.6) },
+        on: { at: seconds(9.6) },
         caption:
           'The policy “latest” joins the newest epoch of each view. That state never existed, and the sum is not 1000.',
       },
       {
         id: 'global',
-        on: { at: s(11.6) },
+        on: { at: seconds(11.6) },
         caption: 'The policy “global-min” reads the oldest epoch of all views, even for “accounts” alone.',
       },
       {
         id: 'monotone',
-        on: { at: s(13.6) },
+        on: { at: seconds(13.6) },
         caption:
           'A monotonic session never goes back. Its join waits until “levels” reaches the epoch that the session has already seen.',
       },
       {
         id: 'pinned',
-        on: { at: s(17.6) },
+        on: { at: seconds(17.6) },
         caption: 'A pinned session keeps reading the same epoch, for as long as storage retains it.',
       },
     ],
   }),
-  streamingStory([stream([accounts, levels, auditTotal], { retentionUs: s(3) })], {
+  streamingStory([stream([accounts, levels, auditTotal], { retentionUs: seconds(3) })], {
     id: 'ckpt-retention',
     title: 'A view outlasts the retention of its log',
     shows:
       'A view in the database “audit” reads the log of a view in “bank”. “bank” does not wait for other databases, and keeps that log for three seconds. The ' +
       'reader is down for longer. It keeps its old rows, reports why, and must be created again.',
-    untilUs: s(25),
+    untilUs: seconds(25),
     commands: [
-      { at: s(3.5), do: 'kill', process: 'mv-compute-3' },
-      { at: s(8), do: 'restart', process: 'mv-compute-3' },
+      { at: seconds(3.5), do: 'kill', process: 'mv-compute-3' },
+      { at: seconds(8), do: 'restart', process: 'mv-compute-3' },
       sql(12, 'DROP MATERIALIZED VIEW audit.total'),
       sql(12, `CREATE MATERIALIZED VIEW audit.total WITH (node = 3) AS ${auditTotal.sql}`),
     ],
@@ -404,7 +412,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
       {
         id: 'away',
-        on: { at: s(3.5) },
+        on: { at: seconds(3.5) },
         caption: 'The compute node of “audit.total” dies. “bank” continues, and the log of “levels” grows.',
       },
       {
@@ -414,13 +422,13 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
       {
         id: 'back',
-        on: { at: s(8) },
+        on: { at: seconds(8) },
         caption:
           'The node is back, but the view cannot bridge the gap. It keeps its old rows and reports why.',
       },
       {
         id: 'again',
-        on: { at: s(12) },
+        on: { at: seconds(12) },
         caption: 'The view is dropped and created again: a new snapshot needs no old log.',
       },
     ],
@@ -436,11 +444,11 @@ export const STREAMING_STORIES: readonly Story[] = [
       shows:
         'Two streaming clusters have the same views. In one, meta keeps a stream open to each compute node. In the other it makes two calls for each barrier, ' +
         'InjectBarrier and BarrierComplete, as RisingWave did until 2024. The calls take two round trips, and a node cannot report a failure until it is asked.',
-      untilUs: s(12),
+      untilUs: seconds(12),
       commands: [
         ...farFromMeta('stream'),
         ...farFromMeta('unary'),
-        { at: s(6.7), do: 'failActor', view: 'total' },
+        { at: seconds(6.7), do: 'failActor', view: 'total' },
       ],
       beats: [
         {
@@ -451,18 +459,18 @@ export const STREAMING_STORIES: readonly Story[] = [
         },
         {
           id: 'far',
-          on: { at: s(2.5) },
+          on: { at: seconds(2.5) },
           caption: 'Messages between meta and the compute nodes now take 200 ms each way.',
         },
         {
           id: 'trips',
-          on: { at: s(4.5) },
+          on: { at: seconds(4.5) },
           caption:
             'A barrier takes one round trip on the stream, and two by calls. The second cluster publishes each epoch later.',
         },
         {
           id: 'fails',
-          on: { at: s(6.7) },
+          on: { at: seconds(6.7) },
           caption: 'The actor of “total” fails in both. On the stream its node says so at once.',
         },
         {
@@ -479,8 +487,8 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: scope,
         scope,
         channelRows: 4,
-        retentionUs: s(3),
-        timeTravelUs: s(2),
+        retentionUs: seconds(3),
+        timeTravelUs: seconds(2),
         commitUs: 60 * US_PER_MS,
       }),
     ),
@@ -490,7 +498,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       shows:
         'Four streaming clusters, one for each checkpoint scope, read one feed. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and ' +
         'fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
-      untilUs: s(16),
+      untilUs: seconds(16),
       cluster: { captures: [{ az: 'az-3' }] },
       workload: [{ ...SLOW_TRANSFERS, accounts: 5, thinkUs: 300 * US_PER_MS }],
       beats: [
@@ -502,11 +510,11 @@ export const STREAMING_STORIES: readonly Story[] = [
         },
         {
           id: 'slow',
-          on: { at: s(4) },
+          on: { at: seconds(4) },
           caption: 'Nothing is wrong yet. Slow a view, and see which others become stale.',
           tryNext: 'slowView view=alike rowUs=200ms',
         },
-        { id: 'fail', on: { at: s(10) }, caption: 'Fail an actor, and see which other views restart.' },
+        { id: 'fail', on: { at: seconds(10) }, caption: 'Fail an actor, and see which other views restart.' },
       ],
     },
   ),

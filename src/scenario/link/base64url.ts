@@ -16,7 +16,7 @@ export function encodeBase64Url(bytes: Uint8Array): string {
   for (let i = 0; i < bytes.length; i += 3) {
     const group = ((bytes[i] ?? 0) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0);
     const digits = Math.min(4, bytes.length - i + 1);
-    for (let d = 0; d < digits; d++) out += digitChar((group >> (18 - 6 * d)) & 63);
+    for (let j = 0; j < digits; j++) out += digitChar((group >> (18 - 6 * j)) & 63);
   }
   return out;
 }

@@ -181,8 +181,12 @@ function openEnvelope(text: string): Result<{ doc: unknown; words: unknown; fp: 
   return ok({
     doc: value.doc,
     words: 'words' in value ? value.words : null,
-    fp: 'fp' in value ? (typeof value.fp === 'string' ? value.fp : SPOILT) : null,
+    fp: 'fp' in value ? printText(value.fp) : null,
   });
+}
+
+function printText(fp: unknown): string {
+  return typeof fp === 'string' ? fp : SPOILT;
 }
 
 interface Params {
@@ -201,11 +205,7 @@ function readParams(search: string): Result<Params> {
   let look: Look | null = null;
   let fp = '';
   const ignored: string[] = [];
-  for (const part of search.split('&')) {
-    if (part === '') continue;
-    const equals = part.indexOf('=');
-    const name = equals < 0 ? part : part.slice(0, equals);
-    const value = unescapeParam(equals < 0 ? '' : part.slice(equals + 1));
+  for (const [name, value] of splitParams(search)) {
     if (name === 'seed') {
       if (!/^\d{1,16}$/.test(value) || !Number.isSafeInteger(Number(value)))
         return fail(`link: seed: expected a whole number, got ${show(value)}`);
@@ -232,6 +232,17 @@ function readParams(search: string): Result<Params> {
   }
   const view = { at, selection, ...(versus === null ? {} : { versus }), ...(look === null ? {} : { look }) };
   return ok({ seed, view, fp, ignored });
+}
+
+/** `a=1&b` as names with their unescaped values. */
+function splitParams(search: string): (readonly [name: string, value: string])[] {
+  return search
+    .split('&')
+    .filter((part) => part !== '')
+    .map((part) => {
+      const [name = '', ...value] = part.split('=');
+      return [name, unescapeParam(value.join('='))];
+    });
 }
 
 function viewParams(view: LinkView): string[] {

@@ -28,15 +28,14 @@ export const DEFAULT_RANGES = {
   valueBytes: 128,
 } as const;
 
+const weight = or(whole(0, 1_000_000), 0);
+const range = section({ from: boundary, puts: weight, gets: weight });
+
 export const rangesSchema = section({
   kind: v.literal('ranges'),
   id: name,
   threads: or(threads, DEFAULT_RANGES.threads),
-  ranges: list(
-    section({ from: boundary, puts: or(whole(0, 1_000_000), 0), gets: or(whole(0, 1_000_000), 0) }),
-    LIMITS.regions,
-    1,
-  ),
+  ranges: list(range, LIMITS.regions, 1),
   startAtUs: or(time(), DEFAULT_RANGES.startAtUs),
   endAtUs: or(time(), DEFAULT_RANGES.endAtUs),
   thinkUs: or(time(), DEFAULT_RANGES.thinkUs),
