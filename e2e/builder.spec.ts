@@ -51,7 +51,7 @@ test('five zones with one far away, a bank and Kafka are built with the mouse, a
     'Five zones, up to 60 ms apart, hold six Regions; eight threads move money; changes go to Kafka.',
   );
   await ran(page);
-  await expect(page.locator('[data-curve=former] path').first()).toHaveCSS('stroke-dasharray', '5px, 4px');
+  await expect(page.locator('[data-curve=former] path').first()).toHaveCSS('stroke-dasharray', '6px, 4px');
   await expect(page.locator('[data-figure=write]')).toContainText('was');
 
   const plot = await boxOf(page.locator('.builder-plot rect'));

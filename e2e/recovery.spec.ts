@@ -7,9 +7,9 @@ test('a disaster is dragged along the run, the ways are compared, and one is pla
   const undo = page.locator('[data-way=undo]');
   await expect(undo).toContainText('3.9');
   const slider = page.getByRole('slider', { name: 'Moment of the disaster' });
-  await slider.click({ position: { x: 20, y: 20 } });
+  await page.locator('[data-view=recovery] [data-seeker]').click({ position: { x: 12, y: 20 } });
   await expect(undo).toContainText('no syncpoint was written');
-  await slider.fill('48');
+  await slider.fill('4900000');
   await slider.press('ArrowRight');
   await undo.getByRole('radio').check();
   await page.getByText('The undo as SQL').click();

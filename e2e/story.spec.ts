@@ -161,7 +161,7 @@ test('dragging the timeline seeks, and a step seeks to its moment', async ({ pag
   await openFirst(page, '6.5s');
   await button(page, /^it asks for votes/).click();
   await expect(button(page, /^Region 6, store 1, candidate/)).toBeVisible();
-  const box = await page.locator('.stage-scrub').boundingBox();
+  const box = await page.locator('.stage [data-seeker]').boundingBox();
   await page.mouse.click((box?.x ?? 0) + 10, (box?.y ?? 0) + 50);
   await expect.poll(async () => (await frameOf(page)).at).toBeLessThan(2_500_000);
   expect(upstream(await frameOf(page)).map(({ leader }) => leader)).not.toContain(0);

@@ -79,10 +79,7 @@ const BELOW_UI = [
 
 const UI_PACKAGES = [
   'cmdk',
-  'd3-array',
-  'd3-axis',
   'd3-scale',
-  'd3-selection',
   'd3-shape',
   'fflate',
   'html-to-image',

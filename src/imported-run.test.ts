@@ -11,7 +11,7 @@ import type { ScenarioDoc } from './scenario/document/document.ts';
 import { longSpan } from './ui/strings/format.ts';
 import { toldOf } from './ui/narration/testing.ts';
 import { speak } from './ui/strings/index.ts';
-import { curvesAt, ticksOf } from './ui/cluster/board/imported-curves.ts';
+import { curvesAt } from './ui/cluster/board/imported-curves.ts';
 import { storesAt } from './ui/cluster/board/imported-stores.ts';
 import { withRealIds } from './ui/subjects/imported.ts';
 
@@ -69,17 +69,17 @@ test('stopped Regions are counted in the operator’s numbers, also in the past 
   expect(census().stopped).toEqual([{ id: 5, hasMajority: false }]);
   expect(sentence()).toBe('Zone 2 is down: 7 of 84 Regions stand still, without a majority.');
   const led = SKETCH.regions.filter(({ leader = 0 }) => leader >= 14 && leader <= 16).length;
-  expect(Math.max(...curves().stopped.map(([, count]) => count))).toBe(JOINED * led);
+  expect(Math.max(...curves().stopped.map(({ value }) => value))).toBe(JOINED * led);
 
   engine.seek(S);
-  expect(curves().stopped.at(-1)).toEqual([S, JOINED * led]);
+  expect(curves().stopped.at(-1)).toEqual({ at: S, value: JOINED * led });
   expect(sentence()).toMatch(/^You cut the power of zone 2\. .* 7 of them without a majority\.$/);
   act({ do: 'restartAz', az: 'az-2' });
   engine.advance(5 * S);
-  expect(curves().stopped.at(-1)).toEqual([5 * S, 0]);
+  expect(curves().stopped.at(-1)).toEqual({ at: 5 * S, value: 0 });
   expect(sentence()).toMatch(`Every Region works again. Up to ${JOINED * led} stood still`);
   engine.seek(S / 4);
-  expect(curves().stopped.map(([, count]) => count)).toEqual([0, 0]);
+  expect(curves().stopped.map(({ value }) => value)).toEqual([0, 0]);
 });
 
 test('a leaving store drains into its neighbours, and the last sentence has the figures of the trace', async () => {
@@ -93,7 +93,7 @@ test('a leaving store drains into its neighbours, and the last sentence has the 
   engine.advance(doc.untilUs);
   expect(bars()[0]).toMatchObject({ is: 'gone', began: heldBy(11), replicas: 0 });
   expect(bars().reduce((sum, { replicas }) => sum + replicas, 0)).toBe(3 * SKETCH.regions.length);
-  expect(curves().done.at(-1)?.[1]).toBe(moves);
+  expect(curves().done.at(-1)?.value).toBe(moves);
   const took = longSpan(must(engine.report().rehearsal, 'a rehearsal').realS * S);
   expect(sentence()).toMatch(
     new RegExp(`^Done after ${took} on your clock: moved ${moves} replicas \\(.*iB\\), .* between zones\\.$`),
@@ -145,8 +145,7 @@ test('stores and Regions are named by their real ids, and new stores are counted
   );
 });
 
-test('the operator’s clock has round marks, and at most two units', () => {
-  expect(ticksOf(20 * S, 300, 4).map((at) => longSpan(at * 300))).toEqual(['30 min', '1 h', '1 h 30 min']);
+test('the operator’s clock has at most two units', () => {
   expect([1.5, 59.7, 6_125, 86_390, 273_600].map((s) => longSpan(s * S))).toEqual([
     '1.5 s',
     '1 min',

@@ -355,7 +355,7 @@ test('losses are those of a plain count, and lie within the bounds that stores a
         seen.bounds++;
       }
     }),
-    { seed: 3, numRuns: 100 },
+    { numRuns: 100 },
   );
   expect(Math.min(seen.pairs, seen.bounds)).toBeGreaterThan(300);
 });

@@ -16,7 +16,6 @@ export function sentenceOf(doc: ScenarioDoc): string {
     ...zones.flatMap((a) => zones.filter((b) => b !== a).map((b) => roundTripUs(doc, a, b))),
   );
   const threads = workload.reduce((sum, spec) => sum + spec.threads, 0);
-  const [feed, other] = cluster.changefeeds;
   return words.whole(
     words.cluster(
       zones.length,
@@ -24,10 +23,15 @@ export function sentenceOf(doc: ScenarioDoc): string {
       cluster.splitKeys.length + 1,
     ),
     threads === 0 ? words.idle : words.load(threads, words.does[loadOf(doc) ?? 'other']),
-    feed === undefined
-      ? words.uncopied
-      : other === undefined
-        ? words.copied(words.targets[targetOf(feed)])
-        : words.feeds(cluster.changefeeds.length),
+    copyingWords(doc),
   );
+}
+
+function copyingWords({ cluster: { changefeeds } }: ScenarioDoc): string {
+  const words = say.builder.sentence;
+  const [first] = changefeeds;
+  if (first === undefined) return words.uncopied;
+  return changefeeds.length === 1
+    ? words.copied(words.targets[targetOf(first)])
+    : words.feeds(changefeeds.length);
 }

@@ -1,4 +1,4 @@
-import { type ComponentProps, type PointerEvent, useRef, useState } from 'react';
+import { type ComponentProps, useRef, useState } from 'react';
 import { clamp } from '../base/geometry.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
@@ -6,22 +6,17 @@ import { type Chip, CHIP_IDS, offersOf } from './faults.ts';
 import { type Figures, figuresOf } from './figures.ts';
 import { brief, seconds, sentenceCase } from '../strings/format.ts';
 import type { ReadyOffer } from '../offers/offer.ts';
-import { withZoneNames } from '../base/zone-name.ts';
-import { stepWords } from '../state/command-words.ts';
-import { usePage, useUi } from '../state/context.ts';
-import { say, tell } from '../strings/index.ts';
+import { momentAt, xOf } from '../chart/time-scale.ts';
+import { usePage } from '../state/context.ts';
+import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
-import { Chart, MARGIN } from './chart.tsx';
+import { axisOf, RunChart } from './chart.tsx';
 import { useBuilder } from './context.ts';
+import { Flag, FlagItems, GRID_US } from './flag.tsx';
+import { useTimeDrag } from './use-time-drag.ts';
 
-/** Commands land on tenths of a second. */
-const GRID_US = 100_000;
-/** A pointer that has moved less than this has clicked. */
-const CLICK_PX = 5;
 const OFFERS_SHOWN = 80;
-/** A flag shows its words if the next one is this far away. */
-const FLAG_PX = 150;
 
 type Open =
   | { readonly is: 'offers'; readonly at: SimTime; readonly offers: readonly ReadyOffer[] }
@@ -31,23 +26,21 @@ type Open =
 export function Timeline() {
   const { controller, store } = usePage();
   const { doc, moment, session } = useBuilder();
-  const marks = useUi((state) => state.marks);
   const plot = useRef<HTMLDivElement>(null);
   const size = useSize(plot);
   const [open, setOpen] = useState<Open | null>(null);
-  const [dragged, setDragged] = useState<{ readonly at: SimTime; readonly what: Chip | number } | null>(null);
-  const pressed = useRef<{ readonly x: number; readonly y: number; hasMoved: boolean } | null>(null);
   const words = say.builder;
   const { commands } = doc;
   const keys = keysOf(commands);
   const last = commands.at(-1)?.at ?? 0;
   const until = Math.max(moment, Math.min(doc.untilUs, last + US_PER_S), last);
-  const width = Math.max(1, size.w - MARGIN.left - MARGIN.right);
-  const x = (at: SimTime): number => MARGIN.left + (width * at) / until;
+  const axis = axisOf(size, until);
   const snapped = (at: SimTime): SimTime =>
     clamp(Math.round(at / GRID_US) * GRID_US, 0, Math.min(until, doc.untilUs - 1));
-  const momentUnder = ({ clientX }: PointerEvent): SimTime =>
-    snapped(((clientX - (plot.current?.getBoundingClientRect().left ?? 0) - MARGIN.left) / width) * until);
+  const { dragged, draggable } = useTimeDrag<Chip | number>((clientX) => {
+    const left = plot.current?.getBoundingClientRect().left ?? 0;
+    return snapped(momentAt(axis, clientX - left));
+  });
 
   // What can be done is that of the run at that moment, so the stage shows it while the menu is open.
   const offer = async (chip: Chip, at: SimTime) => {
@@ -60,116 +53,53 @@ export function Timeline() {
     setOpen(null);
     if (!session.store.getState().isRunning) void controller.seek(moment);
   };
-  const refusalOf = (index: number): string | undefined => {
-    const mark = marks.find(({ kind, command }) => kind === 'refused' && command === index);
-    return mark === undefined ? undefined : tell(mark.says);
-  };
   const move = (index: number, at: SimTime) => session.edit({ do: 'moveCommand', index, at: snapped(at) });
-  const draggable = (
-    what: Chip | number,
-    drop: (at: SimTime) => void,
-    click: () => void,
-  ): ComponentProps<'button'> => ({
-    onPointerDown: (event) => {
-      event.currentTarget.setPointerCapture(event.pointerId);
-      pressed.current = { x: event.clientX, y: event.clientY, hasMoved: false };
-    },
-    onPointerMove: (event) => {
-      const from = pressed.current;
-      if (from === null || event.buttons === 0) return;
-      from.hasMoved ||= Math.hypot(event.clientX - from.x, event.clientY - from.y) > CLICK_PX;
-      if (from.hasMoved) setDragged({ what, at: momentUnder(event) });
-    },
-    onPointerUp: (event) => {
-      setDragged(null);
-      if (pressed.current?.hasMoved === true) drop(momentUnder(event));
-    },
-    onPointerCancel: () => setDragged(null),
-    // A key clicks without a pointer.
-    onClick: ({ detail }) => (detail === 0 || pressed.current?.hasMoved !== true) && click(),
-  });
   // After the last command, with time left to see what follows.
   const usual = snapped(last < moment ? last + (moment - last) * 0.4 : moment / 2);
-  const pending = typeof dragged?.what === 'string' ? dragged.at : open?.is === 'offers' ? open.at : null;
+  const offeredAt = open?.is === 'offers' ? open.at : null;
+  const pending = typeof dragged?.what === 'string' ? dragged.at : offeredAt;
 
   return (
     <section className="builder-timeline" aria-label={words.timeline}>
       <header>
         <Legend />
-        <fieldset aria-label={words.drop}>
-          <span>{words.drop}</span>
-          {CHIP_IDS.map((chip) => (
-            <button
-              key={chip}
-              type="button"
-              className="btn"
-              aria-haspopup="menu"
-              {...draggable(
-                chip,
-                (at) => void offer(chip, at),
-                () => void offer(chip, usual),
-              )}
-            >
-              {words.chips[chip]}
-            </button>
-          ))}
-        </fieldset>
+        <Chips
+          handlersOf={(chip) =>
+            draggable(
+              chip,
+              (at) => void offer(chip, at),
+              () => void offer(chip, usual),
+            )
+          }
+        />
       </header>
       <div ref={plot} className="builder-plot">
-        {size.w > 0 && <Chart size={size} x={x} until={until} />}
-        {commands.map((command, index) => {
-          const at = dragged?.what === index ? dragged.at : command.at;
-          const refusal = refusalOf(index);
-          const name = withZoneNames(stepWords(command, commands), doc.cluster);
-          const full = words.command(name, seconds(at), refusal ?? '');
-          const next = commands[index + 1];
-          const room = (next === undefined || dragged?.what === index ? size.w : x(next.at)) - x(at);
-          const opensLeft =
-            next === undefined && room < FLAG_PX && x(at) - x(commands[index - 1]?.at ?? 0) > 2 * FLAG_PX;
-          const stacked = commands
-            .slice(0, index)
-            .filter((other) => Math.abs(x(other.at) - x(at)) < 24).length;
-          return (
-            <div
-              key={keys[index]}
-              className="builder-flag"
-              style={{ left: x(at) }}
-              data-refused={refusal !== undefined || undefined}
-            >
-              <button
-                type="button"
-                title={full}
-                aria-label={full}
-                aria-haspopup="menu"
-                style={{
-                  top: (stacked % 4) * 25,
-                  ...(opensLeft ? { right: 0 } : { left: 0, maxWidth: Math.max(24, room - 2) }),
-                }}
-                {...draggable(
-                  index,
-                  (to) => move(index, to),
-                  () => setOpen({ is: 'command', at, index }),
-                )}
-                onKeyDown={({ key, shiftKey }) => {
-                  const way = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0;
-                  if (way !== 0) move(index, at + way * (shiftKey ? US_PER_S : GRID_US));
-                  if (key === 'Delete' || key === 'Backspace') session.edit({ do: 'removeCommand', index });
-                }}
-              >
-                {dragged?.what === index ? seconds(at) : name}
-              </button>
-            </div>
-          );
-        })}
+        <RunChart size={size} axis={axis} />
+        {commands.map((command, index) => (
+          <Flag
+            key={keys[index]}
+            command={command}
+            index={index}
+            axis={axis}
+            right={size.w}
+            draggedTo={dragged?.what === index ? dragged.at : null}
+            handlers={draggable(
+              index,
+              (to) => move(index, to),
+              () => setOpen({ is: 'command', at: command.at, index }),
+            )}
+            onMove={(to) => move(index, to)}
+          />
+        ))}
         {pending !== null && (
-          <div className="builder-flag" data-pending="" style={{ left: x(pending) }}>
+          <div className="builder-flag" data-pending="" style={{ left: xOf(axis, pending) }}>
             <b>{seconds(pending)}</b>
           </div>
         )}
         {open !== null && (
           <Menu
             label={words.at(seconds(open.at))}
-            place={{ position: 'absolute', left: x(open.at), top: 0 }}
+            place={{ position: 'absolute', left: xOf(axis, open.at), top: 0 }}
             side="top"
             byKeyboard
             className="max-h-[min(420px,var(--radix-dropdown-menu-content-available-height))] overflow-y-auto"
@@ -178,28 +108,26 @@ export function Timeline() {
             {open.is === 'offers' ? (
               <Offers {...open} />
             ) : (
-              <>
-                <MenuLabel className="px-[9px] py-1 text-2xs text-ink-2">
-                  {refusalOf(open.index) ?? words.at(seconds(open.at))}
-                </MenuLabel>
-                <MenuItem className="menu-item" onSelect={() => move(open.index, open.at - US_PER_S)}>
-                  {words.earlier}
-                </MenuItem>
-                <MenuItem className="menu-item" onSelect={() => move(open.index, open.at + US_PER_S)}>
-                  {words.later}
-                </MenuItem>
-                <MenuItem
-                  className="menu-item"
-                  onSelect={() => session.edit({ do: 'removeCommand', index: open.index })}
-                >
-                  {say.timeline.edit.remove}
-                </MenuItem>
-              </>
+              <FlagItems {...open} onMove={(to) => move(open.index, to)} />
             )}
           </Menu>
         )}
       </div>
     </section>
+  );
+}
+
+function Chips({ handlersOf }: { handlersOf: (chip: Chip) => ComponentProps<'button'> }) {
+  const words = say.builder;
+  return (
+    <fieldset aria-label={words.drop}>
+      <span>{words.drop}</span>
+      {CHIP_IDS.map((chip) => (
+        <button key={chip} type="button" className="btn" aria-haspopup="menu" {...handlersOf(chip)}>
+          {words.chips[chip]}
+        </button>
+      ))}
+    </fieldset>
   );
 }
 

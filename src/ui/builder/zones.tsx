@@ -1,6 +1,6 @@
 import { Users } from 'lucide-react';
 import { type CSSProperties, useState } from 'react';
-import type { AzRow, Frame } from '../../model/frame.ts';
+import type { AzRow, Frame, PeerRow } from '../../model/frame.ts';
 import { captureProcess, type StoreId } from '../../model/ids.ts';
 import { GEOGRAPHIES, geographyOf, zonesOf } from '../../scenario/builder/distances.ts';
 import { pdZones, SERVER_KINDS } from '../../scenario/builder/servers.ts';
@@ -164,10 +164,14 @@ function Replicas({ frame, store }: { frame: Frame; store: StoreId }) {
       <span className="sr-only">{counts}</span>
       {regions.map(({ id, leader }) => {
         const peer = peers.find(({ region }) => region === id);
-        const role =
-          peer === undefined ? 'none' : leader === store ? 'leader' : peer.learner ? 'learner' : 'follower';
-        return <i key={id} data-role={role} />;
+        return <i key={id} data-role={roleOf(peer, leader)} />;
       })}
     </span>
   );
+}
+
+function roleOf(peer: PeerRow | undefined, leader: StoreId): string {
+  if (peer === undefined) return 'none';
+  if (peer.store === leader) return 'leader';
+  return peer.learner ? 'learner' : 'follower';
 }

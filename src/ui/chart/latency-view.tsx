@@ -1,13 +1,12 @@
-import { axisBottom, axisLeft } from 'd3-axis';
-import { select } from 'd3-selection';
-import { useCallback, useEffect, useMemo, useRef } from 'react';
+import { useCallback, useMemo, useRef } from 'react';
 import type { SeriesWindow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatMoment } from '../../model/time.ts';
 import { ms, tickMs } from '../strings/format.ts';
-import { CHART_SERIES, isAge, layoutChart, linesOf, rateAt, valueAt } from './layout-chart.ts';
+import { isAge, layoutChart, linesOf, rateAt } from './layout-chart.ts';
 import type { ChartLayout } from './layout-chart.ts';
 import { MARK_LABEL_MAX, paintChart, paintChartNeedles, seriesColour, seriesDash } from './paint-series.ts';
+import { CHART_SERIES, valueAt } from './series.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { CHART_WINDOW_US } from '../state/questions.ts';
 import type { UiState } from '../state/store.ts';
@@ -73,8 +72,6 @@ function chartOf(state: Charted, w: number, h: number): ChartLayout | null {
 export function LatencyView() {
   const { store, controller } = usePage();
   const view = useRef<HTMLDivElement>(null);
-  const axes = useRef<SVGSVGElement>(null);
-  const drawnAxes = useRef('');
   const size = useSize(view);
   const { series, seriesOff, newest, at, hoverAt, playing, theme } = useUi((state) => ({
     series: state.series,
@@ -103,38 +100,6 @@ export function LatencyView() {
     },
     [size],
   );
-
-  useEffect(() => {
-    if (axes.current === null || layout === null) return;
-    const key = [layout.plot, layout.x.domain(), layout.y.domain()]
-      .map((part) => JSON.stringify(part))
-      .join();
-    if (key === drawnAxes.current) return;
-    drawnAxes.current = key;
-    const svg = select(axes.current);
-    const { plot } = layout;
-    const ticks = Math.max(2, Math.floor(plot.w / 80));
-    svg
-      .select<SVGGElement>('[data-axis=x]')
-      .attr('transform', `translate(0,${plot.y + plot.h})`)
-      .call(
-        axisBottom<number>(layout.x.copy().domain(layout.x.domain().map((us) => us / 1e6)))
-          .ticks(ticks)
-          .tickSize(4)
-          .tickFormat((s) => `${s} s`),
-      );
-    svg
-      .select<SVGGElement>('[data-axis=y]')
-      .attr('transform', `translate(${plot.x},0)`)
-      .call(
-        axisLeft<number>(layout.y)
-          .tickValues([...layout.decades])
-          .tickSize(0)
-          .tickPadding(8)
-          .tickFormat((value) => tickMs(value)),
-      );
-    svg.selectAll('.domain').remove();
-  }, [layout]);
 
   const hover = (event: PointerEvent) => {
     const box = view.current?.getBoundingClientRect();
@@ -174,14 +139,7 @@ export function LatencyView() {
       <div ref={view} className="relative min-h-0 flex-1 touch-pan-y">
         <Layer size={size} paint={paint} depends={depends} className="absolute inset-0" />
         <Layer size={size} paint={paintNeedles} depends={needleDepends} className="absolute inset-0" />
-        <svg
-          ref={axes}
-          aria-hidden="true"
-          className="chart-axes pointer-events-none absolute inset-0 size-full text-ink-3"
-        >
-          <g data-axis="x" />
-          <g data-axis="y" />
-        </svg>
+        {layout !== null && <Axes layout={layout} />}
         {layout?.marks.map(({ mark, x }, index) => (
           <span
             key={`${mark.at}/${index}`}
@@ -234,6 +192,32 @@ export function LatencyView() {
         })}
       </div>
     </section>
+  );
+}
+
+function Axes({ layout: { plot, ticks, decades, y } }: { layout: ChartLayout }) {
+  return (
+    <svg
+      aria-hidden="true"
+      className="chart-axes pointer-events-none absolute inset-0 size-full text-2xs text-ink-3"
+      fill="currentColor"
+    >
+      <g data-axis="x" textAnchor="middle">
+        {ticks.map(({ x, words }) => (
+          <g key={words} transform={`translate(${x} ${plot.y + plot.h})`}>
+            <line y2={4} stroke="currentColor" />
+            <text y={15}>{words}</text>
+          </g>
+        ))}
+      </g>
+      <g data-axis="y" textAnchor="end">
+        {decades.map((value) => (
+          <text key={value} x={plot.x - 8} y={y(value)} dy="0.32em">
+            {tickMs(value)}
+          </text>
+        ))}
+      </g>
+    </svg>
   );
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SeriesId, SeriesWindow } from '../../model/frame.ts';
-import { axisDomain, bridged, bucketAt, layoutChart, rateAt, valueAt } from './layout-chart.ts';
+import { layoutChart, rateAt } from './layout-chart.ts';
+import { bucketAt, valueAt } from './series.ts';
 
 const N = Number.NaN;
 const none = () => Float64Array.from([N, N, N, N]);
@@ -63,20 +64,6 @@ describe('layoutChart', () => {
     expect(layoutChart({ ...input, off: ['write-p50'] }).lines.map((line) => line.id)).not.toContain(
       'write-p50',
     );
-  });
-});
-
-describe('axisDomain', () => {
-  it('spans whole decades around the data and at least 1 ms to 1 s', () => {
-    expect(axisDomain([3, 40])).toEqual([1, 1_000]);
-    expect(axisDomain([0.3, 2_500])).toEqual([0.1, 10_000]);
-    expect(axisDomain([])).toEqual([1, 1_000]);
-  });
-});
-
-describe('bridged', () => {
-  it('goes on over short gaps and stops at long ones', () => {
-    expect(bridged([1, null, 2, null, null, null, 3], 2)).toEqual([1, 2, null, 3]);
   });
 });
 

@@ -1,4 +1,3 @@
-import { max, min } from 'd3-array';
 import { scaleLinear, scaleLog } from 'd3-scale';
 import type { ScaleLinear, ScaleLogarithmic } from 'd3-scale';
 import type { AgeId, LineId, MarkRow, SeriesId, SeriesWindow } from '../../model/frame.ts';
@@ -8,17 +7,12 @@ import { rect } from '../base/geometry.ts';
 import { placeLabels } from '../base/labels.ts';
 import { firstViolations } from '../base/violations.ts';
 import { tell } from '../strings/index.ts';
-
-/** Series drawn on the latency axis, all in milliseconds; rates per second are said in words beside it. */
-export const CHART_SERIES: readonly SeriesId[] = [
-  'write-p50',
-  'write-p99',
-  'pre-propose-p99',
-  'cdc-p50',
-  'cdc-p99',
-  'resolved-ts-lag',
-  'checkpoint-lag',
-];
+import { runsOf } from './samples.ts';
+import { decadesAround } from './scales.ts';
+import { CHART_SERIES, measuredIn } from './series.ts';
+import { decadeTicks } from './ticks.ts';
+import { ticksOn } from './time-axis.ts';
+import type { Tick } from './time-axis.ts';
 
 export function isAge(id: string): id is AgeId {
   return id.startsWith('age:');
@@ -38,6 +32,7 @@ export interface ChartLayout {
   readonly y: ScaleLogarithmic<number, number>;
   /** Powers of ten inside the axis. */
   readonly decades: readonly number[];
+  readonly ticks: readonly Tick[];
   /** Also those that are switched off. */
   readonly ids: readonly LineId[];
   readonly lines: readonly {
@@ -72,8 +67,6 @@ const LABEL_ROWS_MAX = 2;
 const TALL = 190;
 const DECADE_GAP = 17;
 const LABEL_ROW_H = 15;
-/** A line goes on over this much time without a sample. */
-const BRIDGED_US = 600_000;
 /** Marks that a chart shows; captions belong to the timeline. */
 const KINDS = new Set<MarkRow['kind']>(['command', 'fault', 'heal', 'violation', 'outage', 'drained']);
 
@@ -85,12 +78,9 @@ export function layoutChart(input: ChartInput): ChartLayout {
   const x = scaleLinear([input.from, Math.max(input.from + 1, input.to)], [plot.x, plot.x + plot.w]);
   const shown = linesOf(series).filter((id) => !input.off.includes(id));
   const values = shown.flatMap((id) => Array.from(series.values[id] ?? []).filter((value) => value > 0));
-  const [least, most] = axisDomain(values);
+  const [least, most] = decadesAround(values);
   const y = scaleLog([shown.some(isAge) ? AGE_MIN_MS : least, most], [plot.y + plot.h, plot.y]);
   const [low = 1, high = 10] = y.domain();
-  const decades: number[] = [];
-  for (let decade = low; decade <= high * 1.001; decade *= 10) decades.push(decade);
-  const every = Math.max(1, Math.ceil(DECADE_GAP / (plot.h / Math.max(1, decades.length - 1))));
   const lines = shown.map((id) => ({
     id,
     points: pointsOf(series, id, x, y),
@@ -99,7 +89,8 @@ export function layoutChart(input: ChartInput): ChartLayout {
     plot,
     x,
     y,
-    decades: decades.filter((_, index) => index % every === 0),
+    decades: decadeTicks(low, high, plot.h / DECADE_GAP),
+    ticks: ticksOn({ box: plot, window: { from: input.from, to: input.to } }),
     ids: linesOf(series),
     lines,
     marks: placeMarks(series.marks, input, x, plot, rows),
@@ -107,7 +98,7 @@ export function layoutChart(input: ChartInput): ChartLayout {
 }
 
 /** The line of a series inside the two axes; null where it is interrupted. */
-export function pointsOf(
+function pointsOf(
   series: SeriesWindow,
   id: LineId,
   x: ScaleLinear<number, number>,
@@ -115,49 +106,11 @@ export function pointsOf(
 ): readonly (readonly [number, number] | null)[] {
   const [from = 0, to = 0] = x.domain();
   const [low = 1] = y.domain();
-  return bridged(
-    Array.from(series.values[id] ?? [], (value, index): readonly [number, number] | null => {
-      const at = (series.t[index] ?? 0) + series.bucketUs / 2;
-      if (!(value > 0) || at < from || at > to) return null;
-      return [x(at), y(Math.max(low, value))];
-    }),
-    Math.floor(BRIDGED_US / series.bucketUs),
-  );
-}
-
-/** Drops gaps of at most `gapMax` buckets, so that a line goes on over a moment without a sample; longer ones stay. */
-export function bridged<T>(points: readonly (T | null)[], gapMax: number): readonly (T | null)[] {
-  const kept: (T | null)[] = [];
-  let gap = 0;
-  for (const point of points) {
-    if (point === null) {
-      gap++;
-      continue;
-    }
-    if (gap > gapMax && kept.length > 0) kept.push(null);
-    gap = 0;
-    kept.push(point);
-  }
-  return kept;
-}
-
-/** Whole decades around the data, at least two of them, so that lines do not dance while a run begins. */
-export function axisDomain(values: readonly number[]): [number, number] {
-  const low = decadeBelow(min(values) ?? 1);
-  const high = decadeAbove(max(values) ?? 1_000);
-  return [Math.min(1, low), Math.max(1_000, high)];
-}
-
-function decadeBelow(value: number): number {
-  let decade = 1;
-  while (decade > value && decade > 0.01) decade /= 10;
-  return decade;
-}
-
-function decadeAbove(value: number): number {
-  let decade = 1;
-  while (decade < value && decade < 1e9) decade *= 10;
-  return decade;
+  const samples = measuredIn(series, id).filter(({ at }) => at >= from && at <= to);
+  return runsOf(samples, series.bucketUs).flatMap((run) => [
+    ...run.map(({ at, value }) => [x(at), y(Math.max(low, value))] as const),
+    null,
+  ]);
 }
 
 function placeMarks(
@@ -201,14 +154,6 @@ function priority(mark: MarkRow): number {
   }
 }
 
-/** Index of the bucket that `at` falls into, null outside the window. */
-export function bucketAt(series: SeriesWindow, at: SimTime): number | null {
-  const first = series.t[0];
-  if (first === undefined) return null;
-  const index = Math.floor((at - first) / series.bucketUs);
-  return index >= 0 && index < series.t.length ? index : null;
-}
-
 /** A rate is told over this much time: in one bucket there is room for a write or two, or for none. */
 const RATE_OVER_US = 1_000_000;
 
@@ -224,16 +169,4 @@ export function rateAt(series: SeriesWindow, id: SeriesId, at: SimTime, upToDate
   let sum = 0;
   for (let i = from; i < end; i++) sum += series.values[id][i] ?? 0;
   return end <= from ? Number.NaN : sum / (end - from);
-}
-
-/** Value of a series at a moment, or the last one before it within a few buckets; NaN when there is none. */
-export function valueAt(series: SeriesWindow, id: LineId, at: SimTime): number {
-  const index = bucketAt(series, at) ?? (at > 0 ? series.t.length - 1 : null);
-  if (index === null) return Number.NaN;
-  const values = series.values[id] ?? [];
-  for (let i = index; i >= 0 && i > index - 8; i--) {
-    const value = values[i];
-    if (value !== undefined && !Number.isNaN(value)) return value;
-  }
-  return Number.NaN;
 }

@@ -1,27 +1,21 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Report } from '../../model/report.ts';
-import type { SimTime } from '../../model/time.ts';
-import { formatMoment, parseDuration, US_PER_MS } from '../../model/time.ts';
+import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Changes } from '../../scenario/document/variant.ts';
-import { formatChanges, NO_CHANGES, parseChanges, withChanges } from '../../scenario/document/variant.ts';
+import { formatChanges, NO_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
 import { seconds } from '../strings/format.ts';
-import { compareRuns } from '../state/comparison.ts';
 import type { Sides } from '../state/comparison.ts';
 import { usePage } from '../state/context.ts';
-import { say, tell } from '../strings/index.ts';
+import { say } from '../strings/index.ts';
 import { CompareCharts } from './compare-charts.tsx';
 import { CompareFigures } from './compare-figures.tsx';
 import { CompareForm } from './compare-form.tsx';
+import { useComparison } from './use-comparison.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
 /** A run that has hardly begun says little: then both are run at least this far. */
 const LEAST_US = 10_000_000;
-
-type Outcome =
-  | { readonly stage: 'none' | 'running'; readonly done: number }
-  | { readonly stage: 'failed'; readonly error: string }
-  | { readonly stage: 'done'; readonly sides: Sides; readonly to: SimTime };
 
 /** Two variants of one run on the same arrivals: one time axis, differences first. */
 export function CompareDialog() {
@@ -48,47 +42,17 @@ function Comparison({ doc }: { doc: ScenarioDoc }) {
   const [until, setUntil] = useState(() =>
     seconds(Math.min(doc.untilUs, Math.max(store.getState().newest, LEAST_US))),
   );
-  const [outcome, setOutcome] = useState<Outcome>(
-    start.ok ? { stage: 'none', done: 0 } : { stage: 'failed', error: start.error },
-  );
-  const stopRun = useRef<(() => void) | null>(null);
-  const text = formatChanges(changes);
+  const { outcome, run, stop } = useComparison(doc, start.ok ? null : start.error);
+  const isEmpty = formatChanges(changes) === '';
 
-  const stop = () => {
-    stopRun.current?.();
-    stopRun.current = null;
-  };
   const change = (next: Changes) => {
     stop();
     setChanges(next);
-    setOutcome({ stage: 'none', done: 0 });
     store.setState({ compared: formatChanges(next) });
   };
-  const run = () => {
-    stop();
-    const to = parseDuration(until);
-    const variant = withChanges(doc, changes);
-    if (!variant.ok) return setOutcome({ stage: 'failed', error: tell(variant.error) });
-    if (to === null || to < 1 || to > doc.untilUs)
-      return setOutcome({ stage: 'failed', error: say.errors.unknownTime(until) });
-    setOutcome({ stage: 'running', done: 0 });
-    const both = compareRuns(page.startSpareEngine, { a: doc, b: variant.value }, to, (done) => {
-      if (stopRun.current === both.stop) setOutcome({ stage: 'running', done });
-    });
-    stopRun.current = both.stop;
-    void both.sides.then((sides) => {
-      // Stopped, or begun anew: nobody waits for this one.
-      if (stopRun.current !== both.stop) return;
-      stopRun.current = null;
-      setOutcome(
-        sides.ok ? { stage: 'done', sides: sides.value, to } : { stage: 'failed', error: tell(sides.error) },
-      );
-    });
-  };
-  // A link to a comparison shows it at once; whoever closes the sheet ends the work.
+  // A link to a comparison shows it at once.
   const begin = useRef(() => {
-    if (text !== '' && start.ok) run();
-    return stop;
+    if (!isEmpty) run(changes, until);
   });
   useEffect(() => begin.current(), []);
 
@@ -110,15 +74,9 @@ function Comparison({ doc }: { doc: ScenarioDoc }) {
         <button
           type="button"
           className="btn btn-ink"
-          disabled={text === '' && !running}
-          style={text === '' && !running ? { opacity: 0.45 } : {}}
-          onClick={() => {
-            if (!running) run();
-            else {
-              stop();
-              setOutcome({ stage: 'none', done: 0 });
-            }
-          }}
+          disabled={isEmpty && !running}
+          style={isEmpty && !running ? { opacity: 0.45 } : {}}
+          onClick={running ? stop : () => run(changes, until)}
         >
           {running ? say.compare.stop : say.compare.run}
         </button>
@@ -128,11 +86,8 @@ function Comparison({ doc }: { doc: ScenarioDoc }) {
           </button>
         )}
         <output className="text-xs text-ink-2">
-          {running
-            ? say.compare.working(Math.round(outcome.done * 100))
-            : text === ''
-              ? say.compare.nothing
-              : ''}
+          {running && say.compare.working(Math.round(outcome.done * 100))}
+          {!running && isEmpty && say.compare.nothing}
         </output>
       </div>
       {running && <progress className="w-full" value={outcome.done} max={1} />}

@@ -5,6 +5,9 @@ import { changeWords, differencesOf } from './differences.ts';
 import type { Sides } from '../state/comparison.ts';
 import { say } from '../strings/index.ts';
 
+/** What follows these is a kind of message or the id of a check, which has dots of its own. */
+const ID_PREFIXES = ['traffic.byKind', 'violations'];
+
 /** Every figure of both reports: what differs first, the rest on demand. */
 export function CompareFigures({ sides }: { sides: Sides }) {
   const { different, equal } = differencesOf(figuresOf(sides.a.report, sides.b.report));
@@ -58,14 +61,10 @@ function Table({ figures }: { figures: readonly Figure[] }) {
 function figureWords(name: string): string {
   const { segments } = say.compare;
   const isKnown = (segment: string): segment is keyof typeof segments => Object.hasOwn(segments, segment);
-  // Kinds of messages and ids of checks have dots of their own.
-  const depth = name.startsWith('traffic.byKind.') ? 3 : name.startsWith('violations.') ? 2 : Infinity;
-  const parts = name.split('.');
-  const shown = [
-    ...parts.slice(0, depth - 1),
-    ...(parts.length >= depth ? [parts.slice(depth - 1).join('.')] : []),
-  ];
-  return (depth === Infinity ? parts : shown)
+  const prefix = ID_PREFIXES.find((each) => name.startsWith(`${each}.`));
+  const parts =
+    prefix === undefined ? name.split('.') : [...prefix.split('.'), name.slice(prefix.length + 1)];
+  return parts
     .map((segment) => (isKnown(segment) ? segments[segment] : segment))
     .filter((words) => words !== '')
     .join(' · ');
@@ -73,5 +72,6 @@ function figureWords(name: string): string {
 
 function number(value: number | null): string {
   if (value === null) return '–';
-  return decimal(value, Number.isInteger(value) ? 0 : Math.abs(value) < 10 ? 3 : 1);
+  if (Number.isInteger(value)) return decimal(value, 0);
+  return decimal(value, Math.abs(value) < 10 ? 3 : 1);
 }

@@ -25,20 +25,17 @@ export function CompareForm({
   const [kind, setKind] = useState<Kind>('off');
   const [text, setText] = useState('');
   const [problem, setProblem] = useState('');
-  const other = doc.config.causalTs.generation === 'hlc' ? 'batch-tso' : 'hlc';
-  const mode = doc.config.replication.mode === 'leader' ? 'broadcast' : 'leader';
+  const opposites = oppositesOf(doc);
   const rules = RULES.filter(({ id }) => holds(doc.rules, id) === (kind === 'off'));
   const byRule = kind === 'off' || kind === 'on';
   const [rule, setRule] = useState('');
   const chosen = rules.some(({ id }) => id === rule) ? rule : (rules[0]?.id ?? '');
-  const settings: Partial<Record<Kind, string>> = {
-    generation: `config.causalTs.generation=${other}`,
-    replication: `config.replication.mode=${mode}`,
-  };
-  const value = byRule ? chosen : (settings[kind] ?? text.trim());
+  const isSwitch = kind === 'generation' || kind === 'replication';
+  const entered = byRule ? chosen : text.trim();
+  const value = isSwitch ? opposites[kind].setting : entered;
   const add = (event: { preventDefault(): void }) => {
     event.preventDefault();
-    const field = kind === 'generation' || kind === 'replication' ? 'set' : kind;
+    const field = isSwitch ? 'set' : kind;
     if (value === '' || changes[field].includes(value)) return;
     const next = { ...changes, [field]: [...changes[field], value] };
     const judged = withChanges(doc, next);
@@ -62,7 +59,7 @@ export function CompareForm({
             </option>
           ))}
         </select>
-        {byRule ? (
+        {byRule && (
           <select
             aria-label={say.compare.rule}
             className="field max-w-full min-w-0 flex-1 basis-[220px]"
@@ -75,15 +72,11 @@ export function CompareForm({
               </option>
             ))}
           </select>
-        ) : kind === 'generation' || kind === 'replication' ? (
-          <span className="min-w-0 flex-1 basis-[220px] text-xs text-ink-2">
-            {kind === 'generation'
-              ? say.compare.generation[other]
-              : mode === 'leader'
-                ? say.compare.replication.leader
-                : say.compare.replication.broadcast(Math.round(100 * zoneSaving(doc.cluster)))}
-          </span>
-        ) : (
+        )}
+        {isSwitch && (
+          <span className="min-w-0 flex-1 basis-[220px] text-xs text-ink-2">{opposites[kind].words}</span>
+        )}
+        {!byRule && !isSwitch && (
           <input
             aria-label={say.compare.value[kind]}
             className="field num min-w-0 flex-1 basis-[220px]"
@@ -103,31 +96,54 @@ export function CompareForm({
           {problem}
         </p>
       )}
-      <ul className="flex flex-wrap gap-[6px]">
-        {FIELDS.flatMap((field) =>
-          changes[field].map((each) => {
-            const words = say.compare.changes[field](each);
-            return (
-              <li
-                key={`${field} ${each}`}
-                className="flex items-center gap-1 rounded-full border border-line bg-raised py-[2px] pr-[3px] pl-[10px] text-xs"
-              >
-                <span className="num">{words}</span>
-                <button
-                  type="button"
-                  className="btn btn-ghost min-h-[20px] rounded-full px-1"
-                  aria-label={say.compare.remove(words)}
-                  onClick={() =>
-                    onChange({ ...changes, [field]: changes[field].filter((one) => one !== each) })
-                  }
-                >
-                  <X size={12} />
-                </button>
-              </li>
-            );
-          }),
-        )}
-      </ul>
+      <ChangeList changes={changes} onChange={onChange} />
     </form>
+  );
+}
+
+/** For each design with two choices, the one that the scenario does not have. */
+function oppositesOf({ config, cluster }: ScenarioDoc) {
+  const words = say.compare;
+  const generation = config.causalTs.generation === 'hlc' ? 'batch-tso' : 'hlc';
+  const mode = config.replication.mode === 'leader' ? 'broadcast' : 'leader';
+  return {
+    generation: { setting: `config.causalTs.generation=${generation}`, words: words.generation[generation] },
+    replication: {
+      setting: `config.replication.mode=${mode}`,
+      words:
+        mode === 'leader'
+          ? words.replication.leader
+          : words.replication.broadcast(Math.round(100 * zoneSaving(cluster))),
+    },
+  };
+}
+
+function ChangeList({ changes, onChange }: { changes: Changes; onChange: (changes: Changes) => void }) {
+  return (
+    <ul className="flex flex-wrap gap-[6px]">
+      {FIELDS.flatMap((field) =>
+        changes[field].map((each) => {
+          const words = say.compare.changes[field](each);
+          return (
+            <li
+              key={`${field} ${each}`}
+              className="flex items-center gap-1 rounded-full border border-line bg-raised py-[2px] pr-[3px] pl-[10px] text-xs"
+            >
+              <span className="num">{words}</span>
+              <button
+                type="button"
+                className="btn btn-ghost min-h-[20px] rounded-full px-1"
+                aria-label={say.compare.remove(words)}
+                onClick={() =>
+                  onChange({ ...changes, [field]: changes[field].filter((one) => one !== each) })
+                }
+              >
+                <X size={12} />
+              </button>
+            </li>
+          );
+        }),
+      )}
+    </ul>
   );
 }

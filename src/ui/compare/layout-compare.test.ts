@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { MarkRow, SeriesId, SeriesWindow } from '../../model/frame.ts';
-import { layoutCompare, markBefore } from './layout-compare.ts';
+import type { Palette } from '../theme/palette.ts';
+import { layoutCompare, marksUntil, seriesIn } from './layout-compare.ts';
 
 const IDS: readonly SeriesId[] = [
   'write-p50',
@@ -32,34 +33,27 @@ const mark = (at: number, kind: MarkRow['kind']): MarkRow => ({
   command: null,
 });
 
-it('draws a row for what either run has, on one axis that fits both', () => {
-  const layout = layoutCompare(
-    series({ 'write-p99': [1, 2, 3, 4] }),
-    series({ 'write-p99': [10, 20, 30, 20_000], 'cdc-p99': [1, 1, 1, 1] }),
-    4e6,
-    600,
-  );
-  expect(layout.rows.map((row) => row.id)).toEqual(['write-p99', 'cdc-p99']);
-  const [writes, cdc] = layout.rows;
-  expect([writes?.low, writes?.high]).toEqual([1, 100_000]);
-  expect(writes?.a).toHaveLength(4);
-  expect(cdc?.a.every((point) => point === null)).toBe(true);
-  // The same moment stands at the same place in both, and a larger value higher.
-  expect(writes?.a.map((point) => point?.[0])).toEqual(writes?.b.map((point) => point?.[0]));
-  expect(writes?.b[3]?.[1]).toBeLessThan(writes?.a[3]?.[1] ?? 0);
-  for (const row of layout.rows)
-    for (const point of [...row.a, ...row.b])
-      if (point !== null) {
-        expect(point[1]).toBeGreaterThanOrEqual(row.top);
-        expect(point[1]).toBeLessThanOrEqual(row.top + row.height);
-      }
+const COLOURS = {} as Palette;
+
+it('draws a plot for what either run has, on a scale that fits both', () => {
+  const runs = {
+    a: { series: series({ 'write-p99': [1, 2, 3, 4] }) },
+    b: { series: series({ 'write-p99': [10, 20, 30, 20_000], 'cdc-p99': [1, 1, 1, 1] }) },
+  };
+  expect(seriesIn(runs)).toEqual(['write-p99', 'cdc-p99']);
+  const [writes, cdc] = layoutCompare(runs, 4e6, 600, COLOURS).plots.slice(2);
+  expect([1, 100_000].map((ms) => writes?.scale.heightOf(ms))).toEqual([0, 1]);
+  expect(writes?.layers).toMatchObject([{ samples: { length: 4 } }, { samples: { length: 4 } }]);
+  expect(cdc?.layers).toMatchObject([{ samples: [] }, { samples: { length: 4 } }]);
 });
 
 it('has a timeline for each run, without what lies beyond the end, and knows what was done last', () => {
   const a = series({}, [mark(1e6, 'command'), mark(2e6, 'caption'), mark(9e6, 'fault')]);
-  const { timelines, x } = layoutCompare(a, series({}, [mark(3e6, 'violation')]), 4e6, 600);
-  expect(timelines.a.marks.map((each) => [each.mark.at, each.x])).toEqual([[1e6, x(1e6)]]);
-  expect(timelines.b.marks.map((each) => each.mark.kind)).toEqual(['violation']);
-  expect(markBefore(timelines.a.marks, 5e5)).toBeNull();
-  expect(markBefore(timelines.a.marks, 1e6)?.at).toBe(1e6);
+  const b = series({}, [mark(3e6, 'violation')]);
+  const { plots } = layoutCompare({ a: { series: a }, b: { series: b } }, 4e6, 600, COLOURS);
+  expect(
+    plots.map(({ layers }) => layers.flatMap((layer) => (layer.is === 'mark' ? [layer.at] : []))),
+  ).toEqual([[1e6], [3e6]]);
+  expect(marksUntil(a, 5e5)).toEqual([]);
+  expect(marksUntil(a, 1e6).at(-1)?.at).toBe(1e6);
 });

@@ -1,80 +1,91 @@
-import { scaleLinear, scaleLog } from 'd3-scale';
-import type { ScaleLinear } from 'd3-scale';
 import type { MarkRow, SeriesId, SeriesWindow } from '../../model/frame.ts';
+import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import { axisDomain, CHART_SERIES, pointsOf } from '../chart/layout-chart.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { markColour } from '../base/mark-colour.ts';
+import type { Stroke } from '../base/pen.ts';
+import type { Chart, Plot, PlotLayer } from '../chart/chart.ts';
+import { decadesAround, linearScale, logScale } from '../chart/scales.ts';
+import { CHART_SERIES, measuredIn } from '../chart/series.ts';
+import { text } from '../chart/shapes.ts';
+import { tickMs } from '../strings/format.ts';
+import { say, tell } from '../strings/index.ts';
+import type { Palette } from '../theme/palette.ts';
 
-type Line = readonly (readonly [number, number] | null)[];
-
-/** A series of both runs over each other, on an axis that fits both. */
-export interface CompareRow {
-  readonly id: SeriesId;
-  readonly top: number;
-  readonly height: number;
-  readonly low: number;
-  readonly high: number;
-  readonly a: Line;
-  readonly b: Line;
-}
-
-export interface CompareLayout {
-  readonly x: ScaleLinear<number, number>;
-  readonly left: number;
-  readonly right: number;
-  readonly height: number;
-  /** What was done and what happened in each run, one line each. */
-  readonly timelines: Readonly<
-    Record<'a' | 'b', { readonly y: number; readonly marks: readonly TimedMark[] }>
-  >;
-  readonly rows: readonly CompareRow[];
-}
-
-export interface TimedMark {
-  readonly mark: MarkRow;
-  readonly x: number;
-}
+export const SIDES = ['a', 'b'] as const;
+export type Side = (typeof SIDES)[number];
+type Runs = Readonly<Record<Side, { readonly series: SeriesWindow }>>;
 
 const LEFT = 150;
 const RIGHT = 14;
 const TIMELINE_H = 20;
+const MARK_H = 12;
 const ROW_H = 70;
-const ROW_GAP = 14;
+const ROW_GAP = 16;
 const AXIS_H = 22;
+const GRID = { tickPx: 17, label: tickMs };
 const KINDS = new Set<MarkRow['kind']>(['command', 'refused', 'fault', 'heal', 'violation', 'drained']);
 
-/** Two timelines, then one row for each series that either run has, all on one time axis from 0 to `to`. */
-export function layoutCompare(a: SeriesWindow, b: SeriesWindow, to: SimTime, width: number): CompareLayout {
-  const x = scaleLinear([0, Math.max(1, to)], [LEFT, Math.max(LEFT + 40, width - RIGHT)]);
-  const head = 2 * TIMELINE_H + ROW_GAP;
-  const rows = CHART_SERIES.filter((id) => hasValues(a, id) || hasValues(b, id)).map(
-    (id, index): CompareRow => {
-      const top = head + index * (ROW_H + ROW_GAP);
-      const [low, high] = axisDomain([...a.values[id], ...b.values[id]].filter((value) => value > 0));
-      const y = scaleLog([low, high], [top + ROW_H, top]);
-      return { id, top, height: ROW_H, low, high, a: pointsOf(a, id, x, y), b: pointsOf(b, id, x, y) };
-    },
+export function strokeOf(side: Side, colours: Palette): Stroke {
+  return side === 'a'
+    ? { colour: colours.ink2, width: 1.6 }
+    : { colour: colours.accent, width: 2, dashes: [6, 3] };
+}
+
+/** The series that either run has. */
+export function seriesIn(runs: Runs): SeriesId[] {
+  return CHART_SERIES.filter((id) =>
+    SIDES.some((side) => runs[side].series.values[id].some((value) => value > 0)),
   );
-  const timeline = (series: SeriesWindow, y: number) => ({
-    y,
-    marks: series.marks
-      .filter((mark) => KINDS.has(mark.kind) && mark.at <= to)
-      .map((mark) => ({ mark, x: x(mark.at) })),
+}
+
+/** What was done and what happened in a run up to a moment. */
+export function marksUntil({ marks }: SeriesWindow, to: SimTime): MarkRow[] {
+  return marks.filter(({ kind, at }) => KINDS.has(kind) && at <= to);
+}
+
+/** Two timelines, then one plot for each series, all on one time axis from 0 to `to`. */
+export function layoutCompare(runs: Runs, to: SimTime, width: number, colours: Palette): Chart {
+  const row = (y: number, h: number) => rect(LEFT, y, Math.max(40, width - LEFT - RIGHT), h);
+  const topOf = (index: number) => 2 * TIMELINE_H + ROW_GAP + index * (ROW_H + ROW_GAP);
+  const timelines = SIDES.map((side, i) => {
+    const box = row(i * TIMELINE_H + (TIMELINE_H - MARK_H) / 2, MARK_H);
+    return timelinePlot(say.compare.sides[side], marksUntil(runs[side].series, to), box, colours);
   });
+  const plots = seriesIn(runs).map((id, i) => seriesPlot(runs, id, to, row(topOf(i), ROW_H), colours));
   return {
-    x,
-    left: LEFT,
-    right: Math.max(LEFT + 40, width - RIGHT),
-    height: head + rows.length * (ROW_H + ROW_GAP) + AXIS_H,
-    timelines: { a: timeline(a, TIMELINE_H / 2), b: timeline(b, TIMELINE_H * 1.5) },
-    rows,
+    plots: [...timelines, ...plots],
+    axis: { box: row(topOf(plots.length) - ROW_GAP, AXIS_H), window: { from: 0, to } },
   };
 }
 
-function hasValues(series: SeriesWindow, id: SeriesId): boolean {
-  return series.values[id].some((value) => value > 0);
+function timelinePlot(name: string, marks: readonly MarkRow[], box: Rect, colours: Palette): Plot {
+  const markLayer = ({ at, kind, says }: MarkRow): PlotLayer => {
+    const title = `${formatMoment(at)}  ${tell(says)}`;
+    return { is: 'mark', at, colour: markColour(kind, colours), width: 4, title };
+  };
+  return {
+    box,
+    scale: linearScale(1),
+    layers: [{ is: 'level', value: 0.5, colour: colours.line, width: 2 }, ...marks.map(markLayer)],
+    notes: [text(name, 0, box.y + box.h / 2, { colour: colours.ink2 })],
+  };
 }
 
-/** The newest mark at or before a moment; null when nothing was done yet. */
-export function markBefore(marks: readonly TimedMark[], at: SimTime): MarkRow | null {
-  return marks.findLast(({ mark }) => mark.at <= at)?.mark ?? null;
+/** A series of both runs over each other, on a scale that fits both. */
+function seriesPlot(runs: Runs, id: SeriesId, to: SimTime, box: Rect, colours: Palette): Plot {
+  const lines = SIDES.map((side) => {
+    const { series } = runs[side];
+    const samples = measuredIn(series, id).filter(({ at }) => at <= to);
+    return { is: 'line', samples, bucketUs: series.bucketUs, ...strokeOf(side, colours) } as const;
+  });
+  const values = lines.flatMap(({ samples }) => samples.map(({ value }) => value));
+  return {
+    box,
+    scale: logScale(...decadesAround(values)),
+    grid: GRID,
+    layers: lines,
+    notes: [text(say.series[id], 0, box.y + 8, { colour: colours.ink2 })],
+  };
 }

@@ -5,7 +5,8 @@ import type { Branching, Failing, Futures, HuntState, Later } from '../../hunt/i
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { lanesOf, placeOf } from './steps.ts';
+import { columnShareOf } from '../chart/time-scale.ts';
+import { lanesOf } from './steps.ts';
 import { stepWords } from '../state/command-words.ts';
 import { say } from '../strings/index.ts';
 
@@ -57,7 +58,7 @@ function Plot({
   const { doc, finding } = run;
   const curve = futures[later];
   const moments = [...new Set([...momentsOf(run), ...curve.map(({ at }) => at)])].sort((a, b) => a - b);
-  const percent = (at: SimTime) => 100 * placeOf(moments, at);
+  const percent = (at: SimTime) => 100 * columnShareOf(moments, at);
   const from = later === 'dropped' ? futures.inevitable?.at : undefined;
   const words = say.hunt.futures;
   const isBeforeStep = (at: SimTime) => at > 0 && doc.commands.some((command) => command.at === at + 1);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
-import { lanesOf, placeOf, stepRows } from './steps.ts';
+import { lanesOf, stepRows } from './steps.ts';
 
 const kill = (at: number): ScenarioCommand => ({ at, do: 'kill', process: 'store-1' });
 const withCommands = (commands: readonly ScenarioCommand[]) => ({ doc: { ...aStoreDies, commands } });
@@ -21,11 +21,5 @@ test('a lane lasts until the command that ends it, which gets no lane of its own
     [1, 5],
     [7, 'end'],
     [8, null],
-  ]);
-});
-
-test('moments a microsecond apart get a column each', () => {
-  expect([0, 499.5, 999, 1_000, 2_000, 9_000].map((at) => placeOf([0, 999, 1_000, 2_000], at))).toEqual([
-    0, 0.125, 0.25, 0.5, 0.75, 0.75,
   ]);
 });

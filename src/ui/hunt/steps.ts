@@ -65,16 +65,3 @@ function isEndOf(command: ScenarioCommand, later: ScenarioCommand): boolean {
     later.changefeed === command.changefeed
   );
 }
-
-/**
- * Where a time stands, from 0 to 1, on a line that gives each of `moments` a column of the same width. Futures branch a microsecond
- * before and after each command, so a line to scale would draw them on top of each other. A moment is the left edge of its column.
- */
-export function placeOf(moments: readonly SimTime[], at: SimTime): number {
-  const column = Math.max(
-    0,
-    moments.findLastIndex((moment) => moment <= at),
-  );
-  const [from = 0, to = Infinity] = moments.slice(column, column + 2);
-  return (column + Math.max(0, at - from) / (to - from)) / moments.length;
-}

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { formatMoment, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
+import { shareOf } from '../chart/time-scale.ts';
 import { moveCommand } from '../state/command-edits.ts';
 import { stepWords } from '../state/command-words.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -41,7 +42,7 @@ export function ScriptStrip() {
     await moveCommand(controller, draft.index, draft.at);
     setDraft((now) => (now === draft ? null : now));
   };
-  const percent = (at: SimTime) => `${(100 * Math.min(at, end)) / end}%`;
+  const percent = (at: SimTime) => `${100 * shareOf({ from: 0, to: end }, Math.min(at, end))}%`;
   return (
     <fieldset className="script-strip" aria-label={say.pictures.script}>
       <div>

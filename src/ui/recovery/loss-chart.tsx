@@ -1,21 +1,30 @@
-import { scaleLinear } from 'd3-scale';
-import { line } from 'd3-shape';
 import { useRef } from 'react';
 import { must } from '../../base/assert.ts';
-import type { DrillWay, Prospect } from '../../model/drill.ts';
-import { formatMoment, US_PER_S } from '../../model/time.ts';
+import type { Prospect } from '../../model/drill.ts';
+import { formatMoment } from '../../model/time.ts';
+import { rect } from '../base/geometry.ts';
+import { ChartSvg } from '../chart/chart-svg.tsx';
+import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
+import { linearScale } from '../chart/scales.ts';
+import { Seeker } from '../chart/seeker.tsx';
+import { panel } from '../chart/shapes.ts';
+import type { Shape } from '../chart/shapes.ts';
+import { roundUp } from '../chart/ticks.ts';
+import { xOf } from '../chart/time-scale.ts';
+import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';
+import type { Palette } from '../theme/palette.ts';
 import { useSize } from '../widgets/layer.tsx';
-import { WAY_LINES } from './way-line.ts';
+import { strokeOf } from './way-line.ts';
 
-const HEIGHT = 140;
-const LEFT = 34;
+const PLOT_H = 120;
+const AXIS_H = 20;
+const LEFT = 40;
 const RIGHT = 14;
-const TOP = 12;
-const BOTTOM = HEIGHT - 20;
 const DRAWN = ['nothing', 'undo', 'redo'] as const;
+const GRID = { tickPx: 28, label: (ms: number) => `${ms / 1_000} s` };
 
-/** RPO over the run. A slider lies unseen over it, so that mouse, finger and keys all move the disaster. */
+/** RPO over the run, with the disaster as a mark that can be dragged. */
 export function LossChart({
   prospects,
   place,
@@ -25,72 +34,66 @@ export function LossChart({
   place: number;
   onPlace: (place: number) => void;
 }) {
-  const box = useRef<HTMLDivElement>(null);
-  const { w } = useSize(box);
+  const area = useRef<HTMLDivElement>(null);
+  const size = useSize(area);
+  const colours = useColours();
   const chosen = must(prospects[place], 'prospect');
-  const x = scaleLinear(
-    [prospects[0]?.at ?? 0, prospects.at(-1)?.at ?? 0],
-    [LEFT, Math.max(LEFT, w - RIGHT)],
-  );
+  // Prospects are evenly spaced.
+  const from = prospects[0]?.at ?? 0;
+  const stepUs = (prospects[1]?.at ?? from + 1) - from;
+  const window = { from, to: from + (prospects.length - 1) * stepUs };
+  const box = rect(LEFT, 0, Math.max(0, size.w - LEFT - RIGHT), PLOT_H);
+  const axis: TimeAxis = { box: { ...box, y: PLOT_H, h: AXIS_H }, window };
   const worst = Math.max(
     1_000,
     ...prospects.flatMap(({ losses }) => DRAWN.map((way) => losses[way]?.rpoMs ?? 0)),
   );
-  const y = scaleLinear([0, worst], [BOTTOM, TOP]).nice(3);
-  const pathOf = (way: DrillWay) =>
-    line<Prospect>(
-      ({ at }) => x(at),
-      ({ losses }) => y(losses[way]?.rpoMs ?? 0),
-    ).defined(({ losses }) => losses[way] !== null)(prospects) ?? '';
+  const plot: Plot = {
+    box,
+    scale: linearScale(roundUp(worst, [1, 1.5, 2, 3, 4, 6, 8])),
+    padding: { top: 12, bottom: 0 },
+    grid: GRID,
+    layers: layersOf(prospects, chosen, colours),
+    notes: gripAt(xOf(axis, chosen.at), colours),
+  };
   return (
-    <div ref={box} className="relative mt-1 rounded-md outline-accent has-focus-visible:outline-2">
-      <svg width="100%" height={HEIGHT} aria-hidden="true" className="num fill-ink-3 text-2xs">
-        {y.ticks(3).map((ms) => (
-          <g key={ms} transform={`translate(0 ${y(ms)})`}>
-            <line x1={LEFT} x2={x.range()[1]} className="stroke-line" />
-            <text x={LEFT - 5} dy={3} textAnchor="end">
-              {ms / 1_000} s
-            </text>
-          </g>
-        ))}
-        {x.ticks(w / 80).map((at) => (
-          <text key={at} x={x(at)} y={HEIGHT - 4} textAnchor="middle">
-            {at / US_PER_S} s
-          </text>
-        ))}
-        {DRAWN.map((way) => (
-          <path
-            key={way}
-            d={pathOf(way)}
-            fill="none"
-            strokeWidth={2}
-            strokeLinejoin="round"
-            {...WAY_LINES[way]}
-          />
-        ))}
-        <g transform={`translate(${x(chosen.at)} 0)`}>
-          <line y2={BOTTOM} strokeWidth={2} className="stroke-bad" />
-          <rect x={-13} width={26} height={14} rx={7} className="fill-bad" />
-          <path d="M-3 3.5v7l-5-3.5zM3 3.5v7l5-3.5z" className="fill-panel" />
-          {DRAWN.map(
-            (way) =>
-              chosen.losses[way] !== null && (
-                <circle key={way} cy={y(chosen.losses[way].rpoMs)} r={4} fill={WAY_LINES[way].stroke} />
-              ),
-          )}
-        </g>
-      </svg>
-      <input
-        type="range"
-        min={0}
-        max={prospects.length - 1}
-        value={place}
-        aria-label={say.recovery.moment}
-        aria-valuetext={formatMoment(chosen.at)}
-        onChange={(event) => onPlace(event.target.valueAsNumber)}
-        className="absolute top-0 h-full cursor-ew-resize opacity-0"
-        style={{ left: LEFT - 8, width: Math.max(0, w - LEFT - RIGHT + 16) }}
+    <div ref={area} className="num relative mt-1 text-2xs" style={{ height: PLOT_H + AXIS_H }}>
+      <ChartSvg size={size} chart={{ plots: [plot], axis }} />
+      <Seeker
+        box={{ ...box, h: PLOT_H + AXIS_H }}
+        label={say.recovery.moment}
+        valueText={formatMoment(chosen.at)}
+        at={from + place * stepUs}
+        range={window}
+        stepUs={stepUs}
+        onSeek={(at) => onPlace(Math.round((at - from) / stepUs))}
       />
     </div>
   );
+}
+
+function layersOf(prospects: readonly Prospect[], chosen: Prospect, colours: Palette): PlotLayer[] {
+  const curves = DRAWN.map((way): PlotLayer => {
+    const samples = prospects.map(({ at, losses }) => ({ at, value: losses[way]?.rpoMs ?? Number.NaN }));
+    return { is: 'curve', samples, ...strokeOf(way, colours) };
+  });
+  const dots = DRAWN.map((way): PlotLayer => {
+    const loss = chosen.losses[way];
+    const samples = loss === null ? [] : [{ at: chosen.at, value: loss.rpoMs }];
+    return { is: 'dots', samples, radius: 4, colour: strokeOf(way, colours).colour };
+  });
+  return [...curves, { is: 'mark', at: chosen.at, colour: colours.bad, width: 2 }, ...dots];
+}
+
+/** A pill with an arrow to either side. */
+function gripAt(x: number, colours: Palette): Shape[] {
+  const arrows = [-1, 1].map((side): Shape => {
+    const points = [
+      { x: x + 3 * side, y: 3.5 },
+      { x: x + 3 * side, y: 10.5 },
+      { x: x + 8 * side, y: 7 },
+    ];
+    return { is: 'polygon', points, colour: colours.panel };
+  });
+  return [panel(rect(x - 13, 0, 26, 14), 7, colours.bad), ...arrows];
 }

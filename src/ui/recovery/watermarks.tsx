@@ -1,19 +1,24 @@
-import type { Prospect } from '../../model/drill.ts';
+import type { DrillWay, Prospect } from '../../model/drill.ts';
 import { WATERMARKS } from '../../model/drill.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
+import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';
-import { WAY_LINES } from './way-line.ts';
+import { strokeOf } from './way-line.ts';
+
+/** The way that can recover up to a watermark lends it its colour. */
+const WAYS: Partial<Record<(typeof WATERMARKS)[number], DrillWay>> = { durable: 'redo', syncpoint: 'undo' };
 
 /** Each stage of a change's way as a bar on one clock, which ends at the disaster. */
 export function Watermarks({ prospect: { at, marks } }: { prospect: Prospect }) {
+  const colours = useColours();
   const nowMs = at / US_PER_MS;
   const rows = [
-    { name: say.recovery.upstream, ms: nowMs, colour: 'var(--color-ink-3)' },
+    { name: say.recovery.upstream, ms: nowMs, colour: colours.ink3 },
     ...WATERMARKS.filter((mark) => marks[mark] > 0).map((mark) => ({
       name: say.recovery.marks[mark],
       ms: Math.min(nowMs, physicalMs(marks[mark])),
-      colour: WAY_LINES[mark === 'durable' ? 'redo' : mark === 'syncpoint' ? 'undo' : 'nothing'].stroke,
+      colour: strokeOf(WAYS[mark] ?? 'nothing', colours).colour,
     })),
   ];
   const spanMs = 1.25 * Math.max(1_000, ...rows.map(({ ms }) => nowMs - ms));

@@ -1,12 +1,9 @@
 import type { DrillWay } from '../../model/drill.ts';
+import type { Stroke } from '../base/pen.ts';
+import type { Palette } from '../theme/palette.ts';
 
-/** How the line of each way is drawn. Undo and flashback reach the same state, and share one. */
-export const WAY_LINES: Readonly<
-  Record<DrillWay, { readonly stroke: string; readonly strokeDasharray?: string }>
-> = {
-  nothing: { stroke: 'var(--color-ink-3)', strokeDasharray: '3 3' },
-  undo: { stroke: 'var(--color-s-2)' },
-  flashback: { stroke: 'var(--color-s-2)' },
-  redo: { stroke: 'var(--color-s-1)' },
-  switchover: { stroke: 'none' },
-};
+/** How the line of a way is drawn. Undo and flashback reach the same state, and share one. A switchover loses nothing, and has none. */
+export function strokeOf(way: DrillWay, { ink3, s1, s2 }: Palette): Stroke {
+  const colour = { nothing: ink3, undo: s2, flashback: s2, redo: s1, switchover: 'none' }[way];
+  return { colour, width: 2, dashes: way === 'nothing' ? [3, 3] : [] };
+}

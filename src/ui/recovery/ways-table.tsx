@@ -1,8 +1,10 @@
 import { DRILL_WAYS } from '../../model/drill.ts';
 import type { DataLoss, DrillWay, Prospect, Rehearsal } from '../../model/drill.ts';
+import { LineKey } from '../chart/line-key.tsx';
+import { useColours } from '../chart/use-colours.ts';
 import { age, count } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
-import { WAY_LINES } from './way-line.ts';
+import { strokeOf } from './way-line.ts';
 
 /** Losses are known at once; the downtime when the way has been rehearsed. */
 export function WaysTable({
@@ -16,6 +18,7 @@ export function WaysTable({
   chosen: DrillWay;
   onChoose: (way: DrillWay) => void;
 }) {
+  const colours = useColours();
   const words = say.recovery;
   return (
     <div>
@@ -46,9 +49,7 @@ export function WaysTable({
                     className="accent-ink"
                   />
                   {words.ways[way]}
-                  <svg width={15} height={4} aria-hidden="true">
-                    <path d="M0 2h15" strokeWidth={2} {...WAY_LINES[way]} />
-                  </svg>
+                  <LineKey stroke={strokeOf(way, colours)} length={15} />
                 </label>
               </th>
               <Figures
@@ -68,19 +69,29 @@ function Figures({ expected, rehearsal }: { expected: DataLoss | null; rehearsal
   const refusal = rehearsal?.refusal ?? null;
   const loss = rehearsal?.report ?? expected;
   const rtoMs = rehearsal?.report?.rtoMs;
-  const stuck = rtoMs === null && rehearsal?.way !== 'nothing';
-  if (refusal !== null || loss === null || stuck)
-    return (
-      <td colSpan={4} className="py-0.5 text-2xs text-ink-2">
-        {refusal !== null ? tell(refusal) : stuck ? say.recovery.neverEnds : '…'}
-      </td>
-    );
+  if (refusal !== null) return <Remark words={tell(refusal)} />;
+  if (rtoMs === null && rehearsal?.way !== 'nothing') return <Remark words={say.recovery.neverEnds} />;
+  if (loss === null) return <Remark words="…" />;
   return (
     <>
       <td className="num">{age(loss.rpoMs)}</td>
-      <td className="num">{rtoMs === undefined ? '…' : rtoMs === null ? '–' : age(rtoMs)}</td>
+      <td className="num">{downtimeWords(rtoMs)}</td>
       <td className="num">{count(loss.lostTxns)}</td>
       <td className={`num ${loss.tornTxns > 0 ? 'font-semibold text-bad' : ''}`}>{count(loss.tornTxns)}</td>
     </>
   );
+}
+
+function Remark({ words }: { words: string }) {
+  return (
+    <td colSpan={4} className="py-0.5 text-2xs text-ink-2">
+      {words}
+    </td>
+  );
+}
+
+/** Undefined until the way has been rehearsed; null if the service never comes back. */
+function downtimeWords(rtoMs: number | null | undefined): string {
+  if (rtoMs === undefined) return '…';
+  return rtoMs === null ? '–' : age(rtoMs);
 }

@@ -1,5 +1,5 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
-import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
+import type { CaptureRow, CaptureSpanRow, ChangefeedRow } from '../../model/frame.ts';
 import { lagAt } from '../../model/journal.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
@@ -35,50 +35,20 @@ export function CaptureRows(props: RowProps) {
 }
 
 function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: CaptureRow }) {
-  const { layout, frame, lit, previewed, narrative, isMarked, changefeed, doc, state } = props;
+  const { layout, frame, lit, previewed } = props;
   const { process, health, owner } = capture;
   const words = say.story.stage;
   const ref = refTo.process(process);
   const name = sentenceCase(say.story.process(process));
-  const lost = (isMarked ? (narrative.highlights.lostSpans ?? []) : []).filter(
-    (span) => span.changefeed === changefeed,
-  );
-  const own = health === 'down' ? [] : capture.spans.filter((span) => span.changefeed === changefeed);
-  const isTaken = ({ span }: CaptureSpanRow) =>
-    frame.captures.some(
-      (other) =>
-        other.health !== 'down' &&
-        other.spans.some(
-          (each) => each.span === span && each.changefeed === changefeed && each.tableState === 'Replicating',
-        ),
-    );
-  // Until its lease runs out, the owner believes that a dead capture has its spans.
-  const orphans = (frame.changefeeds.find(({ id }) => id === changefeed)?.spans ?? []).filter(
-    ({ primary }) => health === 'down' && primary?.startsWith(`${process}#`),
-  );
-  const former = lost.filter(
-    (span) => span.process === process && ![...own, ...orphans].some((each) => each.span === span.span),
-  );
-  const nowMs = pdNowMs(frame, state.cursor);
-  const stateOf = (span: CaptureSpanRow): keyof typeof words.span => {
-    if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
-    if (lost.some((each) => each.span === span.span && each.process !== process)) return 'tookOver';
-    return (nowMs - tsMs(span.resolvedTs)) * 1_000 > WAITS_TURNS * doc.config.cdc.minTsIntervalUs + 100_000
-      ? 'waits'
-      : 'copies';
-  };
-  const spans = [
-    ...own.map((span) => ({ span, how: health === 'paused' ? ('down' as const) : stateOf(span) })),
-    ...orphans.map((span) => ({ span, how: 'down' as const })),
-    ...former.map((span) => ({ span, how: isTaken(span) ? ('had' as const) : ('down' as const) })),
-  ];
+  const spans = spansOf(props, capture);
   const pad = Math.min(3.5 * layout.unit, lane.h / 8);
   const left = layout.isCompact ? 4 : 12 * layout.unit;
   const nameW = Math.min(lane.x - left, Math.max(66, 82 * layout.unit));
   const tag = rect(left + nameW, lane.y + pad, 0, lane.h - 2 * pad);
   const canMend = health !== 'up' && frame.recovery === null;
-  const verb = health === 'down' ? words.restart : words.resume;
-  const role = health === 'up' ? (owner ? words.owner : '') : words.health[health];
+  const remedy = health === 'down' ? 'restart' : 'resume';
+  const office = owner ? words.owner : '';
+  const role = health === 'up' ? office : words.health[health];
   return (
     <>
       <div className="stage-lane" style={place(lane)} />
@@ -98,14 +68,12 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
           {words.owner}
         </span>
       )}
-      {spans.map(({ span, how }) => {
+      {spans.map(({ span, how }, i) => {
         const [from, to] = extentOf(span, props);
         const range =
           nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
         const choices = [
-          owner && layout.isCompact && how === 'copies' && span === own[0]
-            ? words.owner
-            : words.span[how](range),
+          owner && layout.isCompact && how === 'copies' && i === 0 ? words.owner : words.span[how](range),
           range,
         ];
         const text = choices.find(
@@ -128,9 +96,9 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
       {canMend && lane.h >= 16 && (
         <Mend
           frame={frame}
-          words={verb}
-          name={say.story.mend(verb, say.story.process(process))}
-          action={{ do: health === 'down' ? 'restart' : 'resume', process }}
+          words={words[remedy]}
+          name={say.story.mend(words[remedy], say.story.process(process))}
+          action={{ do: remedy, process }}
           box={layout.isCompact ? { ...tag, x: lane.x } : tag}
         />
       )}
@@ -138,29 +106,53 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
   );
 }
 
+/** The spans of the shown changefeed that a capture has or has just lost, each with what it is doing. */
+function spansOf(props: RowProps, capture: CaptureRow) {
+  const { frame, narrative, isMarked, changefeed, doc, state } = props;
+  const { process, health } = capture;
+  const lost = (isMarked ? (narrative.highlights.lostSpans ?? []) : []).filter(
+    (span) => span.changefeed === changefeed,
+  );
+  const own = health === 'down' ? [] : capture.spans.filter((span) => span.changefeed === changefeed);
+  const isTaken = ({ span }: CaptureSpanRow) =>
+    frame.captures.some(
+      (other) =>
+        other.health !== 'down' &&
+        other.spans.some(
+          (each) => each.span === span && each.changefeed === changefeed && each.tableState === 'Replicating',
+        ),
+    );
+  // Until its lease runs out, the owner believes that a dead capture has its spans.
+  const orphans = (frame.changefeeds.find(({ id }) => id === changefeed)?.spans ?? []).filter(
+    ({ primary }) => health === 'down' && primary?.startsWith(`${process}#`),
+  );
+  const former = lost.filter(
+    (span) => span.process === process && ![...own, ...orphans].some((each) => each.span === span.span),
+  );
+  const nowMs = pdNowMs(frame, state.cursor);
+  const stateOf = (span: CaptureSpanRow): keyof typeof say.story.stage.span => {
+    if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
+    if (lost.some((each) => each.span === span.span && each.process !== process)) return 'tookOver';
+    return (nowMs - tsMs(span.resolvedTs)) * 1_000 > WAITS_TURNS * doc.config.cdc.minTsIntervalUs + 100_000
+      ? 'waits'
+      : 'copies';
+  };
+  return [
+    ...own.map((span) => ({ span, how: health === 'paused' ? ('down' as const) : stateOf(span) })),
+    ...orphans.map((span) => ({ span, how: 'down' as const })),
+    ...former.map((span) => ({ span, how: isTaken(span) ? ('had' as const) : ('down' as const) })),
+  ];
+}
+
 /** What the changefeed writes to, and how far behind that is. Tabs choose among several changefeeds. */
-function Target({ box, layout, frame, state, changefeed }: RowProps & { box: Rect }) {
+function Target({ box, ...props }: RowProps & { box: Rect }) {
+  const { layout, frame, state, changefeed } = props;
   const { controller, store } = usePage();
   const words = say.story.stage;
   const feed = frame.changefeeds.find(({ id }) => id === changefeed);
   const server = frame.targets.find((row) => row.changefeed === changefeed);
   const name = server?.process ?? (feed?.copiesBack === true ? words.firstCluster : words.secondCluster);
-  const checkpoint = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
-  const { recovery } = frame;
-  const held = feed === undefined ? null : ddlHolding(frame, feed);
-  const [figure, meaning] =
-    recovery !== null && checkpoint === null
-      ? [words.lost(recovery.rpoMs * 1_000), words.lostMeans(recovery.lostTxns, recovery.tornTxns)]
-      : checkpoint === null
-        ? [feed === undefined ? words.noChangefeed : words.noCheckpoint, '']
-        : [
-            words.behind(lagAt(checkpoint, state.cursor)),
-            feed === undefined || feed.state === 'normal'
-              ? held === null
-                ? words.behindMeans
-                : words.heldBy(held)
-              : words.feedIs(feed.state),
-          ];
+  const [figure, meaning] = lagWords(props, feed);
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
   const tabsW = Math.min(
@@ -218,4 +210,22 @@ function Target({ box, layout, frame, state, changefeed }: RowProps & { box: Rec
       )}
     </>
   );
+}
+
+/** How far the target is behind, or what a disaster has lost; and what that means. */
+function lagWords(
+  { frame, state, changefeed }: RowProps,
+  row: ChangefeedRow | undefined,
+): readonly [figure: string, meaning: string] {
+  const words = say.story.stage;
+  const { recovery } = frame;
+  const checkpoint = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
+  if (checkpoint === null) {
+    if (recovery === null) return [row === undefined ? words.noChangefeed : words.noCheckpoint, ''];
+    return [words.lost(recovery.rpoMs * 1_000), words.lostMeans(recovery.lostTxns, recovery.tornTxns)];
+  }
+  const figure = words.behind(lagAt(checkpoint, state.cursor));
+  if (row !== undefined && row.state !== 'normal') return [figure, words.feedIs(row.state)];
+  const held = row === undefined ? null : ddlHolding(frame, row);
+  return [figure, held === null ? words.behindMeans : words.heldBy(held)];
 }

@@ -64,6 +64,16 @@ export interface StageLayout {
   readonly belowChart: Rect | null;
 }
 
+/** What both sides of the stage are laid out by. */
+interface Room extends Size, Pick<StageLayout, 'isCompact' | 'isStacked' | 'isCrowded'> {
+  /** The width of the left side. */
+  readonly stageW: number;
+  /** The height that a chart below the stage takes from it; 0 for a chart beside it. */
+  readonly chartH: number;
+  /** A length that grows with the page, and is at least `least`. */
+  readonly px: (size: number, least: number) => number;
+}
+
 export function layoutStage(
   frame: Frame,
   { w, h }: Size,
@@ -71,75 +81,110 @@ export function layoutStage(
   unit: number,
   parts: Parts,
 ): StageLayout {
-  const { hasChangefeed, hasSubject } = parts;
-  const px = (size: number, least: number) => Math.round(Math.max(least, size * unit));
   const groups = groupsOf(frame, parts.openZone);
-  const isCrowded = groups.some(({ lines }) => lines.length > 1);
   const stageW = isStacked ? w : w * (1 - CHART_SHARE);
-  const isCompact = stageW < 640;
-  const labelW = isCompact
-    ? isCrowded || hasSubject
-      ? 96
-      : 80
-    : px(isCrowded ? 214 : 176, isCrowded ? 180 : 166);
+  const stackedH = Math.round(h * (parts.hasChangefeed ? 0.25 : 0.22));
+  const traits = {
+    isStacked,
+    isCompact: stageW < 640,
+    isCrowded: groups.some(({ lines }) => lines.length > 1),
+  };
+  const px = (size: number, least: number) => Math.round(Math.max(least, size * unit));
+  const room: Room = { ...traits, w, h, stageW, chartH: isStacked ? stackedH : 0, px };
+  const present = layoutPresent(room, groups, parts);
+  const past = isStacked ? chartBelow(room, parts) : chartBeside(room, present, parts);
+  return { unit, ...traits, ...present.rows, ...past };
+}
+
+/** The rows on the key axis, and the two heights that a chart beside them lines up with. */
+function layoutPresent(room: Room, groups: readonly Group[], parts: Parts) {
+  const { h, stageW, chartH, isStacked, isCompact, px } = room;
+  const { hasChangefeed, hasSubject } = parts;
+  const labelW = labelWidth(room, parts);
   const row = (y: number, height: number) =>
     rect(labelW, y, stageW - labelW - px(isCompact ? 0 : 10, 2), height);
-  const chartH = isStacked ? Math.round(h * (hasChangefeed ? 0.25 : 0.22)) : 0;
 
   const client = row(0, px(28, 22));
   const pd = parts.hasPd ? row(client.h, px(28, 22)) : null;
   const header = row(client.h + (pd?.h ?? 0), px(32, 22));
   const top = header.y + header.h;
-  const laneH = hasChangefeed ? Math.min(px(30, 23), px(100, 68) / Math.max(1, parts.captures)) : 0;
-  const targetH = hasChangefeed ? px(32, 24) : 0;
-  const footH = hasChangefeed ? px(10, 4) + parts.captures * laneH + px(12, 4) + targetH : 0;
-  const gap = hasChangefeed || hasSubject ? (isStacked ? 10 : px(28, 22)) : 0;
-  const free = h - (isStacked ? chartH + 10 : 0) - top - footH - gap;
-  const lineCount = groups.reduce((sum, { lines }) => sum + lines.length, 0);
-  const wantedH = hasSubject
-    ? Math.min(free * 0.4, lineCount * px(isCrowded ? 21 : 34, isCrowded ? 16 : 22) + 8)
-    : hasChangefeed
-      ? free * 0.61
-      : free;
-  const zonesH = Math.min(wantedH, free * (gap === 0 ? 1 : 0.7), lineCount * px(gap === 0 ? 190 : 130, 70));
-  const bands = bandsOf(groups, rect(0, top, stageW, zonesH), px(4, 3), px(gap === 0 ? 48 : 32, 22));
 
+  const laneH = Math.min(px(30, 23), px(100, 68) / Math.max(1, parts.captures));
+  const targetH = px(32, 24);
+  const footH = hasChangefeed ? px(10, 4) + parts.captures * laneH + px(12, 4) + targetH : 0;
+
+  // The zones share what is left with the tide or the subject's picture, if there is one.
+  const isShared = hasChangefeed || hasSubject;
+  const sharedGap = isStacked ? 10 : px(28, 22);
+  const gap = isShared ? sharedGap : 0;
+  const free = h - (isStacked ? chartH + 10 : 0) - top - footH - gap;
+  const zonesH = zonesHeight(room, groups, parts, free);
+  const bands = bandsOf(groups, rect(0, top, stageW, zonesH), px(4, 3), px(isShared ? 32 : 48, 22));
   const below = row(top + zonesH + gap, free - zonesH);
+
   const lanesY = below.y + below.h + px(10, 4);
   const lanes = Array.from({ length: hasChangefeed ? parts.captures : 0 }, (_, i) =>
     row(lanesY + i * laneH, laneH),
   );
-  const tide = hasChangefeed && !hasSubject ? below : null;
-
-  const chartX = isStacked ? 40 : stageW + px(68, 50);
-  const chart = (y: number, height: number) => rect(chartX, y, w - chartX, height);
-  const chartTop = isStacked ? h - chartH : top;
-  const tableH = isStacked ? 0 : tide !== null ? footH : h >= 440 ? px(112, 84) : 0;
-  const trackH = isStacked ? 22 : px(28, 22);
-  const plotsH = h - chartTop - tableH - trackH;
-  // Beside a tide the lag has the tide's scale, so the checkpoint line draws its curve.
-  const latencyH = !hasChangefeed ? plotsH : tide !== null && !isStacked ? zonesH : Math.round(plotsH * 0.54);
-  return {
-    unit,
-    isCompact,
-    isStacked,
-    isCrowded,
+  const rows = {
     client,
     pd,
     header,
     bands,
-    tide,
+    tide: hasChangefeed && !hasSubject ? below : null,
     subject: hasSubject ? rect(0, below.y - gap / 2, stageW, below.h + gap / 2) : null,
     lanes,
     target: hasChangefeed ? row(lanesY + lanes.length * laneH + px(12, 4), targetH) : null,
-    latency: chart(chartTop, latencyH),
-    timeline: chart(chartTop + latencyH, trackH),
-    lag: hasChangefeed ? chart(chartTop + latencyH + trackH, plotsH - latencyH) : null,
-    aboveChart:
-      isStacked || w - stageW < 380
-        ? null
-        : rect(stageW + px(24, 16), -px(9, 6), w - stageW - px(24, 16), client.h + px(6, 4)),
-    belowChart: tableH >= 76 ? chart(h - tableH + px(10, 6), tableH - px(10, 6)) : null,
+  };
+  return { rows, zonesH, footH };
+}
+
+function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject }: Parts): number {
+  if (isCompact) return isCrowded || hasSubject ? 96 : 80;
+  return isCrowded ? px(214, 180) : px(176, 166);
+}
+
+/** A share of the free height, and no more than the rows of stores can use. */
+function zonesHeight({ isCrowded, px }: Room, groups: readonly Group[], parts: Parts, free: number): number {
+  const count = groups.reduce((sum, { lines }) => sum + lines.length, 0);
+  if (parts.hasSubject) return Math.min(free * 0.4, count * (isCrowded ? px(21, 16) : px(34, 22)) + 8);
+  if (parts.hasChangefeed) return Math.min(free * 0.61, count * px(130, 70));
+  return Math.min(free, count * px(190, 70));
+}
+
+type ChartLayout = Pick<StageLayout, 'latency' | 'timeline' | 'lag' | 'aboveChart' | 'belowChart'>;
+
+function chartBelow({ w, h, chartH }: Room, parts: Parts): ChartLayout {
+  const area = rect(40, h - chartH, w - 40, chartH);
+  return { ...plotsIn(area, 22, parts, null), aboveChart: null, belowChart: null };
+}
+
+function chartBeside(room: Room, present: ReturnType<typeof layoutPresent>, parts: Parts): ChartLayout {
+  const { w, h, stageW, px } = room;
+  const { client, header, tide } = present.rows;
+  const x = stageW + px(68, 50);
+  const top = header.y + header.h;
+  const ownTableH = h >= 440 ? px(112, 84) : 0;
+  // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve.
+  const [latencyH, tableH] = tide === null ? [null, ownTableH] : [present.zonesH, present.footH];
+  const above = rect(stageW + px(24, 16), -px(9, 6), w - stageW - px(24, 16), client.h + px(6, 4));
+  const table = rect(x, h - tableH + px(10, 6), w - x, tableH - px(10, 6));
+  return {
+    ...plotsIn(rect(x, top, w - x, h - top - tableH), px(28, 22), parts, latencyH),
+    aboveChart: w - stageW >= 380 ? above : null,
+    belowChart: tableH >= 76 ? table : null,
+  };
+}
+
+/** The latency, the timeline, and the lag if there is a changefeed. Without `fixedH` the latency gets a little more than the lag. */
+function plotsIn(area: Rect, trackH: number, { hasChangefeed }: Parts, fixedH: number | null) {
+  const plotsH = area.h - trackH;
+  const latencyH = hasChangefeed ? (fixedH ?? Math.round(plotsH * 0.54)) : plotsH;
+  const row = (offset: number, h: number) => rect(area.x, area.y + offset, area.w, h);
+  return {
+    latency: row(0, latencyH),
+    timeline: row(latencyH, trackH),
+    lag: hasChangefeed ? row(latencyH + trackH, plotsH - latencyH) : null,
   };
 }
 
@@ -183,5 +228,6 @@ function bandsOf(groups: readonly Group[], area: Rect, gap: number, cellMax: num
 
 /** The space between two columns, which shrinks with them. */
 export function gutterOf(columnW: number): number {
-  return columnW > 40 ? 4 : columnW > 16 ? 3 : 1;
+  if (columnW > 40) return 4;
+  return columnW > 16 ? 3 : 1;
 }

@@ -1,8 +1,12 @@
+import type { RegionRow } from '../../model/frame.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { hatch } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
 import { hibernating, regionsById } from '../base/lookup.ts';
+import type { Highlights } from '../narration/highlights.ts';
+import type { Line } from './layout.ts';
 import { arrowhead } from './paint-writes.ts';
-import { faded, upright } from './pen.ts';
+import { faded, upright } from '../base/pen.ts';
 import type { Picture } from './scene.ts';
 
 /** Regions that are too many for a cell each: a bin is the darker the more of them its row leads, and blue where most hibernate. */
@@ -16,25 +20,43 @@ export function paintBins(picture: Picture): void {
   const asleep = hibernating(frame.peers);
   for (const { stores, cellY, cellH } of layout.bands.flatMap(({ lines }) => lines)) {
     const own = new Set(stores.flatMap(({ id, health }) => (health === 'down' ? [] : [id])));
-    if (own.size === 0) hatch(ctx, rect(layout.header.x, cellY, layout.header.w, cellH), 0, colours.hatch);
-    for (const { regions: ids, x, w } of own.size === 0 ? [] : bins) {
-      let [held, led, lost, sleeping] = [0, 0, 0, 0];
-      for (const id of ids) {
-        const region = regions.get(id);
-        if (region === undefined || !region.stores.some((store) => own.has(store))) continue;
-        held++;
-        if (asleep.has(id)) sleeping++;
-        if (own.has(region.leader)) led++;
-        if (region.leader === 0) lost++;
-      }
+    if (own.size === 0) {
+      hatch(ctx, rect(layout.header.x, cellY, layout.header.w, cellH), 0, colours.hatch);
+      continue;
+    }
+    for (const { regions: ids, x, w } of bins) {
+      const { held, led, lost, sleeping } = tally(ids, regions, own, asleep);
       if (held === 0) continue;
-      ctx.fillStyle = lost > 0 ? colours.accent : 2 * sleeping > held ? colours.water : colours.ink;
-      ctx.globalAlpha =
-        lost > 0 ? 0.45 + (0.55 * lost) / held : 0.1 + 0.9 * Math.min(1, (led * rows) / (1.5 * ids.length));
+      if (lost > 0) {
+        ctx.fillStyle = colours.accent;
+        ctx.globalAlpha = 0.45 + (0.55 * lost) / held;
+      } else {
+        ctx.fillStyle = 2 * sleeping > held ? colours.water : colours.ink;
+        ctx.globalAlpha = 0.1 + 0.9 * Math.min(1, (led * rows) / (1.5 * ids.length));
+      }
       ctx.fillRect(x, cellY, w - 0.5, cellH);
     }
     ctx.globalAlpha = 1;
   }
+}
+
+/** Of a bin's Regions: how many the stores hold, and how many of those they lead, have no leader, and hibernate. */
+function tally(
+  ids: readonly RegionId[],
+  regions: ReadonlyMap<RegionId, RegionRow>,
+  stores: ReadonlySet<StoreId>,
+  asleep: ReadonlySet<RegionId>,
+) {
+  const counts = { held: 0, led: 0, lost: 0, sleeping: 0 };
+  for (const id of ids) {
+    const region = regions.get(id);
+    if (region === undefined || !region.stores.some((store) => stores.has(store))) continue;
+    counts.held++;
+    if (stores.has(region.leader)) counts.led++;
+    if (region.leader === 0) counts.lost++;
+    if (asleep.has(id)) counts.sleeping++;
+  }
+  return counts;
 }
 
 /** The cut of a split, the seam that a merge closed, and the way that a leader went. */
@@ -46,13 +68,29 @@ export function paintHighlights(picture: Picture): void {
   const isInside = (key: string) => key !== '' && axis.columns.every(({ startKey }) => startKey !== key);
   if (cut !== undefined && !isInside(cut.key)) {
     const last = layout.tide ?? layout.bands.at(-1)?.box ?? layout.header;
-    upright(picture, axis.xOf(cut.key), layout.header.y + 4, last.y + last.h + 3, colours.accent, 2);
+    upright(picture, axis.xOf(cut.key), layout.header.y + 4, last.y + last.h + 3, {
+      colour: colours.accent,
+      width: 2,
+    });
   }
   for (const key of [seam?.startKey ?? '', seam?.endKey ?? ''].filter(isInside))
     for (const { cellY, cellH } of lines)
-      upright(picture, axis.xOf(key), cellY - 4, cellY + cellH + 4, colours.ink3, 1.5, [4, 3]);
-  const column = axis.columnOf(transfer?.region ?? 0);
-  const [from, to] = [transfer?.from, transfer?.to].map((store) =>
+      upright(picture, axis.xOf(key), cellY - 4, cellY + cellH + 4, {
+        colour: colours.ink3,
+        width: 1.5,
+        dashes: [4, 3],
+      });
+  if (transfer !== undefined) paintTransfer(picture, transfer, lines);
+}
+
+function paintTransfer(
+  picture: Picture,
+  transfer: NonNullable<Highlights['transfer']>,
+  lines: readonly Line[],
+): void {
+  const { axis, colours } = picture;
+  const column = axis.columnOf(transfer.region);
+  const [from, to] = [transfer.from, transfer.to].map((store) =>
     lines.find(({ stores }) => stores.some(({ id }) => id === store)),
   );
   if (column === undefined || from === undefined || to === undefined || from === to) return;
@@ -61,7 +99,7 @@ export function paintHighlights(picture: Picture): void {
     direction > 0 ? [from.cellY + from.cellH, to.cellY - 1] : [from.cellY, to.cellY + to.cellH + 1];
   const x = column.x + column.w * 0.86;
   faded(picture, 0.9, () => {
-    upright(picture, x, y0, y1 - 8 * direction, colours.accent, 2.5);
+    upright(picture, x, y0, y1 - 8 * direction, { colour: colours.accent, width: 2.5 });
     arrowhead(picture, x, y1, 6, colours.accent, direction);
   });
 }

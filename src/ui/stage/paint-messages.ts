@@ -4,7 +4,7 @@ import { say } from '../strings/index.ts';
 import { isReply, kindOf } from '../state/exchanges.ts';
 import type { Arrow } from '../state/exchanges.ts';
 import type { Line } from './layout.ts';
-import { faded, stroke, trace, widthOf, write } from './pen.ts';
+import { faded, stroke, trace, widthOf, write } from '../base/pen.ts';
 import type { Picture } from './scene.ts';
 
 /** With more columns than this, only the chosen Region shows its heartbeats. */
@@ -72,14 +72,14 @@ function routeOf(
   return {
     isShort,
     least,
-    at: (t: number): Point => ({ x: x0 + bow * 4 * t * (1 - t), y: y0 + (y1 - y0) * t }),
+    at: (share: number): Point => ({ x: x0 + bow * 4 * share * (1 - share), y: y0 + (y1 - y0) * share }),
   };
 }
 
 function paintArrow(
   picture: Picture,
   arrow: Arrow,
-  at: (t: number) => Point,
+  at: (share: number) => Point,
   progress: number,
   name: string,
 ): void {
@@ -95,7 +95,8 @@ function paintArrow(
     picture,
     Array.from({ length: TAIL_POINTS + 1 }, (_, i) => at((progress * i) / TAIL_POINTS)),
   );
-  ctx.lineWidth = kind === 'heartbeat' ? 1.1 : layout.isCrowded ? 1.4 : 2;
+  const width = layout.isCrowded ? 1.4 : 2;
+  ctx.lineWidth = kind === 'heartbeat' ? 1.1 : width;
   ctx.strokeStyle = fade;
   ctx.stroke();
   const behind = at(progress - 0.02);
@@ -114,8 +115,7 @@ function paintArrow(
           { x: x - size * 0.7, y: below - lean * size * 0.7 },
           { x: x + size * 0.7, y: below + lean * size * 0.7 },
         ],
-        colours.accent,
-        1.6,
+        { colour: colours.accent, width: 1.6 },
       );
   }
   if (name === '') return;
@@ -133,7 +133,7 @@ function paintHead(picture: Picture, { label }: Arrow, size: number, colour: str
   const kind = kindOf(label);
   const wing = (y: number, x = -1.7): Point => ({ x: x * size, y: y * size });
   if (kind === 'heartbeat') {
-    stroke(picture, [wing(-0.9, -1.2), wing(0, 0), wing(0.9, -1.2)], colour, 1.3);
+    stroke(picture, [wing(-0.9, -1.2), wing(0, 0), wing(0.9, -1.2)], { colour, width: 1.3 });
     return;
   }
   trace(

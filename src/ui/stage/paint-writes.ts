@@ -1,8 +1,9 @@
 import { clamp } from '../base/geometry.ts';
+import type { Point } from '../base/geometry.ts';
 import { regionsById } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { lifeOf } from '../state/exchanges.ts';
-import { dot, faded, trace, upright, write } from './pen.ts';
+import { dot, faded, trace, upright, write } from '../base/pen.ts';
 import { xOfWrite } from './scene.ts';
 import type { Picture } from './scene.ts';
 
@@ -18,10 +19,11 @@ export function paintTraffic(picture: Picture): void {
   const isFalling = ({ at, key }: { at: number; key: string }) =>
     key !== '' && at <= now && now - at < lifeUs;
   const { client, lanes, target } = layout;
+  const thread = { colour: colours.water, width: 1.2 };
   for (const each of state.journal.writes.slice(-FALLING_MAX).filter(isFalling)) {
     const x = xOfWrite(each, axis);
     const y = client.y + client.h * (0.25 + 0.75 * progressOf(each.at));
-    faded(picture, 0.4, () => upright(picture, x, client.y + 2, y, colours.water, 1.2));
+    faded(picture, 0.4, () => upright(picture, x, client.y + 2, y, thread));
     dot(picture, { x, y }, 2.8, colours.deep);
   }
   if (target === null) return;
@@ -31,7 +33,7 @@ export function paintTraffic(picture: Picture): void {
     const x = clamp(xOfWrite(copy, axis), target.x + 6, target.x + target.w - 6);
     const from = lane.y + lane.h - 3;
     const y = from + (target.y - from) * (0.4 + 0.6 * progressOf(copy.at));
-    faded(picture, 0.5, () => upright(picture, x, from, y - 4, colours.water, 1.2));
+    faded(picture, 0.5, () => upright(picture, x, from, y - 4, thread));
     arrowhead(picture, x, y, 3.5, colours.water);
   }
 }
@@ -56,37 +58,32 @@ export function paintFollowed(picture: Picture, tideY: number | null): void {
   let reach = top + (middle(leader) - top) * share;
   if (has(followed.committedAt)) reach = middle(lines.at(-1));
   if (has(followed.answeredAt)) reach = tideY ?? reach;
+  const solid = { colour: colours.accent, width: 2 };
   // The header's name of the Region stays readable.
-  upright(picture, x, top, Math.min(reach, layout.header.y + 4), colours.accent, 2);
+  upright(picture, x, top, Math.min(reach, layout.header.y + 4), solid);
   const below = layout.header.y + layout.header.h - 4;
-  if (reach > below) upright(picture, x, below, reach, colours.accent, 2);
-  const isCopied = has(followed.copiedAt);
-  faded(picture, isCopied ? 1 : 0.55, () =>
-    upright(
-      picture,
-      x,
-      Math.max(reach, below),
-      bottom,
-      colours.accent,
-      isCopied ? 2 : 1.5,
-      isCopied ? [] : [1.5, 4],
-    ),
-  );
-  if (isCopied) arrowhead(picture, x, bottom, 5.5, colours.accent);
+  if (reach > below) upright(picture, x, below, reach, solid);
+  const rest = Math.max(reach, below);
+  if (has(followed.copiedAt)) {
+    upright(picture, x, rest, bottom, solid);
+    arrowhead(picture, x, bottom, 5.5, colours.accent);
+  } else
+    faded(picture, 0.55, () => upright(picture, x, rest, bottom, { ...solid, width: 1.5, dashes: [1.5, 4] }));
   for (const line of lines)
     if (has(line === leader ? followed.stampedAt : followed.committedAt))
       dot(picture, { x, y: middle(line) }, 4.5, colours.accent, colours.panel);
-  if (tideY === null || !has(followed.answeredAt)) return;
-  dot(picture, { x, y: tideY }, 10, colours.accentSoft);
-  dot(
-    picture,
-    { x, y: tideY },
-    5,
-    has(followed.resolvedAt) ? colours.accent : colours.panel,
-    has(followed.resolvedAt) ? colours.panel : colours.accent,
-  );
-  if (!layout.isCompact)
-    write(picture, say.story.stage.hereNow, x + 15, tideY + 8, { colour: colours.accent, weight: 600 });
+  if (tideY !== null && has(followed.answeredAt))
+    paintSunk(picture, { x, y: tideY }, has(followed.resolvedAt));
+}
+
+/** The followed write in the tide. It is hollow until the resolved ts has passed it. */
+function paintSunk(picture: Picture, at: Point, isResolved: boolean): void {
+  const { accent, accentSoft, panel } = picture.colours;
+  dot(picture, at, 10, accentSoft);
+  if (isResolved) dot(picture, at, 5, accent, panel);
+  else dot(picture, at, 5, panel, accent);
+  if (!picture.layout.isCompact)
+    write(picture, say.story.stage.hereNow, at.x + 15, at.y + 8, { colour: accent, weight: 600 });
 }
 
 export function arrowhead(

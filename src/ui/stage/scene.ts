@@ -1,12 +1,11 @@
 import type { Frame, RegionRow } from '../../model/frame.ts';
-import type { JournalWindow, LagCurve, WriteRow } from '../../model/journal.ts';
-import { latencyOf } from '../../model/journal.ts';
+import type { LagCurve } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Brush } from '../base/canvas.ts';
+import type { Pen } from '../base/pen.ts';
 import type { UiState } from '../state/store.ts';
+import { hasMoreLag } from '../narration/effect.ts';
 import type { Narrative } from '../narration/narrate.ts';
-import type { Palette } from '../theme/palette.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { StageLayout } from './layout.ts';
 
@@ -22,9 +21,7 @@ export interface Scene {
 }
 
 /** Everything that a painter of the stage needs for one picture. */
-export interface Picture extends Scene {
-  readonly ctx: Brush;
-  readonly colours: Palette;
+export interface Picture extends Scene, Pen {
   readonly state: UiState;
   readonly frame: Frame;
   readonly now: SimTime;
@@ -39,13 +36,10 @@ export function curveOf(
   return lags?.find((curve) => curve.changefeed === changefeed);
 }
 
-/** As of the journal's end: what was under way then may have been answered since. */
-export function waitingIn(journal: JournalWindow | null): readonly WriteRow[] {
-  return (
-    journal?.writes.filter(
-      (write) => write.until === null && latencyOf(write, journal.to) > journal.waitsUs,
-    ) ?? []
-  );
+/** The worst lag of the shown changefeed, while the episode that caused it is marked; else null. */
+export function worstLagOf({ state, narrative, isMarked, changefeed }: Picture): number | null {
+  const impact = isMarked && narrative.compares ? state.experiment?.impact : undefined;
+  return impact?.changefeed === changefeed && hasMoreLag(impact) ? impact.with.worstLagUs : null;
 }
 
 export function xOfWrite({ key }: { readonly key: string }, axis: KeyAxis): number {

@@ -4,10 +4,12 @@ import { TS_ZERO } from '../../model/ts.ts';
 import { shortTs } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import { clamp, rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
+import { waitingIn } from '../base/waiting.ts';
 import { zoneName } from '../base/zone-name.ts';
 import type { Column } from './key-axis.ts';
-import { waitingIn, xOfWrite } from './scene.ts';
+import { xOfWrite } from './scene.ts';
 import { say } from '../strings/index.ts';
 import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
@@ -66,13 +68,17 @@ function Head({
   const isRoomy = column.w > Math.max(76, 96 * unit);
   // Where numbers would touch, only those that matter are written.
   const isNamed = column.w >= digitsW && (axis.columns.length <= 16 || isLit || isChosen || index % 5 === 0);
-  const boundary = column.startKey === '' ? '' : decodeRawKey(column.startKey);
-  const before = axis.columns[index - 1];
+  const words = say.story.stage;
+  const label = () => {
+    if (isNew && column.w > 3.2 * digitsW) return words.newRegion(region.id);
+    if (isRoomy) return `Region ${region.id}`;
+    return isNamed && region.id;
+  };
   return (
     <>
       <Spot
         target={ref}
-        name={say.story.stage.regionName(
+        name={words.regionName(
           region.id,
           describeBoundary(region.startKey, 'start'),
           describeBoundary(region.endKey, 'end'),
@@ -84,26 +90,26 @@ function Head({
         isPreviewed={previewed?.about.includes(ref) === true}
         isTabStop={isChosen}
       >
-        {isNew && column.w > 3.2 * digitsW
-          ? say.story.stage.newRegion(region.id)
-          : isRoomy
-            ? `Region ${region.id}`
-            : isNamed && region.id}
+        {label()}
       </Spot>
-      {boundary.length <= 2 &&
-        boundary !== '' &&
-        column.w > 48 &&
-        (before?.w ?? 0) > 48 &&
-        !layout.isCompact && (
-          <span
-            aria-hidden="true"
-            className="stage-boundary num"
-            style={place(rect(column.x - 10, header.y, 20, header.h))}
-          >
-            {boundary}
-          </span>
-        )}
+      {!layout.isCompact && <Boundary before={axis.columns[index - 1]} after={column} header={header} />}
     </>
+  );
+}
+
+/** The key between two columns, if it is short and both have room for it. */
+function Boundary({ before, after, header }: { before: Column | undefined; after: Column; header: Rect }) {
+  if (before === undefined || Math.min(before.w, after.w) <= 48) return null;
+  const key = decodeRawKey(after.startKey);
+  if (key === '' || key.length > 2) return null;
+  return (
+    <span
+      aria-hidden="true"
+      className="stage-boundary num"
+      style={place(rect(after.x - 10, header.y, 20, header.h))}
+    >
+      {key}
+    </span>
   );
 }
 
@@ -189,15 +195,16 @@ function PdRow({ layout, frame, lit }: RowProps) {
         {!isCompact && <small className="truncate">{words.pdDoes}</small>}
       </div>
       {members.map(({ id, health }, i) => {
-        const leads = health === 'up' && frame.pd.some(({ process, leader }) => process === id && leader);
-        const role = health === 'up' ? (leads ? words.leader : '') : words.health[health];
+        const leads = frame.pd.some(({ process, leader }) => process === id && leader);
+        const working = leads ? { state: 'leads', role: words.leader } : { state: 'follows', role: '' };
+        const { state, role } = health === 'up' ? working : { state: 'down', role: words.health[health] };
         return (
           <Spot
             key={id}
             target={refTo.process(id)}
             name={role === '' ? id : `${id}, ${role}`}
             className="stage-cell"
-            state={health === 'up' ? (leads ? 'leads' : 'follows') : 'down'}
+            state={state}
             isLit={lit.has(refTo.process(id))}
             box={rect(pd.x + i * w + 2, pd.y + 2, w - 6, pd.h - 4)}
           >

@@ -11,6 +11,8 @@ import type { Rect } from '../base/geometry.ts';
 import { peersByStore, regionsById, upstreamRegions } from '../base/lookup.ts';
 import { zoneName } from '../base/zone-name.ts';
 import type { Column } from './key-axis.ts';
+import { layoutLabels } from './layout-labels.ts';
+import type { StoreBoxes } from './layout-labels.ts';
 import { gutterOf } from './layout.ts';
 import type { Band, Line } from './layout.ts';
 import { xOfWrite } from './scene.ts';
@@ -69,37 +71,16 @@ export function ZoneRows(props: RowProps) {
 
 const loadOf = ({ readQps, writeQps }: RegionRow): number => readQps + writeQps;
 
-/** A zone of one store has its name, the store's and a clock on lines of their own. A zone of several lists them beside its name. */
-function Labels(props: RowProps & { band: Band; isFirst: boolean }) {
-  const { band, layout, frame, lit, doc, isFirst } = props;
+function Labels({ band, isFirst, ...props }: RowProps & { band: Band; isFirst: boolean }) {
+  const { layout, frame, lit, doc } = props;
   const { store } = usePage();
-  const { unit, isCompact, isCrowded, header } = layout;
+  const { header } = layout;
   const { zone, box, lines, isFolded } = band;
   const words = say.story.stage;
+  const labels = layoutLabels(layout, band, isFirst);
   const cut = cutOf(frame.faults, zone.id);
-  const left = isCompact ? 4 : 12 * unit;
-  const lineH = Math.max(14, 20 * unit);
-  const longest = Math.max(...layout.bands.map((each) => lettersOf(zoneName(each.zone))));
-  const zoneW = Math.min(
-    (header.x - left) * (isCrowded && !isCompact ? 0.36 : 0.6),
-    longest * Math.max(7, 8.6 * unit) + 6,
-  );
-  const hasHint = isFirst && !isFolded && !isCompact && !isCrowded && box.h > 4 * lineH;
-  // On a phone the zone's name has a line of its own, if the band has three.
-  const isTall = isCompact && box.h >= 3 * lineH;
-  const rows = isCrowded ? 1 : (isTall ? 3 : box.h >= 2 * lineH ? 2 : 1) + (hasHint ? 0.8 : 0);
-  const top = box.y + (box.h - rows * lineH) / 2;
   const ref = refTo.az(zone.id);
   const awayUs = doc.cluster.distances === undefined ? 0 : roundTripUs(doc, doc.cluster.clientAz, zone.id);
-  const mend = cut !== undefined && (
-    <Mend
-      words={words.reconnect}
-      name={say.story.reconnect(zoneName(zone))}
-      action={{ do: 'heal', id: cut.id }}
-      {...props}
-      box={rect(header.x + 4, box.y - 2, 0, lineH)}
-    />
-  );
   return (
     <>
       <Spot
@@ -107,12 +88,20 @@ function Labels(props: RowProps & { band: Band; isFirst: boolean }) {
         name={cut === undefined ? zoneName(zone) : `${zoneName(zone)}, ${words.cutOff}`}
         className="stage-zone"
         isLit={lit.has(ref) || cut !== undefined}
-        box={rect(left, top, isTall && !isCrowded ? header.x - left : zoneW, lineH)}
+        box={labels.zone}
         onChoose={() => store.setState({ openZone: zone.id })}
       >
         <span className="truncate">{zoneName(zone)}</span>
       </Spot>
-      {mend}
+      {cut !== undefined && (
+        <Mend
+          words={words.reconnect}
+          name={say.story.reconnect(zoneName(zone))}
+          action={{ do: 'heal', id: cut.id }}
+          frame={frame}
+          box={rect(header.x + 4, box.y - 2, 0, labels.zone.h)}
+        />
+      )}
       {cut === undefined && awayUs >= FAR_US && (
         <small
           className="stage-away"
@@ -125,58 +114,51 @@ function Labels(props: RowProps & { band: Band; isFirst: boolean }) {
       {lines.map((line) => {
         const [row] = line.stores;
         if (row === undefined) return null;
-        const [x, y, h] = isCrowded
-          ? [left + zoneW, line.y, line.h]
-          : isTall
-            ? [left, top + lineH, lineH]
-            : [left + zoneW, top, lineH];
-        const nameBox = rect(x, y, isCrowded && !isCompact ? Math.max(48, 56 * unit) : header.x - x - 2, h);
-        if (isFolded)
-          return (
-            <small
-              key={row.id}
-              className="stage-label"
-              data-plain=""
-              style={place({ ...nameBox, w: header.x - x })}
-            >
-              {words.stores(
-                line.stores.length,
-                line.stores.filter(({ health }) => health !== 'up').length,
-                isCompact,
-              )}
-            </small>
-          );
-        const clockBox = isCrowded
-          ? rect(x + nameBox.w, y, header.x - x - nameBox.w - 6, h)
-          : rect(left, y + lineH, header.x - left, lineH + 2);
-        const hasClock = isCrowded ? !isCompact && h >= 11 : rows >= 2;
-        return (
-          <Fragment key={row.id}>
-            <Spot
-              target={refTo.store(row.id)}
-              name={
-                row.health === 'up'
-                  ? say.map.storeName(row.id)
-                  : `${say.map.storeName(row.id)}, ${words.health[row.health]}`
-              }
-              className="stage-store"
-              isLit={lit.has(refTo.store(row.id)) || row.health !== 'up'}
-              box={nameBox}
-            >
-              {h >= 11 && (nameBox.w > 40 ? say.map.storeName(row.id) : row.id)}
-            </Spot>
-            {hasClock && <Clock {...props} row={row} box={clockBox} />}
-          </Fragment>
+        const boxes = labels.ofLine(line);
+        return isFolded ? (
+          <StoreCount key={row.id} layout={layout} stores={line.stores} box={boxes.name} />
+        ) : (
+          <StoreLabel key={row.id} {...props} row={row} boxes={boxes} />
         );
       })}
-      {hasHint && (lines[0]?.stores[0]?.clockTs ?? TS_ZERO) !== TS_ZERO && (
-        <small
-          className="stage-hint"
-          style={place(rect(left, top + 2 * lineH + 2, header.x - left, 0.8 * lineH))}
-        >
+      {labels.hint !== null && (lines[0]?.stores[0]?.clockTs ?? TS_ZERO) !== TS_ZERO && (
+        <small className="stage-hint" style={place(labels.hint)}>
           {doc.config.causalTs.generation === 'hlc' ? words.hlcHint : words.timestampHint}
         </small>
       )}
+    </>
+  );
+}
+
+/** Stands for the stores of a zone that is folded. */
+function StoreCount({
+  layout,
+  stores,
+  box,
+}: Pick<RowProps, 'layout'> & { stores: readonly StoreRow[]; box: Rect }) {
+  const troubled = stores.filter(({ health }) => health !== 'up').length;
+  return (
+    <small className="stage-label" data-plain="" style={place({ ...box, w: layout.header.x - box.x })}>
+      {say.story.stage.stores(stores.length, troubled, layout.isCompact)}
+    </small>
+  );
+}
+
+function StoreLabel({ row, boxes, ...props }: RowProps & { row: StoreRow; boxes: StoreBoxes }) {
+  const ref = refTo.store(row.id);
+  const name = say.map.storeName(row.id);
+  return (
+    <>
+      <Spot
+        target={ref}
+        name={row.health === 'up' ? name : `${name}, ${say.story.stage.health[row.health]}`}
+        className="stage-store"
+        isLit={props.lit.has(ref) || row.health !== 'up'}
+        box={boxes.name}
+      >
+        {boxes.name.h >= 11 && (boxes.name.w > 40 ? name : row.id)}
+      </Spot>
+      {boxes.clock !== null && <Clock {...props} row={row} box={boxes.clock} />}
     </>
   );
 }
@@ -294,33 +276,38 @@ function lineThrough({
   return seam === undefined ? null : axis.xOf(seam) - column.x;
 }
 
-function roleOf({ line, region, peer, narrative, isMarked, hottest }: CellProps): {
-  state: string;
-  words: string;
-  isLit: boolean;
-} {
+interface Role {
+  readonly state: string;
+  readonly words: string;
+  readonly isLit: boolean;
+}
+
+const role = (state: string, words: string, isLit = false): Role => ({ state, words, isLit });
+
+function roleOf({ line, region, peer, narrative, isMarked, hottest }: CellProps): Role {
   const words = say.story.stage;
-  const role = (state: string, text: string, isLit = false) => ({ state, words: text, isLit });
   const health = line.stores.find(({ id }) => id === peer.store)?.health ?? 'up';
   if (health !== 'up') return role('down', words.health[health]);
   const { cut, transfer } = isMarked ? narrative.highlights : {};
-  const wasMoved = transfer?.region === region.id && transfer.to === region.leader;
-  const note = peer.note === '' || peer.note === 'syncing-ts' ? null : say.notes[peer.note];
-  if (region.leader === peer.store) {
-    if (wasMoved) return role('leads', words.newLeader, true);
-    return role(
-      'leads',
-      hottest > 0 ? say.story.rate(Math.round(loadOf(region))) : (note ?? words.leader),
-      cut?.region === region.id,
-    );
-  }
+  const movedFrom = transfer?.region === region.id && transfer.to === region.leader ? transfer.from : null;
+  if (region.leader !== peer.store) return otherRoleOf(region, peer, movedFrom === peer.store);
+  if (movedFrom !== null) return role('leads', words.newLeader, true);
+  const doing = hottest > 0 ? say.story.rate(Math.round(loadOf(region))) : noteOf(peer);
+  return role('leads', doing ?? words.leader, cut?.region === region.id);
+}
+
+/** The role of a replica that does not lead its Region. */
+function otherRoleOf(region: RegionRow, peer: PeerRow, hasJustLed: boolean): Role {
+  const words = say.story.stage;
   if (peer.role === 'candidate' || peer.role === 'pre-candidate') return role('candidate', words.candidate);
   if (peer.role === 'leader') return role('lost', words.staleLeader);
   if (region.leader === 0) return role('lost', words.noLeader);
-  if (wasMoved && transfer.from === peer.store) return role('former', words.ledBefore);
-  return role(
-    'follows',
-    note ?? (peer.learner ? words.learner : words.follower),
-    note !== null && peer.note !== 'hibernated',
-  );
+  if (hasJustLed) return role('former', words.ledBefore);
+  const note = noteOf(peer);
+  if (note !== null) return role('follows', note, peer.note !== 'hibernated');
+  return role('follows', peer.learner ? words.learner : words.follower);
+}
+
+function noteOf({ note }: PeerRow): string | null {
+  return note === '' || note === 'syncing-ts' ? null : say.notes[note];
 }

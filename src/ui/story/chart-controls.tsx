@@ -1,14 +1,14 @@
-import type { PointerEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { Impact } from '../../model/experiment.ts';
 import { formatMoment } from '../../model/time.ts';
 import { brief, tenths } from '../strings/format.ts';
-import { clamp } from '../base/geometry.ts';
-import { latenciesIn } from '../chart/paint-latency.ts';
+import { latenciesIn } from './latency-plot.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
 import { effectOf, hasMoreLag, meanOf } from '../narration/effect.ts';
 import { say } from '../strings/index.ts';
 import { ClockSwitch } from '../chart/clock-switch.tsx';
+import { Seeker } from '../chart/seeker.tsx';
 import { place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 
@@ -23,45 +23,28 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
   const { layout, state, narrative, isMarked, doc } = props;
   const { latency, timeline, lag, aboveChart, belowChart } = layout;
   const box = { ...latency, h: latency.h + timeline.h + (lag?.h ?? 0) };
-  const drag = (event: PointerEvent) => {
-    const window = store.getState().heldWindow;
-    if (window === null) return;
-    const { left, width } = event.currentTarget.getBoundingClientRect();
-    void controller.seek(
-      window.from + clamp((event.clientX - left) / width, 0, 1) * (window.to - window.from),
-    );
-  };
   const { experiment, cursor } = state;
   const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
   const impact = narrative.compares && isMarked && !isStale ? experiment?.impact : undefined;
   const { medianUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
   return (
     <>
-      <div
-        role="presentation"
-        className="stage-scrub"
-        style={place(box)}
-        onPointerDown={(event) => {
-          event.currentTarget.setPointerCapture(event.pointerId);
+      <Seeker
+        box={box}
+        label={say.story.chart.timeline}
+        valueText={say.story.chart.described(formatMoment(cursor), medianUs)}
+        at={cursor}
+        range={{ from: 0, to: state.untilUs }}
+        stepUs={KEY_STEP_US * doc.rate}
+        leavesFocus
+        onGrab={() => {
           controller.pause();
           store.setState({ heldWindow: painter.window });
-          drag(event);
+          return painter.window;
         }}
-        onPointerMove={drag}
-        onLostPointerCapture={() => store.setState({ heldWindow: null })}
-      >
-        <input
-          type="range"
-          className="sr-only"
-          aria-label={say.story.chart.timeline}
-          aria-valuetext={say.story.chart.described(formatMoment(state.cursor), medianUs)}
-          min={0}
-          max={state.untilUs}
-          step={KEY_STEP_US * doc.rate}
-          value={state.cursor}
-          onChange={({ target }) => void controller.seek(Number(target.value))}
-        />
-      </div>
+        onSeek={(at) => void controller.seek(at)}
+        onRelease={() => store.setState({ heldWindow: null })}
+      />
       {aboveChart !== null && (
         <div className="stage-above" style={place(aboveChart)}>
           <ClockSwitch />

@@ -1,4 +1,3 @@
-import type { SimTime } from '../../model/time.ts';
 import type { Brush } from '../base/canvas.ts';
 import { clamp } from '../base/geometry.ts';
 import type { UiState } from '../state/store.ts';
@@ -7,20 +6,23 @@ import type { Palette } from '../theme/palette.ts';
 import { pastShownUs, windowOf } from '../state/chart-window.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { Arrows } from '../stage/arrows.ts';
-import { paintTimeline } from '../chart/paint-chart.ts';
 import { paintBins, paintHighlights } from '../stage/paint-cluster.ts';
-import { paintLag, worstLagIn } from '../chart/paint-lag.ts';
-import { latenciesIn, paintLatency } from '../chart/paint-latency.ts';
 import { paintMessages } from '../stage/paint-messages.ts';
 import { ageOf, paintTide } from '../tide/paint-tide.ts';
 import { paintFollowed, paintTraffic } from '../stage/paint-writes.ts';
-import { depthFor, Eased, heightOf, latencyRangeOf } from '../chart/scales.ts';
+import type { TimeAxis } from '../chart/chart.ts';
+import { Easing } from '../chart/easing.ts';
+import type { Ease } from '../chart/easing.ts';
+import { shapesOf } from '../chart/layout.ts';
+import { paintShapes } from '../chart/paint.ts';
+import { depthFor, depthScale } from '../chart/scales.ts';
+import type { Scale } from '../chart/scales.ts';
 import { curveOf } from '../stage/scene.ts';
 import type { Picture, Scene } from '../stage/scene.ts';
 import { Surfaces } from '../stage/surfaces.ts';
-
-/** The scale of a chart without writes. */
-const USUAL_LATENCY_US = 3_000;
+import { episodeNotes } from './chart-notes.ts';
+import { lagPlot, worstLagIn } from './lag-plot.ts';
+import { latencyPlot } from './latency-plot.ts';
 
 /** Paints everything that moves on the stage and its chart. Between pictures it remembers only what makes motion smooth. */
 export class StagePainter {
@@ -30,20 +32,22 @@ export class StagePainter {
   messages = 0;
   private readonly arrows = new Arrows();
   private readonly surfaces = new Surfaces();
-  private readonly eased = new Map<string, Eased>();
+  private readonly easing = new Easing();
   private lastMs: number | null = null;
-  private elapsedMs: number | null = null;
 
   paint(ctx: Brush, state: UiState, colours: Palette, scene: Scene, wallMs: number): void {
     const { frame, cursor: now, playing, reducedMotion } = state;
     if (frame === null) return;
     // A paused picture is exact, and so is each picture of a film.
-    this.elapsedMs = playing && !reducedMotion && this.lastMs !== null ? wallMs - this.lastMs : null;
+    const ease = this.easing.after(
+      playing && !reducedMotion && this.lastMs !== null ? wallMs - this.lastMs : null,
+    );
     this.lastMs = playing ? wallMs : null;
     const picture: Picture = {
       ...scene,
       ctx,
       colours,
+      unit: scene.layout.unit,
       state,
       frame,
       now,
@@ -53,35 +57,24 @@ export class StagePainter {
         state.rate,
       ),
     };
-    const { layout, changefeed } = scene;
-    const window = state.heldWindow ?? windowOf(this.ease('past', pastShownUs(state, now)), now);
+    const window = state.heldWindow ?? windowOf(ease('past', pastShownUs(state, now)), now);
     this.window = window;
-    const x = (at: SimTime) =>
-      layout.latency.x + ((at - window.from) / (window.to - window.from)) * layout.latency.w;
     const goalUs = depthFor(
-      worstLagIn(curveOf(state.journal?.lags, changefeed), window.from, now) || 1_200_000,
+      worstLagIn(curveOf(state.journal?.lags, scene.changefeed), window.from, now) || 1_200_000,
     );
-    const depthUs = this.ease('depth', goalUs);
+    const depthUs = ease('depth', goalUs);
 
     paintBins(picture);
-    const followedY = this.paintTide(picture, depthUs);
+    const followedY = this.paintTide(picture, depthUs, ease);
     paintTraffic(picture);
     paintHighlights(picture);
     this.messages = paintMessages(picture, this.arrows.update(picture));
     paintFollowed(picture, followedY);
-    this.paintLatency(picture, x);
-    if (layout.lag !== null) paintLag(picture, layout.lag, { x, depthUs, goalUs });
-    paintTimeline(picture, window, x);
-  }
-
-  private ease(name: string, target: number, halfLifeMs?: number): number {
-    const eased = this.eased.get(name) ?? new Eased();
-    this.eased.set(name, eased);
-    return eased.towards(target, this.elapsedMs, halfLifeMs);
+    paintChart(picture, window, depthScale(depthUs, goalUs), ease);
   }
 
   /** Returns how deep the followed write has sunk. */
-  private paintTide(picture: Picture, depthUs: number): number | null {
+  private paintTide(picture: Picture, depthUs: number, ease: Ease): number | null {
     const { layout, axis, frame, changefeed, now, narrative } = picture;
     const { tide } = layout;
     if (tide === null) return null;
@@ -89,7 +82,7 @@ export class StagePainter {
     const waters = axis.columns.flatMap((column, i) => {
       const ts = surfaces[i];
       if (ts === undefined) return [];
-      const ageUs = ts === 0 ? 0 : this.ease(`surface ${column.regions[0]}`, ageOf(ts, picture), 70);
+      const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, ageOf(ts, picture), 70);
       return [{ column, ts, ageUs }];
     });
     paintTide(picture, tide, waters, depthUs);
@@ -97,22 +90,19 @@ export class StagePainter {
       ? null
       : tide.y + clamp(ageOf(narrative.followed.ts, picture) / depthUs, 0, 1) * tide.h;
   }
+}
 
-  private paintLatency(picture: Picture, x: (at: SimTime) => number): void {
-    const box = picture.layout.latency;
-    const { medianUs, slowestUs } = latenciesIn(picture.state.journal, this.window.from, picture.now);
-    const range = latencyRangeOf(Math.max(100, medianUs ?? USUAL_LATENCY_US), slowestUs);
-    const eased = {
-      linearTopUs: this.ease('linear top', range.linearTopUs),
-      logBottomUs: range.logBottomUs,
-      logTopUs: Math.exp(this.ease('log top', Math.log(range.logTopUs))),
-    };
-    const logShare = this.ease('log share', range.isLog ? 1 : 0);
-    paintLatency(picture, box, {
-      x,
-      y: (us) => box.y + box.h * (1 - heightOf(us, eased, logShare)),
-      range,
-      medianUs,
-    });
-  }
+function paintChart(picture: Picture, window: TimeWindow, depth: Scale, ease: Ease): void {
+  const { layout, colours, state, now, unit } = picture;
+  const axis: TimeAxis = {
+    box: layout.timeline,
+    window,
+    tickPx: Math.max(52, 60 * unit),
+    filledTo: state.newest,
+  };
+  const plots = [latencyPlot(picture, axis, ease)];
+  if (layout.lag !== null) plots.push(lagPlot(picture, axis, layout.lag, depth));
+  const cursor = { at: now, colour: colours.ink, width: 1.3 };
+  paintShapes(picture, shapesOf({ plots, axis, cursor }, colours));
+  paintShapes(picture, episodeNotes(picture, axis));
 }

@@ -6,12 +6,11 @@ import { brief, shortTs } from '../strings/format.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { pdNowMs, tsMs } from '../subjects/layout-tide.ts';
-import { hasMoreLag } from '../narration/effect.ts';
 import { say } from '../strings/index.ts';
 import type { Column } from '../stage/key-axis.ts';
 import { gutterOf } from '../stage/layout.ts';
-import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../stage/pen.ts';
-import { curveOf, xOfWrite } from '../stage/scene.ts';
+import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../base/pen.ts';
+import { curveOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
 import type { Picture } from '../stage/scene.ts';
 
 /** A resolved ts that has missed this many of its turns is stuck. */
@@ -33,39 +32,51 @@ export function ageOf(ts: Ts, { frame, now }: Picture): number {
 export function paintTide(picture: Picture, box: Rect, waters: readonly Water[], depthUs: number): void {
   const { colours, state, now, changefeed, layout } = picture;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const checkpoint = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
-  const checkpointY = checkpoint === null ? null : yOf(lagAt(checkpoint, now));
+  const own = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
+  const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
+  const checkpointY = checkpoint?.y ?? null;
   const { doc } = state;
   // A turn fetches a timestamp and asks a majority, and a write in flight holds it back for as long as that takes.
   const stuckUs = doc === null ? 0 : STUCK_TURNS * doc.config.cdc.minTsIntervalUs + 2 * waitsUsOf(doc);
-  level(picture, box.x, box.x + box.w, box.y, colours.line);
+  level(picture, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const water of waters)
     paintWater(picture, box, water, yOf(water.ageUs), checkpointY, water.ageUs > stuckUs);
   paintSinking(picture, waters, yOf, checkpointY ?? box.y + box.h);
-  for (const other of state.journal?.lags ?? [])
-    if (other.changefeed !== changefeed && other.checkpoint !== null)
-      level(picture, box.x, box.x + box.w, yOf(lagAt(other.checkpoint, now)), colours.deep, 0.7);
-  if (checkpointY !== null) {
-    level(picture, box.x, box.x + box.w, checkpointY, colours.deep, 2);
-    // The pen of the tide gauge: this line draws the lag curve.
-    if (layout.lag !== null && !layout.isStacked)
-      faded(picture, 0.4, () => level(picture, box.x + box.w, layout.lag?.x ?? 0, checkpointY, colours.deep));
-  }
+  paintCheckpoints(picture, box, yOf, checkpointY);
   for (const water of waters) if (water.ageUs > stuckUs) nameStuck(picture, box, water, yOf(water.ageUs));
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
-  paintNames(
-    picture,
-    box,
-    first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) },
-    checkpoint === null || checkpointY === null ? null : { ts: checkpoint.ts, y: checkpointY },
-  );
+  paintNames(picture, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
   if (picture.narrative.followed !== null && !layout.isCompact)
     write(picture, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
-  const { impact } = state.experiment ?? {};
-  if (impact === undefined || !picture.isMarked || !picture.narrative.compares || !hasMoreLag(impact)) return;
-  const worstUs = impact.with.worstLagUs ?? 0;
-  if (impact.changefeed !== changefeed || yOf(worstUs) < (checkpointY ?? Infinity) + 12) return;
-  level(picture, box.x, box.x + box.w, yOf(worstUs), colours.accent, 1.6);
+  if (checkpointY !== null) paintWorstLag(picture, box, yOf, checkpointY);
+}
+
+/** A line for each changefeed's checkpoint. That of the shown one, at `ownY`, is bold. */
+function paintCheckpoints(
+  picture: Picture,
+  box: Rect,
+  yOf: (us: number) => number,
+  ownY: number | null,
+): void {
+  const { state, now, changefeed, layout } = picture;
+  const colour = picture.colours.deep;
+  const right = box.x + box.w;
+  for (const other of state.journal?.lags ?? [])
+    if (other.changefeed !== changefeed && other.checkpoint !== null)
+      level(picture, box.x, right, yOf(lagAt(other.checkpoint, now)), { colour, width: 0.7 });
+  if (ownY === null) return;
+  level(picture, box.x, right, ownY, { colour, width: 2 });
+  // The pen of the tide gauge: this line draws the lag curve.
+  const { lag } = layout;
+  if (lag !== null && !layout.isStacked)
+    faded(picture, 0.4, () => level(picture, right, lag.x, ownY, { colour }));
+}
+
+/** How deep the checkpoint sank in the episode, once it has risen clear of that. */
+function paintWorstLag(picture: Picture, box: Rect, yOf: (us: number) => number, checkpointY: number): void {
+  const worstUs = worstLagOf(picture);
+  if (worstUs === null || yOf(worstUs) < checkpointY + 12) return;
+  level(picture, box.x, box.x + box.w, yOf(worstUs), { colour: picture.colours.accent, width: 1.6 });
   pill(picture, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
 }
 
@@ -100,7 +111,11 @@ function paintWater(
     ctx.fillStyle = colours.water;
     faded(picture, 0.3, () => ctx.fillRect(left, top, right - left, bottom - top));
   }
-  stroke(picture, surface, isStuck ? colours.accent : colours.water, isStuck ? 2.4 : 1.8);
+  stroke(
+    picture,
+    surface,
+    isStuck ? { colour: colours.accent, width: 2.4 } : { colour: colours.water, width: 1.8 },
+  );
 }
 
 /** A write is hollow until its Region's resolved ts has passed it, and is gone once the checkpoint has. */
@@ -187,8 +202,7 @@ function paintNames(picture: Picture, box: Rect, resolved: Mark, checkpoint: Mar
           { x: box.x - 22, y },
           { x: box.x - 4, y: mark.y },
         ],
-        colour,
-        1,
+        { colour },
       ),
     );
     const hasRoom = mark === checkpoint || (checkpoint?.y ?? Infinity) - mark.y > lineH + 2;

@@ -30,10 +30,8 @@ export function CensusCharts() {
   const { stopped, done, end, leastAt } = curvesAt(doc, census, points ?? [], at, newest);
   const { rehearsal } = doc;
   const planned = plannedOf(doc, census);
-  const state =
-    frame.rehearsal?.state ??
-    (census.obstacle !== null ? 'stalled' : census.done < planned ? 'moving' : 'done');
-  const peak = Math.max(...stopped.map(([, value]) => value));
+  const state = frame.rehearsal?.state ?? progressOf(census, planned);
+  const peak = Math.max(...stopped.map(({ value }) => value));
   const now = countOf(doc, census.stopped);
   return (
     <div className="census-charts" data-both={planned > 0 || undefined}>
@@ -43,7 +41,7 @@ export function CensusCharts() {
           tone="water"
           curve={done}
           of={planned}
-          top={Math.max(planned, ...done.map(([, value]) => value))}
+          top={Math.max(planned, ...done.map(({ value }) => value))}
           goal={planned}
           note={state === 'moving' ? '' : words[state]}
           end={end}
@@ -59,7 +57,7 @@ export function CensusCharts() {
         curve={stopped}
         of={census.regions}
         top={peak}
-        note={peak === 0 ? words.none : peak > now ? words.peak(peak) : ''}
+        note={peakWords(peak, now)}
         end={end}
         isFlat={peak === 0 && planned > 0}
       />
@@ -72,7 +70,18 @@ function titleOf(doc: ScenarioDoc): string {
   const { replicas = 1, dropped = 0 } = doc.rehearsal ?? {};
   const words = say.census;
   if (rehearsesRestart(doc)) return words.restarted;
-  return dropped === 0 ? words.moved : replicas === 0 ? words.removed : words.changed;
+  if (dropped === 0) return words.moved;
+  return replicas === 0 ? words.removed : words.changed;
+}
+
+function progressOf({ obstacle, done }: Census, planned: number): 'stalled' | 'moving' | 'done' {
+  if (obstacle !== null) return 'stalled';
+  return done < planned ? 'moving' : 'done';
+}
+
+function peakWords(peak: number, now: number): string {
+  if (peak === 0) return say.census.none;
+  return peak > now ? say.census.peak(peak) : '';
 }
 
 /** By their real ids, those without a majority first. A click shows one in the inspector, and marks its stores. */

@@ -10,6 +10,8 @@ import { useCensus } from './use-census.ts';
 
 type Verb = readonly [action: Action & { do: keyof typeof say.census.verbs }, target: string];
 
+const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const;
+
 /** What an operator tries on a real cluster, in place of the four verbs: on the selected store, and on its zone. */
 export function CensusVerbs() {
   const { controller } = usePage();
@@ -29,7 +31,7 @@ export function CensusVerbs() {
   const name = realStoreName(doc, id);
   const isDark = stores.every((each) => each.az !== az || each.health === 'down');
   const verbs: readonly Verb[] = [
-    [{ do: health === 'up' ? 'kill' : health === 'down' ? 'restart' : 'resume', process }, name],
+    [{ do: PROCESS_VERBS[health], process }, name],
     [{ do: service === 'Up' ? 'deleteStore' : 'cancelDeleteStore', store: id }, name],
     [{ do: isDark ? 'restartAz' : 'killAz', az }, zoneInSentence(frame, az)],
   ];

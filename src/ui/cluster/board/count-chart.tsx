@@ -1,17 +1,25 @@
 import { useRef } from 'react';
 import { formatMoment, US_PER_MS } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
-import { count, longSpan } from '../../strings/format.ts';
+import { rect } from '../../base/geometry.ts';
+import { ChartSvg } from '../../chart/chart-svg.tsx';
+import type { Plot, PlotLayer, TimeAxis } from '../../chart/chart.ts';
+import { stepped } from '../../chart/samples.ts';
+import { linearScale } from '../../chart/scales.ts';
+import { Seeker } from '../../chart/seeker.tsx';
+import { xOf } from '../../chart/time-scale.ts';
+import { useColours } from '../../chart/use-colours.ts';
 import { usePage } from '../../state/context.ts';
+import { count } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
-import { ticksOf } from './imported-curves.ts';
-import type { Curve } from './imported-curves.ts';
+import type { Palette } from '../../theme/palette.ts';
 import { useSize } from '../../widgets/layer.tsx';
+import type { Curve } from './imported-curves.ts';
 
-/** In pixels: the room for a label of the axis, and for the clock's name before the first. */
-const TICK_W = 76;
-const NAME_W = 92;
-const PAD = 4;
+/** `census.css` has the same figure. */
+const AXIS_H = 20;
+/** The room that the words of a mark need left of it. */
+const MARK_WORDS_PX = 170;
 
 interface Props {
   readonly title: string;
@@ -33,27 +41,25 @@ interface Props {
 
 /** A count over time under its present figure. A click or a drag seeks. */
 export function CountChart(props: Props) {
-  const { title, tone, curve, of, top, goal, note = '', end, speedup = null, mark = null, isFlat } = props;
+  const { title, tone, curve, of, top, note = '', end, speedup = null, isFlat } = props;
   const { controller } = usePage();
   const area = useRef<HTMLDivElement>(null);
-  const { w, h } = useSize(area);
+  const size = useSize(area);
+  const colours = useColours();
   const words = say.census;
-  const [now, value] = curve.at(-1) ?? [0, 0];
-  const x = (at: SimTime) => Math.round((10 * w * Math.min(at, end)) / end) / 10;
-  const y = (amount: number) => Math.round(h - 1 - ((h - 1 - PAD) * amount) / Math.max(1, top));
-  const line = `M0 ${y(0)}${curve.map(([at, amount]) => `H${x(at)}V${y(amount)}`).join('')}`;
-  const axis = (name: string, factor: number) => (
-    <p className="census-axis" aria-hidden="true">
-      <b>{name}</b>
-      {ticksOf(end, factor, Math.max(1, w / TICK_W))
-        .filter((at) => x(at) > NAME_W && x(at) < w - 20)
-        .map((at) => (
-          <span key={at} style={{ left: x(at) }}>
-            {longSpan(at * factor)}
-          </span>
-        ))}
-    </p>
-  );
+  const { at: now, value } = curve.at(-1) ?? { at: 0, value: 0 };
+  const box = rect(0, 0, size.w, Math.max(0, size.h - AXIS_H));
+  const axis: TimeAxis = {
+    box: { ...box, y: box.h, h: AXIS_H },
+    window: { from: 0, to: end },
+    clock: speedup === null ? { name: words.runClock, speedup: 1 } : { name: words.yourClock, speedup },
+  };
+  const plot: Plot = {
+    box,
+    scale: linearScale(Math.max(1, top)),
+    padding: { top: 4, bottom: 0.5 },
+    layers: layersOf(props, axis, colours),
+  };
   return (
     <section
       className="census-chart"
@@ -69,38 +75,51 @@ export function CountChart(props: Props) {
         </p>
       </header>
       <div ref={area} data-tone={top > 0 ? tone : undefined}>
-        <svg aria-hidden="true" width={w} height={h}>
-          <path data-part="area" d={`${line}V${y(0)}Z`} />
-          {goal !== undefined && <path data-part="plan" d={`M0 ${y(goal)}H${w}`} />}
-          {mark !== null && (
-            <>
-              <path data-part="plan" d={`M${x(mark.at)} ${PAD}V${h}`} />
-              <text
-                x={x(mark.at) + (x(mark.at) > 170 ? -6 : 6)}
-                y={x(mark.at) > 170 ? h - 7 : PAD + 15}
-                textAnchor={x(mark.at) > 170 ? 'end' : 'start'}
-              >
-                {mark.words}
-              </text>
-            </>
-          )}
-          <path data-part="line" d={line} />
-          <circle cx={x(now)} cy={y(value)} r={4} />
-        </svg>
-        <input
-          type="range"
-          aria-label={`${title}: ${words.seek}`}
-          aria-valuetext={formatMoment(now)}
-          max={end}
-          step={100 * US_PER_MS}
-          value={now}
-          onChange={({ target }) => {
+        <ChartSvg size={size} chart={{ plots: [plot], axis }} />
+        <Seeker
+          box={box}
+          label={`${title}: ${words.seek}`}
+          valueText={formatMoment(now)}
+          at={now}
+          range={axis.window}
+          stepUs={100 * US_PER_MS}
+          onSeek={(at) => {
             controller.pause();
-            void controller.seek(Number(target.value));
+            void controller.seek(at);
           }}
         />
       </div>
-      {speedup === null ? axis(words.runClock, 1) : axis(words.yourClock, speedup)}
     </section>
   );
+}
+
+function layersOf(props: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
+  const { tone, curve, top, end } = props;
+  const colour = top > 0 ? colours[tone] : colours.ink;
+  const fill = tone === 'water' ? colours.waterBottom : colours.accentSoft;
+  const shown = curve.map(({ at, value }) => ({ at: Math.min(at, end), value }));
+  const samples = stepped([{ at: 0, value: 0 }, ...shown]);
+  return [
+    { is: 'area', samples, base: 0, colour: fill, data: { 'data-part': 'area' } },
+    { is: 'level', value: 0, colour: colours.ink3 },
+    ...planLayers(props, axis, colours),
+    { is: 'curve', samples, colour, width: 2.2, data: { 'data-part': 'line' } },
+    { is: 'dots', samples: samples.slice(-1), radius: 4, colour },
+  ];
+}
+
+/** Dashed: the count that is planned, and the time that it takes at least. */
+function planLayers({ goal, mark = null, top, end }: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
+  const dashed = { colour: colours.ink2, width: 1.2, dashes: [4, 4], data: { 'data-part': 'plan' } };
+  const level: PlotLayer[] = goal === undefined ? [] : [{ is: 'level', value: goal, ...dashed }];
+  if (mark === null) return level;
+  const at = Math.min(mark.at, end);
+  const label = { is: 'label', words: mark.words, colour: colours.ink } as const;
+  return [
+    ...level,
+    { is: 'mark', at, ...dashed },
+    xOf(axis, at) > MARK_WORDS_PX
+      ? { ...label, sample: { at, value: 0 }, offset: { x: -6, y: -11 }, align: 'right' }
+      : { ...label, sample: { at, value: top }, offset: { x: 6, y: 11 } },
+  ];
 }

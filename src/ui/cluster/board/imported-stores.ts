@@ -29,8 +29,7 @@ export function storesAt(doc: ScenarioDoc, frame: Frame, census: Census): Stores
   const bars = upstreamStores(frame).map((row): StoreBar => {
     const realId = doc.cluster.stores[row.id - 1]?.realId ?? null;
     const { replicas = 0, leaders = 0 } = census.stores.find(({ id }) => id === row.id) ?? {};
-    const staying = realId === null ? 'new' : 'stays';
-    const is = row.service === 'Up' ? staying : row.service === 'Offline' ? 'leaving' : 'gone';
+    const is = standingOf(row, realId);
     return { row, realId, is, began: start[row.id - 1]?.replicas ?? 0, replicas, leaders };
   });
   const zones = storeZones(frame).map((zone) => ({
@@ -45,4 +44,9 @@ export function storesAt(doc: ScenarioDoc, frame: Frame, census: Census): Stores
   );
   const most = Math.max(...bars.flatMap(({ began, replicas }) => [began, replicas]));
   return { zones, scale: Math.max(1, most, ...shares.map((share) => Math.min(share, census.regions))) };
+}
+
+function standingOf({ service }: StoreRow, realId: number | null): StoreBar['is'] {
+  if (service === 'Up') return realId === null ? 'new' : 'stays';
+  return service === 'Offline' ? 'leaving' : 'gone';
 }

@@ -64,21 +64,7 @@ function Facts({ dump }: { dump: Dump }) {
         <p className="flex-1 basis-72">
           <Sentences of={summary} between=" · " />
         </p>
-        {dump.labels.some((label) => label !== dump.zoneLabel) && (
-          <label className="flex items-center gap-2">
-            {say.inspect.zoneLabel}
-            <select
-              className="field max-w-40"
-              value={dump.zoneLabel ?? ''}
-              onChange={({ target }) => pasted.setState({ zoneLabel: target.value })}
-            >
-              {dump.zoneLabel === null && <option value="">—</option>}
-              {dump.labels.map((label) => (
-                <option key={label}>{label}</option>
-              ))}
-            </select>
-          </label>
-        )}
+        {dump.labels.some((label) => label !== dump.zoneLabel) && <ZoneLabelChoice dump={dump} />}
         {simulation.doc !== null && (
           <button type="button" className="btn btn-ink" onClick={() => run()}>
             <Play size={12} aria-hidden="true" />
@@ -131,27 +117,59 @@ function Facts({ dump }: { dump: Dump }) {
         </section>
       ))}
       {dump.stores.size + dump.regions.length > 0 && (
-        <section className="mt-5 rounded-xl border border-line px-4 py-3 text-xs leading-[18px] text-ink-2">
-          <h3 className="chart-voice mb-1 text-[19px] text-ink">{say.inspect.simulation}</h3>
-          <ul className="list-disc pl-4 wrap-anywhere">
-            {(simulation.doc === null ? [simulation.why] : simulation.notes).map((note) => (
-              <li key={note[0]}>
-                <Sentences of={[note]} />
-              </li>
-            ))}
-          </ul>
-          {simulation.doc !== null && (
-            <label className="mt-2 flex min-h-6 items-center gap-2 text-ink">
-              <input
-                type="checkbox"
-                checked={keepNames}
-                onChange={({ target }) => pasted.setState({ keepNames: target.checked })}
-              />
-              {say.inspect.keepNames}
-            </label>
-          )}
-        </section>
+        <SimulationNotes simulation={simulation} keepNames={keepNames} />
       )}
     </>
+  );
+}
+
+/** Which of the stores' labels names their zone. */
+function ZoneLabelChoice({ dump }: { dump: Dump }) {
+  return (
+    <label className="flex items-center gap-2">
+      {say.inspect.zoneLabel}
+      <select
+        className="field max-w-40"
+        value={dump.zoneLabel ?? ''}
+        onChange={({ target }) => pasted.setState({ zoneLabel: target.value })}
+      >
+        {dump.zoneLabel === null && <option value="">—</option>}
+        {dump.labels.map((label) => (
+          <option key={label}>{label}</option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** Where the simulation differs from the real cluster, or why there is none. */
+function SimulationNotes({
+  simulation,
+  keepNames,
+}: {
+  simulation: ReturnType<typeof simulationOf>;
+  keepNames: boolean;
+}) {
+  return (
+    <section className="mt-5 rounded-xl border border-line px-4 py-3 text-xs leading-[18px] text-ink-2">
+      <h3 className="chart-voice mb-1 text-[19px] text-ink">{say.inspect.simulation}</h3>
+      <ul className="list-disc pl-4 wrap-anywhere">
+        {(simulation.doc === null ? [simulation.why] : simulation.notes).map((note) => (
+          <li key={note[0]}>
+            <Sentences of={[note]} />
+          </li>
+        ))}
+      </ul>
+      {simulation.doc !== null && (
+        <label className="mt-2 flex min-h-6 items-center gap-2 text-ink">
+          <input
+            type="checkbox"
+            checked={keepNames}
+            onChange={({ target }) => pasted.setState({ keepNames: target.checked })}
+          />
+          {say.inspect.keepNames}
+        </label>
+      )}
+    </section>
   );
 }

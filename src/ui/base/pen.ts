@@ -1,0 +1,126 @@
+import type { Palette } from '../theme/palette.ts';
+import { roundRect, setFont, textWidth } from './canvas.ts';
+import type { Brush } from './canvas.ts';
+import type { Point } from './geometry.ts';
+
+/** What the stage, the tide and the chart paint with. */
+export interface Pen {
+  readonly ctx: Brush;
+  readonly colours: Palette;
+  /** 1 on a page of 1440 × 900. Letters grow with it. */
+  readonly unit: number;
+}
+
+export interface Stroke {
+  readonly colour: string;
+  readonly width?: number;
+  readonly dashes?: readonly number[];
+}
+
+export interface Lettering {
+  readonly colour: string;
+  /** On a page of 1440 × 900. */
+  readonly size?: number;
+  readonly weight?: number;
+  readonly align?: 'left' | 'center' | 'right';
+  readonly mono?: boolean;
+  /** The colour of an outline that keeps lines behind the words away from them. */
+  readonly halo?: string;
+}
+
+function chooseFont({ ctx, colours, unit }: Pen, { size = 13, weight = 400, mono = false }: Lettering): void {
+  const px = Math.max(11, Math.round(size * unit * 2) / 2);
+  setFont(ctx, `${weight} ${px}px ${mono ? colours.mono : colours.sans}`);
+}
+
+export function widthOf(pen: Pen, words: string, lettering: Lettering): number {
+  chooseFont(pen, lettering);
+  return textWidth(pen.ctx, words);
+}
+
+/** `y` is the middle of the line. */
+export function write(pen: Pen, words: string, x: number, y: number, lettering: Lettering): void {
+  const { ctx } = pen;
+  chooseFont(pen, lettering);
+  ctx.textAlign = lettering.align ?? 'left';
+  ctx.textBaseline = 'middle';
+  if (lettering.halo !== undefined) {
+    ctx.lineJoin = 'round';
+    ctx.lineWidth = 4;
+    ctx.strokeStyle = lettering.halo;
+    ctx.strokeText(words, x, y);
+  }
+  ctx.fillStyle = lettering.colour;
+  ctx.fillText(words, x, y);
+}
+
+/** Words on a filled pill that ends at `right`. */
+export function pill(pen: Pen, words: string, right: number, y: number): void {
+  const { ctx, colours, unit } = pen;
+  const lettering = { colour: colours.onInk, weight: 600, align: 'right' } as const;
+  const h = Math.max(17, 22 * unit);
+  const w = widthOf(pen, words, lettering) + h;
+  roundRect(ctx, { x: right - w, y: y - h / 2, w, h }, h);
+  ctx.fillStyle = colours.accent;
+  ctx.fill();
+  write(pen, words, right - h / 2, y, lettering);
+}
+
+export function trace({ ctx }: Pen, points: readonly Point[]): void {
+  ctx.beginPath();
+  for (const { x, y } of points) ctx.lineTo(x, y);
+}
+
+export function stroke(pen: Pen, points: readonly Point[], { colour, width = 1, dashes = [] }: Stroke): void {
+  const { ctx } = pen;
+  trace(pen, points);
+  ctx.setLineDash([...dashes]);
+  ctx.lineJoin = 'round';
+  ctx.lineWidth = width;
+  ctx.strokeStyle = colour;
+  ctx.stroke();
+  ctx.setLineDash([]);
+}
+
+export function level(pen: Pen, from: number, to: number, y: number, style: Stroke): void {
+  stroke(
+    pen,
+    [from, to].map((x) => ({ x, y })),
+    style,
+  );
+}
+
+export function upright(pen: Pen, x: number, from: number, to: number, style: Stroke): void {
+  stroke(
+    pen,
+    [from, to].map((y) => ({ x, y })),
+    style,
+  );
+}
+
+export function dot(
+  { ctx }: Pen,
+  { x, y }: Point,
+  radius: number,
+  fill: string | null,
+  outline?: string,
+): void {
+  ctx.beginPath();
+  ctx.arc(x, y, radius, 0, 2 * Math.PI);
+  if (fill !== null) {
+    ctx.fillStyle = fill;
+    ctx.fill();
+  }
+  if (outline === undefined) return;
+  ctx.lineWidth = 1.3;
+  ctx.strokeStyle = outline;
+  ctx.stroke();
+}
+
+/** Paints with less opacity. */
+export function faded({ ctx }: Pen, opacity: number, paint: () => void): void {
+  const before = ctx.globalAlpha;
+  ctx.globalAlpha = before * opacity;
+  paint();
+  ctx.globalAlpha = before;
+}

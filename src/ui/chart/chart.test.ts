@@ -1,0 +1,191 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import type { JournalWindow, WriteRow } from '../../model/journal.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import { rect } from '../base/geometry.ts';
+import type { Palette } from '../theme/palette.ts';
+import type { Chart, PlotLayer, TimeAxis } from './chart.ts';
+import { Easing } from './easing.ts';
+import { latencyScale } from './latency-scale.ts';
+import { latencyLayers } from './latency.ts';
+import { shapesOf } from './layout.ts';
+import { BREAK_US, runsOf, stepped } from './samples.ts';
+import { decadesAround, depthScale, linearScale, logScale } from './scales.ts';
+import { decadeTicks, timeTicks } from './ticks.ts';
+import { ticksOn } from './time-axis.ts';
+import { columnShareOf, momentAt, xOf } from './time-scale.ts';
+
+const S = 1_000_000;
+const AXIS: TimeAxis = { box: rect(100, 50, 400, 20), window: { from: 0, to: 4 * S } };
+const COLOURS = { ink: 'ink', ink2: 'ink2', ink3: 'ink3', accent: 'accent' } as Palette;
+const flat = (...moments: readonly number[]) => moments.map((at) => ({ at, value: 1 }));
+
+describe('ticks', () => {
+  test('of time are round, inside the window, and as many as there is room for', () => {
+    expect(timeTicks({ from: 0.9 * S, to: 3 * S }, 5)).toEqual([S, 1.5 * S, 2 * S, 2.5 * S, 3 * S]);
+    expect(timeTicks({ from: 0, to: 100 * S }, 4)).toEqual([0, 30 * S, 60 * S, 90 * S]);
+    fc.assert(
+      fc.property(fc.nat(1e9), fc.maxSafeNat(), fc.nat(30), (from, length, count) => {
+        const to = from + (length % 1e13);
+        const ticks = timeTicks({ from, to }, count);
+        expect(ticks.filter((at) => at < from || at > to)).toEqual([]);
+        expect(ticks.length).toBeLessThanOrEqual(Math.max(1, count) + 1);
+      }),
+    );
+  });
+
+  test('read the operator’s clock, and stand at the run’s moments', () => {
+    const clock = { name: '', speedup: 1_500 };
+    expect(ticksOn({ ...AXIS, tickPx: 100, clock })).toEqual([
+      { x: 100, words: '0 s' },
+      { x: 220, words: '30 min' },
+      { x: 340, words: '1 h' },
+      { x: 460, words: '1 h 30 min' },
+    ]);
+  });
+
+  test('of a short window keep their digits', () => {
+    const ticks = ticksOn({ ...AXIS, window: { from: 0, to: 100_000 }, tickPx: 200 });
+    expect(ticks.map(({ words }) => words)).toEqual(['0 s', '0.05 s', '0.1 s']);
+  });
+
+  test('skip decades where they would touch', () => {
+    expect(decadeTicks(1, 1_000, 4)).toEqual([1, 10, 100, 1_000]);
+    expect(decadeTicks(1, 100_000, 3)).toEqual([1, 100, 10_000]);
+  });
+});
+
+describe('scales', () => {
+  test('of time can be read both ways, and a pointer beyond an end is at it', () => {
+    expect(xOf(AXIS, S)).toBe(200);
+    expect([0, 200, 900].map((x) => momentAt(AXIS, x))).toEqual([0, S, 4 * S]);
+  });
+
+  test('of columns give moments a microsecond apart a column each', () => {
+    const shares = [0, 499.5, 999, 1_000, 2_000, 9_000].map((at) =>
+      columnShareOf([0, 999, 1_000, 2_000], at),
+    );
+    expect(shares).toEqual([0, 0.125, 0.25, 0.5, 0.75, 0.75]);
+  });
+
+  test('of milliseconds span whole decades, and at least 1 ms to 1 s', () => {
+    expect(decadesAround([3, 40])).toEqual([1, 1_000]);
+    expect(decadesAround([0.3, 2_500])).toEqual([0.1, 10_000]);
+    expect(decadesAround([])).toEqual([1, 1_000]);
+    expect([0, 10, 1e6].map(logScale(1, 100).heightOf)).toEqual([0, 0.5, 1]);
+  });
+
+  test('of lag run downwards, with the goal’s ticks as far as they are in sight', () => {
+    const scale = depthScale(2 * S, 5 * S);
+    expect([0, S].map(scale.heightOf)).toEqual([1, 0.5]);
+    expect(scale.ticks(5)).toEqual([0, S]);
+  });
+
+  test('of latency turn logarithmic once a write waits, and get there smoothly', () => {
+    const easing = new Easing();
+    const calm = latencyScale(3_000, 4_000, easing.after(null));
+    expect(calm.ticks(3)).toEqual([2_000, 4_000]);
+    const turning = latencyScale(3_000, 2 * S, easing.after(110));
+    const turned = latencyScale(3_000, 2 * S, easing.after(null));
+    expect(turning.ticks(6)).toEqual([10_000, 100_000, S]);
+    const heights = [calm, turning, turned].map((scale) => scale.heightOf(3_000));
+    expect(heights).toEqual(heights.toSorted((a, b) => b - a));
+    expect(new Set(heights).size).toBe(3);
+  });
+});
+
+describe('a line', () => {
+  test('breaks after a second without a sample, and at NaN', () => {
+    expect(runsOf(flat(0, BREAK_US - 1, 2 * BREAK_US - 1))).toEqual([
+      flat(0, BREAK_US - 1),
+      flat(2 * BREAK_US - 1),
+    ]);
+    expect(runsOf([...flat(0), { at: 1, value: Number.NaN }, ...flat(2)])).toEqual([flat(0), flat(2)]);
+  });
+
+  test('joins neighbouring buckets however long they are', () => {
+    expect(runsOf(flat(0, 4 * S, 12 * S), 4 * S)).toEqual([flat(0, 4 * S), flat(12 * S)]);
+  });
+
+  test('of counts holds each value until the next', () => {
+    const steps = stepped([...flat(0), { at: 5, value: 2 }]);
+    expect(steps).toEqual([...flat(0, 5), { at: 5, value: 2 }]);
+  });
+});
+
+describe('the shapes of a chart', () => {
+  const chartOf = (layer: PlotLayer): Chart => ({
+    axis: AXIS,
+    plots: [{ box: rect(100, 0, 400, 50), scale: linearScale(2), layers: [layer] }],
+  });
+  const drawn = (chart: Chart) =>
+    shapesOf(chart, COLOURS).flatMap((shape) =>
+      shape.colour === 'red' && 'points' in shape
+        ? [shape.points.map(({ x, y }) => `${x},${y}`).join(' ')]
+        : [],
+    );
+
+  test('break a line in silence, and not a curve', () => {
+    const samples = flat(0, S / 2, 3 * S);
+    expect(drawn(chartOf({ is: 'line', samples, colour: 'red' }))).toEqual(['100,25 150,25', '400,25']);
+    expect(drawn(chartOf({ is: 'curve', samples, colour: 'red' }))).toEqual(['100,25 150,25 400,25']);
+  });
+
+  test('close an area along its base', () => {
+    const area = chartOf({ is: 'area', samples: flat(0, S), base: 0, colour: 'red' });
+    expect(drawn(area)).toEqual(['100,25 200,25 200,50 100,50']);
+  });
+
+  test('lead the cursor through the plots, and on to the knob of a track', () => {
+    const chart = { ...chartOf({ is: 'level', value: 0, colour: '' }), cursor: { at: S, colour: 'red' } };
+    expect(drawn(chart)).toEqual(['200,0 200,50']);
+    const tracked = { ...chart, axis: { ...AXIS, filledTo: S } };
+    expect(drawn(tracked)).toEqual(['200,0 200,60', '200,60']);
+    const labels = shapesOf(tracked, COLOURS).flatMap((shape) => (shape.is === 'text' ? [shape.words] : []));
+    expect(labels).toEqual(['2 s', '3 s']);
+  });
+});
+
+describe('the layers of latency', () => {
+  const write = (at: number, until: number | null, outcome: WriteRow['outcome']): WriteRow => ({
+    request: at,
+    op: 'put',
+    key: 'a',
+    ts: TS_ZERO,
+    retries: 0,
+    at,
+    until,
+    outcome,
+  });
+  const journal: JournalWindow = {
+    to: S,
+    waitsUs: 50_000,
+    isSample: false,
+    keptFrom: 0,
+    medianUs: 3_000,
+    slowest: [],
+    lags: [],
+    copies: [],
+    splitKeys: [],
+    writes: [write(0, 3_000, 'acked'), write(10_000, 14_000, 'failed'), write(20_000, null, null)],
+  };
+  const dotsOf = (showsOutcomes: boolean) =>
+    latencyLayers(
+      { journal, now: S, medianUs: 3_000, dotRadius: 2, showsOutcomes, twin: null },
+      COLOURS,
+    ).flatMap((layer) =>
+      layer.is === 'dots' ? layer.samples.map(({ at, value }) => [layer.colour, at, value]) : [],
+    );
+
+  test('have a dot where each write ended, and let one that waits climb to now', () => {
+    expect(dotsOf(false)).toEqual([
+      ['ink2', 3_000, 3_000],
+      ['ink2', 14_000, 4_000],
+      ['accent', S, 980_000],
+    ]);
+  });
+
+  test('can single out a write that failed', () => {
+    expect(dotsOf(true)).toContainEqual(['accent', 14_000, 4_000]);
+  });
+});

@@ -1,0 +1,29 @@
+import { clamp } from '../base/geometry.ts';
+import type { Ease } from './easing.ts';
+import type { Scale } from './scales.ts';
+import { decadeTicks, innerTicks, roundUp } from './ticks.ts';
+
+/** Beyond the top, so that a panel cuts off what does not fit. */
+const HEIGHT_MAX = 1.05;
+
+/** Linear while latencies are alike, and logarithmic once a write waits. One turns into the other smoothly. */
+export function latencyScale(medianUs: number, slowestUs: number, ease: Ease): Scale {
+  const isLog = slowestUs > 5 * medianUs;
+  const linearTop = roundUp(Math.max(1.7 * medianUs, isLog ? 0 : 1.25 * slowestUs), [1, 2, 3, 4, 6, 8]);
+  const logBottom = 10 ** Math.floor(Math.log10(medianUs / 1.5));
+  const logTop = roundUp(Math.max(2.2 * slowestUs, 30 * medianUs), [1, 3]);
+
+  const shownTop = ease('linear top', linearTop);
+  const shownSpan = ease('log top', Math.log(logTop)) - Math.log(logBottom);
+  const logShare = ease('log share', isLog ? 1 : 0);
+  return {
+    heightOf: (us) => {
+      const linear = Math.min(HEIGHT_MAX, us / shownTop);
+      const log = Math.log(Math.max(us, 1) / logBottom) / shownSpan;
+      return clamp(linear + (log - linear) * logShare, 0, HEIGHT_MAX);
+    },
+    // Neither edge has a tick: its label would reach beyond the plot.
+    ticks: (count) =>
+      (isLog ? decadeTicks(logBottom, 0.99 * logTop, count - 1) : innerTicks(linearTop, count)).slice(1),
+  };
+}

@@ -1,0 +1,96 @@
+import type { Twins } from '../../model/experiment.ts';
+import { latencyOf } from '../../model/journal.ts';
+import type { JournalWindow, WriteRow } from '../../model/journal.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Palette } from '../theme/palette.ts';
+import type { PlotLayer, Sample } from './chart.ts';
+import { samplesOf } from './samples.ts';
+
+const CLIMBS_MAX = 40;
+const CLIMB_STEPS = 16;
+const OUTCOMES = ['acked', 'failed', 'unknown', null] as const;
+
+export interface Latencies {
+  readonly journal: JournalWindow;
+  readonly now: SimTime;
+  /** Of the writes that are shown; null without any. */
+  readonly medianUs: number | null;
+  readonly dotRadius: number;
+  /** Writes that were not acknowledged stand out. */
+  readonly showsOutcomes?: boolean;
+  /** The run to compare with, and writes that were made in both. */
+  readonly twin: { readonly journal: JournalWindow; readonly pairs: readonly Twins[] } | null;
+}
+
+/** How a run to compare with is drawn. It is wide, so that it still shows under a line that is the same. */
+export function twinStyle(colours: Palette) {
+  return { colour: colours.ink3, width: 4, dashes: [6, 4], opacity: 0.5, data: { 'data-curve': 'former' } };
+}
+
+/** What every chart of a journal's writes shows, in µs: a dot for each write where it ended, and a line through the slowest. */
+export function latencyLayers(latencies: Latencies, colours: Palette): PlotLayer[] {
+  const { journal, twin } = latencies;
+  const slowest = samplesOf(journal.slowest);
+  return [
+    ...dotLayers(latencies, colours),
+    ...(twin === null ? [] : twinLayers(twin.journal, twin.pairs, colours)),
+    { is: 'line', samples: slowest, colour: colours.ink, width: 1.5, data: { 'data-curve': 'now' } },
+    ...climbLayers(latencies, colours),
+  ];
+}
+
+function dotLayers(
+  { journal, now, dotRadius, showsOutcomes = false }: Latencies,
+  colours: Palette,
+): PlotLayer[] {
+  const endsOf = (writes: readonly WriteRow[]) => writes.map((write) => endOf(write, now));
+  const plain = { is: 'dots', radius: dotRadius, colour: colours.ink2, opacity: 0.42 } as const;
+  if (!showsOutcomes) {
+    const ended = journal.writes.filter(({ until }) => until !== null && until <= now);
+    return [{ ...plain, samples: endsOf(ended) }];
+  }
+  const marked = { ...plain, radius: 1.5 * dotRadius, colour: colours.accent, opacity: 0.9 };
+  return OUTCOMES.map((outcome) => ({
+    ...(outcome === 'acked' ? plain : marked),
+    samples: endsOf(journal.writes.filter((write) => write.outcome === outcome)),
+    data: { 'data-curve': 'now', 'data-outcome': outcome ?? 'waiting' },
+  }));
+}
+
+/** The other run's slowest writes as dashes, and its write of each pair as a hollow dot. */
+function twinLayers({ slowest }: JournalWindow, pairs: readonly Twins[], colours: Palette): PlotLayer[] {
+  const pairLayers = ({ at, withUs, withoutUs }: Twins): PlotLayer[] => {
+    const own = { at, value: withUs };
+    const other = { at, value: withoutUs };
+    return [
+      { is: 'curve', samples: [own, other], colour: colours.accent, width: 1.2 },
+      { is: 'dots', samples: [other], radius: 3.2, colour: colours.panel, outline: colours.ink2 },
+      { is: 'dots', samples: [own], radius: 3.2, colour: colours.accent },
+    ];
+  };
+  return [{ is: 'line', samples: samplesOf(slowest), ...twinStyle(colours) }, ...pairs.flatMap(pairLayers)];
+}
+
+/** A write that waits climbs with its age. */
+function climbLayers({ journal, now, medianUs }: Latencies, colours: Palette): PlotLayer[] {
+  const longUs = Math.max(journal.waitsUs, 5 * (medianUs ?? 0));
+  const waited = journal.writes.filter((write) => latencyOf(write, journal.to) > longUs);
+  return waited.slice(0, CLIMBS_MAX).flatMap((write): PlotLayer[] => {
+    const end = endOf(write, now);
+    const lowest = Math.min(end.value, medianUs ?? 1_000);
+    // Equal steps on a logarithmic scale, which is the one in use while a write waits.
+    const samples = Array.from({ length: CLIMB_STEPS + 1 }, (_, i) => {
+      const age = lowest * (end.value / lowest) ** (i / CLIMB_STEPS);
+      return { at: write.at + age, value: age };
+    });
+    return [
+      { is: 'curve', samples, colour: colours.accent, width: 1.3, opacity: 0.7 },
+      { is: 'dots', samples: [end], radius: 3, colour: colours.accent },
+    ];
+  });
+}
+
+function endOf(write: WriteRow, now: SimTime): Sample {
+  const value = latencyOf(write, now);
+  return { at: write.at + value, value };
+}

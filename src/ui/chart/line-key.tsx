@@ -1,0 +1,10 @@
+import type { Stroke } from '../base/pen.ts';
+
+/** A piece of a line, for a legend. */
+export function LineKey({ stroke: { colour, width, dashes }, length }: { stroke: Stroke; length: number }) {
+  return (
+    <svg aria-hidden="true" width={length} height={6}>
+      <path d={`M0 3h${length}`} stroke={colour} strokeWidth={width} strokeDasharray={dashes?.join(' ')} />
+    </svg>
+  );
+}

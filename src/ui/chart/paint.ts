@@ -1,0 +1,40 @@
+import { roundRect } from '../base/canvas.ts';
+import { dot, faded, stroke, trace, write } from '../base/pen.ts';
+import type { Pen } from '../base/pen.ts';
+import type { Shape } from './shapes.ts';
+
+/** Draws on a canvas, for a chart that moves with every frame. */
+export function paintShapes(pen: Pen, shapes: readonly Shape[]): void {
+  for (const shape of shapes) {
+    if (shape.opacity === undefined) paintShape(pen, shape);
+    else faded(pen, shape.opacity, () => paintShape(pen, shape));
+  }
+}
+
+function paintShape(pen: Pen, shape: Shape): void {
+  const { ctx } = pen;
+  switch (shape.is) {
+    case 'polyline':
+      stroke(pen, shape.points, shape);
+      break;
+    case 'polygon':
+      trace(pen, shape.points);
+      ctx.fillStyle = shape.colour;
+      ctx.fill();
+      break;
+    case 'circles':
+      for (const point of shape.points) dot(pen, point, shape.radius, shape.colour, shape.outline);
+      break;
+    case 'text':
+      write(pen, shape.words, shape.x, shape.y, shape);
+      break;
+    case 'panel':
+      ctx.save();
+      roundRect(ctx, shape.box, shape.radius);
+      ctx.fillStyle = shape.colour;
+      ctx.fill();
+      ctx.clip();
+      paintShapes(pen, shape.shapes);
+      ctx.restore();
+  }
+}

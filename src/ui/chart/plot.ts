@@ -1,0 +1,67 @@
+import type { Point } from '../base/geometry.ts';
+import type { Palette } from '../theme/palette.ts';
+import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from './chart.ts';
+import { runsOf } from './samples.ts';
+import { horizontal, panel, text, vertical } from './shapes.ts';
+import type { Shape } from './shapes.ts';
+import { xOf } from './time-scale.ts';
+
+const NO_PADDING = { top: 0, bottom: 0 };
+
+export function yOf({ box, scale, padding = NO_PADDING }: ValueAxis, value: number): number {
+  return box.y + padding.top + (1 - scale.heightOf(value)) * (box.h - padding.top - padding.bottom);
+}
+
+export function plotShapes(plot: Plot, axis: TimeAxis, colours: Palette): Shape[] {
+  const { box, hasPanel = false, notes = [] } = plot;
+  const { labels, lines } = gridOf(plot, colours);
+  const drawn = [...lines, ...plot.layers.flatMap((layer) => layerShapes(layer, plot, axis))];
+  return [...labels, ...(hasPanel ? [panel(box, 8, colours.panel, drawn)] : drawn), ...notes];
+}
+
+function gridOf(plot: Plot, colours: Palette): { labels: Shape[]; lines: Shape[] } {
+  const { box, scale, grid, hasPanel = false } = plot;
+  if (grid === undefined) return { labels: [], lines: [] };
+  const { tickPx, label, ...halo } = grid;
+  const ticks = scale.ticks(box.h / tickPx).map((value) => ({ words: label(value), y: yOf(plot, value) }));
+  const lettering = { ...halo, colour: colours.ink2, size: 12, align: 'right' } as const;
+  return {
+    labels: ticks.map(({ words, y }) => text(words, box.x - 7, y, lettering)),
+    // A panel's edge is a line already.
+    lines: ticks
+      .filter(({ y }) => !hasPanel || y > box.y)
+      .map(({ y }) => horizontal(box.x, box.x + box.w, y, { colour: colours.hairline })),
+  };
+}
+
+function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shape[] {
+  const { box } = plot;
+  const pointOf = ({ at, value }: Sample): Point => ({ x: xOf(axis, at), y: yOf(plot, value) });
+  switch (layer.is) {
+    case 'line':
+    case 'curve': {
+      const runs =
+        layer.is === 'line' ? runsOf(layer.samples, layer.bucketUs) : runsOf(layer.samples, Infinity);
+      return runs.map((run) => ({ ...layer, is: 'polyline', points: run.map(pointOf) }));
+    }
+    case 'area':
+      return { ...layer, is: 'polygon', points: outlineOf(layer.samples, layer.base).map(pointOf) };
+    case 'dots':
+      return { ...layer, is: 'circles', points: layer.samples.map(pointOf) };
+    case 'mark':
+      return vertical(xOf(axis, layer.at), box.y, box.y + box.h, layer);
+    case 'level':
+      return horizontal(box.x, box.x + box.w, yOf(plot, layer.value), layer);
+    case 'label': {
+      const { x, y } = pointOf(layer.sample);
+      return text(layer.words, x + layer.offset.x, y + layer.offset.y, layer);
+    }
+  }
+}
+
+/** Forth along the samples, and back along the base. */
+function outlineOf(samples: readonly Sample[], base: number | readonly Sample[]): Sample[] {
+  if (typeof base !== 'number') return [...samples, ...base.toReversed()];
+  const ends = [...samples.slice(-1), ...samples.slice(0, 1)];
+  return [...samples, ...ends.map(({ at }) => ({ at, value: base }))];
+}

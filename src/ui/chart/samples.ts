@@ -1,0 +1,33 @@
+import type { LagPoint } from '../../model/journal.ts';
+import type { Sample } from './chart.ts';
+
+/** A line breaks where nothing was measured for this long. */
+export const BREAK_US = 1_000_000;
+
+/** The unbroken runs of a line. The time that a sample stands for, `bucketUs`, is no silence. */
+export function runsOf(samples: readonly Sample[], bucketUs = 0): Sample[][] {
+  const runs: Sample[][] = [];
+  let last: Sample | null = null;
+  for (const sample of samples) {
+    if (Number.isNaN(sample.value)) {
+      last = null;
+      continue;
+    }
+    if (last === null || sample.at - last.at - bucketUs >= BREAK_US) runs.push([sample]);
+    else runs.at(-1)?.push(sample);
+    last = sample;
+  }
+  return runs;
+}
+
+/** Adds the corners of a value that holds from each sample until the next. */
+export function stepped(samples: readonly Sample[]): Sample[] {
+  return samples.flatMap((sample, i) => {
+    const before = samples[i - 1];
+    return before === undefined ? [sample] : [{ at: sample.at, value: before.value }, sample];
+  });
+}
+
+export function samplesOf(points: readonly LagPoint[]): Sample[] {
+  return points.map(({ at, us }) => ({ at, value: us }));
+}

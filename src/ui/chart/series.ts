@@ -1,0 +1,40 @@
+import type { LineId, SeriesId, SeriesWindow } from '../../model/frame.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Sample } from './chart.ts';
+
+/** Series drawn on the latency axis, all in milliseconds; rates per second are said in words beside it. */
+export const CHART_SERIES: readonly SeriesId[] = [
+  'write-p50',
+  'write-p99',
+  'pre-propose-p99',
+  'cdc-p50',
+  'cdc-p99',
+  'resolved-ts-lag',
+  'checkpoint-lag',
+];
+
+/** The buckets in which something was measured, each at its middle. */
+export function measuredIn({ t, values, bucketUs }: SeriesWindow, id: LineId): Sample[] {
+  const samples = Array.from(values[id] ?? [], (value, i) => ({ at: (t[i] ?? 0) + bucketUs / 2, value }));
+  return samples.filter(({ value }) => value > 0);
+}
+
+/** Index of the bucket that `at` falls into, null outside the window. */
+export function bucketAt(series: SeriesWindow, at: SimTime): number | null {
+  const first = series.t[0];
+  if (first === undefined) return null;
+  const index = Math.floor((at - first) / series.bucketUs);
+  return index >= 0 && index < series.t.length ? index : null;
+}
+
+/** Value of a series at a moment, or the last one before it within a few buckets; NaN when there is none. */
+export function valueAt(series: SeriesWindow, id: LineId, at: SimTime): number {
+  const index = bucketAt(series, at) ?? (at > 0 ? series.t.length - 1 : null);
+  if (index === null) return Number.NaN;
+  const values = series.values[id] ?? [];
+  for (let i = index; i >= 0 && i > index - 8; i--) {
+    const value = values[i];
+    if (value !== undefined && !Number.isNaN(value)) return value;
+  }
+  return Number.NaN;
+}

@@ -1,0 +1,46 @@
+import { US_PER_S } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TimeWindow } from '../state/chart-window.ts';
+
+const DAY_S = 86_400;
+/** Above ten seconds, the steps that read well are those of a clock. */
+const CLOCK_STEPS_S = [15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200];
+
+/** The smallest of `steps` times a power of ten that is at least `value`. */
+export function roundUp(value: number, steps: readonly number[] = [1, 2, 5]): number {
+  const power = 10 ** Math.floor(Math.log10(value));
+  return ([...steps, 10].find((step) => step * power >= value) ?? 10) * power;
+}
+
+/** Round moments in a window, its ends included. They cut it into at most `count` steps. */
+export function timeTicks({ from, to }: TimeWindow, count: number): SimTime[] {
+  const step = timeStep(Math.max(1, (to - from) / Math.max(1, count)));
+  const first = Math.ceil(from / step);
+  return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, i) => (first + i) * step);
+}
+
+function timeStep(leastUs: number): number {
+  const leastS = leastUs / US_PER_S;
+  if (leastS <= 10) return roundUp(leastUs);
+  return US_PER_S * (CLOCK_STEPS_S.find((step) => step >= leastS) ?? DAY_S * Math.ceil(leastS / DAY_S));
+}
+
+/** Multiples of a round step from 0 to `top`. They cut it into at most `count` steps. */
+export function linearTicks(top: number, count: number): number[] {
+  const step = roundUp(top / Math.max(1, count));
+  return Array.from({ length: Math.floor(top / step) + 1 }, (_, i) => i * step);
+}
+
+/** The same without a tick close to `top`, where its label would reach beyond the plot. */
+export function innerTicks(top: number, count: number): number[] {
+  const step = roundUp(top / Math.max(1, count));
+  return Array.from({ length: Math.ceil(top / step - 0.2) }, (_, i) => i * step);
+}
+
+/** `low` times powers of ten, up to `high`. Decades are skipped so that there are at most `count` steps. */
+export function decadeTicks(low: number, high: number, count: number): number[] {
+  // 1000 / 0.1 must count as four decades, whatever the rounding.
+  const decades = Math.floor(Math.log10(high / low) + 1e-9);
+  const every = Math.max(1, Math.ceil(decades / Math.max(1, count)));
+  return Array.from({ length: Math.floor(decades / every) + 1 }, (_, i) => low * 10 ** (i * every));
+}

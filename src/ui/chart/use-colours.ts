@@ -1,0 +1,7 @@
+import { useUi } from '../state/context.ts';
+import type { Palette } from '../theme/palette.ts';
+import { coloursFor } from '../widgets/layer.tsx';
+
+export function useColours(): Palette {
+  return coloursFor(useUi((state) => state.theme));
+}

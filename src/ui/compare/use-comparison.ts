@@ -1,0 +1,59 @@
+import { useEffect, useRef, useState } from 'react';
+import { parseDuration } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { withChanges } from '../../scenario/document/variant.ts';
+import type { Changes } from '../../scenario/document/variant.ts';
+import { compareRuns } from '../state/comparison.ts';
+import type { Sides } from '../state/comparison.ts';
+import { usePage } from '../state/context.ts';
+import { say, tell } from '../strings/index.ts';
+
+type Outcome =
+  | { readonly stage: 'none' }
+  | { readonly stage: 'running'; readonly done: number }
+  | { readonly stage: 'failed'; readonly error: string }
+  | { readonly stage: 'done'; readonly sides: Sides; readonly to: SimTime };
+
+/** Runs a scenario and a variant of it, one comparison at a time. `firstError` is shown until the first run or stop. */
+export function useComparison(scenario: ScenarioDoc, firstError: string | null) {
+  const page = usePage();
+  const [outcome, setOutcome] = useState<Outcome>(
+    firstError === null ? { stage: 'none' } : { stage: 'failed', error: firstError },
+  );
+  const stopRun = useRef<(() => void) | null>(null);
+  // Whoever closes the sheet ends the work.
+  useEffect(() => () => endWork(stopRun), []);
+
+  const stop = () => {
+    endWork(stopRun);
+    setOutcome({ stage: 'none' });
+  };
+  const run = (changes: Changes, until: string) => {
+    endWork(stopRun);
+    const to = parseDuration(until);
+    const variant = withChanges(scenario, changes);
+    if (!variant.ok) return setOutcome({ stage: 'failed', error: tell(variant.error) });
+    if (to === null || to < 1 || to > scenario.untilUs)
+      return setOutcome({ stage: 'failed', error: say.errors.unknownTime(until) });
+    setOutcome({ stage: 'running', done: 0 });
+    const both = compareRuns(page.startSpareEngine, { a: scenario, b: variant.value }, to, (done) => {
+      if (stopRun.current === both.stop) setOutcome({ stage: 'running', done });
+    });
+    stopRun.current = both.stop;
+    void both.sides.then((sides) => {
+      // Stopped, or begun anew: nobody waits for this one.
+      if (stopRun.current !== both.stop) return;
+      stopRun.current = null;
+      setOutcome(
+        sides.ok ? { stage: 'done', sides: sides.value, to } : { stage: 'failed', error: tell(sides.error) },
+      );
+    });
+  };
+  return { outcome, run, stop };
+}
+
+function endWork(stopRun: { current: (() => void) | null }): void {
+  stopRun.current?.();
+  stopRun.current = null;
+}

@@ -1,0 +1,68 @@
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { zoneName } from '../base/zone-name.ts';
+import { lettersOf } from '../strings/format.ts';
+import type { Band, Line, StageLayout } from './layout.ts';
+
+export interface StoreBoxes {
+  readonly name: Rect;
+  /** Null where there is no room. */
+  readonly clock: Rect | null;
+}
+
+interface LabelBoxes {
+  readonly zone: Rect;
+  readonly ofLine: (line: Line) => StoreBoxes;
+  /** What a timestamp is, below the first clock. */
+  readonly hint: Rect | null;
+}
+
+/** The labels left of a band. */
+export function layoutLabels(layout: StageLayout, band: Band, isFirst: boolean): LabelBoxes {
+  const { unit, isCompact, isCrowded, header } = layout;
+  const left = isCompact ? 4 : 12 * unit;
+  const lineH = Math.max(14, 20 * unit);
+  const longest = Math.max(...layout.bands.map(({ zone }) => lettersOf(zoneName(zone))));
+  const share = isCrowded && !isCompact ? 0.36 : 0.6;
+  const zoneW = Math.min((header.x - left) * share, longest * Math.max(7, 8.6 * unit) + 6);
+  const centred = rect(left, band.box.y + (band.box.h - lineH) / 2, zoneW, lineH);
+  return isCrowded ? listed(layout, centred) : single(layout, band, centred, isFirst);
+}
+
+/** Zones with several stores list them beside their name, each with its clock. */
+function listed({ header, isCompact, unit }: StageLayout, zone: Rect): LabelBoxes {
+  const x = zone.x + zone.w;
+  const nameW = isCompact ? header.x - x - 2 : Math.max(48, 56 * unit);
+  const ofLine = ({ y, h }: Line) => ({
+    name: rect(x, y, nameW, h),
+    clock: !isCompact && h >= 11 ? rect(x + nameW, y, header.x - x - nameW - 6, h) : null,
+  });
+  return { zone, ofLine, hint: null };
+}
+
+/** A zone of one store has its name and the store's, and below them the clock, as far as the band has lines for them. */
+function single(
+  { header, isCompact }: StageLayout,
+  { box, isFolded }: Band,
+  centred: Rect,
+  isFirst: boolean,
+): LabelBoxes {
+  const { x: left, w: zoneW, h: lineH } = centred;
+  const line = (y: number, h = lineH) => rect(left, y, header.x - left, h);
+  const topFor = (lines: number) => box.y + (box.h - lines * lineH) / 2;
+  // On a phone the zone's name has a line of its own, if the band has three.
+  if (isCompact && box.h >= 3 * lineH) {
+    const top = topFor(3);
+    const name = { ...line(top + lineH), w: header.x - left - 2 };
+    return { zone: line(top), ofLine: () => ({ name, clock: line(top + 2 * lineH, lineH + 2) }), hint: null };
+  }
+  const hasClock = box.h >= 2 * lineH;
+  const hasHint = isFirst && !isCompact && !isFolded && box.h > 4 * lineH;
+  const top = topFor((hasClock ? 2 : 1) + (hasHint ? 0.8 : 0));
+  const name = rect(left + zoneW, top, header.x - left - zoneW - 2, lineH);
+  return {
+    zone: { ...centred, y: top },
+    ofLine: () => ({ name, clock: hasClock ? line(top + lineH, lineH + 2) : null }),
+    hint: hasHint ? line(top + 2 * lineH + 2, 0.8 * lineH) : null,
+  };
+}

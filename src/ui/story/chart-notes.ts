@@ -1,0 +1,63 @@
+import { fit } from '../base/canvas.ts';
+import { widthOf } from '../base/pen.ts';
+import type { PlotLayer, TimeAxis } from '../chart/chart.ts';
+import { text } from '../chart/shapes.ts';
+import type { Shape } from '../chart/shapes.ts';
+import { xOf } from '../chart/time-scale.ts';
+import { plainOf } from '../narration/markup.ts';
+import type { Picture } from '../stage/scene.ts';
+import { say } from '../strings/index.ts';
+
+/** A line for each command and each broken promise so far. The commands of the present episode stand out. */
+export function markLayers({ colours, state, now }: Picture, { window }: TimeAxis): PlotLayer[] {
+  const told = state.episode?.spec.commands ?? [];
+  return state.marks.flatMap(({ at, kind, command }): PlotLayer[] => {
+    if (at > now || at < window.from) return [];
+    const mark = { is: 'mark', at, width: 1.3 } as const;
+    if (kind === 'violation') return [{ ...mark, colour: colours.bad }];
+    if (command === null) return [];
+    return [{ ...mark, colour: told.includes(command) ? colours.accent : colours.line }];
+  });
+}
+
+/** A large figure beside the playhead, and below it what it is. */
+export function figureNotes(
+  picture: Picture,
+  axis: TimeAxis,
+  y: number,
+  figure: string,
+  meaning: string,
+  colour: string,
+): Shape[] {
+  const { layout, colours, unit, now } = picture;
+  const x = xOf(axis, now);
+  const large = { colour, size: layout.isCompact ? 15 : 21, weight: 700, halo: colours.panel };
+  // While the timeline is dragged, the playhead can come close to the edge.
+  const fits = x + 8 + widthOf(picture, figure, large) <= axis.box.x + axis.box.w + 4;
+  const [left, align] = fits ? ([x + 8, 'left'] as const) : ([x - 8, 'right'] as const);
+  const first = text(figure, left, y, { ...large, align });
+  if (layout.isCompact) return [first];
+  const small = {
+    colour: colour === colours.accent ? colour : colours.ink2,
+    size: 12.5,
+    halo: colours.panel,
+  };
+  return [first, text(meaning, left, y + Math.max(14, 18 * unit), { ...small, align })];
+}
+
+/** Beside the line of the present episode: what was done there. */
+export function episodeNotes(picture: Picture, axis: TimeAxis): Shape[] {
+  const { colours, layout, state, narrative, unit } = picture;
+  const { latency } = layout;
+  const { episode } = state;
+  if (episode === null || episode.from < axis.window.from || narrative.deed === '' || layout.isStacked)
+    return [];
+  const lettering = { colour: colours.accent, weight: 600, halo: colours.panel };
+  const name = say.story.chart.mark(plainOf(narrative.deed), episode.commands.length);
+  const x = xOf(axis, episode.from);
+  const [left, right] = [x - latency.x - 12, latency.x + latency.w - x - 12];
+  const y = latency.y + Math.max(10, 13 * unit);
+  if (widthOf(picture, name, lettering) < left || left > right)
+    return [text(fit(picture.ctx, name, left), x - 7, y, { ...lettering, align: 'right' })];
+  return [text(fit(picture.ctx, name, right), x + 7, y, lettering)];
+}

@@ -1,0 +1,131 @@
+import { lagAt } from '../../model/journal.ts';
+import type { LagCurve } from '../../model/journal.ts';
+import type { SimTime } from '../../model/time.ts';
+import { clamp } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
+import { twinStyle } from '../chart/latency.ts';
+import { yOf } from '../chart/plot.ts';
+import { samplesOf } from '../chart/samples.ts';
+import type { Scale } from '../chart/scales.ts';
+import { text } from '../chart/shapes.ts';
+import type { Shape } from '../chart/shapes.ts';
+import { xOf } from '../chart/time-scale.ts';
+import { hasMoreLag } from '../narration/effect.ts';
+import { curveOf, worstLagOf } from '../stage/scene.ts';
+import type { Picture } from '../stage/scene.ts';
+import { brief, seconds, tenths } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { figureNotes, markLayers } from './chart-notes.ts';
+
+export function worstLagIn(curve: LagCurve | undefined, from: SimTime, now: SimTime): number {
+  const present = curve === undefined || curve.checkpoint === null ? 0 : lagAt(curve.checkpoint, now);
+  return Math.max(present, ...(curve?.points ?? []).flatMap(({ at, us }) => (at >= from ? [us] : [])));
+}
+
+/** How far the changefeed is behind, downwards from now, like the tide. */
+export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale): Plot {
+  const { colours, state, changefeed, layout, unit } = picture;
+  const words = say.story.chart;
+  // On a phone the time axis is too close for a label at the top edge.
+  const top = layout.isStacked ? '' : words.now;
+  const label = (us: number) => (us === 0 ? top : seconds(us));
+  const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
+  const curve = curveOf(state.journal?.lags, changefeed);
+  const title = text(
+    words.lag,
+    box.x + (layout.isCompact ? 6 : 10),
+    box.y + box.h - Math.max(10, 16 * unit),
+    {
+      colour: colours.deep,
+      size: layout.isStacked ? 12 : 15,
+      weight: 600,
+    },
+  );
+  return {
+    ...values,
+    hasPanel: true,
+    layers: [
+      ...markLayers(picture, axis),
+      ...(curve === undefined ? [] : curveLayers(picture, axis, values, curve)),
+    ],
+    notes: [title, ...figures(picture, axis, values, curve)],
+  };
+}
+
+/** The peaks up to `end`, and the lag at that moment. */
+function lagsUntil({ points, checkpoint }: LagCurve, end: SimTime): Sample[] {
+  const peaks = samplesOf(points.filter(({ at }) => at <= end));
+  return checkpoint === null ? peaks : [...peaks, { at: end, value: lagAt(checkpoint, end) }];
+}
+
+function curveLayers(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: LagCurve): PlotLayer[] {
+  const { colours, state, now } = picture;
+  const samples = lagsUntil(curve, now);
+  if (samples.length === 0) return [];
+  const others = (state.journal?.lags ?? []).filter((other) => other !== curve);
+  const deep = { is: 'curve', colour: colours.deep } as const;
+  return [
+    { is: 'area', samples, base: Infinity, colour: colours.waterBottom },
+    ...twinLayers(picture, axis, samples),
+    ...others.map((other) => ({ ...deep, samples: lagsUntil(other, now), width: 0.7 })),
+    { ...deep, samples, width: 2 },
+    ...worstLayers(picture, values, samples),
+  ];
+}
+
+/** The lag without the click, and the area that the click has added to it. */
+function twinLayers(picture: Picture, axis: TimeAxis, own: readonly Sample[]): PlotLayer[] {
+  const { state, narrative, colours, changefeed } = picture;
+  const { experiment, episode } = state;
+  if (!narrative.compares || experiment === null || episode === null) return [];
+  const { without, impact } = experiment;
+  const curve = curveOf(without.lags, changefeed);
+  if (curve === undefined) return [];
+  const samples = lagsUntil(curve, without.to).map(({ at, value }) => ({
+    at: Math.max(episode.from, at),
+    value,
+  }));
+  const dashed: PlotLayer = { is: 'curve', samples, ...twinStyle(colours), opacity: 0.55 };
+  if (!hasMoreLag(impact)) return [dashed];
+  // The other run may end up to a pixel before the playhead.
+  const right = xOf(axis, without.to) + 1;
+  const base = own.filter(({ at }) => at >= episode.from && xOf(axis, at) <= right);
+  return [{ is: 'area', samples, base, colour: colours.accent, opacity: 0.16 }, dashed];
+}
+
+/** The deepest point, once the curve has risen clear of it. */
+function worstLayers(picture: Picture, values: ValueAxis, samples: readonly Sample[]): PlotLayer[] {
+  const { colours } = picture;
+  const worstUs = worstLagOf(picture);
+  if (worstUs === null) return [];
+  const { box } = values;
+  const sample = samples.reduce((a, b) => (b.value > a.value ? b : a));
+  const y = yOf(values, sample.value);
+  if (y < yOf(values, samples.at(-1)?.value ?? 0) + 10) return [];
+  const offset = { x: -8, y: Math.min(8, box.y + box.h - 8 - y) };
+  const lettering = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
+  return [
+    { is: 'dots', samples: [sample], radius: 3.5, colour: colours.accent },
+    { is: 'label', sample, offset, words: tenths(worstUs), ...lettering },
+  ];
+}
+
+/** The present lag, or what a disaster has lost. */
+function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: LagCurve | undefined): Shape[] {
+  const { colours, frame, now, unit } = picture;
+  const { box } = values;
+  const words = say.story.chart;
+  const within = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
+  if (curve !== undefined && curve.checkpoint !== null) {
+    const us = lagAt(curve.checkpoint, now);
+    const end = { x: xOf(axis, now), y: yOf(values, us) };
+    return [
+      { is: 'circles', points: [end], radius: 4, colour: colours.deep },
+      ...figureNotes(picture, axis, within(end.y), tenths(us), words.behind, colours.deep),
+    ];
+  }
+  if (frame.recovery === null) return [];
+  const lost = brief(frame.recovery.rpoMs * 1_000);
+  return figureNotes(picture, axis, within(box.y + box.h / 2), lost, words.lost, colours.accent);
+}

@@ -1,0 +1,155 @@
+import type { Twins } from '../../model/experiment.ts';
+import { latencyOf } from '../../model/journal.ts';
+import type { JournalWindow } from '../../model/journal.ts';
+import type { SimTime } from '../../model/time.ts';
+import { clamp } from '../base/geometry.ts';
+import { waitingIn } from '../base/waiting.ts';
+import type { Plot, PlotLayer, TimeAxis, ValueAxis } from '../chart/chart.ts';
+import type { Ease } from '../chart/easing.ts';
+import { latencyScale } from '../chart/latency-scale.ts';
+import { latencyLayers, twinStyle } from '../chart/latency.ts';
+import { yOf } from '../chart/plot.ts';
+import { measuredIn } from '../chart/series.ts';
+import { horizontal, text } from '../chart/shapes.ts';
+import type { Shape } from '../chart/shapes.ts';
+import { effectOf } from '../narration/effect.ts';
+import type { Picture } from '../stage/scene.ts';
+import { brief, tickMs } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { figureNotes, markLayers } from './chart-notes.ts';
+
+const TWINS_MAX = 30;
+/** The scale of a chart without writes. */
+const USUAL_LATENCY_US = 3_000;
+const GRID = { tickPx: 46, label: (us: number) => tickMs(us / 1_000) };
+
+/** The median of the writes in a window, and the slowest of them, answered or not. */
+export function latenciesIn(journal: JournalWindow | null, from: SimTime, now: SimTime) {
+  const shown = (journal?.writes ?? []).filter(({ until }) => (until ?? now) >= from);
+  const sorted = shown.flatMap(({ at, until }) => (until === null ? [] : [until - at])).sort((a, b) => a - b);
+  const waiting = waitingIn(journal).map((each) => latencyOf(each, now));
+  const slowest = (journal?.slowest ?? []).flatMap(({ at, us }) => (at >= from ? [us] : []));
+  return {
+    medianUs: sorted[Math.floor(sorted.length / 2)] ?? null,
+    slowestUs: Math.max(0, ...slowest, ...waiting),
+  };
+}
+
+/** How long writes take, with the click and without it. */
+export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot {
+  const { state, now, layout } = picture;
+  const { medianUs, slowestUs } = latenciesIn(state.journal, axis.window.from, now);
+  const scale = latencyScale(Math.max(100, medianUs ?? USUAL_LATENCY_US), slowestUs, ease);
+  const values = { box: layout.latency, scale, grid: GRID };
+  return {
+    ...values,
+    hasPanel: true,
+    layers: [...markLayers(picture, axis), ...writeLayers(picture, medianUs)],
+    notes: [...titleNotes(picture), ...twinKey(picture), ...figures(picture, axis, values, medianUs)],
+  };
+}
+
+function writeLayers(picture: Picture, medianUs: number | null): PlotLayer[] {
+  const { state, narrative, colours, now, unit, isMarked } = picture;
+  const { journal } = state;
+  if (journal === null) return [];
+  const experiment = narrative.compares ? state.experiment : null;
+  const impact = isMarked ? experiment?.impact : undefined;
+  const retry = impact !== undefined && effectOf(impact) === 'retried' ? impact.retry : null;
+  const retries = retry === null ? [] : [retry];
+  const pairs = [...(impact?.twins.slice(0, TWINS_MAX) ?? []), ...retries];
+  const twin = experiment === null ? null : { journal: experiment.without, pairs };
+  return [
+    ...bandLayers(picture, journal.keptFrom),
+    ...latencyLayers({ journal, now, medianUs, dotRadius: Math.max(1.5, 2.1 * unit), twin }, colours),
+    ...retries.map((each) => retryLabel(picture, each)),
+    ...followedLayers(picture),
+  ];
+}
+
+/** Writes that are no longer kept one by one: a band from their median to their 99th percentile. */
+function bandLayers({ colours, state: { series }, now }: Picture, keptFrom: SimTime): PlotLayer[] {
+  if (series === null || keptFrom === 0) return [];
+  const end = Math.min(keptFrom, now) + series.bucketUs / 2;
+  const edge = (id: 'write-p50' | 'write-p99') =>
+    measuredIn(series, id).flatMap(({ at, value }) => (at < end ? [{ at, value: value * 1_000 }] : []));
+  return [
+    { is: 'area', samples: edge('write-p99'), base: edge('write-p50'), colour: colours.ink2, opacity: 0.3 },
+  ];
+}
+
+function retryLabel({ colours }: Picture, { at, withUs }: Twins): PlotLayer {
+  const lettering = { colour: colours.accent, weight: 600, halo: colours.panel };
+  return {
+    is: 'label',
+    sample: { at, value: withUs },
+    offset: { x: 7, y: -7 },
+    words: brief(withUs),
+    ...lettering,
+  };
+}
+
+function followedLayers({ narrative: { followed }, colours, layout, now }: Picture): PlotLayer[] {
+  if (followed === null || followed.answeredAt === null || followed.answeredAt > now) return [];
+  const sample = { at: followed.answeredAt, value: followed.answeredAt - followed.write.at };
+  const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour: colours.accent };
+  if (layout.isCompact) return [dot];
+  const words = say.story.chart.thisWrite(sample.value);
+  const lettering = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
+  return [dot, { is: 'label', sample, offset: { x: -4, y: 19 }, words, ...lettering }];
+}
+
+function titleNotes({ layout, colours }: Picture): Shape[] {
+  const box = layout.latency;
+  const words = say.story.chart;
+  const bold = { colour: colours.ink, weight: 600 };
+  if (layout.isStacked)
+    return [text(words.latency, box.x + 6, box.y + 11, { ...bold, size: 12, halo: colours.panel })];
+  const y = box.y - layout.header.h / 2 + 2;
+  const title = text(words.latency, box.x, y, { ...bold, size: 15 });
+  if (box.w <= 290) return [title];
+  return [
+    title,
+    text(words.latencyKey, box.x + box.w, y, { colour: colours.ink2, size: 12, align: 'right' }),
+  ];
+}
+
+function twinKey({ state, narrative, colours, isMarked, layout, unit }: Picture): Shape[] {
+  if (state.episode === null || state.experiment === null || !narrative.compares || !isMarked) return [];
+  const box = layout.latency;
+  const y = box.y + box.h - Math.max(9, 15 * unit);
+  const { isMine, commands } = state.episode;
+  const words = say.story.chart.ghost(isMine, commands.length, commands[0]?.do === 'kill');
+  return [
+    horizontal(box.x + 10, box.x + 28, y, { ...twinStyle(colours), width: 3, opacity: 0.55 }),
+    text(words, box.x + 34, y, { colour: colours.ink2, halo: colours.panel }),
+  ];
+}
+
+/** The age of the oldest write that waits, and below it the median. */
+function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, medianUs: number | null): Shape[] {
+  const {
+    state: { journal },
+    colours,
+    now,
+    unit,
+  } = picture;
+  const { box } = values;
+  const words = say.story.chart;
+  const room = Math.max(18, 44 * unit);
+  const [oldest] = waitingIn(journal);
+  const notes: Shape[] = [];
+  let risingY = -Infinity;
+  if (oldest !== undefined) {
+    const us = latencyOf(oldest, now);
+    risingY = clamp(yOf(values, us), box.y + room / 3, box.y + box.h - 1.7 * room);
+    notes.push(...figureNotes(picture, axis, risingY, brief(us), words.rising, colours.accent));
+  }
+  if (medianUs !== null) {
+    const y = clamp(Math.max(yOf(values, medianUs), risingY + room), box.y + 12, box.y + box.h - room * 0.65);
+    notes.push(...figureNotes(picture, axis, y, brief(medianUs), words.median, colours.ink));
+  }
+  if (notes.length > 0 || journal === null || journal.keptFrom >= now) return notes;
+  const lettering = { colour: colours.ink3, align: 'center', halo: colours.panel } as const;
+  return [text(words.noWrites, box.x + box.w * 0.37, box.y + box.h / 2, lettering)];
+}
