@@ -1,4 +1,5 @@
-import type { Frame, Inspection } from '../model/frame.ts';
+import type { Frame } from '../model/frame.ts';
+import type { Inspection } from '../model/inspection.ts';
 import type { Worded, WordedFrame, WrittenInspection } from '../model/page-api.ts';
 import { english } from '../model/words/index.ts';
 import { put, putChain } from '../model/words/statement.ts';

@@ -451,13 +451,3 @@ export interface ReplicationRow {
   /** The bill for all traffic between zones. */
   readonly usdPerMonth: number;
 }
-
-export type {
-  EntityRef,
-  FollowerProgress,
-  Inspection,
-  InspectionFact,
-  LogMatrix,
-  LogMatrixRow,
-} from './inspection.ts';
-export type { AgeId, LineId, MarkRow, SeriesId, SeriesWindow } from './series.ts';

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import type { Action } from '../model/command.ts';
-import type { EntityRef } from '../model/frame.ts';
+import type { EntityRef } from '../model/inspection.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import { DemoError, firstLine } from './errors.ts';
 import type { Pointer } from './pointer.ts';

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import type { Action } from '../model/command.ts';
 import type { Condition } from '../model/condition.ts';
-import type { EntityRef } from '../model/frame.ts';
+import type { EntityRef } from '../model/inspection.ts';
 import type { Showing } from '../model/page-api.ts';
 import { formatMoment } from '../model/time.ts';
 import { formatAction } from '../scenario/actions/index.ts';

@@ -17,9 +17,9 @@ void (async () => {
         dynamic === undefined ? quote + urlOf(name) + quote : `import(raftideModule('${name}')`,
       );
     const urlOf = (name) => {
-urls[name] ??= URL.createObjectURL(new Blob([link(modules[name])], { type: 'text/javascript' }));
-return urls[name];
-};
+      urls[name] ??= URL.createObjectURL(new Blob([link(modules[name])], { type: 'text/javascript' }));
+      return urls[name];
+    };
     return urlOf;
   };
   // From a file no worker starts as a module, but it may load one that it has made itself. What it is told before is told again.

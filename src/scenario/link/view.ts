@@ -1,4 +1,4 @@
-import type { EntityRef } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { RunPrint } from './run-print.ts';
 

@@ -1,4 +1,4 @@
-import type { EntityRef } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { offersFor } from '../offers/offers.ts';
 import { describe } from '../state/describe.ts';

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
-import type { EntityRef } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { messageOf } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';

@@ -1,7 +1,8 @@
 import { ChevronDown } from 'lucide-react';
 import { Suspense, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
-import type { EntityRef, RegionRow } from '../../model/frame.ts';
+import type { RegionRow } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { refTo, regionOf } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';

@@ -1,4 +1,4 @@
-import type { MarkRow } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import type { Palette } from '../theme/palette.ts';
 
 /** The same in every picture that shows marks. */

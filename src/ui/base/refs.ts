@@ -1,4 +1,5 @@
-import type { EntityRef, FlightRow, Frame } from '../../model/frame.ts';
+import type { FlightRow, Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 
 /** Makes and reads references to things of the scene (`region:3`, `peer:3@2`, `store:2` …). */

@@ -1,4 +1,4 @@
-import type { MarkRow } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 
 /** A check that found something: the first time, and how often. */
 export interface FirstViolation {

@@ -1,5 +1,5 @@
 import { useCallback, useMemo, useRef } from 'react';
-import type { SeriesWindow } from '../../model/frame.ts';
+import type { SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatMoment } from '../../model/time.ts';
 import { ms, tickMs } from '../strings/format.ts';

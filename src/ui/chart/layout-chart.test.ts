@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SeriesId, SeriesWindow } from '../../model/frame.ts';
+import type { SeriesId, SeriesWindow } from '../../model/series.ts';
 import { layoutChart, rateAt } from './layout-chart.ts';
 import { bucketAt, valueAt } from './series.ts';
 

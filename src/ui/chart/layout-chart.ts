@@ -1,6 +1,6 @@
 import { scaleLinear, scaleLog } from 'd3-scale';
 import type { ScaleLinear, ScaleLogarithmic } from 'd3-scale';
-import type { AgeId, LineId, MarkRow, SeriesId, SeriesWindow } from '../../model/frame.ts';
+import type { AgeId, LineId, MarkRow, SeriesId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import { rect } from '../base/geometry.ts';

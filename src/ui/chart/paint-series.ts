@@ -1,5 +1,5 @@
 import { curveMonotoneX, line } from 'd3-shape';
-import type { LineId } from '../../model/frame.ts';
+import type { LineId } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Brush } from '../base/canvas.ts';

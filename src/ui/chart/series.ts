@@ -1,4 +1,4 @@
-import type { LineId, SeriesId, SeriesWindow } from '../../model/frame.ts';
+import type { LineId, SeriesId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Sample } from './chart.ts';
 

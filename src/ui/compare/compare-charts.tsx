@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'react';
-import type { SeriesId } from '../../model/frame.ts';
+import type { SeriesId } from '../../model/series.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { ChartSvg } from '../chart/chart-svg.tsx';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { MarkRow, SeriesId, SeriesWindow } from '../../model/frame.ts';
+import type { MarkRow, SeriesId, SeriesWindow } from '../../model/series.ts';
 import type { Palette } from '../theme/palette.ts';
 import { layoutCompare, marksUntil, seriesIn } from './layout-compare.ts';
 

@@ -1,4 +1,4 @@
-import type { MarkRow, SeriesId, SeriesWindow } from '../../model/frame.ts';
+import type { MarkRow, SeriesId, SeriesWindow } from '../../model/series.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';

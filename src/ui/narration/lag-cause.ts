@@ -1,5 +1,6 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
-import type { ChangefeedRow, EntityRef, FaultRow, Frame, ProcessRow } from '../../model/frame.ts';
+import type { ChangefeedRow, FaultRow, Frame, ProcessRow } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';

@@ -1,4 +1,4 @@
-import type { EntityRef } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 
 /** A sentence marks what it is about, and the stage lights that up: `[[store:3|Store 3]] has died.` */
 export interface Piece {

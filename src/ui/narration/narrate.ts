@@ -1,5 +1,6 @@
 import type { ExperimentView, FollowedWrite } from '../../model/experiment.ts';
-import type { Frame, MarkRow } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';

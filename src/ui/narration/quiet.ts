@@ -1,4 +1,4 @@
-import type { MarkRow } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';

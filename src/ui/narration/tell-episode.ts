@@ -1,7 +1,8 @@
 import { must } from '../../base/assert.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { ExperimentView } from '../../model/experiment.ts';
-import type { Frame, MarkRow } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { regionsById } from '../base/lookup.ts';

@@ -1,5 +1,6 @@
 import type { ExperimentSpec, ExperimentView } from '../../model/experiment.ts';
-import type { Frame, MarkRow } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { episodeAt, episodesOf } from './episode.ts';

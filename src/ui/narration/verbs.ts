@@ -1,5 +1,6 @@
 import type { Action } from '../../model/command.ts';
-import type { CaptureRow, EntityRef, Frame, RegionRow } from '../../model/frame.ts';
+import type { CaptureRow, Frame, RegionRow } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { rangesTouch } from '../../model/region.ts';
 import { processOf, refTo, regionOf, storeOf } from '../base/refs.ts';

@@ -1,4 +1,4 @@
-import type { Inspection, InspectionFact } from '../../model/frame.ts';
+import type { Inspection, InspectionFact } from '../../model/inspection.ts';
 
 export interface Change {
   readonly name: string;

@@ -1,5 +1,6 @@
 import { samePlain } from '../../base/same.ts';
-import type { EntityRef, Frame } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { regionOf, storeOf } from '../base/refs.ts';
 import { say } from '../strings/index.ts';

@@ -1,5 +1,6 @@
 import type { ActionOf } from '../../model/command.ts';
-import type { EntityRef, Frame } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { refTo } from '../base/refs.ts';
 import { cutOf } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';

@@ -1,4 +1,5 @@
-import type { EntityRef, FlightRow, Frame } from '../../model/frame.ts';
+import type { FlightRow, Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { flightOf, messageOf } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import { askingOffer, offer } from './offer.ts';

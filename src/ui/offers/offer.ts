@@ -1,5 +1,5 @@
 import type { Action } from '../../model/command.ts';
-import type { EntityRef } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { Draft } from '../../scenario/actions/index.ts';
 import { formatAction } from '../../scenario/actions/index.ts';
 

@@ -1,6 +1,7 @@
 import { samePlain } from '../../base/same.ts';
 import type { ActionKind } from '../../model/command.ts';
-import type { EntityRef, Frame, Inspection } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import { messageOf, processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
 import { say, tell } from '../strings/index.ts';
 import { faultOffers } from './fault-offers.ts';

@@ -1,5 +1,6 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
-import type { EntityRef, Frame, ProcessRow } from '../../model/frame.ts';
+import type { Frame, ProcessRow } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import { refTo } from '../base/refs.ts';

@@ -1,5 +1,6 @@
 import { qualified } from '../../model/catalogue.ts';
-import type { EntityRef, Frame } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { planJob } from '../../model/schema.ts';
 import type { DdlRequest } from '../../model/schema.ts';
 import { refTo } from '../base/refs.ts';

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import type { Inspection, InspectionFact } from '../../model/frame.ts';
+import type { Inspection, InspectionFact } from '../../model/inspection.ts';
 import { wordedInspection } from '../../model/words/worded-inspection.ts';
 import type { Offer } from '../offers/offer.ts';
 import { inspectorOffers } from '../offers/offers.ts';

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import type { CSSProperties } from 'react';
-import type { LogMatrix, LogMatrixRow } from '../../model/frame.ts';
+import type { LogMatrix, LogMatrixRow } from '../../model/inspection.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { Sideways } from '../widgets/sideways.tsx';

@@ -1,4 +1,4 @@
-import type { FollowerProgress, LogMatrix } from '../../model/frame.ts';
+import type { FollowerProgress, LogMatrix } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
 import { Sideways } from '../widgets/sideways.tsx';

@@ -1,5 +1,6 @@
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
-import type { EntityRef, Frame } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { centre } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';

@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import type { MarkRow } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
-import type { SeriesWindow } from '../../model/frame.ts';
+import type { SeriesWindow } from '../../model/series.ts';
 import type { Report } from '../../model/report.ts';
 import { NO_REPLICATION } from '../../model/testing.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';

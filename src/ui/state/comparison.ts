@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import type { SeriesWindow } from '../../model/frame.ts';
+import type { SeriesWindow } from '../../model/series.ts';
 import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';

@@ -2,7 +2,7 @@ import type { Result } from '../../base/result.ts';
 import { fail } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
 import type { RunCondition } from '../../model/condition.ts';
-import type { EntityRef } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';

@@ -1,4 +1,5 @@
-import type { EntityRef, Frame } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { regionOf } from '../base/refs.ts';
 

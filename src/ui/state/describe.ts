@@ -1,4 +1,5 @@
-import type { EntityRef, Frame, LinkRow, PeerRow } from '../../model/frame.ts';
+import type { Frame, LinkRow, PeerRow } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
 import { bytes, bytesPerS, count, usd } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';

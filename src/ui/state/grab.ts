@@ -1,4 +1,4 @@
-import type { EntityRef } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { AzId, StoreId } from '../../model/ids.ts';
 import type { Point } from '../base/geometry.ts';
 

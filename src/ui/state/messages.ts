@@ -1,4 +1,5 @@
-import type { EntityRef, FlightFamily, Frame } from '../../model/frame.ts';
+import type { FlightFamily, Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';

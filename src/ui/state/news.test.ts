@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Frame, MarkRow } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import { testFrame } from '../base/testing.ts';
 import { inOneBreath, newsBetween } from './news.ts';
 

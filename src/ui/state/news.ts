@@ -1,4 +1,5 @@
-import type { Frame, MarkRow, RegionRow } from '../../model/frame.ts';
+import type { Frame, RegionRow } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import { verdictOf } from './verdict.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
 

@@ -1,4 +1,4 @@
-import type { EntityRef, Inspection } from '../../model/frame.ts';
+import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { EngineDoor, TraceFilter } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../base/refs.ts';
 import { hasPicture, subjectFor } from '../subjects/for-story.ts';

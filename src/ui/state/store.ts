@@ -1,16 +1,9 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Action } from '../../model/command.ts';
-import type {
-  EntityRef,
-  FlightFamily,
-  Frame,
-  Inspection,
-  MarkRow,
-  LineId,
-  RegionRow,
-  SeriesWindow,
-} from '../../model/frame.ts';
+import type { FlightFamily, Frame, RegionRow } from '../../model/frame.ts';
+import type { EntityRef, Inspection } from '../../model/inspection.ts';
+import type { MarkRow, LineId, SeriesWindow } from '../../model/series.ts';
 import type { ExperimentView, FollowedWrite } from '../../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
 import type { HeatWindow } from '../../model/heat.ts';

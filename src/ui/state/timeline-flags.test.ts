@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MarkRow } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { flagsOf } from './timeline-flags.ts';
 

@@ -1,5 +1,6 @@
 import { Suspense, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { EntityRef, RegionRow } from '../../model/frame.ts';
+import type { RegionRow } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { refTo } from '../base/refs.ts';
 import type { Size } from '../base/geometry.ts';

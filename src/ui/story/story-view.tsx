@@ -1,5 +1,6 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
-import type { EntityRef, Frame } from '../../model/frame.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { sidewaysStep } from '../base/arrow-keys.ts';

@@ -1,4 +1,4 @@
-import type { AgeId } from '../../model/frame.ts';
+import type { AgeId } from '../../model/series.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { useUi } from '../state/context.ts';

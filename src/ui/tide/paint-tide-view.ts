@@ -1,4 +1,4 @@
-import type { EntityRef } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { age, tickAge } from '../strings/format.ts';

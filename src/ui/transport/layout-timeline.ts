@@ -1,4 +1,4 @@
-import type { MarkRow } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import { clamp, rect } from '../base/geometry.ts';

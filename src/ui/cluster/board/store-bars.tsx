@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import type { MouseEvent } from 'react';
-import type { EntityRef } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { count, sentenceCase } from '../../strings/format.ts';
 import { refTo, regionOf } from '../../base/refs.ts';

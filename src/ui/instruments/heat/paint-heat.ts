@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3-scale';
 import type { HeatWindow } from '../../../model/heat.ts';
-import type { MarkRow } from '../../../model/frame.ts';
+import type { MarkRow } from '../../../model/series.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { HeatBy } from '../../state/store.ts';
 import type { Palette } from '../../theme/palette.ts';

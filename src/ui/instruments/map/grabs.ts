@@ -1,4 +1,4 @@
-import type { EntityRef } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
 import { refTo } from '../../base/refs.ts';
 import { dropsFor } from '../../offers/drops.ts';
 import type { Drop } from '../../offers/drops.ts';

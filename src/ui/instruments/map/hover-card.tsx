@@ -1,4 +1,5 @@
-import type { EntityRef, Frame } from '../../../model/frame.ts';
+import type { Frame } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
 import { refTo, regionOf, storeOf } from '../../base/refs.ts';
 import { describe, isLinkRef } from '../../state/describe.ts';
 import type { Rect } from '../../base/geometry.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
-import type { EntityRef } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
 import type { Drop } from '../../offers/drops.ts';
 import type { Point } from '../../base/geometry.ts';
 import { grabsOn } from './grabs.ts';

@@ -1,4 +1,5 @@
-import type { EntityRef, Frame, PeerRow, RegionRow, StoreRow } from '../../../model/frame.ts';
+import type { Frame, PeerRow, RegionRow, StoreRow } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
 import type { RegionId, StoreId } from '../../../model/ids.ts';
 import type { StoreSpec } from '../../../scenario/document/document.ts';
 import { refTo, regionOf } from '../../base/refs.ts';

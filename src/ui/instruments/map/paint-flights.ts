@@ -1,4 +1,5 @@
-import type { EntityRef, FlightFamily } from '../../../model/frame.ts';
+import type { FlightFamily } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import { refTo, regionOf } from '../../base/refs.ts';
 import type { Palette } from '../../theme/palette.ts';

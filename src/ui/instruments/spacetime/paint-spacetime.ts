@@ -1,4 +1,4 @@
-import type { EntityRef } from '../../../model/frame.ts';
+import type { EntityRef } from '../../../model/inspection.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { firstTrue } from '../../base/first-true.ts';
 import { regionOf } from '../../base/refs.ts';

@@ -1,4 +1,4 @@
-import type { SeriesId } from '../../../model/frame.ts';
+import type { SeriesId } from '../../../model/series.ts';
 
 /** The latency chart and its series. */
 export const charts = {
