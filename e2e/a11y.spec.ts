@@ -41,7 +41,7 @@ for (const theme of THEMES) {
       contextOptions: { reducedMotion: 'reduce', contrast: theme === 'contrast' ? 'more' : 'no-preference' },
     });
 
-    test('no view has an accessibility fault', async ({ page }) => {
+    test('no pane has an accessibility fault', async ({ page }) => {
       await openAt(page, 'first-light', '20s');
       await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
       expect.soft(await faults(page, kind)).toEqual([]);
@@ -55,13 +55,13 @@ for (const theme of THEMES) {
         await expect(page.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true');
         expect.soft(await faults(page, kind, '[data-view=details]'), tab).toEqual([]);
       }
-      for (const [tab, view] of [
+      for (const [tab, pane] of [
         ['Space-time', 'spacetime'],
         ['Heatmap', 'heat'],
       ] as const) {
         await page.getByRole('tab', { name: tab }).click();
-        await expect(page.locator(`[data-view=${view}]`)).toBeVisible();
-        expect.soft(await faults(page, kind, `[data-view=${view}]`), tab).toEqual([]);
+        await expect(page.locator(`[data-view=${pane}]`)).toBeVisible();
+        expect.soft(await faults(page, kind, `[data-view=${pane}]`), tab).toEqual([]);
       }
     });
 

@@ -141,11 +141,11 @@ test.describe('by keyboard alone', () => {
 
   test('the page: views, panels, density, language, colours, dialogs, the glossary', async ({ page }) => {
     await openAt(page, 'first-light', '6.2s');
-    // The large view.
+    // The large pane.
     await tabTo(page, page.getByRole('tab', { name: 'Cluster' }));
-    for (const view of ['Space-time', 'Heatmap', 'Recovery', 'Cluster']) {
+    for (const pane of ['Space-time', 'Heatmap', 'Recovery', 'Cluster']) {
       await page.keyboard.press('ArrowRight');
-      await expect(page.getByRole('tab', { name: view })).toHaveAttribute('aria-selected', 'true');
+      await expect(page.getByRole('tab', { name: pane })).toHaveAttribute('aria-selected', 'true');
     }
     await tabTo(page, page.getByRole('button', { name: 'focus', exact: true }));
     await page.keyboard.press('Enter');

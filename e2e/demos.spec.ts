@@ -6,9 +6,9 @@ import { expect, test } from './helpers.ts';
 /** One of timestamps, one of captures, one of transactions; `npm run demos` plays all. */
 for (const id of ['h5-merge-without-flush', 'owner-switch', 'txn-bank']) {
   test(`the story ${id} is told by its captions, in order, to its verdict`, async ({ page }) => {
-    const doc = libraryDoc(id);
-    expect(doc).not.toBeNull();
+    const scenario = libraryDoc(id);
+    expect(scenario).not.toBeNull();
     const demo = await openDemo(id, { page, url: './', look: 'instruments', pace: 0 });
-    if (doc !== null) await playStory(demo, doc, { pictures: null });
+    if (scenario !== null) await playStory(demo, scenario, { pictures: null });
   });
 }

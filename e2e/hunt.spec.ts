@@ -5,7 +5,7 @@ import { expect, open, seek, test } from './helpers.ts';
 const RULE = 'R-VOTE-LOG-CHECK';
 const LONG = { timeout: 150_000 };
 
-const view = (page: Page) => page.locator('[data-view=hunt]');
+const screen = (page: Page) => page.locator('[data-view=hunt]');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 /** The page leaves one core to itself. */
@@ -39,11 +39,11 @@ test('a hunt finds the same failure with one worker and with three, and its runs
   await expect(page.locator('.hunt-dots [data-outcome=failed]')).toHaveCount(1);
   await expect(page.locator('.hunt-steps [data-is=kept]').first()).toBeVisible();
   await expect(page.locator('.hunt-picture .subject-frame > *').first()).toBeVisible();
-  await expect(view(page)).toContainText('With the rule on, the same steps do no harm.');
+  await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
   const future = button(page, /^From 0\.000 s, \d+ of 12 futures fail/);
   await expect(future).toBeVisible(LONG);
   await page.keyboard.press('Escape');
-  await expect(view(page)).toHaveAttribute('data-phase', 'done');
+  await expect(screen(page)).toHaveAttribute('data-phase', 'done');
   expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
   await expect.poll(() => page.workers().length).toBe(1);
 
@@ -75,8 +75,8 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByLabel('Look for').selectOption('checkpoint');
   await expect(page.locator('.hunt-harm')).toHaveText('checkpoint lag above 5 s', LONG);
-  expect(await view(page).evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+  expect(await screen(page).evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
   await button(page, 'Back to the story').click();
-  await expect(view(page)).toHaveCount(0);
+  await expect(screen(page)).toHaveCount(0);
   await expect.poll(() => page.workers().length).toBe(1);
 });

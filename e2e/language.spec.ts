@@ -1,6 +1,6 @@
 import { expect, open, test } from './helpers.ts';
 
-test('every view speaks Chinese on demand, the choice is kept, and English comes back', async ({ page }) => {
+test('every pane speaks Chinese on demand, the choice is kept, and English comes back', async ({ page }) => {
   await open(page);
   await page.getByRole('button', { name: 'Language: 中文' }).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');

@@ -22,7 +22,7 @@ test('a saved run loses its secret with a warning, and no new one gets in', asyn
   expect(edited.ok).toBe(false);
 
   await warning.getByRole('button', { name: 'Close' }).click();
-  expect(await page.evaluate((doc) => window.raftide.load(doc), SAVED)).toHaveProperty('ok', true);
+  expect(await page.evaluate((scenario) => window.raftide.load(scenario), SAVED)).toHaveProperty('ok', true);
   await expect(warning).toContainText('was removed from commands[0].sink');
   expect(JSON.stringify(await page.evaluate(() => window.raftide.commands()))).not.toContain('hunter2');
 });

@@ -7,17 +7,17 @@ async function openSheet(page: import('@playwright/test').Page) {
   await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
 }
 
-test('pictures of every view are saved, as PNG and as SVG', async ({ page }) => {
+test('pictures of every pane are saved, as PNG and as SVG', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
   await openSheet(page);
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
-  for (const [view, format, magic] of [
+  for (const [pane, format, magic] of [
     ['Cluster', 'PNG', '\x89PNG'],
     ['Tide', 'SVG', '<svg'],
   ] as const) {
     const saving = page.waitForEvent('download');
-    await page.getByRole('button', { name: `Save ${view} as ${format}` }).click();
+    await page.getByRole('button', { name: `Save ${pane} as ${format}` }).click();
     const file = readFileSync(await (await saving).path(), 'latin1');
     expect(file.startsWith(magic)).toBe(true);
     expect(file.length).toBeGreaterThan(10_000);
@@ -116,7 +116,7 @@ test('the document is saved and opened again as the same run; a wrong file is sa
   expect((await momentOf(page)).fingerprint).toBe(fingerprint);
 });
 
-test('embedded, one view and its timeline stand in another page, which steers it by messages', async ({
+test('embedded, one pane and its timeline stand in another page, which steers it by messages', async ({
   page,
   baseURL,
 }) => {

@@ -1,16 +1,16 @@
 import type { Page } from '@playwright/test';
 import { expect, openAt, test, typeIntoPalette } from './helpers.ts';
 
-const width = async (page: Page, view: string): Promise<number> =>
-  (await page.locator(`[data-view="${view}"]`).boundingBox())?.width ?? 0;
-const height = async (page: Page, view: string): Promise<number> =>
-  (await page.locator(`[data-view="${view}"]`).boundingBox())?.height ?? 0;
+const width = async (page: Page, pane: string): Promise<number> =>
+  (await page.locator(`[data-view="${pane}"]`).boundingBox())?.width ?? 0;
+const height = async (page: Page, pane: string): Promise<number> =>
+  (await page.locator(`[data-view="${pane}"]`).boundingBox())?.height ?? 0;
 
-test('views are resized by pointer and by keys, within bounds, and stay so after a reload', async ({
+test('panes are resized by pointer and by keys, within bounds, and stay so after a reload', async ({
   page,
 }) => {
   await openAt(page, 'first-light', '3s');
-  const stage = page.getByRole('separator', { name: 'Width of the large view' });
+  const stage = page.getByRole('separator', { name: 'Width of the large pane' });
   const before = await width(page, 'map');
   const line = await stage.boundingBox();
   if (line === null) throw new Error('no splitter');
@@ -36,7 +36,7 @@ test('views are resized by pointer and by keys, within bounds, and stay so after
   expect(await width(page, 'map')).toBeCloseTo(wide, 0);
   await expect(tide).toHaveAttribute('aria-valuenow', (await tide.getAttribute('aria-valuemax')) ?? '');
 
-  await typeIntoPalette(page, 'Put all views back');
+  await typeIntoPalette(page, 'Put all panes back');
   expect(await width(page, 'map')).toBeCloseTo(before, 0);
   await expect(tide).toHaveAttribute('aria-valuenow', '50');
 });

@@ -14,7 +14,7 @@ async function save(page: Page, button: string): Promise<Buffer> {
   return readFileSync(path);
 }
 
-/** A PNG and each picture of a film are drawn from a copy of the view. The result gives the texts of `selector` in each copy so far. */
+/** A PNG and each picture of a film are drawn from a copy of the pane. The result gives the texts of `selector` in each copy so far. */
 async function watchCopies(page: Page): Promise<(selector: string) => Promise<string[][]>> {
   const copies = await page.evaluateHandle(() => {
     const seen: Document[] = [];

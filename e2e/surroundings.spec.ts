@@ -42,7 +42,7 @@ test('a worker that ends without a word is noticed, and the run goes on in a new
 test('a run that would take too much memory stops, says so, and leaves the page alive', async ({ page }) => {
   await open(page);
   const workload = [{ kind: 'bank', id: 'w', threads: 1_000, accounts: 1_000, sumPercent: 100 }];
-  await page.evaluate((doc) => window.raftide.load(doc), { v: 1, id: 'large', workload });
+  await page.evaluate((scenario) => window.raftide.load(scenario), { v: 1, id: 'large', workload });
   await seek(page, '10s');
   await expect(page.getByText('it has reached its memory limit')).toBeVisible();
 });

@@ -6,7 +6,7 @@ const BASE = { v: 1, id: 'time-test', title: 'Time test', untilUs: 20_000_000 };
 /** A run of twenty seconds to which nothing is done yet. */
 async function openQuiet(page: Page): Promise<void> {
   await open(page);
-  const loaded = await page.evaluate((doc) => window.raftide.load(doc), BASE);
+  const loaded = await page.evaluate((scenario) => window.raftide.load(scenario), BASE);
   expect(loaded.ok).toBe(true);
   await pause(page);
 }

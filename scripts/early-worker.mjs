@@ -1,6 +1,6 @@
 /**
  * A build plugin that starts the engine's worker from `index.html`, so that the engine is fetched and compiled alongside the page's
- * script and not after it. `src/app/door.ts` takes the worker over, with the events that it has sent until then.
+ * script and not after it. `src/app/engine.ts` takes the worker over, with the events that it has sent until then.
  *
  * @returns {import('vite').Plugin}
  */

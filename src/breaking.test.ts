@@ -61,8 +61,8 @@ describe('"Now break it"', () => {
       shown.find(({ id }) => id === 'R-FLUSH-LEADER'),
       'the rule',
     );
-    const doc = must(libraryDoc(rule.story), 'the story');
-    const both = await runBoth(startEngine, rule, { ...doc, commands: [] });
+    const scenario = must(libraryDoc(rule.story), 'the story');
+    const both = await runBoth(startEngine, rule, { ...scenario, commands: [] });
     expect(both).toEqual({ ok: true, value: null });
   });
 });

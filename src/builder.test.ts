@@ -6,9 +6,9 @@ import { latencyOf } from './model/journal.ts';
 import { US_PER_MS, US_PER_S } from './model/time.ts';
 import { GEOGRAPHIES, geographyOf, zonesOf } from './scenario/builder/distances.ts';
 import { applyEdit, type Edit, refusalOf } from './scenario/builder/edits.ts';
-import { TARGETS } from './scenario/builder/feeds.ts';
+import { TARGETS } from './scenario/builder/changefeeds.ts';
 import { LOADS } from './scenario/builder/load.ts';
-import { ownCopy, presetDoc, PRESETS } from './scenario/builder/presets.ts';
+import { ownCopy, presetScenario, PRESETS } from './scenario/builder/presets.ts';
 import { SERVER_KINDS } from './scenario/builder/servers.ts';
 import { roundTripUs } from './scenario/document/distances.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
@@ -21,8 +21,8 @@ import { decodeLink, encodeLink } from './scenario/link/codec.ts';
 const MS = US_PER_MS;
 
 function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
-  return edits.reduce((doc, edit) => {
-    const next = applyEdit(doc, edit);
+  return edits.reduce((scenario, edit) => {
+    const next = applyEdit(scenario, edit);
     if (!next.ok) throw new Error(`${JSON.stringify(edit)}: ${JSON.stringify(next.error)}`);
     return next.value;
   }, start);
@@ -31,7 +31,7 @@ function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
 /** Every edit that a control of the page could make to this document, in groups so that each kind is drawn equally often. */
 function editsOf({ cluster, commands }: ScenarioDoc): readonly (readonly Edit[])[] {
   const zones = zonesOf(cluster).map(({ id }) => id);
-  const feeds = cluster.changefeeds.map(({ id }) => id);
+  const changefeeds = cluster.changefeeds.map(({ id }) => id);
   const distances = [1 * MS, 60 * MS, 300 * MS];
   const counts = {
     store: cluster.stores.length,
@@ -40,11 +40,11 @@ function editsOf({ cluster, commands }: ScenarioDoc): readonly (readonly Edit[])
   };
   const groups: readonly (readonly Edit[])[] = [
     [{ do: 'addZone' }],
-    [{ do: 'addFeed' }],
-    zones.map((az) => ({ do: 'removeZone', az })),
-    zones.map((az) => ({ do: 'clients', az })),
-    [...zones, null].map((az) => ({ do: 'leaders', az })),
-    zones.flatMap((az) => SERVER_KINDS.map((kind): Edit => ({ do: 'addServer', kind, az }))),
+    [{ do: 'addChangefeed' }],
+    zones.map((zone) => ({ do: 'removeZone', zone })),
+    zones.map((zone) => ({ do: 'clients', zone })),
+    [...zones, null].map((zone) => ({ do: 'leaders', zone })),
+    zones.flatMap((zone) => SERVER_KINDS.map((kind): Edit => ({ do: 'addServer', kind, zone }))),
     (['store', 'capture', 'pd'] as const).flatMap((kind) =>
       Array.from({ length: counts[kind] }, (_, index): Edit => ({ do: 'removeServer', kind, index })),
     ),
@@ -53,26 +53,28 @@ function editsOf({ cluster, commands }: ScenarioDoc): readonly (readonly Edit[])
     [1, 4, 32].map((value) => ({ do: 'threads', value })),
     [0, 50, 100].map((value) => ({ do: 'reads', value })),
     GEOGRAPHIES.map((geography) => ({ do: 'geography', geography })),
-    zones.flatMap((az) => distances.map((us): Edit => ({ do: 'moveZone', az, us }))),
-    zones.slice(1).map((az) => ({ do: 'distance', between: [zones[0] ?? '', az], us: 12_345 })),
+    zones.flatMap((zone) => distances.map((us): Edit => ({ do: 'moveZone', zone, us }))),
+    zones.slice(1).map((zone) => ({ do: 'distance', between: [zones[0] ?? '', zone], us: 12_345 })),
     distances.map((us) => ({ do: 'targetDistance', us })),
     LOADS.map((load) => ({ do: 'load', load })),
-    feeds.map((feed) => ({ do: 'removeFeed', feed })),
-    feeds.flatMap((feed) => TARGETS.map((target): Edit => ({ do: 'target', feed, target }))),
-    feeds.map((feed) => ({ do: 'spans', feed, value: 3 })),
-    feeds.flatMap((feed) =>
+    changefeeds.map((changefeed) => ({ do: 'removeChangefeed', changefeed })),
+    changefeeds.flatMap((changefeed) =>
+      TARGETS.map((target): Edit => ({ do: 'target', changefeed, target })),
+    ),
+    changefeeds.map((changefeed) => ({ do: 'spans', changefeed, value: 3 })),
+    changefeeds.flatMap((changefeed) =>
       [true, false].flatMap((isOn): Edit[] => [
-        { do: 'redo', feed, isOn },
-        { do: 'syncpoints', feed, isOn },
+        { do: 'redo', changefeed, isOn },
+        { do: 'syncpoints', changefeed, isOn },
       ]),
     ),
     cluster.stores.map((_, i) => ({
       do: 'addCommand',
       command: { at: 900 * MS, do: 'kill', process: `store-${i + 1}` },
     })),
-    zones.map((az) => ({
+    zones.map((zone) => ({
       do: 'addCommand',
-      command: { at: 700 * MS, do: 'fault', id: az, fault: 'partition-az', with: { az } },
+      command: { at: 700 * MS, do: 'fault', id: zone, fault: 'partition-az', with: { zone } },
     })),
     commands.map((_, index) => ({ do: 'moveCommand', index, at: 800 * MS })),
     commands.map((_, index) => ({ do: 'removeCommand', index })),
@@ -88,7 +90,7 @@ test(
       .map(({ id }) => must(libraryDoc(id), id))
       .filter(({ cluster }) => cluster.splitKeys.length < 50);
     const starts = fc.oneof(
-      fc.constantFrom(...PRESETS.map((preset) => presetDoc(preset, ''))),
+      fc.constantFrom(...PRESETS.map((preset) => presetScenario(preset, ''))),
       fc.constantFrom(...stories),
     );
     const draws = fc.array(fc.tuple(fc.noBias(fc.nat()), fc.noBias(fc.nat())), {
@@ -98,21 +100,21 @@ test(
     const made = new Set<string>();
     await fc.assert(
       fc.asyncProperty(fc.noBias(starts), draws, async (start, sequence) => {
-        let doc = ownCopy(start, 'Mine');
-        const warned = sinkWarnings(doc, 0).length;
+        let scenario = ownCopy(start, 'Mine');
+        const warned = sinkWarnings(scenario, 0).length;
         for (const [kind, which] of sequence) {
-          const groups = editsOf(doc);
+          const groups = editsOf(scenario);
           const group = must(groups[kind % groups.length], 'group');
           const edit = must(group[which % group.length], 'edit');
           // What the page does not refuse beforehand must work.
-          if (refusalOf(doc, edit) !== null) continue;
-          doc = edited(doc, edit);
+          if (refusalOf(scenario, edit) !== null) continue;
+          scenario = edited(scenario, edit);
           made.add(edit.do);
-          const link = await encodeLink(doc);
+          const link = await encodeLink(scenario);
           const opened = link.ok ? await decodeLink(link.value) : link;
-          expect(opened.ok ? opened.value.doc : opened.error).toEqual(doc);
-          expect(sinkWarnings(doc, 0).length).toBeLessThanOrEqual(warned);
-          const engine = engineAt(doc, 1_200 * MS);
+          expect(opened.ok ? opened.value.doc : opened.error).toEqual(scenario);
+          expect(sinkWarnings(scenario, 0).length).toBeLessThanOrEqual(warned);
+          const engine = engineAt(scenario, 1_200 * MS);
           expect(engine.events).toBeGreaterThan(0);
           // Some stories are about a rule that is off, or a known hole.
           if (start.beats.length === 0) expect(engine.violations).toEqual([]);
@@ -125,22 +127,22 @@ test(
 );
 
 describe('distances', () => {
-  const city = presetDoc('one-city', '');
-  const medianMs = (doc: ScenarioDoc) =>
-    must(engineAt(doc, 4 * US_PER_S).journal(0, 4 * US_PER_S).medianUs, 'a write') / MS;
+  const city = presetScenario('one-city', '');
+  const medianMs = (scenario: ScenarioDoc) =>
+    must(engineAt(scenario, 4 * US_PER_S).journal(0, 4 * US_PER_S).medianUs, 'a write') / MS;
 
   test('a write waits for the nearest majority, and for the way to its leader', () => {
-    const far = edited(city, { do: 'moveZone', az: 'az-3', us: 60 * MS });
-    expect(medianMs(edited(far, { do: 'leaders', az: 'az-1' }))).toBeLessThan(6);
-    const ledFromAfar = medianMs(edited(far, { do: 'leaders', az: 'az-3' }));
+    const far = edited(city, { do: 'moveZone', zone: 'az-3', us: 60 * MS });
+    expect(medianMs(edited(far, { do: 'leaders', zone: 'az-1' }))).toBeLessThan(6);
+    const ledFromAfar = medianMs(edited(far, { do: 'leaders', zone: 'az-3' }));
     expect(ledFromAfar).toBeGreaterThan(120);
     expect(ledFromAfar).toBeLessThan(130);
   });
 
   test('distance alone does not count as waiting, and an election does', () => {
-    const far = presetDoc('three-continents', '');
-    const waited = (doc: ScenarioDoc) => {
-      const { writes, waitsUs, to } = engineAt(doc, 6 * US_PER_S).journal(2 * US_PER_S, 6 * US_PER_S);
+    const far = presetScenario('three-continents', '');
+    const waited = (scenario: ScenarioDoc) => {
+      const { writes, waitsUs, to } = engineAt(scenario, 6 * US_PER_S).journal(2 * US_PER_S, 6 * US_PER_S);
       return writes.filter((write) => latencyOf(write, to) > waitsUs).length;
     };
     expect(waited(far)).toBe(0);
@@ -150,25 +152,27 @@ describe('distances', () => {
   });
 
   test('a moved zone is far from all others, and no detour is shorter', () => {
-    const doc = edited(
+    const scenario = edited(
       city,
-      { do: 'moveZone', az: 'az-3', us: 60 * MS },
-      { do: 'moveZone', az: 'az-2', us: 10 * MS },
+      { do: 'moveZone', zone: 'az-3', us: 60 * MS },
+      { do: 'moveZone', zone: 'az-2', us: 10 * MS },
       { do: 'addZone' },
     );
     expect([
-      roundTripUs(doc, 'az-2', 'az-3'),
-      roundTripUs(doc, 'az-4', 'az-3'),
-      roundTripUs(doc, 'az-1', 'az-4'),
+      roundTripUs(scenario, 'az-2', 'az-3'),
+      roundTripUs(scenario, 'az-4', 'az-3'),
+      roundTripUs(scenario, 'az-1', 'az-4'),
     ]).toEqual([60 * MS, 60 * MS, 1 * MS]);
-    expect(geographyOf(doc)).toBeUndefined();
-    expect(edited(doc, { do: 'geography', geography: 'one-city' }).cluster).not.toHaveProperty('distances');
+    expect(geographyOf(scenario)).toBeUndefined();
+    expect(edited(scenario, { do: 'geography', geography: 'one-city' }).cluster).not.toHaveProperty(
+      'distances',
+    );
   });
 
   test.each(GEOGRAPHIES)('the preset %s is recognised, and serves writes', (geography) => {
-    const doc = presetDoc(geography, '');
-    expect(geographyOf(doc)).toBe(geography);
-    expect(medianMs(doc)).toBeLessThan(400);
+    const scenario = presetScenario(geography, '');
+    expect(geographyOf(scenario)).toBe(geography);
+    expect(medianMs(scenario)).toBeLessThan(400);
   });
 
   test.each([
@@ -190,7 +194,7 @@ describe('distances', () => {
 });
 
 describe('edits', () => {
-  const city = presetDoc('one-city', '');
+  const city = presetScenario('one-city', '');
 
   test('commands follow their stores when one is removed, and go with it', () => {
     const commands: ScenarioDoc['commands'] = [
@@ -201,7 +205,7 @@ describe('edits', () => {
       { at: 5, do: 'killAz', az: 'az-2' },
     ];
     expect(
-      edited({ ...city, commands }, { do: 'addZone' }, { do: 'removeZone', az: 'az-2' }).commands,
+      edited({ ...city, commands }, { do: 'addZone' }, { do: 'removeZone', zone: 'az-2' }).commands,
     ).toEqual([
       { at: 3, do: 'kill', process: 'store-2' },
       { at: 4, do: 'transferLeader', region: 3, store: 3 },
@@ -209,13 +213,13 @@ describe('edits', () => {
   });
 
   test('the protocol of a topic follows the load, so that its changes arrive', () => {
-    const raw = edited(city, { do: 'target', feed: 'cf-1', target: 'kafka' });
-    for (const doc of [raw, edited(raw, { do: 'load', load: 'bank' })]) {
-      const [target] = engineAt(doc, 4 * US_PER_S).frame().targets;
+    const raw = edited(city, { do: 'target', changefeed: 'cf-1', target: 'kafka' });
+    for (const scenario of [raw, edited(raw, { do: 'load', load: 'bank' })]) {
+      const [target] = engineAt(scenario, 4 * US_PER_S).frame().targets;
       expect(target?.difference?.keys).toBeGreaterThan(20);
-      expect(sinkWarnings(doc, 0)).toEqual([]);
+      expect(sinkWarnings(scenario, 0)).toEqual([]);
     }
-    expect(refusalOf(raw, { do: 'target', feed: 'cf-1', target: 'mysql' })).toBe('needs-tables');
+    expect(refusalOf(raw, { do: 'target', changefeed: 'cf-1', target: 'mysql' })).toBe('needs-tables');
   });
 
   test.each(['mixed', 'bank', 'ycsb'] as const)('the load %s reaches every Region', (load) => {

@@ -16,26 +16,27 @@ const LOOKED_AT_US = 4_000_000;
 const stories = libraryList().map(({ id }) => must(libraryDoc(id), 'a story'));
 const small = stories.filter(({ id }) => id !== 'large' && id !== 'huge');
 
-function engineOf(doc: ScenarioDoc): Engine {
-  const built = createEngine({ ...doc, stopOnViolation: false }, { history: true });
+function engineOf(scenario: ScenarioDoc): Engine {
+  const built = createEngine({ ...scenario, stopOnViolation: false }, { history: true });
   if (!built.ok) throw new Error(built.error);
   return built.value;
 }
 
 describe('what a story tells fits the run that stands on the page', () => {
   test('with all that was written for it where nothing was changed', () => {
-    for (const doc of stories) expect(holdsUntil(doc, doc, doc.commands), doc.id).toBe(Infinity);
+    for (const scenario of stories)
+      expect(holdsUntil(scenario, scenario, scenario.commands), scenario.id).toBe(Infinity);
   });
 
   test('without a rule only the beginning is told, and there both runs are the same', () => {
     for (const { id, story } of RULES) {
-      const doc = libraryDoc(story);
-      if (doc === null) continue;
-      const rules = withRule(doc.rules, id, false);
-      if (JSON.stringify(rules) === JSON.stringify(doc.rules)) continue;
-      expect(holdsUntil(doc, { ...doc, rules }, doc.commands)).toBeLessThanOrEqual(0);
+      const scenario = libraryDoc(story);
+      if (scenario === null) continue;
+      const rules = withRule(scenario.rules, id, false);
+      if (JSON.stringify(rules) === JSON.stringify(scenario.rules)) continue;
+      expect(holdsUntil(scenario, { ...scenario, rules }, scenario.commands)).toBeLessThanOrEqual(0);
       // What a beginning speaks of: which Regions there are, where, and who leads them.
-      const [whole, without] = [doc, { ...doc, rules }].map((each) => {
+      const [whole, without] = [scenario, { ...scenario, rules }].map((each) => {
         const engine = engineOf(each);
         engine.advance(100_000);
         return engine.frame().regions.map(({ id: region, leader, stores: on }) => [region, leader, on]);
@@ -44,11 +45,11 @@ describe('what a story tells fits the run that stands on the page', () => {
     }
   });
 
-  test.each(small.map((doc) => [doc.id, doc] as const))(
+  test.each(small.map((scenario) => [scenario.id, scenario] as const))(
     '%s: after its largest store was killed',
-    (_, doc) => {
-      const engine = engineOf(doc);
-      const at = Math.min(doc.untilUs / 2, LOOKED_AT_US / 2);
+    (_, scenario) => {
+      const engine = engineOf(scenario);
+      const at = Math.min(scenario.untilUs / 2, LOOKED_AT_US / 2);
       engine.advance(at);
       const { stores, regions } = engine.frame();
       const led = (store: number) => regions.filter(({ leader }) => leader === store).length;
@@ -59,14 +60,14 @@ describe('what a story tells fits the run that stands on the page', () => {
       const before = engine.fingerprint;
       const done = engine.act({ do: 'kill', process: victim.process });
       expect(done.ok).toBe(true);
-      const until = holdsUntil(doc, engine.doc, engine.doc.commands);
+      const until = holdsUntil(scenario, engine.doc, engine.doc.commands);
       expect(until).toBe(engine.at);
-      // Up to the deed it is the run that the captions were written for.
-      const original = engineOf(doc);
+      // Up to the action it is the run that the captions were written for.
+      const original = engineOf(scenario);
       original.advance(at);
       expect(original.fingerprint).toBe(before);
-      engine.advance(Math.min(doc.untilUs, at + 1_500_000));
-      const { plain } = toldOf(engine, doc);
+      engine.advance(Math.min(scenario.untilUs, at + 1_500_000));
+      const { plain } = toldOf(engine, scenario);
       expect(plain).toMatch(new RegExp(`^You killed store ${victim.id}\\.`));
       // What it says of leaders and of checks is counted again, in the frame and in the report.
       const leaderless = engine
@@ -86,18 +87,18 @@ describe('what a story tells fits the run that stands on the page', () => {
 });
 
 test('what a story suggests to do can be done as long as it is offered', () => {
-  for (const doc of small) {
-    const offered = doc.beats.filter(({ tryNext }) => tryNext !== undefined);
+  for (const scenario of small) {
+    const offered = scenario.beats.filter(({ tryNext }) => tryNext !== undefined);
     if (offered.length === 0) continue;
-    const engine = engineOf(doc);
-    for (let at = 0; at <= Math.min(doc.untilUs, 9_000_000); at += 1_000_000) {
+    const engine = engineOf(scenario);
+    for (let at = 0; at <= Math.min(scenario.untilUs, 9_000_000); at += 1_000_000) {
       engine.seek(at);
       const action = parseAction(engine.caption().tryNext);
       if (!action.ok || !isPossible(engine.frame(), action.value)) continue;
       const commands: readonly ScenarioCommand[] = engine.doc.commands;
       const done = engine.act(action.value);
       expect(
-        done.ok ? '' : `${doc.id} at ${at}: ${engine.caption().tryNext}: ${JSON.stringify(done.error)}`,
+        done.ok ? '' : `${scenario.id} at ${at}: ${engine.caption().tryNext}: ${JSON.stringify(done.error)}`,
       ).toBe('');
       engine.rewrite(commands);
     }

@@ -98,8 +98,8 @@ describe('Chinese', () => {
     'leaves no English sentence in the log of %s',
     async (id) => {
       await speak('zh');
-      const doc = must(libraryDoc(id), id);
-      const built = createEngine(doc, { history: false });
+      const scenario = must(libraryDoc(id), id);
+      const built = createEngine(scenario, { history: false });
       if (!built.ok) throw new Error(built.error);
       const engine = built.value;
       let all = 0;
@@ -109,7 +109,7 @@ describe('Chinese', () => {
         const line = tellEvent(event);
         if (SENTENCE.test(line) || !CHINESE.test(line)) english.set(event.kind, line);
       };
-      engine.advance(Math.min(doc.untilUs, 5_000_000));
+      engine.advance(Math.min(scenario.untilUs, 5_000_000));
       expect(all).toBeGreaterThan(200);
       expect([...english.values()]).toEqual([]);
     },

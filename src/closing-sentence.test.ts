@@ -20,8 +20,8 @@ const STORY = must(libraryDoc('a-store-dies'), 'the story');
 const MOMENTS = Array.from({ length: 20 }, (_, i) => 2_050_000 + i * 437_137);
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-function traceOf(doc: ScenarioDoc, until: number): readonly TraceRecord[] {
-  const built = createEngine(doc, { history: false, checks: [] });
+function traceOf(scenario: ScenarioDoc, until: number): readonly TraceRecord[] {
+  const built = createEngine(scenario, { history: false, checks: [] });
   if (!built.ok) throw new Error(built.error);
   const records: TraceRecord[] = [];
   built.value.onRecord = (record) => records.push(record);
@@ -201,11 +201,11 @@ describe.each(VERBS)('the closing sentence of %s', (id) => {
       const commands = [...script, { at: from, ...action }];
       engine.rewrite(commands);
       engine.seek(from + 8_100_000);
-      const { plain, deed, experiment } = toldOf(engine, STORY);
+      const { plain, opening, experiment } = toldOf(engine, STORY);
       const to = must(experiment?.closedAt, 'a close');
       const runs = { a: traceOf({ ...STORY, commands }, to), b: traceOf({ ...STORY, commands: script }, to) };
       const effect = plain.slice(plain.indexOf('. ') + 2);
-      expect(deed, `${plain} (at ${from} µs)`).toMatch(
+      expect(opening, `${plain} (at ${from} µs)`).toMatch(
         effect.startsWith('A merge waits') ? /^You asked to merge / : /^You (split|merged|moved|killed) /,
       );
       expect(recount(effect, action, runs, from, to, range), `${plain} (at ${from} µs)`).toBe('');

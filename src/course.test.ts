@@ -35,38 +35,38 @@ const TAUGHT: Readonly<Record<ChapterId, string>> = {
 test.each(CHAPTERS)(
   'chapter $id: the run gives the answer that it teaches, and its task can be done',
   async (chapter) => {
-    const doc = storyOf(chapter.id);
+    const scenario = storyOf(chapter.id);
     const engine = newEngine();
-    const { right, words } = await answerOf(chapter, doc, engine);
+    const { right, words } = await answerOf(chapter, scenario, engine);
     expect(right.join(' '), words).toBe(TAUGHT[chapter.id]);
     expect(ruleById(chapter.rule)).not.toBeNull();
     const { task } = chapter;
     if ('move' in task) {
-      expect(doc.commands.map((command) => command.do)).toContain(task.move);
+      expect(scenario.commands.map((command) => command.do)).toContain(task.move);
       return;
     }
-    await engine.load(doc);
+    await engine.load(scenario);
     await engine.seek(chapter.taskAt, Infinity);
     for (const action of task.act) expect(await engine.act(action)).toMatchObject({ ok: true });
   },
 );
 
-const without = (rule: string) => (doc: ScenarioDoc) => ({
-  ...doc,
+const without = (rule: string) => (scenario: ScenarioDoc) => ({
+  ...scenario,
   stopOnViolation: false,
-  rules: withRule(doc.rules, rule, false),
+  rules: withRule(scenario.rules, rule, false),
 });
 
-test.each<[ChapterId, (doc: ScenarioDoc) => ScenarioDoc, string]>([
+test.each<[ChapterId, (scenario: ScenarioDoc) => ScenarioDoc, string]>([
   ['write', without('R-ACK-AFTER-PERSIST'), 'one'],
   ['clock', without('R-RMT-LEADER'), 'before'],
   ['capture', without('R-REDISPATCH-FROM-CKPT'), 'resolved'],
   [
     'leader',
-    (doc) => ({ ...doc, commands: inOrder([{ at: 3_750_000, do: 'kill', process: 'store-1' }]) }),
+    (scenario) => ({ ...scenario, commands: inOrder([{ at: 3_750_000, do: 'kill', process: 'store-1' }]) }),
     '1 4',
   ],
-  ['resolved', (doc) => ({ ...doc, commands: [] }), 'nobody'],
+  ['resolved', (scenario) => ({ ...scenario, commands: [] }), 'nobody'],
 ])('the answer of chapter %s follows a changed run', async (id, change, right) => {
   const answer = await answerOf(chapterOf(id), change(storyOf(id)), newEngine());
   expect(answer.right.join(' '), answer.words).toBe(right);

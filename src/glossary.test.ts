@@ -5,8 +5,8 @@ import { libraryDoc } from './scenario/library/index.ts';
 import { findTerm } from './ui/glossary/split.ts';
 
 it('explains every term that the inspector names, of things and of messages', () => {
-  const doc = must(libraryDoc('first-light'), 'first-light');
-  const built = createEngine(doc, { history: false });
+  const scenario = must(libraryDoc('first-light'), 'first-light');
+  const built = createEngine(scenario, { history: false });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
   const asked = new Set<string>();

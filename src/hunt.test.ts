@@ -5,7 +5,7 @@ import { doHuntJob } from './engine/index.ts';
 import { engineAt, storyOf } from './engine/testing.ts';
 import { basesFor } from './hunt/bases.ts';
 import type { HuntAnswer, HuntJob, HuntPlan, HuntState, RunJobs } from './hunt/index.ts';
-import { DEFAULT_PLAN, futureDoc, hunt } from './hunt/index.ts';
+import { DEFAULT_PLAN, futureScenario, hunt } from './hunt/index.ts';
 import type { PlannedTrial } from './hunt/trials.ts';
 import { Trials } from './hunt/trials.ts';
 import { US_PER_S } from './model/time.ts';
@@ -51,12 +51,14 @@ describe('a hunt for a rule', () => {
   test('shrinks its find, and the link fails without the rule and is clean with it', async () => {
     const { last } = await statesOf({ off: [RULE] });
     const find = must(last.find, 'a find');
-    const { doc, finding, kept, print } = must(last.shrunk, 'a shrunk run');
+    const { scenario, finding, kept, print } = must(last.shrunk, 'a shrunk run');
     expect(find.control).toBe('clean');
-    expect(doc.commands.length).toBeLessThan(find.doc.commands.length);
-    expect(kept.map((i) => find.doc.commands[i]?.do)).toEqual(doc.commands.map((command) => command.do));
+    expect(scenario.commands.length).toBeLessThan(find.scenario.commands.length);
+    expect(kept.map((i) => find.scenario.commands[i]?.do)).toEqual(
+      scenario.commands.map((command) => command.do),
+    );
 
-    const link = await encodeLink(doc, { at: finding.at, selection: null }, print);
+    const link = await encodeLink(scenario, { at: finding.at, selection: null }, print);
     const opened = link.ok ? await decodeLink(link.value) : link;
     if (!opened.ok) throw new Error(opened.error);
     const linked = opened.value.doc;
@@ -70,16 +72,18 @@ describe('a hunt for a rule', () => {
 
   test('finds the command from which all futures fail, whatever the workers and the order of their answers', async () => {
     const { last, states } = await statesOf({ off: [RULE], futures: true });
-    const { doc } = must(last.shrunk, 'a shrunk run');
+    const { scenario } = must(last.shrunk, 'a shrunk run');
     const { dropped, kept, inevitable } = must(last.futures, 'futures');
-    const command = must(doc.commands.at(-1), 'a command');
+    const command = must(scenario.commands.at(-1), 'a command');
     expect(inevitable).toEqual({ at: command.at, command });
     expect(dropped.map(({ fails }) => fails.filter(Boolean).length)).toEqual(
       dropped.map(({ at }) => (at < command.at ? 0 : 12)),
     );
     expect(kept.map(({ at }) => at)).toEqual(dropped.map(({ at }) => at));
     expect(kept[0]?.fails).toContain(true);
-    expect(engineAt(futureDoc(doc, command.at - 1, 'dropped', 3), doc.untilUs).violations).toEqual([]);
+    expect(
+      engineAt(futureScenario(scenario, command.at - 1, 'dropped', 3), scenario.untilUs).violations,
+    ).toEqual([]);
     expect([...new Set(states.map(({ phase }) => phase))]).toEqual([
       'hunting',
       'shrinking',
@@ -92,13 +96,13 @@ describe('a hunt for a rule', () => {
 
   test('never starts from the rule’s own story, or from a copy of its script', () => {
     for (const rule of RULES) {
-      const ids = basesFor([rule]).map(({ doc }) => doc.id);
+      const ids = basesFor([rule]).map(({ scenario }) => scenario.id);
       expect(ids.length, rule.id).toBeGreaterThan(0);
       expect(ids, rule.id).not.toContain(rule.story);
     }
     // The script of hlc-transfer, with a split added.
     const transfer = RULES.filter(({ story }) => story === 'hlc-transfer');
-    const ids = basesFor(transfer).map(({ doc }) => doc.id);
+    const ids = basesFor(transfer).map(({ scenario }) => scenario.id);
     expect([ids.includes('hlc-split'), ids.includes('hlc-merge')]).toEqual([false, true]);
   });
 
@@ -107,13 +111,15 @@ describe('a hunt for a rule', () => {
     if (!trials.ok) throw new Error(trials.error);
     const all = Array.from({ length: 400 }, (_, i) => trials.value.next(i));
     const scripts = all.filter(({ job }) => !job.nemesis);
-    expect(scripts.flatMap(({ job }) => validate(job.doc) ?? [])).toEqual([]);
+    expect(scripts.flatMap(({ job }) => validate(job.scenario) ?? [])).toEqual([]);
     const quotas = all.filter(
-      ({ job, plain }) => job.doc.config.cdc.sinkMemoryQuotaBytes < plain.cdc.sinkMemoryQuotaBytes,
+      ({ job, plain }) => job.scenario.config.cdc.sinkMemoryQuotaBytes < plain.cdc.sinkMemoryQuotaBytes,
     );
     expect(quotas.length).toBeGreaterThan(10);
     const isLongOutage = ({ job }: PlannedTrial) => {
-      const [first, last] = job.doc.commands.filter((each) => 'process' in each && each.process === 'pd-1');
+      const [first, last] = job.scenario.commands.filter(
+        (each) => 'process' in each && each.process === 'pd-1',
+      );
       return first !== undefined && (last?.at ?? Infinity) - first.at > 2 * S;
     };
     expect(scripts.some(isLongOutage)).toBe(true);
@@ -149,10 +155,13 @@ test('a goal can be a lag far longer than any fault of the nemesis', async () =>
   const scenario = storyOf('one-lock-holds-all', { commands: [], untilUs: 4 * S });
   const goal = { on: 'lag', of: 'checkpoint', aboveMs: 8_000 } as const;
   const { last } = await statesOf({ scenario, goal, seed: 3, budget: 200_000 });
-  const { doc, finding } = must(last.shrunk, 'a shrunk run');
+  const { scenario: shrunk, finding } = must(last.shrunk, 'a shrunk run');
   expect([last.find?.control, finding.check]).toEqual(['none', 'goal']);
-  expect(doc.commands.length).toBeGreaterThan(0);
-  expect(engineAt(doc, 0).runUntil(goal, doc.untilUs)).toMatchObject({ met: finding.words, at: finding.at });
+  expect(shrunk.commands.length).toBeGreaterThan(0);
+  expect(engineAt(shrunk, 0).runUntil(goal, shrunk.untilUs)).toMatchObject({
+    met: finding.words,
+    at: finding.at,
+  });
 });
 
 describe('a hunt that finds nothing', () => {

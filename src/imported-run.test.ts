@@ -4,7 +4,7 @@ import { randomSketch, regionText, storeText } from './dump/compose.ts';
 import type { Sketch } from './dump/compose.ts';
 import { simulationOf } from './dump/document/index.ts';
 import { planOf } from './dump/plan/index.ts';
-import { dumpFrom } from './dump/testing.ts';
+import { importedFrom } from './dump/testing.ts';
 import { createEngine } from './engine/index.ts';
 import type { Action } from './model/command.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
@@ -29,24 +29,24 @@ const SKETCH: Sketch = {
 const heldBy = (store: number) => SKETCH.regions.filter(({ voters }) => voters.includes(store)).length;
 
 function documentOf(sketch: Sketch, change?: string): ScenarioDoc {
-  const dump = dumpFrom(storeText(sketch), regionText(sketch));
-  const plan = change === undefined ? null : planOf(dump, change);
+  const imported = importedFrom(storeText(sketch), regionText(sketch));
+  const plan = change === undefined ? null : planOf(imported, change);
   if (plan?.ok === false) throw new Error(plan.error.join());
-  return must(simulationOf(dump, { plan: plan?.value }).doc, 'a document');
+  return must(simulationOf(imported, { plan: plan?.value }).scenario, 'a document');
 }
 
-function watch(doc: ScenarioDoc) {
-  const built = createEngine(doc, { history: true });
+function watch(scenario: ScenarioDoc) {
+  const built = createEngine(scenario, { history: true });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
-  const census = () => must(engine.frame().census, 'a census');
+  const counts = () => must(engine.frame().census, 'the counts');
   return {
     engine,
-    census,
+    census: counts,
     act: (action: Action) => expect(engine.act(action).ok).toBe(true),
-    sentence: () => toldOf(engine, doc).plain,
-    bars: () => storesAt(doc, engine.frame(), census()).zones.flatMap(({ bars }) => bars),
-    curves: () => curvesAt(doc, census(), engine.series(0, S, 200).census ?? [], engine.at, engine.at),
+    sentence: () => toldOf(engine, scenario).plain,
+    bars: () => storesAt(scenario, engine.frame(), counts()).zones.flatMap(({ bars }) => bars),
+    curves: () => curvesAt(scenario, counts(), engine.series(0, S, 200).census ?? [], engine.at, engine.at),
   };
 }
 
@@ -55,7 +55,14 @@ afterEach(() => speak('en'));
 test('stopped Regions are counted in the operator’s numbers, also in the past and after another future', () => {
   const plain = documentOf(SKETCH);
   const regions = plain.cluster.regions?.map((region) => ({ ...region, standsFor: JOINED }));
-  const { engine, census, act, sentence, bars, curves } = watch({
+  const {
+    engine,
+    census: counts,
+    act,
+    sentence,
+    bars,
+    curves,
+  } = watch({
     ...plain,
     cluster: { ...plain.cluster, regions: must(regions, 'Regions') },
   });
@@ -66,7 +73,7 @@ test('stopped Regions are counted in the operator’s numbers, also in the past 
   );
   act({ do: 'killAz', az: 'az-2' });
   engine.advance(4 * S);
-  expect(census().stopped).toEqual([{ id: 5, hasMajority: false }]);
+  expect(counts().stopped).toEqual([{ id: 5, hasMajority: false }]);
   expect(sentence()).toBe('Zone 2 is down: 7 of 84 Regions stand still, without a majority.');
   const led = SKETCH.regions.filter(({ leader = 0 }) => leader >= 14 && leader <= 16).length;
   expect(Math.max(...curves().stopped.map(({ value }) => value))).toBe(JOINED * led);
@@ -83,14 +90,14 @@ test('stopped Regions are counted in the operator’s numbers, also in the past 
 });
 
 test('a leaving store drains into its neighbours, and the last sentence has the figures of the trace', async () => {
-  const doc = documentOf(SKETCH, 'remove 11');
-  const { engine, sentence, bars, curves } = watch(doc);
+  const scenario = documentOf(SKETCH, 'remove 11');
+  const { engine, sentence, bars, curves } = watch(scenario);
   // The Region with two voters in one zone moves too.
   const moves = heldBy(11) + 1;
   engine.advance(S);
   expect(sentence()).toMatch(new RegExp(`^PD has ${moves} replicas to move\\. .*your clock\\.$`));
   expect(bars()[0]).toMatchObject({ realId: 11, is: 'leaving', replicas: heldBy(11) });
-  engine.advance(doc.untilUs);
+  engine.advance(scenario.untilUs);
   expect(bars()[0]).toMatchObject({ is: 'gone', began: heldBy(11), replicas: 0 });
   expect(bars().reduce((sum, { replicas }) => sum + replicas, 0)).toBe(3 * SKETCH.regions.length);
   expect(curves().done.at(-1)?.value).toBe(moves);
@@ -103,11 +110,11 @@ test('a leaving store drains into its neighbours, and the last sentence has the 
 });
 
 test('a plan that the visitor cancels is not called done', () => {
-  const doc = documentOf(SKETCH, 'remove 11');
-  const { engine, act, sentence } = watch(doc);
+  const scenario = documentOf(SKETCH, 'remove 11');
+  const { engine, act, sentence } = watch(scenario);
   engine.advance(S / 2);
   act({ do: 'cancelDeleteStore', store: 1 });
-  engine.advance(doc.untilUs);
+  engine.advance(scenario.untilUs);
   expect(sentence()).toMatch(/^Store 11 stays in service, against the plan\. PD /);
   expect(sentence()).not.toMatch('Done');
 });
@@ -116,9 +123,9 @@ test.each([
   ['restart 5s', /^Done after .* on your clock: restarted 9 stores\./],
   ['replicas 1', /^Done after .* on your clock: removed 24 replicas\.$/],
 ])('the rehearsal of "%s" ends with its result', (change, result) => {
-  const doc = documentOf(SKETCH, change);
-  const { engine, sentence } = watch(doc);
-  engine.advance(doc.untilUs);
+  const scenario = documentOf(SKETCH, change);
+  const { engine, sentence } = watch(scenario);
+  engine.advance(scenario.untilUs);
   expect(sentence()).toMatch(result);
 });
 

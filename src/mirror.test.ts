@@ -19,8 +19,8 @@ function rowsOf(engine: Engine): readonly (readonly unknown[])[] {
 }
 
 test('SQLite has the rows of the simulated database, wherever a person goes in a run and whatever is changed in it', async () => {
-  const doc = must(libraryDoc('sql-sink'), 'story');
-  const built = createEngine(doc, { history: true });
+  const scenario = must(libraryDoc('sql-sink'), 'story');
+  const built = createEngine(scenario, { history: true });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
   const mirror = new Mirror(await initSqlJs());

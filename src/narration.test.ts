@@ -19,14 +19,17 @@ const kindOf = (action: Action): string => (action.do === 'fault' ? action.fault
 
 /** The story of each group that has the fewest Regions and still something to do. */
 const STORIES = GROUPS.map((group) => {
-  const docs = libraryList().flatMap((entry) =>
+  const scenarios = libraryList().flatMap((entry) =>
     groupOf(entry.id) === group ? [must(libraryDoc(entry.id), entry.id)] : [],
   );
-  const lasting = docs.filter(({ untilUs, stopWhenDrained }) => untilUs > 4 * CLICK_US && !stopWhenDrained);
-  const size = ({ cluster }: (typeof docs)[number]) => (cluster.splitKeys.length + 1) * cluster.stores.length;
+  const lasting = scenarios.filter(
+    ({ untilUs, stopWhenDrained }) => untilUs > 4 * CLICK_US && !stopWhenDrained,
+  );
+  const size = ({ cluster }: (typeof scenarios)[number]) =>
+    (cluster.splitKeys.length + 1) * cluster.stores.length;
   return [
     group,
-    must((lasting.length > 0 ? lasting : docs).toSorted((a, b) => size(a) - size(b))[0], group),
+    must((lasting.length > 0 ? lasting : scenarios).toSorted((a, b) => size(a) - size(b))[0], group),
   ] as const;
 });
 

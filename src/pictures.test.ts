@@ -16,12 +16,12 @@ async function pictured<Is extends Picture['is']>(
   seconds: number,
   change: Partial<ScenarioDoc> = {},
 ) {
-  const doc = { ...must(libraryDoc(story), story), stopOnViolation: false, ...change };
-  const built = createEngine(doc, { history: true, keptKinds: kindsToKeep(doc) });
+  const scenario = { ...must(libraryDoc(story), story), stopOnViolation: false, ...change };
+  const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
   engine.advance(seconds * 1e6);
-  const subject = subjectFor(doc);
+  const subject = subjectFor(scenario);
   const records = await recordsFor(subject, engine.at, (filter) => Promise.resolve(engine.trace(filter)));
   const picture = pictureOf(subject, engine.frame(), records);
   expect(picture.is).toBe(is);

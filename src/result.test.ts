@@ -12,19 +12,19 @@ const stories = libraryList().map(({ id }) => id);
 test.each(stories.filter((id) => id.startsWith('rawkv-case-')))(
   '%s ends with how many keys hold v + 1',
   async (id) => {
-    const doc = must(libraryDoc(id), 'a story');
-    const [load] = doc.workload;
+    const scenario = must(libraryDoc(id), 'a story');
+    const [load] = scenario.workload;
     const keys = load?.kind === 'counter' ? load.threads * load.keys : 0;
-    expect(await resultAtEnd(doc)).toMatch(
+    expect(await resultAtEnd(scenario)).toMatch(
       `${keys} of ${keys} keys hold v + 1, and ${keys} have the same value`,
     );
   },
 );
 
 test('a result tells of the keys that a broken rule has cost', async () => {
-  const doc = must(libraryDoc('rawkv-case-3-3-transfer'), 'a story');
+  const scenario = must(libraryDoc('rawkv-case-3-3-transfer'), 'a story');
   const result = await resultAtEnd({
-    ...doc,
+    ...scenario,
     stopOnViolation: false,
     untilUs: 6 * US_PER_S,
     rules: { off: ['R-FLUSH-LEADER'] },
@@ -34,9 +34,9 @@ test('a result tells of the keys that a broken rule has cost', async () => {
   expect(result).toMatch(/violated\.$/);
 });
 
-function resultAtEnd(doc: ScenarioDoc): Promise<string> {
-  const built = createEngine(doc, { history: true, keptKinds: kindsToKeep(doc) });
+function resultAtEnd(scenario: ScenarioDoc): Promise<string> {
+  const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);
-  built.value.advance(doc.untilUs);
-  return resultOf(doc, built.value.frame(), (filter) => Promise.resolve(built.value.trace(filter)));
+  built.value.advance(scenario.untilUs);
+  return resultOf(scenario, built.value.frame(), (filter) => Promise.resolve(built.value.trace(filter)));
 }

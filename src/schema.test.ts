@@ -15,9 +15,9 @@ const BARE = { v: 1, id: 'mine' };
 
 test('every story fits the JSON Schema, with its defaults and without', () => {
   for (const { id } of libraryList()) {
-    const doc = must(libraryDoc(id), id);
-    expect(problemOf(toSparse(doc)), id).toBeNull();
-    expect(problemOf(plain(doc)), id).toBeNull();
+    const scenario = must(libraryDoc(id), id);
+    expect(problemOf(toSparse(scenario)), id).toBeNull();
+    expect(problemOf(plain(scenario)), id).toBeNull();
   }
 });
 

@@ -9,10 +9,10 @@ import { toldOf } from './ui/narration/testing.ts';
 
 const S = 1_000_000;
 const storyOf = (id: string): ScenarioDoc => must(libraryDoc(id), id);
-const DOC = storyOf('a-store-dies');
+const SCENARIO = storyOf('a-store-dies');
 
-function engineOf(doc: ScenarioDoc): Engine {
-  const built = createEngine(doc, { history: true });
+function engineOf(scenario: ScenarioDoc): Engine {
+  const built = createEngine(scenario, { history: true });
   if (!built.ok) throw new Error(built.error);
   return built.value;
 }
@@ -34,7 +34,7 @@ function visit(story: ScenarioDoc, ...clicks: readonly (readonly [seconds: numbe
 
 describe('the first story', () => {
   it('tells a death, a vote, what they cost, and then invites the visitor', () => {
-    const at = visit(DOC);
+    const at = visit(SCENARIO);
     expect(at(2.1).plain).toBe('Three zones, one database.');
     expect(at(4.4).plain).toBe('Store 3 has died. Regions 3 and 6 have no leader: their writes must wait.');
     expect(at(4.751).plain).toBe('Store 3 has died. Store 1 needs two votes of three to lead Region 6.');
@@ -46,7 +46,7 @@ describe('the first story', () => {
   });
 
   it('follows one write under the checkpoint before the store dies', () => {
-    const engine = engineOf(DOC);
+    const engine = engineOf(SCENARIO);
     engine.advance(2 * S);
     const follower = engine.followWrite(2.6 * S, 4);
     while (!follower.advance(1_000));
@@ -83,14 +83,14 @@ describe('the first story', () => {
 
 describe('a visitor who leaves the script', () => {
   it('is told what was asked until it has happened', () => {
-    const at = visit(DOC, [10, 'splitRegion region=4']);
+    const at = visit(SCENARIO, [10, 'splitRegion region=4']);
     expect(at(10.001).plain).toBe('You asked to split Region 4.');
     expect(at(10.005).plain).toBe('You split Region 4 in two.');
     expect(at(10.005).highlights.cut?.region).toBe(7);
   });
 
   it('gets one sentence for quick clicks, measured against a run without all of them', () => {
-    const at = visit(DOC, [10, 'splitRegion region=4'], [10.5, 'kill process=capture-b']);
+    const at = visit(SCENARIO, [10, 'splitRegion region=4'], [10.5, 'kill process=capture-b']);
     expect(at(10.4).plain).toBe('You split Region 4 in two.');
     expect(at(15).plain).toMatch(
       /^You split Region 4 in two and killed capture B\. .*the second cluster fell \d\.\d s behind\.$/,
@@ -99,7 +99,7 @@ describe('a visitor who leaves the script', () => {
 
   it('gets a new comparison for a later click, whose second run has the earlier ones', () => {
     const { plain, experiment } = visit(
-      DOC,
+      SCENARIO,
       [10, 'kill process=capture-b'],
       [12, 'transferLeader region=4 store=3'],
     )(16);
@@ -109,14 +109,14 @@ describe('a visitor who leaves the script', () => {
   });
 
   it('is told of a store that led nothing', () => {
-    const at = visit(DOC, [8.5, 'kill process=store-3']);
+    const at = visit(SCENARIO, [8.5, 'kill process=store-3']);
     expect(at(8.9).plain).toBe('You killed store 3. It led no Region.');
     expect(at(11).plain).not.toContain('waited');
   });
 
   it('is told that nothing is answered without a majority, and when that is over', () => {
     const at = visit(
-      DOC,
+      SCENARIO,
       [3, 'kill process=store-2'],
       [7, 'kill process=store-3'],
       [17, 'restart process=store-2'],
@@ -130,7 +130,7 @@ describe('a visitor who leaves the script', () => {
 
   it('is told when PD could not finish what was asked', () => {
     const at = visit(
-      DOC,
+      SCENARIO,
       [3, 'fault id=f fault=stall-disk process=store-3'],
       [7, 'transferLeader region=4 store=3'],
     );
@@ -140,22 +140,22 @@ describe('a visitor who leaves the script', () => {
   });
 
   it('is told when PD has no majority', () => {
-    expect(visit(DOC, [3, 'kill process=pd-1'], [3, 'kill process=pd-2'])(4).plain).toBe(
+    expect(visit(SCENARIO, [3, 'kill process=pd-1'], [3, 'kill process=pd-2'])(4).plain).toBe(
       'You killed pd-1 and killed pd-2. With one of three members PD has no majority, and hands out no timestamps.',
     );
   });
 
   it('is told of a zone by the kind of its fault, whatever the id', () => {
-    expect(visit(DOC, [3, 'fault id=mine fault=partition-az az=az-2'])(3.2).plain).toMatch(
+    expect(visit(SCENARIO, [3, 'fault id=mine fault=partition-az az=az-2'])(3.2).plain).toMatch(
       /^You cut off zone 2\./,
     );
   });
 
   it('is told why an action was refused, and what a read got', () => {
-    expect(visit(DOC, [3, 'restart process=store-1'])(3.1).plain).toMatch(
+    expect(visit(SCENARIO, [3, 'restart process=store-1'])(3.1).plain).toMatch(
       /^The last action was refused: .*store-1/,
     );
-    expect(visit(DOC, [3, 'put key=g value=hello'], [6, 'get key=g'])(6.1).plain).toMatch(
+    expect(visit(SCENARIO, [3, 'put key=g value=hello'], [6, 'get key=g'])(6.1).plain).toMatch(
       /^You sent “get.*The answer: .*hello/,
     );
   });

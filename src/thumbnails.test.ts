@@ -90,15 +90,15 @@ const MOMENTS: Readonly<Record<string, number>> = {
 const AFTER_CAPTION_US = 300_000;
 
 async function recorded(id: string): Promise<Recorded> {
-  const doc = must(libraryDoc(id), 'a story');
-  const built = createEngine(doc, { history: true, keptKinds: kindsToKeep(doc) });
+  const scenario = must(libraryDoc(id), 'a story');
+  const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
-  while (!engine.ended && !isOver(doc, progressOf(doc, engine.marks(), engine.at), engine.at))
+  while (!engine.ended && !isOver(scenario, progressOf(scenario, engine.marks(), engine.at), engine.at))
     engine.advance(engine.at + US_PER_S / 2);
-  const seconds = Math.round(watchingUs(doc, engine.marks(), engine.at) / US_PER_S);
-  const subject = subjectFor(doc);
-  const captions = writtenCaptions(doc, engine.marks(), engine.at, Infinity);
+  const seconds = Math.round(watchingUs(scenario, engine.marks(), engine.at) / US_PER_S);
+  const subject = subjectFor(scenario);
+  const captions = writtenCaptions(scenario, engine.marks(), engine.at, Infinity);
   // These pictures keep what happened, so they show most at the end.
   const accumulates = subject.is === 'clocks' || subject.is === 'sink' || subject.is === 'key';
   const usual = accumulates

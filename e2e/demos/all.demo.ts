@@ -11,13 +11,13 @@ const screens = process.env['DEMO_SCREENS'] !== undefined;
 const pictures = process.env['DEMO_PICTURES'] ?? 'test-results/demos/pictures';
 
 for (const { id } of libraryList()) {
-  const doc = libraryDoc(id);
-  if (doc === null || (only !== '' && !only.split(',').includes(id))) continue;
+  const scenario = libraryDoc(id);
+  if (scenario === null || (only !== '' && !only.split(',').includes(id))) continue;
   test(id, async ({ page }) => {
     const look = screens ? 'story' : 'instruments';
     const demo = await openDemo(id, { page, url: './', look, pace: film ? 1 : 0 });
     if (film) await demo.record(`test-results/demos/films/${id}.webm`);
-    await playStory(demo, doc, { pictures, screens });
+    await playStory(demo, scenario, { pictures, screens });
     await demo.close();
   });
 }

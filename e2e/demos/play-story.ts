@@ -24,24 +24,24 @@ const CAPTIONS_MAX = 60;
  * Plays a story as a viewer would follow it: from caption to caption, each of them on the page when its event happens,
  * to the end; then asks whether what was promised came out.
  */
-export async function playStory(demo: Demo, doc: ScenarioDoc, options: StoryOptions): Promise<void> {
-  await expect(demo.page.getByRole('heading', { name: doc.title })).toBeVisible();
+export async function playStory(demo: Demo, scenario: ScenarioDoc, options: StoryOptions): Promise<void> {
+  await expect(demo.page.getByRole('heading', { name: scenario.title })).toBeVisible();
 
   const told: Told[] = [];
   const note = async (words: string) => {
     // The first story is told from its trace, in other words.
-    if (options.screens !== true || doc.id !== 'a-store-dies')
+    if (options.screens !== true || scenario.id !== 'a-store-dies')
       await expect.poll(() => demo.sentence()).toContain(words);
     told.push({ at: (await demo.raftide.moment()).at, words });
     if (options.pictures !== null) {
-      const name = path.join(options.pictures, `${doc.id}-${String(told.length).padStart(2, '0')}`);
+      const name = path.join(options.pictures, `${scenario.id}-${String(told.length).padStart(2, '0')}`);
       if (options.screens === true) await onAllScreens(demo, name);
       else await demo.picture(`${name}.png`);
     }
     await demo.hold('3.5s');
   };
 
-  const first = doc.beats.find(({ on }) => 'at' in on && on.at === 0);
+  const first = scenario.beats.find(({ on }) => 'at' in on && on.at === 0);
   if (first !== undefined) await note(first.caption);
   for (let i = 0; i < CAPTIONS_MAX; i++) {
     const next = await demo.raftide.runUntil('caption');
@@ -52,20 +52,20 @@ export async function playStory(demo: Demo, doc: ScenarioDoc, options: StoryOpti
   expect(
     told.map(({ words }) => words),
     'captions in the order of the story',
-  ).toEqual(doc.beats.map(({ caption }) => caption));
+  ).toEqual(scenario.beats.map(({ caption }) => caption));
   expect(told.map(({ at }) => at)).toEqual(told.map(({ at }) => at).toSorted((a, b) => a - b));
-  await expectVerdict(demo, doc);
+  await expectVerdict(demo, scenario);
 }
 
 /**
  * The checks hold at the end, unless the story is told with a rule switched off or is one of a bug: then the violation is
  * what it shows, and one of its captions must be bound to it.
  */
-async function expectVerdict({ raftide }: Demo, doc: ScenarioDoc): Promise<void> {
+async function expectVerdict({ raftide }: Demo, scenario: ScenarioDoc): Promise<void> {
   const { checks } = await raftide.report();
   const run = (await raftide.frame())?.run ?? 'running';
   const broken = checks.filter((check) => check.violations > 0).map((check) => check.id);
-  const shown = doc.beats.some(({ on }) => 'kind' in on && on.kind === 'check.violated');
+  const shown = scenario.beats.some(({ on }) => 'kind' in on && on.kind === 'check.violated');
   if (shown) expect(broken, 'the violation that is the point of the story').not.toEqual([]);
   else expect(broken, 'checks hold').toEqual([]);
   expect(run).not.toBe('running');

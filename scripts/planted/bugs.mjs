@@ -80,9 +80,9 @@ export const BUGS = [
   },
   {
     id: 12,
-    words: 'the offsets of a feed reader pass rows that it still holds',
+    words: 'the offsets of a changefeed reader pass rows that it still holds',
     story: 'nemesis-streaming',
-    file: 'src/systems/streaming/compute/feed-reader.ts',
+    file: 'src/systems/streaming/compute/changefeed-reader.ts',
     right: 'Math.min(least, offset)',
     wrong: 'least',
   },

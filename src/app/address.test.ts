@@ -6,7 +6,7 @@ describe('readAddress', () => {
     for (const href of ['http://host/', 'http://host/#', 'http://host/#/']) {
       expect(await readAddress(href)).toMatchObject({
         ok: true,
-        value: { doc: { id: 'a-store-dies' }, view: { at: 2_000_000, selection: null } },
+        value: { scenario: { id: 'a-store-dies' }, viewpoint: { at: 2_000_000, selection: null } },
       });
     }
   });
@@ -14,7 +14,7 @@ describe('readAddress', () => {
   it('opens a story at a moment with a selection', async () => {
     expect(await readAddress('http://host/path/#/first-light?t=12.5s&sel=region:3')).toMatchObject({
       ok: true,
-      value: { doc: { id: 'first-light' }, view: { at: 12_500_000, selection: 'region:3' } },
+      value: { scenario: { id: 'first-light' }, viewpoint: { at: 12_500_000, selection: 'region:3' } },
     });
   });
 

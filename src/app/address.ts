@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { LinkOrigin, LinkView } from '../scenario/link/view.ts';
-import { NO_ORIGIN, NO_VIEW } from '../scenario/link/view.ts';
+import type { LinkOrigin, Viewpoint } from '../scenario/link/viewpoint.ts';
+import { NO_ORIGIN, NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { aStoreDies } from '../scenario/library/a-store-dies.ts';
 import { stagingOf } from '../ui/narration/staging.ts';
@@ -9,8 +9,8 @@ import { say } from '../ui/strings/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 
 export interface Opened {
-  readonly doc: ScenarioDoc;
-  readonly view: LinkView;
+  readonly scenario: ScenarioDoc;
+  readonly viewpoint: Viewpoint;
   /** Plays although it opens at a moment. */
   readonly play?: boolean;
   /** The chapter of the course that it is; 0: the list of chapters is shown over it. */
@@ -38,30 +38,34 @@ export async function readAddress(href: string): Promise<Result<Opened>> {
   if (hunt !== null) return readHunt(hunt[1] ?? '');
   // Only an address that says something needs the codec and the library.
   const { decodeLink } = await import('../scenario/link/codec.ts');
-  return decodeLink(rest);
+  const link = await decodeLink(rest);
+  if (!link.ok) return link;
+  const { doc: scenario, view: viewpoint, ...about } = link.value;
+  return { ok: true, value: { ...about, scenario, viewpoint } };
 }
 
 async function readChapter(text: string): Promise<Result<Opened>> {
   const behind = defaultRun();
-  if (text === '') return ok({ ...behind, view: { ...behind.view, look: 'story' }, play: false, chapter: 0 });
+  if (text === '')
+    return ok({ ...behind, viewpoint: { ...behind.viewpoint, look: 'story' }, play: false, chapter: 0 });
   const [{ CHAPTERS }, { libraryDoc }] = await Promise.all([
     import('../ui/course/chapters.ts'),
     import('../scenario/library/index.ts'),
   ]);
-  const doc = libraryDoc(CHAPTERS[Number(text) - 1]?.story ?? '');
-  if (doc === null) return fail(`link: expected a chapter from 1 to ${CHAPTERS.length} after #/course/`);
+  const scenario = libraryDoc(CHAPTERS[Number(text) - 1]?.story ?? '');
+  if (scenario === null) return fail(`link: expected a chapter from 1 to ${CHAPTERS.length} after #/course/`);
   return ok({
-    ...fresh(doc),
-    view: { ...NO_VIEW, at: stagingOf(doc.id).opensAt, look: 'story' },
+    ...fresh(scenario),
+    viewpoint: { ...NO_VIEWPOINT, at: stagingOf(scenario.id).opensAt, look: 'story' },
     chapter: Number(text),
   });
 }
 
 async function readNew(): Promise<Result<Opened>> {
-  const { presetDoc } = await import('../scenario/builder/presets.ts');
+  const { presetScenario } = await import('../scenario/builder/presets.ts');
   return ok({
-    ...fresh(presetDoc('one-city', say.builder.ownTitle)),
-    view: { ...NO_VIEW, at: 0, look: 'story' },
+    ...fresh(presetScenario('one-city', say.builder.ownTitle)),
+    viewpoint: { ...NO_VIEWPOINT, at: 0, look: 'story' },
     isNew: true,
   });
 }
@@ -71,19 +75,19 @@ async function readHunt(id: string): Promise<Result<Opened>> {
     import('../ui/state/rules.ts'),
     import('../scenario/library/index.ts'),
   ]);
-  const doc = libraryDoc(ruleById(id)?.story ?? '');
-  if (doc === null) return fail('link: expected a rule such as R-VOTE-LOG-CHECK after #/hunt/');
-  return ok({ ...fresh(doc), view: { ...NO_VIEW, at: 0, look: 'story' }, huntWithout: id });
+  const scenario = libraryDoc(ruleById(id)?.story ?? '');
+  if (scenario === null) return fail('link: expected a rule such as R-VOTE-LOG-CHECK after #/hunt/');
+  return ok({ ...fresh(scenario), viewpoint: { ...NO_VIEWPOINT, at: 0, look: 'story' }, huntWithout: id });
 }
 
 export function defaultRun(): Opened {
   const opened = fresh(aStoreDies);
-  return { ...opened, view: { ...opened.view, at: stagingOf(aStoreDies.id).opensAt }, play: true };
+  return { ...opened, viewpoint: { ...opened.viewpoint, at: stagingOf(aStoreDies.id).opensAt }, play: true };
 }
 
 /** A run that no link tells of. */
-export function fresh(doc: ScenarioDoc): Opened {
-  return { doc, view: NO_VIEW, ignored: [], origin: NO_ORIGIN };
+export function fresh(scenario: ScenarioDoc): Opened {
+  return { scenario, viewpoint: NO_VIEWPOINT, ignored: [], origin: NO_ORIGIN };
 }
 
 /** A scenario document in a file. Fails with one line that names the file and what is wrong in it. */

@@ -62,13 +62,13 @@ function playingCalls(page: Page, ready: Promise<true>) {
       await ready;
       const read = await readSpec(spec);
       if (!read.ok) return read;
-      const loaded = await controller.load(read.value.doc, read.value.view, read.value.origin);
+      const loaded = await controller.load(read.value.scenario, read.value.viewpoint, read.value.origin);
       if (!loaded.ok) return loaded;
       store.setState({ banner: warningOf(read.value) });
       const { title, untilUs } = store.getState();
-      document.title = say.app.pageTitle(tellStory(read.value.doc.id, title));
+      document.title = say.app.pageTitle(tellStory(read.value.scenario.id, title));
       const { encodeLink } = await import('../scenario/link/codec.ts');
-      const link = await encodeLink(read.value.doc, read.value.view);
+      const link = await encodeLink(read.value.scenario, read.value.viewpoint);
       history.replaceState(null, '', link.ok ? link.value : '#');
       return { ok: true, value: { title, untilUs } };
     },
@@ -164,7 +164,7 @@ function editingCalls(page: Page, ready: Promise<true>) {
 
 /** What the page shows, and what it knows. */
 function lookingCalls(page: Page, ready: Promise<true>) {
-  const { controller, store, door } = page;
+  const { controller, store, engine } = page;
   return {
     async show(wanted) {
       await ready;
@@ -172,7 +172,7 @@ function lookingCalls(page: Page, ready: Promise<true>) {
     },
     async inspect(ref) {
       await ready;
-      const inspection = await door.inspect(ref);
+      const inspection = await engine.inspect(ref);
       return inspection === null ? null : (await import('./worded.ts')).writtenInspection(inspection);
     },
     async select(ref) {
@@ -184,7 +184,7 @@ function lookingCalls(page: Page, ready: Promise<true>) {
     async report() {
       await ready;
       await controller.idle();
-      return door.report();
+      return engine.report();
     },
     async link() {
       await ready;

@@ -1,5 +1,5 @@
-import { EMBED_VIEWS } from '../ui/state/views.ts';
-import type { EmbedView } from '../ui/state/views.ts';
+import { EMBED_PANES } from '../ui/state/panes.ts';
+import type { EmbedPane } from '../ui/state/panes.ts';
 import { themeNamed } from '../ui/theme/theme.ts';
 import type { Theme } from '../ui/theme/theme.ts';
 import type { UiStore } from '../ui/state/store.ts';
@@ -23,7 +23,7 @@ import type { RaftideApi } from '../model/page-api.ts';
  */
 export interface EmbedOptions {
   /** Shown above the timeline. */
-  readonly view: EmbedView;
+  readonly pane: EmbedPane;
   readonly theme: Theme | null;
 }
 
@@ -31,8 +31,8 @@ export interface EmbedOptions {
 export function embedOptions(search: string): EmbedOptions | null {
   const query = new URLSearchParams(search);
   if (query.get('embed') !== 'v1') return null;
-  const view = EMBED_VIEWS.find((id) => id === query.get('view')) ?? 'map';
-  return { view, theme: themeNamed(query.get('theme')) };
+  const pane = EMBED_PANES.find((id) => id === query.get('view')) ?? 'map';
+  return { pane, theme: themeNamed(query.get('theme')) };
 }
 
 const CALLS = [

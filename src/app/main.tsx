@@ -2,8 +2,8 @@ import { createRoot } from 'react-dom/client';
 import { must } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import { NO_VIEW } from '../scenario/link/view.ts';
-import type { Look } from '../scenario/link/view.ts';
+import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
+import type { Look } from '../scenario/link/viewpoint.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
 import { copyText } from '../ui/base/clipboard.ts';
 import { Controller } from '../ui/state/controller.ts';
@@ -14,8 +14,8 @@ import { applyLanguage, applyTheme, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import { RUN, withHunt } from '../ui/state/screen.ts';
 import { createUiStore } from '../ui/state/store.ts';
-import { isStage } from '../ui/state/views.ts';
-import type { EmbedView, StageId } from '../ui/state/views.ts';
+import { isStage } from '../ui/state/panes.ts';
+import type { EmbedPane, StageId } from '../ui/state/panes.ts';
 import { say, storedLanguage, tell, tellStory } from '../ui/strings/index.ts';
 import {
   prefersReducedMotion,
@@ -30,36 +30,36 @@ import type { Opened } from './address.ts';
 import { createApi } from './api.ts';
 import { watchDrops } from './drops.ts';
 import { embedOptions, listenToParent } from './embed.ts';
-import { startEngine } from './door.ts';
+import { startEngine } from './engine.ts';
 import { keptRun, reloadWith, troubleOf } from './troubles.ts';
 
 const OFFLINE_DELAY_MS = 2_000;
 
-/** Composition root of the page: worker, store, controller, views and `window.raftide`, each made once. */
+/** Composition root of the page: worker, store, controller, panes and `window.raftide`, each made once. */
 const embedded = embedOptions(location.search);
 // Links lead to the whole page, also from inside another one.
 const base = location.href.replace(embedded === null ? /#.*$/ : /[?#].*$/, '');
 const choice = embedded?.theme ?? storedChoice();
 const store = createUiStore({
-  ...(embedded === null ? {} : { embed: embedded.view, stage: stageOf(embedded.view) }),
+  ...(embedded === null ? {} : { embed: embedded.pane, stage: stageOf(embedded.pane) }),
   themeChoice: choice,
   theme: resolveTheme(choice),
   reducedMotion: prefersReducedMotion(),
   layout: storedLayout(),
   look: startingLook(),
 });
-const door = startEngine((error) => void crashed(error));
-const controller = new Controller(door, store, undefined, (error) => void crashed(error));
+const engine = startEngine((error) => void crashed(error));
+const controller = new Controller(engine, store, undefined, (error) => void crashed(error));
 
 const page: Page = {
   store,
   controller,
-  door,
+  engine,
   startSpareEngine: () => startEngine(() => undefined),
   startHuntWorker: () => startEngine(() => undefined),
-  openDatabase: async (process) => (await import('./database.ts')).openServer(door, process),
+  openDatabase: async (process) => (await import('./database.ts')).openServer(engine, process),
   openStory: (id) => void openStory(id),
-  link: () => makeLink(door, store, base),
+  link: () => makeLink(engine, store, base),
   async copyLink(fragment) {
     const given = fragment ?? chapterFragment();
     const link = given === null ? await page.link() : withBase(given);
@@ -75,9 +75,9 @@ const page: Page = {
     const link = await page.link();
     if (link.ok) rememberAddress(link.value);
   },
-  async openDocument(doc, view = NO_VIEW, play = false) {
+  async openDocument(scenario, viewpoint = NO_VIEWPOINT, play = false) {
     store.setState({ banner: '', dialog: null });
-    await open({ ...fresh(doc), view, play });
+    await open({ ...fresh(scenario), viewpoint, play });
   },
   async openFile(file) {
     const run = await readFile(file);
@@ -109,9 +109,11 @@ const page: Page = {
 
 /** A chapter in which nothing was done is shared as the chapter, not as its run. */
 function chapterFragment(): Result<string> | null {
-  const { screen, commands, doc, look } = store.getState();
+  const { screen, commands, scenario, look } = store.getState();
   if (screen.kind !== 'chapter' || look !== 'story') return null;
-  return JSON.stringify(commands) === JSON.stringify(doc?.commands) ? ok(`#/course/${screen.number}`) : null;
+  return JSON.stringify(commands) === JSON.stringify(scenario?.commands)
+    ? ok(`#/course/${screen.number}`)
+    : null;
 }
 
 function withBase(fragment: Result<string>): Result<string> {
@@ -120,12 +122,12 @@ function withBase(fragment: Result<string>): Result<string> {
 
 function startingLook(): Look {
   if (embedded === null) return firstLook(location.hash);
-  return embedded.view === 'story' ? 'story' : 'instruments';
+  return embedded.pane === 'story' ? 'story' : 'instruments';
 }
 
 /** The tide and the chart are drawn beside the stage; the others are the stage. */
-function stageOf(view: EmbedView): StageId {
-  return isStage(view) ? view : 'map';
+function stageOf(pane: EmbedPane): StageId {
+  return isStage(pane) ? pane : 'map';
 }
 
 /** The address shows the copied link without opening it again. */
@@ -135,14 +137,14 @@ function rememberAddress(link: string): void {
 
 async function open(run: Opened): Promise<void> {
   // A link with a moment shows that moment; a story begins to play.
-  const play = run.view.at === null || run.play === true;
+  const play = run.viewpoint.at === null || run.play === true;
   store.setState({
     screen: run.huntWithout === undefined ? RUN : withHunt(RUN, { rule: run.huntWithout }),
     holdAt: null,
     huntLeft: null,
     ...(run.chapter === undefined ? {} : { dialog: null }),
   });
-  const loaded = await controller.load(run.doc, { ...run.view, play }, run.origin);
+  const loaded = await controller.load(run.scenario, { ...run.viewpoint, play }, run.origin);
   if (!loaded.ok) {
     // A crash is said by itself.
     if (store.getState().crash === null) store.setState({ banner: tell(loaded.error) });
@@ -153,9 +155,9 @@ async function open(run: Opened): Promise<void> {
   else if (run.chapter !== undefined)
     store.setState({ screen: { kind: 'chapter', number: run.chapter, brokenRule: null } });
   if (run.isNew === true) openBuilder(store, 'open-run');
-  const { versus } = run.view;
+  const { versus } = run.viewpoint;
   if (versus !== undefined) store.setState({ compared: versus, dialog: 'compare' });
-  document.title = say.app.pageTitle(tellStory(run.doc.id, store.getState().title));
+  document.title = say.app.pageTitle(tellStory(run.scenario.id, store.getState().title));
   const warning = warningOf(run);
   if (warning !== '') store.setState({ banner: warning });
   if (run.droppedSecrets !== undefined) {
@@ -167,18 +169,18 @@ async function open(run: Opened): Promise<void> {
 
 async function openStory(id: string): Promise<void> {
   const { libraryDoc } = await import('../scenario/library/index.ts');
-  const doc = libraryDoc(id);
-  if (doc === null) return;
+  const scenario = libraryDoc(id);
+  if (scenario === null) return;
   history.pushState(null, '', `${base}${withLook(`#/${id}`, store.getState().look)}`);
   store.setState({ banner: '' });
-  await open(fresh(doc));
+  await open(fresh(scenario));
 }
 
 async function openAddress(): Promise<void> {
   const run = await readAddress(location.href);
   if (run.ok) {
-    // An embed shows the view that its host asked for.
-    const look = embedded === null ? run.value.view.look : undefined;
+    // An embed shows the pane that its host asked for.
+    const look = embedded === null ? run.value.viewpoint.look : undefined;
     store.setState({ banner: '', ...(look === undefined ? {} : { look }) });
     await open(run.value);
     return;
@@ -189,35 +191,35 @@ async function openAddress(): Promise<void> {
 
 /** A fresh worker with the run as it last stood, at the newest keyframe before the crash. */
 async function restart(): Promise<void> {
-  const { doc, commands, cursor, crash, selection } = store.getState();
-  const reload = () => reloadWith(doc === null ? null : { ...doc, commands }, Math.floor(cursor));
+  const { scenario, commands, cursor, crash, selection } = store.getState();
+  const reload = () => reloadWith(scenario === null ? null : { ...scenario, commands }, Math.floor(cursor));
   // A browser does not fetch a module again that has failed once.
   if (crash?.trouble === 'unfetched') {
     reload();
     return;
   }
-  const loaded = await door.restart();
+  const loaded = await engine.restart();
   if (!loaded.ok) {
     reload();
     return;
   }
   store.setState({ crash: null });
   await open({
-    ...fresh(await door.document().catch(() => doc ?? defaultRun().doc)),
+    ...fresh(await engine.document().catch(() => scenario ?? defaultRun().scenario)),
     // What was selected may be what crashed, and would do so again.
-    view: { at: crash?.keyframeAt ?? 0, selection: crash?.trouble === 'bug' ? null : selection },
+    viewpoint: { at: crash?.keyframeAt ?? 0, selection: crash?.trouble === 'bug' ? null : selection },
   });
 }
 
 async function crashed(error: unknown): Promise<void> {
   if (store.getState().crash !== null) return;
   controller.pause();
-  const { doc, keyframeAt } = store.getState();
+  const { scenario, keyframeAt } = store.getState();
   const text = error instanceof Error ? error.message : String(error);
   const crash = {
     trouble: troubleOf(text),
     error: text,
-    link: doc === null ? base : `${base}#/${doc.id}`,
+    link: scenario === null ? base : `${base}#/${scenario.id}`,
     keyframeAt,
   };
   store.setState({ phase: 'crashed', crash });

@@ -3,12 +3,12 @@ import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Showing } from '../model/page-api.ts';
 import type { SimTime } from '../model/time.ts';
-import { LOOKS } from '../scenario/link/view.ts';
+import { LOOKS } from '../scenario/link/viewpoint.ts';
 import { applyTheme } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
-import { showView } from '../ui/state/show-view.ts';
+import { showPane } from '../ui/state/show-pane.ts';
 import type { UiState } from '../ui/state/store.ts';
-import { offeredOf, VIEWS } from '../ui/state/views.ts';
+import { offeredOf, PANES } from '../ui/state/panes.ts';
 import { plainOf } from '../ui/narration/markup.ts';
 import { narrate } from '../ui/narration/narrate.ts';
 import { say } from '../ui/strings/index.ts';
@@ -18,8 +18,8 @@ import { THEME_CHOICES } from '../ui/theme/theme.ts';
 
 /** A script's choices are not the visitor's, so none is stored. One bad field changes nothing. */
 export function show({ store, controller }: Page, wanted: Showing): Result<true> {
-  const { look, theme, view, caption, rate } = wanted;
-  const lists = { look: LOOKS, theme: THEME_CHOICES, view: offeredOf(VIEWS, store.getState().doc) };
+  const { look, theme, view: pane, caption, rate } = wanted;
+  const lists = { look: LOOKS, theme: THEME_CHOICES, view: offeredOf(PANES, store.getState().scenario) };
   for (const name of ['look', 'theme', 'view'] as const) {
     const value = wanted[name];
     if (value !== undefined && !lists[name].some((each) => each === value))
@@ -31,7 +31,7 @@ export function show({ store, controller }: Page, wanted: Showing): Result<true>
 
   if (look !== undefined) store.setState({ look });
   if (theme !== undefined) applyTheme(store, theme, false);
-  if (view !== undefined) showView(controller, view);
+  if (pane !== undefined) showPane(controller, pane);
   if (caption !== undefined) store.setState({ ownCaption: caption });
   if (rate !== undefined) controller.setRate(rate);
   controller.refresh();

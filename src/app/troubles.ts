@@ -15,9 +15,9 @@ export function troubleOf(error: string): Trouble {
 }
 
 /** Loads the page anew with the same run. It is not put into a link, since what makes links may be the missing part. */
-export function reloadWith(doc: ScenarioDoc | null, at: SimTime): void {
+export function reloadWith(scenario: ScenarioDoc | null, at: SimTime): void {
   try {
-    if (doc !== null) sessionStorage.setItem(KEPT, JSON.stringify({ doc, at }));
+    if (scenario !== null) sessionStorage.setItem(KEPT, JSON.stringify({ scenario, at }));
   } finally {
     location.reload();
   }
@@ -26,11 +26,14 @@ export function reloadWith(doc: ScenarioDoc | null, at: SimTime): void {
 /** The run from before {@link reloadWith}, once. */
 export async function keptRun(): Promise<Opened | null> {
   try {
-    const kept = JSON.parse(sessionStorage.getItem(KEPT) ?? 'null') as { doc: unknown; at: SimTime } | null;
+    const kept = JSON.parse(sessionStorage.getItem(KEPT) ?? 'null') as {
+      scenario: unknown;
+      at: SimTime;
+    } | null;
     if (kept === null) return null;
-    const doc = (await import('../scenario/document/parse.ts')).parseScenario(kept.doc);
+    const scenario = (await import('../scenario/document/parse.ts')).parseScenario(kept.scenario);
     sessionStorage.removeItem(KEPT);
-    return doc.ok ? { ...fresh(doc.value), view: { at: kept.at, selection: null } } : null;
+    return scenario.ok ? { ...fresh(scenario.value), viewpoint: { at: kept.at, selection: null } } : null;
   } catch {
     // An embedded page may have no storage.
     return null;

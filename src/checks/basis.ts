@@ -18,7 +18,7 @@ import { RegionRows } from './region-rows.ts';
 const WATCHDOG_US = 33 * US_PER_S;
 
 /** What a document says that a changefeed shall do. Keys are user keys. */
-export interface PlannedFeed extends Precautions {
+export interface PlannedChangefeed extends Precautions {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
@@ -27,7 +27,7 @@ export interface PlannedFeed extends Precautions {
   readonly splitKeys?: readonly string[];
 }
 
-export function feedHolds({ startKey, endKey }: PlannedFeed, key: string): boolean {
+export function changefeedHolds({ startKey, endKey }: PlannedChangefeed, key: string): boolean {
   return (
     (startKey === '' || encodeRawKey(key) >= encodeRawKey(startKey)) &&
     (endKey === '' || encodeRawKey(key) < encodeRawKey(endKey))
@@ -53,7 +53,7 @@ export class Basis {
   constructor(
     watchdogUs = WATCHDOG_US,
     hasPoints = true,
-    readonly feeds: readonly PlannedFeed[] = [],
+    readonly changefeeds: readonly PlannedChangefeed[] = [],
     /** Raft's shortest election timeout; 0 where it is not known. */
     readonly electionUs = 0,
     /** The tables that the run begins with. */
@@ -69,7 +69,7 @@ export class Basis {
       this.txns = new EffectiveTxns(this.rows);
       this.logs = new PeerLogs(this.rows);
       this.acked = new AckedVersions();
-      this.choices = new Choices(feeds.flatMap(({ sink }) => sink ?? []));
+      this.choices = new Choices(changefeeds.flatMap(({ sink }) => sink ?? []));
       this.lost = new LostWrites(this);
       return;
     }
@@ -87,25 +87,25 @@ export class Basis {
   static of(
     { ticdc, raft }: SystemConfig,
     hasPoints: boolean,
-    feeds: readonly PlannedFeed[] = [],
+    changefeeds: readonly PlannedChangefeed[] = [],
     tables?: readonly TableSpec[],
   ): Basis {
     const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
     const catalogue = tables === undefined ? ACCOUNTS_ONLY : { initial: initialTables(tables), jobs: [] };
-    return new Basis(watchdogUs, hasPoints, feeds, raft.electionTicks * raft.tickUs, catalogue);
+    return new Basis(watchdogUs, hasPoints, changefeeds, raft.electionTicks * raft.tickUs, catalogue);
   }
 
   /** Changefeeds run in both directions. */
   get bdrMode(): boolean {
-    return this.feeds.some(({ bdrMode }) => bdrMode === true);
+    return this.changefeeds.some(({ bdrMode }) => bdrMode === true);
   }
 
   clone(): Basis {
     return new Basis(
       this.watchdogUs,
       this.hasPoints,
-      this.feeds,
+      this.changefeeds,
       this.electionUs,
       this.writes.catalogue,
       this,

@@ -117,7 +117,7 @@ describe('resolved timestamps of real leaders', () => {
 });
 
 describe('resolved timestamps move on', () => {
-  const feed = () => three().subscribed(1, 1, 11).initialized(1, 1, 11);
+  const changefeed = () => three().subscribed(1, 1, 11).initialized(1, 1, 11);
   /** The leader gets timestamps and commits, once a second for `seconds`. */
   const busy = (trace: TraceBuilder, seconds: number, resolve: boolean) => {
     for (let i = 1; i <= seconds; i++) {
@@ -131,26 +131,26 @@ describe('resolved timestamps move on', () => {
   };
 
   it('accepts a resolved ts that rises with the writes', () => {
-    expect(judge(resolvedTsProgress, busy(feed(), 12, true)).words).toEqual([]);
+    expect(judge(resolvedTsProgress, busy(changefeed(), 12, true)).words).toEqual([]);
   });
 
   it('reports one that stands still while the leader commits', () => {
-    const { words } = judge(resolvedTsProgress, busy(feed(), 7, false));
+    const { words } = judge(resolvedTsProgress, busy(changefeed(), 7, false));
     expect(words).toHaveLength(1);
     expect(words[0]).toContain('has not risen for');
   });
 
   it('excuses it while a fault is active, while a write is in flight, and while PD is silent', () => {
-    const fault = feed().add({
+    const fault = changefeed().add({
       kind: 'fault.began',
       id: 'f',
       fault: 'cut-link',
       says: ['fault.disk-stalled', 'store-1'],
     });
     expect(judge(resolvedTsProgress, busy(fault, 12, false)).words).toEqual([]);
-    const inFlight = feed().proposed({ region: 1, index: 6, key: 'a', ts: 5 });
+    const inFlight = changefeed().proposed({ region: 1, index: 6, key: 'a', ts: 5 });
     expect(judge(resolvedTsProgress, busy(inFlight, 12, false)).words).toEqual([]);
-    const silent = feed();
+    const silent = changefeed();
     for (let i = 1; i <= 12; i++) silent.wait(900).committed(1, 1, 6 + i, 5);
     expect(judge(resolvedTsProgress, silent).words).toEqual([]);
   });
@@ -160,7 +160,7 @@ describe('resolved timestamps move on', () => {
       ...{ store: 1, cluster: 'upstream', region: 1, term: 5, version: 1, request: 1, startTs: 5 as Ts },
     };
     const locked = (key: string): TraceBuilder =>
-      feed()
+      changefeed()
         .region(1, 1, 'bootstrap', ['', 'm'], 1)
         .add({
           kind: 'txn.prewrite-proposed',
@@ -179,7 +179,7 @@ describe('resolved timestamps move on', () => {
   it('reports a lock whose time was over long ago, once, and not while its client may come back', () => {
     const lock = { store: 1, cluster: 'upstream', region: 1, term: 5, version: 1, request: 1 } as const;
     const locked = (ttlMs: number): TraceBuilder =>
-      feed()
+      changefeed()
         .region(1, 1, 'bootstrap', ['', 'm'], 1)
         .add({
           kind: 'txn.prewrite-proposed',
@@ -197,7 +197,9 @@ describe('resolved timestamps move on', () => {
     const lock = { store: 1, cluster: 'upstream', region: 1, term: 5, version: 1, request: 1 } as const;
     /** The client says so every two seconds, `beats` times; its primary is in another Region than the lock. */
     const alive = (beats: number): TraceBuilder => {
-      const history = feed().region(1, 1, 'bootstrap', ['', 'm'], 1).region(2, 1, 'bootstrap', ['m', ''], 1);
+      const history = changefeed()
+        .region(1, 1, 'bootstrap', ['', 'm'], 1)
+        .region(2, 1, 'bootstrap', ['m', ''], 1);
       history
         .leader(2, 1, 5)
         .add({
@@ -228,14 +230,19 @@ describe('resolved timestamps move on', () => {
   });
 
   it('reports a subscriber that is never told that its Region is gone', () => {
-    const gone = feed().add({ kind: 'region.destroyed', region: 1, store: 1, reason: ['gone.merged', 2] });
+    const gone = changefeed().add({
+      kind: 'region.destroyed',
+      region: 1,
+      store: 1,
+      reason: ['gone.merged', 2],
+    });
     expect(judge(resolvedTsProgress, gone.wait(6_000).resolved(1, 100, [2, 12])).words[0]).toContain(
       'was never told',
     );
   });
 
   it('takes the crash of a store for the end of its subscriptions, also of a Region that has left it', () => {
-    const gone = feed()
+    const gone = changefeed()
       .add({ kind: 'region.destroyed', region: 1, store: 1, reason: ['gone.no-member'] })
       .add({ kind: 'process.crashed', process: 'store-1' });
     expect(judge(resolvedTsProgress, gone.wait(6_000).resolved(2, 100, [2, 12])).words).toEqual([]);

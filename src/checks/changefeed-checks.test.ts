@@ -4,14 +4,14 @@ import type { Comparison } from './check.ts';
 import { DownstreamEquality, downstreamEquality } from './downstream-equality.ts';
 import { judge, TraceBuilder } from './testing.ts';
 
-const feed = (range: readonly [string, string] = ['', ''], startTs = 0) =>
+const changefeed = (range: readonly [string, string] = ['', ''], startTs = 0) =>
   new TraceBuilder().subscribed(1, 1, 11, range, startTs);
 
 describe('checkpoint soundness', () => {
   it('accepts a checkpoint behind which everything has arrived', () => {
     const verdict = judge(
       checkpointSoundness,
-      feed()
+      changefeed()
         .write('a', 10)
         .write('b', 20)
         .write('c', 30)
@@ -26,7 +26,13 @@ describe('checkpoint soundness', () => {
   it('reports a checkpoint that runs ahead of the downstream cluster', () => {
     const verdict = judge(
       checkpointSoundness,
-      feed().write('a', 10).write('b', 20).write('c', 25).mirrored('a', 5, 10).checkpoint(25).checkpoint(40),
+      changefeed()
+        .write('a', 10)
+        .write('b', 20)
+        .write('c', 25)
+        .mirrored('a', 5, 10)
+        .checkpoint(25)
+        .checkpoint(40),
     );
     expect(verdict.words).toEqual([
       'Changefeed cf-1 published checkpoint 0 ms · 25, but the downstream cluster lacks key b written at 0 ms · 20: it has nothing there, and 1 more',
@@ -37,19 +43,19 @@ describe('checkpoint soundness', () => {
   it('accepts a later version in the place of an earlier one, and repeats', () => {
     const verdict = judge(
       checkpointSoundness,
-      feed().write('a', 10).write('a', 20).mirrored('a', 5, 20).mirrored('a', 6, 20).checkpoint(20),
+      changefeed().write('a', 10).write('a', 20).mirrored('a', 5, 20).mirrored('a', 6, 20).checkpoint(20),
     );
     expect(verdict.words).toEqual([]);
   });
 
   it('owes no more what an incremental scan skipped, but owes what it sent instead', () => {
-    const skipped = feed().write('a', 10).write('a', 20).sent(1, 1, 11, 'a', 20, 'scan');
+    const skipped = changefeed().write('a', 10).write('a', 20).sent(1, 1, 11, 'a', 20, 'scan');
     expect(judge(checkpointSoundness, skipped.checkpoint(15)).words).toEqual([]);
     expect(judge(checkpointSoundness, skipped.checkpoint(25)).words).toHaveLength(1);
   });
 
   it('reports an older version that overwrote a newer one', () => {
-    const history = feed()
+    const history = changefeed()
       .write('a', 10)
       .write('a', 20)
       .mirrored('a', 5, 20)
@@ -59,7 +65,7 @@ describe('checkpoint soundness', () => {
   });
 
   it('accepts a rewind that is made good before the checkpoint passes', () => {
-    const history = feed()
+    const history = changefeed()
       .write('a', 10)
       .write('a', 20)
       .mirrored('a', 5, 20)
@@ -72,7 +78,7 @@ describe('checkpoint soundness', () => {
   });
 
   it('does not count a downstream write that was proposed and lost', () => {
-    const history = feed()
+    const history = changefeed()
       .write('a', 10)
       .proposed({
         region: 1001,
@@ -88,7 +94,7 @@ describe('checkpoint soundness', () => {
   });
 
   it('asks only for the keys and the time that the changefeed carries', () => {
-    const history = feed(['c', 'm'], 15)
+    const history = changefeed(['c', 'm'], 15)
       .write('a', 20)
       .write('d', 10)
       .write('e', 20)
@@ -100,7 +106,7 @@ describe('checkpoint soundness', () => {
   });
 
   it('counts a hole between two subscriptions as carried', () => {
-    const history = feed(['a', 'c']).subscribed(2, 1, 12, ['f', 'k']).write('d', 20).checkpoint(30);
+    const history = changefeed(['a', 'c']).subscribed(2, 1, 12, ['f', 'k']).write('d', 20).checkpoint(30);
     expect(judge(checkpointSoundness, history).words).toHaveLength(1);
   });
 
@@ -129,7 +135,11 @@ describe('downstream equality', () => {
   });
 
   it('follows the second cluster live', () => {
-    const history = feed().write('a', 10, '1').write('b', 11, '1').write('c', 12, '1').write('d', 13, null);
+    const history = changefeed()
+      .write('a', 10, '1')
+      .write('b', 11, '1')
+      .write('c', 12, '1')
+      .write('d', 13, null);
     expect(comparisonOf(history)).toEqual({ keys: 3, equal: 0, missing: 3, stale: 0, extra: 0 });
     history.mirrored('a', 5, 10, '1').mirrored('b', 6, 3, '0').mirrored('d', 7, 2, '0');
     expect(comparisonOf(history)).toEqual({ keys: 3, equal: 1, missing: 1, stale: 1, extra: 1 });
@@ -138,7 +148,7 @@ describe('downstream equality', () => {
   });
 
   it('compares what readers get: the newest timestamp, not the last arrival', () => {
-    const history = feed()
+    const history = changefeed()
       .write('a', 20, '2')
       .write('a', 10, '1')
       .mirrored('a', 6, 20, '2')
@@ -149,18 +159,18 @@ describe('downstream equality', () => {
   it('is satisfied when everything is equal at the end', () => {
     const verdict = judge(
       downstreamEquality,
-      feed().write('a', 10, '1').write('b', 11, null).mirrored('a', 5, 10, '1').drained(),
+      changefeed().write('a', 10, '1').write('b', 11, null).mirrored('a', 5, 10, '1').drained(),
     );
     expect(verdict.words).toEqual([]);
     expect(verdict.evaluations).toBe(1);
   });
 
   it('judges only at the end', () => {
-    expect(judge(downstreamEquality, feed().write('a', 10, '1').checkpoint(20)).words).toEqual([]);
+    expect(judge(downstreamEquality, changefeed().write('a', 10, '1').checkpoint(20)).words).toEqual([]);
   });
 
   it('says how many keys are missing, stale and extra, and shows one', () => {
-    const history = feed()
+    const history = changefeed()
       .write('b', 10, '1')
       .write('c', 11, '1')
       .write('a', 12, '2')
@@ -178,28 +188,28 @@ describe('downstream equality', () => {
   });
 
   it('includes a write of the very last queue item', () => {
-    const history = feed()
+    const history = changefeed()
       .write('a', 10, '1')
       .atOnce((at) => at.mirrored('a', 5, 10, '1').drained());
     expect(judge(downstreamEquality, history).words).toEqual([]);
   });
 
   it('leaves out what no changefeed carries', () => {
-    const history = feed(['c', 'm'], 15)
+    const history = changefeed(['c', 'm'], 15)
       .write('a', 20, '1')
       .write('d', 10, '1')
       .write('e', 20, '1')
       .mirrored('e', 5, 20, '1');
     expect(comparisonOf(history)).toEqual({ keys: 1, equal: 1, missing: 0, stale: 0, extra: 0 });
     expect(judge(downstreamEquality, history.drained()).words).toEqual([]);
-    expect(judge(downstreamEquality, feed(['c', 'm']).write('d', 10, '1').drained()).words[0]).toContain(
-      '1 missing',
-    );
+    expect(
+      judge(downstreamEquality, changefeed(['c', 'm']).write('d', 10, '1').drained()).words[0],
+    ).toContain('1 missing');
   });
 
   it('takes a delete for carried only when the time of the value is over', () => {
     const copied = (expireS: number, waits = 0) => {
-      const history = feed().write('a', 10, '1', { expireS }).mirrored('a', 5, 10, null);
+      const history = changefeed().write('a', 10, '1', { expireS }).mirrored('a', 5, 10, null);
       // A thousand events a second.
       for (let i = 0; i < waits; i++) history.write('b', 11 + i, '1').mirrored('b', 6 + i, 11 + i, '1');
       return judge(downstreamEquality, history.drained()).words;

@@ -1,4 +1,4 @@
-import { isJobFeed } from '../model/catalogue.ts';
+import { isJobChangefeed } from '../model/catalogue.ts';
 import type { ChangefeedId, ClusterName } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { KeyRange } from '../model/region.ts';
@@ -87,7 +87,7 @@ export class ChangefeedScopes {
   private onSubscribed(event: EventOf<'cdc.subscribed'>): boolean {
     if (this.removed.has(event.changefeed)) return false;
     // An undo reads the second cluster, and owes it nothing.
-    if (event.capture.startsWith('tool-') || isJobFeed(event.changefeed)) return false;
+    if (event.capture.startsWith('tool-') || isJobChangefeed(event.changefeed)) return false;
     const { startKey, endKey } = event;
     const checkpointTs = maxTs(event.checkpointTs, this.overwritten.get(event.changefeed) ?? TS_ZERO);
     const known = this.scopes.get(event.changefeed);

@@ -1,4 +1,4 @@
-import { isJobFeed } from '../model/catalogue.ts';
+import { isJobChangefeed } from '../model/catalogue.ts';
 import type { ActionKind } from '../model/command.ts';
 import type { ChangefeedId, StoreId } from '../model/ids.ts';
 import { rangesOverlap } from '../model/region.ts';
@@ -140,7 +140,8 @@ export class Choices {
         this.onSink(event);
         return;
       case 'cdc.subscribed':
-        if (!event.capture.startsWith('tool-') && !isJobFeed(event.changefeed)) this.onSubscribed(event);
+        if (!event.capture.startsWith('tool-') && !isJobChangefeed(event.changefeed))
+          this.onSubscribed(event);
         return;
       case 'changefeed.checkpoint': {
         const writer = this.writers.get(event.changefeed);

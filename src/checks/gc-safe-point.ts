@@ -1,4 +1,4 @@
-import { isJobFeed } from '../model/catalogue.ts';
+import { isJobChangefeed } from '../model/catalogue.ts';
 import { clusterOf } from '../model/ids.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import { maxTs, TS_ZERO } from '../model/ts.ts';
@@ -40,7 +40,7 @@ class GcSafePoint extends CheckBase {
   private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: Report): void {
     const safePoint = this.safePoints[clusterOf(record.by)];
     // The row of a job has one version, which is never collected.
-    if (safePoint === TS_ZERO || isJobFeed(event.changefeed)) return;
+    if (safePoint === TS_ZERO || isJobChangefeed(event.changefeed)) return;
     this.evaluations++;
     const { store, region, changefeed, checkpointTs } = event;
     if (checkpointTs >= safePoint) return;

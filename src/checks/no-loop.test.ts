@@ -3,8 +3,8 @@ import { Basis } from './basis.ts';
 import { noLoop } from './no-loop.ts';
 import { judge, TraceBuilder } from './testing.ts';
 
-const feed = { id: 'cf-1', startKey: '', endKey: '', bdrMode: true };
-const inBothDirections = () => new Basis(undefined, true, [feed]);
+const changefeed = { id: 'cf-1', startKey: '', endKey: '', bdrMode: true };
+const inBothDirections = () => new Basis(undefined, true, [changefeed]);
 
 /** A sink commits key `a` downstream at 20. Then the other sink brings `key` upstream, from a commit at 20. */
 const bringing = (key: string) =>

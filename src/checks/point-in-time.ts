@@ -8,8 +8,8 @@ import type { EventOf, TraceRecord } from '../model/trace.ts';
 import { minTs, TS_MAX, TS_ZERO, type Ts } from '../model/ts.ts';
 import type { Cause } from '../model/verdict.ts';
 import type { Choices } from './choices.ts';
-import type { Basis, PlannedFeed } from './basis.ts';
-import { feedHolds } from './basis.ts';
+import type { Basis, PlannedChangefeed } from './basis.ts';
+import { changefeedHolds } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase, IdleCheck } from './check.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
@@ -94,7 +94,7 @@ class PointInTime extends CheckBase {
 
   constructor(
     { keys, writes, choices }: Basis,
-    private feeds: readonly PlannedFeed[],
+    private changefeeds: readonly PlannedChangefeed[],
   ) {
     super(INFO, writes);
     this.keys = keys;
@@ -138,13 +138,13 @@ class PointInTime extends CheckBase {
         return;
       case 'recovery.reversed':
         this.recovered = null;
-        this.feeds = [];
+        this.changefeeds = [];
         this.points.clear();
     }
   }
 
   clone(basis: Basis): PointInTime {
-    const copy = new PointInTime(basis, this.feeds);
+    const copy = new PointInTime(basis, this.changefeeds);
     copy.evaluations = this.evaluations;
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
@@ -182,14 +182,14 @@ class PointInTime extends CheckBase {
     record: TraceRecord,
     report: Report,
   ): void {
-    const feed = this.feeds.find(({ id }) => id === this.recovering);
-    if (feed === undefined) return;
-    for (const job of this.writes.catalogue.jobs.filter((each) => holdsJob(feed, each))) {
-      const name = `${feed.id} ${job.version}`;
+    const changefeed = this.changefeeds.find(({ id }) => id === this.recovering);
+    if (changefeed === undefined) return;
+    for (const job of this.writes.catalogue.jobs.filter((each) => holdsJob(changefeed, each))) {
+      const name = `${changefeed.id} ${job.version}`;
       const later = job.ts > claimedTs;
       // It rewrites the job table like any other.
       if (later && way === 'flashback') this.executed = this.executed.filter((each) => each !== name);
-      if (!later && (way !== 'redo' || job.ts < (this.logged.get(feed.id) ?? TS_ZERO))) continue;
+      if (!later && (way !== 'redo' || job.ts < (this.logged.get(changefeed.id) ?? TS_ZERO))) continue;
       this.evaluations++;
       if (this.executed.includes(name) === later)
         report(this.violation(record, 0, 0, ['point-in-time.schema', claimedTs, ...nameOfJob(job), job.ts]));
@@ -202,7 +202,7 @@ class PointInTime extends CheckBase {
     record: TraceRecord,
     report: Report,
   ): void {
-    if (!this.feeds.some(({ id, redo }) => id === changefeed && redo !== undefined)) return;
+    if (!this.changefeeds.some(({ id, redo }) => id === changefeed && redo !== undefined)) return;
     for (const [i, key] of keys.entries()) {
       const id = this.keys.idOf(key);
       this.downstream.replace(id, this.upstream.codeAt(id, tss[i] ?? TS_ZERO));
@@ -213,7 +213,7 @@ class PointInTime extends CheckBase {
   /** No claim is about anything earlier. */
   private horizon(side: keyof SyncpointPair): Ts {
     let horizon = TS_MAX;
-    for (const { id, syncpointIntervalUs, redo } of this.feeds) {
+    for (const { id, syncpointIntervalUs, redo } of this.changefeeds) {
       if (syncpointIntervalUs !== undefined)
         horizon = minTs(horizon, this.points.get(id)?.[0]?.[side] ?? TS_ZERO);
       if (redo !== undefined && side === 'primaryTs')
@@ -232,10 +232,10 @@ class PointInTime extends CheckBase {
     where: Omit<Applied, 'store'>,
     report: Report,
   ): void {
-    const feed = this.feeds.find(({ id }) => id === changefeed);
+    const found = this.changefeeds.find(({ id }) => id === changefeed);
     // Nobody reads a table that was dropped or truncated by then.
     const owed = keys.filter(
-      (key) => (feed === undefined || feedHolds(feed, key)) && !this.writes.isLate(key, primaryTs),
+      (key) => (found === undefined || changefeedHolds(found, key)) && !this.writes.isLate(key, primaryTs),
     );
     this.evaluations += owed.length;
     const [first, ...more] = owed
@@ -254,5 +254,5 @@ class PointInTime extends CheckBase {
 
 export const pointInTime: CheckSpec = {
   ...INFO,
-  create: (basis) => (basis.hasPoints ? new PointInTime(basis, basis.feeds) : new IdleCheck(INFO)),
+  create: (basis) => (basis.hasPoints ? new PointInTime(basis, basis.changefeeds) : new IdleCheck(INFO)),
 };

@@ -43,7 +43,7 @@ interface Authority extends KeyRange {
 }
 
 /** One store's own view. A source Region that waits to be absorbed does not count. */
-interface LocalView extends KeyRange {
+interface LocalRegion extends KeyRange {
   readonly merging: boolean;
   readonly told: Authority;
 }
@@ -60,7 +60,7 @@ interface Touched {
  */
 class RangePartition extends CheckBase {
   private regions = new Map<RegionId, Authority>();
-  private local = new Map<StoreId, Map<RegionId, LocalView>>();
+  private local = new Map<StoreId, Map<RegionId, LocalRegion>>();
   private storeOf = new Map<ProcessId, StoreId>();
   private serving: Record<ClusterName, boolean> = { upstream: false, recovery: false };
   private changed: Record<ClusterName, boolean> = { upstream: false, recovery: false };
@@ -119,7 +119,7 @@ class RangePartition extends CheckBase {
     const copy = new RangePartition();
     copy.evaluations = this.evaluations;
     copy.regions = new Map(this.regions);
-    for (const [store, views] of this.local) copy.local.set(store, new Map(views));
+    for (const [store, locals] of this.local) copy.local.set(store, new Map(locals));
     copy.storeOf = new Map(this.storeOf);
     copy.serving = { ...this.serving };
     copy.changed = { ...this.changed };
@@ -135,17 +135,17 @@ class RangePartition extends CheckBase {
     this.storeOf.set(record.by, event.store);
     this.pending = record;
     if (event.reason !== 'bootstrap') this.serve(event.cluster, record);
-    let views = this.local.get(event.store);
-    if (views === undefined) {
-      views = new Map();
-      this.local.set(event.store, views);
+    let locals = this.local.get(event.store);
+    if (locals === undefined) {
+      locals = new Map();
+      this.local.set(event.store, locals);
     }
-    const before = views.get(event.region);
+    const before = locals.get(event.region);
     const merging =
       event.reason === 'prepare-merge' || (event.reason === 'conf-change' && before?.merging === true);
     const { region: id, cluster, startKey, endKey, version, confVer } = event;
     const told = { id, cluster, startKey, endKey, version, confVer, store: event.store, merged: false };
-    views.set(id, { startKey, endKey, merging, told });
+    locals.set(id, { startKey, endKey, merging, told });
     if (
       before === undefined ||
       before.startKey !== event.startKey ||
@@ -178,7 +178,7 @@ class RangePartition extends CheckBase {
     this.recovering = says[0] !== 'recovery.finished';
     if (this.recovering) return;
     const survivors = [...this.local]
-      .flatMap(([store, views]) => (this.failed.includes(store) ? [] : [...views.values()]))
+      .flatMap(([store, locals]) => (this.failed.includes(store) ? [] : [...locals.values()]))
       .map(({ told }) => told)
       .filter(({ cluster }) => cluster === 'upstream')
       .sort((a, b) => compareEpochs(b, a));
@@ -232,11 +232,11 @@ class RangePartition extends CheckBase {
       touched.some((each) => each.store !== store || local.get(each.region)?.merging !== false)
     )
       return false;
-    const views = [...local.values()]
+    const locals = [...local.values()]
       .filter(({ merging }) => !merging)
       .sort((a, b) => (a.startKey < b.startKey ? -1 : 1));
-    if (views.some((view, i) => i > 0 && rangesOverlap(views[i - 1] as LocalView, view))) return false;
-    this.evaluations += touched.length * (views.length - 1);
+    if (locals.some((next, i) => i > 0 && rangesOverlap(locals[i - 1] as LocalRegion, next))) return false;
+    this.evaluations += touched.length * (locals.length - 1);
     return true;
   }
 
@@ -258,14 +258,14 @@ class RangePartition extends CheckBase {
   }
 
   private judgeStore(store: StoreId, id: RegionId, record: TraceRecord, report: Report): void {
-    const views = this.local.get(store);
-    const view = views?.get(id);
-    if (views === undefined || view === undefined || view.merging) return;
-    for (const [otherId, other] of views) {
+    const locals = this.local.get(store);
+    const local = locals?.get(id);
+    if (locals === undefined || local === undefined || local.merging) return;
+    for (const [otherId, other] of locals) {
       if (otherId === id || other.merging) continue;
       this.evaluations++;
-      if (!rangesOverlap(view, other)) continue;
-      const ranges = [id, keysOf(view), otherId, keysOf(other)] as const;
+      if (!rangesOverlap(local, other)) continue;
+      const ranges = [id, keysOf(local), otherId, keysOf(other)] as const;
       report(this.violation(record, id, store, ['range-partition.overlap-on-store', store, ...ranges]));
       return;
     }

@@ -12,14 +12,14 @@ import { redoCoverage } from './redo-coverage.ts';
 import { TraceBuilder } from './testing.ts';
 import { watermarkOrder } from './watermark-order.ts';
 
-const FEED = { id: 'cf-1', startKey: '', endKey: '', syncpointIntervalUs: 1, redo: REDO_DEFAULTS };
-const changefeed = FEED.id;
+const CHANGEFEED = { id: 'cf-1', startKey: '', endKey: '', syncpointIntervalUs: 1, redo: REDO_DEFAULTS };
+const changefeed = CHANGEFEED.id;
 const TABLES = initialTables([{ name: 'journal' }]);
 const ts = (n: number) => n as Ts;
 
 /** What a check says of a history, with a copy of it taken before each record. */
 function said(spec: CheckSpec, { records }: TraceBuilder): readonly string[] {
-  let basis = new Basis(0, true, [FEED], 0, { initial: TABLES, jobs: [] });
+  let basis = new Basis(0, true, [CHANGEFEED], 0, { initial: TABLES, jobs: [] });
   let check = spec.create(basis);
   const found: string[] = [];
   for (const record of records) {

@@ -2,8 +2,8 @@ import { isJobKey, isRecordKey, jobKey } from '../model/record-key.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { maxTs, TS_ZERO } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
-import { feedHolds } from './basis.ts';
-import type { PlannedFeed, Basis } from './basis.ts';
+import { changefeedHolds } from './basis.ts';
+import type { PlannedChangefeed, Basis } from './basis.ts';
 import { isRemoval } from './changefeed-scopes.ts';
 import { CheckBase, IdleCheck } from './check.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
@@ -42,10 +42,10 @@ class Log {
   /** By path, the newest row. */
   files = new Map<string, Ts>();
 
-  constructor(readonly feed: PlannedFeed) {}
+  constructor(readonly changefeed: PlannedChangefeed) {}
 
   clone(): Log {
-    const copy = new Log(this.feed);
+    const copy = new Log(this.changefeed);
     copy.checkpoint = this.checkpoint;
     copy.resolved = this.resolved;
     copy.unlogged = new Map(this.unlogged);
@@ -73,7 +73,7 @@ class RedoCoverage extends CheckBase {
     if (event.kind === 'recovery.reversed') this.logs = [];
     for (const log of this.logs) {
       if (event.kind === 'storage.deleted') this.onDeleted(log, event.path, record, report);
-      if (!('changefeed' in event) || event.changefeed !== log.feed.id) continue;
+      if (!('changefeed' in event) || event.changefeed !== log.changefeed.id) continue;
       if (isRemoval(event)) this.logs = this.logs.filter((each) => each !== log);
       else if (event.kind === 'storage.put' && event.keys.length > 0) {
         log.files.set(event.path, event.tss.reduce(maxTs));
@@ -86,7 +86,7 @@ class RedoCoverage extends CheckBase {
           report(
             this.violation(record, 0, 0, [
               'redo-coverage.ddl-early',
-              log.feed.id,
+              log.changefeed.id,
               verb,
               table,
               ts,
@@ -118,14 +118,14 @@ class RedoCoverage extends CheckBase {
   private onEffective(write: Proposal, applied: Applied, report: Report): void {
     const { cluster, key, ts, sourceTs } = write;
     for (const log of this.logs) {
-      if (!isRecordKey(key) || !feedHolds(log.feed, key)) continue;
+      if (!isRecordKey(key) || !changefeedHolds(log.changefeed, key)) continue;
       if (cluster === 'upstream') log.unlogged.set(`${ts} ${key}`, { key, ts });
       else if (sourceTs > 0) this.onDownstream(log, key, sourceTs, applied, report, write);
     }
   }
 
   private onDownstream(
-    { feed, resolved }: Log,
+    { changefeed, resolved }: Log,
     key: string,
     ts: Ts,
     where: Omit<Applied, 'store'>,
@@ -135,7 +135,7 @@ class RedoCoverage extends CheckBase {
   ): void {
     this.evaluations++;
     if (ts <= resolved) return;
-    const says = ['redo-coverage.outrun', feed.id, key, ts, resolved] as const;
+    const says = ['redo-coverage.outrun', changefeed.id, key, ts, resolved] as const;
     report(this.violation(where, write?.region ?? 0, write?.store ?? 0, says));
   }
 
@@ -145,7 +145,7 @@ class RedoCoverage extends CheckBase {
     const passed = [...log.unlogged].filter(([, { ts }]) => ts <= resolved);
     for (const [name] of passed) log.unlogged.delete(name);
     const jobs = this.writes.catalogue.jobs
-      .filter((job) => job.ts > log.jobsTs && job.ts <= resolved && holdsJob(log.feed, job))
+      .filter((job) => job.ts > log.jobsTs && job.ts <= resolved && holdsJob(log.changefeed, job))
       .map(({ version, ts }) => ({ key: jobKey(version), ts }))
       .filter(({ key }) => !log.jobs.includes(key));
     log.jobsTs = log.resolved;
@@ -154,7 +154,13 @@ class RedoCoverage extends CheckBase {
     );
     if (lacking !== undefined)
       report(
-        this.violation(record, 0, 0, ['redo-coverage.lacks', log.feed.id, lacking.key, lacking.ts, resolved]),
+        this.violation(record, 0, 0, [
+          'redo-coverage.lacks',
+          log.changefeed.id,
+          lacking.key,
+          lacking.ts,
+          resolved,
+        ]),
       );
   }
 
@@ -171,7 +177,9 @@ class RedoCoverage extends CheckBase {
 export const redoCoverage: CheckSpec = {
   ...INFO,
   create: (basis) => {
-    const logs = basis.feeds.filter(({ redo }) => redo !== undefined).map((feed) => new Log(feed));
+    const logs = basis.changefeeds
+      .filter(({ redo }) => redo !== undefined)
+      .map((changefeed) => new Log(changefeed));
     return logs.length > 0 ? new RedoCoverage(basis, logs) : new IdleCheck(INFO);
   },
 };

@@ -41,10 +41,10 @@ interface Possible {
   /** Open writes that have taken effect, ascending. */
   readonly done: readonly number[];
   /** Of each open reader, and of each swap that has not taken effect, in the order they began. */
-  readonly views: readonly View[];
+  readonly readings: readonly Reading[];
 }
 
-interface View {
+interface Reading {
   readonly id: number;
   /** Ascending. */
   readonly values: readonly number[];
@@ -56,7 +56,7 @@ const STATES_MAX = 4_000;
 
 export const START: RegisterState = {
   open: [],
-  states: [{ value: ABSENT, done: [], views: [] }],
+  states: [{ value: ABSENT, done: [], readings: [] }],
   givenUp: false,
 };
 const GIVEN_UP: RegisterState = { open: [], states: [], givenUp: true };
@@ -70,7 +70,7 @@ export function begin(register: RegisterState, operation: Operation): RegisterSt
   const states = register.states.map((state) => ({
     value: state.value,
     done: state.done,
-    views: [...state.views, { id: operation.id, values: [state.value] }],
+    readings: [...state.readings, { id: operation.id, values: [state.value] }],
   }));
   return { open, states, givenUp: false };
 }
@@ -124,7 +124,7 @@ function hasWritten({ op }: Operation, { swapped }: Outcome): boolean {
 }
 
 function holding(value: number): RegisterState {
-  return { open: EMPTY, states: [{ value, done: EMPTY, views: EMPTY }], givenUp: false };
+  return { open: EMPTY, states: [{ value, done: EMPTY, readings: EMPTY }], givenUp: false };
 }
 
 /** It certainly never happened. */
@@ -143,7 +143,7 @@ export function believe(register: RegisterState, operation: Operation, outcome: 
   const wrote = operation.op === 'put' || operation.op === 'delete' || outcome.swapped;
   const value = wrote ? operation.value : outcome.seen;
   const open = register.open.filter((other) => other.id !== operation.id && other.op === 'put');
-  return { open, states: [{ value, done: [], views: [] }], givenUp: false };
+  return { open, states: [{ value, done: [], readings: [] }], givenUp: false };
 }
 
 /** The state in which this write has taken effect; null when it cannot have. */
@@ -154,8 +154,8 @@ function afterWrite(state: Possible, operation: Operation): Possible | null {
 }
 
 function afterRead(state: Possible, operation: Operation, { seen }: Outcome): Possible | null {
-  const view = state.views.find((each) => each.id === operation.id);
-  if (view === undefined || !view.values.includes(seen)) return null;
+  const reading = state.readings.find((each) => each.id === operation.id);
+  if (reading === undefined || !reading.values.includes(seen)) return null;
   if (operation.op === 'cas' && seen === operation.expected) return null;
   return forget(state, operation.id);
 }
@@ -166,17 +166,19 @@ function takeEffect(state: Possible, operation: Operation): Possible | null {
   const again = state.done.includes(id);
   if (again && operation.repeats !== true) return null;
   if (op === 'cas' && state.value !== operation.expected) return null;
-  const views = state.views
-    .filter((view) => view.id !== id)
-    .map((view) => (view.values.includes(value) ? view : { ...view, values: ascending(view.values, value) }));
-  return { value, done: again ? state.done : ascending(state.done, id), views };
+  const readings = state.readings
+    .filter((reading) => reading.id !== id)
+    .map((reading) =>
+      reading.values.includes(value) ? reading : { ...reading, values: ascending(reading.values, value) },
+    );
+  return { value, done: again ? state.done : ascending(state.done, id), readings };
 }
 
 function forget(state: Possible, id: number): Possible {
   return {
     value: state.value,
     done: state.done.filter((other) => other !== id),
-    views: state.views.filter((view) => view.id !== id),
+    readings: state.readings.filter((reading) => reading.id !== id),
   };
 }
 
@@ -185,6 +187,6 @@ function ascending(numbers: readonly number[], more: number): readonly number[] 
   return numbers.length === 0 ? [more] : [...numbers, more].sort((a, b) => a - b);
 }
 
-function nameOf({ value, done, views }: Possible): string {
-  return `${value};${done.join()};${views.map((view) => `${view.id}:${view.values.join()}`).join('|')}`;
+function nameOf({ value, done, readings }: Possible): string {
+  return `${value};${done.join()};${readings.map((reading) => `${reading.id}:${reading.values.join()}`).join('|')}`;
 }

@@ -4,9 +4,9 @@ import { checkpointSoundness } from './checkpoint-soundness.ts';
 import { targetCompleteness } from './target-completeness.ts';
 import { judge, TraceBuilder } from './testing.ts';
 
-const FEED = { kind: 'changefeed.state-changed', changefeed: 'cf-1' } as const;
-const REMOVED: TraceEvent = { ...FEED, state: 'removed', reason: ['feed.set-by-operator', 'removed'] };
-const CREATED: TraceEvent = { ...FEED, state: 'normal', reason: ['feed.created'] };
+const CHANGEFEED = { kind: 'changefeed.state-changed', changefeed: 'cf-1' } as const;
+const REMOVED: TraceEvent = { ...CHANGEFEED, state: 'removed', reason: ['feed.set-by-operator', 'removed'] };
+const CREATED: TraceEvent = { ...CHANGEFEED, state: 'normal', reason: ['feed.created'] };
 
 const toCluster = (history: TraceBuilder) => history;
 const toQueue = (history: TraceBuilder) => history.queued('cf-1');

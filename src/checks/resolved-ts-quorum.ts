@@ -22,7 +22,7 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /** One store's view of a Region: whom it takes for the leader, and the epoch. */
-interface View {
+interface Belief {
   readonly peer: PeerId;
   readonly leader: boolean;
   readonly term: number;
@@ -32,7 +32,7 @@ interface View {
   readonly stores: readonly StoreId[];
 }
 
-const UNKNOWN: View = { peer: 0, leader: false, term: 0, lead: 0, confVer: 0, version: 0, stores: [] };
+const UNKNOWN: Belief = { peer: 0, leader: false, term: 0, lead: 0, confVer: 0, version: 0, stores: [] };
 
 interface Grant {
   readonly last: Ts;
@@ -40,7 +40,7 @@ interface Grant {
 }
 
 class ResolvedTsQuorum extends CheckBase {
-  private views = new Map<RegionId, ReadonlyMap<StoreId, View>>();
+  private beliefs = new Map<RegionId, ReadonlyMap<StoreId, Belief>>();
   /** By Region, then store: when a majority last agreed with that store that it leads. */
   private agreed = new Map<RegionId, ReadonlyMap<StoreId, SimTime>>();
   /** Ascending. */
@@ -82,7 +82,7 @@ class ResolvedTsQuorum extends CheckBase {
   clone(): ResolvedTsQuorum {
     const copy = new ResolvedTsQuorum();
     copy.evaluations = this.evaluations;
-    copy.views = new Map(this.views);
+    copy.beliefs = new Map(this.beliefs);
     copy.agreed = new Map(this.agreed);
     copy.grants = this.grants;
     return copy;
@@ -95,16 +95,16 @@ class ResolvedTsQuorum extends CheckBase {
 
   private change(
     { region, store }: { readonly region: RegionId; readonly store: StoreId },
-    news: Partial<View>,
+    news: Partial<Belief>,
     at: SimTime,
   ): void {
-    const before = this.views.get(region) ?? new Map<StoreId, View>();
+    const before = this.beliefs.get(region) ?? new Map<StoreId, Belief>();
     // Whoever had a majority had it until now.
-    for (const [candidate, view] of before) {
-      if (!view.leader || !hasMajority(before, candidate)) continue;
+    for (const [candidate, belief] of before) {
+      if (!belief.leader || !hasMajority(before, candidate)) continue;
       this.agreed.set(region, new Map([...(this.agreed.get(region) ?? [])]).set(candidate, at));
     }
-    this.views.set(region, new Map(before).set(store, { ...(before.get(store) ?? UNKNOWN), ...news }));
+    this.beliefs.set(region, new Map(before).set(store, { ...(before.get(store) ?? UNKNOWN), ...news }));
   }
 
   private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: Report): void {
@@ -112,11 +112,11 @@ class ResolvedTsQuorum extends CheckBase {
     const grantedAt = this.grantedAt(ts);
     if (grantedAt === null) return;
     for (const region of regions) {
-      const views = this.views.get(region) ?? new Map<StoreId, View>();
+      const beliefs = this.beliefs.get(region) ?? new Map<StoreId, Belief>();
       // Of the downstream cluster: its PD grants timestamps of its own, which are not kept here.
-      if (views.get(store)?.stores.length === 0) continue;
+      if (beliefs.get(store)?.stores.length === 0) continue;
       this.evaluations++;
-      if (hasMajority(views, store)) continue;
+      if (hasMajority(beliefs, store)) continue;
       const agreedAt = this.agreed.get(region)?.get(store) ?? -1;
       if (agreedAt >= grantedAt) continue;
       const moments = [grantedAt, agreedAt] as const;
@@ -139,14 +139,14 @@ class ResolvedTsQuorum extends CheckBase {
 }
 
 /** Learners count as members here, so an even number needs only half: less is asked than the store must ask. */
-function hasMajority(views: ReadonlyMap<StoreId, View>, store: StoreId): boolean {
-  const own = views.get(store);
+function hasMajority(beliefs: ReadonlyMap<StoreId, Belief>, store: StoreId): boolean {
+  const own = beliefs.get(store);
   if (own === undefined || !own.leader) return false;
   let agreeing = 0;
   for (const member of own.stores) {
-    const view = views.get(member);
-    if (view === undefined || view.term !== own.term || view.lead !== own.peer) continue;
-    if (view.confVer === own.confVer && view.version === own.version) agreeing++;
+    const belief = beliefs.get(member);
+    if (belief === undefined || belief.term !== own.term || belief.lead !== own.peer) continue;
+    if (belief.confVer === own.confVer && belief.version === own.version) agreeing++;
   }
   return agreeing * 2 >= own.stores.length && agreeing > 0;
 }

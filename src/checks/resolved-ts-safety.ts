@@ -66,7 +66,7 @@ class ResolvedTsSafety extends CheckBase {
   private claims = new RangeMap<Claim>();
   private claimsOf = new Map<StoreId, RangeMap<Claim>>();
   /** By store, then Region: that store's view of the Region. */
-  private views = new Map<StoreId, Map<RegionId, KeyRange>>();
+  private locals = new Map<StoreId, Map<RegionId, KeyRange>>();
   /** By store, then `region/request`. */
   private subscriptions = new Map<StoreId, Map<string, Subscription>>();
   /** Writes in effect elsewhere that their proposer has still to apply: by Region, then index. */
@@ -83,14 +83,14 @@ class ResolvedTsSafety extends CheckBase {
     switch (event.kind) {
       case 'region.updated':
         if (event.cluster === 'upstream') {
-          nested(this.views, event.store).set(event.region, {
+          nested(this.locals, event.store).set(event.region, {
             startKey: event.startKey,
             endKey: event.endKey,
           });
         }
         return;
       case 'region.destroyed':
-        this.views.get(event.store)?.delete(event.region);
+        this.locals.get(event.store)?.delete(event.region);
         this.dropBehind(event.region, event.store, Infinity);
         return;
       case 'raft.snapshot-applied':
@@ -130,7 +130,7 @@ class ResolvedTsSafety extends CheckBase {
     copy.evaluations = this.evaluations;
     copy.claims = this.claims.clone();
     for (const [store, claims] of this.claimsOf) copy.claimsOf.set(store, claims.clone());
-    for (const [store, views] of this.views) copy.views.set(store, new Map(views));
+    for (const [store, locals] of this.locals) copy.locals.set(store, new Map(locals));
     for (const [store, list] of this.subscriptions) copy.subscriptions.set(store, new Map(list));
     for (const [region, list] of this.behind) copy.behind.set(region, new Map(list));
     return copy;
@@ -196,10 +196,10 @@ class ResolvedTsSafety extends CheckBase {
   /* ---- subscriptions ------------------------------------------------------------------------------ */
 
   private onSubscribed(event: EventOf<'cdc.subscribed'>): void {
-    const view = this.views.get(event.store)?.get(event.region);
+    const local = this.locals.get(event.store)?.get(event.region);
     nested(this.subscriptions, event.store).set(nameOf(event.region, event.requestId), {
       state: 'scanning',
-      range: view === undefined ? event : intersection(view, event),
+      range: local === undefined ? event : intersection(local, event),
       resolved: 0 as Ts,
     });
   }
@@ -223,7 +223,7 @@ class ResolvedTsSafety extends CheckBase {
   private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: Report): void {
     const { store, ts, regions, requestIds } = event;
     const subscriptions = nested(this.subscriptions, store);
-    const views = this.views.get(store);
+    const locals = this.locals.get(store);
     for (let i = 0; i < regions.length; i++) {
       const region = regions[i] as RegionId;
       const name = nameOf(region, requestIds[i] as number);
@@ -235,7 +235,7 @@ class ResolvedTsSafety extends CheckBase {
         report(this.violation(record, region, store, ['resolved-ts-safety.published', ...what]));
       }
       if (known !== undefined && ts > known.resolved) subscriptions.set(name, { ...known, resolved: ts });
-      const range = known === undefined ? (views?.get(region) ?? null) : known.range;
+      const range = known === undefined ? (locals?.get(region) ?? null) : known.range;
       // The timestamps of the second cluster say nothing of upstream writes.
       if (range === null || clusterOf(record.by) === 'recovery') continue;
       const claim: Claim = { ts, store, region, at: record.at };

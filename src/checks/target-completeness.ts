@@ -82,7 +82,7 @@ class TargetCompleteness extends CheckBase {
   private debts = new Map<ChangefeedId, Debt>();
   /** By target, what a changefeed left undone when it was removed or pointed elsewhere. A successor that starts later skips it. */
   private left = new Map<string, Debt>();
-  private feeds = new Map<number, ChangefeedId>();
+  private changefeeds = new Map<number, ChangefeedId>();
   private readonly writes: EffectiveWrites;
   private readonly keys: KeyTable;
   private readonly choices: Choices;
@@ -135,7 +135,8 @@ class TargetCompleteness extends CheckBase {
       case 'changefeed.state-changed':
         if (event.state !== 'removed') return;
         this.end(event.changefeed);
-        for (const [request, id] of this.feeds) if (id === event.changefeed) this.feeds.delete(request);
+        for (const [request, id] of this.changefeeds)
+          if (id === event.changefeed) this.changefeeds.delete(request);
         return;
       case 'changefeed.overwritten': {
         const debt = this.debts.get(event.changefeed);
@@ -150,7 +151,7 @@ class TargetCompleteness extends CheckBase {
         this.onSubscribed(event);
         return;
       case 'cdc.sent': {
-        const debt = this.debts.get(this.feeds.get(event.requestId) ?? '');
+        const debt = this.debts.get(this.changefeeds.get(event.requestId) ?? '');
         if (debt === undefined || event.from !== 'scan') return;
         if (event.ts > (debt.scanned.get(event.key) ?? 0)) debt.scanned.set(event.key, event.ts);
         return;
@@ -172,7 +173,7 @@ class TargetCompleteness extends CheckBase {
     copy.evaluations = this.evaluations;
     for (const [id, debt] of this.debts) copy.debts.set(id, debt.clone());
     for (const [target, debt] of this.left) copy.left.set(target, debt.clone());
-    copy.feeds = new Map(this.feeds);
+    copy.changefeeds = new Map(this.changefeeds);
     copy.newest = this.newest.clone();
     return copy;
   }
@@ -233,7 +234,7 @@ class TargetCompleteness extends CheckBase {
   }: EventOf<'cdc.subscribed'>): void {
     const debt = this.debts.get(changefeed);
     if (debt === undefined) return;
-    this.feeds.set(requestId, changefeed);
+    this.changefeeds.set(requestId, changefeed);
     const { range, startTs } = debt;
     debt.range = range === null ? { startKey, endKey } : hullOf(range, { startKey, endKey });
     if (startTs === null || (checkpointTs < startTs && !debt.overwritten)) debt.startTs = checkpointTs;

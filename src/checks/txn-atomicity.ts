@@ -196,9 +196,9 @@ function nameOf(cluster: ClusterName, startTs: Ts): string {
 
 export const txnAtomicity: CheckSpec = {
   ...INFO,
-  create: ({ txns, feeds }) =>
+  create: ({ txns, changefeeds }) =>
     new TxnAtomicity(
       txns,
-      feeds.flatMap(({ splitKeys = [] }) => splitKeys.map(encodeRawKey)),
+      changefeeds.flatMap(({ splitKeys = [] }) => splitKeys.map(encodeRawKey)),
     ),
 };

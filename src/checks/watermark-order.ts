@@ -29,7 +29,7 @@ class WatermarkOrder extends CheckBase {
   private owner = { process: '', revision: 0 };
   private revision = 0;
 
-  constructor(private feeds: readonly ChangefeedId[]) {
+  constructor(private changefeeds: readonly ChangefeedId[]) {
     super(INFO);
   }
 
@@ -40,7 +40,7 @@ class WatermarkOrder extends CheckBase {
       return;
     }
     const { changefeed } = event;
-    if (!this.feeds.includes(changefeed)) return;
+    if (!this.changefeeds.includes(changefeed)) return;
     const below = (checkpoint: Ts, resolved: Ts): void => {
       this.evaluations++;
       if (checkpoint > resolved)
@@ -60,7 +60,7 @@ class WatermarkOrder extends CheckBase {
     switch (event.kind) {
       case 'changefeed.state-changed':
         // A later changefeed of this name has neither syncpoints nor a redo log.
-        if (event.state === 'removed') this.feeds = this.feeds.filter((id) => id !== changefeed);
+        if (event.state === 'removed') this.changefeeds = this.changefeeds.filter((id) => id !== changefeed);
         return;
       case 'puller.resolved':
         this.marks.set(`${changefeed} ${event.capture} ${event.span}`, event.ts);
@@ -88,7 +88,7 @@ class WatermarkOrder extends CheckBase {
   }
 
   clone(): WatermarkOrder {
-    const copy = new WatermarkOrder(this.feeds);
+    const copy = new WatermarkOrder(this.changefeeds);
     copy.evaluations = this.evaluations;
     copy.marks = new Map(this.marks);
     copy.owner = this.owner;
@@ -99,5 +99,5 @@ class WatermarkOrder extends CheckBase {
 
 export const watermarkOrder: CheckSpec = {
   ...INFO,
-  create: ({ feeds }) => new WatermarkOrder(feeds.filter(hasPrecautions).map(({ id }) => id)),
+  create: ({ changefeeds }) => new WatermarkOrder(changefeeds.filter(hasPrecautions).map(({ id }) => id)),
 };

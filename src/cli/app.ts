@@ -70,7 +70,7 @@ async function bug(error: unknown, name: string, args: Args, io: Io): Promise<nu
   const whose = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';
   io.err(`raftide: ${whose} (${name} ${args.positional.join(' ')}): ${what}\n`);
   const source = args.positional[0] === undefined ? null : await loadSource(args.positional[0], args, io);
-  const link = source !== null && source.ok ? await encodeLink(source.value.doc) : null;
+  const link = source !== null && source.ok ? await encodeLink(source.value.scenario) : null;
   if (link !== null && link.ok) io.err(`reproduce it with: ${DEFAULT_BASE}${link.value}\n`);
   return EXIT_FAILED;
 }

@@ -11,7 +11,7 @@ import type { Io } from './io.ts';
 import type { Parts } from './parts.ts';
 import { table } from './table.ts';
 
-/** What each scope costs and saves, in simulated time. A cluster of each scope reads the same feed. */
+/** What each scope costs and saves, in simulated time. A cluster of each scope reads the same changefeed. */
 
 type Engines = Pick<Parts, 'createEngine'>;
 
@@ -37,11 +37,11 @@ function run(
   commands: readonly ScenarioCommand[] = [],
 ) {
   const views = [accounts, rich, { ...levels, rowUs }, ledger, auditAccounts];
-  const doc = streamingStory(
+  const scenario = streamingStory(
     SCOPES.map((scope) => stream(views, { id: scope, scope, ...changes })),
     { id: 'bench-checkpoint', title: '', shows: '', untilUs, commands },
   );
-  const built = parts.createEngine(doc, { history: false, checks: [] });
+  const built = parts.createEngine(scenario, { history: false, checks: [] });
   if (!built.ok) throw new AssertionError(built.error);
   const times = SCOPES.map((scope) => new BarrierTimes(scope, rich.name));
   built.value.onRecord = (record) => times.forEach((each) => each.observe(record));

@@ -82,7 +82,7 @@ function rowOf(rule: string, { tried, find, shrunk }: HuntState): Row {
   if (find === null || shrunk === null) return { ...row, found: null };
   const { check } = find.finding;
   const guard = RULES.some(({ id, guards }) => id === rule && guards.includes(check));
-  const steps = shrunk.doc.commands.length;
+  const steps = shrunk.scenario.commands.length;
   return { ...row, found: { check, guard, base: find.base, steps, shrinkEvents: shrunk.events } };
 }
 

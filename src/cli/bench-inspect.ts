@@ -2,8 +2,8 @@ import process from 'node:process';
 import { AssertionError, must } from '../base/assert.ts';
 import { randomSketch, regionText, storeText } from '../dump/compose.ts';
 import { simulationOf } from '../dump/document/index.ts';
-import { dumpOf } from '../dump/dump.ts';
-import type { Dump } from '../dump/dump.ts';
+import { importCluster } from '../dump/cluster.ts';
+import type { ImportedCluster } from '../dump/cluster.ts';
 import type { Plan } from '../dump/plan/index.ts';
 import { findingsOf } from '../dump/questions/index.ts';
 import { readText } from '../dump/read/text.ts';
@@ -15,24 +15,26 @@ import { median } from './stats.ts';
 
 /** From the text of a large cluster to its facts, and to the end of its first simulated second. */
 export function benchInspect(runs: number, io: Io, parts: Parts): readonly BenchFigure[] {
-  const measure = (regions: number, use: (dump: Dump) => unknown): number => {
+  const measure = (regions: number, use: (imported: ImportedCluster) => unknown): number => {
     const sketch = randomSketch(regions, 1);
     const texts = [storeText(sketch), regionText(sketch)];
     return median(
       Array.from({ length: runs }, () => {
         const startedMs = io.now();
-        use(dumpOf(texts.map((text) => readText('bench', text))));
+        use(importCluster(texts.map((text) => readText('bench', text))));
         return io.now() - startedMs;
       }),
     );
   };
-  const planned = (dump: Dump): Plan => {
-    const plan = planBy(dump, 'remove 11 14; add 4', 'plan');
+  const planned = (imported: ImportedCluster): Plan => {
+    const plan = planBy(imported, 'remove 11 14; add 4', 'plan');
     if (!plan.ok) throw new AssertionError(plan.error);
     return plan.value;
   };
-  const simulate = (dump: Dump): void => {
-    const engine = parts.createEngine(must(simulationOf(dump).doc, 'a scenario'), { history: false });
+  const simulate = (imported: ImportedCluster): void => {
+    const engine = parts.createEngine(must(simulationOf(imported).scenario, 'a scenario'), {
+      history: false,
+    });
     if (!engine.ok) throw new AssertionError(engine.error);
     engine.value.advance(US_PER_S);
   };
@@ -40,7 +42,7 @@ export function benchInspect(runs: number, io: Io, parts: Parts): readonly Bench
     { name: 'inspect: facts of 100,000 Regions', value: measure(100_000, findingsOf), unit: 'ms' },
     {
       name: 'inspect: a plan for 100,000 Regions',
-      value: measure(100_000, (dump) => inspectReport(dump, 0, planned(dump))),
+      value: measure(100_000, (imported) => inspectReport(imported, 0, planned(imported))),
       unit: 'ms',
     },
     {

@@ -24,7 +24,7 @@ const SINKS = [
 ];
 
 /** A document whose sizes are each small or at their limit, with trouble that lets things pile up. */
-export function extremeDoc(seed: number): ScenarioDoc {
+export function extremeScenario(seed: number): ScenarioDoc {
   const rng = Rng.fromSeed(seed);
   const any = <T>(...choices: T[]): T => choices[rng.below(choices.length)] as T;
   const some = <T>(count: number, each: (i: number) => T): T[] =>
@@ -47,7 +47,7 @@ export function extremeDoc(seed: number): ScenarioDoc {
     { do: 'fault', id: 'f', fault: 'stall-lane', with: { process: 'store-2', lane: 'apply' } },
     { do: 'fault', id: 'f', fault: 'slow-link', with: { from: 'az:az-1', to: 'az:az-2', addUs: 9_000_000 } },
   );
-  const doc = parseScenario({
+  const scenario = parseScenario({
     ...{ v: 1, id: `extreme-${seed}`, seed, untilUs: '10s' },
     cluster: {
       stores: some(any(LIMITS.replicas, LIMITS.stores), (i) => ({ az: `az-${(i % 3) + 1}` })),
@@ -77,16 +77,16 @@ export function extremeDoc(seed: number): ScenarioDoc {
     })),
     commands: trouble === null ? [] : [{ at: 20_000, ...trouble }],
   });
-  return must(doc.ok ? doc.value : null, `a document (${doc.ok ? '' : doc.error})`);
+  return must(scenario.ok ? scenario.value : null, `a document (${scenario.ok ? '' : scenario.error})`);
 }
 
 /** What a run holds where it stops: by its own count, and on the heap. */
-export function heldBy(doc: ScenarioDoc): { at: number; counted: number; real: number } {
+export function heldBy(scenario: ScenarioDoc): { at: number; counted: number; real: number } {
   const run = { at: 0, counted: 0 };
   const real = heapBytesOf(() => {
-    const built = createEngine(doc, { history: false, memoryBytes: SEARCH_BUDGET });
+    const built = createEngine(scenario, { history: false, memoryBytes: SEARCH_BUDGET });
     const engine = must(built.ok ? built.value : null, 'an engine');
-    run.at = engine.advance(doc.untilUs, ITEMS_MAX).at;
+    run.at = engine.advance(scenario.untilUs, ITEMS_MAX).at;
     run.counted = engine.memoryBytes;
     return engine;
   });
@@ -95,7 +95,7 @@ export function heldBy(doc: ScenarioDoc): { at: number; counted: number; real: n
 
 /** Searches for the documents that hold most, compared with their budget. */
 export async function benchMemory(json: boolean, io: Io): Promise<Result<number>> {
-  const all = Array.from({ length: SEEDS }, (_, seed) => ({ seed, ...heldBy(extremeDoc(seed)) }));
+  const all = Array.from({ length: SEEDS }, (_, seed) => ({ seed, ...heldBy(extremeScenario(seed)) }));
   const worst = all.toSorted((a, b) => b.real - a.real).slice(0, 10);
   const mb = (bytes: number) => (bytes / 1_000_000).toFixed(1);
   const rows = worst.map(({ seed, at, counted, real }) => [
@@ -106,7 +106,7 @@ export async function benchMemory(json: boolean, io: Io): Promise<Result<number>
   ]);
   await io.out(
     json
-      ? `${JSON.stringify({ budget: SEARCH_BUDGET, worst: worst.map((row) => ({ ...row, doc: extremeDoc(row.seed) })) })}\n`
+      ? `${JSON.stringify({ budget: SEARCH_BUDGET, worst: worst.map((row) => ({ ...row, doc: extremeScenario(row.seed) })) })}\n`
       : `${table([['seed', 'stopped at', 'counted MB', 'heap MB'], ...rows], [0, 1, 2, 3])}\nthe worst of ${SEEDS} documents, with a budget of ${mb(SEARCH_BUDGET)} MB\n`,
   );
   return ok(0);

@@ -12,7 +12,7 @@ import {
   costPercent,
   GOAL_PERCENT,
   medians,
-  overheadDoc,
+  overheadScenario,
   THREADS,
 } from './overhead-runs.ts';
 import type { Build, Compared, Figures } from './overhead-runs.ts';
@@ -45,8 +45,8 @@ export async function benchOverhead(
     const runs: Figures[] = [];
     for (let seed = 1; seed <= seeds; seed++) {
       io.err(`measuring ${BUILD_WORDS[build]}, seed ${seed} of ${seeds} …\n`);
-      const doc = overheadDoc({ build, threads: THREADS }, seed, RUN_US);
-      const report = await drive(doc, parts, io, { progress: false });
+      const scenario = overheadScenario({ build, threads: THREADS }, seed, RUN_US);
+      const report = await drive(scenario, parts, io, { progress: false });
       if (!report.ok) return report;
       if (!report.value.ok) return fail(`${BUILD_WORDS[build]}, seed ${seed}: a check was violated`);
       runs.push(figuresOf(report.value));

@@ -1,6 +1,6 @@
 import { AssertionError, must } from '../base/assert.ts';
 import { simulationOf } from '../dump/document/index.ts';
-import { dumpOf } from '../dump/dump.ts';
+import { importCluster } from '../dump/cluster.ts';
 import { sum } from '../dump/lists.ts';
 import { planOf } from '../dump/plan/index.ts';
 import { randomChange } from '../dump/plan/random.ts';
@@ -32,12 +32,12 @@ export interface Agreement {
 /** Plans a random change to a random cluster, and runs its rehearsal. */
 export function agreementOf(regions: number, seed: number): Agreement {
   const { text, plan: change } = randomChange(regions, seed);
-  const dump = dumpOf([readText('random', text)]);
-  const plan = planOf(dump, change);
+  const imported = importCluster([readText('random', text)]);
+  const plan = planOf(imported, change);
   if (!plan.ok) throw new AssertionError(`${change}: ${plan.error.join(' ')}`);
   const { replicas, dropped, range, least, zones, changed } = plan.value;
-  const { doc } = simulationOf(dump, { plan: plan.value });
-  const engine = createEngine(must(doc, 'a rehearsal'), { history: false });
+  const { scenario } = simulationOf(imported, { plan: plan.value });
+  const engine = createEngine(must(scenario, 'a rehearsal'), { history: false });
   if (!engine.ok) throw new AssertionError(engine.error);
   const names = [...changed.zones.keys()];
   let unforeseen = 0;
@@ -65,8 +65,8 @@ export function agreementOf(regions: number, seed: number): Agreement {
 }
 
 /** Regions whose leaders count half of their voters or more in this zone. A joint change counts as finished. */
-function crowdedIn({ regions, peers, stores }: Frame, az: string): number {
-  const inZone = new Set(stores.filter((store) => store.az === az).map(({ id }) => id));
+function crowdedIn({ regions, peers, stores }: Frame, zone: string): number {
+  const inZone = new Set(stores.filter((store) => store.az === zone).map(({ id }) => id));
   const voting = new Set(
     peers
       .filter(({ member }) => member === 'voter' || member === 'incoming')

@@ -88,7 +88,7 @@ export async function benchRecovery(json: boolean, io: Io): Promise<Result<numbe
   const rows: (RecoveryRow & { readonly setup: string })[] = [];
   for (const setup of SETUPS) {
     io.err(`measuring ${setup.name} …\n`);
-    const measured = measureRecovery(docOf(setup), setup.ways, instants);
+    const measured = measureRecovery(scenarioOf(setup), setup.ways, instants);
     if (!measured.ok) return measured;
     rows.push(...measured.value.map((row) => ({ setup: setup.name, ...row })));
   }
@@ -117,11 +117,11 @@ export async function benchRecovery(json: boolean, io: Io): Promise<Result<numbe
 }
 
 export function measureRecovery(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   ways: Setup['ways'],
   instants: readonly SimTime[],
 ): Result<readonly RecoveryRow[]> {
-  const drill = Drill.of(doc);
+  const drill = Drill.of(scenario);
   if (!drill.ok) return drill;
   const played = instants.map((at) => ways.map(([way, mode]) => atOnce(drill.value.rehearse(at, way, mode))));
   return ok(
@@ -144,18 +144,18 @@ export function measureRecovery(
   );
 }
 
-function docOf({ redo, commands }: Setup): ScenarioDoc {
-  const doc = must(libraryDoc('dr-nothing'), 'story');
+function scenarioOf({ redo, commands }: Setup): ScenarioDoc {
+  const scenario = must(libraryDoc('dr-nothing'), 'story');
   const precautions = { syncpointIntervalUs: SYNCPOINT_US, ...(redo ? { redo: REDO_DEFAULTS } : {}) };
   return {
-    ...doc,
+    ...scenario,
     commands,
     untilUs: TO_US,
     // The safe interval is for raw keys.
     config: { ...DEFAULT_CONFIG, ticdc: { ...DEFAULT_CONFIG.ticdc, safeIntervalUs: 0 } },
     cluster: {
-      ...doc.cluster,
-      changefeeds: doc.cluster.changefeeds.map((feed) => ({ ...feed, ...precautions })),
+      ...scenario.cluster,
+      changefeeds: scenario.cluster.changefeeds.map((changefeed) => ({ ...changefeed, ...precautions })),
     },
     workload: [
       { ...DEFAULT_BANK, kind: 'bank', id: 'bank', threads: 2, thinkUs: 180 * US_PER_MS, sumPercent: 0 },

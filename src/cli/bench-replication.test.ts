@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { engineOf } from '../engine/testing.ts';
 import type { Report } from '../model/report.ts';
-import { compareModes, expectedSaving, placementDoc, PLACEMENTS } from './bench-replication.ts';
+import { compareModes, expectedSaving, placementScenario, PLACEMENTS } from './bench-replication.ts';
 
 /** A second of writes after the election. */
-function reportOf(...args: Parameters<typeof placementDoc>): Report {
-  const doc = placementDoc(...args);
-  const workload = doc.workload.map((each) =>
+function reportOf(...args: Parameters<typeof placementScenario>): Report {
+  const scenario = placementScenario(...args);
+  const workload = scenario.workload.map((each) =>
     each.kind === 'mixed' ? { ...each, endAtUs: each.startAtUs + 1_000_000 } : each,
   );
-  const engine = engineOf({ ...doc, workload, untilUs: 3_000_000 }, false);
+  const engine = engineOf({ ...scenario, workload, untilUs: 3_000_000 }, false);
   engine.advance(3_000_000);
   return engine.report();
 }

@@ -54,16 +54,16 @@ export function expectedSaving({ zones }: Placement): number {
   return 1 - others.filter((count) => count > 0).length / copies;
 }
 
-export function placementDoc(
+export function placementScenario(
   { name, zones }: Placement,
   mode: Mode,
   valueBytes: number,
   seed: number,
 ): ScenarioDoc {
   const stores: ClusterSpec['stores'][number][] = [];
-  zones.forEach(({ voters }, i) => stores.push(...Array.from({ length: voters }, () => ({ az: azOf(i) }))));
+  zones.forEach(({ voters }, i) => stores.push(...Array.from({ length: voters }, () => ({ az: zoneOf(i) }))));
   zones.forEach(({ learners }, i) =>
-    stores.push(...Array.from({ length: learners }, () => ({ az: azOf(i), learners: true }))),
+    stores.push(...Array.from({ length: learners }, () => ({ az: zoneOf(i), learners: true }))),
   );
   return scenarioOf({
     id: 'bench-replication',
@@ -83,7 +83,7 @@ export function placementDoc(
   });
 }
 
-function azOf(index: number): string {
+function zoneOf(index: number): string {
   return `az-${index + 1}`;
 }
 
@@ -140,7 +140,7 @@ export async function benchReplication(json: boolean, io: Io, parts: Parts): Pro
     io.err(`measuring ${placement.name}, ${valueBytes} B, ${other} …\n`);
     const reports: Report[] = [];
     for (const mode of ['leader', other] as const) {
-      const report = await drive(placementDoc(placement, mode, valueBytes, 1), parts, io, {
+      const report = await drive(placementScenario(placement, mode, valueBytes, 1), parts, io, {
         progress: false,
       });
       if (!report.ok) return report;

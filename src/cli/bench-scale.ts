@@ -14,7 +14,7 @@ import { cpuMs } from './tasks.ts';
 /** By then every Region has its leader, and the clients have their routes. */
 const SETTLED_US = 3 * US_PER_S;
 
-type Case = readonly [name: string, doc: ScenarioDoc];
+type Case = readonly [name: string, scenario: ScenarioDoc];
 
 /** What the number of Regions costs: CPU time under one load, and without any. */
 export const benchRegions = scaleBench(() => [
@@ -45,7 +45,9 @@ async function compared(
   const kept = settled(cases[0][1], parts);
   kept.advance(cases[0][1].untilUs);
   // The first round compiles the code and is not counted.
-  const [, ...rounds] = Array.from({ length: runs + 1 }, () => cases.map(([, doc]) => cpuMsPerS(doc, parts)));
+  const [, ...rounds] = Array.from({ length: runs + 1 }, () =>
+    cases.map(([, scenario]) => cpuMsPerS(scenario, parts)),
+  );
   assert(kept.ended, 'an engine outlives the rounds');
   const rows = cases.map(([name], i) => {
     const ratios = rounds.map((round) => (round[i] ?? 0) / (round[i - 1] ?? 1));
@@ -72,17 +74,17 @@ async function compared(
   return ok(0);
 }
 
-function cpuMsPerS(doc: ScenarioDoc, parts: Parts): number {
+function cpuMsPerS(scenario: ScenarioDoc, parts: Parts): number {
   // Nobody pays for the garbage of the run before.
   collectGarbage();
-  const engine = settled(doc, parts);
+  const engine = settled(scenario, parts);
   const before = cpuMs();
-  engine.advance(doc.untilUs);
-  return ((cpuMs() - before) * US_PER_S) / (doc.untilUs - SETTLED_US);
+  engine.advance(scenario.untilUs);
+  return ((cpuMs() - before) * US_PER_S) / (scenario.untilUs - SETTLED_US);
 }
 
-function settled(doc: ScenarioDoc, parts: Parts) {
-  const built = parts.createEngine(doc, { history: false });
+function settled(scenario: ScenarioDoc, parts: Parts) {
+  const built = parts.createEngine(scenario, { history: false });
   const engine = must(built.ok ? built.value : null, 'an engine');
   engine.advance(SETTLED_US);
   return engine;

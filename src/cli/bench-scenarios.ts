@@ -95,11 +95,17 @@ export function evenKeys(n: number): string[] {
 
 /** Tables that flow into MySQL, with a thread for every five of them, and a schema change each second. */
 export function tablesBench(count: number): ScenarioDoc {
-  const doc = must(libraryDoc('ddl-every-kind'), 'story');
+  const scenario = must(libraryDoc('ddl-every-kind'), 'story');
   const tables = Array.from({ length: count }, (_, i) => ({ name: `t${i}` }));
   return {
-    ...{ ...doc, id: 'tables', beats: [], untilUs: 7 * US_PER_S, cluster: { ...doc.cluster, tables } },
-    workload: doc.workload.flatMap((spec) =>
+    ...{
+      ...scenario,
+      id: 'tables',
+      beats: [],
+      untilUs: 7 * US_PER_S,
+      cluster: { ...scenario.cluster, tables },
+    },
+    workload: scenario.workload.flatMap((spec) =>
       spec.kind === 'journal' ? [{ ...spec, threads: count / 5 }] : [],
     ),
     commands: [3, 4, 5].map((second) => ({

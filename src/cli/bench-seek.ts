@@ -27,10 +27,10 @@ export async function benchSeek(
   seconds: number,
   note: (words: string) => void,
 ): Promise<Result<readonly BenchFigure[]>> {
-  const doc = { ...largeBench(), untilUs: seconds * US_PER_S };
-  const bare = runBare(doc, now, note);
+  const scenario = { ...largeBench(), untilUs: seconds * US_PER_S };
+  const bare = runBare(scenario, now, note);
   if (!bare.ok) return bare;
-  const kept = runWhole(doc, true, now, note);
+  const kept = runWhole(scenario, true, now, note);
   if (!kept.ok) return kept;
   const { engine, heapBytes, wallMs } = kept.value;
   const { fingerprint } = engine;
@@ -38,7 +38,7 @@ export async function benchSeek(
   const moments = Rng.fromSeed(1);
   const tookMs: number[] = [];
   for (let i = 0; i < SEEKS; i++) {
-    const at = moments.below(doc.untilUs);
+    const at = moments.below(scenario.untilUs);
     const startedMs = now();
     engine.seek(at);
     engine.frame();
@@ -46,7 +46,7 @@ export async function benchSeek(
     if ((i + 1) % 100 === 0) note(`${i + 1} seeks`);
     await setImmediate();
   }
-  engine.seek(doc.untilUs);
+  engine.seek(scenario.untilUs);
   must(engine.fingerprint === fingerprint ? true : null, 'the same run after a thousand seeks');
   tookMs.sort((a, b) => a - b);
   const perSecond = (bytes: number): number => bytes / 1e6 / seconds;
@@ -74,25 +74,25 @@ interface Ran extends Cost {
 }
 
 /** The engine is gone afterwards: it would be in the way of every later garbage collection. */
-function runBare(doc: ScenarioDoc, now: () => number, note: (words: string) => void): Result<Cost> {
-  const ran = runWhole(doc, false, now, note);
+function runBare(scenario: ScenarioDoc, now: () => number, note: (words: string) => void): Result<Cost> {
+  const ran = runWhole(scenario, false, now, note);
   return ran.ok ? ok({ heapBytes: ran.value.heapBytes, wallMs: ran.value.wallMs }) : ran;
 }
 
 /** Memory is what the run added to the process, after collecting garbage. */
 function runWhole(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   history: boolean,
   now: () => number,
   note: (words: string) => void,
 ): Result<Ran> {
   const beforeBytes = usedBytes();
-  const built = createEngine(doc, { history, memoryBytes: Infinity });
+  const built = createEngine(scenario, { history, memoryBytes: Infinity });
   if (!built.ok) return built;
   const engine = built.value;
   const startedMs = now();
   while (!engine.ended) {
-    engine.advance(Math.min(doc.untilUs, engine.at + PORTION_US));
+    engine.advance(Math.min(scenario.untilUs, engine.at + PORTION_US));
     if (engine.at % (6 * PORTION_US) === 0)
       note(`${history ? 'with' : 'without'} history: ${engine.at / US_PER_S} s`);
   }

@@ -39,17 +39,17 @@ interface Row {
 }
 
 /** Five replicas of each Region, all on the same stores, so that PD moves nothing before it merges. */
-function zonesDoc(home: Home, regions: number): ScenarioDoc {
-  const azs = ['az-1', 'az-1', 'az-2', 'az-2', 'az-3'];
+function zonesScenario(home: Home, regions: number): ScenarioDoc {
+  const zones = ['az-1', 'az-1', 'az-2', 'az-2', 'az-3'];
   return scenarioOf({
     id: 'bench-zones',
     title: `${regions} Regions`,
     shows: '',
     seed: 1,
     cluster: {
-      stores: azs.map((az) => ({ az })),
+      stores: zones.map((zone) => ({ az: zone })),
       splitKeys: Array.from({ length: regions - 1 }, (_, i) => keyAt((i + 1) / regions)),
-      replicas: azs.length,
+      replicas: zones.length,
     },
     config: {
       ...DEFAULT_CONFIG,
@@ -98,7 +98,7 @@ function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: nu
 
 /** What one of them comes to with so many Regions. */
 export function measureZones(home: Home, regions: number, parts: Pick<Parts, 'createEngine'>): Result<Row> {
-  const built = parts.createEngine(zonesDoc(home, regions), { history: false, checks: [] });
+  const built = parts.createEngine(zonesScenario(home, regions), { history: false, checks: [] });
   if (!built.ok) return built;
   const engine = built.value;
   engine.advance(CALM_US);

@@ -212,12 +212,12 @@ async function raftBench(runs: number, _: Io, parts: Parts): Promise<Result<read
 
 async function scenarioBench(
   name: string,
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   runs: number,
   io: Io,
   parts: Parts,
 ): Promise<Result<readonly BenchFigure[]>> {
-  const reports = await repeat(doc, runs, io, parts);
+  const reports = await repeat(scenario, runs, io, parts);
   if (!reports.ok) return reports;
   const rate = (of: (report: Report) => number) =>
     median(reports.value.map((report) => of(report) / (Math.max(1, report.wallMs ?? 1) / 1_000)));
@@ -235,7 +235,7 @@ function committedWrites(report: Report): number {
 
 /** The same run several times; a different fingerprint would make the figures meaningless, so it is an error. */
 async function repeat(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   runs: number,
   io: Io,
   parts: Parts,
@@ -243,11 +243,11 @@ async function repeat(
   const reports: Report[] = [];
   // The first run compiles the code and is not counted.
   for (let i = 0; i <= runs; i++) {
-    const report = await drive(doc, parts, io, { progress: false });
+    const report = await drive(scenario, parts, io, { progress: false });
     if (!report.ok) return report;
     const first = reports[0];
     if (first !== undefined && first.fingerprint !== report.value.fingerprint) {
-      return fail(`${doc.id}: two runs differ (${first.fingerprint} and ${report.value.fingerprint})`);
+      return fail(`${scenario.id}: two runs differ (${first.fingerprint} and ${report.value.fingerprint})`);
     }
     reports.push(report.value);
   }

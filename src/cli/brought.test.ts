@@ -37,8 +37,8 @@ test.each([
   "at=5s kill process='store-1'",
   'at=0m5s kill process=“store-1”',
 ])('%s is understood', async (text) => {
-  const { docs } = await cli(['run', 'ycsb-a', '--do', text]);
-  expect(docs[0]?.commands).toEqual([{ at: 5_000_000, do: 'kill', process: 'store-1' }]);
+  const { scenarios } = await cli(['run', 'ycsb-a', '--do', text]);
+  expect(scenarios[0]?.commands).toEqual([{ at: 5_000_000, do: 'kill', process: 'store-1' }]);
 });
 
 test('a link made from a link keeps its comparison, and may select what the page may', async () => {

@@ -78,7 +78,7 @@ describe('run', () => {
   });
 
   test('applies every override, in one document', async () => {
-    const { docs } = await cli([
+    const { scenarios } = await cli([
       'run',
       'rawkv-case-1',
       '--set',
@@ -95,7 +95,7 @@ describe('run', () => {
       'at=2s fault id=f fault=slow-disk process=store-1 addUs=5ms',
       '--json',
     ]);
-    expect(docs[0]).toMatchObject({
+    expect(scenarios[0]).toMatchObject({
       seed: 9,
       untilUs: 3_000_000,
       rules: { off: ['R-SORT', 'R-SUICIDE'] },
@@ -289,9 +289,20 @@ describe('trace', () => {
 describe('compare', () => {
   test('runs both variants with the same seed and puts every figure side by side', async () => {
     const argv = ['compare', 'first-light', '--seed', '5', '--until', '2s', '--a', ''];
-    const { code, out, docs } = await cli([...argv, '--b', "--off R-SORT --do 'at=1s kill process=store-1'"]);
+    const { code, out, scenarios } = await cli([
+      ...argv,
+      '--b',
+      "--off R-SORT --do 'at=1s kill process=store-1'",
+    ]);
     expect(code).toBe(0);
-    expect(docs.map((doc) => [doc.seed, doc.untilUs, doc.rules.off, doc.commands.length])).toEqual([
+    expect(
+      scenarios.map((scenario) => [
+        scenario.seed,
+        scenario.untilUs,
+        scenario.rules.off,
+        scenario.commands.length,
+      ]),
+    ).toEqual([
       [5, 2_000_000, [], 7],
       [5, 2_000_000, ['R-SORT'], 8],
     ]);

@@ -54,7 +54,7 @@ async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>
     if (!variant.ok) return fail(`--${side} ${JSON.stringify(flags)}: ${variant.error}`);
     const source = await loadSource(args.positional[0] ?? '', variant.value, io);
     if (!source.ok) return fail(`--${side}: ${source.error}`);
-    const report = await drive(source.value.doc, parts, io, {
+    const report = await drive(source.value.scenario, parts, io, {
       progress: io.errIsTerminal || args.has('--progress'),
     });
     if (!report.ok) return fail(`--${side}: ${report.error}`);

@@ -8,7 +8,7 @@ import { english } from '../model/words/index.ts';
 import { put } from '../model/words/statement.ts';
 import { formatAction, formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import type { LinkOrigin } from '../scenario/link/view.ts';
+import type { LinkOrigin } from '../scenario/link/viewpoint.ts';
 import type { Io } from './io.ts';
 import type { HeadlessEngine, Parts } from './parts.ts';
 import { ProgressLine } from './progress-line.ts';
@@ -42,24 +42,24 @@ export interface DriveOptions {
  * is impossible; a story's own impossible step is only mentioned.
  */
 export async function drive(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   parts: Parts,
   io: Io,
   options: DriveOptions,
 ): Promise<Result<Report>> {
-  const built = parts.createEngine(doc, { history: false, checks: options.checks });
+  const built = parts.createEngine(scenario, { history: false, checks: options.checks });
   if (!built.ok) return built;
   const engine = built.value;
   if (options.onRecord !== undefined) engine.onRecord = options.onRecord;
   options.atStart?.(engine);
-  const asked = options.trial === undefined ? askedFor(doc) : new Set<string>();
+  const asked = options.trial === undefined ? askedFor(scenario) : new Set<string>();
   const progress = new ProgressLine(io, options.progress);
   const startedMs = io.now();
   let refused = 0;
   let second = 0;
   for (;;) {
-    const nextUs = options.eachSecond === undefined ? doc.untilUs : (second + 1) * US_PER_S;
-    const moved = engine.advance(Math.min(doc.untilUs, nextUs), SLICE_ITEMS);
+    const nextUs = options.eachSecond === undefined ? scenario.untilUs : (second + 1) * US_PER_S;
+    const moved = engine.advance(Math.min(scenario.untilUs, nextUs), SLICE_ITEMS);
     for (const refusal of engine.refusals.slice(refused)) {
       progress.clear();
       if (asked.has(formatTimed(refusal))) return fail(refusalLine(refusal));
@@ -69,8 +69,8 @@ export async function drive(
     refused = engine.refusals.length;
     if ((await options.afterSlice?.()) === false) break;
     if (moved.at >= nextUs) await options.eachSecond?.(engine, ++second);
-    if (moved.ended || moved.at >= doc.untilUs) break;
-    progress.update((seconds) => progressText(moved.at, doc.untilUs, seconds));
+    if (moved.ended || moved.at >= scenario.untilUs) break;
+    progress.update((seconds) => progressText(moved.at, scenario.untilUs, seconds));
   }
   progress.clear();
   await options.atEnd?.(engine);

@@ -67,8 +67,8 @@ async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>
   /** Several rules share a story: with all of them on, it runs once for each seed. */
   const shared = new Map<string, Exhibit['on']>();
   for (const rule of rules.value) {
-    const docs = docsOf(rule);
-    if (!docs.ok) return docs;
+    const scenarios = scenariosOf(rule);
+    if (!scenarios.ok) return scenarios;
     const { given = [] } = rule;
     const key = [rule.story, ...given].join(' ');
     const known = shared.get(key);
@@ -78,7 +78,7 @@ async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>
     exhibits.push({ rule: rule.id, story: rule.story, guards: rule.guards, on, off });
     for (let seed = seeds.value.from; seed <= seeds.value.to; seed++) {
       if (known === undefined) {
-        tasks.push({ kind: 'exhibit', doc: { ...docs.value.on, seed }, wanted: [] });
+        tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.on, seed }, wanted: [] });
         hear.push((at, checks) => {
           on.runs++;
           // With a fault of its own a system breaks more than what the rule guards.
@@ -86,7 +86,7 @@ async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>
           if (bad.length > 0) on.violated.push({ seed: at, checks: bad.join(', ') });
         });
       }
-      tasks.push({ kind: 'exhibit', doc: { ...docs.value.off, seed }, wanted: rule.guards });
+      tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.off, seed }, wanted: rule.guards });
       hear.push((at, checks) => {
         off.runs++;
         if (!rule.guards.some((guard) => checks.includes(guard))) off.missed.push(at);
@@ -131,7 +131,7 @@ async function runAll(
       problem = answer.error;
       return false;
     }
-    hear[done]?.(tasks[done]?.doc.seed ?? 0, answer.value);
+    hear[done]?.(tasks[done]?.scenario.seed ?? 0, answer.value);
     note(++done);
     return true;
   });
@@ -150,10 +150,10 @@ function readRules(given: readonly string[]): Result<readonly RuleSpec[]> {
   return ok(rules.length === 0 ? EXHIBITS : rules);
 }
 
-function docsOf({ id, story, given = [] }: RuleSpec): Result<{ on: ScenarioDoc; off: ScenarioDoc }> {
-  const doc = libraryDoc(story);
-  if (doc === null) return fail(`rule ${id}: there is no story ${JSON.stringify(story)}`);
-  const on = given.length === 0 ? ok(doc) : setPaths(doc, given);
+function scenariosOf({ id, story, given = [] }: RuleSpec): Result<{ on: ScenarioDoc; off: ScenarioDoc }> {
+  const scenario = libraryDoc(story);
+  if (scenario === null) return fail(`rule ${id}: there is no story ${JSON.stringify(story)}`);
+  const on = given.length === 0 ? ok(scenario) : setPaths(scenario, given);
   if (!on.ok) return on;
   return ok({ on: on.value, off: { ...on.value, rules: withRule(on.value.rules, id, false) } });
 }

@@ -59,15 +59,15 @@ export async function huntReport(plan: HuntPlan, state: HuntState, address: stri
   };
 }
 
-async function foundOf(find: Find, { doc, finding, print }: Failing, address: string): Promise<Found> {
-  const link = await encodeLink(doc, { at: finding.seenAt, selection: null }, print);
+async function foundOf(find: Find, { scenario, finding, print }: Failing, address: string): Promise<Found> {
+  const link = await encodeLink(scenario, { at: finding.seenAt, selection: null }, print);
   return {
     link: link.ok ? `${address}${link.value}` : link.error,
     check: finding.check,
     words: finding.words,
     atMs: finding.at / US_PER_MS,
-    commands: doc.commands.map(textOf),
-    commandsBeforeShrinking: find.doc.commands.length,
+    commands: scenario.commands.map(textOf),
+    commandsBeforeShrinking: find.scenario.commands.length,
     trial: find.trial,
     base: find.base,
     control: find.control,
@@ -139,20 +139,21 @@ function curvesText({ moments, each }: Curves): string {
 }
 
 /** So many kinds of commands are named; `--json` has all. */
-const DEEDS_SHOWN = 8;
+const ACTIONS_SHOWN = 8;
 
 function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
   const { runs, events, notAtRest } = tried;
   const list = (counts: readonly (readonly [string, number])[]) =>
     counts.map(([name, count]) => `${name} ${count}`).join(', ');
-  const deeds = Object.entries(tried.deeds).sort(([, a], [, b]) => b - a);
+  const actions = Object.entries(tried.deeds).sort(([, a], [, b]) => b - a);
   const paths = Object.entries(tried.paths);
   const seen = paths.filter(([, count]) => count > 0);
   const never = paths.filter(([, count]) => count === 0).map(([name]) => name);
-  const more = deeds.length > DEEDS_SHOWN ? `, and ${counted(deeds.length - DEEDS_SHOWN, 'other kind')}` : '';
+  const more =
+    actions.length > ACTIONS_SHOWN ? `, and ${counted(actions.length - ACTIONS_SHOWN, 'other kind')}` : '';
   return [
     `${stopped ? 'Stopped. ' : ''}Nothing found in ${counted(runs, 'run')} (${grouped(events)} events).`,
-    ...(deeds.length > 0 ? [`    commands: ${list(deeds.slice(0, DEEDS_SHOWN))}${more}`] : []),
+    ...(actions.length > 0 ? [`    commands: ${list(actions.slice(0, ACTIONS_SHOWN))}${more}`] : []),
     ...(seen.length > 0 ? [`    seen: ${list(seen)}`] : []),
     ...(never.length > 0 ? [`    never seen: ${never.join(', ')}`] : []),
     ...(notAtRest.length > 0 ? [`    did not come to rest: ${counted(notAtRest.length, 'run')}`] : []),

@@ -131,12 +131,12 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
   }
   const source = await loadSource(word, args, io);
   if (!source.ok) return source;
-  const { doc } = source.value;
+  const { scenario } = source.value;
   const hasChangefeed =
-    doc.cluster.changefeeds.length > 0 || doc.commands.some((each) => 'changefeed' in each);
+    scenario.cluster.changefeeds.length > 0 || scenario.commands.some((each) => 'changefeed' in each);
   if (plan.goal.on === 'lag' && plan.goal.of !== 'write' && !hasChangefeed)
-    return fail(`--goal: ${doc.id} has no changefeed, and so no ${plan.goal.of} lag`);
-  return ok({ ...plan, scenario: doc });
+    return fail(`--goal: ${scenario.id} has no changefeed, and so no ${plan.goal.of} lag`);
+  return ok({ ...plan, scenario });
 }
 
 /** The default plan with the seed and the budget of the flags. */

@@ -58,12 +58,12 @@ async function imported(stores: Given, regions: Given) {
 
 describe('import pd', () => {
   test('takes zones, stores, boundaries and leaders over, and the result runs', async () => {
-    const { doc } = await imported(STORES, REGIONS);
-    expect(doc.cluster.azs.map((az) => az.name)).toEqual(['east', 'north', 'west']);
-    expect(doc.cluster.stores.map(({ az }) => az)).toEqual(['az-1', 'az-3', 'az-2']);
-    expect(doc.cluster.splitKeys).toEqual(['g', 'm']);
-    expect(doc.cluster.replicas).toBe(3);
-    const engine = engineAt(doc, 4_000_000);
+    const { doc: scenario } = await imported(STORES, REGIONS);
+    expect(scenario.cluster.azs.map((zone) => zone.name)).toEqual(['east', 'north', 'west']);
+    expect(scenario.cluster.stores.map(({ az: zone }) => zone)).toEqual(['az-1', 'az-3', 'az-2']);
+    expect(scenario.cluster.splitKeys).toEqual(['g', 'm']);
+    expect(scenario.cluster.replicas).toBe(3);
+    const engine = engineAt(scenario, 4_000_000);
     expect(engine.refusals).toEqual([]);
     // PD's stores 4, 4, 7 are ours 2, 2, 3.
     expect(engine.frame().regions.map((row) => row.leader)).toEqual([2, 2, 3]);
@@ -80,8 +80,11 @@ describe('import pd', () => {
   test.each(['az', 'Zone', 'topology.kubernetes.io/zone'])(
     'finds zones under the label %s',
     async (label) => {
-      const { doc } = await imported(listText('stores', STORES).replaceAll('"zone"', `"${label}"`), REGIONS);
-      expect(doc.cluster.azs).toHaveLength(3);
+      const { doc: scenario } = await imported(
+        listText('stores', STORES).replaceAll('"zone"', `"${label}"`),
+        REGIONS,
+      );
+      expect(scenario.cluster.azs).toHaveLength(3);
     },
   );
 
@@ -93,13 +96,15 @@ describe('import pd', () => {
       store(10, 'east', { state_name: 'Tombstone' }),
       store(11, null, { labels: [{ key: 'engine', value: 'tiflash_compute' }] }),
     ];
-    const { doc, notes } = await imported(stores, [
+    const { doc: scenario, notes } = await imported(stores, [
       region(1, '', rowKey(5), [1, 4, 7, 9], 1),
       region(2, rowKey(5), '', [1, 4, 8], 4),
     ]);
-    expect(doc.cluster.splitKeys).toEqual(['t5']);
-    expect(doc.cluster.azs.map((az) => az.name)).toContain('no zone label');
-    expect(doc.commands).toEqual(['store-4', 'store-5'].map((process) => ({ at: 0, do: 'kill', process })));
+    expect(scenario.cluster.splitKeys).toEqual(['t5']);
+    expect(scenario.cluster.azs.map((zone) => zone.name)).toContain('no zone label');
+    expect(scenario.commands).toEqual(
+      ['store-4', 'store-5'].map((process) => ({ at: 0, do: 'kill', process })),
+    );
     expect(notes).toMatch(/stores 8, 9.*Left out: 1 tombstone.*Voters are left on store 9/s);
   });
 

@@ -2,7 +2,7 @@ import { fail } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import type { Args } from './args.ts';
 import type { Command } from './command.ts';
-import { printDocument, readDump, ZONE_LABEL_FLAG } from './inspect.ts';
+import { printDocument, readImported, ZONE_LABEL_FLAG } from './inspect.ts';
 import type { Io } from './io.ts';
 
 export const IMPORT: Command = {
@@ -35,6 +35,6 @@ async function importCommand(args: Args, io: Io): Promise<Result<number>> {
       return fail(`import pd: --${command}s is missing; expected a file with the JSON of pd-ctl ${command}`);
     names.push(name);
   }
-  const dump = await readDump(names, args, io);
-  return dump.ok ? printDocument(dump.value, true, io) : dump;
+  const imported = await readImported(names, args, io);
+  return imported.ok ? printDocument(imported.value, true, io) : imported;
 }

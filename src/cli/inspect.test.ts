@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { exampleText } from '../dump/example.ts';
-import { changefeedText, dumpFrom, sentencesOf } from '../dump/testing.ts';
+import { changefeedText, importedFrom, sentencesOf } from '../dump/testing.ts';
 import { inWords } from '../headless/inspect.ts';
 import { cli } from './testing.ts';
 
-const files = { dump: exampleText(), feed: changefeedText('warning', 900), prose: 'hello' };
+const files = { dump: exampleText(), changefeed: changefeedText('warning', 900), prose: 'hello' };
 const inspect = (...words: string[]) => cli(['inspect', ...words], { files });
 
 test('prints every sentence of the page, as text and as JSON, and no sink address', async () => {
-  const text = await inspect('feed', 'dump');
-  const json = await inspect('feed', 'dump', '--json');
+  const text = await inspect('changefeed', 'dump');
+  const json = await inspect('changefeed', 'dump', '--json');
   expect([text.code, json.code]).toEqual([0, 0]);
-  for (const words of sentencesOf(dumpFrom(files.dump, files.feed)).map(inWords)) {
+  for (const words of sentencesOf(importedFrom(files.dump, files.changefeed)).map(inWords)) {
     expect(text.out.replaceAll(/\s+/g, ' ')).toContain(words);
     expect(json.out).toContain(words);
   }
@@ -33,7 +33,7 @@ test.each([
   [['prose'], 'prose: nothing recognised; expected'],
   [['dump', '--price', 'low'], '--price: expected dollars'],
   [['dump', '--zone-label', 'rack'], '(host, zone), got "rack"'],
-  [['feed', '--document'], 'feed: A simulation needs every store'],
+  [['changefeed', '--document'], 'changefeed: A simulation needs every store'],
 ])('refuses %j with one line', async (words, line) => {
   const { code, err } = await inspect(...words);
   expect([code, err.trim().split('\n')]).toEqual([2, [expect.stringContaining(line)]]);

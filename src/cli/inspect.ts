@@ -1,14 +1,14 @@
 import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import { simulationOf } from '../dump/document/index.ts';
-import type { Dump } from '../dump/dump.ts';
+import type { ImportedCluster } from '../dump/cluster.ts';
 import type { Plan } from '../dump/plan/index.ts';
 import { USD_PER_GB } from '../dump/questions/traffic.ts';
 import type { Reading } from '../dump/read/reading.ts';
 import { readText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
 import { num, percent, size } from '../dump/words/figures.ts';
 import type { InspectReport } from '../headless/inspect.ts';
-import { dumpByLabel, inspectReport, inWords, planBy } from '../headless/inspect.ts';
+import { importByLabel, inspectReport, inWords, planBy } from '../headless/inspect.ts';
 import { toSparse } from '../scenario/document/sparse.ts';
 import type { Args, Flag } from './args.ts';
 import type { Command } from './command.ts';
@@ -50,31 +50,35 @@ export const INSPECT: Command = {
 };
 
 /** What the files say together; `-` is standard input. */
-export async function readDump(names: readonly string[], args: Args, io: Io): Promise<Result<Dump>> {
+export async function readImported(
+  names: readonly string[],
+  args: Args,
+  io: Io,
+): Promise<Result<ImportedCluster>> {
   const readings: Reading[] = [];
   for (const name of names) {
     const file = await io.readFile(name, TEXT_BYTES_MAX);
     if ('problem' in file) return fail(`${name}: ${file.problem}`);
     readings.push(readText(name, file.text));
   }
-  return dumpByLabel(readings, args.value('--zone-label'), '--zone-label');
+  return importByLabel(readings, args.value('--zone-label'), '--zone-label');
 }
 
 /** The scenario goes to stdout; what it does not carry over goes to stderr. */
 export async function printDocument(
-  dump: Dump,
+  imported: ImportedCluster,
   keepNames: boolean,
   io: Io,
   plan?: Plan,
 ): Promise<Result<number>> {
-  const problems = dump.readings.flatMap((reading) => reading.problems);
-  const made = simulationOf(dump, { keepNames, plan });
-  if (made.doc === null) {
-    const names = dump.readings.map(({ name }) => name).join(', ');
+  const problems = imported.readings.flatMap((reading) => reading.problems);
+  const made = simulationOf(imported, { keepNames, plan });
+  if (made.scenario === null) {
+    const names = imported.readings.map(({ name }) => name).join(', ');
     return fail(problems[0] === undefined ? `${names}: ${inWords(made.why)}` : inWords(problems[0]));
   }
   for (const note of [...problems, ...made.notes]) io.err(`note: ${inWords(note)}\n`);
-  await io.out(`${JSON.stringify(toSparse(made.doc), null, 2)}\n`);
+  await io.out(`${JSON.stringify(toSparse(made.scenario), null, 2)}\n`);
   return ok(0);
 }
 
@@ -84,13 +88,13 @@ async function inspectCommand(args: Args, io: Io): Promise<Result<number>> {
   if (!/^\d{0,6}\.?\d{1,6}$/.test(price))
     return fail(`--price: expected dollars a GB, such as 0.02, got ${JSON.stringify(price)}`);
   if (args.has('--keep-names') && !args.has('--document')) return fail('--keep-names: needs --document');
-  const dump = await readDump(args.positional, args, io);
-  if (!dump.ok) return dump;
+  const imported = await readImported(args.positional, args, io);
+  if (!imported.ok) return imported;
   const text = args.value('--plan');
-  const plan = text === null ? null : planBy(dump.value, text, '--plan');
+  const plan = text === null ? null : planBy(imported.value, text, '--plan');
   if (plan?.ok === false) return plan;
-  if (args.has('--document')) return printDocument(dump.value, args.has('--keep-names'), io, plan?.value);
-  const report = inspectReport(dump.value, Number(price), plan?.value);
+  if (args.has('--document')) return printDocument(imported.value, args.has('--keep-names'), io, plan?.value);
+  const report = inspectReport(imported.value, Number(price), plan?.value);
   if (!report.ok) return report;
   await io.out(`${args.has('--json') ? JSON.stringify(report.value) : asText(report.value)}\n`);
   return ok(0);

@@ -17,8 +17,8 @@ import type { Parts } from './parts.ts';
 /** The composition root of the headless runner: the real engine, checks, files and clock. */
 const PARTS: Parts = {
   // Whoever gives Node more memory wants a larger run.
-  createEngine: (doc, options) =>
-    createEngine(doc, { ...options, memoryBytes: 0.75 * getHeapStatistics().heap_size_limit }),
+  createEngine: (scenario, options) =>
+    createEngine(scenario, { ...options, memoryBytes: 0.75 * getHeapStatistics().heap_size_limit }),
   checks: CHECKS,
   runScriptText: (name, text) => {
     const report = runScriptText(name, text);

@@ -41,12 +41,12 @@ test('buckets, prefixes and topics do not lead out of --sink-out', async () => {
     { id: 'files', sink: 's3://b/../../../elsewhere?protocol=csv&flush-interval=2s' },
     { id: 'queue', sink: 'kafka://kafka-1/..?protocol=canal-json' },
   ];
-  const doc = {
+  const scenario = {
     ...{ v: 1, id: 'outside', untilUs: '8s', cluster: { captures: [{ az: 'az-1' }], changefeeds } },
     workload: [{ kind: 'bank', id: 'b', threads: 1, thinkUs: '300ms' }],
     commands: [{ at: '5s', do: 'backup', storage: 's3://../../elsewhere-too', safeInterval: '500ms' }],
   };
-  writeFileSync(file, JSON.stringify(doc));
+  writeFileSync(file, JSON.stringify(scenario));
   const { code, err } = await run(['run', file, '--sink-out', join(deep, 'out')]);
   expect([code, err.includes('not empty')]).toEqual([0, false]);
   expect(readdirSync(deep)).toEqual(['elsewhere', 'out']);

@@ -48,7 +48,7 @@ export interface Figures {
   readonly beforeProposeP99Ms: number;
 }
 
-export function overheadDoc({ build, threads, costs }: Setup, seed: number, runUs: number): ScenarioDoc {
+export function overheadScenario({ build, threads, costs }: Setup, seed: number, runUs: number): ScenarioDoc {
   const story = libraryDoc('ycsb-a');
   if (story === null) throw new Error('the story ycsb-a is gone');
   const { config } = story;
@@ -83,7 +83,7 @@ export function sample(
   parts: Pick<Parts, 'createEngine'>,
 ): Result<Figures> {
   const runUs = WARM_UP_US + windowUs;
-  const built = parts.createEngine(overheadDoc(setup, seed, runUs), { history: false, checks: [] });
+  const built = parts.createEngine(overheadScenario(setup, seed, runUs), { history: false, checks: [] });
   if (!built.ok) return built;
   const engine = built.value;
   const writesUs: number[] = [];

@@ -36,7 +36,7 @@ export interface BenchFigure {
 /** The rooms that the runner puts together; `main.ts` names the real ones. */
 export interface Parts {
   createEngine(
-    doc: ScenarioDoc,
+    scenario: ScenarioDoc,
     options: { readonly history: boolean; readonly checks?: readonly string[] | undefined },
   ): Result<HeadlessEngine>;
   readonly checks: readonly CheckEntry[];

@@ -12,12 +12,12 @@ const ITEMS_MAX = 100_000;
 
 /** The print of a run up to the moment of its link; null where it cannot be run. */
 export function printOf(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   at: SimTime | null,
   { createEngine }: Pick<Parts, 'createEngine'>,
 ): RunPrint | null {
   try {
-    const built = createEngine(doc, { history: false });
+    const built = createEngine(scenario, { history: false });
     if (!built.ok) return null;
     const until = at ?? BEGINNING_US;
     built.value.advance(until, ITEMS_MAX);

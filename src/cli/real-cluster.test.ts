@@ -5,15 +5,15 @@ import { must } from '../base/assert.ts';
 import { answerText, randomSketch, regionText, storeText } from '../dump/compose.ts';
 import { UNTOUCHED_US } from '../dump/document/config.ts';
 import { simulationOf } from '../dump/document/index.ts';
-import { hasMajority } from '../dump/dump.ts';
-import type { Dump } from '../dump/dump.ts';
+import { hasMajority } from '../dump/cluster.ts';
+import type { ImportedCluster } from '../dump/cluster.ts';
 import { exampleText } from '../dump/example.ts';
 import { holding } from '../dump/questions/fact.ts';
 import type { Outage } from '../dump/questions/fact.ts';
 import { loss } from '../dump/questions/loss.ts';
 import { mergeVerdicts } from '../dump/questions/merge-checker.ts';
 import { add, ascending, idsOf, sum } from '../dump/lists.ts';
-import { dumpFrom } from '../dump/testing.ts';
+import { importedFrom } from '../dump/testing.ts';
 import { engineOf } from '../engine/testing.ts';
 import { MIB } from '../model/settings/setting.ts';
 import { US_PER_S } from '../model/time.ts';
@@ -51,33 +51,33 @@ function troubled(seed: number): string {
   );
 }
 
-const CLUSTERS: [string, Dump][] = [
-  ['the example', dumpFrom(exampleText())],
-  ['a cluster with a store down', dumpFrom(troubled(2))],
+const CLUSTERS: [string, ImportedCluster][] = [
+  ['the example', importedFrom(exampleText())],
+  ['a cluster with a store down', importedFrom(troubled(2))],
 ];
 const folder = process.env['OPERATOR_SAMPLES'];
 if (folder !== undefined)
   for (const file of readdirSync(folder).filter((name) => /\.(txt|json)$/.test(name))) {
-    const dump = dumpFrom(readFileSync(join(folder, file), 'utf8'));
-    if (dump.whole.has('region')) CLUSTERS.push([file, dump]);
+    const imported = importedFrom(readFileSync(join(folder, file), 'utf8'));
+    if (imported.whole.has('region')) CLUSTERS.push([file, imported]);
   }
 
-const started = (dump: Dump, outage?: Outage) =>
-  engineOf(must(simulationOf(dump, { outage }).doc, 'a scenario'), false);
+const started = (imported: ImportedCluster, outage?: Outage) =>
+  engineOf(must(simulationOf(imported, { outage }).scenario, 'a scenario'), false);
 
 test('the simulated PD gives each Region the reason of the facts', () => {
   const seen = new Set<string | null>();
   const healthy = randomSketch(80, 7);
   // Lagging replicas recover within moments. A healthy cluster is asked later, when PD knows it from heartbeats alone.
   const moments = [
-    ...CLUSTERS.map(([, dump]) => [dump, 1] as const),
-    ...[1, 4].map((seed) => [dumpFrom(troubled(seed)), 1] as const),
-    [dumpFrom(storeText(healthy), regionText(healthy)), UNTOUCHED_US] as const,
+    ...CLUSTERS.map(([, imported]) => [imported, 1] as const),
+    ...[1, 4].map((seed) => [importedFrom(troubled(seed)), 1] as const),
+    [importedFrom(storeText(healthy), regionText(healthy)), UNTOUCHED_US] as const,
   ];
-  for (const [dump, at] of moments) {
-    const engine = started(dump);
+  for (const [imported, at] of moments) {
+    const engine = started(imported);
     engine.advance(at);
-    for (const [i, { why, ofNeighbour, region }] of mergeVerdicts(dump).entries()) {
+    for (const [i, { why, ofNeighbour, region }] of mergeVerdicts(imported).entries()) {
       const { facts } = must(engine.inspect(`region:${i + 1}`), 'the Region');
       const said = JSON.stringify(facts.find(({ name }) => name === 'merge-checker')?.says ?? []);
       expect(said.match(/(?<=rest\.)[\w-]+/g) ?? [null], `Region ${region.id} at ${at}`).toEqual(
@@ -101,15 +101,15 @@ test('the simulated PD gives each Region the reason of the facts', () => {
   );
 });
 
-test.each(CLUSTERS)('in %s, each outage stops the Regions that the facts name', (_, dump) => {
-  const outages = holding(loss(dump)).filter(({ outage }) => outage !== undefined);
+test.each(CLUSTERS)('in %s, each outage stops the Regions that the facts name', (_, imported) => {
+  const outages = holding(loss(imported)).filter(({ outage }) => outage !== undefined);
   expect(outages).toHaveLength(4);
   for (const { outage, regions } of outages) {
-    const engine = started(dump, outage);
+    const engine = started(imported, outage);
     engine.advance(6 * US_PER_S);
     const unled = engine.frame().regions.filter(({ leader }) => leader === 0);
-    const already = idsOf(dump.regions.filter((region) => !hasMajority(region, dump)));
-    expect(ascending(unled.map(({ id }) => dump.regions[id - 1]?.id ?? 0))).toEqual(
+    const already = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
+    expect(ascending(unled.map(({ id }) => imported.regions[id - 1]?.id ?? 0))).toEqual(
       ascending([...regions, ...already]),
     );
     expect([engine.refusals, engine.report().ok]).toEqual([[], true]);
@@ -117,14 +117,14 @@ test.each(CLUSTERS)('in %s, each outage stops the Regions that the facts name', 
 });
 
 test('replicas, leaders and sizes start as in the dump; then PD does what the facts expect', () => {
-  const dump = dumpFrom(exampleText(), '{"store-id-ranges": {"2": []}}');
-  const engine = engineOf(must(simulationOf(dump).doc, 'a scenario'));
+  const imported = importedFrom(exampleText(), '{"store-id-ranges": {"2": []}}');
+  const engine = engineOf(must(simulationOf(imported).scenario, 'a scenario'));
   const rows = () =>
     engine
       .frame()
       .regions.map((row) => [ascending(row.stores), row.leader, Math.floor(row.bytes / MIB)] as const);
   engine.advance(UNTOUCHED_US);
-  expect(rows()).toEqual(dump.regions.map(({ voters, leader, mib }) => [ascending(voters), leader, mib]));
+  expect(rows()).toEqual(imported.regions.map(({ voters, leader, mib }) => [ascending(voters), leader, mib]));
   engine.advance(8 * US_PER_S);
   const later = rows();
   expect(later.filter(([stores, leader]) => stores.includes(6) || leader === 2)).toEqual([]);
@@ -135,8 +135,8 @@ test('replicas, leaders and sizes start as in the dump; then PD does what the fa
 });
 
 test('load falls on the Regions as their flow does', () => {
-  const dump = dumpFrom(exampleText());
-  const engine = started(dump);
+  const imported = importedFrom(exampleText());
+  const engine = started(imported);
   const counts = new Map<string, number>();
   engine.onRecord = ({ event }) => {
     if (event.kind === 'client.invoked')
@@ -144,7 +144,7 @@ test('load falls on the Regions as their flow does', () => {
   };
   engine.advance(6 * US_PER_S);
   const all = sum([...counts.values()], Number);
-  for (const [i, { written, read }] of dump.regions.entries()) {
+  for (const [i, { written, read }] of imported.regions.entries()) {
     expect((counts.get(`put ${i}`) ?? 0) / all).toBeCloseTo(written / 200e6, 1);
     expect((counts.get(`get ${i}`) ?? 0) / all).toBeCloseTo(read / 200e6, 1);
   }

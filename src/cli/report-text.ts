@@ -81,16 +81,19 @@ export function reportText(report: Report): string {
 function streamText(stream: StreamReport): string {
   const { id, scope, barrierRpc, barrierMs, views, restarts, logKeptBytes, rowsRepeated } = stream;
   const time = (ms: number | null = null) => (ms === null ? '—' : seconds(ms));
-  const rows = views.map(({ name, committedEpoch, safeEpoch, lagMs, feedLagMs, heldBy }) => [
+  const rows = views.map(({ name, committedEpoch, safeEpoch, lagMs, feedLagMs: changefeedLagMs, heldBy }) => [
     name,
     String(committedEpoch ?? '—'),
     String(safeEpoch ?? '—'),
-    ...[lagMs?.p50, lagMs?.p99, feedLagMs].map(time),
+    ...[lagMs?.p50, lagMs?.p99, changefeedLagMs].map(time),
     heldBy ?? '',
   ]);
   return [
     `streaming cluster ${id}: scope ${scope}, at most ${bytesText(logKeptBytes)} of log, ${grouped(rowsRepeated)} rows repeated`,
-    table([['view', 'epoch', 'safe epoch', 'age p50', 'age p99', 'feed lag', ''], ...rows], [1, 2, 3, 4, 5]),
+    table(
+      [['view', 'epoch', 'safe epoch', 'age p50', 'age p99', 'changefeed lag', ''], ...rows],
+      [1, 2, 3, 4, 5],
+    ),
     `barriers by ${barrierRpc === 'unary' ? 'unary calls' : 'stream'}: collected after p50 ${time(barrierMs?.p50)}, p99 ${time(barrierMs?.p99)}`,
     ...restarts.map(
       ({ atMs, cause, tookMs, affected }) =>
@@ -165,12 +168,12 @@ function recoveryText({ way, rpoMs, rtoMs, lostTxns, tornTxns }: NonNullable<Rep
 function replicationText({
   mode,
   entries,
-  copiesAcrossAz,
+  copiesAcrossAz: copiesAcrossZone,
   savedBytes,
   fallbacks,
 }: Report['replication']): string {
   if (entries === 0) return '—';
-  const copies = `${(copiesAcrossAz / entries).toFixed(2)} copies of an entry between zones`;
+  const copies = `${(copiesAcrossZone / entries).toFixed(2)} copies of an entry between zones`;
   if (mode === 'leader') return copies;
   const direct = Object.entries(fallbacks).map(([cause, count]) => `${cause} ${grouped(count)}`);
   return `${mode}: ${copies}, ${bytesText(savedBytes)} saved; sent directly: ${direct.join(', ') || 'nothing'}`;

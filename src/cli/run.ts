@@ -60,7 +60,7 @@ async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   if (!checks.ok) return checks;
   const source = await loadRun(args, io, checks.value);
   if (!source.ok) return source;
-  const { doc, origin, ignored, trial } = source.value;
+  const { scenario, origin, ignored, trial } = source.value;
   if (ignored.length > 0) io.err(`note: the link has parts that cannot be read: ${ignored.join(', ')}\n`);
   const folder = args.value('--sink-out');
   const unusable = await prepareOut(folder, io);
@@ -69,7 +69,7 @@ async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   if (!asked.ok) return asked;
   const metrics = asked.value;
   const unwritten: (string | null)[] = [];
-  const report = await drive(doc, parts, io, {
+  const report = await drive(scenario, parts, io, {
     progress: io.errIsTerminal || args.has('--progress'),
     checks: checks.value,
     origin,

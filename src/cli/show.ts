@@ -23,7 +23,7 @@ export const SHOW: Command = {
 async function show(args: Args, io: Io): Promise<Result<number>> {
   const source = await loadRun(args, io);
   if (!source.ok) return source;
-  const { doc } = source.value;
-  await io.out(`${JSON.stringify(args.has('--full') ? plain(doc) : toSparse(doc), null, 2)}\n`);
+  const { scenario } = source.value;
+  await io.out(`${JSON.stringify(args.has('--full') ? plain(scenario) : toSparse(scenario), null, 2)}\n`);
   return ok(EXIT_OK);
 }

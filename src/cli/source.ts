@@ -8,8 +8,8 @@ import type { SimTime } from '../model/time.ts';
 import { parseDuration } from '../model/time.ts';
 import { decodeLink } from '../scenario/link/codec.ts';
 import { fragmentOf } from '../scenario/link/pasted.ts';
-import type { LinkOrigin, LinkView } from '../scenario/link/view.ts';
-import { NO_ORIGIN, NO_VIEW } from '../scenario/link/view.ts';
+import type { LinkOrigin, Viewpoint } from '../scenario/link/viewpoint.ts';
+import { NO_ORIGIN, NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
@@ -54,8 +54,8 @@ export const ONE_RUN_FLAGS: FlagSpec = {
 };
 
 export interface Source {
-  readonly doc: ScenarioDoc;
-  readonly view: LinkView;
+  readonly scenario: ScenarioDoc;
+  readonly viewpoint: Viewpoint;
   /** Says nothing where flags make another run of it. */
   readonly origin: LinkOrigin;
   /** Parts of a link that were left out. */
@@ -65,7 +65,7 @@ export interface Source {
   readonly trial?: Pick<Trial, 'failure'>;
 }
 
-const NO_LINK = { view: NO_VIEW, origin: NO_ORIGIN, ignored: [] };
+const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: NO_ORIGIN, ignored: [] };
 /** Without them a run is the same as far as it goes. */
 const CHANGING_FLAGS = ['--seed', '--set', '--on', '--off', '--do'];
 
@@ -78,31 +78,38 @@ export async function loadSource(word: string, args: Args, io: Io): Promise<Resu
     io.err(
       `warning: a password, key or token was dropped from ${droppedSecrets.join(', ')}, since links are shared\n`,
     );
-  const doc = override(found.value.doc, args);
-  if (!doc.ok) return doc;
-  const faulty = checkFaults(doc.value);
+  const scenario = override(found.value.scenario, args);
+  if (!scenario.ok) return scenario;
+  const faulty = checkFaults(scenario.value);
   if (faulty !== null) return fail(faulty);
   const origin = CHANGING_FLAGS.some((flag) => args.has(flag)) ? NO_ORIGIN : found.value.origin;
-  return ok({ ...found.value, doc: doc.value, origin });
+  return ok({ ...found.value, scenario: scenario.value, origin });
 }
 
 /** The scenario of the command line. With `--nemesis` it has all the steps that a sweep adds for its seed, and ends where that does. */
 export async function loadRun(args: Args, io: Io, checks?: readonly string[]): Promise<Result<Source>> {
   const source = await loadSource(args.positional[0] ?? '', args, io);
   if (!source.ok || !args.has('--nemesis')) return source;
-  const trial = runTrial(source.value.doc, { nemesis: true, checks, keepDoc: true });
+  const trial = runTrial(source.value.scenario, { nemesis: true, checks, keepScenario: true });
   if (!trial.ok) return trial;
   const { failure } = trial.value;
-  const played = must(trial.value.doc, 'the document of a trial');
-  const doc = { ...played, stopOnViolation: true, stopWhenDrained: false };
-  const view = { ...source.value.view, at: failure?.at ?? source.value.view.at };
-  return ok({ ...source.value, doc, view, origin: NO_ORIGIN, trial: { failure } });
+  const played = must(trial.value.scenario, 'the document of a trial');
+  const scenario = { ...played, stopOnViolation: true, stopWhenDrained: false };
+  const viewpoint = { ...source.value.viewpoint, at: failure?.at ?? source.value.viewpoint.at };
+  return ok({ ...source.value, scenario, viewpoint, origin: NO_ORIGIN, trial: { failure } });
+}
+
+async function linked(text: string): Promise<Result<Source>> {
+  const link = await decodeLink(text);
+  if (!link.ok) return link;
+  const { doc: scenario, view: viewpoint, ...about } = link.value;
+  return ok({ ...about, scenario, viewpoint });
 }
 
 async function find(word: string, io: Io): Promise<Result<Source>> {
-  if (fragmentOf(word) !== null && !word.endsWith('.json')) return decodeLink(word);
+  if (fragmentOf(word) !== null && !word.endsWith('.json')) return linked(word);
   const story = libraryDoc(word);
-  if (story !== null) return ok({ ...NO_LINK, doc: story });
+  if (story !== null) return ok({ ...NO_LINK, scenario: story });
   const file = await io.readFile(word, LIMITS.fileBytes);
   if ('problem' in file) {
     const looksLikeFile = /[/\\]|\.json$/.test(word);
@@ -112,8 +119,10 @@ async function find(word: string, io: Io): Promise<Result<Source>> {
       `no story, file or link ${JSON.stringify(word)}${didYouMean(word, ids) || `; the stories are ${ids.join(', ')}`}`,
     );
   }
-  const doc = parseScenarioText(word, file.text);
-  return doc.ok ? ok({ ...NO_LINK, doc: doc.value, droppedSecrets: doc.droppedSecrets }) : doc;
+  const scenario = parseScenarioText(word, file.text);
+  return scenario.ok
+    ? ok({ ...NO_LINK, scenario: scenario.value, droppedSecrets: scenario.droppedSecrets })
+    : scenario;
 }
 
 function override(start: ScenarioDoc, args: Args): Result<ScenarioDoc> {
@@ -124,7 +133,7 @@ function override(start: ScenarioDoc, args: Args): Result<ScenarioDoc> {
     do: args.all('--do'),
   });
   if (!changed.ok) return changed;
-  let doc = changed.value;
+  let scenario = changed.value;
   const seed = args.value('--seed');
   if (seed !== null) {
     if (!/^\d+$/.test(seed) || !Number.isSafeInteger(Number(seed))) {
@@ -132,12 +141,12 @@ function override(start: ScenarioDoc, args: Args): Result<ScenarioDoc> {
         `--seed: expected a whole number from 0 to ${Number.MAX_SAFE_INTEGER}, got ${JSON.stringify(seed)}`,
       );
     }
-    doc = { ...doc, seed: Number(seed) };
+    scenario = { ...scenario, seed: Number(seed) };
   }
   const until = readMoment('--until', args);
   if (!until.ok) return until;
-  if (until.value !== null) doc = { ...doc, untilUs: until.value };
-  return ok(doc);
+  if (until.value !== null) scenario = { ...scenario, untilUs: until.value };
+  return ok(scenario);
 }
 
 /** A moment given by a flag such as `--until 60s`; null when it is absent. */

@@ -77,12 +77,12 @@ export async function printJob(plan: SweepPlan, args: Args, io: Io): Promise<Res
 }
 
 /** A story keeps its name and flags, which people can read. Anything else travels as a link, so no file has to get there. */
-async function scenarioWords({ doc }: SweepPlan, args: Args): Promise<Result<readonly string[]>> {
+async function scenarioWords({ scenario }: SweepPlan, args: Args): Promise<Result<readonly string[]>> {
   const typed = [...args.positional, ...flagWords(args, Object.keys(SCENARIO_FLAGS))];
   // A URI may hold a secret, which a link leaves out.
   const isPlain = typed.every((word) => PLAIN.test(word) && !word.includes('://'));
   if (isPlain && libraryDoc(typed[0] ?? '') !== null) return ok(typed);
-  const link = await encodeLink(doc);
+  const link = await encodeLink(scenario);
   return link.ok
     ? ok([link.value])
     : fail('--print: the scenario is too large for the link that would carry it');

@@ -16,9 +16,9 @@ const WARNED_SHOWN_MAX = 10;
 /** What follows the failures. */
 export function summaryText(report: SweepReport): string {
   const { seeds, failures, damage, notJudged, coverage } = report;
-  const deeds = Object.entries(report.deeds).sort(([, x], [, y]) => y - x);
+  const actions = Object.entries(report.deeds).sort(([, x], [, y]) => y - x);
   const paths = Object.entries(report.paths);
-  const counts = report.nemesis || report.mix ? [deeds, paths, Object.entries(report.agents)] : [paths];
+  const counts = report.nemesis || report.mix ? [actions, paths, Object.entries(report.agents)] : [paths];
   const last = [
     `${seeds} ${seeds === 1 ? 'seed' : 'seeds'}`,
     `${failures.length} ${failures.length === 1 ? 'failure' : 'failures'}`,

@@ -171,8 +171,13 @@ describe('--nemesis', () => {
     ['h1-transfer-without-flush', []],
     ['h9-cas-order', ['R-TS-IN-LATCH']],
   ])('plays a seed of %s as the sweep does', async (id, off) => {
-    const doc = withChanges(storyOf(id, { seed: 5, untilUs: 2_000_000 }), { set: [], on: [], off, do: [] });
-    const trial = doc.ok ? runTrial(doc.value, { nemesis: true }) : doc;
+    const scenario = withChanges(storyOf(id, { seed: 5, untilUs: 2_000_000 }), {
+      set: [],
+      on: [],
+      off,
+      do: [],
+    });
+    const trial = scenario.ok ? runTrial(scenario.value, { nemesis: true }) : scenario;
     if (!trial.ok) throw new Error(trial.error);
     const { fingerprint, failure, commands } = trial.value;
     const words = [

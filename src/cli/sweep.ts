@@ -108,14 +108,14 @@ async function readPlan(args: Args, io: Io, parts: Parts, threads: number): Prom
   if (!checks.ok) return checks;
   const source = await loadSource(args.positional[0] ?? '', args, io);
   if (!source.ok) return source;
-  const { doc } = source.value;
+  const { scenario } = source.value;
   const options = {
     checks: checks.value?.toSorted() ?? null,
     shrink: args.has('--shrink'),
     base: baseOf(args.value('--base')),
   };
   const [nemesis, mix] = [args.has('--nemesis'), args.has('--mix')];
-  return ok({ ...seeds.value, shard: shard.value, options, nemesis, mix, doc, jobs: jobs.value });
+  return ok({ ...seeds.value, shard: shard.value, options, nemesis, mix, scenario, jobs: jobs.value });
 }
 
 async function runSweep(

@@ -22,7 +22,7 @@ export interface FuzzTask {
 /** One run of a rule's story, at most until one of the `wanted` checks is violated. */
 export interface ExhibitTask {
   readonly kind: 'exhibit';
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly wanted: readonly string[];
 }
 
@@ -66,7 +66,7 @@ export function doTask(task: Task): AnswerOf<Task> {
     case 'raft-bench':
       return benchRaft(task.row, task.runs, cpuMs);
     case 'exhibit':
-      return violatedIn(task.doc, task.wanted);
+      return violatedIn(task.scenario, task.wanted);
     case 'hunt':
       return doHuntJob(task.job);
     case 'sweep':

@@ -24,7 +24,7 @@ class FakeEngine implements HeadlessEngine {
   private n = 0;
 
   constructor(
-    readonly doc: ScenarioDoc,
+    readonly scenario: ScenarioDoc,
     private readonly script: {
       readonly refuse?: string;
       readonly violated?: boolean;
@@ -51,12 +51,12 @@ class FakeEngine implements HeadlessEngine {
       cause: 0,
       event: { kind: 'run.drained' },
     });
-    for (const { at, ...action } of this.doc.commands) {
+    for (const { at, ...action } of this.scenario.commands) {
       if (at <= this.at && action.do === this.script.refuse && this.refusals.length === 0) {
         this.refusals = [{ id: 'c1', at, action, reason: ['no.leader', 3] }];
       }
     }
-    this.ended = this.at >= this.doc.untilUs;
+    this.ended = this.at >= this.scenario.untilUs;
     return { at: this.at, ended: this.ended, handled: 2 };
   }
 
@@ -99,8 +99,8 @@ class FakeEngine implements HeadlessEngine {
       damage: [],
       notJudged: [],
       stoppedBy: null,
-      scenario: this.doc.id,
-      seed: this.doc.seed,
+      scenario: this.scenario.id,
+      seed: this.scenario.seed,
       simMs: this.at / 1_000,
       events: 1_234_567,
       wallMs: null,
@@ -140,7 +140,7 @@ export interface Outcome {
   readonly code: number;
   readonly out: string;
   readonly err: string;
-  readonly docs: readonly ScenarioDoc[];
+  readonly scenarios: readonly ScenarioDoc[];
   /** Files that it wrote. */
   readonly files: Readonly<Record<string, string>>;
 }
@@ -161,7 +161,7 @@ export async function cli(
   let err = '';
   let clock = 0;
   let hunted = 0;
-  const docs: ScenarioDoc[] = [];
+  const scenarios: ScenarioDoc[] = [];
   const written: Record<string, string> = {};
   let interrupt = (): void => undefined;
   const io: Io = {
@@ -191,11 +191,11 @@ export async function cli(
     sleep: () => Promise.resolve(),
   };
   const parts: Parts = {
-    createEngine: (doc, wanted) => {
-      docs.push(doc);
-      if (options.real === true) return createEngine(doc, wanted);
+    createEngine: (scenario, wanted) => {
+      scenarios.push(scenario);
+      if (options.real === true) return createEngine(scenario, wanted);
       return options.build === undefined
-        ? ok(new FakeEngine(doc, options.script ?? {}))
+        ? ok(new FakeEngine(scenario, options.script ?? {}))
         : fail(options.build);
     },
     checks: CHECKS,
@@ -229,5 +229,5 @@ export async function cli(
     describe: describeRecord,
   };
   const code = await runCli(argv, io, parts);
-  return { code, out, err, docs, files: written };
+  return { code, out, err, scenarios, files: written };
 }

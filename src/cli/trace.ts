@@ -63,7 +63,7 @@ async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<nu
     return picture(format, source.value, kinds.value, io);
   }
   const how = { progress: args.has('--progress'), checks: checks.value, trial: source.value.trial };
-  if (format === 'jepsen') return clientHistory(source.value.doc, how, io, parts);
+  if (format === 'jepsen') return clientHistory(source.value.scenario, how, io, parts);
   let pending: string[] = [];
   let chars = 0;
   const flush = async () => {
@@ -73,7 +73,7 @@ async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<nu
     chars = 0;
     await io.out(text);
   };
-  const report = await drive(source.value.doc, parts, io, {
+  const report = await drive(source.value.scenario, parts, io, {
     ...how,
     onRecord: (each) => {
       if (kinds.value !== null && !kinds.value.has(each.event.kind)) return;
@@ -91,13 +91,13 @@ async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<nu
 }
 
 async function clientHistory(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   how: DriveOptions,
   io: Io,
   parts: Parts,
 ): Promise<Result<number>> {
   let lines = (): readonly string[] => [];
-  const report = await drive(doc, parts, io, {
+  const report = await drive(scenario, parts, io, {
     ...how,
     atStart: (engine) => {
       const history = engine.clientHistory();
@@ -117,11 +117,11 @@ async function writeLines(lines: readonly string[], io: Io): Promise<void> {
 
 async function picture(
   format: 'perfetto' | 'shiviz',
-  { doc, trial }: Source,
+  { scenario, trial }: Source,
   kinds: ReadonlySet<string> | null,
   io: Io,
 ): Promise<Result<number>> {
-  const recording = record(doc);
+  const recording = record(scenario);
   if (!recording.ok) return recording;
   const lines = format === 'perfetto' ? perfetto(recording.value, kinds) : shiviz(recording.value, kinds);
   await writeLines(lines, io);

@@ -3,7 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import { baseOf } from '../headless/release.ts';
 import { formatMoment } from '../model/time.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
-import { isLook, SELECTION } from '../scenario/link/view.ts';
+import { isLook, SELECTION } from '../scenario/link/viewpoint.ts';
 import type { Args } from './args.ts';
 import type { Command } from './command.ts';
 import { EXIT_OK } from './command.ts';
@@ -40,16 +40,21 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const look = args.value('--look');
   if (look !== null && !isLook(look))
     return fail(`--look: expected story or instruments, got ${JSON.stringify(look)}`);
-  const { doc, view } = source.value;
-  const moment = at.value ?? view.at;
-  if (moment !== null && moment > doc.untilUs)
+  const { scenario, viewpoint } = source.value;
+  const moment = at.value ?? viewpoint.at;
+  if (moment !== null && moment > scenario.untilUs)
     io.err(
-      `note: the run ends at ${formatMoment(doc.untilUs)}, and the link opens there; --until makes it longer\n`,
+      `note: the run ends at ${formatMoment(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
     );
   const link = await encodeLink(
-    doc,
-    { ...view, at: moment, selection: selection ?? view.selection, ...(look === null ? {} : { look }) },
-    printOf(doc, moment, parts),
+    scenario,
+    {
+      ...viewpoint,
+      at: moment,
+      selection: selection ?? viewpoint.selection,
+      ...(look === null ? {} : { look }),
+    },
+    printOf(scenario, moment, parts),
   );
   if (!link.ok) return link;
   await io.out(`${baseOf(args.value('--base'))}${link.value}\n`);

@@ -1,6 +1,6 @@
 import { meetsConstraints } from '../model/placement/labels.ts';
-import { COUNT_NOISE, isTiflash, replicasPerRegion } from './dump.ts';
-import type { Dump } from './dump.ts';
+import { COUNT_NOISE, isTiflash, replicasPerRegion } from './cluster.ts';
+import type { ImportedCluster } from './cluster.ts';
 import { labelled } from './fit.ts';
 import { idsOf } from './lists.ts';
 import type { Region } from './read/reading.ts';
@@ -9,23 +9,23 @@ import type { Sentence } from './words/index.ts';
 /** A move adds one replica for a while, and PD moves few Regions at a time: fewer than this share. */
 export const MOVING_SHARE = 0.05;
 
-const known = new WeakMap<Dump, Sentence | false>();
+const known = new WeakMap<ImportedCluster, Sentence | false>();
 
 /** What in the texts points to placement rules that they do not give, with the command that would. False when nothing does. */
-export function doubtOf(dump: Dump): Sentence | false {
-  const doubt = known.get(dump) ?? findDoubt(dump);
-  known.set(dump, doubt);
+export function doubtOf(imported: ImportedCluster): Sentence | false {
+  const doubt = known.get(imported) ?? findDoubt(imported);
+  known.set(imported, doubt);
   return doubt;
 }
 
-function findDoubt(dump: Dump): Sentence | false {
-  const { settings, regions, unknownGroups } = dump;
+function findDoubt(imported: ImportedCluster): Sentence | false {
+  const { settings, regions, unknownGroups } = imported;
   if (!settings.usesRules) return false;
   if (unknownGroups.length > 0) return ['doubt.groups', unknownGroups.join(', ')];
-  if (dump.hasRules) return false;
-  if (dump.kinds.has('rules')) return ['doubt.part'];
-  if (dump.policies.length > 0) return ['doubt.policies'];
-  if (dump.replicationMode !== null) return ['doubt.dr'];
+  if (imported.hasRules) return false;
+  if (imported.kinds.has('rules')) return ['doubt.part'];
+  if (imported.policies.length > 0) return ['doubt.policies'];
+  if (imported.replicationMode !== null) return ['doubt.dr'];
 
   const { maxReplicas } = settings;
   const isCommon = (some: readonly Region[]): boolean =>
@@ -40,11 +40,12 @@ function findDoubt(dump: Dump): Sentence | false {
   if (isCommon(other) || other.some(({ voters }) => Math.abs(voters.length - maxReplicas) > 1))
     return ['doubt.voters', idsOf(other), maxReplicas];
   const learning = settled.filter(({ learners }) =>
-    learners.some((id) => dump.stores.has(id) && !isTiflash(dump.stores.get(id))),
+    learners.some((id) => imported.stores.has(id) && !isTiflash(imported.stores.get(id))),
   );
   if (isCommon(learning)) return ['doubt.learners', idsOf(learning)];
-  const each = dump.whole.has('store') && !dump.whole.has('region') ? replicasPerRegion(dump.tikv) : null;
+  const each =
+    imported.whole.has('store') && !imported.whole.has('region') ? replicasPerRegion(imported.tikv) : null;
   if (each !== null && each > maxReplicas + COUNT_NOISE) return ['doubt.counts', each, maxReplicas];
-  const reserved = dump.tikv.filter(({ id }) => !meetsConstraints(labelled(id, dump)));
+  const reserved = imported.tikv.filter(({ id }) => !meetsConstraints(labelled(id, imported)));
   return reserved.length > 0 && ['doubt.reserved', idsOf(reserved)];
 }

@@ -10,7 +10,7 @@ import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
 import { answerText, randomSketch, regionText, rowKey, storeText } from './compose.ts';
 import { simulationOf } from './document/index.ts';
 import { reduce } from './document/reduce.ts';
-import type { Dump } from './dump.ts';
+import type { ImportedCluster } from './cluster.ts';
 import { EXAMPLE } from './example.ts';
 import { holding, SYMPTOMS } from './questions/fact.ts';
 import { lossBounds } from './questions/loss-bounds.ts';
@@ -22,7 +22,7 @@ import realAnswers from './real-answers.json' with { type: 'json' };
 import {
   answerTo,
   changefeedText,
-  dumpFrom,
+  importedFrom,
   logLine,
   NOW_S,
   QUESTIONS,
@@ -220,7 +220,8 @@ if (folder !== undefined)
     CASES.push([file, text, ...(known[createHash('sha256').update(text).digest('hex').slice(0, 12)] ?? [])]);
   }
 
-const ofAllRegions = (dump: Dump): Sentence[] => sentencesOf(dump).filter(([id]) => id.startsWith('all.'));
+const ofAllRegions = (imported: ImportedCluster): Sentence[] =>
+  sentencesOf(imported).filter(([id]) => id.startsWith('all.'));
 
 describe.each(CASES)('%s', (_, text, ...answers) => {
   test.skipIf(answers.length === 0)('gets its answer', () => {
@@ -233,7 +234,7 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
     const wrong = lines
       .flatMap((_line, i) => [lines.slice(0, i).join('\n'), lines.slice(i).join('\n')])
       .filter((part) => {
-        const said = sentencesOf(dumpFrom(part));
+        const said = sentencesOf(importedFrom(part));
         const words = said.map((sentence) => put(sentence, english)).join(' ');
         const claimsAll = said.some(([id]) => id.startsWith('all.')) || /\b(no|every) Region/i.test(words);
         return (
@@ -246,19 +247,19 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
   });
 
   test('leaves no address, host, key or changefeed in a link', async () => {
-    const dump = dumpFrom(text).whole.has('region')
-      ? dumpFrom(text)
-      : dumpFrom(STORES, REGIONS, text.replaceAll('"peers"', '"_"'));
-    const link = await encodeLink(must(simulationOf(dump).doc, 'a scenario'));
+    const imported = importedFrom(text).whole.has('region')
+      ? importedFrom(text)
+      : importedFrom(STORES, REGIONS, text.replaceAll('"peers"', '"_"'));
+    const link = await encodeLink(must(simulationOf(imported).scenario, 'a scenario'));
     const opened = link.ok ? await decodeLink(link.value) : link;
     if (!opened.ok) throw new Error(opened.error);
     const carried = JSON.stringify(opened.value.doc).toLowerCase();
     const secrets = [
-      ...[...dump.stores.values()].flatMap(({ address, labels }) => [
+      ...[...imported.stores.values()].flatMap(({ address, labels }) => [
         address.split(':')[0] ?? '',
         ...labels.values(),
       ]),
-      ...dump.regions.flatMap(({ start }) =>
+      ...imported.regions.flatMap(({ start }) =>
         start ? [start, decoded(start), `"${describeKey(start)}"`] : [],
       ),
       ...[...text.matchAll(/(?:changefeed=|"id": "|-c |:\/\/)([^\s"\]]+)/g)].map(([, name = '']) => name),
@@ -283,8 +284,10 @@ test('the one Region that an outage stops is not joined away', () => {
     start: i === 0 ? '' : rowKey(i),
     voters: i === 700 ? [2, 4, 5] : [1, 3, 5],
   }));
-  const { doc } = simulationOf(dumpFrom(STORES, regionText({ regions })), { outage: { stores: [2, 4] } });
-  expect(doc?.beats.at(-1)?.caption).toMatch(/leaves 1 of .* your Region 701/);
+  const { scenario } = simulationOf(importedFrom(STORES, regionText({ regions })), {
+    outage: { stores: [2, 4] },
+  });
+  expect(scenario?.beats.at(-1)?.caption).toMatch(/leaves 1 of .* your Region 701/);
 });
 
 test('texts add up in any order, and twice is as once', () => {
@@ -298,13 +301,13 @@ test('a cut text does not swallow the next answer', () => {
 });
 
 test('Regions are all Regions only where their ranges join', () => {
-  const { regions } = dumpFrom(REGIONS);
+  const { regions } = importedFrom(REGIONS);
   for (const [i, region] of regions.entries()) {
     const others = regionText({ regions: regions.toSpliced(i, 1) }, 'region topwrite');
-    expect(ofAllRegions(dumpFrom(STORES, others))).toEqual([]);
-    expect(ofAllRegions(dumpFrom(STORES, others, regionText({ regions: [region] }, 'region scan')))).toEqual(
-      ofAllRegions(dumpFrom(STORES, REGIONS)),
-    );
+    expect(ofAllRegions(importedFrom(STORES, others))).toEqual([]);
+    expect(
+      ofAllRegions(importedFrom(STORES, others, regionText({ regions: [region] }, 'region scan'))),
+    ).toEqual(ofAllRegions(importedFrom(STORES, REGIONS)));
   }
 });
 
@@ -320,7 +323,7 @@ test('damage anywhere in a text gets words', () => {
         const at = where % text.length;
         const damaged = text.slice(0, at) + inserted + text.slice(at + length);
         expect(answerTo(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
-        expect(simulationOf(dumpFrom(damaged))).toHaveProperty('doc');
+        expect(simulationOf(importedFrom(damaged))).toHaveProperty('doc');
       },
     ),
     { numRuns: 1_000 },
@@ -343,13 +346,13 @@ test('losses are those of a plain count, and lie within the bounds that stores a
       const regions = lists.map((voters, i) => ({ id: i + 1, voters, start: i === 0 ? '' : rowKey(i) }));
       const stores = EXAMPLE.stores.map((store) => ({ ...store, state: store.id === down ? 'Down' : 'Up' }));
       const text = storeText({ stores, regions }) + setting({ 'max-replicas': lists[0]?.length });
-      for (const pair of holding(loss(dumpFrom(text, regionText({ regions })))).flatMap(
+      for (const pair of holding(loss(importedFrom(text, regionText({ regions })))).flatMap(
         ({ pairs = [] }) => pairs,
       )) {
         expect(pair.stop).toBe(stopped(regions, [down, ...pair.stores]) - stopped(regions, [down]));
         seen.pairs++;
       }
-      for (const { says, stores: dying } of lossBounds(dumpFrom(text))) {
+      for (const { says, stores: dying } of lossBounds(importedFrom(text))) {
         expect(stopped(regions, [down, ...dying])).toBeGreaterThanOrEqual(Number(says[2]));
         expect(stopped(regions, [down, ...dying])).toBeLessThanOrEqual(Number(says[3]));
         seen.bounds++;
@@ -364,14 +367,14 @@ test.each([1_001, 3_500, 10_000])(
   '%i Regions are reduced with each share within one point of a hundred, and fit into a link',
   async (count) => {
     const sketch = randomSketch(count, count);
-    const dump = dumpFrom(storeText(sketch), regionText(sketch));
-    const { groups } = reduce(dump, 1_000);
+    const imported = importedFrom(storeText(sketch), regionText(sketch));
+    const { groups } = reduce(imported, 1_000);
     const reduced = groups.flatMap(({ members, like }) =>
       members.map((each) => ({ ...each, voters: like.voters, leader: like.leader })),
     );
-    const stores = idsOf(dump.tikv);
+    const stores = idsOf(imported.tikv);
     const shares = (regions: readonly Region[]): number[] => [
-      ...[...dump.zones.values()].map((zone) => stopped(regions, idsOf(zone)) / count),
+      ...[...imported.zones.values()].map((zone) => stopped(regions, idsOf(zone)) / count),
       ...stores.flatMap((store) => [
         sum(regions, ({ leader }) => Number(leader === store)) / count,
         sum(regions, ({ voters }) => Number(voters.includes(store))) / count,
@@ -380,9 +383,11 @@ test.each([1_001, 3_500, 10_000])(
         ...stores.map((other) => stopped(regions, [store, other]) / count),
       ]),
     ];
-    const real = shares(dump.regions);
-    expect(idsOf(reduced)).toEqual(idsOf(dump.regions));
+    const real = shares(imported.regions);
+    expect(idsOf(reduced)).toEqual(idsOf(imported.regions));
     expect(Math.max(...shares(reduced).map((each, i) => Math.abs(each - (real[i] ?? 0))))).toBeLessThan(0.01);
-    expect((await encodeLink(must(simulationOf(dump, { keepNames: true }).doc, 'a scenario'))).ok).toBe(true);
+    expect(
+      (await encodeLink(must(simulationOf(imported, { keepNames: true }).scenario, 'a scenario'))).ok,
+    ).toBe(true);
   },
 );

@@ -3,8 +3,8 @@ import type { RegionFit, Replica } from '../model/placement/fit.ts';
 import type { Labelled, Labels } from '../model/placement/labels.ts';
 import { rulesFor } from '../model/placement/rules.ts';
 import type { PlacementRule } from '../model/placement/rules.ts';
-import { isTiflash, replicasOf, silentOf } from './dump.ts';
-import type { Dump } from './dump.ts';
+import { isTiflash, replicasOf, silentOf } from './cluster.ts';
+import type { ImportedCluster } from './cluster.ts';
 import { bestOfEach } from './lists.ts';
 import type { Region, Store } from './read/reading.ts';
 
@@ -18,11 +18,11 @@ export interface StoreReplica extends Replica {
 const REPLICAS_MAX = 12;
 
 const labelsOf = new WeakMap<Store, Labels>();
-const fitsOf = new WeakMap<Dump, Map<string, RegionFit<StoreReplica> | null>>();
+const fitsOf = new WeakMap<ImportedCluster, Map<string, RegionFit<StoreReplica> | null>>();
 
 /** A store as the functions of `model/placement` take it. */
-export function labelled(id: number, dump: Dump): Labelled & { readonly id: number } {
-  const store = dump.stores.get(id);
+export function labelled(id: number, imported: ImportedCluster): Labelled & { readonly id: number } {
+  const store = imported.stores.get(id);
   if (store === undefined) return { id, labels: {} };
   const labels = labelsOf.get(store) ?? Object.fromEntries(store.labels);
   labelsOf.set(store, labels);
@@ -33,15 +33,15 @@ export function labelled(id: number, dump: Dump): Labelled & { readonly id: numb
  * Empty where they cannot be told: the Region has no keys and the rules differ by range, or it lies across the bound of a rule.
  * Where the rules were not pasted, its learners on TiFlash show how many TiDB has asked for.
  */
-export function rulesOfRegion(region: Region, dump: Dump): readonly PlacementRule[] {
-  const rules = rulesFor(dump.ruleList, { startKey: region.start ?? '', endKey: region.end ?? '' });
-  if (dump.hasRules || rules.length === 0 || rules.some(({ group }) => group === 'tiflash')) return rules;
-  const learners = region.learners.filter((id) => isTiflash(dump.stores.get(id)));
+export function rulesOfRegion(region: Region, imported: ImportedCluster): readonly PlacementRule[] {
+  const rules = rulesFor(imported.ruleList, { startKey: region.start ?? '', endKey: region.end ?? '' });
+  if (imported.hasRules || rules.length === 0 || rules.some(({ group }) => group === 'tiflash')) return rules;
+  const learners = region.learners.filter((id) => isTiflash(imported.stores.get(id)));
   if (learners.length === 0) return rules;
   // A learner that is still catching up beside one that leaves is its replacement.
   const isMoving =
-    learners.some((id) => dump.stores.get(id)?.state === 'Offline') &&
-    learners.some((id) => dump.stores.get(id)?.state === 'Up' && region.pending.includes(id));
+    learners.some((id) => imported.stores.get(id)?.state === 'Offline') &&
+    learners.some((id) => imported.stores.get(id)?.state === 'Up' && region.pending.includes(id));
   return [...rules, tiflashRule(learners.length - Number(isMoving))];
 }
 
@@ -57,7 +57,7 @@ export function shapeOf({
 }
 
 /** The sets of rules that hold somewhere, each once. */
-export function ruleSetsOf({ ruleList }: Dump): (readonly PlacementRule[])[] {
+export function ruleSetsOf({ ruleList }: ImportedCluster): (readonly PlacementRule[])[] {
   return bestOfEach(
     ruleList.map(({ rules }) => rules).toReversed(),
     (rules) => rules.map(shapeOf).join(),
@@ -74,19 +74,19 @@ export function tiflashRule(count: number): PlacementRule {
  * Gives the fit of a Region; null where its rules are not known, or the labels of a store that they ask about. Regions that
  * lie alike share one result.
  */
-export function fitter(dump: Dump): (region: Region) => RegionFit<StoreReplica> | null {
-  const known = fitsOf.get(dump) ?? new Map<string, RegionFit<StoreReplica> | null>();
-  fitsOf.set(dump, known);
+export function fitter(imported: ImportedCluster): (region: Region) => RegionFit<StoreReplica> | null {
+  const known = fitsOf.get(imported) ?? new Map<string, RegionFit<StoreReplica> | null>();
+  fitsOf.set(imported, known);
   const shapes = new Map<PlacementRule, number>();
   const numbers = new Map<string, number>();
-  for (const rule of dump.rules) {
+  for (const rule of imported.rules) {
     const shape = shapeOf(rule);
     numbers.set(shape, numbers.get(shape) ?? numbers.size);
     shapes.set(rule, numbers.get(shape) ?? 0);
   }
   return (region) => {
-    const rules = rulesOfRegion(region, dump);
-    const silent = silentOf(region, dump);
+    const rules = rulesOfRegion(region, imported);
+    const silent = silentOf(region, imported);
     const { voters, learners, leader } = region;
     const key = [
       rules.map((rule) => `${shapes.get(rule)}*${rule.count}`),
@@ -95,7 +95,7 @@ export function fitter(dump: Dump): (region: Region) => RegionFit<StoreReplica> 
       leader,
       silent,
     ].join(' ');
-    if (!known.has(key)) known.set(key, fit(region, rules, silent, dump));
+    if (!known.has(key)) known.set(key, fit(region, rules, silent, imported));
     return known.get(key) ?? null;
   };
 }
@@ -110,18 +110,23 @@ export function roleOf(
   return voters.includes(store) ? 'follower' : 'learner';
 }
 
-function fit(region: Region, rules: readonly PlacementRule[], silent: readonly number[], dump: Dump) {
+function fit(
+  region: Region,
+  rules: readonly PlacementRule[],
+  silent: readonly number[],
+  imported: ImportedCluster,
+) {
   const ids = replicasOf(region);
   const needsLabels = rules.some(({ constraints = [] }) => constraints.length > 0);
   if (rules.length === 0 || ids.length > REPLICAS_MAX) return null;
-  if (needsLabels && !dump.whole.has('store') && ids.some((id) => !dump.stores.has(id))) return null;
+  if (needsLabels && !imported.whole.has('store') && ids.some((id) => !imported.stores.has(id))) return null;
   const rank = (id: number): number =>
-    2 * Number(silent.includes(id)) + Number(dump.stores.get(id)?.state === 'Offline');
+    2 * Number(silent.includes(id)) + Number(imported.stores.get(id)?.state === 'Offline');
   const replicas = ids
     .toSorted((a, b) => rank(a) - rank(b))
     .map((id): StoreReplica => ({
       id,
-      labels: labelled(id, dump).labels,
+      labels: labelled(id, imported).labels,
       role: roleOf(id, region.leader, region.voters),
     }));
   return fitRegion(replicas, rules);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { ruleName } from '../model/placement/rules.ts';
 import { answerText, regionText, rowKey, storeText } from './compose.ts';
-import { isFull } from './dump.ts';
+import { isFull } from './cluster.ts';
 import { EXAMPLE } from './example.ts';
 import { rulesOfRegion } from './fit.ts';
-import { dumpFrom, storesWith } from './testing.ts';
+import { importedFrom, storesWith } from './testing.ts';
 
 const SHOW = 'config placement-rules show';
 const USUAL = { group_id: 'pd', id: 'default', start_key: '', end_key: '', role: 'voter', count: 3 };
@@ -13,15 +13,15 @@ const CLUSTER = storeText(EXAMPLE) + regionText(EXAMPLE);
 
 /** The rules of a Region outside of `RANGE`, and of one inside. */
 function inForce(...texts: string[]): string[] {
-  const dump = dumpFrom(CLUSTER, ...texts);
-  return dump.regions
+  const imported = importedFrom(CLUSTER, ...texts);
+  return imported.regions
     .filter(({ id }) => id === 48 || id === 52)
-    .map((region) => rulesOfRegion(region, dump).map(ruleName).join());
+    .map((region) => rulesOfRegion(region, imported).map(ruleName).join());
 }
 
 test('without rules, the settings make the default rule', () => {
   const replication = { 'max-replicas': 5, 'location-labels': 'zone,host', 'isolation-level': 'zone' };
-  expect(dumpFrom(answerText('config show', { replication }))).toMatchObject({
+  expect(importedFrom(answerText('config show', { replication }))).toMatchObject({
     hasRules: false,
     rules: [{ id: 'default', count: 5, locationLabels: ['zone', 'host'], isolationLevel: 'zone' }],
   });
@@ -44,10 +44,10 @@ test('bundles and groups say which group overrides', () => {
     { group_id: 'pd', rules: [USUAL] },
     { group_id: 'own', group_index: 2, group_override: true, rules: [own] },
   ]);
-  expect(dumpFrom(rules).unknownGroups).toEqual(['own']);
+  expect(importedFrom(rules).unknownGroups).toEqual(['own']);
   for (const texts of [[rules, groups], [bundles]]) {
     expect(inForce(...texts)).toEqual(['pd/default', 'own/a']);
-    expect(dumpFrom(...texts)).toMatchObject({ hasRules: true, unknownGroups: [] });
+    expect(importedFrom(...texts)).toMatchObject({ hasRules: true, unknownGroups: [] });
   }
 });
 
@@ -57,7 +57,7 @@ test.each([
   ['a list that leaves keys without a voter', answerText(SHOW, [{ ...USUAL, ...RANGE }])],
   ['a rule with an unknown role', answerText(SHOW, [USUAL, { ...USUAL, role: 'witness' }])],
 ])('%s is not all rules', (_, text) => {
-  expect(dumpFrom(text).hasRules).toBe(false);
+  expect(importedFrom(text).hasRules).toBe(false);
 });
 
 test('a bundle that is cut gives the rules before the cut', () => {
@@ -70,13 +70,13 @@ test('a bundle that is cut gives the rules before the cut', () => {
       ],
     },
   ]);
-  expect(dumpFrom(text.slice(0, -20))).toMatchObject({ hasRules: false, rules: [{ count: 5 }] });
+  expect(importedFrom(text.slice(0, -20))).toMatchObject({ hasRules: false, rules: [{ count: 5 }] });
 });
 
 test('store limits come from their command or from the settings, else they are the default', () => {
   const limits = { 2: { 'add-peer': 40, 'remove-peer': 50 } };
   for (const value of [limits, { schedule: { 'store-limit': limits } }])
-    expect([...dumpFrom(storesWith({}, {}), JSON.stringify(value)).storeLimits.values()]).toEqual([
+    expect([...importedFrom(storesWith({}, {}), JSON.stringify(value)).storeLimits.values()]).toEqual([
       { addPeer: 15, removePeer: 15, isPasted: false },
       { addPeer: 40, removePeer: 50, isPasted: true },
     ]);
@@ -86,16 +86,18 @@ test('DR auto-sync is read from its own answer and from all settings', () => {
   const sites = { 'label-key': 'DC', primary: 'east', dr: 'west', 'wait-store-timeout': '30s' };
   const mode = { 'replication-mode': 'dr-auto-sync', 'dr-auto-sync': sites };
   for (const value of [mode, { schedule: {}, 'replication-mode': mode }])
-    expect(dumpFrom(JSON.stringify(value)).replicationMode).toMatchObject({
+    expect(importedFrom(JSON.stringify(value)).replicationMode).toMatchObject({
       labelKey: 'dc',
       dr: 'west',
       waitStoreMs: 30_000,
     });
-  expect(dumpFrom(JSON.stringify({ ...mode, 'replication-mode': 'majority' })).replicationMode).toBeNull();
+  expect(
+    importedFrom(JSON.stringify({ ...mode, 'replication-mode': 'majority' })).replicationMode,
+  ).toBeNull();
 });
 
 test('a store is full by its free share, unless it is nearly empty', () => {
-  const dump = dumpFrom(
+  const imported = importedFrom(
     storesWith(
       { capacity: '40GiB', available: '30GiB', region_score: 4e9 },
       { capacity: '100GiB', available: '10GiB', region_count: 20 },
@@ -103,5 +105,5 @@ test('a store is full by its free share, unless it is nearly empty', () => {
       { capacity: '100GiB', available: '7GiB', region_count: 20 },
     ),
   );
-  expect(dump.tikv.map((store) => isFull(store, dump))).toEqual([false, false, true, true]);
+  expect(imported.tikv.map((store) => isFull(store, imported))).toEqual([false, false, true, true]);
 });

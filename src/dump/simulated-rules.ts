@@ -1,10 +1,10 @@
 import { isDefaultRule, type PlacementRule } from '../model/placement/rules.ts';
-import type { Dump } from './dump.ts';
+import type { ImportedCluster } from './cluster.ts';
 import { rulesOfRegion } from './fit.ts';
 import type { Region } from './read/reading.ts';
 
 /** Whether the texts say by which labels PD isolates replicas. */
-export function knowsIsolation({ config, hasRules }: Dump): boolean {
+export function knowsIsolation({ config, hasRules }: ImportedCluster): boolean {
   return hasRules || config.has('location-labels');
 }
 
@@ -12,10 +12,10 @@ export function knowsIsolation({ config, hasRules }: Dump): boolean {
  * Gives the rules that plans and simulations go by, where facts would rather say nothing. A Region across the bound of a rule has
  * those of its first key, and replicas are spread over zones unless the texts say otherwise. Equal rules are one object.
  */
-export function simulatedRules(dump: Dump): (region: Region) => readonly PlacementRule[] {
+export function simulatedRules(imported: ImportedCluster): (region: Region) => readonly PlacementRule[] {
   const byShape = new Map<string, PlacementRule>();
   const known = new Map<PlacementRule, PlacementRule>();
-  const assumed = knowsIsolation(dump) || dump.zoneLabel === null ? [] : [dump.zoneLabel];
+  const assumed = knowsIsolation(imported) || imported.zoneLabel === null ? [] : [imported.zoneLabel];
   const canonical = (rule: PlacementRule): PlacementRule => {
     const { role, count, constraints = [], locationLabels = [], isolationLevel = '' } = rule;
     const labels = locationLabels.length === 0 && isDefaultRule(rule) ? assumed : locationLabels;
@@ -27,7 +27,7 @@ export function simulatedRules(dump: Dump): (region: Region) => readonly Placeme
     return same;
   };
   return (region) =>
-    rulesOfRegion({ ...region, end: `${region.start ?? ''}\0` }, dump).map(
+    rulesOfRegion({ ...region, end: `${region.start ?? ''}\0` }, imported).map(
       (rule) => known.get(rule) ?? canonical(rule),
     );
 }

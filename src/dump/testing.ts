@@ -1,7 +1,7 @@
 import { put } from '../model/words/statement.ts';
 import { answerText, regionText, storeText } from './compose.ts';
-import { dumpOf } from './dump.ts';
-import type { Dump } from './dump.ts';
+import { importCluster } from './cluster.ts';
+import type { ImportedCluster } from './cluster.ts';
 import { EXAMPLE, exampleText } from './example.ts';
 import { findingsOf } from './questions/index.ts';
 import { readText } from './read/text.ts';
@@ -10,10 +10,11 @@ import type { Sentence } from './words/index.ts';
 
 /** Invented texts in the forms of the real tools. Tests only. */
 
-export const dumpFrom = (...texts: string[]): Dump => dumpOf(texts.map((text) => readText('text', text)));
+export const importedFrom = (...texts: string[]): ImportedCluster =>
+  importCluster(texts.map((text) => readText('text', text)));
 
-export function sentencesOf(dump: Dump): Sentence[] {
-  const { summary, problems, sections } = findingsOf(dump);
+export function sentencesOf(imported: ImportedCluster): Sentence[] {
+  const { summary, problems, sections } = findingsOf(imported);
   return [
     ...summary,
     ...problems,
@@ -23,7 +24,7 @@ export function sentencesOf(dump: Dump): Sentence[] {
 
 /** All that is said of the texts, as the page shows it. */
 export const answerTo = (...texts: string[]): string =>
-  sentencesOf(dumpFrom(...texts))
+  sentencesOf(importedFrom(...texts))
     .map((sentence) => put(sentence, english).replaceAll('`', ''))
     .join(' ');
 

@@ -22,8 +22,8 @@ import type { Advanced, Caption, Engine, EngineOptions, Refusal, TraceFilter, Tr
 import { LIMITS } from '../scenario/document/limits.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';
-import { committedIn } from './view/committed.ts';
-import { frameOf } from './view/frame.ts';
+import { committedIn } from './frames/committed.ts';
+import { frameOf } from './frames/frame.ts';
 import { Experiment } from './experiment/experiment.ts';
 import { WriteFollower } from './experiment/follow-write.ts';
 import { Delivered } from './journal/delivered.ts';
@@ -38,7 +38,7 @@ import { withRolesFilled } from './actions/roles.ts';
 import { ReplaySelfTest } from './history/replay-self-test.ts';
 import type { Analysis } from './analysis/analysis.ts';
 import type { Run } from './run/run.ts';
-import { spaceTimeOf } from './view/spacetime.ts';
+import { spaceTimeOf } from './frames/spacetime.ts';
 import { unequalRegions } from './servers/replicas.ts';
 import type { Scrape } from './metrics/families.ts';
 import { startRun } from './run/start.ts';
@@ -59,8 +59,8 @@ interface History {
 }
 
 /** Builds the cluster of a document whose parts have been fetched, and stands at time 0. Fails with one line when it cannot be built. */
-export function createCore(doc: ScenarioDoc, options: EngineOptions): Result<EngineCore> {
-  const started = startRun(doc, options.history, options.memoryBytes);
+export function createCore(scenario: ScenarioDoc, options: EngineOptions): Result<EngineCore> {
+  const started = startRun(scenario, options.history, options.memoryBytes);
   return started.ok ? ok(new EngineCore(started.value, options)) : started;
 }
 
@@ -83,17 +83,17 @@ export class EngineCore implements Omit<
   onRecord: ((record: TraceRecord) => void) | null = null;
 
   constructor(run: Run, options: EngineOptions) {
-    this.document = run.doc;
-    this.givenCommands = run.doc.commands;
+    this.document = run.scenario;
+    this.givenCommands = run.scenario.commands;
     this.run = run;
-    this.analysisHistory = new AnalysisHistory(run.doc, options.history, options.checks);
+    this.analysisHistory = new AnalysisHistory(run.scenario, options.history, options.checks);
     this.history = options.history
       ? {
           keyframes: new Keyframes(run),
           replayCheck: new ReplayCheck(),
           trace: new TraceHistory(options.recordsMax, options.keptKinds),
           selfTest: new ReplaySelfTest(),
-          journal: new Journal(waitsUsOf(run.doc)),
+          journal: new Journal(waitsUsOf(run.scenario)),
           delivered: new Delivered(),
         }
       : null;
@@ -246,7 +246,7 @@ export class EngineCore implements Omit<
       ...this.document,
       commands: [...commands.slice(0, executed), command, ...commands.slice(executed)],
     };
-    run.doc = this.document;
+    run.scenario = this.document;
     run.performCommand();
     this.note();
     return ok(null);
@@ -263,7 +263,7 @@ export class EngineCore implements Omit<
     const from = firstDifference(document.commands, sorted);
     const { at } = this;
     this.document = { ...document, commands: sorted };
-    this.run.doc = this.document;
+    this.run.scenario = this.document;
     if (from > this.newestAt) return ok(null);
     // Nothing before the first difference changes; all of its own moment is done anew.
     this.restore(from - 1);
@@ -298,10 +298,10 @@ export class EngineCore implements Omit<
   }
 
   series(from: SimTime, to: SimTime, points: number): SeriesWindow {
-    const { census, marks, series } = this.analysisHistory.analysis;
+    const { counter, marks, series } = this.analysisHistory.analysis;
     return {
       ...series.window(from, to, points),
-      ...(census === null ? {} : { census: census.curve(2 * points) }),
+      ...(counter === null ? {} : { census: counter.curve(2 * points) }),
       marks: marks.filter((mark) => mark.at >= from && mark.at <= to),
     };
   }
@@ -430,7 +430,7 @@ export class EngineCore implements Omit<
     const isPast = run.world.handled < this.newestHandled || run.world.now < this.newestAt;
     if (!isPast || history === null) return;
     this.document = { ...this.document, commands: this.document.commands.slice(0, run.conductor.executed) };
-    run.doc = this.document;
+    run.scenario = this.document;
     this.cut();
   }
 

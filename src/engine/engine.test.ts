@@ -23,10 +23,10 @@ describe('determinism', () => {
   });
 
   test('any sequence of seeks and steps changes nothing, and each replay is compared with the record', () => {
-    const doc = storyOf('rawkv-case-3-2-merge');
-    const straight = engineOf(doc, false);
-    straight.advance(doc.untilUs);
-    const engine = engineOf(doc);
+    const scenario = storyOf('rawkv-case-3-2-merge');
+    const straight = engineOf(scenario, false);
+    straight.advance(scenario.untilUs);
+    const engine = engineOf(scenario);
     const rng = Rng.fromSeed(3);
     for (let i = 0; i < 15; i++) {
       const goal = rng.below(1_500) * MS;
@@ -34,7 +34,7 @@ describe('determinism', () => {
       expect(engine.at).toBe(Math.min(goal, straight.at));
       for (let k = rng.below(4); k > 0; k--) engine.step(rng.chance(1, 2) ? 'event' : 'message');
     }
-    engine.advance(doc.untilUs);
+    engine.advance(scenario.untilUs);
     expect(engine.state).toBe('ended');
     expect(engine.fingerprint).toBe(straight.fingerprint);
     expect(engine.report()).toEqual(straight.report());
@@ -60,11 +60,11 @@ describe('determinism', () => {
 
 describe('the end of a run', () => {
   test('it is drained once everything is carried over, and then the two clusters are equal', () => {
-    const doc = storyOf('rawkv-case-2-between');
-    const [spec] = doc.workload;
+    const scenario = storyOf('rawkv-case-2-between');
+    const [spec] = scenario.workload;
     const keys = spec?.kind === 'counter' ? spec.threads * spec.keys : 0;
     expect(keys).toBeGreaterThan(10);
-    const engine = engineOf(doc, false);
+    const engine = engineOf(scenario, false);
     engine.advance(60 * S);
     expect(engine.state).toBe('ended');
     expect(engine.drained).toBe(true);
@@ -78,10 +78,10 @@ describe('the end of a run', () => {
   });
 
   test('a changefeed that waits for the workload is created after it, at a moment that no portioning changes', () => {
-    const doc = storyOf('rawkv-case-2-after');
+    const scenario = storyOf('rawkv-case-2-after');
     const created: number[] = [];
     for (const portion of [Infinity, 7]) {
-      const engine = engineOf(doc, false);
+      const engine = engineOf(scenario, false);
       let finishedAt = 0;
       let subscribedAt = 0;
       engine.onRecord = ({ at: moment, event }) => {
@@ -97,12 +97,12 @@ describe('the end of a run', () => {
   });
 
   test('with a rule off and stopOnViolation, the run stops at the violating record', () => {
-    const doc = storyOf('rawkv-case-3-3-transfer', {
+    const scenario = storyOf('rawkv-case-3-3-transfer', {
       stopOnViolation: true,
       rules: { off: ['R-FLUSH-LEADER'] },
     });
-    const workload = doc.workload.map((spec) => ({ ...spec, threads: 16, keys: 40 }));
-    const engine = engineOf({ ...doc, workload });
+    const workload = scenario.workload.map((spec) => ({ ...spec, threads: 16, keys: 40 }));
+    const engine = engineOf({ ...scenario, workload });
     engine.advance(60 * S);
     expect(engine.state).toBe('violated');
     const [first] = engine.violations;

@@ -14,8 +14,8 @@ import { describe, details, report, written } from './readings.ts';
 import { startRun } from './run/start.ts';
 
 /** Builds the cluster of a document and stands at time 0. Fails with one line when it cannot be built. */
-export function createEngine(doc: ScenarioDoc, options: EngineOptions): Result<Engine> {
-  const started = startRun(doc, options.history, options.memoryBytes);
+export function createEngine(scenario: ScenarioDoc, options: EngineOptions): Result<Engine> {
+  const started = startRun(scenario, options.history, options.memoryBytes);
   return started.ok ? ok(new WholeEngine(started.value, options)) : started;
 }
 

@@ -79,11 +79,11 @@ describe('the trace store', () => {
 });
 
 describe('keyframes', () => {
-  const doc = libraryDoc('first-light') as ScenarioDoc;
+  const scenario = libraryDoc('first-light') as ScenarioDoc;
   const runOf = (): Run => {
-    const built = buildWorld(doc);
+    const built = buildWorld(scenario);
     if (!built.ok) throw new Error(built.error);
-    return new Run(doc, built.value, new Watch(doc, true));
+    return new Run(scenario, built.value, new Watch(scenario, true));
   };
 
   test('a run that goes on from one is the run that was not interrupted', () => {
@@ -101,7 +101,7 @@ describe('keyframes', () => {
     expect(frames.count).toBeGreaterThan(20);
     for (let i = 0; i < 60; i++) {
       const { at, print } = prints[rng.below(prints.length)] as (typeof prints)[number];
-      const again = frames.nearest(Math.max(0, at - rng.below(900_000)), doc);
+      const again = frames.nearest(Math.max(0, at - rng.below(900_000)), scenario);
       again.advance(at, Infinity);
       expect([at, again.world.fingerprint.hex()]).toEqual([at, print]);
     }
@@ -131,7 +131,7 @@ describe('keyframes', () => {
     const half = Math.floor(gaps.length / 2);
     expect(average(gaps.slice(1, half))).toBeGreaterThan(1.3 * average(gaps.slice(half)));
     // Those that lost their base are whole again.
-    for (const moment of moments) expect(frames.nearest(moment, doc).world.now).toBe(moment);
+    for (const moment of moments) expect(frames.nearest(moment, scenario).world.now).toBe(moment);
     const { count } = frames;
     frames.truncate(run);
     expect(frames.count).toBe(count);
@@ -155,8 +155,8 @@ describe('keyframes', () => {
 
 describe('the trace of the far past', () => {
   test('is made again by a replay, word for word', () => {
-    const doc = libraryDoc('first-light') as ScenarioDoc;
-    const built = createEngine(doc, { history: true, recordsMax: 5_000 });
+    const scenario = libraryDoc('first-light') as ScenarioDoc;
+    const built = createEngine(scenario, { history: true, recordsMax: 5_000 });
     if (!built.ok) throw new Error(built.error);
     const engine = built.value;
     const all: TraceRecord[] = [];

@@ -7,7 +7,7 @@ import { replay } from './incidents/testing.ts';
  * merges, and its owner would miss the rollback.
  */
 test('a Region gives no snapshot while it is being merged', () => {
-  const stores = ['az-1', 'az-2', 'az-3', 'az-3', 'az-3'].map((az) => ({ az }));
+  const stores = ['az-1', 'az-2', 'az-3', 'az-3', 'az-3'].map((zone) => ({ az: zone }));
   const region = { voters: [1, 2, 3, 4, 5], leader: 1 };
   const run = replay({
     seconds: 8,

@@ -21,14 +21,14 @@ function parsed(cluster: object, pd: object = {}, store: object = {}) {
 }
 
 /** An idle cluster on fast clocks. Lines are as for `--do`, without `at=`. */
-function started(doc: ReturnType<typeof parsed>, ...script: string[]) {
-  if (!doc.ok) throw new Error(doc.error);
+function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
+  if (!scenario.ok) throw new Error(scenario.error);
   const commands = script.map((line) => {
     const timed = parseTimed(`at=${line}`);
     if (!timed.ok) throw new Error(timed.error);
     return { at: timed.value.at, ...timed.value.action };
   });
-  const engine = engineOf({ ...doc.value, commands }, false);
+  const engine = engineOf({ ...scenario.value, commands }, false);
   const events: TraceEvent[] = [];
   engine.onRecord = ({ event }) => void events.push(event);
   const operators = () =>
@@ -62,8 +62,8 @@ function started(doc: ReturnType<typeof parsed>, ...script: string[]) {
 
 describe('a zone that should lead', () => {
   it('leads from the start, whatever the balance, and again after an outage', () => {
-    const doc = parsed({ leaderAz: 'az-2' }, { schedulers: ['balance-leader'], tolerantSizeRatio: 1 });
-    const { leadersAt } = started(doc, '2s killAz az=az-2', '5.5s restartAz az=az-2');
+    const scenario = parsed({ leaderAz: 'az-2' }, { schedulers: ['balance-leader'], tolerantSizeRatio: 1 });
+    const { leadersAt } = started(scenario, '2s killAz az=az-2', '5.5s restartAz az=az-2');
     expect(leadersAt(1.9)).toEqual([3, 4]);
     expect(leadersAt(5.4).filter((store) => [0, 3, 4].includes(store))).toEqual([]);
     expect(leadersAt(10)).toEqual([3, 4]);
@@ -105,7 +105,7 @@ const TIFLASH = {
 };
 const WITH_TIFLASH = [
   ...SIX_STORES,
-  ...['az-1', 'az-2'].map((az) => ({ az, labels: { engine: 'tiflash' } })),
+  ...['az-1', 'az-2'].map((zone) => ({ az: zone, labels: { engine: 'tiflash' } })),
 ];
 
 /** So many Regions of one size, all on the same stores. */
@@ -118,8 +118,8 @@ function regionsOn(stores: readonly number[], count: number, mib: number) {
 
 describe('a store that leaves', () => {
   it('hands its replicas to the best isolated store, however long that takes', () => {
-    const doc = parsed(regionsOn([1, 3, 5], 5, 30), { storeLimitPerMinute: 60 });
-    const run = started(doc, '1s deleteStore store=1');
+    const scenario = parsed(regionsOn([1, 3, 5], 5, 30), { storeLimitPerMinute: 60 });
+    const run = started(scenario, '1s deleteStore store=1');
     run.at(1.5);
     expect(run.reasons(5)).toContain('Region 5 waits for store 2, whose store limit is used up');
     expect(run.layoutAt(8)).toEqual(Array(5).fill('2 3* 5'));
@@ -127,32 +127,32 @@ describe('a store that leaves', () => {
   });
 
   it('waits for a disconnected store, but not for one that is down', () => {
-    const doc = parsed(regionsOn([1, 3, 5], 1, 0), { maxStoreDownUs: 6 * S });
-    const run = started(doc, '0.1s kill process=store-2', '3s deleteStore store=1');
+    const scenario = parsed(regionsOn([1, 3, 5], 1, 0), { maxStoreDownUs: 6 * S });
+    const run = started(scenario, '0.1s kill process=store-2', '3s deleteStore store=1');
     expect(run.layoutAt(5)).toEqual(['1 3* 5']);
     expect(run.reasons(1)[0]).toMatch(/waits for store 2, .* disconnected/);
     expect(run.layoutAt(8)).toEqual(['3* 4 5']);
   });
 
   it('waits for the first heartbeat of a store that has just joined', () => {
-    const doc = parsed(
+    const scenario = parsed(
       { stores: SIX_STORES.slice(1), ...regionsOn([1, 2, 4], 1, 0) },
       { maxStoreDownUs: 3 * S },
     );
-    const run = started(doc, '3.5s addStore az=az-1', '3.5s deleteStore store=1');
+    const run = started(scenario, '3.5s addStore az=az-1', '3.5s deleteStore store=1');
     expect(run.layoutAt(5.5)).toEqual(['2* 4 6']);
     expect(run.operators()).toHaveLength(1);
   });
 
   it('is not held to its limit of removals', () => {
     const stores = [...SIX_STORES, { az: 'az-1' }, { az: 'az-1' }];
-    const doc = parsed({ stores, ...regionsOn([1, 3, 5], 3, 30) }, { storeLimitPerMinute: 1 });
-    expect(started(doc, '1s deleteStore store=1').layoutAt(4)).toEqual(['2 3* 5', '3* 5 7', '3* 5 8']);
+    const scenario = parsed({ stores, ...regionsOn([1, 3, 5], 3, 30) }, { storeLimitPerMinute: 1 });
+    expect(started(scenario, '1s deleteStore store=1').layoutAt(4)).toEqual(['2 3* 5', '3* 5 7', '3* 5 8']);
   });
 
   it('stays rather than give up the isolation level, and the report says so', () => {
-    const doc = parsed({ stores: SIX_STORES.slice(1), placement: { isolationLevel: 'zone' } });
-    const run = started(doc, '1s deleteStore store=1', '3s addStore az=az-4', '6s killAz az=az-4');
+    const scenario = parsed({ stores: SIX_STORES.slice(1), placement: { isolationLevel: 'zone' } });
+    const run = started(scenario, '1s deleteStore store=1', '3s addStore az=az-4', '6s killAz az=az-4');
     run.at(2.9);
     expect(run.engine.report().warnings.join()).toMatch(
       /store 1 is Offline and has made no progress since .*, with 6 replicas left: no store can take a replica of Region 1/,
@@ -218,9 +218,13 @@ describe('placement rules', () => {
   });
 
   it('replace TiFlash learners only on TiFlash stores, which get nothing else', () => {
-    const doc = parsed({ stores: WITH_TIFLASH, splitKeys: [], placement: { rules: [voters(3), TIFLASH] } });
+    const scenario = parsed({
+      stores: WITH_TIFLASH,
+      splitKeys: [],
+      placement: { rules: [voters(3), TIFLASH] },
+    });
     const run = started(
-      doc,
+      scenario,
       '1s deleteStore store=8',
       '3s addStore az=az-3 labels=engine=tiflash',
       '3.1s addStore az=az-1 labels=engine=tiflash,host=h1',
@@ -255,11 +259,11 @@ describe('placement rules', () => {
   it('keep replicas on different hosts', () => {
     const stores = ['a', 'a', 'b', 'b', 'c', 'c'].map((host) => ({ az: 'az-1', labels: { host } }));
     const placement = { locationLabels: ['zone', 'host'] };
-    const doc = parsed(
+    const scenario = parsed(
       { stores, ...regionsOn([1, 2, 3], 1, 0), placement },
       { schedulers: ['rule-checker'] },
     );
-    expect(started(doc).layoutAt(3)).toEqual(['2* 3 5']);
+    expect(started(scenario).layoutAt(3)).toEqual(['2* 3 5']);
   });
 
   it('leave max-replicas nothing to change without the default rule', () => {
@@ -280,7 +284,7 @@ describe('placement rules', () => {
     [{ rules: [voters(3, { constraints: [{ key: 'zone', op: 'in' }] })] }, 'expected values'],
     [{ isolationLevel: 'rack' }, 'isolationLevel: expected one of its locationLabels'],
   ])('are refused in one line: %j', (placement, line) => {
-    const doc = parsed({ stores: WITH_TIFLASH, placement });
-    expect(doc.ok ? '' : doc.error).toContain(line);
+    const scenario = parsed({ stores: WITH_TIFLASH, placement });
+    expect(scenario.ok ? '' : scenario.error).toContain(line);
   });
 });

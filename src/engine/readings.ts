@@ -3,8 +3,8 @@ import type { Report } from '../model/report.ts';
 import { reportOf } from './analysis/report.ts';
 import type { WrittenFile } from './api.ts';
 import type { EngineCore } from './core.ts';
-import { inspect } from './view/inspect.ts';
-import { writtenIn } from './view/servers.ts';
+import { inspect } from './frames/inspect.ts';
+import { writtenIn } from './frames/servers.ts';
 
 /** What is read from a run for people: inspections, the report, files, and events in English. A run plays without any of it. */
 

@@ -31,18 +31,18 @@ interface Outcome {
 }
 
 /** Runs to the end and requires that every check held and that all replicas hold the same log. */
-function run(doc: ScenarioDoc): Outcome {
-  const engine = engineOf(doc, false);
+function run(scenario: ScenarioDoc): Outcome {
+  const engine = engineOf(scenario, false);
   const records: TraceRecord[] = [];
   engine.onRecord = (record) => void records.push(record);
-  engine.advance(doc.untilUs);
+  engine.advance(scenario.untilUs);
   const report = engine.report();
   expect(report.checks.filter((check) => check.violations > 0)).toEqual([]);
   expect(report.workload).toMatchObject({ failed: 0, unknown: 0 });
   const lasts = engine.frame().peers.map((peer) => [peer.last, peer.persisted, peer.applied]);
   expect(new Set(lasts.flat()).size).toBe(1);
 
-  const lags = new Map<number, Lag[]>(doc.cluster.stores.map((_, i) => [i + 1, []]));
+  const lags = new Map<number, Lag[]>(scenario.cluster.stores.map((_, i) => [i + 1, []]));
   const entered = new Map<number, number>();
   const leaders: number[] = [];
   for (const { at, event } of records) {
@@ -75,10 +75,13 @@ function apart(...stores: readonly number[]): readonly ScenarioCommand[] {
 }
 
 function withSettings(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   replication: Partial<ScenarioDoc['config']['replication']>,
 ): ScenarioDoc {
-  return { ...doc, config: { ...doc.config, replication: { ...doc.config.replication, ...replication } } };
+  return {
+    ...scenario,
+    config: { ...scenario.config, replication: { ...scenario.config.replication, ...replication } },
+  };
 }
 
 /** A voter per zone, stores 1 to 3, and a learner beside each, stores 4 to 6. */
@@ -88,7 +91,7 @@ const LEARNERS = storyOf('fr-three-az-learners', { beats: [], untilUs: 9 * S });
 interface Row {
   readonly event: string;
   /** Where it does not happen to the five voters. */
-  readonly doc?: ScenarioDoc;
+  readonly scenario?: ScenarioDoc;
   readonly commands: readonly ScenarioCommand[];
   readonly store: number;
   readonly silentUs: readonly [least: number, most: number];
@@ -128,7 +131,7 @@ const MATRIX: readonly Row[] = [
   {
     event:
       'the disk of the agent stands still, and it passes on only what is on it: a heartbeat shows the gap',
-    doc: withSettings(CALM, { relayAfter: 'fsync' }),
+    scenario: withSettings(CALM, { relayAfter: 'fsync' }),
     commands: [{ at: FAULT, do: 'fault', id: 'f', fault: 'stall-disk', with: { process: 'store-3' } }],
     store: 4,
     silentUs: [HEARTBEAT / 2, HEARTBEAT + 3 * ROUND_TRIP],
@@ -146,7 +149,7 @@ const MATRIX: readonly Row[] = [
   {
     event:
       'no voter of the zone answers: its learner is found behind at heartbeats, and then served directly',
-    doc: LEARNERS,
+    scenario: LEARNERS,
     commands: [{ at: FAULT, do: 'pause', process: 'store-2' }],
     store: 5,
     silentUs: [HEARTBEAT / 2, HEARTBEAT + 3 * ROUND_TRIP],
@@ -185,7 +188,7 @@ describe('when one copy serves a zone and', () => {
   });
 
   it.each(MATRIX)('$event', (row) => {
-    const outcome = run({ ...(row.doc ?? CALM), commands: [...row.commands, ...mends(row.commands)] });
+    const outcome = run({ ...(row.scenario ?? CALM), commands: [...row.commands, ...mends(row.commands)] });
     const silent = Math.max(...gaps(outcome, row.store, FAULT, FAULT + 2 * S));
     expect(silent).toBeGreaterThanOrEqual(row.silentUs[0]);
     expect(silent).toBeLessThanOrEqual(row.silentUs[1]);
@@ -194,8 +197,8 @@ describe('when one copy serves a zone and', () => {
   it('PD leaves the learners alone that stores of their own hold', () => {
     const all = ['balance-leader', 'balance-region', 'hot-region', 'rule-checker', 'merge-checker'] as const;
     const pd = { ...config.pd, schedulers: all };
-    const doc = storyOf('fr-three-az-learners', { config: { ...config, pd }, untilUs: 4 * S });
-    const { records } = run({ ...doc, workload: [] });
+    const scenario = storyOf('fr-three-az-learners', { config: { ...config, pd }, untilUs: 4 * S });
+    const { records } = run({ ...scenario, workload: [] });
     expect(records.filter(({ event }) => event.kind === 'pd.operator-created')).toEqual([]);
   });
 
@@ -229,9 +232,9 @@ describe('a zone whose replicas were away for longer than the log reaches back',
     ['agent', [1, 3]],
     ['nearest', [1, 3]],
   ] as const)('gets its snapshots from: %s', (snapshotFrom, senders) => {
-    const doc = withSettings(CALM, { snapshotFrom });
+    const scenario = withSettings(CALM, { snapshotFrom });
     const raft = { ...config.raft, logGcCountLimit: 60 };
-    const { records } = run({ ...doc, config: { ...doc.config, raft }, commands: AWAY });
+    const { records } = run({ ...scenario, config: { ...scenario.config, raft }, commands: AWAY });
     const sent = records.map(({ event }) => event).filter((event) => event.kind === 'raft.snapshot-sent');
     expect(sent.map(({ store, to }) => [store, to])).toEqual([
       [senders[0], 3],
@@ -259,7 +262,7 @@ describe('group commit', () => {
       // By then the stores have asked where everybody is.
       if (event.kind !== 'raft.committed' || event.store !== 1 || at < S) continue;
       const zones = new Set(
-        cluster.stores.filter((_, i) => (disks[i] ?? 0) >= event.index).map(({ az }) => az),
+        cluster.stores.filter((_, i) => (disks[i] ?? 0) >= event.index).map(({ az: zone }) => zone),
       );
       counts.push(zones.size);
     }

@@ -16,11 +16,11 @@ function played(
   loadS = 3,
 ) {
   const { cluster } = storyOf('ddl-every-kind');
-  const doc = storyOf('ddl-every-kind', {
+  const scenario = storyOf('ddl-every-kind', {
     ...{ cluster: { ...cluster, ...tablesInto(sink), ...more }, commands, beats: [], stopWhenDrained: false },
     workload: bankAndJournal(loadS, 150),
   });
-  const engine = engineOf(doc, false);
+  const engine = engineOf(scenario, false);
   const events: (TraceEvent & { readonly at: number })[] = [];
   engine.onRecord = ({ event, at }) => {
     if (event.kind.startsWith('ddl.')) events.push({ ...event, at });

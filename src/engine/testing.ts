@@ -16,15 +16,15 @@ export function storyOf(id: string, changes: Partial<ScenarioDoc> = {}): Scenari
 }
 
 /** An engine at the beginning of a run; throws what is wrong with the document. Tests only. */
-export function engineOf(doc: ScenarioDoc, history = true): Engine {
-  const built = createEngine(doc, { history });
+export function engineOf(scenario: ScenarioDoc, history = true): Engine {
+  const built = createEngine(scenario, { history });
   if (!built.ok) throw new Error(built.error);
   return built.value;
 }
 
 /** One with history, played on to `until`, µs. Tests only. */
-export function engineAt(doc: ScenarioDoc, until: number): Engine {
-  const engine = engineOf(doc);
+export function engineAt(scenario: ScenarioDoc, until: number): Engine {
+  const engine = engineOf(scenario);
   engine.advance(until);
   return engine;
 }

@@ -2,7 +2,7 @@ import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Effect } from '../model/effect.ts';
-import type { AzId } from '../model/ids.ts';
+import type { ZoneId } from '../model/ids.ts';
 import { parseDuration } from '../model/time.ts';
 import type { FaultStatement } from '../model/words/faults.ts';
 import type { ExpectationStatement, RefusalStatement } from '../model/words/refusals.ts';
@@ -12,7 +12,7 @@ export type FaultParams = Readonly<Record<string, string | number>>;
 
 /** The little a fault must know of the world to say what it touches. */
 export interface FaultWorld {
-  readonly azs: readonly AzId[];
+  readonly zones: readonly ZoneId[];
 }
 
 /** One kind of fault of the catalogue: schema, words, effect. */
@@ -55,7 +55,7 @@ const HOUR_US = 3_600_000_000;
 
 const base = { standard: null, choices: [], min: 0, max: 0 } as const;
 
-export function azParam(name: string, words: string): FaultParam {
+export function zoneParam(name: string, words: string): FaultParam {
   return { ...base, name, type: 'az', words };
 }
 

@@ -4,7 +4,7 @@ import { FAULTS, findFault } from './index.ts';
 import { english } from '../model/words/index.ts';
 import { put } from '../model/words/statement.ts';
 
-const world = { azs: ['az-1', 'az-2', 'az-3'] };
+const world = { zones: ['az-1', 'az-2', 'az-3'] };
 
 function effectsOf(id: string, given: FaultParams) {
   const kind = findFault(id);

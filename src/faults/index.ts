@@ -6,7 +6,7 @@ import { cutLink } from './cut-link.ts';
 import type { FaultKind } from './fault.ts';
 import { lossyLink } from './lossy-link.ts';
 import { lyingDisk } from './lying-disk.ts';
-import { partitionAz } from './partition-az.ts';
+import { partitionZone } from './partition-az.ts';
 import { slowDisk } from './slow-disk.ts';
 import { slowLink } from './slow-link.ts';
 import { stallDisk } from './stall-disk.ts';
@@ -19,7 +19,7 @@ export type { FaultKind, FaultParam, FaultParams, FaultWorld } from './fault.ts'
  * action. A new kind is a file and a line here.
  */
 export const FAULTS: readonly FaultKind[] = [
-  partitionAz,
+  partitionZone,
   cutLink,
   slowLink,
   lossyLink,

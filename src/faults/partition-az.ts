@@ -1,11 +1,11 @@
 import type { Effect } from '../model/effect.ts';
 import type { FaultKind } from './fault.ts';
-import { azParam, checkParams, textOf } from './fault.ts';
+import { zoneParam, checkParams, textOf } from './fault.ts';
 
-const params = [azParam('az', 'the zone that is cut off')];
+const params = [zoneParam('az', 'the zone that is cut off')];
 
 /** A zone can still talk within itself, and to nobody else. */
-export const partitionAz: FaultKind = {
+export const partitionZone: FaultKind = {
   id: 'partition-az',
   about: 'Cuts a zone off from all others; inside it everything still works.',
   source: 'jepsen: jepsen/src/jepsen/nemesis.clj',
@@ -14,12 +14,12 @@ export const partitionAz: FaultKind = {
   check: (given) => checkParams('partition-az', params, given),
   says: (given) => ['fault.zone-cut-off', textOf(given, 'az')],
   effects: (given, world) => {
-    const az = textOf(given, 'az');
-    return world.azs
-      .filter((other) => other !== az)
+    const zone = textOf(given, 'az');
+    return world.zones
+      .filter((other) => other !== zone)
       .flatMap((other): Effect[] => [
-        { type: 'link-cut', from: `az:${az}`, to: `az:${other}` },
-        { type: 'link-cut', from: `az:${other}`, to: `az:${az}` },
+        { type: 'link-cut', from: `az:${zone}`, to: `az:${other}` },
+        { type: 'link-cut', from: `az:${other}`, to: `az:${zone}` },
       ]);
   },
 };

@@ -8,8 +8,8 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import { libraryDoc } from '../scenario/library/index.ts';
 
 /** Scenario and faults do not know each other, so their agreement is checked here. */
-export function checkFaults(doc: ScenarioDoc): string | null {
-  for (const [i, command] of doc.commands.entries()) {
+export function checkFaults(scenario: ScenarioDoc): string | null {
+  for (const [i, command] of scenario.commands.entries()) {
     if (command.do !== 'fault') continue;
     const kind = findFault(command.fault);
     const checked = kind.ok ? kind.value.check(command.with) : kind;
@@ -22,9 +22,9 @@ export function checkFaults(doc: ScenarioDoc): string | null {
  * Texts of the commands that somebody asked for, on top of what the library story does by itself: if one of these
  * is impossible the input was bad, while a story's own step may become impossible under another seed.
  */
-export function askedFor(doc: ScenarioDoc): ReadonlySet<string> {
-  const own = new Set((libraryDoc(doc.id)?.commands ?? []).map(timedText));
-  return new Set(doc.commands.map(timedText).filter((text) => !own.has(text)));
+export function askedFor(scenario: ScenarioDoc): ReadonlySet<string> {
+  const own = new Set((libraryDoc(scenario.id)?.commands ?? []).map(timedText));
+  return new Set(scenario.commands.map(timedText).filter((text) => !own.has(text)));
 }
 
 function timedText(command: ScenarioCommand): string {

@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { Dump } from '../dump/dump.ts';
-import { dumpOf } from '../dump/dump.ts';
+import type { ImportedCluster } from '../dump/cluster.ts';
+import { importCluster } from '../dump/cluster.ts';
 import { planFacts, trafficUsd } from '../dump/plan/facts.ts';
 import { type Figures, type Plan, planOf } from '../dump/plan/index.ts';
 import { SYMPTOMS } from '../dump/questions/fact.ts';
@@ -21,37 +21,47 @@ export type InspectReport = ReturnType<typeof worded> & {
 export const inWords = (sentence: Sentence): string => put(sentence, english);
 
 /** Refuses a zone label that no store has. `option` is what the caller calls it. */
-export function dumpByLabel(
+export function importByLabel(
   readings: readonly Reading[],
   label: string | null,
   option: string,
-): Result<Dump> {
-  const dump = dumpOf(readings, label);
-  if (label === null || dump.zoneLabel === label.toLowerCase()) return ok(dump);
+): Result<ImportedCluster> {
+  const imported = importCluster(readings, label);
+  if (label === null || imported.zoneLabel === label.toLowerCase()) return ok(imported);
   return fail(
-    `${option}: expected a label of the stores (${dump.labels.join(', ') || 'they have none'}), got ${JSON.stringify(label)}`,
+    `${option}: expected a label of the stores (${imported.labels.join(', ') || 'they have none'}), got ${JSON.stringify(label)}`,
   );
 }
 
 /** `option` is what the caller calls the text. What could not be read is the likelier cause of what a plan lacks. */
-export function planBy(dump: Dump, text: string, option: string): Result<Plan> {
-  const plan = planOf(dump, text);
+export function planBy(imported: ImportedCluster, text: string, option: string): Result<Plan> {
+  const plan = planOf(imported, text);
   if (plan.ok) return plan;
   const [problem] =
-    plan.error[0] === 'plan.needs-all' ? dump.readings.flatMap(({ problems }) => problems) : [];
+    plan.error[0] === 'plan.needs-all' ? imported.readings.flatMap(({ problems }) => problems) : [];
   return fail(`${option}: ${inWords(plan.error)}${problem === undefined ? '' : ` ${inWords(problem)}`}`);
 }
 
 /** Fails when nothing could be read. Beside a plan it says only what is broken already. */
-export function inspectReport(dump: Dump, usdPerGb: number, plan: Plan | null = null): Result<InspectReport> {
+export function inspectReport(
+  imported: ImportedCluster,
+  usdPerGb: number,
+  plan: Plan | null = null,
+): Result<InspectReport> {
   if (plan === null) {
-    const report = worded(findingsOf(dump, usdPerGb));
+    const report = worded(findingsOf(imported, usdPerGb));
     return report.sections.length === 0 ? fail(report.problems.join(' ')) : ok(report);
   }
-  const findings = findingsOf(dump, usdPerGb, ['broken']);
+  const findings = findingsOf(imported, usdPerGb, ['broken']);
   const broken = findings.sections.filter(({ facts }) => facts[0]?.state === 'broken');
   const sections = [{ topic: 'plan', facts: planFacts(plan, usdPerGb) } as const, ...broken];
-  const { change: _change, dump: _dump, changed: _changed, isBalanced: _isBalanced, ...figures } = plan;
+  const {
+    change: _change,
+    imported: _imported,
+    changed: _changed,
+    isBalanced: _isBalanced,
+    ...figures
+  } = plan;
   return ok({ ...worded({ ...findings, sections }), plan: { ...figures, usd: trafficUsd(plan, usdPerGb) } });
 }
 

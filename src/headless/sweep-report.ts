@@ -109,7 +109,7 @@ export class Totals {
   }
 
   report({ scenario, nemesis, mix, coverage }: Omit<SweepReport, keyof Findings | 'ok'>): SweepReport {
-    const { deeds, agents, paths } = this.counts;
+    const { deeds: actions, agents, paths } = this.counts;
     return {
       ...{ scenario, seeds: this.seeds, events: this.events, nemesis, mix },
       ok: this.failures.length === 0,
@@ -117,7 +117,7 @@ export class Totals {
       damage: bySeed(this.damage),
       notJudged: bySeed(this.notJudged),
       refused: bySeed(this.refused),
-      deeds: byName(deeds),
+      deeds: byName(actions),
       // Every seed has all of these, in an order that tells cause from effect.
       agents: Object.fromEntries(agents),
       paths: byName(paths),

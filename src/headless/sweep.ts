@@ -13,7 +13,7 @@ import { firstSeed, seedCount } from './sweep-report.ts';
 
 /** A sweep as it was asked for. */
 export interface Sweep extends Seeds, Pick<Coverage, 'shard' | 'options'> {
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly nemesis: boolean;
   readonly mix: boolean;
 }
@@ -21,7 +21,7 @@ export interface Sweep extends Seeds, Pick<Coverage, 'shard' | 'options'> {
 /** One run of a scenario with its seed. */
 export interface SweepTask {
   readonly kind: 'sweep';
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly nemesis: boolean;
   readonly mix?: boolean;
   /** Ids of the checks that judge; all when absent. */
@@ -31,28 +31,28 @@ export interface SweepTask {
 }
 
 /** Made one by one: a sweep may have millions. */
-export function* tasksOf({ doc, from, to, shard, nemesis, mix, options }: Sweep): Generator<SweepTask> {
+export function* tasksOf({ scenario, from, to, shard, nemesis, mix, options }: Sweep): Generator<SweepTask> {
   const how = { nemesis, mix, checks: options.checks ?? undefined, shrink: options.shrink };
   for (let seed = firstSeed(from, shard); seed <= to; seed += shard.of)
-    yield { kind: 'sweep', doc: { ...doc, seed }, ...how };
+    yield { kind: 'sweep', scenario: { ...scenario, seed }, ...how };
 }
 
 /** A failure means that the cluster cannot be built. */
 export function doSweep(task: SweepTask): Result<Trial> {
-  const trial = runTrial(task.doc, task);
+  const trial = runTrial(task.scenario, task);
   if (!trial.ok || !task.shrink) return trial;
-  const { failure, doc } = trial.value;
-  if (failure === null || doc === null) return trial;
-  const small = shrink(doc, failure, task.checks);
-  const again = runTrial(small.doc, { nemesis: false, checks: task.checks });
+  const { failure, scenario } = trial.value;
+  if (failure === null || scenario === null) return trial;
+  const small = shrink(scenario, failure, task.checks);
+  const again = runTrial(small.scenario, { nemesis: false, checks: task.checks });
   const { print } = again.ok ? again.value : trial.value;
-  return ok({ ...trial.value, failure: small.failure, doc: small.doc, print });
+  return ok({ ...trial.value, failure: small.failure, scenario: small.scenario, print });
 }
 
 export async function findingsOf(trial: Trial, base: string): Promise<Findings> {
-  const { seed, events, deeds, agents, paths } = trial;
+  const { seed, events, actions, agents, paths } = trial;
   return {
-    ...{ seeds: 1, events, deeds, agents, paths },
+    ...{ seeds: 1, events, deeds: actions, agents, paths },
     failures: trial.failure === null ? [] : [await failedSeed(trial, base)],
     damage: trial.damage.map((caveat) => ({ seed, ...caveat })),
     notJudged: trial.notJudged.map((caveat) => ({ seed, ...caveat })),
@@ -62,14 +62,14 @@ export async function findingsOf(trial: Trial, base: string): Promise<Findings> 
 
 async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
   const failure = must(trial.failure, 'the failure of a trial');
-  const doc = must(trial.doc, 'the document of a trial that failed');
-  const link = await encodeLink(doc, { at: failure.at, selection: null }, trial.print);
+  const scenario = must(trial.scenario, 'the document of a trial that failed');
+  const link = await encodeLink(scenario, { at: failure.at, selection: null }, trial.print);
   return {
     seed: trial.seed,
     failure: failure.id,
     words: failure.words,
     atMs: failure.at / US_PER_MS,
-    commands: doc.commands.map(({ at, ...action }) => formatTimed({ at, action })),
+    commands: scenario.commands.map(({ at, ...action }) => formatTimed({ at, action })),
     // Too much for one address: the document is printed by `sweep --json`'s commands.
     link: link.ok ? `${base}${link.value}` : link.error,
   };
@@ -77,18 +77,18 @@ async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
 
 /** `totals` has the first seeds of the sweep, or all. */
 export function sweepReport(sweep: Sweep, totals: Totals, version: string): SweepReport {
-  const { doc, from, to, shard, nemesis, mix, options } = sweep;
+  const { scenario, from, to, shard, nemesis, mix, options } = sweep;
   const count = seedCount(sweep, shard);
   const complete = totals.seeds === count;
   const next = complete ? null : firstSeed(from, shard) + totals.seeds * shard.of;
-  const document = digestOf(doc);
+  const document = digestOf(scenario);
   const coverage = { from, to, shard, empty: count === 0, complete, next, options, document, version };
-  return totals.report({ scenario: doc.id, nemesis, mix, coverage });
+  return totals.report({ scenario: scenario.id, nemesis, mix, coverage });
 }
 
-function digestOf(doc: ScenarioDoc): string {
+function digestOf(scenario: ScenarioDoc): string {
   const digest = new Fingerprint();
-  for (const char of JSON.stringify({ ...doc, seed: 0 }, withSortedFields)) digest.string(char);
+  for (const char of JSON.stringify({ ...scenario, seed: 0 }, withSortedFields)) digest.string(char);
   return digest.hex().slice(0, 12);
 }
 

@@ -16,7 +16,7 @@ import { kindOf } from './job.ts';
 
 /** A scenario that trials are made from. */
 export interface Base {
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   /** `script`: its commands and load are varied. `nemesis`: the same, under the nemesis. `steady`: it is left to the nemesis alone. */
   readonly use: 'script' | 'nemesis' | 'steady';
   /** Its part of the budget, relative to the others. */
@@ -56,22 +56,23 @@ const ADDED_MAX = 2;
  * among them, nor is one with a copy of its script: that would be a replay, and no search. Without a rule: one story per subsystem.
  */
 export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
-  const steadyOf = (docs: readonly ScenarioDoc[], share: number) =>
-    docs.map((doc): Base => ({ doc, use: 'steady', share: share / docs.length }));
-  if (rules.length === 0) return steadyOf(docsOf([GENERAL, ...Object.values(STEADY).flat()]), 1);
+  const steadyOf = (scenarios: readonly ScenarioDoc[], share: number) =>
+    scenarios.map((scenario): Base => ({ scenario, use: 'steady', share: share / scenarios.length }));
+  if (rules.length === 0) return steadyOf(scenariosOf([GENERAL, ...Object.values(STEADY).flat()]), 1);
 
-  const own = docsOf(rules.map(({ story }) => story));
-  const allowed = (doc: ScenarioDoc) => !own.some((story) => story === doc || copies(doc, story));
+  const own = scenariosOf(rules.map(({ story }) => story));
+  const allowed = (scenario: ScenarioDoc) =>
+    !own.some((story) => story === scenario || copies(scenario, story));
   const topics = rules.flatMap(topicsOf);
-  const steady = docsOf(topics.flatMap((topic) => STEADY[topic] ?? GENERAL)).filter(allowed);
-  const scripted = docsOf(CATALOGUE.filter(({ group }) => topics.includes(group)).map(({ id }) => id))
-    .filter((doc) => allowed(doc) && !steady.includes(doc))
-    .map((doc) => ({ doc, share: kinship(doc, rules) }))
+  const steady = scenariosOf(topics.flatMap((topic) => STEADY[topic] ?? GENERAL)).filter(allowed);
+  const scripted = scenariosOf(CATALOGUE.filter(({ group }) => topics.includes(group)).map(({ id }) => id))
+    .filter((scenario) => allowed(scenario) && !steady.includes(scenario))
+    .map((scenario) => ({ scenario, share: kinship(scenario, rules) }))
     .sort((a, b) => b.share - a.share);
   const shares = scripted.reduce((sum, { share }) => sum + 1.5 * share, 0);
   return [
-    ...scripted.map(({ doc, share }): Base => ({ doc, use: 'script', share })),
-    ...scripted.map(({ doc, share }): Base => ({ doc, use: 'nemesis', share: share / 2 })),
+    ...scripted.map(({ scenario, share }): Base => ({ scenario, use: 'script', share })),
+    ...scripted.map(({ scenario, share }): Base => ({ scenario, use: 'nemesis', share: share / 2 })),
     ...steadyOf(steady, Math.max(1, (shares * STEADY_PERCENT) / (100 - STEADY_PERCENT))),
   ];
 }
@@ -90,18 +91,18 @@ function kinship({ id }: ScenarioDoc, rules: readonly RuleSpec[]): number {
   return some((a, b) => a.guards.some((guard) => b.guards.includes(guard))) ? 2 : 1;
 }
 
-function docsOf(ids: readonly string[]): readonly ScenarioDoc[] {
+function scenariosOf(ids: readonly string[]): readonly ScenarioDoc[] {
   return [...new Set(ids)].flatMap((id) => libraryDoc(id) ?? []);
 }
 
-/** Whether `doc` has the commands of `story`, or the same kinds of them in the same order and little else. */
-function copies(doc: ScenarioDoc, { commands }: ScenarioDoc): boolean {
+/** Whether `scenario` has the commands of `story`, or the same kinds of them in the same order and little else. */
+function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
   if (commands.length < TELLING_COMMANDS)
-    return commands.length > 0 && firstDifference(doc.commands, commands) === Infinity;
+    return commands.length > 0 && firstDifference(scenario.commands, commands) === Infinity;
   const kinds = commands.map(kindOf);
-  const matched = doc.commands.reduce(
+  const matched = scenario.commands.reduce(
     (count, command) => count + Number(kindOf(command) === kinds[count]),
     0,
   );
-  return matched === kinds.length && doc.commands.length <= kinds.length + ADDED_MAX;
+  return matched === kinds.length && scenario.commands.length <= kinds.length + ADDED_MAX;
 }

@@ -11,21 +11,26 @@ const MOMENTS = 12;
 const COMMANDS_MAX = 5;
 const RESOLUTION_US = 10 * US_PER_MS;
 
-/** The run of `doc` up to and including `at`, and with other random draws from there. `future` counts from 0. */
-export function futureDoc(doc: ScenarioDoc, at: SimTime, later: Later, future: number): ScenarioDoc {
+/** The run of `scenario` up to and including `at`, and with other random draws from there. `future` counts from 0. */
+export function futureScenario(
+  scenario: ScenarioDoc,
+  at: SimTime,
+  later: Later,
+  future: number,
+): ScenarioDoc {
   return {
-    ...doc,
+    ...scenario,
     commands: [
-      ...doc.commands.filter((command) => command.at <= at),
+      ...scenario.commands.filter((command) => command.at <= at),
       { at, do: 'reroll', salt: future + 1 },
-      ...(later === 'kept' ? doc.commands.filter((command) => command.at > at) : []),
+      ...(later === 'kept' ? scenario.commands.filter((command) => command.at > at) : []),
     ],
   };
 }
 
 /** The start, the failure, just before and just after each command, and then the middles of the widest gaps. */
-export function momentsOf({ doc, finding }: Failing): readonly SimTime[] {
-  const given = [...new Set(doc.commands.map(({ at }) => at))].slice(-COMMANDS_MAX);
+export function momentsOf({ scenario, finding }: Failing): readonly SimTime[] {
+  const given = [...new Set(scenario.commands.map(({ at }) => at))].slice(-COMMANDS_MAX);
   const around = given.flatMap((at) => [Math.max(0, at - 1), at]);
   const moments = [...new Set([0, ...around, finding.seenAt])].sort((a, b) => a - b);
   while (moments.length < MOMENTS) {
@@ -51,7 +56,7 @@ export async function exploreFutures(
   runner: Runner,
   onFutures: (futures: Futures) => void,
 ): Promise<void> {
-  const { doc } = run;
+  const { scenario } = run;
   let futures: Futures = { dropped: [], kept: [], inevitable: null };
   const update = (change: Partial<Futures>) => {
     futures = { ...futures, ...change };
@@ -62,7 +67,7 @@ export async function exploreFutures(
   const jobsAt = (at: SimTime, later: Later): HuntJob[] =>
     Array.from({ length: FUTURES_PER_MOMENT }, (_, future) => ({
       ...judged,
-      doc: futureDoc(doc, at, later, future),
+      scenario: futureScenario(scenario, at, later, future),
       nemesis: false,
       control: null,
     }));
@@ -97,12 +102,12 @@ export async function exploreFutures(
     }
     if (!moments.includes(doomed))
       add('dropped', { at: doomed, fails: Array.from({ length: FUTURES_PER_MOMENT }, () => true) });
-    const command = doc.commands.findLast(({ at }) => at === doomed) ?? null;
+    const command = scenario.commands.findLast(({ at }) => at === doomed) ?? null;
     update({ inevitable: { at: doomed, command } });
   }
 
   // After the last command the two curves are the same runs.
-  const lastCommandAt = doc.commands.at(-1)?.at ?? 0;
+  const lastCommandAt = scenario.commands.at(-1)?.at ?? 0;
   update({ kept: futures.dropped.filter(({ at }) => at >= lastCommandAt) });
   await curve(
     moments.filter((at) => at < lastCommandAt),

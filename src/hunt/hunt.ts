@@ -86,26 +86,26 @@ export function startOf(plan: HuntPlan): HuntState {
 
 function afterTrial(state: HuntState, played: Played, plan: HuntPlan): Partial<HuntState> {
   const { tried, next: trial, unrelated } = state;
-  const { doc, finding, print } = played;
+  const { scenario, finding, print } = played;
   const outcome = outcomeOf(played, plan);
   const counted = {
-    dots: [...state.dots, { trial, base: doc.id, outcome, doc, finding }],
+    dots: [...state.dots, { trial, base: scenario.id, outcome, scenario, finding }],
     next: trial + 1,
     tried: {
       runs: tried.runs + 1,
       // A run without events still takes its turn, so that every budget runs out.
       events: tried.events + Math.max(1, played.events),
-      deeds: sum(tried.deeds, played.deeds),
+      deeds: sum(tried.deeds, played.actions),
       paths: sum(tried.paths, played.paths),
     },
   };
   if (finding === null || outcome === 'not-at-rest') return counted;
   const otherwise = plan.off.length > 0 ? 'clean' : 'none';
   const control = outcome === 'unrelated' ? 'fails' : otherwise;
-  const find: Find = { trial, base: doc.id, doc, finding, print, control };
+  const find: Find = { trial, base: scenario.id, scenario, finding, print, control };
   if (outcome === 'failed') {
-    const kept = doc.commands.map((_, i) => i);
-    return { ...counted, find, shrunk: { doc, finding, print, kept, tries: 0, events: 0 } };
+    const kept = scenario.commands.map((_, i) => i);
+    return { ...counted, find, shrunk: { scenario, finding, print, kept, tries: 0, events: 0 } };
   }
   const known = unrelated.some((each) => each.finding.check === finding.check);
   return known ? counted : { ...counted, unrelated: [...unrelated, find] };

@@ -5,7 +5,7 @@ import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 
 /** Commands whose times count from the first. */
-type Incident = (doc: ScenarioDoc, rng: Rng) => readonly ScenarioCommand[];
+type Incident = (scenario: ScenarioDoc, rng: Rng) => readonly ScenarioCommand[];
 
 const SPLIT_KEYS = ['b', 'g', 'p', 'w'];
 const LANES = ['apply', 'apply', 'apply', 'storage', 'cdc'];
@@ -29,9 +29,9 @@ function longSpan(rng: Rng): number {
 const storesOf = ({ cluster }: ScenarioDoc) => cluster.stores.map((_, i) => `store-${i + 1}`);
 
 /** Each kind of process is as likely. One that the cluster lacks makes the command impossible, and no more. */
-function anyProcess(doc: ScenarioDoc, rng: Rng): string {
-  const captures = doc.cluster.captures.length === 0 ? [] : [pick(['capture-a', 'capture-b'], rng)];
-  return pick([pick(storesOf(doc), rng), 'pd-1', 'client-1', ...captures], rng);
+function anyProcess(scenario: ScenarioDoc, rng: Rng): string {
+  const captures = scenario.cluster.captures.length === 0 ? [] : [pick(['capture-a', 'capture-b'], rng)];
+  return pick([pick(storesOf(scenario), rng), 'pd-1', 'client-1', ...captures], rng);
 }
 
 /** Faults that begin together and are healed after `us`. */
@@ -43,15 +43,15 @@ function faults(kind: string, each: readonly Readonly<Record<string, string | nu
 }
 
 /** Regions are numbered from 1, and a split takes the next number. */
-function orders(doc: ScenarioDoc, region: number, rng: Rng): readonly Action[] {
-  const store = rng.between(1, doc.cluster.stores.length);
+function orders(scenario: ScenarioDoc, region: number, rng: Rng): readonly Action[] {
+  const store = rng.between(1, scenario.cluster.stores.length);
   const transfer = (id: number): Action => ({ do: 'transferLeader', region: id, store });
   const split: Action = { do: 'splitRegion', region, key: pick(SPLIT_KEYS, rng) };
   return pick<readonly Action[]>(
     [
       [transfer(region)],
       [split],
-      [split, transfer(doc.cluster.splitKeys.length + 2)],
+      [split, transfer(scenario.cluster.splitKeys.length + 2)],
       [{ do: 'mergeRegion', region, target: region === 1 ? 2 : region - 1 }],
     ],
     rng,
@@ -61,14 +61,14 @@ function orders(doc: ScenarioDoc, region: number, rng: Rng): readonly Action[] {
 const anyRegion = ({ cluster }: ScenarioDoc, rng: Rng) => rng.between(1, cluster.splitKeys.length + 1);
 
 /** A split, a merge or a transfer. */
-const operation: Incident = (doc, rng) => {
+const operation: Incident = (scenario, rng) => {
   const gapUs = span(rng);
-  return orders(doc, anyRegion(doc, rng), rng).map((action, i) => ({ at: i * gapUs, ...action }));
+  return orders(scenario, anyRegion(scenario, rng), rng).map((action, i) => ({ at: i * gapUs, ...action }));
 };
 
 /** No capture is paused: that one writes after its lease is a known hole. */
-const outage: Incident = (doc, rng) => {
-  const process = anyProcess(doc, rng);
+const outage: Incident = (scenario, rng) => {
+  const process = anyProcess(scenario, rng);
   const isPause = rng.chance(1, 2) && !process.startsWith('capture');
   return [
     { at: 0, do: isPause ? 'pause' : 'kill', process },
@@ -77,24 +77,28 @@ const outage: Incident = (doc, rng) => {
 };
 
 /** A store loses the other stores. */
-const isolation: Incident = (doc, rng) => {
-  const from = pick(storesOf(doc), rng);
-  const links = storesOf(doc).flatMap((to) => (to === from ? [] : { from, to }));
+const isolation: Incident = (scenario, rng) => {
+  const from = pick(storesOf(scenario), rng);
+  const links = storesOf(scenario).flatMap((to) => (to === from ? [] : { from, to }));
   return faults('cut-link', links, longSpan(rng));
 };
 
-const slowLink: Incident = (doc, rng) => {
-  const link = { from: anyProcess(doc, rng), to: anyProcess(doc, rng), addUs: Math.ceil(longSpan(rng) / 2) };
+const slowLink: Incident = (scenario, rng) => {
+  const link = {
+    from: anyProcess(scenario, rng),
+    to: anyProcess(scenario, rng),
+    addUs: Math.ceil(longSpan(rng) / 2),
+  };
   return faults('slow-link', [link], longSpan(rng));
 };
 
 /** Operations on one Region while a worker of some stores stands still, for that Region or for all. */
-const stalledOperations: Incident = (doc, rng) => {
-  const region = anyRegion(doc, rng);
-  const stall = { lane: pick(LANES, rng), region: pick([0, region, anyRegion(doc, rng)], rng) };
+const stalledOperations: Incident = (scenario, rng) => {
+  const region = anyRegion(scenario, rng);
+  const stall = { lane: pick(LANES, rng), region: pick([0, region, anyRegion(scenario, rng)], rng) };
   const us = Math.ceil(longSpan(rng) / 4);
-  const stalls = storesOf(doc).flatMap((process) => (rng.chance(1, 2) ? { process, ...stall } : []));
-  const actions = [0, 1].slice(rng.below(2)).flatMap(() => orders(doc, region, rng));
+  const stalls = storesOf(scenario).flatMap((process) => (rng.chance(1, 2) ? { process, ...stall } : []));
+  const actions = [0, 1].slice(rng.below(2)).flatMap(() => orders(scenario, region, rng));
   const gapUs = Math.floor(us / (actions.length + 1) / rng.between(1, 4));
   return [
     ...faults('stall-lane', stalls, us),
@@ -105,4 +109,4 @@ const stalledOperations: Incident = (doc, rng) => {
 const INCIDENTS = [operation, outage, outage, isolation, slowLink, stalledOperations, stalledOperations];
 
 /** One thing that happens to a cluster, drawn from its document alone. */
-export const incident: Incident = (doc, rng) => pick(INCIDENTS, rng)(doc, rng);
+export const incident: Incident = (scenario, rng) => pick(INCIDENTS, rng)(scenario, rng);

@@ -1,5 +1,5 @@
 /** The hunt's entry point. */
-export { futureDoc, FUTURES_PER_MOMENT, momentsOf } from './futures.ts';
+export { futureScenario, FUTURES_PER_MOMENT, momentsOf } from './futures.ts';
 export { hunt, startOf } from './hunt.ts';
 export * from './job.ts';
 export * from './state.ts';

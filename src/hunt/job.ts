@@ -8,7 +8,7 @@ import type { RunPrint } from '../scenario/link/run-print.ts';
 
 /** One run for `doHuntJob` in `engine/hunt/`. Jobs and answers are plain data, so that they can be sent to a worker. */
 export interface HuntJob {
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly goal: RunCondition;
   /** The nemesis adds its faults to the script. */
   readonly nemesis: boolean;
@@ -49,7 +49,7 @@ export function kindOf(command: ScenarioCommand): string {
 
 export interface Played {
   /** Replays the run without the nemesis. After a failure it has no further command, and ends 2 s later. */
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly finding: Finding | null;
   /** How the control failed; null when it was clean, or not run. */
   readonly control: Finding | null;
@@ -60,7 +60,7 @@ export interface Played {
   /** Indexes of the commands that were not possible. */
   readonly refused: readonly number[];
   /** How often each action was carried out and each fault began. */
-  readonly deeds: Counts;
+  readonly actions: Counts;
   /** How often each rare event happened, such as a merge or a snapshot. */
   readonly paths: Counts;
 }

@@ -13,7 +13,7 @@ const AT_ONCE = 8;
 const ROUNDINGS_US = [500 * US_PER_MS, 100 * US_PER_MS, 10 * US_PER_MS];
 
 interface Candidate {
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly kept: readonly number[];
 }
 
@@ -34,10 +34,10 @@ export class Shrinker {
     found: Failing,
     private readonly judged: Pick<HuntJob, 'goal' | 'checks' | 'control'>,
     /** The settings before any were drawn. */
-    private readonly plain: SystemConfig = found.doc.config,
+    private readonly plain: SystemConfig = found.scenario.config,
   ) {
-    const { doc, finding, print } = found;
-    this.best = { doc, finding, print, kept: doc.commands.map((_, i) => i), tries: 0, events: 0 };
+    const { scenario, finding, print } = found;
+    this.best = { scenario, finding, print, kept: scenario.commands.map((_, i) => i), tries: 0, events: 0 };
   }
 
   *steps(): Steps<void> {
@@ -45,14 +45,14 @@ export class Shrinker {
     yield* this.dropRefused();
     yield* this.dropInChunks();
     yield* this.dropSingly();
-    const before = this.best.doc;
+    const before = this.best.scenario;
     yield* this.lighten();
     yield* this.roundTimes();
-    if (this.best.doc !== before) yield* this.dropSingly();
+    if (this.best.scenario !== before) yield* this.dropSingly();
     yield* this.dropRefused();
   }
 
-  hear({ doc, finding, control, print, events, refused }: Played, index: number): boolean {
+  hear({ scenario, finding, control, print, events, refused }: Played, index: number): boolean {
     const { best } = this;
     const spent = { tries: best.tries + 1, events: best.events + events };
     if (finding?.check !== best.finding.check || control !== null) {
@@ -60,8 +60,11 @@ export class Shrinker {
       return !this.exhausted;
     }
     // The answer lacks the commands that came after the failure.
-    const kept = must(this.offered[index], 'the candidate of an answer').kept.slice(0, doc.commands.length);
-    this.best = { doc, finding, print, kept, ...spent };
+    const kept = must(this.offered[index], 'the candidate of an answer').kept.slice(
+      0,
+      scenario.commands.length,
+    );
+    this.best = { scenario, finding, print, kept, ...spent };
     this.refused = refused;
     this.taken = index;
     return false;
@@ -76,7 +79,7 @@ export class Shrinker {
     for (let from = 0; from < candidates.length && !this.exhausted; from += AT_ONCE) {
       this.offered = candidates.slice(from, from + AT_ONCE);
       this.taken = -1;
-      yield this.offered.map(({ doc }) => ({ ...this.judged, doc, nemesis: false }));
+      yield this.offered.map(({ scenario }) => ({ ...this.judged, scenario, nemesis: false }));
       if (this.taken >= 0) return from + this.taken;
     }
     return -1;
@@ -92,9 +95,9 @@ export class Shrinker {
   }
 
   private keeping(keep: (index: number) => boolean): Candidate {
-    const { doc, kept } = this.best;
+    const { scenario, kept } = this.best;
     return {
-      doc: { ...doc, commands: doc.commands.filter((_, i) => keep(i)) },
+      scenario: { ...scenario, commands: scenario.commands.filter((_, i) => keep(i)) },
       kept: kept.filter((_, i) => keep(i)),
     };
   }
@@ -104,7 +107,7 @@ export class Shrinker {
   }
 
   private changed(change: Partial<ScenarioDoc>): Candidate {
-    return { doc: { ...this.best.doc, ...change }, kept: this.best.kept };
+    return { scenario: { ...this.best.scenario, ...change }, kept: this.best.kept };
   }
 
   /** A command that has become impossible does nothing, and would puzzle whoever replays the run. */
@@ -114,7 +117,7 @@ export class Shrinker {
 
   /** Halves, then quarters, down to one unit at a time. */
   private *dropInChunks(): Steps<void> {
-    const units = () => unitsOf(this.best.doc.commands);
+    const units = () => unitsOf(this.best.scenario.commands);
     for (let size = units().length; size > 1;) {
       size = Math.ceil(Math.min(size, units().length) / 2);
       yield* this.pass(() => chunksOf(units(), size).map((chunk) => this.without(chunk.flat())));
@@ -124,7 +127,7 @@ export class Shrinker {
   /** A run that must come to rest keeps its healing: without it, it fails for no interesting reason. */
   private *dropSingly(): Steps<void> {
     const parts = () => {
-      const { commands, stopWhenDrained } = this.best.doc;
+      const { commands, stopWhenDrained } = this.best.scenario;
       const units = unitsOf(commands);
       if (stopWhenDrained) return units;
       return units.flatMap((unit) => (unit.length > 1 ? [unit, ...unit.slice(1).map((i) => [i])] : [unit]));
@@ -133,10 +136,10 @@ export class Shrinker {
   }
 
   private *lighten(): Steps<void> {
-    if (JSON.stringify(this.best.doc.config) !== JSON.stringify(this.plain))
+    if (JSON.stringify(this.best.scenario.config) !== JSON.stringify(this.plain))
       yield* this.first([this.changed({ config: this.plain })]);
     yield* this.pass(() => {
-      const { workload, churn } = this.best.doc;
+      const { workload, churn } = this.best.scenario;
       const fewerThreads = workload.flatMap((spec, i) =>
         'threads' in spec && spec.threads > 1
           ? [workload.with(i, { ...spec, threads: Math.ceil(spec.threads / 2) })]
@@ -151,7 +154,7 @@ export class Shrinker {
   }
 
   private *roundTimes(): Steps<void> {
-    const { commands, untilUs } = this.best.doc;
+    const { commands, untilUs } = this.best.scenario;
     const candidates: Candidate[] = [];
     for (const unit of ROUNDINGS_US) {
       if (commands.every(({ at }) => at % unit === 0)) break;

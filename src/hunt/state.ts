@@ -41,13 +41,13 @@ export interface Dot {
   /** `unrelated`: it failed, and so did its control. */
   readonly outcome: 'clean' | 'failed' | 'unrelated' | 'not-at-rest';
   /** Replays it. */
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly finding: Finding | null;
 }
 
 /** A run that fails. */
 export interface Failing {
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly finding: Finding;
   readonly print: RunPrint;
 }
@@ -61,7 +61,7 @@ export interface Find extends Failing {
 
 /** The smallest failing run so far. Its control is clean. */
 export interface Shrunk extends Failing {
-  /** For each command of `doc`, its index among the commands of the find. The others are struck out. */
+  /** For each command of `scenario`, its index among the commands of the find. The others are struck out. */
   readonly kept: readonly number[];
   /** Candidates that were run. */
   readonly tries: number;

@@ -31,8 +31,8 @@ const BOUNDED = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([g
  * A trial is too short and too small to fill a quota, to keep a worker busy or to see garbage collected. So this shrinks one or two
  * such limits to its size, or stretches the timeouts that would otherwise cover up a hang.
  */
-export function strained(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
-  const config = { ...doc.config } as Groups<unknown>;
+export function strained(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
+  const config = { ...scenario.config } as Groups<unknown>;
   const drawn = [rng.below(STRAINS.length), rng.below(STRAINS.length)];
   for (const [names, valueAt] of STRAINS.filter((_, i) => drawn.includes(i))) {
     const level = rng.below(4);
@@ -42,6 +42,6 @@ export function strained(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
       config[group] = { ...config[group], [name]: value };
     }
   }
-  const changed = { ...doc, config: config as SystemConfig };
-  return validate(changed) === null ? changed : doc;
+  const changed = { ...scenario, config: config as SystemConfig };
+  return validate(changed) === null ? changed : scenario;
 }

@@ -51,7 +51,7 @@ export class Trials {
     private readonly rules: readonly RuleSpec[],
   ) {
     const { scenario } = plan;
-    const bases = scenario === null ? basesFor(rules) : [{ doc: scenario, use: 'steady', share: 1 } as const];
+    const bases = scenario === null ? basesFor(rules) : [{ scenario, use: 'steady', share: 1 } as const];
     this.accounts = bases.map((base) => ({ base, planned: 0, runs: 0, events: 0 }));
   }
 
@@ -78,12 +78,12 @@ export class Trials {
     const plain = scenario ?? this.prepared(this.varied(base, isFirst, rng));
     // Without a control, nothing would tell a find from what the strain does by itself.
     const isStrained = scenario === null && this.rules.length > 0 && !isFirst && rng.chance(1, 3);
-    const doc = isStrained ? strained(plain, rng) : plain;
+    const drawn = isStrained ? strained(plain, rng) : plain;
     const nemesis = base.use !== 'script';
     // With a fault of its own a system breaks more than what the rule guards.
     const remedies = scenario === null && this.rules.some(({ given }) => given !== undefined);
     const job: HuntJob = {
-      doc: { ...doc, seed: rng.below(SEEDS), rules: this.switched(doc.rules, false), beats: [] },
+      scenario: { ...drawn, seed: rng.below(SEEDS), rules: this.switched(drawn.rules, false), beats: [] },
       goal,
       nemesis,
       // Whoever brings a scenario and no rule asks about that very cluster.
@@ -94,26 +94,26 @@ export class Trials {
           ? { percent: rng.below(100), us: Math.ceil(goal.aboveMs) * US_PER_MS + US_PER_S }
           : undefined,
       checks: remedies ? this.rules.flatMap(({ guards }) => guards) : undefined,
-      control: this.rules.length === 0 ? null : this.switched(doc.rules, true),
+      control: this.rules.length === 0 ? null : this.switched(drawn.rules, true),
     };
     return { job, plain: plain.config };
   }
 
   /** A script's first trial differs from the story only in its seed. */
-  private varied({ doc, use }: Base, isFirst: boolean, rng: Rng): ScenarioDoc {
-    if (use === 'steady') return doc;
-    if (use === 'nemesis') return forNemesis(shortened(doc), rng);
-    const others = this.accounts.flatMap(({ base }) => (base.use === 'script' ? base.doc : []));
-    if (isFirst) return shortened(doc);
-    return rng.chance(1, 2) ? withOneIncident(doc, rng) : vary(shortened(doc), others, rng);
+  private varied({ scenario, use }: Base, isFirst: boolean, rng: Rng): ScenarioDoc {
+    if (use === 'steady') return scenario;
+    if (use === 'nemesis') return forNemesis(shortened(scenario), rng);
+    const others = this.accounts.flatMap(({ base }) => (base.use === 'script' ? base.scenario : []));
+    if (isFirst) return shortened(scenario);
+    return rng.chance(1, 2) ? withOneIncident(scenario, rng) : vary(shortened(scenario), others, rng);
   }
 
   /** A story of the library, with no rule off but the plan's, and with the settings without which those do not matter. */
   private prepared(story: ScenarioDoc): ScenarioDoc {
-    const doc = { ...story, rules: { ...story.rules, off: [] } };
+    const scenario = { ...story, rules: { ...story.rules, off: [] } };
     const given = this.rules.flatMap((rule) => rule.given ?? []);
-    const set = given.length === 0 ? ok(doc) : setPaths(doc, given);
-    return set.ok ? set.value : doc;
+    const set = given.length === 0 ? ok(scenario) : setPaths(scenario, given);
+    return set.ok ? set.value : scenario;
   }
 
   private switched(rules: RuleSet, on: boolean): RuleSet {

@@ -8,7 +8,7 @@ import { DEFAULT_MIXED } from '../scenario/workloads/mixed.ts';
 import { incident, pick, span } from './incidents.ts';
 import { unitsOf } from './shrink.ts';
 
-type Change = (doc: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) => ScenarioDoc;
+type Change = (scenario: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) => ScenarioDoc;
 
 const CHANGES_MAX = 4;
 /** The cluster has elected its leaders by then. */
@@ -21,8 +21,8 @@ const INCIDENT_MAX_US = 10 * US_PER_S;
  * A few random changes to a story's script and load, with commands borrowed from `others`. A change that makes the document invalid
  * is left out; a command that proves impossible is refused in the run, and does nothing.
  */
-export function vary(doc: ScenarioDoc, others: readonly ScenarioDoc[], rng: Rng): ScenarioDoc {
-  let varied = doc.workload.length === 0 && rng.chance(1, 3) ? addLoad(doc, rng) : doc;
+export function vary(scenario: ScenarioDoc, others: readonly ScenarioDoc[], rng: Rng): ScenarioDoc {
+  let varied = scenario.workload.length === 0 && rng.chance(1, 3) ? addLoad(scenario, rng) : scenario;
   for (let left = rng.between(1, CHANGES_MAX); left > 0; left--)
     varied = ifValid(pick(CHANGES, rng)(varied, rng, others), varied);
   return varied;
@@ -32,21 +32,24 @@ export function vary(doc: ScenarioDoc, others: readonly ScenarioDoc[], rng: Rng)
  * The story's cluster under load, with one incident in place of its script. The checks of liveness are silent while several things are
  * wrong, and the nemesis heals too soon for them.
  */
-export function withOneIncident(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
-  const commands = incident(doc, rng);
+export function withOneIncident(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
+  const commands = incident(scenario, rng);
   const at = STARTED_US + rng.between(400, 1_400) * US_PER_MS;
   const untilUs =
     at + Math.min(INCIDENT_MAX_US, Math.max(0, ...commands.map((each) => each.at))) + AFTERMATH_US;
   // The story's own load may have ended by then, and may be too heavy for so long a run.
-  const workload = doc.workload.map((spec) =>
+  const workload = scenario.workload.map((spec) =>
     'endAtUs' in spec ? { ...spec, endAtUs: Math.max(spec.startAtUs, at + US_PER_S) } : spec,
   );
-  const calm = addLoad({ ...doc, workload, commands: [], churn: [], untilUs, stopWhenDrained: false }, rng);
-  return ifValid(inserted(rng.chance(1, 2) ? addBurst(calm, at, rng) : calm, commands, at), doc);
+  const calm = addLoad(
+    { ...scenario, workload, commands: [], churn: [], untilUs, stopWhenDrained: false },
+    rng,
+  );
+  return ifValid(inserted(rng.chance(1, 2) ? addBurst(calm, at, rng) : calm, commands, at), scenario);
 }
 
 /** Heavy traffic for the half second around `at`: it empties caches and fills queues, and costs too much for a whole run. */
-function addBurst(doc: ScenarioDoc, at: SimTime, rng: Rng): ScenarioDoc {
+function addBurst(scenario: ScenarioDoc, at: SimTime, rng: Rng): ScenarioDoc {
   const burst = {
     ...DEFAULT_MIXED,
     kind: 'mixed',
@@ -56,14 +59,17 @@ function addBurst(doc: ScenarioDoc, at: SimTime, rng: Rng): ScenarioDoc {
     startAtUs: at - US_PER_S / 4,
     endAtUs: at + US_PER_S / 4,
   } as const;
-  return ifValid({ ...doc, workload: [...doc.workload, burst] }, doc);
+  return ifValid({ ...scenario, workload: [...scenario.workload, burst] }, scenario);
 }
 
 /** The beginning of a story's script, with a load, and long enough for the nemesis, which keeps to the first half of a run. */
-export function forNemesis(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
-  const commands = doc.commands.slice(0, rng.chance(1, 2) ? undefined : rng.below(doc.commands.length + 1));
-  const loaded = doc.workload.length === 0 ? addLoad(doc, rng) : doc;
-  return { ...loaded, commands, untilUs: 2 * doc.untilUs };
+export function forNemesis(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
+  const commands = scenario.commands.slice(
+    0,
+    rng.chance(1, 2) ? undefined : rng.below(scenario.commands.length + 1),
+  );
+  const loaded = scenario.workload.length === 0 ? addLoad(scenario, rng) : scenario;
+  return { ...loaded, commands, untilUs: 2 * scenario.untilUs };
 }
 
 function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {
@@ -76,9 +82,9 @@ function moment({ commands, untilUs }: ScenarioDoc, rng: Rng): SimTime {
   return pick(commands, rng).at + (rng.chance(1, 2) ? span(rng) : -span(rng));
 }
 
-function withCommands(doc: ScenarioDoc, commands: readonly ScenarioCommand[]): ScenarioDoc {
-  const within = commands.filter(({ at }) => at <= doc.untilUs);
-  return { ...doc, commands: inOrder(within.map((each) => ({ ...each, at: Math.max(0, each.at) }))) };
+function withCommands(scenario: ScenarioDoc, commands: readonly ScenarioCommand[]): ScenarioDoc {
+  const within = commands.filter(({ at }) => at <= scenario.untilUs);
+  return { ...scenario, commands: inOrder(within.map((each) => ({ ...each, at: Math.max(0, each.at) }))) };
 }
 
 /** A fault with its healing, a crash with its restart, or a single command. */
@@ -89,44 +95,45 @@ function someUnit({ commands }: ScenarioDoc, rng: Rng): readonly ScenarioCommand
 }
 
 /** Adds commands so that the first comes at `at`, with names for their faults that the script does not have. */
-function inserted(doc: ScenarioDoc, commands: readonly ScenarioCommand[], at: SimTime): ScenarioDoc {
+function inserted(scenario: ScenarioDoc, commands: readonly ScenarioCommand[], at: SimTime): ScenarioDoc {
   const by = Math.max(0, at) - (commands[0]?.at ?? 0);
   const moved = commands.map((each) =>
     each.do === 'fault' || each.do === 'heal'
-      ? { ...each, at: each.at + by, id: `${each.id}-${doc.commands.length}` }
+      ? { ...each, at: each.at + by, id: `${each.id}-${scenario.commands.length}` }
       : { ...each, at: each.at + by },
   );
-  return withCommands(doc, [...doc.commands, ...moved]);
+  return withCommands(scenario, [...scenario.commands, ...moved]);
 }
 
 /** Moves one command, or one and all that follow it. */
-const shift: Change = (doc, rng) => {
-  const first = rng.below(Math.max(1, doc.commands.length));
+const shift: Change = (scenario, rng) => {
+  const first = rng.below(Math.max(1, scenario.commands.length));
   const last = rng.chance(1, 2) ? first : Infinity;
   const by = rng.chance(1, 2) ? span(rng) : -span(rng);
   return withCommands(
-    doc,
-    doc.commands.map((each, i) => (i < first || i > last ? each : { ...each, at: each.at + by })),
+    scenario,
+    scenario.commands.map((each, i) => (i < first || i > last ? each : { ...each, at: each.at + by })),
   );
 };
 
-const drop: Change = (doc, rng) => {
-  const unit = someUnit(doc, rng);
-  return { ...doc, commands: doc.commands.filter((each) => !unit.includes(each)) };
+const drop: Change = (scenario, rng) => {
+  const unit = someUnit(scenario, rng);
+  return { ...scenario, commands: scenario.commands.filter((each) => !unit.includes(each)) };
 };
 
-const repeat: Change = (doc, rng) => inserted(doc, someUnit(doc, rng), moment(doc, rng));
+const repeat: Change = (scenario, rng) => inserted(scenario, someUnit(scenario, rng), moment(scenario, rng));
 
 /** Takes over a part of another story's script, or all of it. */
-const borrow: Change = (doc, rng, others) => {
+const borrow: Change = (scenario, rng, others) => {
   const other = pick(others, rng);
-  return inserted(doc, rng.chance(1, 4) ? other.commands : someUnit(other, rng), moment(doc, rng));
+  return inserted(scenario, rng.chance(1, 4) ? other.commands : someUnit(other, rng), moment(scenario, rng));
 };
 
-const addIncident: Change = (doc, rng) => inserted(doc, incident(doc, rng), moment(doc, rng));
+const addIncident: Change = (scenario, rng) =>
+  inserted(scenario, incident(scenario, rng), moment(scenario, rng));
 
 /** Clients that read and write a few keys all the time notice what a script's single put does not. */
-function addLoad(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
+function addLoad(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const load = {
     ...DEFAULT_MIXED,
     kind: 'mixed',
@@ -136,7 +143,7 @@ function addLoad(doc: ScenarioDoc, rng: Rng): ScenarioDoc {
     thinkUs: (US_PER_S / 20) << rng.below(4),
     valueBytes: 64,
   } as const;
-  return ifValid({ ...doc, workload: [...doc.workload, load] }, doc);
+  return ifValid({ ...scenario, workload: [...scenario.workload, load] }, scenario);
 }
 
 const CHANGES: readonly Change[] = [shift, shift, drop, repeat, borrow, borrow, addIncident, addIncident];

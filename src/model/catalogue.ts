@@ -152,11 +152,11 @@ export function nameOfJob({ op, before, after }: DdlJob): readonly [verb: string
 }
 
 /** A capture subscribes the job table under this name, beside the spans of a changefeed. No id of a changefeed has a slash. */
-export function jobFeedOf(changefeed: string): string {
+export function jobChangefeedOf(changefeed: string): string {
   return `${changefeed}/ddl`;
 }
 
-export function isJobFeed(name: string): boolean {
+export function isJobChangefeed(name: string): boolean {
   return name.endsWith('/ddl');
 }
 

@@ -1,4 +1,4 @@
-import type { AzId, ProcessId, RegionId } from './ids.ts';
+import type { ZoneId, ProcessId, RegionId } from './ids.ts';
 
 /**
  * What a fault does while it is active, as data. The kernel folds the effects of all active faults into the condition
@@ -38,4 +38,4 @@ export function regionTag(region: RegionId): string {
 }
 
 /** `store-1`, or `az:az-1` for every process of a zone. */
-export type Endpoint = ProcessId | `az:${AzId}`;
+export type Endpoint = ProcessId | `az:${ZoneId}`;

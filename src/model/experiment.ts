@@ -64,7 +64,7 @@ export interface Before {
   readonly spans: readonly (CaptureSpanRow & { readonly process: ProcessId })[];
 }
 
-export interface ExperimentView {
+export interface ExperimentState {
   /** Both runs are computed up to here, usually ahead of the playhead. */
   readonly reached: SimTime;
   /** When the run had settled, or the horizon or its end had come; null while that is still ahead of `reached`. */

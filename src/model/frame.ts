@@ -1,7 +1,7 @@
 import type { Catalogue } from './catalogue.ts';
-import type { Census } from './census.ts';
+import type { ImportedCounts } from './imported-counts.ts';
 import type {
-  AzId,
+  ZoneId,
   CaptureId,
   ChangefeedId,
   ClusterName,
@@ -37,7 +37,7 @@ export interface Frame {
   readonly traceLength: number;
   readonly fingerprint: string;
   readonly run: RunState;
-  readonly azs: readonly AzRow[];
+  readonly azs: readonly ZoneRow[];
   readonly processes: readonly ProcessRow[];
   readonly stores: readonly StoreRow[];
   readonly peers: readonly PeerRow[];
@@ -68,7 +68,7 @@ export interface Frame {
   /** Null in a document that rehearses no plan. */
   readonly rehearsal: RehearsalProgress | null;
   /** Null unless the document was made of a real cluster. */
-  readonly census: Census | null;
+  readonly census: ImportedCounts | null;
   readonly faults: readonly FaultRow[];
   /** Bytes per second over the last second of simulated time, for each ordered AZ pair with traffic. */
   readonly links: readonly LinkRow[];
@@ -79,8 +79,8 @@ export interface Frame {
 /** A run is `ended` at `untilUs` or when drained, `violated` when `stopOnViolation` stopped it, and `full` at its memory budget. */
 export type RunState = 'running' | 'ended' | 'violated' | 'full';
 
-export interface AzRow {
-  readonly id: AzId;
+export interface ZoneRow {
+  readonly id: ZoneId;
   readonly name: string;
 }
 
@@ -90,7 +90,7 @@ export interface ProcessRow {
   readonly id: ProcessId;
   readonly kind: ProcessKind;
   readonly cluster: ClusterName;
-  readonly az: AzId;
+  readonly az: ZoneId;
   readonly health: ProcessHealth;
   /** Wall clock minus true time, µs. */
   readonly clockOffsetUs: number;
@@ -100,7 +100,7 @@ export interface StoreRow {
   readonly id: StoreId;
   readonly process: ProcessId;
   readonly cluster: ClusterName;
-  readonly az: AzId;
+  readonly az: ZoneId;
   readonly health: ProcessHealth;
   /** Its state in PD: serving, being emptied, or removed for good. */
   readonly service: 'Up' | 'Offline' | 'Tombstone';
@@ -243,7 +243,7 @@ export interface CaptureRow {
   readonly process: ProcessId;
   /** Identity of this incarnation; '' before it registered. */
   readonly capture: CaptureId;
-  readonly az: AzId;
+  readonly az: ZoneId;
   readonly health: ProcessHealth;
   readonly owner: boolean;
   readonly spans: readonly CaptureSpanRow[];
@@ -432,8 +432,8 @@ export interface FaultRow {
 }
 
 export interface LinkRow {
-  readonly from: AzId;
-  readonly to: AzId;
+  readonly from: ZoneId;
+  readonly to: ZoneId;
   readonly bytesPerS: number;
   readonly messagesPerS: number;
   /** What a provider would bill for a month of this; 0 within a zone. */

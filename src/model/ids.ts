@@ -13,7 +13,7 @@ export type ChangefeedId = string;
 export type CaptureId = string;
 /** Which of the two clusters a process belongs to. */
 export type ClusterName = 'upstream' | 'recovery';
-export type AzId = string;
+export type ZoneId = string;
 
 /** Stores, PD, captures and clients of the second cluster are named `r-…`. */
 export function clusterOf(process: ProcessId): ClusterName {

@@ -52,12 +52,12 @@ export function tableOfKey(userKey: string): number {
 
 /** The table of pairs of timestamps (TiCDC: tidb_cdc.syncpoint_v1). It is of the capture cluster and not of its users. */
 const SYNCPOINT_TABLE = 999;
-const FEEDS = 100_000;
+const CHANGEFEEDS = 100_000;
 const POINTS = 1_000_000_000;
 
-/** The row of the point at `n` ms, or for 0 the index of these rows; `feed` tells changefeeds apart. */
-export function syncpointKey(feed: number, n: number): string {
-  return recordKey(SYNCPOINT_TABLE, (feed % FEEDS) * POINTS + n);
+/** The row of the point at `n` ms, or for 0 the index of these rows; `changefeed` tells changefeeds apart. */
+export function syncpointKey(changefeed: number, n: number): string {
+  return recordKey(SYNCPOINT_TABLE, (changefeed % CHANGEFEEDS) * POINTS + n);
 }
 
 export function isSyncpointKey(userKey: string): boolean {

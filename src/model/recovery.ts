@@ -53,9 +53,9 @@ export function reversedId(changefeed: ChangefeedId): ChangefeedId {
 
 /** Those of a document, and the reversed one of BDR mode. */
 export function changefeedIds(
-  feeds: readonly { readonly id: ChangefeedId; readonly bdrMode?: boolean }[],
+  changefeeds: readonly { readonly id: ChangefeedId; readonly bdrMode?: boolean }[],
 ): Set<ChangefeedId> {
-  return new Set(feeds.flatMap(({ id, bdrMode }) => (bdrMode === true ? [id, reversedId(id)] : id)));
+  return new Set(changefeeds.flatMap(({ id, bdrMode }) => (bdrMode === true ? [id, reversedId(id)] : id)));
 }
 
 /** A flashback may go to one of so many newest syncpoints: the checks keep history for them. */

@@ -1,4 +1,4 @@
-import type { CensusPoint } from './census.ts';
+import type { CountPoint } from './imported-counts.ts';
 import type { SimTime } from './time.ts';
 import type { MarkStatement } from './words/marks.ts';
 
@@ -25,7 +25,7 @@ export interface SeriesWindow {
   /** Milliseconds (lags and latencies) or operations per second. */
   readonly values: Readonly<Record<LineId, Float64Array>>;
   /** Of an imported cluster: its counts over the whole run, whatever the window. */
-  readonly census?: readonly CensusPoint[];
+  readonly census?: readonly CountPoint[];
   /** Commands and faults on the same axis. */
   readonly marks: readonly MarkRow[];
 }

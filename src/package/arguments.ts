@@ -19,7 +19,7 @@ import {
   time,
   whole,
 } from '../scenario/document/schema-parts.ts';
-import { LOOKS, SELECTION } from '../scenario/link/view.ts';
+import { LOOKS, SELECTION } from '../scenario/link/viewpoint.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 
 /** The shapes of what programs pass in. Types do not protect a caller in JavaScript, and `NaN` is a number. */
@@ -152,7 +152,7 @@ const selection = scalar('something like region:3', (input) =>
   typeof input === 'string' && SELECTION.test(input) ? input : undefined,
 );
 
-export const linkView = v.object({
+export const linkViewpoint = v.object({
   at: v.nullish(
     v.pipe(
       moment,

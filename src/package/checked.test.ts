@@ -72,7 +72,8 @@ test('an action that no document could hold is refused', () => {
 });
 
 test('what returns a Result never throws', async () => {
-  const made = (doc: unknown, options: unknown) => errorOf(createEngine(doc as never, options as never));
+  const made = (scenario: unknown, options: unknown) =>
+    errorOf(createEngine(scenario as never, options as never));
   expect(made({ ...STORY, rules: { off: ['R-FLUSH-LEADR'] } }, {})).toContain('did you mean R-FLUSH-LEADER');
   expect(made(STORY, { checks: ['causalty'] })).toMatch(/^options.checks\[0\]: .*did you mean causality/);
   expect(made(STORY, { memoryBytes: NaN })).toContain('options.memoryBytes');

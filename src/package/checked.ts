@@ -12,8 +12,8 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import { parseScenario } from '../scenario/document/parse.ts';
 import * as codec from '../scenario/link/codec.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
-import type { LinkView } from '../scenario/link/view.ts';
-import { NO_VIEW } from '../scenario/link/view.ts';
+import type { Viewpoint } from '../scenario/link/viewpoint.ts';
+import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import * as shape from './arguments.ts';
 import { defined, need, read } from './arguments.ts';
 import type { Time, WithTimes } from './arguments.ts';
@@ -66,8 +66,8 @@ export interface Engine extends Inner {
 }
 
 /** Builds the cluster of a document and stands at time 0. Fails with one line when the document or an option is wrong. */
-export function createEngine(doc: ScenarioInput, options: EngineOptions): Result<Engine> {
-  const parsed = parseScenario(defined(doc));
+export function createEngine(scenario: ScenarioInput, options: EngineOptions): Result<Engine> {
+  const parsed = parseScenario(defined(scenario));
   if (!parsed.ok) return parsed;
   const given = read('options', shape.engineOptions, options);
   if (!given.ok) return given;
@@ -137,13 +137,13 @@ export function parseAction(source: string): Result<Action> {
 
 /** The part of an address from `#` on, without any secret. Fails rather than make a link that would not open. */
 export async function encodeLink(
-  doc: ScenarioInput,
-  view: Omit<LinkView, 'at'> & { readonly at: Time | null } = NO_VIEW,
+  scenario: ScenarioInput,
+  viewpoint: Omit<Viewpoint, 'at'> & { readonly at: Time | null } = NO_VIEWPOINT,
   print: RunPrint | null = null,
 ): Promise<Result<string>> {
-  const parsed = parseScenario(defined(doc));
+  const parsed = parseScenario(defined(scenario));
   if (!parsed.ok) return parsed;
-  const shown = read('view', shape.linkView, defined(view));
+  const shown = read('view', shape.linkViewpoint, defined(viewpoint));
   return shown.ok ? await codec.encodeLink(parsed.value, shown.value, print) : shown;
 }
 

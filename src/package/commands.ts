@@ -4,7 +4,7 @@ import { readText } from '../dump/read/text.ts';
 import { createEngine } from '../engine/engine.ts';
 import { askedFor, checkFaults, refusalLine } from '../headless/commands.ts';
 import type { InspectReport } from '../headless/inspect.ts';
-import { dumpByLabel, inspectReport, planBy } from '../headless/inspect.ts';
+import { importByLabel, inspectReport, planBy } from '../headless/inspect.ts';
 import { baseOf, RELEASE } from '../headless/release.ts';
 import type { Seeds, Shard, SweepReport } from '../headless/sweep-report.ts';
 import { Totals } from '../headless/sweep-report.ts';
@@ -84,12 +84,12 @@ export async function sweep(scenario: Scenario, options: SweepOptions): Promise<
   const { seeds, shard, nemesis, mix, shrink, checks } = given.value;
   if (nemesis && mix) return fail('options: expected mix or nemesis, not both');
   const found = find(scenario);
-  const doc = found.ok ? overridden(found.value, given.value) : found;
-  if (!doc.ok) return doc;
+  const changed = found.ok ? overridden(found.value, given.value) : found;
+  if (!changed.ok) return changed;
   const base = baseOf(given.value.base ?? null);
   const plan = {
     ...seeds,
-    doc: doc.value,
+    scenario: changed.value,
     shard,
     nemesis,
     mix,
@@ -119,10 +119,11 @@ export function inspect(
   const given = read('options', shape.inspectOptions, options);
   if (!given.ok) return given;
   const readings = files.value.map(({ name, text }) => readText(name, text));
-  const dump = dumpByLabel(readings, given.value.zoneLabel ?? null, 'options.zoneLabel');
-  if (!dump.ok) return dump;
-  const plan = given.value.plan === undefined ? null : planBy(dump.value, given.value.plan, 'options.plan');
-  return plan?.ok === false ? plan : inspectReport(dump.value, given.value.price, plan?.value);
+  const imported = importByLabel(readings, given.value.zoneLabel ?? null, 'options.zoneLabel');
+  if (!imported.ok) return imported;
+  const plan =
+    given.value.plan === undefined ? null : planBy(imported.value, given.value.plan, 'options.plan');
+  return plan?.ok === false ? plan : inspectReport(imported.value, given.value.price, plan?.value);
 }
 
 type ReadOverrides = Changes & { readonly until?: SimTime | undefined };
@@ -136,29 +137,31 @@ function find(scenario: Scenario): Result<ScenarioDoc> {
 }
 
 function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<ScenarioDoc> {
-  const doc = withChanges(start, overrides);
-  if (!doc.ok) return doc;
-  const faulty = checkFaults(doc.value);
-  return faulty === null ? ok({ ...doc.value, untilUs: overrides.until ?? doc.value.untilUs }) : fail(faulty);
+  const scenario = withChanges(start, overrides);
+  if (!scenario.ok) return scenario;
+  const faulty = checkFaults(scenario.value);
+  return faulty === null
+    ? ok({ ...scenario.value, untilUs: overrides.until ?? scenario.value.untilUs })
+    : fail(faulty);
 }
 
 function runVariant(start: ScenarioDoc, common: ReadOverrides, variant: Changes | string): Result<Variant> {
   const own = typeof variant === 'string' ? parseChanges(variant) : ok(variant);
   if (!own.ok) return own;
   const both = (kind: keyof Changes) => [...common[kind], ...own.value[kind]];
-  const doc = overridden(start, {
+  const scenario = overridden(start, {
     ...common,
     set: both('set'),
     on: both('on'),
     off: both('off'),
     do: both('do'),
   });
-  if (!doc.ok) return doc;
-  const built = createEngine(doc.value, { history: false });
+  if (!scenario.ok) return scenario;
+  const built = createEngine(scenario.value, { history: false });
   if (!built.ok) return built;
   const engine = built.value;
-  engine.advance(doc.value.untilUs);
-  const asked = askedFor(doc.value);
+  engine.advance(scenario.value.untilUs);
+  const asked = askedFor(scenario.value);
   const refused = engine.refusals.find((refusal) => asked.has(formatTimed(refusal)));
   if (refused !== undefined) return fail(refusalLine(refused));
   return ok({

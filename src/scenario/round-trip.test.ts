@@ -15,7 +15,7 @@ import { LIMITS } from './document/limits.ts';
 import { inOrder } from './document/commands.ts';
 import { parseScenario } from './document/parse.ts';
 import { RULE_IDS } from './rules/index.ts';
-import { plain, sameDoc, toSparse } from './document/sparse.ts';
+import { plain, sameScenario, toSparse } from './document/sparse.ts';
 
 const name = fc.stringMatching(/^[a-z0-9][a-z0-9_-]{0,12}$/);
 const key = fc.stringMatching(/^[\x20-\x7e]{1,20}$/);
@@ -87,7 +87,7 @@ const config = fc
     };
   });
 
-const az = fc.constantFrom('az-1', 'az-2', 'az-3').map((zone) => ({ az: zone }));
+const zone = fc.constantFrom('az-1', 'az-2', 'az-3').map((az) => ({ az }));
 
 const workload = fc.oneof(
   fc.record({
@@ -122,10 +122,10 @@ const document: fc.Arbitrary<ScenarioDoc> = fc.record({
   seed: fc.maxSafeNat(),
   cluster: fc
     .record({
-      stores: fc.array(az, { minLength: 3, maxLength: 9 }),
+      stores: fc.array(zone, { minLength: 3, maxLength: 9 }),
       splitKeys: fc.uniqueArray(key, { maxLength: 12 }).map((keys) => keys.sort()),
       replicas: fc.integer({ min: 1, max: 3 }),
-      captures: fc.array(az, { minLength: 1, maxLength: 3 }),
+      captures: fc.array(zone, { minLength: 1, maxLength: 3 }),
       withChangefeed: fc.boolean(),
       atUs: moment,
       spans: fc.integer({ min: 1, max: 8 }),
@@ -177,8 +177,8 @@ const document: fc.Arbitrary<ScenarioDoc> = fc.record({
 describe('what is written reads back the same', () => {
   test('a document, whatever it says', () => {
     fc.assert(
-      fc.property(document, (doc) => {
-        expect(parseScenario(toSparse(doc))).toEqual({ ok: true, value: doc });
+      fc.property(document, (scenario) => {
+        expect(parseScenario(toSparse(scenario))).toEqual({ ok: true, value: scenario });
       }),
       { numRuns: 300 },
     );
@@ -186,8 +186,11 @@ describe('what is written reads back the same', () => {
 
   test('a complete document is a valid sparse one', () => {
     for (const entry of libraryList()) {
-      const doc = libraryDoc(entry.id);
-      expect(doc === null ? null : parseScenario(plain(doc))).toEqual({ ok: true, value: doc });
+      const scenario = libraryDoc(entry.id);
+      expect(scenario === null ? null : parseScenario(plain(scenario))).toEqual({
+        ok: true,
+        value: scenario,
+      });
     }
   });
 
@@ -218,14 +221,14 @@ describe('what is written reads back the same', () => {
         document,
         fc.option(moment),
         fc.constantFrom(null, 'region:3', 'peer:3@2', 'capture:capture-a'),
-        async (doc, at, selection) => {
+        async (scenario, at, selection) => {
           const print = at === null ? null : { steps: 2, digits: [7, 63] };
-          const link = await encodeLink(doc, { at, selection }, print);
+          const link = await encodeLink(scenario, { at, selection }, print);
           const decoded = link.ok ? await decodeLink(link.value) : link;
           expect(decoded).toEqual({
             ok: true,
             value: {
-              doc,
+              doc: scenario,
               view: { at, selection },
               unmodified: false,
               ignored: [],
@@ -246,16 +249,16 @@ test.each(ACTIONS.map((each) => [each.id, each.example]))(
     if (!timed.ok) throw new Error(timed.error);
     const command = { at: timed.value.at, ...timed.value.action };
     expect(command.do).toBe(kind);
-    const doc = { ...(libraryDoc('first-light') as ScenarioDoc), commands: [command] };
+    const scenario = { ...(libraryDoc('first-light') as ScenarioDoc), commands: [command] };
     const open = async (run: ScenarioDoc) => {
       const link = await encodeLink(run, { at: null, selection: null });
       const opened = link.ok ? await decodeLink(link.value) : link;
       if (!opened.ok) throw new Error(opened.error);
       return opened.value.doc;
     };
-    const opened = await open(doc);
+    const opened = await open(scenario);
     expect(opened.commands).toEqual([command]);
-    expect(await open(opened)).toEqual(doc);
+    expect(await open(opened)).toEqual(scenario);
   },
 );
 
@@ -285,7 +288,7 @@ describe('damaged links', () => {
           mutated = mutated.slice(0, at) + insert + mutated.slice(at + cut);
         const decoded = await decodeLink(mutated);
         // Only the query may have changed; the run itself is guarded by its checksum, except for an added seed.
-        const sameRun = decoded.ok && sameDoc({ ...decoded.value.doc, seed: edited.seed }, edited);
+        const sameRun = decoded.ok && sameScenario({ ...decoded.value.doc, seed: edited.seed }, edited);
         const refused = !decoded.ok && /^link: [^\n]+$/.test(decoded.error);
         expect(sameRun || refused, JSON.stringify(decoded)).toBe(true);
       }),

@@ -43,19 +43,19 @@ export async function packed(json: string): Promise<string> {
 
 /** Whole links of runs that differ much: a story, clicks in a story, a document of its own. */
 export async function wholeLinks(): Promise<readonly string[]> {
-  const doc = must(libraryDoc('first-light'), 'first-light');
+  const scenario = must(libraryDoc('first-light'), 'first-light');
   const clicked: ScenarioDoc = {
-    ...doc,
-    commands: [...doc.commands, { at: 70_000_000, do: 'kill', process: 'store-1' }],
+    ...scenario,
+    commands: [...scenario.commands, { at: 70_000_000, do: 'kill', process: 'store-1' }],
   };
-  const own: ScenarioDoc = { ...clicked, id: 'mine', title: 'Mine', beats: doc.beats.slice(0, 3) };
-  const view = { at: 12_500_000, selection: 'region:3' };
+  const own: ScenarioDoc = { ...clicked, id: 'mine', title: 'Mine', beats: scenario.beats.slice(0, 3) };
+  const viewpoint = { at: 12_500_000, selection: 'region:3' };
   const links = [
-    await encodeLink(doc, view),
-    await encodeLink(clicked, view),
+    await encodeLink(scenario, viewpoint),
+    await encodeLink(clicked, viewpoint),
     await encodeLink(own),
-    await encodeLink({ ...doc, seed: 99 }),
-    await encodeLink(doc, view, { steps: 5, digits: [1, 2, 3, 63, 0] }),
+    await encodeLink({ ...scenario, seed: 99 }),
+    await encodeLink(scenario, viewpoint, { steps: 5, digits: [1, 2, 3, 63, 0] }),
   ];
   return links.map((link) => (link.ok ? link.value : link.error));
 }
@@ -155,9 +155,9 @@ function parameters(rng: Rng): string {
 
 /** A document with some of its values exchanged for what does not belong there. */
 function nonsense(rng: Rng, json: string): unknown {
-  const doc: unknown = JSON.parse(json);
-  for (let n = 1 + rng.below(3); n > 0; n--) spoil(rng, doc);
-  return doc;
+  const scenario: unknown = JSON.parse(json);
+  for (let n = 1 + rng.below(3); n > 0; n--) spoil(rng, scenario);
+  return scenario;
 }
 
 function spoil(rng: Rng, value: unknown): void {

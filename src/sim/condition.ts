@@ -1,5 +1,5 @@
 import type { Effect, Endpoint } from '../model/effect.ts';
-import type { AzId, ProcessId } from '../model/ids.ts';
+import type { ZoneId, ProcessId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 
 interface ActiveFault {
@@ -39,7 +39,7 @@ export class Conditions {
     return found;
   }
 
-  link(from: ProcessId, fromAz: AzId, to: ProcessId, toAz: AzId): LinkCondition {
+  link(from: ProcessId, fromZone: ZoneId, to: ProcessId, toZone: ZoneId): LinkCondition {
     if (this.faults.length === 0) return HEALTHY;
     let cut = false;
     let addUs = 0;
@@ -48,7 +48,7 @@ export class Conditions {
       for (const effect of fault.effects) {
         if (effect.type !== 'link-cut' && effect.type !== 'link-slow' && effect.type !== 'link-lossy')
           continue;
-        if (!matches(effect.from, from, fromAz) || !matches(effect.to, to, toAz)) continue;
+        if (!matches(effect.from, from, fromZone) || !matches(effect.to, to, toZone)) continue;
         if (effect.type === 'link-cut') cut = true;
         else if (effect.type === 'link-slow') addUs += effect.addUs;
         else lossPpm += effect.lossPpm;
@@ -112,6 +112,6 @@ export class Conditions {
   }
 }
 
-function matches(endpoint: Endpoint, process: ProcessId, az: AzId): boolean {
-  return endpoint === process || (endpoint.startsWith('az:') && endpoint.slice(3) === az);
+function matches(endpoint: Endpoint, process: ProcessId, zone: ZoneId): boolean {
+  return endpoint === process || (endpoint.startsWith('az:') && endpoint.slice(3) === zone);
 }

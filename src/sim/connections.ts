@@ -23,7 +23,7 @@ export function lossReason(
     scheduleBreak(world, direction, from, to, baseLatencyUs(world.config, to, from));
     return ['loss.receiver-down'];
   }
-  if (world.conditions.link(from.id, from.az, to.id, to.az).cut) {
+  if (world.conditions.link(from.id, from.zone, to.id, to.zone).cut) {
     direction.dead = true;
     scheduleBreak(world, direction, from, to, net.keepaliveTimeoutUs);
     return ['loss.link-cut'];

@@ -1,6 +1,6 @@
 import type { Rng } from '../base/rng.ts';
 import type { NetConfig } from '../model/config.ts';
-import type { AzId } from '../model/ids.ts';
+import type { ZoneId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import { exponential } from './draw.ts';
 import type { LinkCondition } from './condition.ts';
@@ -54,7 +54,7 @@ export class Direction {
 }
 
 /** One-way latency from a zone to another, µs, for the pairs that have their own. */
-export type ZoneLatencies = ReadonlyMap<AzId, ReadonlyMap<AzId, number>>;
+export type ZoneLatencies = ReadonlyMap<ZoneId, ReadonlyMap<ZoneId, number>>;
 
 /** One-way latency without the tail, µs. */
 export function baseLatencyUs(
@@ -62,10 +62,10 @@ export function baseLatencyUs(
   from: Process,
   to: Process,
 ): number {
-  const own = zoneLatencies?.get(from.az)?.get(to.az);
+  const own = zoneLatencies?.get(from.zone)?.get(to.zone);
   // A broker or a database is listed in a zone but stands outside the cluster, so a short distance brings it no nearer.
   if (from.cluster !== to.cluster && from.kind !== 'client') return Math.max(net.crossClusterUs, own ?? 0);
-  return from.az === to.az ? net.intraAzUs : (own ?? net.crossAzUs);
+  return from.zone === to.zone ? net.intraAzUs : (own ?? net.crossAzUs);
 }
 
 /** When a message of `bytes` sent now arrives; keeps the order of the connection. Always draws once. */

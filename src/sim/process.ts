@@ -1,6 +1,6 @@
 import { EMPTY, pushed, sliced } from '../base/lists.ts';
 import type { Rng } from '../base/rng.ts';
-import type { AzId, ClusterName, ProcessId } from '../model/ids.ts';
+import type { ZoneId, ClusterName, ProcessId } from '../model/ids.ts';
 import type { ProcessHealth } from '../model/frame.ts';
 import type { ProcessKind } from '../model/servers.ts';
 import type { Actor, Work } from './actor.ts';
@@ -101,7 +101,7 @@ export interface ProcessSpec {
   readonly id: ProcessId;
   readonly kind: ProcessKind;
   readonly cluster: ClusterName;
-  readonly az: AzId;
+  readonly zone: ZoneId;
   readonly actor: Actor;
   /** Wall clock minus true time at the start, µs. */
   readonly clockOffsetUs: number;
@@ -112,7 +112,7 @@ export class Process {
   readonly id: ProcessId;
   readonly kind: ProcessKind;
   readonly cluster: ClusterName;
-  readonly az: AzId;
+  readonly zone: ZoneId;
   readonly clockOffsetUs: number;
   actor: Actor;
   /** While its disk lies: the actor as it was when that began, which is all that a crash leaves. */
@@ -135,7 +135,7 @@ export class Process {
     this.id = spec.id;
     this.kind = spec.kind;
     this.cluster = spec.cluster;
-    this.az = spec.az;
+    this.zone = spec.zone;
     this.actor = spec.actor;
     this.clockOffsetUs = spec.clockOffsetUs;
   }
@@ -169,7 +169,7 @@ export class Process {
       id: this.id,
       kind: this.kind,
       cluster: this.cluster,
-      az: this.az,
+      zone: this.zone,
       actor: this.actor,
       clockOffsetUs: this.clockOffsetUs,
     };

@@ -119,7 +119,7 @@ export function toyWorld(count: number, seed = 1, net: Partial<NetConfig> = {}):
       id: String.fromCharCode(97 + i),
       kind: 'store',
       cluster: 'upstream',
-      az: `z${(i % 3) + 1}`,
+      zone: `z${(i % 3) + 1}`,
       actor: new ToyActor(),
       clockOffsetUs: 0,
     };

@@ -1,18 +1,18 @@
-import type { AzId } from '../model/ids.ts';
+import type { ZoneId } from '../model/ids.ts';
 
 export interface LinkTotals {
-  readonly from: AzId;
-  readonly to: AzId;
+  readonly from: ZoneId;
+  readonly to: ZoneId;
   bytes: number;
   messages: number;
 }
 
 /** Bytes and messages sent since the start, by ordered AZ pair and by kind of message. */
 export class Traffic {
-  private readonly links = new Map<AzId, Map<AzId, LinkTotals>>();
+  private readonly links = new Map<ZoneId, Map<ZoneId, LinkTotals>>();
   private readonly kinds = new Map<string, number>();
 
-  count(from: AzId, to: AzId, kind: string, bytes: number): void {
+  count(from: ZoneId, to: ZoneId, kind: string, bytes: number): void {
     let row = this.links.get(from);
     if (row === undefined) {
       row = new Map();
@@ -42,7 +42,7 @@ export class Traffic {
   clone(): Traffic {
     const copy = new Traffic();
     for (const [from, row] of this.links) {
-      const copied = new Map<AzId, LinkTotals>();
+      const copied = new Map<ZoneId, LinkTotals>();
       for (const [to, link] of row) copied.set(to, { ...link });
       copy.links.set(from, copied);
     }

@@ -147,7 +147,7 @@ export class World {
   sendCopy(flight: Delivery, dueAt: SimTime): void {
     const from = this.process(flight.from);
     const to = this.process(flight.to);
-    this.traffic.count(from.az, to.az, flight.message.kind, flight.message.bytes);
+    this.traffic.count(from.zone, to.zone, flight.message.kind, flight.message.bytes);
     const seq = this.nextSeq++;
     this.queue.push(dueAt, seq, { ...flight, seq, sentAt: this.now, dueAt, fate: 'arrives' });
   }
@@ -161,7 +161,7 @@ export class World {
       flight.fate !== 'arrives' ||
       to.health === 'down' ||
       (direction !== undefined && (direction.dead || direction.epoch !== flight.epoch)) ||
-      this.conditions.link(from.id, from.az, to.id, to.az).cut
+      this.conditions.link(from.id, from.zone, to.id, to.zone).cut
     );
   }
 
@@ -399,11 +399,11 @@ export class World {
     if (asked === undefined) return;
     const to = asked.successor === null ? asked : this.process(asked.successor);
     const direction = this.direction(from, to);
-    const condition = this.conditions.link(from.id, from.az, to.id, to.az);
+    const condition = this.conditions.link(from.id, from.zone, to.id, to.zone);
     const latency = baseLatencyUs(this.config, from, to);
     const dueAt = arrivalAt(this.config.net, direction, latency, condition, message.bytes, this.now);
     const lost = direction.rng.below(1_000_000) < condition.lossPpm;
-    this.traffic.count(from.az, to.az, message.kind, message.bytes);
+    this.traffic.count(from.zone, to.zone, message.kind, message.bytes);
     const seq = this.nextSeq++;
     this.queue.push(dueAt, seq, {
       type: 'deliver',

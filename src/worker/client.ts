@@ -5,10 +5,10 @@ import { fail, ok } from '../base/result.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
-import type { FramePacket, PackedDoor, PackedMarks } from './frame-packet.ts';
+import type { FramePacket, PackedCalls, PackedMarks } from './frame-packet.ts';
 import { FrameUnpacker } from './frame-unpacker.ts';
 import { watchLifeline } from './lifeline.ts';
-import type { Changed, EngineDoor, Loaded, Moved, Refused, TraceFormat } from './protocol.ts';
+import type { Changed, EngineCalls, Loaded, Moved, Refused, TraceFormat } from './protocol.ts';
 
 /** What is said of a worker that could not say anything itself. */
 export const NOT_STARTED = 'the worker could not be started';
@@ -19,7 +19,7 @@ export class EngineCrash extends Error {
   override readonly name = 'EngineCrash';
 }
 
-export interface EngineClient extends EngineDoor {
+export interface EngineClient extends EngineCalls {
   /** Starts a fresh worker and loads the document as it last stood; at time 0. */
   restart(): Promise<Result<Loaded>>;
   /** Ends the worker; every call from then on fails. */
@@ -39,24 +39,24 @@ export interface ClientOptions {
 }
 
 /**
- * The page's side of the door. A call to a worker that failed does not hang: one that answers with a `Result` fails
+ * The page's side of the worker. A call to a worker that failed does not hang: one that answers with a `Result` fails
  * with the reason, any other rejects with {@link EngineCrash}. The document survives, so that a link can still be made.
  */
 export function createEngineClient(options: ClientOptions): EngineClient {
   return new Client(options);
 }
 
-type Door = EngineDoor;
+type Calls = EngineCalls;
 
 class Client implements EngineClient {
   private readonly options: ClientOptions;
   private worker: WorkerPort;
-  private remote: Remote<PackedDoor>;
+  private remote: Remote<PackedCalls>;
   private frames = new FrameUnpacker();
   private crash: EngineCrash | null = null;
   /** Rejects the calls under way when the worker fails. */
   private pending = new Set<(crash: EngineCrash) => void>();
-  private doc: ScenarioDoc | null = null;
+  private scenario: ScenarioDoc | null = null;
 
   constructor(options: ClientOptions) {
     this.options = options;
@@ -64,43 +64,43 @@ class Client implements EngineClient {
   }
 
   load(
-    doc: ScenarioDoc,
+    scenario: ScenarioDoc,
     print: RunPrint | null = null,
     keptKinds: readonly TraceKind[] = [],
   ): Promise<Result<Loaded>> {
     return this.asResult(async () => {
       const loaded = await this.call(async (): Promise<Result<Loaded<FramePacket>>> =>
-        this.remote.load(doc, print, keptKinds),
+        this.remote.load(scenario, print, keptKinds),
       );
       if (!loaded.ok) return loaded;
-      this.doc = doc;
+      this.scenario = scenario;
       return ok({ ...loaded.value, frame: this.frames.frame(loaded.value.frame) });
     });
   }
 
-  advance: Door['advance'] = (...args) => this.show(async () => this.remote.advance(...args));
-  seek: Door['seek'] = (...args) => this.show(async () => this.remote.seek(...args));
-  runUntil: Door['runUntil'] = (...args) => this.show(async () => this.remote.runUntil(...args));
-  step: Door['step'] = (...args) => this.show(async () => this.remote.step(...args));
-  act: Door['act'] = (...args) => this.change(async () => this.remote.act(...args));
-  rewrite: Door['rewrite'] = (...args) => this.change(async () => this.remote.rewrite(...args));
-  inspect: Door['inspect'] = (...args) => this.call(async () => this.remote.inspect(...args));
-  trace: Door['trace'] = (...args) => this.call(async () => this.remote.trace(...args));
-  series: Door['series'] = (...args) => this.call(async () => this.remote.series(...args));
-  journal: Door['journal'] = (...args) => this.call(async () => this.remote.journal(...args));
-  delivered: Door['delivered'] = (...args) => this.call(async () => this.remote.delivered(...args));
-  experiment: Door['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));
-  followWrite: Door['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));
-  heat: Door['heat'] = (...args) => this.call(async () => this.remote.heat(...args));
-  spaceTime: Door['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));
-  prospects: Door['prospects'] = (...args) => this.call(async () => this.remote.prospects(...args));
-  rehearse: Door['rehearse'] = (...args) => this.call(async () => this.remote.rehearse(...args));
-  written: Door['written'] = (...args) => this.call(async () => this.remote.written(...args));
-  committed: Door['committed'] = (...args) => this.call(async () => this.remote.committed(...args));
-  report: Door['report'] = (...args) => this.call(async () => this.remote.report(...args));
-  huntJob: Door['huntJob'] = (job) =>
-    this.call(async (): ReturnType<Door['huntJob']> => this.remote.huntJob(job));
-  print: Door['print'] = (...args) => this.call(async () => this.remote.print(...args));
+  advance: Calls['advance'] = (...args) => this.show(async () => this.remote.advance(...args));
+  seek: Calls['seek'] = (...args) => this.show(async () => this.remote.seek(...args));
+  runUntil: Calls['runUntil'] = (...args) => this.show(async () => this.remote.runUntil(...args));
+  step: Calls['step'] = (...args) => this.show(async () => this.remote.step(...args));
+  act: Calls['act'] = (...args) => this.change(async () => this.remote.act(...args));
+  rewrite: Calls['rewrite'] = (...args) => this.change(async () => this.remote.rewrite(...args));
+  inspect: Calls['inspect'] = (...args) => this.call(async () => this.remote.inspect(...args));
+  trace: Calls['trace'] = (...args) => this.call(async () => this.remote.trace(...args));
+  series: Calls['series'] = (...args) => this.call(async () => this.remote.series(...args));
+  journal: Calls['journal'] = (...args) => this.call(async () => this.remote.journal(...args));
+  delivered: Calls['delivered'] = (...args) => this.call(async () => this.remote.delivered(...args));
+  experiment: Calls['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));
+  followWrite: Calls['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));
+  heat: Calls['heat'] = (...args) => this.call(async () => this.remote.heat(...args));
+  spaceTime: Calls['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));
+  prospects: Calls['prospects'] = (...args) => this.call(async () => this.remote.prospects(...args));
+  rehearse: Calls['rehearse'] = (...args) => this.call(async () => this.remote.rehearse(...args));
+  written: Calls['written'] = (...args) => this.call(async () => this.remote.written(...args));
+  committed: Calls['committed'] = (...args) => this.call(async () => this.remote.committed(...args));
+  report: Calls['report'] = (...args) => this.call(async () => this.remote.report(...args));
+  huntJob: Calls['huntJob'] = (job) =>
+    this.call(async (): ReturnType<Calls['huntJob']> => this.remote.huntJob(job));
+  print: Calls['print'] = (...args) => this.call(async () => this.remote.print(...args));
 
   exportTrace(format: TraceFormat): Promise<Result<string>> {
     return this.asResult(() =>
@@ -109,7 +109,7 @@ class Client implements EngineClient {
   }
 
   async document(): Promise<ScenarioDoc> {
-    if (this.crash !== null && this.doc !== null) return this.doc;
+    if (this.crash !== null && this.scenario !== null) return this.scenario;
     return this.call(() => this.remote.document());
   }
 
@@ -119,8 +119,8 @@ class Client implements EngineClient {
     this.crash = null;
     this.frames = new FrameUnpacker();
     [this.worker, this.remote] = this.start();
-    const { doc } = this;
-    return doc === null ? Promise.resolve(fail('there is no run to load again')) : this.load(doc);
+    const { scenario } = this;
+    return scenario === null ? Promise.resolve(fail('there is no run to load again')) : this.load(scenario);
   }
 
   close(): void {
@@ -134,7 +134,7 @@ class Client implements EngineClient {
     return this.asResult(async () => {
       const done = await this.call(run);
       if (!done.ok) return done;
-      if (this.doc !== null) this.doc = { ...this.doc, commands: done.value.commands };
+      if (this.scenario !== null) this.scenario = { ...this.scenario, commands: done.value.commands };
       return ok(this.whole(done.value));
     });
   }
@@ -148,7 +148,7 @@ class Client implements EngineClient {
     return { ...moved, frame: this.frames.frame(moved.frame), marks: this.frames.marks(moved.marks) };
   }
 
-  private start(): [WorkerPort, Remote<PackedDoor>] {
+  private start(): [WorkerPort, Remote<PackedCalls>] {
     const worker = this.options.startWorker();
     worker.addEventListener('error', (event) => {
       event.preventDefault();
@@ -161,7 +161,7 @@ class Client implements EngineClient {
     worker.addEventListener('message', (event) =>
       watchLifeline('data' in event ? event.data : null, () => this.onFailed(worker, ENDED)),
     );
-    return [worker, wrap<PackedDoor>(worker)];
+    return [worker, wrap<PackedCalls>(worker)];
   }
 
   private onFailed(worker: WorkerPort, error: string): void {

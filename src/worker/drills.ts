@@ -12,10 +12,10 @@ export class Drills {
   private readonly drill: Drill | null;
 
   constructor(
-    doc: ScenarioDoc,
+    scenario: ScenarioDoc,
     private readonly isWanted: () => boolean,
   ) {
-    const built = Drill.of(doc, ['point-in-time']);
+    const built = Drill.of(scenario, ['point-in-time']);
     this.drill = built.ok ? built.value : null;
   }
 

@@ -12,8 +12,8 @@ import { PEER_COLUMNS } from './peer-columns.ts';
 const MS = 1_000;
 
 function engineOf(id: string): Engine {
-  const doc = libraryDoc(id);
-  const built = doc === null ? null : createEngine(doc, { history: true });
+  const scenario = libraryDoc(id);
+  const built = scenario === null ? null : createEngine(scenario, { history: true });
   if (built?.ok !== true) throw new Error(`no engine for ${id}`);
   return built.value;
 }

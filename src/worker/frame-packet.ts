@@ -1,6 +1,6 @@
 import type { Frame } from '../model/frame.ts';
 import type { MarkRow } from '../model/series.ts';
-import type { EngineDoor } from './protocol.ts';
+import type { EngineCalls } from './protocol.ts';
 
 /**
  * A frame as it crosses the port: what became of the one before it. Tables whose rows are all as they were are null, and
@@ -88,5 +88,5 @@ export interface PeersPacket {
 /** Null: those that were sent last. */
 export type PackedMarks = readonly MarkRow[] | null;
 
-/** The door as it passes the port. */
-export type PackedDoor = EngineDoor<FramePacket, PackedMarks>;
+/** The calls as they pass the port. */
+export type PackedCalls = EngineCalls<FramePacket, PackedMarks>;

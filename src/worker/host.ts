@@ -8,7 +8,7 @@ import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame } from '../model/frame.ts';
 import type { MarkRow } from '../model/series.ts';
-import type { ExperimentSpec, ExperimentView, FollowedWrite } from '../model/experiment.ts';
+import type { ExperimentSpec, ExperimentState, FollowedWrite } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind, TraceRecord } from '../model/trace.ts';
@@ -16,7 +16,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { Drills } from './drills.ts';
 import { Latest } from './latest.ts';
-import type { Changed, EngineDoor, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
+import type { Changed, EngineCalls, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
 
 /** Items between two looks at the clock: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
@@ -33,7 +33,7 @@ export interface Carrier<F, M> {
 }
 
 /** Serves the page's calls to the engine. It enforces their time budgets, because the engine may not read a clock. */
-export class EngineHost<F, M> implements EngineDoor<F, M> {
+export class EngineHost<F, M> implements EngineCalls<F, M> {
   private loaded: EngineCore | null = null;
   private readonly drills = new Latest<Drills>();
   private readonly experiments = new Latest<ReturnType<EngineCore['experiment']>>();
@@ -44,17 +44,22 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   constructor(private readonly carrier: Carrier<F, M>) {}
 
   async load(
-    doc: ScenarioDoc,
+    scenario: ScenarioDoc,
     print: RunPrint | null = null,
     keptKinds: readonly TraceKind[] = [],
   ): Promise<Result<Loaded<F>>> {
-    await fetchPartsOf(doc);
-    const built = createCore(doc, { history: true, keptKinds });
+    await fetchPartsOf(scenario);
+    const built = createCore(scenario, { history: true, keptKinds });
     if (!built.ok) return built;
     this.compared = print;
     this.loaded = built.value;
     const frame = this.carrier.frame(built.value.frame());
-    return ok({ title: doc.title, untilUs: doc.untilUs, frame, commands: built.value.doc.commands });
+    return ok({
+      title: scenario.title,
+      untilUs: scenario.untilUs,
+      frame,
+      commands: built.value.doc.commands,
+    });
   }
 
   async advance(cursor: SimTime, budgetMs: number): Promise<Moved<F, M>> {
@@ -109,7 +114,7 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
     now: SimTime,
     until: SimTime,
     budgetMs: number,
-  ): Promise<ExperimentView | null> {
+  ): Promise<ExperimentState | null> {
     const { engine } = this;
     if (spec.commands.some((index) => engine.doc.commands[index] === undefined)) return null;
     const experiment = this.experiments.get(engine.doc, spec, () => engine.experiment(spec));
@@ -128,34 +133,34 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
   }
 
   async exportTrace(format: TraceFormat): Promise<Result<string>> {
-    const { doc, newest } = this.engine;
+    const { doc: scenario, newest } = this.engine;
     const { jsonl, perfetto, record, shiviz } = await import('../engine/export/index.ts');
-    const recording = record({ ...doc, untilUs: Math.max(1, newest) });
+    const recording = record({ ...scenario, untilUs: Math.max(1, newest) });
     if (!recording.ok) return recording;
     const write = { perfetto, shiviz, jsonl }[format];
     return ok(`${write(recording.value, null).join('\n')}\n`);
   }
 
-  inspect: EngineDoor['inspect'] = async (ref) => (await readings()).details(this.engine, ref);
-  trace: EngineDoor['trace'] = async (filter) => {
+  inspect: EngineCalls['inspect'] = async (ref) => (await readings()).details(this.engine, ref);
+  trace: EngineCalls['trace'] = async (filter) => {
     const describe = filter.text === '' ? undefined : (await readings()).describe;
     const found = this.engine.search(filter, describe);
     return { ...found, records: found.records.map((record) => withoutBytes(record, filter.cells === true)) };
   };
-  series: EngineDoor['series'] = async (from, to, points) => this.engine.series(from, to, points);
-  journal: EngineDoor['journal'] = async (from, to) => this.engine.journal(from, to);
-  delivered: EngineDoor['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
-  heat: EngineDoor['heat'] = async (from, to, columnsMax, bandsMax) =>
+  series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
+  journal: EngineCalls['journal'] = async (from, to) => this.engine.journal(from, to);
+  delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
+  heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);
-  spaceTime: EngineDoor['spaceTime'] = async (from, to) => this.engine.spaceTime(from, to);
-  written: EngineDoor['written'] = async () => (await readings()).written(this.engine);
-  committed: EngineDoor['committed'] = async (process, since) => this.engine.committed(process, since);
-  prospects: EngineDoor['prospects'] = async () => (await this.drilling()).prospects();
-  rehearse: EngineDoor['rehearse'] = async (at, way) => (await this.drilling()).rehearse(at, way);
-  report: EngineDoor['report'] = async () => (await readings()).report(this.engine);
-  huntJob: EngineDoor['huntJob'] = async (job) => (await import('../engine/hunt/job.ts')).doHuntJob(job);
-  document: EngineDoor['document'] = async () => this.engine.doc;
-  print: EngineDoor['print'] = async (until) => this.engine.print(until);
+  spaceTime: EngineCalls['spaceTime'] = async (from, to) => this.engine.spaceTime(from, to);
+  written: EngineCalls['written'] = async () => (await readings()).written(this.engine);
+  committed: EngineCalls['committed'] = async (process, since) => this.engine.committed(process, since);
+  prospects: EngineCalls['prospects'] = async () => (await this.drilling()).prospects();
+  rehearse: EngineCalls['rehearse'] = async (at, way) => (await this.drilling()).rehearse(at, way);
+  report: EngineCalls['report'] = async () => (await readings()).report(this.engine);
+  huntJob: EngineCalls['huntJob'] = async (job) => (await import('../engine/hunt/job.ts')).doHuntJob(job);
+  document: EngineCalls['document'] = async () => this.engine.doc;
+  print: EngineCalls['print'] = async (until) => this.engine.print(until);
 
   private get engine(): EngineCore {
     return must(this.loaded, 'loaded scenario');
@@ -163,8 +168,8 @@ export class EngineHost<F, M> implements EngineDoor<F, M> {
 
   private async drilling(): Promise<Drills> {
     const { Drills } = await import('./drills.ts');
-    const { doc } = this.engine;
-    return this.drills.get(doc, [], () => new Drills(doc, () => this.engine.doc === doc));
+    const { doc: scenario } = this.engine;
+    return this.drills.get(scenario, [], () => new Drills(scenario, () => this.engine.doc === scenario));
   }
 
   private changed(): Changed<F, M> {

@@ -1,7 +1,7 @@
-import type { EngineDoor } from './protocol.ts';
+import type { EngineCalls } from './protocol.ts';
 
 /** The calls that change the run, and may first have to fetch a part of the engine. */
-const CHANGES: readonly (string | symbol)[] = ['load', 'act', 'rewrite'] satisfies (keyof EngineDoor)[];
+const CHANGES: readonly (string | symbol)[] = ['load', 'act', 'rewrite'] satisfies (keyof EngineCalls)[];
 
 /** `host` with no call overtaking a change that was asked for before it. */
 export function inOrder<Host extends object>(host: Host): Host {

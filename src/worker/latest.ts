@@ -2,12 +2,12 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 
 /** Keeps one piece of work between calls, for as long as the same question is asked of the same document. */
 export class Latest<T> {
-  private kept: { readonly doc: ScenarioDoc; readonly question: string; readonly work: T } | null = null;
+  private kept: { readonly scenario: ScenarioDoc; readonly question: string; readonly work: T } | null = null;
 
-  get(doc: ScenarioDoc, asked: object, begin: () => T): T {
+  get(scenario: ScenarioDoc, asked: object, begin: () => T): T {
     const question = JSON.stringify(asked);
-    if (this.kept?.doc !== doc || this.kept.question !== question)
-      this.kept = { doc, question, work: begin() };
+    if (this.kept?.scenario !== scenario || this.kept.question !== question)
+      this.kept = { scenario, question, work: begin() };
     return this.kept.work;
   }
 }

@@ -9,7 +9,7 @@ import type { Frame } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { MarkRow, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
-import type { ExperimentSpec, ExperimentView, FollowedWrite } from '../model/experiment.ts';
+import type { ExperimentSpec, ExperimentState, FollowedWrite } from '../model/experiment.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
@@ -23,17 +23,17 @@ import type { RunPrint } from '../scenario/link/run-print.ts';
 export type { TraceFilter, TraceWindow, WrittenFile };
 
 /**
- * The door between the page and the engine. The UI pulls: one `advance` in flight per animation frame, no
+ * The calls between the page and the engine. The UI pulls: one `advance` in flight per animation frame, no
  * callbacks across the worker. Everything is plain data. `F` and `M` are how frames and marks are carried: whole on the page,
  * as differences through the port (`frame-packet.ts`).
  */
-export interface EngineDoor<F = Frame, M = readonly MarkRow[]> {
+export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /**
    * Builds the cluster and stands at time 0. `print`: of the run that the sender of a link saw; this one is compared with it.
    * `keptKinds`: see `EngineOptions`.
    */
   load(
-    doc: ScenarioDoc,
+    scenario: ScenarioDoc,
     print?: RunPrint | null,
     keptKinds?: readonly TraceKind[],
   ): Promise<Result<Loaded<F>>>;
@@ -82,7 +82,7 @@ export interface EngineDoor<F = Frame, M = readonly MarkRow[]> {
     now: SimTime,
     until: SimTime,
     budgetMs: number,
-  ): Promise<ExperimentView | null>;
+  ): Promise<ExperimentState | null>;
   /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
   /** Key space × time between two moments, in at most so many cells. */

@@ -14,9 +14,9 @@ import type { Carrier } from './host.ts';
 const S = 1_000_000;
 
 function story(): ScenarioDoc {
-  const doc = libraryDoc('first-light');
-  if (doc === null) throw new Error('no story');
-  return doc;
+  const scenario = libraryDoc('first-light');
+  if (scenario === null) throw new Error('no story');
+  return scenario;
 }
 
 /** A worker's two ends on one thread: what passes is structured-cloned as between real threads. */
@@ -68,38 +68,38 @@ afterEach(() => {
   crashes.length = 0;
 });
 
-describe('the door', () => {
+describe('the calls to the engine', () => {
   test('loads, advances, seeks, steps, acts and answers through a message port', async () => {
-    const door = client();
-    const loaded = await door.load(story());
+    const engine = client();
+    const loaded = await engine.load(story());
     expect(loaded).toMatchObject({
       ok: true,
       value: { title: 'First light: a tour of the whole system', frame: { at: 0, run: 'running' } },
     });
-    let moved = await door.advance(2 * S, 10_000);
+    let moved = await engine.advance(2 * S, 10_000);
     expect(moved.frame.at).toBe(2 * S);
     const { fingerprint } = moved.frame;
-    moved = await door.seek(S, 10_000);
+    moved = await engine.seek(S, 10_000);
     expect(moved).toMatchObject({ frame: { at: S }, newest: 2 * S });
-    moved = await door.step('event');
+    moved = await engine.step('event');
     expect(moved.frame.at).toBeGreaterThanOrEqual(S);
-    moved = await door.seek(2 * S, 10_000);
+    moved = await engine.seek(2 * S, 10_000);
     expect(moved.frame.fingerprint).toBe(fingerprint);
-    const done = await door.act({ do: 'splitRegion', region: 2, key: 'g' });
+    const done = await engine.act({ do: 'splitRegion', region: 2, key: 'g' });
     expect(done.ok).toBe(true);
-    expect(await door.act({ do: 'splitRegion', region: 99 })).toEqual({
+    expect(await engine.act({ do: 'splitRegion', region: 99 })).toEqual({
       ok: false,
       error: ['no.region', 99],
     });
-    expect((await door.document()).commands[0]).toEqual({
+    expect((await engine.document()).commands[0]).toEqual({
       at: 2 * S,
       do: 'splitRegion',
       region: 2,
       key: 'g',
     });
-    expect((await door.inspect('region:1'))?.title).toBe('Region 1');
-    expect((await door.series(0, 2 * S, 10)).t).toBeInstanceOf(Float64Array);
-    const log = await door.trace({
+    expect((await engine.inspect('region:1'))?.title).toBe('Region 1');
+    expect((await engine.series(0, 2 * S, 10)).t).toBeInstanceOf(Float64Array);
+    const log = await engine.trace({
       before: 2 * S,
       limit: 3,
       kinds: null,
@@ -108,25 +108,25 @@ describe('the door', () => {
       text: '',
     });
     expect(log.records).toHaveLength(3);
-    expect((await door.report()).simMs).toBe(2_000);
-    door.close();
+    expect((await engine.report()).simMs).toBe(2_000);
+    engine.close();
   });
 
   test('a budget stops in the middle, and going on ends at the same fingerprint', async () => {
-    const door = client();
-    await door.load(story());
+    const engine = client();
+    await engine.load(story());
     let calls = 0;
-    let moved = await door.advance(2 * S, 0);
+    let moved = await engine.advance(2 * S, 0);
     expect(moved.frame.at).toBeLessThan(2 * S);
     while (moved.frame.at < 2 * S) {
-      moved = await door.advance(2 * S, 1);
+      moved = await engine.advance(2 * S, 1);
       calls++;
     }
     expect(calls).toBeGreaterThan(3);
     const whole = new EngineHost(WHOLE);
     await whole.load(story());
     expect(moved.frame.fingerprint).toBe((await whole.advance(2 * S, 10_000)).frame.fingerprint);
-    door.close();
+    engine.close();
   });
 
   test('a far seek keeps fewer keyframes on its way, and the run stays the same', async () => {
@@ -146,87 +146,87 @@ describe('the door', () => {
   });
 
   test('judges and measures a run from its first moment', async () => {
-    const door = client();
-    await door.load(story());
-    const moved = await door.advance(1_000, 10_000);
+    const engine = client();
+    await engine.load(story());
+    const moved = await engine.advance(1_000, 10_000);
     expect(moved.frame.checks).not.toEqual([]);
-    expect((await door.series(0, 1_000, 10)).t).toBeInstanceOf(Float64Array);
-    door.close();
+    expect((await engine.series(0, 1_000, 10)).t).toBeInstanceOf(Float64Array);
+    engine.close();
   });
 
   test('tells from when on the run is another one than the sender of its link saw', async () => {
-    const door = client();
-    await door.load({ ...story(), seed: 8 });
-    await door.seek(S, 10_000);
-    const print = await door.print(S);
+    const engine = client();
+    await engine.load({ ...story(), seed: 8 });
+    await engine.seek(S, 10_000);
+    const print = await engine.print(S);
     expect(print.steps).toBe(10);
     for (const [seed, differs] of [
       [8, false],
       [9, true],
     ] as const) {
-      await door.load({ ...story(), seed }, print);
-      expect((await door.advance(0, 10_000)).differsFrom).toBeNull();
-      const { differsFrom } = await door.advance(S, 10_000);
+      await engine.load({ ...story(), seed }, print);
+      expect((await engine.advance(0, 10_000)).differsFrom).toBeNull();
+      const { differsFrom } = await engine.advance(S, 10_000);
       expect(differsFrom !== null).toBe(differs);
     }
-    await door.load({ ...story(), seed: 9 });
-    expect((await door.advance(S, 10_000)).differsFrom).toBeNull();
-    door.close();
+    await engine.load({ ...story(), seed: 9 });
+    expect((await engine.advance(S, 10_000)).differsFrom).toBeNull();
+    engine.close();
   });
 
   test('runs until something happens, and with other commands, in portions', async () => {
-    const door = client();
-    await door.load({ ...story(), commands: [] });
-    let met = await door.runUntil({ on: 'leader', region: 2 }, 0);
+    const engine = client();
+    await engine.load({ ...story(), commands: [] });
+    let met = await engine.runUntil({ on: 'leader', region: 2 }, 0);
     expect(met.met).toBeNull();
     while (met.met === null && met.frame.at < 2 * S)
-      met = await door.runUntil({ on: 'leader', region: 2 }, 5);
+      met = await engine.runUntil({ on: 'leader', region: 2 }, 5);
     expect(met.met).toContain('leader');
-    const far = await door.seek(S, 0);
+    const far = await engine.seek(S, 0);
     expect(far.frame.at).toBeLessThan(S);
-    await door.seek(S, 10_000);
-    const changed = await door.rewrite([{ at: S / 2, do: 'kill', process: 'store-3' }]);
+    await engine.seek(S, 10_000);
+    const changed = await engine.rewrite([{ at: S / 2, do: 'kill', process: 'store-3' }]);
     expect(changed).toMatchObject({ ok: true, value: { newest: S / 2 - 1, commands: [{ at: S / 2 }] } });
-    expect(await door.rewrite([{ at: -1, do: 'resignOwner' }])).toMatchObject({ ok: false });
-    expect((await door.document()).commands).toHaveLength(1);
-    door.close();
+    expect(await engine.rewrite([{ at: -1, do: 'resignOwner' }])).toMatchObject({ ok: false });
+    expect((await engine.document()).commands).toHaveLength(1);
+    engine.close();
   });
 
   test('a document that cannot be built is a failure, not a crash', async () => {
-    const door = client();
-    const doc = story();
-    const bad = { ...doc, cluster: { ...doc.cluster, replicas: 9 } };
-    expect(await door.load(bad)).toMatchObject({ ok: false, error: expect.stringContaining('replicas') });
+    const engine = client();
+    const scenario = story();
+    const bad = { ...scenario, cluster: { ...scenario.cluster, replicas: 9 } };
+    expect(await engine.load(bad)).toMatchObject({ ok: false, error: expect.stringContaining('replicas') });
     expect(crashes).toEqual([]);
-    expect((await door.load(doc)).ok).toBe(true);
-    door.close();
+    expect((await engine.load(scenario)).ok).toBe(true);
+    engine.close();
   });
 });
 
 describe('a worker that fails', () => {
   test('rejects what was under way, says so once, keeps the document, and comes back on restart', async () => {
-    const door = client();
-    await door.load(story());
-    await door.advance(S, 10_000);
-    await door.act({ do: 'kill', process: 'store-3' });
+    const engine = client();
+    await engine.load(story());
+    await engine.advance(S, 10_000);
+    await engine.act({ do: 'kill', process: 'store-3' });
     const [worker] = workers;
-    const underWay = door.advance(2 * S, 10_000);
+    const underWay = engine.advance(2 * S, 10_000);
     worker?.break('replay differs at record 7\n  at stack');
     await expect(underWay).rejects.toThrow('replay differs at record 7');
-    await expect(door.report()).rejects.toThrow('replay differs');
-    expect(await door.act({ do: 'resignOwner' })).toMatchObject({
+    await expect(engine.report()).rejects.toThrow('replay differs');
+    expect(await engine.act({ do: 'resignOwner' })).toMatchObject({
       ok: false,
       error: 'replay differs at record 7',
     });
     expect(crashes).toEqual(['replay differs at record 7']);
-    expect((await door.document()).commands[0]).toEqual({ at: S, do: 'kill', process: 'store-3' });
-    const again = await door.restart();
+    expect((await engine.document()).commands[0]).toEqual({ at: S, do: 'kill', process: 'store-3' });
+    const again = await engine.restart();
     expect(again.ok).toBe(true);
     expect(worker?.terminated).toBe(true);
-    const moved = await door.advance(2 * S, 10_000);
+    const moved = await engine.advance(2 * S, 10_000);
     expect(moved.frame.stores.find((store) => store.id === 3)?.health).toBe('down');
-    door.close();
-    await expect(door.report()).rejects.toThrow('closed');
+    engine.close();
+    await expect(engine.report()).rejects.toThrow('closed');
   });
 
   test('an exception inside the engine is a crash with its message', async () => {
@@ -235,10 +235,10 @@ describe('a worker that fails', () => {
         return Promise.reject(new Error('replay differs from the recorded run'));
       }
     }
-    const door = client(() => new Broken(new FramePacker()));
-    await door.load(story());
-    await expect(door.seek(5, 10)).rejects.toThrow('replay differs from the recorded run');
+    const engine = client(() => new Broken(new FramePacker()));
+    await engine.load(story());
+    await expect(engine.seek(5, 10)).rejects.toThrow('replay differs from the recorded run');
     expect(crashes).toEqual(['replay differs from the recorded run']);
-    door.close();
+    engine.close();
   });
 });

@@ -4,8 +4,8 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Basis } from '../basis.ts';
 import type { CheckInfo, CheckSpec } from '../check.ts';
-import { FEED_KINDS, ONLY, raise, SchemaCheck, tablesOf } from './schema-check.ts';
-import type { Feed, Say } from './schema-check.ts';
+import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck, tablesOf } from './schema-check.ts';
+import type { WatchedChangefeed, Say } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-once',
@@ -14,23 +14,29 @@ const INFO = {
     'A schema change may reach the target twice, but not after a later row of its table was written there.',
   source: 'tiflow#6927',
   only: ONLY,
-  kinds: [...FEED_KINDS, 'sink.wrote', 'ddl.applied', 'recovery.began'],
+  kinds: [...CHANGEFEED_KINDS, 'sink.wrote', 'ddl.applied', 'recovery.began'],
 } as const satisfies CheckInfo;
 
 class DdlOnce extends SchemaCheck {
-  protected judge(event: TraceEvent, feed: Feed & { readonly startTs: Ts }, say: Say): void {
+  protected judge(
+    event: TraceEvent,
+    changefeed: WatchedChangefeed & { readonly startTs: Ts },
+    say: Say,
+  ): void {
     // Redo apply repeats a job at its checkpoint, and then writes all later rows again.
-    if (event.kind === 'recovery.began' && event.way === 'redo') feed.marks.clear();
-    if (event.kind === 'sink.wrote') raise(feed, `table ${tableOfKey(event.key)}`, event.ts);
+    if (event.kind === 'recovery.began' && event.way === 'redo') changefeed.marks.clear();
+    if (event.kind === 'sink.wrote') raise(changefeed, `table ${tableOfKey(event.key)}`, event.ts);
     if (event.kind !== 'ddl.applied') return;
     const job = this.jobOf(event.version);
     if (job === undefined) return;
-    const again = feed.marks.has(`job ${job.version}`);
-    raise(feed, `job ${job.version}`, 1);
+    const again = changefeed.marks.has(`job ${job.version}`);
+    raise(changefeed, `job ${job.version}`, 1);
     this.evaluations++;
-    const newest = Math.max(...tablesOf(job).map((table) => feed.marks.get(`table ${table}`) ?? 0)) as Ts;
+    const newest = Math.max(
+      ...tablesOf(job).map((table) => changefeed.marks.get(`table ${table}`) ?? 0),
+    ) as Ts;
     if (again && event.error === null && newest > job.ts)
-      say(['ddl-once.again', feed.id, ...nameOfJob(job), job.ts, event.process, newest]);
+      say(['ddl-once.again', changefeed.id, ...nameOfJob(job), job.ts, event.process, newest]);
   }
 
   clone(basis: Basis): DdlOnce {

@@ -4,8 +4,8 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Basis } from '../basis.ts';
 import type { CheckInfo, CheckSpec } from '../check.ts';
-import { FEED_KINDS, ONLY, raise, SchemaCheck, tablesOf } from './schema-check.ts';
-import type { Feed, Say } from './schema-check.ts';
+import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck, tablesOf } from './schema-check.ts';
+import type { WatchedChangefeed, Say } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-order',
@@ -14,27 +14,32 @@ const INFO = {
     'A schema change reaches the target after all rows of its table up to its commit ts, and before the first later one.',
   source: 'tiflow: cdc/owner/ddl_manager.go',
   only: ONLY,
-  kinds: [...FEED_KINDS, 'sink.wrote', 'ddl.applied', 'ddl.finished'],
+  kinds: [...CHANGEFEED_KINDS, 'sink.wrote', 'ddl.applied', 'ddl.finished'],
 } as const satisfies CheckInfo;
 
 class DdlOrder extends SchemaCheck {
-  protected judge(event: TraceEvent, feed: Feed & { readonly startTs: Ts }, say: Say): void {
+  protected judge(
+    event: TraceEvent,
+    changefeed: WatchedChangefeed & { readonly startTs: Ts },
+    say: Say,
+  ): void {
     // Rows go on while TiDB builds an index.
-    if (event.kind === 'ddl.applied' || event.kind === 'ddl.finished') raise(feed, `job ${event.version}`, 1);
+    if (event.kind === 'ddl.applied' || event.kind === 'ddl.finished')
+      raise(changefeed, `job ${event.version}`, 1);
     if (event.kind !== 'sink.wrote') return;
     const { key, ts } = event;
     const table = tableOfKey(key);
     // A row that is no newer than one written before may be a repeat by a former writer.
-    if (ts <= (feed.marks.get(`table ${table}`) ?? 0)) return;
-    raise(feed, `table ${table}`, ts);
+    if (ts <= (changefeed.marks.get(`table ${table}`) ?? 0)) return;
+    raise(changefeed, `table ${table}`, ts);
     for (const job of this.catalogue.jobs) {
-      if (job.ts <= feed.startTs || !tablesOf(job).includes(table)) continue;
+      if (job.ts <= changefeed.startTs || !tablesOf(job).includes(table)) continue;
       this.evaluations++;
-      const arrived = feed.marks.has(`job ${job.version}`);
+      const arrived = changefeed.marks.has(`job ${job.version}`);
       if (arrived === ts > job.ts) continue;
       say([
         arrived ? 'ddl-order.row-late' : 'ddl-order.row-early',
-        feed.id,
+        changefeed.id,
         key,
         ts,
         ...nameOfJob(job),

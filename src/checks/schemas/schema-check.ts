@@ -10,7 +10,7 @@ import { CheckBase } from '../check.ts';
 import type { CheckInfo, Report } from '../check.ts';
 
 /** What every such check reads. */
-export const FEED_KINDS = [
+export const CHANGEFEED_KINDS = [
   'ddl.followed',
   'changefeed.persisted',
   'changefeed.overwritten',
@@ -22,7 +22,7 @@ export const ONLY = 'changefeeds of a scenario with tables';
 export type Say = (says: ViolationStatement) => void;
 
 /** A changefeed from its start, or from where an operator has set its checkpoint. */
-export interface Feed {
+export interface WatchedChangefeed {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
@@ -34,7 +34,7 @@ export interface Feed {
 
 /** Follows the changefeeds and the catalogue, which it takes from the rows of the job table that took effect upstream. */
 export abstract class SchemaCheck extends CheckBase {
-  protected feeds = new Map<ChangefeedId, Feed>();
+  protected changefeeds = new Map<ChangefeedId, WatchedChangefeed>();
 
   constructor(
     info: CheckInfo,
@@ -49,7 +49,7 @@ export abstract class SchemaCheck extends CheckBase {
 
   protected abstract judge(
     event: TraceRecord['event'],
-    feed: Feed & { readonly startTs: Ts },
+    changefeed: WatchedChangefeed & { readonly startTs: Ts },
     say: Say,
   ): void;
 
@@ -58,24 +58,25 @@ export abstract class SchemaCheck extends CheckBase {
     const { event } = record;
     if (!('changefeed' in event)) return;
     const id = event.changefeed;
-    const feed = this.feeds.get(id);
-    if (feed === undefined) {
+    const changefeed = this.changefeeds.get(id);
+    if (changefeed === undefined) {
       if (event.kind !== 'ddl.followed') return;
-      this.feeds.set(id, {
+      this.changefeeds.set(id, {
         id,
         startKey: event.startKey,
         endKey: event.endKey,
         startTs: null,
         marks: new Map(),
       });
-    } else if (event.kind === 'changefeed.state-changed' && event.state === 'removed') this.feeds.delete(id);
+    } else if (event.kind === 'changefeed.state-changed' && event.state === 'removed')
+      this.changefeeds.delete(id);
     else if (
       event.kind === 'changefeed.overwritten' ||
-      (event.kind === 'changefeed.persisted' && feed.startTs === null)
+      (event.kind === 'changefeed.persisted' && changefeed.startTs === null)
     )
-      this.feeds.set(id, { ...feed, startTs: event.checkpoint, marks: new Map() });
-    else if (feed.startTs !== null)
-      this.judge(event, { ...feed, startTs: feed.startTs }, (says) =>
+      this.changefeeds.set(id, { ...changefeed, startTs: event.checkpoint, marks: new Map() });
+    else if (changefeed.startTs !== null)
+      this.judge(event, { ...changefeed, startTs: changefeed.startTs }, (says) =>
         report(this.violation(record, 0, 0, says)),
       );
   }
@@ -86,12 +87,16 @@ export abstract class SchemaCheck extends CheckBase {
 
   protected copyInto<Copy extends SchemaCheck>(copy: Copy): Copy {
     copy.evaluations = this.evaluations;
-    for (const [id, feed] of this.feeds) copy.feeds.set(id, { ...feed, marks: new Map(feed.marks) });
+    for (const [id, changefeed] of this.changefeeds)
+      copy.changefeeds.set(id, { ...changefeed, marks: new Map(changefeed.marks) });
     return copy;
   }
 }
 
-export function holdsTable({ startKey, endKey }: Pick<Feed, 'startKey' | 'endKey'>, table: number): boolean {
+export function holdsTable(
+  { startKey, endKey }: Pick<WatchedChangefeed, 'startKey' | 'endKey'>,
+  table: number,
+): boolean {
   return (
     (startKey === '' || encodeRawKey(startKey) < encodeRawKey(recordKey(table + 1, 0))) &&
     (endKey === '' || encodeRawKey(endKey) > encodeRawKey(recordKey(table, 0)))
@@ -103,10 +108,10 @@ export function tablesOf({ before, after }: DoneJob): readonly number[] {
   return [before, after].flatMap((table) => table?.id ?? []);
 }
 
-export function holdsJob(feed: Pick<Feed, 'startKey' | 'endKey'>, job: DoneJob): boolean {
-  return tablesOf(job).some((table) => holdsTable(feed, table));
+export function holdsJob(changefeed: Pick<WatchedChangefeed, 'startKey' | 'endKey'>, job: DoneJob): boolean {
+  return tablesOf(job).some((table) => holdsTable(changefeed, table));
 }
 
-export function raise({ marks }: Feed, name: string, value: number): void {
+export function raise({ marks }: WatchedChangefeed, name: string, value: number): void {
   if (value > (marks.get(name) ?? 0)) marks.set(name, value);
 }

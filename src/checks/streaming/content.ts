@@ -49,6 +49,6 @@ export const streamContent = streamCheck(CATALOGUE, Content, {
   id: 'stream-content',
   title: 'A view equals its definition',
   words:
-    'What a view commits is its definition over the tables of TiKV, as of the position in the feed that it commits with it. A restart neither loses nor repeats a change.',
+    'What a view commits is its definition over the tables of TiKV, as of the position in the changefeed that it commits with it. A restart neither loses nor repeats a change.',
   source: CHECKPOINTS,
 });

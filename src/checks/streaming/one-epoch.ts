@@ -29,6 +29,6 @@ export const streamOneEpoch = streamCheck(KINDS, OneEpoch, {
   id: 'stream-one-epoch',
   title: 'A view restarts from one epoch',
   words:
-    'An actor finds all its state tables, and its position in the feed, at the committed epoch of its view.',
+    'An actor finds all its state tables, and its position in the changefeed, at the committed epoch of its view.',
   source: CHECKPOINTS,
 });

@@ -22,7 +22,7 @@ interface Version {
   readonly before: Version | undefined;
 }
 
-/** Every version of every record upstream: a table that is created late reads the feed from its beginning. */
+/** Every version of every record upstream: a table that is created late reads the changefeed from its beginning. */
 export class Upstream {
   catalogue = ACCOUNTS_ONLY;
   private readonly newest = new Map<string, Version>();

@@ -13,8 +13,8 @@ import type { Scope } from '../changefeed-scopes.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { tablesOfChanges } from './as-mounted.ts';
-import { carries, caveatsOf, unfinished } from './feed.ts';
-import type { Feed } from './feed.ts';
+import { carries, caveatsOf, unfinished } from './changefeed.ts';
+import type { WatchedChangefeed } from './changefeed.ts';
 import { digestOf, History } from './history.ts';
 import { Holdings } from './holdings.ts';
 import type { LastWrite } from './holdings.ts';
@@ -66,7 +66,7 @@ type Say = (says: ViolationStatement, cause?: Cause | null) => void;
 
 class TargetContents extends CheckBase {
   private history: History;
-  private feeds = new Map<ChangefeedId, Feed>();
+  private changefeeds = new Map<ChangefeedId, WatchedChangefeed>();
   private places = new Map<string, Holdings>();
   private lyingDisks = new Map<ProcessId, Durable>();
   /** By place, what a removed changefeed left unfinished, until another one writes there. */
@@ -81,36 +81,37 @@ class TargetContents extends CheckBase {
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     this.basis.writes.observe(record, (write) => {
       if (write.cluster !== 'upstream' || !this.history.add(write)) return;
-      for (const feed of this.feeds.values()) if (carries(feed, write.key, write.ts)) feed.ahead++;
+      for (const changefeed of this.changefeeds.values())
+        if (carries(changefeed, write.key, write.ts)) changefeed.ahead++;
     });
     const { event } = record;
     const say: Say = (says, cause = null) => report({ ...this.violation(record, 0, 0, says), cause });
-    const feed = 'changefeed' in event ? this.feeds.get(event.changefeed) : undefined;
+    const changefeed = 'changefeed' in event ? this.changefeeds.get(event.changefeed) : undefined;
     switch (event.kind) {
       case 'changefeed.writes-to':
-        if (feed?.sink !== event.sink) this.onSink(event);
+        if (changefeed?.sink !== event.sink) this.onSink(event);
         return;
       case 'cdc.subscribed':
       case 'changefeed.overwritten':
-        feed?.scopes.observe(event);
+        changefeed?.scopes.observe(event);
         return;
       case 'span.table-state':
-        if (event.state === 'Replicating') feed?.holders.set(event.span, record.by);
+        if (event.state === 'Replicating') changefeed?.holders.set(event.span, record.by);
         return;
       case 'changefeed.checkpoint':
-        if (feed === undefined) return;
-        feed.checkpoint = event.checkpoint;
-        this.judge(feed, false, say);
+        if (changefeed === undefined) return;
+        changefeed.checkpoint = event.checkpoint;
+        this.judge(changefeed, false, say);
         return;
       case 'changefeed.state-changed':
-        if (feed === undefined || (event.state !== 'finished' && event.state !== 'removed')) return;
-        if (event.state === 'finished') this.judge(feed, true, say);
-        else if (feed.ahead > 0) this.abandoned.set(feed.place, unfinished(feed, this.id));
-        this.feeds.delete(feed.id);
+        if (changefeed === undefined || (event.state !== 'finished' && event.state !== 'removed')) return;
+        if (event.state === 'finished') this.judge(changefeed, true, say);
+        else if (changefeed.ahead > 0) this.abandoned.set(changefeed.place, unfinished(changefeed, this.id));
+        this.changefeeds.delete(changefeed.id);
         return;
       case 'run.drained':
         this.drained = true;
-        for (const each of this.feeds.values()) this.judge(each, false, say);
+        for (const each of this.changefeeds.values()) this.judge(each, false, say);
         return;
       case 'queue.appended':
       case 'storage.put':
@@ -118,7 +119,7 @@ class TargetContents extends CheckBase {
         this.onWritten(event, record, say);
         return;
       case 'ddl.applied':
-        if (feed?.isDatabase === true && event.error === null) this.onDdl(event, feed);
+        if (changefeed?.isDatabase === true && event.error === null) this.onDdl(event, changefeed);
         return;
       case 'fault.began':
       case 'fault.healed':
@@ -130,18 +131,20 @@ class TargetContents extends CheckBase {
   }
 
   caveats(): readonly Caveat[] {
-    const ofFeeds = [...this.feeds.values()].flatMap((feed) => caveatsOf(feed, this.id, this.basis.choices));
-    return [...this.abandoned.values(), ...ofFeeds];
+    const ofChangefeeds = [...this.changefeeds.values()].flatMap((changefeed) =>
+      caveatsOf(changefeed, this.id, this.basis.choices),
+    );
+    return [...this.abandoned.values(), ...ofChangefeeds];
   }
 
   clone(basis: Basis): TargetContents {
     const copy = new TargetContents(basis);
     copy.evaluations = this.evaluations;
     copy.history = this.history.clone(basis.writes);
-    for (const [id, feed] of this.feeds)
-      copy.feeds.set(id, {
-        ...{ ...feed, scopes: feed.scopes.clone(), due: new Set(feed.due) },
-        ...{ holders: new Map(feed.holders), neverCopied: new Set(feed.neverCopied) },
+    for (const [id, changefeed] of this.changefeeds)
+      copy.changefeeds.set(id, {
+        ...{ ...changefeed, scopes: changefeed.scopes.clone(), due: new Set(changefeed.due) },
+        ...{ holders: new Map(changefeed.holders), neverCopied: new Set(changefeed.neverCopied) },
       });
     copy.places = cloned(this.places);
     copy.lyingDisks = new Map(this.lyingDisks);
@@ -151,14 +154,14 @@ class TargetContents extends CheckBase {
   }
 
   private onSink({ changefeed: id, sink }: EventOf<'changefeed.writes-to'>): void {
-    this.feeds.delete(id);
+    this.changefeeds.delete(id);
     const spec = parseSinkUri(sink);
     if (!spec.ok || !('server' in spec.value)) return;
     const target = spec.value;
     const { server } = target;
     const place = `${server} ${topicOrRoot(target)}`;
     this.abandoned.delete(place);
-    this.feeds.set(id, {
+    this.changefeeds.set(id, {
       ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
       ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0, shared: null },
       ...{ due: new Set(), holders: new Map(), neverCopied: new Set() },
@@ -193,7 +196,7 @@ class TargetContents extends CheckBase {
     } else if (event.kind === 'sql.committed') {
       const place = `${process} `;
       const { rows } = this.holdingsAt(place);
-      const holders = this.feeds.get(changefeed)?.holders;
+      const holders = this.changefeeds.get(changefeed)?.holders;
       const late = holders !== undefined && ![...holders.values()].includes(event.from);
       const culprit: Culprit = late ? ['culprit.former-writer', event.from, at] : ['culprit.none'];
       for (const { key, value, ifPresent } of readable(() =>
@@ -224,7 +227,7 @@ class TargetContents extends CheckBase {
   }
 
   /** TRUNCATE goes by name: executed again, it takes the rows of the table that it made. */
-  private onDdl({ version }: EventOf<'ddl.applied'>, { id: changefeed, place }: Feed): void {
+  private onDdl({ version }: EventOf<'ddl.applied'>, { id: changefeed, place }: WatchedChangefeed): void {
     const { keys, writes } = this.basis;
     const job = writes.catalogue.jobs.find((each) => each.version === version);
     if (job?.op !== 'truncateTable') return;
@@ -256,25 +259,29 @@ class TargetContents extends CheckBase {
   }
 
   /** Judges the versions that the checkpoint has passed. `finished`: later ones will never come. */
-  private judge(feed: Feed, finished: boolean, say: Say): void {
-    const { id, checkpoint } = feed;
-    const scope = feed.scopes.get(id);
+  private judge(changefeed: WatchedChangefeed, finished: boolean, say: Say): void {
+    const { id, checkpoint } = changefeed;
+    const scope = changefeed.scopes.get(id);
     if (scope === null) return;
-    const wrong = this.settleDue(feed, scope, finished);
+    const wrong = this.settleDue(changefeed, scope, finished);
     const [first] = wrong;
     if (first === undefined) return;
     const { key, last } = first;
     const culprit = last?.culprit ?? ['culprit.none'];
-    const says: ViolationStatement = feed.isDatabase
-      ? ['target-contents.differs', id, feed.server, ...this.compareRows(feed), key, culprit]
-      : ['target-contents.lacks', id, feed.server, wrong.length, checkpoint, key, culprit];
-    const cause = this.causeOf(feed, last);
+    const says: ViolationStatement = changefeed.isDatabase
+      ? ['target-contents.differs', id, changefeed.server, ...this.compareRows(changefeed), key, culprit]
+      : ['target-contents.lacks', id, changefeed.server, wrong.length, checkpoint, key, culprit];
+    const cause = this.causeOf(changefeed, last);
     if (cause !== null || (last?.changefeed ?? id) === id) say(says, cause);
-    else feed.shared = { count: (feed.shared?.count ?? 0) + 1, first: feed.shared?.first ?? says };
+    else
+      changefeed.shared = {
+        count: (changefeed.shared?.count ?? 0) + 1,
+        first: changefeed.shared?.first ?? says,
+      };
   }
 
   /** The action that is to blame for what a write left, if one is. */
-  private causeOf({ id }: Feed, last: LastWrite | undefined): Cause | null {
+  private causeOf({ id }: WatchedChangefeed, last: LastWrite | undefined): Cause | null {
     const { choices } = this.basis;
     if (last === undefined) return null;
     if (last.culprit[1]?.startsWith('tool-') === true) return choices.command('recover');
@@ -282,77 +289,85 @@ class TargetContents extends CheckBase {
   }
 
   /** Takes the versions that can be judged now off the list of those due, and returns the wrong ones. */
-  private settleDue(feed: Feed, scope: Scope, finished: boolean): readonly Wrong[] {
+  private settleDue(changefeed: WatchedChangefeed, scope: Scope, finished: boolean): readonly Wrong[] {
     const { history } = this;
-    const { checkpoint, due } = feed;
-    while (feed.seen < history.count) due.add(++feed.seen);
-    const { copies, overwritten, rows } = this.holdingsAt(feed.place);
+    const { checkpoint, due } = changefeed;
+    while (changefeed.seen < history.count) due.add(++changefeed.seen);
+    const { copies, overwritten, rows } = this.holdingsAt(changefeed.place);
     const wrong: Wrong[] = [];
-    feed.ahead = 0;
+    changefeed.ahead = 0;
     for (const version of due) {
       const ts = history.get(version, 'ts');
       const keyId = history.get(version, 'key');
       const key = this.basis.keys.keyOf(keyId);
-      if (this.basis.writes.isLate(key, feed.isDatabase ? Math.max(ts, checkpoint) : ts)) {
+      if (this.basis.writes.isLate(key, changefeed.isDatabase ? Math.max(ts, checkpoint) : ts)) {
         due.delete(version);
         continue;
       }
       if (ts > checkpoint) {
-        if (carries(feed, key, ts)) feed.ahead++;
+        if (carries(changefeed, key, ts)) changefeed.ahead++;
         continue;
       }
       const isRow = isRowKey(key);
       const row = rows.get(keyId);
-      if (row !== undefined && !finished && this.mayStillChange(row, feed, ts)) continue;
+      if (row !== undefined && !finished && this.mayStillChange(row, changefeed, ts)) continue;
       due.delete(version);
-      if (!carries(feed, key, ts)) {
-        if (ts > scope.startTs && scopeHolds(scope, key)) feed.dropped++;
+      if (!carries(changefeed, key, ts)) {
+        if (ts > scope.startTs && scopeHolds(scope, key)) changefeed.dropped++;
         continue;
       }
       // A database keeps only the newest version, and a scan of raw keys sends no other.
       const newest = finished ? history.asOf(keyId, checkpoint) : history.newest(keyId);
-      if ((feed.isDatabase || !isRow) && version !== newest) continue;
+      if ((changefeed.isDatabase || !isRow) && version !== newest) continue;
       this.evaluations++;
-      if (!feed.isDatabase) {
+      if (!changefeed.isDatabase) {
         if (copies.get(version) === 0) wrong.push({ key, last: overwritten.get(version) });
-      } else if (this.isRowWrong(feed, version, scope)) wrong.push({ key, last: row });
+      } else if (this.isRowWrong(changefeed, version, scope)) wrong.push({ key, last: row });
     }
     return wrong;
   }
 
   /** A missing row that is older than the changefeed is not wrong: it is noted as never copied. */
-  private isRowWrong(feed: Feed, version: number, { startTs }: Scope): boolean {
+  private isRowWrong(changefeed: WatchedChangefeed, version: number, { startTs }: Scope): boolean {
     const { history } = this;
     const keyId = history.get(version, 'key');
     const key = this.basis.keys.keyOf(keyId);
-    const row = this.holdingsAt(feed.place).rows.get(keyId);
+    const row = this.holdingsAt(changefeed.place).rows.get(keyId);
     if (digestOf(row?.value ?? null) === history.digest(version)) {
-      feed.neverCopied.delete(key);
+      changefeed.neverCopied.delete(key);
       return false;
     }
     const neverCopied = row === undefined && history.get(history.asOf(keyId, startTs), 'digest') > 0;
-    if (neverCopied) feed.neverCopied.add(key);
+    if (neverCopied) changefeed.neverCopied.add(key);
     return !neverCopied;
   }
 
   /** Another changefeed has yet to catch up on the row. What a former writer left counts at rest: a later update mends it. */
-  private mayStillChange({ changefeed, culprit }: LastWrite, { place }: Feed, ts: number): boolean {
-    const writer = this.feeds.get(changefeed);
+  private mayStillChange(
+    { changefeed, culprit }: LastWrite,
+    { place }: WatchedChangefeed,
+    ts: number,
+  ): boolean {
+    const writer = this.changefeeds.get(changefeed);
     return (
       (writer?.place === place && writer.checkpoint < ts) || (culprit[0] !== 'culprit.none' && !this.drained)
     );
   }
 
   /** Of the rows that the changefeed has settled: how many differ, how many there are, and their balances there and upstream. */
-  private compareRows(feed: Feed): [number, number, number, number] {
+  private compareRows(changefeed: WatchedChangefeed): [number, number, number, number] {
     const { history } = this;
     const { keys } = this.basis;
-    const { rows } = this.holdingsAt(feed.place);
+    const { rows } = this.holdingsAt(changefeed.place);
     const sums: [number, number, number, number] = [0, 0, 0, 0];
     for (let keyId = 0; keyId < keys.size; keyId++) {
       const key = keys.keyOf(keyId);
       const ts = history.get(history.newest(keyId), 'ts');
-      if (ts > feed.checkpoint || !carries(feed, key, ts) || this.basis.writes.isLate(key, feed.checkpoint))
+      if (
+        ts > changefeed.checkpoint ||
+        !carries(changefeed, key, ts) ||
+        this.basis.writes.isLate(key, changefeed.checkpoint)
+      )
         continue;
       const [there, upstream] = [rows.get(keyId)?.value ?? null, history.row(keyId)];
       if (there !== upstream) sums[0]++;
@@ -364,7 +379,8 @@ class TargetContents extends CheckBase {
   }
 
   private judgeAgain(place: string, version: number): void {
-    for (const feed of this.feeds.values()) if (feed.place === place && version > 0) feed.due.add(version);
+    for (const changefeed of this.changefeeds.values())
+      if (changefeed.place === place && version > 0) changefeed.due.add(version);
   }
 
   /** A crash takes a server with a lying disk back to what it held when the fault began. */
@@ -381,8 +397,8 @@ class TargetContents extends CheckBase {
       for (const place of this.places.keys())
         if (place.startsWith(`${event.process} `))
           this.places.set(place, durable.get(place)?.clone() ?? new Holdings());
-      for (const feed of this.feeds.values())
-        if (feed.server === event.process) Object.assign(feed, { seen: 0, dropped: 0 });
+      for (const changefeed of this.changefeeds.values())
+        if (changefeed.server === event.process) Object.assign(changefeed, { seen: 0, dropped: 0 });
     }
   }
 

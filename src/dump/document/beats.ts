@@ -1,6 +1,6 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { hasMajority } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { hasMajority } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import type { Outage } from '../questions/fact.ts';
 import type { Words } from '../words/index.ts';
 import { UNTOUCHED_US } from './config.ts';
@@ -8,23 +8,27 @@ import type { Group } from './reduce.ts';
 
 /** The captions of the run. They tie its Regions to the real ones, which have other numbers. */
 export function beatsOf(
-  dump: Dump,
+  imported: ImportedCluster,
   groups: readonly Group[],
   each: number,
   words: Words,
   outage?: Outage,
   rehearsal?: ScenarioDoc['rehearsal'],
 ) {
-  const start = { id: 'start', on: { at: 0 }, caption: startCaption(dump, groups, each, words, rehearsal) };
+  const start = {
+    id: 'start',
+    on: { at: 0 },
+    caption: startCaption(imported, groups, each, words, rehearsal),
+  };
   if (outage === undefined) return [start];
   return [
     start,
-    { id: 'outage', on: { at: UNTOUCHED_US }, caption: outageCaption(dump, groups, words, outage) },
+    { id: 'outage', on: { at: UNTOUCHED_US }, caption: outageCaption(imported, groups, words, outage) },
   ];
 }
 
 function startCaption(
-  dump: Dump,
+  imported: ImportedCluster,
   groups: readonly Group[],
   each: number,
   words: Words,
@@ -32,17 +36,24 @@ function startCaption(
 ): string {
   if (rehearsal !== undefined) return words['story.rehearsal'](rehearsal.replicas, rehearsal.speedup);
   if (each > 1) return words['story.reduced'](each);
-  return dump.isInvented ? words['story.invented'](dump.tikv.length, groups.length) : words['story.start'];
+  return imported.isInvented
+    ? words['story.invented'](imported.tikv.length, groups.length)
+    : words['story.start'];
 }
 
-function outageCaption(dump: Dump, groups: readonly Group[], words: Words, outage: Outage): string {
+function outageCaption(
+  imported: ImportedCluster,
+  groups: readonly Group[],
+  words: Words,
+  outage: Outage,
+): string {
   // In a run, replicas on living stores answer, and joint changes are over.
   const stopped = groups.filter(
     ({ like }) =>
-      !hasMajority({ ...like, down: [], outgoing: [] }, dump, (store) => outage.stores.includes(store)),
+      !hasMajority({ ...like, down: [], outgoing: [] }, imported, (store) => outage.stores.includes(store)),
   );
   const [first] = stopped;
   if (first === undefined) return words['story.survives'];
-  if (dump.isInvented) return words['story.invented-stop'](stopped.length, groups.length);
+  if (imported.isInvented) return words['story.invented-stop'](stopped.length, groups.length);
   return words['story.stops'](stopped.length, groups.length, groups.indexOf(first) + 1, first.like.id);
 }

@@ -3,8 +3,8 @@ import { MIB } from '../../model/settings/setting.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { runs } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { runs } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { commonest } from '../lists.ts';
 import { holding } from '../questions/fact.ts';
 
@@ -20,21 +20,21 @@ const HIBERNATE_FROM = 200;
 export const UNTOUCHED_US = US_PER_S;
 
 /** The settings of the dump, with the fast clocks of stories. Joined Regions have sizes and counts that PD must not act on. */
-export function configOf(dump: Dump, isReduced: boolean): SystemConfig {
-  const { settings } = dump;
+export function configOf(imported: ImportedCluster, isReduced: boolean): SystemConfig {
+  const { settings } = imported;
   const { pd, store, raft } = WATCHABLE_CONFIG;
   // Without sizes every Region would look empty.
-  const hasSizes = dump.regions.some(({ mib }) => mib > 0);
+  const hasSizes = imported.regions.some(({ mib }) => mib > 0);
   const limit = (value: number): number => Math.min(Math.floor(value), 1_000_000);
   return {
     ...WATCHABLE_CONFIG,
-    raft: { ...raft, hibernate: dump.regions.length >= HIBERNATE_FROM },
+    raft: { ...raft, hibernate: imported.regions.length >= HIBERNATE_FROM },
     store: { ...store, regionSplitBytes: isReduced ? 0 : settings.splitMib * MIB },
     pd: {
       ...pd,
       schedulers: holding<PdSchedulerName>([
-        ...SCHEDULERS.map(([ours, real]) => !isReduced && runs(real, dump) && ours),
-        dump.schedulers.includes('evict-slow-store-scheduler') && 'evict-slow-store',
+        ...SCHEDULERS.map(([ours, real]) => !isReduced && runs(real, imported) && ours),
+        imported.schedulers.includes('evict-slow-store-scheduler') && 'evict-slow-store',
         'rule-checker',
         !isReduced && settings.mergeMib > 0 && hasSizes && 'merge-checker',
         'joint-state-checker',
@@ -51,7 +51,7 @@ export function configOf(dump: Dump, isReduced: boolean): SystemConfig {
       storeLimitPerMinute: settings.usesStoreLimits
         ? Math.max(
             1,
-            limit(commonest(dump.tikv.map(({ id }) => dump.storeLimits.get(id)?.addPeer ?? 0)) ?? 0),
+            limit(commonest(imported.tikv.map(({ id }) => imported.storeLimits.get(id)?.addPeer ?? 0)) ?? 0),
           )
         : limit(Infinity),
       maxMergeRegionBytes: settings.mergeMib * MIB,

@@ -2,8 +2,8 @@ import { US_PER_S } from '../../model/time.ts';
 import type { RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { hasMajority, isDead, replicasOf, silentOf, unplaced, zoneOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { hasMajority, isDead, replicasOf, silentOf, unplaced, zoneOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import type { Plan } from '../plan/index.ts';
 import { holding } from '../questions/fact.ts';
 import type { Maybe, Outage } from '../questions/fact.ts';
@@ -32,8 +32,8 @@ export interface Wishes {
 
 /** A scenario and where it differs from the real cluster, or why there is none. */
 export type Simulation =
-  | { readonly doc: ScenarioDoc; readonly notes: readonly Sentence[] }
-  | { readonly doc: null; readonly why: Sentence };
+  | { readonly scenario: ScenarioDoc; readonly notes: readonly Sentence[] }
+  | { readonly scenario: null; readonly why: Sentence };
 
 const PD_MEMBERS_MAX = 5;
 const UNTIL_US = 30 * US_PER_S;
@@ -43,32 +43,32 @@ const WEIGHTS = 100_000;
 
 /** The cluster of a dump as a scenario: replicas and leaders stand where they are. */
 export function simulationOf(
-  pasted: Dump,
+  pasted: ImportedCluster,
   { keepNames = false, outage, plan, words = english }: Wishes = {},
 ): Simulation {
-  const dump = plan?.changed ?? pasted;
-  const voting = ascending(dump.regions.flatMap(({ voters }) => voters));
-  const listed = [...dump.stores.values()].filter(({ state }) => state !== 'Tombstone');
+  const imported = plan?.changed ?? pasted;
+  const voting = ascending(imported.regions.flatMap(({ voters }) => voters));
+  const listed = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
   const stores = ascending([...idsOf(listed), ...voting]);
-  const why = whyNoSimulation(dump, voting, stores);
-  if (why !== null) return { doc: null, why };
+  const why = whyNoSimulation(imported, voting, stores);
+  if (why !== null) return { scenario: null, why };
 
-  const { groups, alone, each } = reduce(dump, LIMITS.regions, outage?.stores);
+  const { groups, alone, each } = reduce(imported, LIMITS.regions, outage?.stores);
   const starts = groups.slice(1).map(({ members }) => members[0].start ?? '');
   const spelled = keepNames ? spelledKeys(starts) : null;
   const splitKeys = spelled ?? numberedKeys(starts);
-  const zones = zonesOf(dump, keepNames);
-  const { azOf, nameOf } = zones;
+  const zones = zonesOf(imported, keepNames);
+  const { idOf, nameOf } = zones;
   // Clients and PD's first member stand where they can watch the outage.
   const homes = zones.names
     .toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone))
-    .map(azOf);
-  const { isKnown: isPdKnown, ...pd } = pdOf(dump, zones, homes);
+    .map(idOf);
+  const { isKnown: isPdKnown, ...pd } = pdOf(imported, zones, homes);
   const here = (ids: readonly number[]): number[] => ids.map((id) => stores.indexOf(id) + 1).filter(Boolean);
-  const dead = stores.filter((id) => isDead(id, dump));
+  const dead = stores.filter((id) => isDead(id, imported));
   const leaving = leavingOf(listed, plan);
-  const { labelsOf, ...placement } = placementOf(dump, groups, splitKeys, zones.areOwn ? azOf : null);
-  const config = configOf(dump, each > 1);
+  const { labelsOf, ...placement } = placementOf(imported, groups, splitKeys, zones.areOwn ? idOf : null);
+  const config = configOf(imported, each > 1);
   const {
     notes: ofPlan = [],
     commands: planned = [],
@@ -78,33 +78,33 @@ export function simulationOf(
   const parsed = parseScenario({
     v: 1,
     id: 'imported',
-    ...headingOf(dump, words),
+    ...headingOf(imported, words),
     cluster: {
-      azs: zones.names.map((zone) => ({ id: azOf(zone), name: nameOf(zone) })),
+      azs: zones.names.map((zone) => ({ id: idOf(zone), name: nameOf(zone) })),
       stores: stores.map((id) => ({
-        az: azOf(zoneOf(id, dump)),
+        az: idOf(zoneOf(id, imported)),
         ...(Object.keys(labelsOf(id)).length > 0 ? { labels: labelsOf(id) } : {}),
-        ...(dump.stores.has(id) && !pasted.stores.has(id) ? {} : { realId: id }),
+        ...(imported.stores.has(id) && !pasted.stores.has(id) ? {} : { realId: id }),
         ...(leaving.includes(id) ? { offline: true } : {}),
       })),
       splitKeys,
-      regions: groups.map((group) => regionOf(group, here, dump)),
-      replicas: Math.min(dump.settings.maxReplicas, stores.length),
+      regions: groups.map((group) => regionOf(group, here, imported)),
+      replicas: Math.min(imported.settings.maxReplicas, stores.length),
       ...placement,
       pd,
       etcd: null,
       clientAz: homes[0],
     },
     config,
-    workload: [workloadOf(rangesOf(groups, splitKeys, dump), plan)],
+    workload: [workloadOf(rangesOf(groups, splitKeys, imported), plan)],
     commands: [
       ...kills(0, here(dead)),
       ...planned,
-      ...here(dump.evicted).map((store) => ({ at: 0.9 * UNTOUCHED_US, do: 'evictLeader', store })),
+      ...here(imported.evicted).map((store) => ({ at: 0.9 * UNTOUCHED_US, do: 'evictLeader', store })),
       ...(outage === undefined ? [] : outageCommands(outage, zones, dead, here)),
     ],
     beats: beatsOf(
-      dump,
+      imported,
       groups,
       each,
       words,
@@ -115,32 +115,42 @@ export function simulationOf(
     rate: 0.25,
     ...rehearsed,
   });
-  if (!parsed.ok) return { doc: null, why: ['run.invalid', parsed.error] };
+  if (!parsed.ok) return { scenario: null, why: ['run.invalid', parsed.error] };
   const notes = holding<Sentence>([
-    dump.isInvented && ['layout.invented', dump.regions.length],
+    imported.isInvented && ['layout.invented', imported.regions.length],
     ...ofPlan,
-    each > 1 && ['run.reduced', dump.regions.length, groups.length, alone, each],
+    each > 1 && ['run.reduced', imported.regions.length, groups.length, alone, each],
     ['run.renumbered', stores.flatMap((id, i) => (id === i + 1 ? [] : `${id} → ${i + 1}`)).join(', ')],
     renamedZones(zones, keepNames),
     spelled === null && ['run.keys-replaced'],
-    ...departures(dump, stores, dead, leaving),
+    ...departures(imported, stores, dead, leaving),
     ['run.assumed', isPdKnown],
   ]);
-  return { doc: parsed.value, notes };
+  return { scenario: parsed.value, notes };
 }
 
-function whyNoSimulation(dump: Dump, voting: readonly number[], stores: readonly number[]): Sentence | null {
-  if (dump.tikv.length === 0 || (!dump.whole.has('store') && voting.some((id) => !dump.stores.has(id))))
+function whyNoSimulation(
+  imported: ImportedCluster,
+  voting: readonly number[],
+  stores: readonly number[],
+): Sentence | null {
+  if (
+    imported.tikv.length === 0 ||
+    (!imported.whole.has('store') && voting.some((id) => !imported.stores.has(id)))
+  )
     return ['run.needs-stores'];
-  const keyless = dump.regions.find(({ start }) => start === null);
+  const keyless = imported.regions.find(({ start }) => start === null);
   // Tables and excerpts, which say whether they lack roles, never had keys.
   if (keyless !== undefined && keyless.lacks?.roles === undefined) return ['run.needs-keys', keyless.id];
-  if (!dump.whole.has('region')) return ['run.needs-regions'];
-  if (!voting.some((id) => dump.stores.has(id))) return ['run.other-cluster'];
+  if (!imported.whole.has('region')) return ['run.needs-regions'];
+  if (!voting.some((id) => imported.stores.has(id))) return ['run.other-cluster'];
   return stores.length > LIMITS.stores ? ['run.too-many-stores', stores.length, LIMITS.stores] : null;
 }
 
-function headingOf({ isInvented, tikv, regions }: Dump, words: Words): Pick<ScenarioDoc, 'title' | 'shows'> {
+function headingOf(
+  { isInvented, tikv, regions }: ImportedCluster,
+  words: Words,
+): Pick<ScenarioDoc, 'title' | 'shows'> {
   return {
     title: words[isInvented ? 'story.layout' : 'story.title'],
     shows: words[isInvented ? 'story.invented' : 'story.shows'](tikv.length, regions.length),
@@ -153,16 +163,16 @@ interface Zones {
   readonly names: readonly string[];
   /** Every store has a zone, and each zone is simulated as one of its own. */
   readonly areOwn: boolean;
-  readonly azOf: (zone: string) => string;
+  readonly idOf: (zone: string) => string;
   readonly nameOf: (zone: string) => string;
 }
 
-function zonesOf(dump: Dump, keepNames: boolean): Zones {
-  const names = dump.zones.size > LIMITS.azs ? [''] : [...dump.zones.keys()];
+function zonesOf(imported: ImportedCluster, keepNames: boolean): Zones {
+  const names = imported.zones.size > LIMITS.azs ? [''] : [...imported.zones.keys()];
   return {
     names,
-    areOwn: names.length === dump.zones.size && !names.includes(''),
-    azOf: (zone) => `az-${Math.max(0, names.indexOf(zone)) + 1}`,
+    areOwn: names.length === imported.zones.size && !names.includes(''),
+    idOf: (zone) => `az-${Math.max(0, names.indexOf(zone)) + 1}`,
     nameOf: (zone) => {
       if (zone === '') return 'no zone label';
       return keepNames ? zone : `Zone ${names.indexOf(zone) + 1}`;
@@ -176,17 +186,17 @@ function renamedZones({ names, nameOf }: Zones, keepNames: boolean): Sentence | 
 }
 
 /** PD's members stand in their real zones if all are known. Otherwise an odd number of them is spread over `homes`. */
-function pdOf(dump: Dump, { names, azOf }: Zones, homes: readonly string[]) {
-  const real = dump.members.map((member) => zoneOfMember(member, dump));
+function pdOf(imported: ImportedCluster, { names, idOf }: Zones, homes: readonly string[]) {
+  const real = imported.members.map((member) => zoneOfMember(member, imported));
   const isKnown =
     real.length > 0 &&
     real.length <= LIMITS.pdMembers &&
     real.every((zone) => zone !== '' && names.includes(zone));
   const members = Math.min(PD_MEMBERS_MAX, homes.length + 1 - (homes.length % 2));
-  const [az, ...otherAzs] = isKnown
-    ? real.map(azOf)
+  const [zone, ...otherZones] = isKnown
+    ? real.map(idOf)
     : Array.from({ length: members }, (_, i) => homes[i % homes.length]);
-  return { az, otherAzs, isKnown };
+  return { az: zone, otherAzs: otherZones, isKnown };
 }
 
 /** A plan counts replicas on stores that PD has removed as lost, and a rolling restart is rehearsed without any move. */
@@ -206,7 +216,7 @@ function outageCommands(
   here: (ids: readonly number[]) => number[],
 ) {
   if (zone !== undefined && zones.names.length > 1)
-    return [{ at: UNTOUCHED_US, do: 'killAz', az: zones.azOf(zone) }];
+    return [{ at: UNTOUCHED_US, do: 'killAz', az: zones.idOf(zone) }];
   return kills(UNTOUCHED_US, here(stores.filter((id) => !dead.includes(id))));
 }
 
@@ -214,11 +224,11 @@ function outageCommands(
 function regionOf(
   { members, like }: Group,
   here: (ids: readonly number[]) => number[],
-  dump: Dump,
+  imported: ImportedCluster,
 ): RegionSpec {
   const learners = here(like.learners);
   const pending = here(
-    replicasOf(like).filter((id) => like.pending.includes(id) || silentOf(like, dump).includes(id)),
+    replicasOf(like).filter((id) => like.pending.includes(id) || silentOf(like, imported).includes(id)),
   );
   return {
     voters: here(like.voters),
@@ -241,8 +251,8 @@ function workloadOf(ranges: ReturnType<typeof rangesOf>, plan: Plan | undefined)
   return { kind: 'ranges', id: 'load', ranges, ...extent };
 }
 
-function rangesOf(groups: readonly Group[], splitKeys: readonly string[], dump: Dump) {
-  const flow = sum(dump.regions, ({ written, read }) => written + read);
+function rangesOf(groups: readonly Group[], splitKeys: readonly string[], imported: ImportedCluster) {
+  const flow = sum(imported.regions, ({ written, read }) => written + read);
   return groups
     .map(({ members }, i) => {
       const weight = (of: 'written' | 'read'): number =>
@@ -254,29 +264,29 @@ function rangesOf(groups: readonly Group[], splitKeys: readonly string[], dump: 
 
 /** What a simulation leaves out or has to assume. */
 function departures(
-  dump: Dump,
+  imported: ImportedCluster,
   stores: readonly number[],
   dead: readonly number[],
   leaving: readonly number[],
 ): Maybe<Sentence> {
-  const leftOut = [...dump.stores.values()].filter(({ id }) => !stores.includes(id));
-  const removed = stores.filter((id) => (dump.stores.get(id)?.state ?? 'Tombstone') === 'Tombstone');
-  const recovering = dump.regions.filter(
+  const leftOut = [...imported.stores.values()].filter(({ id }) => !stores.includes(id));
+  const removed = stores.filter((id) => (imported.stores.get(id)?.state ?? 'Tombstone') === 'Tombstone');
+  const recovering = imported.regions.filter(
     (region) =>
-      hasMajority({ ...region, down: [], outgoing: [] }, dump) &&
+      hasMajority({ ...region, down: [], outgoing: [] }, imported) &&
       (region.leader === 0 ||
         region.outgoing.length > 0 ||
-        [...region.down, ...region.pending].some((id) => !isDead(id, dump))),
+        [...region.down, ...region.pending].some((id) => !isDead(id, imported))),
   );
   return [
     dead.length > 0 && ['run.dead', dead],
     leaving.length > 0 && ['run.offline', leaving],
-    unplaced(dump),
-    dump.zones.size > LIMITS.azs && ['run.one-zone', dump.zones.size, LIMITS.azs],
+    unplaced(imported),
+    imported.zones.size > LIMITS.azs && ['run.one-zone', imported.zones.size, LIMITS.azs],
     leftOut.length > 0 && ['run.left-out', leftOut.length],
     removed.length > 0 && ['run.removed', removed],
-    dump.regions.some(({ start }) => start === null) && ['run.keyless'],
+    imported.regions.some(({ start }) => start === null) && ['run.keyless'],
     recovering.length > 0 && ['run.recovers', idsOf(recovering)],
-    dump.regions.every(({ written, read }) => written + read === 0) && ['run.even-load'],
+    imported.regions.every(({ written, read }) => written + read === 0) && ['run.even-load'],
   ];
 }

@@ -1,7 +1,7 @@
 import type { Labels } from '../../model/placement/labels.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import type { PlacementSpec } from '../../scenario/document/document.ts';
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { unique } from '../lists.ts';
 import { simulatedRules } from '../simulated-rules.ts';
 import type { Group } from './reduce.ts';
@@ -21,12 +21,12 @@ interface Placement {
  * and overrides are resolved. Names and values of labels are replaced by numbers. `azOf` is null where the document's zones are not those of the label.
  */
 export function placementOf(
-  dump: Dump,
+  imported: ImportedCluster,
   groups: readonly Group[],
   splitKeys: readonly string[],
-  azOf: ((zone: string) => string) | null,
+  zoneOf: ((zone: string) => string) | null,
 ): Placement {
-  const rulesOf = simulatedRules(dump);
+  const rulesOf = simulatedRules(imported);
   const runs: { readonly rule: PlacementRule; readonly index: number; readonly from: number; to: number }[] =
     [];
   let open: typeof runs = [];
@@ -44,11 +44,11 @@ export function placementOf(
     ...(rule.locationLabels ?? []),
     ...(rule.constraints ?? []).map(({ key }) => key),
   ]);
-  const exclusive = [...dump.stores.values()].flatMap(({ labels }) =>
+  const exclusive = [...imported.stores.values()].flatMap(({ labels }) =>
     [...labels.keys()].filter((key) => /^(?:engine|exclusive|\$.*)$/.test(key)),
   );
   const keys = unique([...asked.map((key) => key.toLowerCase()), ...exclusive]);
-  const isZone = (key: string): boolean => azOf !== null && key === dump.zoneLabel;
+  const isZone = (key: string): boolean => zoneOf !== null && key === imported.zoneLabel;
   const keyOf = (given: string): string => {
     const key = given.toLowerCase();
     if (isZone(key)) return 'zone';
@@ -61,14 +61,14 @@ export function placementOf(
     const value = given.toLowerCase();
     if (key === 'engine' && /^(?:tiflash|tiflash_compute|tikv)$/.test(value)) return value;
     const zone = isZone(key.toLowerCase())
-      ? [...dump.zones.keys()].find((name) => name.toLowerCase() === value)
+      ? [...imported.zones.keys()].find((name) => name.toLowerCase() === value)
       : undefined;
-    if (zone !== undefined && azOf !== null) return azOf(zone);
+    if (zone !== undefined && zoneOf !== null) return zoneOf(zone);
     numbers.set(value, numbers.get(value) ?? numbers.size + 1);
     return `v${numbers.get(value)}`;
   };
   const labelsOf = (id: number): Labels => {
-    const labels = [...(dump.stores.get(id)?.labels ?? [])].filter(
+    const labels = [...(imported.stores.get(id)?.labels ?? [])].filter(
       ([key, value]) => keys.includes(key) && !isZone(key) && value !== '',
     );
     return Object.fromEntries(labels.map(([key, value]) => [keyOf(key), valueOf(key, value)]));
@@ -99,11 +99,12 @@ export function placementOf(
     only?.id === 'default' &&
     other === undefined &&
     only.constraints === undefined &&
-    only.count === dump.settings.maxReplicas;
+    only.count === imported.settings.maxReplicas;
   if (!isPlain) return { placement: { rules }, labelsOf };
   const { locationLabels = [], isolationLevel } = only;
   // In a single zone, isolation by zones is none.
-  const isByZone = locationLabels.join() === 'zone' || (locationLabels.length === 0 && dump.zones.size === 1);
+  const isByZone =
+    locationLabels.join() === 'zone' || (locationLabels.length === 0 && imported.zones.size === 1);
   if (isByZone && isolationLevel === undefined) return { labelsOf };
   return {
     placement: { locationLabels, ...(isolationLevel === undefined ? {} : { isolationLevel }) },

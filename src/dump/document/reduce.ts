@@ -1,5 +1,5 @@
-import { hasMajority, zoneOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { hasMajority, zoneOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { add, highest, sum } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 
@@ -14,14 +14,14 @@ const flowOf = ({ written, read }: Region): number => written + read;
 
 /** At most `limit` groups, in key order. `alone` were kept apart on purpose; the others have up to `each` members. */
 export function reduce(
-  dump: Dump,
+  imported: ImportedCluster,
   limit: number,
   dying: readonly number[] = [],
 ): { groups: Group[]; alone: number; each: number } {
-  const { regions } = dump;
+  const { regions } = imported;
   if (regions.length <= limit)
     return { groups: regions.map((like) => ({ members: [like], like })), alone: regions.length, each: 1 };
-  const alone = standingOut(dump, limit, dying);
+  const alone = standingOut(imported, limit, dying);
   // Each Region that stays alone may also cut one group in two.
   const each = Math.ceil((regions.length - alone.size) / (limit - 2 * alone.size));
   const runs: [Region, ...Region[]][] = [];
@@ -35,16 +35,16 @@ export function reduce(
 }
 
 /** Regions that stop with `dying`, that stand still, that one zone would stop, or that have more flow than a whole group: a twentieth of `limit` of each. */
-function standingOut(dump: Dump, limit: number, dying: readonly number[]): Set<Region> {
-  const { regions } = dump;
+function standingOut(imported: ImportedCluster, limit: number, dying: readonly number[]): Set<Region> {
+  const { regions } = imported;
   const groupFlow = sum(regions, flowOf) / limit;
   const needsZoneOf = (region: Region, voter: number): boolean =>
-    !hasMajority(region, dump, (store) => zoneOf(store, dump) === zoneOf(voter, dump));
+    !hasMajority(region, imported, (store) => zoneOf(store, imported) === zoneOf(voter, imported));
   const kinds = [
-    regions.filter((region) => !hasMajority(region, dump, (store) => dying.includes(store))),
-    regions.filter((region) => region.leader === 0 || !hasMajority(region, dump)),
+    regions.filter((region) => !hasMajority(region, imported, (store) => dying.includes(store))),
+    regions.filter((region) => region.leader === 0 || !hasMajority(region, imported)),
     regions.filter(
-      (region) => dump.zones.size > 1 && region.voters.some((voter) => needsZoneOf(region, voter)),
+      (region) => imported.zones.size > 1 && region.voters.some((voter) => needsZoneOf(region, voter)),
     ),
     regions.filter((region) => flowOf(region) > groupFlow).sort((a, b) => flowOf(b) - flowOf(a)),
   ];

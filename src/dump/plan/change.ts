@@ -2,7 +2,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { LABEL_TEXT } from '../../model/placement/labels.ts';
 import { parseDuration, US_PER_MS } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { ascending, commonest, idsOf } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 
@@ -31,7 +31,7 @@ const NEW_STORES_MAX = 1_000;
 const NO_CHANGE: Change = { remove: [], add: [], replicas: null, limit: null, restartMs: null };
 const MIB_OF: Readonly<Record<string, number>> = { g: 1_024, t: 1_048_576 };
 
-type Step = (words: readonly string[], before: Change, dump: Dump) => Result<Change, Sentence>;
+type Step = (words: readonly string[], before: Change, imported: ImportedCluster) => Result<Change, Sentence>;
 
 /** With the names that pd-ctl, tiup and Raftide's own actions have for the same thing. */
 const VERBS: readonly (readonly [RegExp, Step])[] = [
@@ -46,7 +46,7 @@ const NEXT_STEP =
   /\s*(?:[;\n]|(?:,|\band\b|\bthen\b)\s*(?=(?:remove|delete|add|set|max-replicas|replicas|limit|rolling|restart)\b))\s*/i;
 
 /** Reads `remove 1 4; add 2 zone=east; replicas 5; limit 60`, or `restart 45s`. */
-export function parseChange(text: string, dump: Dump): Result<Change, Sentence> {
+export function parseChange(text: string, imported: ImportedCluster): Result<Change, Sentence> {
   let change = NO_CHANGE;
   const steps = text.replaceAll('\u00a0', ' ').trim().split(NEXT_STEP).filter(Boolean);
   if (steps.length === 0) return fail(['plan.no-step', '']);
@@ -63,7 +63,7 @@ export function parseChange(text: string, dump: Dump): Result<Change, Sentence> 
     const next = read(
       words.filter((word) => word !== '' && !FILLERS.test(word)),
       change,
-      dump,
+      imported,
     );
     if (!next.ok) return next;
     change = next.value;
@@ -72,12 +72,16 @@ export function parseChange(text: string, dump: Dump): Result<Change, Sentence> 
 }
 
 /** Stores by id, address or machine, or all that have a label. */
-function removal(words: readonly string[], before: Change, dump: Dump): Result<Change, Sentence> {
-  const stores = [...dump.stores.values()].filter(({ state }) => state !== 'Tombstone');
+function removal(
+  words: readonly string[],
+  before: Change,
+  imported: ImportedCluster,
+): Result<Change, Sentence> {
+  const stores = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
   const remove = [...before.remove];
   if (words.length === 0) return fail(['plan.no-store', '', idsOf(stores)]);
   for (const word of words) {
-    const [key, value] = labelIn(word, dump);
+    const [key, value] = labelIn(word, imported);
     const found = stores.filter(({ id, address, labels }) =>
       value === undefined
         ? [String(id), address, address.replace(/:\d+$/, '')].includes(word)
@@ -90,10 +94,14 @@ function removal(words: readonly string[], before: Change, dump: Dump): Result<C
 }
 
 /** Without a number: one store, or for a new zone as many as most zones have. Without a zone they are dealt to the smallest zones. */
-function addition(words: readonly string[], before: Change, dump: Dump): Result<Change, Sentence> {
-  const { zoneLabel, zones } = dump;
+function addition(
+  words: readonly string[],
+  before: Change,
+  imported: ImportedCluster,
+): Result<Change, Sentence> {
+  const { zoneLabel, zones } = imported;
   const known = [...zones.keys()].filter(Boolean);
-  const asked = readAddition(words, known, dump);
+  const asked = readAddition(words, known, imported);
   if (!asked.ok) return asked;
   const { labels, capacityMib } = asked.value;
   const zone = labels.get(zoneLabel ?? '');
@@ -120,19 +128,19 @@ function addition(words: readonly string[], before: Change, dump: Dump): Result<
 function readAddition(
   words: readonly string[],
   known: readonly string[],
-  dump: Dump,
+  imported: ImportedCluster,
 ): Result<{ labels: Map<string, string>; count: number | null; capacityMib: number | null }, Sentence> {
   const labels = new Map<string, string>();
   let count: number | null = null;
   let capacityMib: number | null = null;
   for (const word of words) {
-    const [key, value] = labelIn(known.includes(word) ? `zone=${word}` : word, dump);
+    const [key, value] = labelIn(known.includes(word) ? `zone=${word}` : word, imported);
     const [, amount, unit = ''] = /^capacity=(\d{1,6}(?:\.\d+)?)([gt])i?b?$/i.exec(word) ?? [];
     if (/^\d{1,4}$/.test(word) && count === null) count = Number(word);
     else if (Number(amount) > 0) capacityMib = Number(amount) * (MIB_OF[unit.toLowerCase()] ?? 1);
     else if (value === undefined || key === 'capacity' || !LABEL_TEXT.test(key) || !LABEL_TEXT.test(value))
       return fail(['plan.bad-addition', word.slice(0, 60)]);
-    else if (key === 'zone' && dump.zoneLabel === null) return fail(['plan.no-zones']);
+    else if (key === 'zone' && imported.zoneLabel === null) return fail(['plan.no-zones']);
     else labels.set(key, value);
   }
   return ok({ labels, count, capacityMib });
@@ -167,7 +175,10 @@ function wholeIn(words: readonly string[], verb: string, max: number): Result<nu
 }
 
 /** `zone` stands for the label that names zones in this cluster. */
-function labelIn(word: string, { zoneLabel }: Dump): readonly [key: string, value: string | undefined] {
+function labelIn(
+  word: string,
+  { zoneLabel }: ImportedCluster,
+): readonly [key: string, value: string | undefined] {
   const [key = '', value] = word.split('=');
   return [key.toLowerCase() === 'zone' ? (zoneLabel ?? 'zone') : key.toLowerCase(), value];
 }

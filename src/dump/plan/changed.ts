@@ -1,44 +1,44 @@
 import { buildRuleList, isDefaultRule } from '../../model/placement/rules.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import { type Dump, isTiflash, zonesBy } from '../dump.ts';
+import { type ImportedCluster, isTiflash, zonesBy } from '../cluster.ts';
 import { commonest, highest, sum, unique } from '../lists.ts';
 import { storeLimitsOf } from '../placement.ts';
 import type { Store } from '../read/reading.ts';
 import type { Change, NewStore } from './change.ts';
 
 /** The dump that PD would give right after the operator's commands, before it has moved anything. Every Region in it has a size. */
-export function changedDump(dump: Dump, change: Change): Dump {
-  const lastId = highest([...dump.stores.keys()], Number) ?? 0;
-  const added = change.add.map((store, i) => newStore(store, lastId + i + 1, i + 1, dump));
-  const stores = [...dump.stores.values(), ...added].map((store): Store => {
+export function changedCluster(imported: ImportedCluster, change: Change): ImportedCluster {
+  const lastId = highest([...imported.stores.keys()], Number) ?? 0;
+  const added = change.add.map((store, i) => newStore(store, lastId + i + 1, i + 1, imported));
+  const stores = [...imported.stores.values(), ...added].map((store): Store => {
     // PD replaces the replicas of a store that is Down, and sends it no others. One that is only Disconnected is taken to come back.
     if (change.remove.includes(store.id) || store.state === 'Down')
       return { ...store, state: 'Offline', silentMs: store.state === 'Down' ? Infinity : store.silentMs };
     return store.state === 'Disconnected' ? { ...store, state: 'Up' } : store;
   });
   const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
-  const maxReplicas = change.replicas ?? dump.settings.maxReplicas;
-  const rules = dump.rules.map((rule) =>
+  const maxReplicas = change.replicas ?? imported.settings.maxReplicas;
+  const rules = imported.rules.map((rule) =>
     change.replicas !== null && isDefaultRule(rule) ? { ...rule, count: maxReplicas } : rule,
   );
   const limits = storeLimitsOf(
-    dump.readings,
+    imported.readings,
     stores.map((store) => ({ id: store.id, isTiflash: isTiflash(store) })),
-    dump.config,
+    imported.config,
   );
   // `store limit all` also sets the limit of stores that join later.
-  const usual = commonest(dump.tikv.map(({ id }) => dump.storeLimits.get(id)?.addPeer));
+  const usual = commonest(imported.tikv.map(({ id }) => imported.storeLimits.get(id)?.addPeer));
   const limitOf = (id: number) => change.limit ?? (id > lastId ? usual : undefined);
-  const mib = usualMib(dump);
+  const mib = usualMib(imported);
   return {
-    ...dump,
+    ...imported,
     stores: new Map(stores.map((store) => [store.id, store])),
     tikv,
-    zones: zonesBy(dump.zoneLabel ?? '', tikv),
-    regions: dump.regions.map((region) => (region.mib > 0 ? region : { ...region, mib })),
-    settings: { ...dump.settings, maxReplicas },
+    zones: zonesBy(imported.zoneLabel ?? '', tikv),
+    regions: imported.regions.map((region) => (region.mib > 0 ? region : { ...region, mib })),
+    settings: { ...imported.settings, maxReplicas },
     rules,
-    ruleList: buildRuleList(rules, dump.ruleGroups),
+    ruleList: buildRuleList(rules, imported.ruleGroups),
     storeLimits: new Map(
       [...limits].map(([id, own]) => [
         id,
@@ -49,7 +49,7 @@ export function changedDump(dump: Dump, change: Change): Dump {
 }
 
 /** For a Region whose size the texts lack: the average of the others, or of the stores' replicas, or the size at which Regions split. */
-export function usualMib({ regions, tikv, settings }: Dump): number {
+export function usualMib({ regions, tikv, settings }: ImportedCluster): number {
   const sized = regions.filter(({ mib }) => mib > 0);
   const ofStores =
     sum(tikv, ({ replicaMib }) => replicaMib ?? NaN) / sum(tikv, ({ replicas }) => replicas ?? NaN);
@@ -57,9 +57,14 @@ export function usualMib({ regions, tikv, settings }: Dump): number {
 }
 
 /** Above its zone it stands where the zone's other stores do. Below, it has a rack and a machine of its own. */
-function newStore({ labels: given, capacityMib }: NewStore, id: number, number: number, dump: Dump): Store {
-  const { zoneLabel, zones, tikv } = dump;
-  const levels = unique(dump.rules.flatMap(({ locationLabels = [] }) => locationLabels));
+function newStore(
+  { labels: given, capacityMib }: NewStore,
+  id: number,
+  number: number,
+  imported: ImportedCluster,
+): Store {
+  const { zoneLabel, zones, tikv } = imported;
+  const levels = unique(imported.rules.flatMap(({ locationLabels = [] }) => locationLabels));
   const [neighbour] = zones.get(given.get(zoneLabel ?? '') ?? '') ?? [];
   const above = levels.slice(0, Math.max(0, levels.indexOf(zoneLabel ?? '')));
   const placed = levels.map(
@@ -69,8 +74,8 @@ function newStore({ labels: given, capacityMib }: NewStore, id: number, number: 
   const capacity =
     capacityMib === null ? (commonest(tikv.map((store) => store.capacity)) ?? 0) : capacityMib * MIB;
   return {
-    ...{ id, address: '', state: 'Up', labels: new Map([...placed, ...given]), version: dump.version },
-    ...{ heartbeatMs: dump.nowMs, silentMs: 0, uptimeMs: 0, capacity, available: capacity },
+    ...{ id, address: '', state: 'Up', labels: new Map([...placed, ...given]), version: imported.version },
+    ...{ heartbeatMs: imported.nowMs, silentMs: 0, uptimeMs: 0, capacity, available: capacity },
     ...{ leaders: 0, leaderWeight: 1, leaderScore: 0, leaderMib: 0 },
     ...{ replicas: 0, replicaMib: 0, regionScore: 0, slowScore: 1, sendingSnapshots: 0 },
   };

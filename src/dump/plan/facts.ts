@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import { runs } from '../dump.ts';
+import { runs } from '../cluster.ts';
 import { ascending, highest, idsOf, sum } from '../lists.ts';
 import { type Fact, fact, holding, type Maybe } from '../questions/fact.ts';
 import { knowsIsolation } from '../simulated-rules.ts';
@@ -38,7 +38,7 @@ function unfinished({ stuck, obstacle, stores }: Plan): Fact | false {
   );
 }
 
-function moves({ replicas, mib, range, reasons, dropped, stores, change, dump, isBalanced }: Plan): Fact {
+function moves({ replicas, mib, range, reasons, dropped, stores, change, imported, isBalanced }: Plan): Fact {
   const targets = stores.filter(({ gets }) => gets > 0).sort((a, b) => b.gets - a.gets);
   const isUnbalanced = change.add.length > 0 && !isBalanced;
   return fact(
@@ -59,7 +59,7 @@ function moves({ replicas, mib, range, reasons, dropped, stores, change, dump, i
       ),
       replicas > 0 && dropped > 0 && ['plan.drops', dropped],
       range[0] < range[1] && ['plan.range', ...range],
-      isUnbalanced && ['plan.no-balancing', runs('balance-region-scheduler', dump)],
+      isUnbalanced && ['plan.no-balancing', runs('balance-region-scheduler', imported)],
     ],
   );
 }
@@ -121,16 +121,16 @@ function zoneLoss({ zones, changed }: Plan): Maybe<Fact> {
   );
 }
 
-function restart({ restart: risks, least, change, dump }: Plan): Maybe<Fact> {
+function restart({ restart: risks, least, change, imported }: Plan): Maybe<Fact> {
   const { regions = [], stores = [], worst = null } = risks ?? {};
   const ms = change.restartMs ?? 0;
-  const led = dump.regions.filter(({ leader }) => leader !== 0).length;
+  const led = imported.regions.filter(({ leader }) => leader !== 0).length;
   return [
     regions.length > 0
       ? fact('broken', ['plan.restart-stops', regions, stores], [], { regions, stores })
       : fact('fine', ['plan.restart-safe']),
-    ms >= dump.settings.storeDownMs
-      ? fact('risk', ['plan.restart-too-long', dump.settings.storeDownMs])
+    ms >= imported.settings.storeDownMs
+      ? fact('risk', ['plan.restart-too-long', imported.settings.storeDownMs])
       : fact('note', ['plan.restart-moves', led]),
     fact(
       'note',
@@ -141,24 +141,25 @@ function restart({ restart: risks, least, change, dump }: Plan): Maybe<Fact> {
   ];
 }
 
-function assumptions({ dump, changed, change, stores }: Plan): Maybe<Sentence> {
+function assumptions({ imported, changed, change, stores }: Plan): Maybe<Sentence> {
   const silent = idsOf(
-    dump.tikv.filter(({ id, state }) => state === 'Disconnected' && !change.remove.includes(id)),
+    imported.tikv.filter(({ id, state }) => state === 'Disconnected' && !change.remove.includes(id)),
   );
   if (change.restartMs !== null) return [silent.length > 0 && ['plan.disconnected', silent]];
   const unlimited = stores.filter(
-    ({ id, gets }) => gets > 0 && dump.storeLimits.get(id)?.isPasted !== true && dump.stores.has(id),
+    ({ id, gets }) => gets > 0 && imported.storeLimits.get(id)?.isPasted !== true && imported.stores.has(id),
   );
   const hasLimits =
     change.limit !== null ||
-    !dump.settings.usesStoreLimits ||
-    ([...dump.storeLimits.values()].some(({ isPasted }) => isPasted) && unlimited.length === 0);
-  const unsized = sum(dump.regions, ({ mib }) => Number(mib === 0));
+    !imported.settings.usesStoreLimits ||
+    ([...imported.storeLimits.values()].some(({ isPasted }) => isPasted) && unlimited.length === 0);
+  const unsized = sum(imported.regions, ({ mib }) => Number(mib === 0));
   return [
     !hasLimits && ['plan.default-limits'],
-    !dump.hasRules && ['plan.default-rule', changed.settings.maxReplicas],
-    !knowsIsolation(dump) && dump.zoneLabel !== null && ['plan.default-isolation', dump.zoneLabel],
-    unsized > 0 && ['plan.default-size', unsized, usualMib(dump)],
+    !imported.hasRules && ['plan.default-rule', changed.settings.maxReplicas],
+    !knowsIsolation(imported) &&
+      imported.zoneLabel !== null && ['plan.default-isolation', imported.zoneLabel],
+    unsized > 0 && ['plan.default-size', unsized, usualMib(imported)],
     silent.length > 0 && ['plan.disconnected', silent],
   ];
 }

@@ -3,12 +3,12 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { Rng } from '../../base/rng.ts';
 import { isDefaultRule } from '../../model/placement/rules.ts';
 import { doubtOf } from '../doubt.ts';
-import { type Dump, runs } from '../dump.ts';
+import { type ImportedCluster, runs } from '../cluster.ts';
 import { add, idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { balance } from './balance.ts';
 import { type Change, parseChange } from './change.ts';
-import { changedDump } from './changed.ts';
+import { changedCluster } from './changed.ts';
 import { isLed, type Layout, type Placed, type Reason, zonesThatStop } from './layout.ts';
 import { isStuck, obstacleOf } from './obstacle.ts';
 import { type Bound, leastTime, NO_BOUND } from './pace.ts';
@@ -63,8 +63,8 @@ export interface ZoneFigures {
 export interface Plan extends Figures {
   readonly change: Change;
   /** The dump before the commands, and right after them. */
-  readonly dump: Dump;
-  readonly changed: Dump;
+  readonly imported: ImportedCluster;
+  readonly changed: ImportedCluster;
   /** PD's balancing is counted, and runs in the rehearsal. */
   readonly isBalanced: boolean;
 }
@@ -74,44 +74,50 @@ const TRIED_REGIONS = 20_000;
 const TRIES_MAX = 41;
 
 /** Works out what PD would do after the change that `text` describes. */
-export function planOf(dump: Dump, text: string): Result<Plan, Sentence> {
-  const lacking = whyNoPlan(dump);
+export function planOf(imported: ImportedCluster, text: string): Result<Plan, Sentence> {
+  const lacking = whyNoPlan(imported);
   if (lacking !== null) return fail(lacking);
-  const parsed = parseChange(text, dump);
+  const parsed = parseChange(text, imported);
   if (!parsed.ok) return parsed;
   const change = parsed.value;
-  if (change.replicas !== null && !dump.rules.some(isDefaultRule)) return fail(['plan.no-default-rule']);
-  const changed = changedDump(dump, change);
-  const { regionLimit, replicaLimit, tolerantSizeRatio } = dump.settings;
+  if (change.replicas !== null && !imported.rules.some(isDefaultRule)) return fail(['plan.no-default-rule']);
+  const changed = changedCluster(imported, change);
+  const { regionLimit, replicaLimit, tolerantSizeRatio } = imported.settings;
   const isMoving = change.restartMs === null;
-  const isBalanced = change.add.length > 0 && regionLimit > 0 && runs('balance-region-scheduler', dump);
+  const isBalanced = change.add.length > 0 && regionLimit > 0 && runs('balance-region-scheduler', imported);
   const holdings = holdingsOf(changed);
   const count = isBalanced
-    ? Math.max(1, Math.min(TRIES_MAX, Math.floor(TRIED_REGIONS / dump.regions.length)))
+    ? Math.max(1, Math.min(TRIES_MAX, Math.floor(TRIED_REGIONS / imported.regions.length)))
     : 1;
   const tries = Array.from({ length: count }, (_, seed) => {
     const layout = firstLayout(changed, holdings);
     if (isMoving && replicaLimit > 0) repair(layout);
     if (isBalanced) balance(layout, tolerantSizeRatio, Rng.fromSeed(seed));
-    return figuresOf(layout, dump, changed, change, holdings);
+    return figuresOf(layout, imported, changed, change, holdings);
   }).sort((a, b) => a.replicas - b.replicas);
   return ok({
     ...must(tries[count >> 1], 'the median try'),
     range: [tries[0]?.replicas ?? 0, tries.at(-1)?.replicas ?? 0],
     least: tries.map(({ least }) => least).reduce((a, b) => (b.ms < a.ms ? b : a)),
-    ...{ change, dump, changed, isBalanced },
+    ...{ change, imported, changed, isBalanced },
   });
 }
 
-function whyNoPlan(dump: Dump): Sentence | null {
-  if (!dump.whole.has('store') || !dump.whole.has('region')) return ['plan.needs-all'];
-  if (!dump.regions.some(({ voters }) => voters.some((id) => dump.stores.has(id))))
+function whyNoPlan(imported: ImportedCluster): Sentence | null {
+  if (!imported.whole.has('store') || !imported.whole.has('region')) return ['plan.needs-all'];
+  if (!imported.regions.some(({ voters }) => voters.some((id) => imported.stores.has(id))))
     return ['run.other-cluster'];
   // Under PD's default rule alone, the plan would take the replicas of other rules for surplus.
-  return doubtOf(dump) || null;
+  return doubtOf(imported) || null;
 }
 
-function figuresOf(layout: Layout, dump: Dump, changed: Dump, change: Change, holdings: Holdings): Figures {
+function figuresOf(
+  layout: Layout,
+  imported: ImportedCluster,
+  changed: ImportedCluster,
+  change: Change,
+  holdings: Holdings,
+): Figures {
   const { sites, regions, reasons, dropped, crossZoneMib } = layout;
   const { restartMs } = change;
   const { replicaLimit, regionLimit } = changed.settings;
@@ -136,7 +142,7 @@ function figuresOf(layout: Layout, dump: Dump, changed: Dump, change: Change, ho
     stuck: stuck.map(({ region }) => region.id),
     obstacle: stuck[0] === undefined ? null : whyStuck(stuck[0]),
     stores: sites.map(({ id, zone, isLost, mib, replicas: held, gets }) => {
-      const origin = dump.stores.has(id) ? 'staying' : 'new';
+      const origin = imported.stores.has(id) ? 'staying' : 'new';
       const disk = diskOf(id, changed);
       const first = holdings.mib.get(id) ?? 0;
       const usedWith = (size: number): number | null =>
@@ -155,7 +161,7 @@ function figuresOf(layout: Layout, dump: Dump, changed: Dump, change: Change, ho
   };
 }
 
-function zonesOf({ regions }: Layout, { zones }: Dump): readonly ZoneFigures[] {
+function zonesOf({ regions }: Layout, { zones }: ImportedCluster): readonly ZoneFigures[] {
   const counts = {
     before: new Map<string, number>(),
     meanwhile: new Map<string, number>(),

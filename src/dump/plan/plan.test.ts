@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { put } from '../../model/words/statement.ts';
 import { answerText, regionText, rowKey, type Sketch, storeText } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
-import { dumpFrom } from '../testing.ts';
+import { importedFrom } from '../testing.ts';
 import { english } from '../words/index.ts';
 import { parseChange } from './change.ts';
 import { planFacts } from './facts.ts';
@@ -34,7 +34,7 @@ function cluster(each: number, count: number, status: object = {}): Sketch {
 }
 
 function planned(sketch: Sketch, text: string, ...more: string[]) {
-  const plan = planOf(dumpFrom(storeText(sketch), regionText(sketch), ...more), text);
+  const plan = planOf(importedFrom(storeText(sketch), regionText(sketch), ...more), text);
   if (!plan.ok) throw new Error(put(plan.error, english));
   const facts = planFacts(plan.value, 0.02);
   const words = facts
@@ -148,9 +148,9 @@ describe('a plan', () => {
 
 describe('the text of a change', () => {
   const sketch = cluster(2, 6);
-  const dump = dumpFrom(storeText(sketch), regionText(sketch));
+  const imported = importedFrom(storeText(sketch), regionText(sketch));
   const read = (text: string) => {
-    const change = parseChange(text, dump);
+    const change = parseChange(text, imported);
     if (!change.ok) return put(change.error, english);
     const { remove, add, replicas, limit, restartMs } = change.value;
     return [remove, add.map(({ labels }) => labels.get('zone')), replicas, limit, restartMs]
@@ -200,9 +200,9 @@ test('a rehearsal of any size fits into a run, and carries no name, address or l
     'remove 1; add 1 zone=atlantis tenant=initech',
     answerText('config placement-rules show', [rule]),
   );
-  const { doc } = simulationOf(plan.dump, { plan });
+  const { scenario } = simulationOf(plan.imported, { plan });
   expect(plan.least.ms).toBeGreaterThan(3_600_000);
-  expect((doc?.rehearsal?.leastS ?? 0) / (doc?.rehearsal?.speedup ?? 0)).toBeLessThan(300);
-  expect(doc?.cluster.placement?.rules).toHaveLength(1);
-  expect(JSON.stringify(doc)).not.toMatch(/\beast|atlantis|box-|example|secret|tenant|acme|initech/);
+  expect((scenario?.rehearsal?.leastS ?? 0) / (scenario?.rehearsal?.speedup ?? 0)).toBeLessThan(300);
+  expect(scenario?.cluster.placement?.rules).toHaveLength(1);
+  expect(JSON.stringify(scenario)).not.toMatch(/\beast|atlantis|box-|example|secret|tenant|acme|initech/);
 });

@@ -1,5 +1,5 @@
 import { MIB } from '../../model/settings/setting.ts';
-import { type Dump, hasMajority, isDead, replicasOf, zoneOf } from '../dump.ts';
+import { type ImportedCluster, hasMajority, isDead, replicasOf, zoneOf } from '../cluster.ts';
 import { labelled, roleOf } from '../fit.ts';
 import { add, ascending, sum } from '../lists.ts';
 import { simulatedRules } from '../simulated-rules.ts';
@@ -13,47 +13,49 @@ export interface Holdings {
   readonly onDisk: number;
 }
 
-export function holdingsOf(dump: Dump): Holdings {
+export function holdingsOf(imported: ImportedCluster): Holdings {
   const mib = new Map<number, number>();
   const replicas = new Map<number, number>();
-  for (const region of dump.regions)
+  for (const region of imported.regions)
     for (const id of replicasOf(region)) {
       add(mib, id, region.mib);
       add(replicas, id, 1);
     }
-  const measured = dump.tikv.filter(({ id }) => diskOf(id, dump) !== null && mib.has(id));
-  const usedMib = sum(measured, ({ id }) => diskOf(id, dump)?.usedMib ?? 0);
+  const measured = imported.tikv.filter(({ id }) => diskOf(id, imported) !== null && mib.has(id));
+  const usedMib = sum(measured, ({ id }) => diskOf(id, imported)?.usedMib ?? 0);
   return { mib, replicas, onDisk: Math.min(1, usedMib / sum(measured, ({ id }) => mib.get(id) ?? 0) || 1) };
 }
 
 /** Null where the texts do not tell. */
 export function diskOf(
   id: number,
-  dump: Dump,
+  imported: ImportedCluster,
 ): { readonly capacityMib: number; readonly usedMib: number } | null {
-  const { capacity = 0, available = 0 } = dump.stores.get(id) ?? {};
+  const { capacity = 0, available = 0 } = imported.stores.get(id) ?? {};
   return capacity > 0 ? { capacityMib: capacity / MIB, usedMib: (capacity - available) / MIB } : null;
 }
 
 /** The replicas where the dump has them. A Region without a majority has no leader, and nothing is done to it. */
-export function firstLayout(dump: Dump, { mib, replicas, onDisk }: Holdings): Layout {
-  const listed = [...dump.stores.values()].filter(({ state }) => state !== 'Tombstone').map(({ id }) => id);
+export function firstLayout(imported: ImportedCluster, { mib, replicas, onDisk }: Holdings): Layout {
+  const listed = [...imported.stores.values()]
+    .filter(({ state }) => state !== 'Tombstone')
+    .map(({ id }) => id);
   const sites = ascending([...listed, ...mib.keys()]).map((id): Site => {
-    const disk = diskOf(id, dump);
-    const { addPeer = 0, removePeer = 0 } = dump.storeLimits.get(id) ?? {};
-    const isLimited = dump.settings.usesStoreLimits;
+    const disk = diskOf(id, imported);
+    const { addPeer = 0, removePeer = 0 } = imported.storeLimits.get(id) ?? {};
+    const isLimited = imported.settings.usesStoreLimits;
     const held = mib.get(id) ?? 0;
     return {
-      ...labelled(id, dump),
-      zone: zoneOf(id, dump),
-      isLost: dump.stores.get(id)?.state !== 'Up',
-      isDead: isDead(id, dump),
+      ...labelled(id, imported),
+      zone: zoneOf(id, imported),
+      isLost: imported.stores.get(id)?.state !== 'Up',
+      isDead: isDead(id, imported),
       addLimit: isLimited ? addPeer : NO_LIMIT,
       removeLimit: isLimited ? removePeer : NO_LIMIT,
       roomMib:
         disk === null
           ? Infinity
-          : held + (disk.capacityMib * dump.settings.lowSpaceRatio - disk.usedMib) / onDisk,
+          : held + (disk.capacityMib * imported.settings.lowSpaceRatio - disk.usedMib) / onDisk,
       mib: held,
       replicas: replicas.get(id) ?? 0,
       gets: { replicas: 0, mib: 0, cost: 0 },
@@ -61,12 +63,12 @@ export function firstLayout(dump: Dump, { mib, replicas, onDisk }: Holdings): La
     };
   });
   const byId = new Map(sites.map((site) => [site.id, site]));
-  const rulesOf = simulatedRules(dump);
-  const regions = dump.regions.map((region): Placed => {
+  const rulesOf = simulatedRules(imported);
+  const regions = imported.regions.map((region): Placed => {
     const { voters, learners } = region;
-    const works = hasMajority({ ...region, down: [], outgoing: [] }, dump);
+    const works = hasMajority({ ...region, down: [], outgoing: [] }, imported);
     const leader = works
-      ? [region.leader, ...voters].find((id) => voters.includes(id) && !isDead(id, dump))
+      ? [region.leader, ...voters].find((id) => voters.includes(id) && !isDead(id, imported))
       : undefined;
     const copies = [...voters, ...learners].flatMap((id): Copy[] => {
       const site = byId.get(id);

@@ -1,4 +1,4 @@
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { ascending, idsOf, unique } from '../lists.ts';
 import type { StreamActor } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
@@ -13,7 +13,7 @@ const STATE_STORE = /store|hummock/;
 const TIE = 0.02;
 
 /** In an await-tree a line waits for the lines below it. Of the actors that are busy themselves, the one in the oldest epoch holds the barrier. */
-export function barrier({ actors }: Dump): Fact[] {
+export function barrier({ actors }: ImportedCluster): Fact[] {
   if (actors.length === 0) return [];
   const busy = actors
     .flatMap((actor) => workOf(actor) ?? [])

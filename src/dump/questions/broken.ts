@@ -1,7 +1,7 @@
 import { MIB } from '../../model/settings/setting.ts';
 import { doubtOf } from '../doubt.ts';
-import { hasMajority, isDead, isFull, linesByRegion, silentOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { hasMajority, isDead, isFull, linesByRegion, silentOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { rulesOfRegion } from '../fit.ts';
 import { ascending, groupBy, highest, sum, idsOf } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
@@ -11,11 +11,11 @@ import { fact, holding } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
 /** What is wrong at the time of the dump. */
-export function broken(dump: Dump): Maybe<Fact> {
-  const { regions, whole } = dump;
-  const stores = [...dump.stores.values()].filter(({ state }) => state !== 'Tombstone');
-  const ofRegions = holding(brokenRegions(dump));
-  const ofStores = holding(stores.map((store) => brokenStore(store, dump)));
+export function broken(imported: ImportedCluster): Maybe<Fact> {
+  const { regions, whole } = imported;
+  const stores = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
+  const ofRegions = holding(brokenRegions(imported));
+  const ofStores = holding(stores.map((store) => brokenStore(store, imported)));
   const allUp =
     whole.has('store') &&
     ofStores.length === 0 &&
@@ -23,13 +23,13 @@ export function broken(dump: Dump): Maybe<Fact> {
   return [
     ...ofRegions,
     ...ofStores,
-    leaderless(dump),
+    leaderless(imported),
     allUp && fact('fine', ['store.up', stores.length], [], { stores: idsOf(stores) }),
     whole.has('region') &&
       ofRegions.length === 0 &&
       regions.every(({ lacks }) => !lacks?.leader && !lacks?.health) &&
       fact('fine', ['all.healthy', regions.length], [], { regions: idsOf(regions) }),
-    ...dump.checks.map(({ what, found }) =>
+    ...imported.checks.map(({ what, found }) =>
       fact(
         found === 0 ? 'fine' : 'note',
         ['region.check', what, found],
@@ -39,30 +39,32 @@ export function broken(dump: Dump): Maybe<Fact> {
   ];
 }
 
-function leaderless(dump: Dump): Fact | false {
-  const lines = linesByRegion('leaderless', dump);
+function leaderless(imported: ImportedCluster): Fact | false {
+  const lines = linesByRegion('leaderless', imported);
   const regions = ascending([...lines.keys()]);
   const atMs = highest([...lines.values()], (line) => line.atMs ?? 0)?.atMs ?? null;
   const found = fact('risk', ['log.leaderless', regions], [['log.leaderless-why']], {
     regions,
     symptom: 'down',
   });
-  return regions.length > 0 && dated(found, atMs, dump);
+  return regions.length > 0 && dated(found, atMs, imported);
 }
 
-function brokenRegions(dump: Dump): Maybe<Fact> {
-  const { storeDownMs } = dump.settings;
-  const lost = idsOf(dump.regions.filter((region) => !hasMajority(region, dump)));
-  const others = dump.regions.filter((region) => hasMajority(region, dump));
+function brokenRegions(imported: ImportedCluster): Maybe<Fact> {
+  const { storeDownMs } = imported.settings;
+  const lost = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
+  const others = imported.regions.filter((region) => hasMajority(region, imported));
   const unled = idsOf(others.filter(({ leader }) => leader === 0));
-  const holes = dump.whole.has('region') ? idsOf(dump.holes.filter(({ start }) => start !== null)) : [];
+  const holes = imported.whole.has('region')
+    ? idsOf(imported.holes.filter(({ start }) => start !== null))
+    : [];
   const having = (of: (region: Region) => readonly number[]) => ({
     regions: idsOf(others.filter((region) => of(region).length > 0)),
     stores: ascending(others.flatMap(of)),
   });
-  const down = having((region) => silentOf(region, dump));
+  const down = having((region) => silentOf(region, imported));
   const pending = having((region) =>
-    region.pending.filter((store) => !silentOf(region, dump).includes(store)),
+    region.pending.filter((store) => !silentOf(region, imported).includes(store)),
   );
   const downMs = highest(others, (region) => region.downMs)?.downMs ?? 0;
   return [
@@ -70,7 +72,7 @@ function brokenRegions(dump: Dump): Maybe<Fact> {
       fact('broken', ['region.no-majority', lost], [['region.recover']], { regions: lost, symptom: 'down' }),
     unled.length > 0 && fact('broken', ['region.no-leader', unled], [], { regions: unled }),
     holes.length > 0 && fact('risk', ['all.holes', holes], [], { regions: holes }),
-    ...fewVoters(others, dump),
+    ...fewVoters(others, imported),
     down.regions.length > 0 &&
       fact(
         'risk',
@@ -83,10 +85,10 @@ function brokenRegions(dump: Dump): Maybe<Fact> {
   ];
 }
 
-function fewVoters(all: readonly Region[], dump: Dump): Fact[] {
+function fewVoters(all: readonly Region[], imported: ImportedCluster): Fact[] {
   const wantedOf = (region: Region): number =>
-    sum(rulesOfRegion(region, dump), ({ role, count }) => (role === 'learner' ? 0 : count));
-  const doubt = doubtOf(dump);
+    sum(rulesOfRegion(region, imported), ({ role, count }) => (role === 'learner' ? 0 : count));
+  const doubt = doubtOf(imported);
   const few = all.filter((region) => region.voters.length < wantedOf(region));
   return [...groupBy(few, wantedOf)].map(([wanted, group]) => {
     const regions = idsOf(group);
@@ -96,12 +98,12 @@ function fewVoters(all: readonly Region[], dump: Dump): Fact[] {
   });
 }
 
-function brokenStore(store: Store, dump: Dump): Fact | false {
+function brokenStore(store: Store, imported: ImportedCluster): Fact | false {
   const { id, state, silentMs } = store;
-  const { storeDownMs, lowSpaceRatio } = dump.settings;
+  const { storeDownMs, lowSpaceRatio } = imported.settings;
   const says: Sentence = ['store.state', id, state, store.replicas, store.leaders];
   const stores = [id];
-  if (isDead(id, dump)) {
+  if (isDead(id, imported)) {
     const next: Sentence =
       state === 'Disconnected' ? ['store.replaced', storeDownMs] : ['store.being-replaced'];
     return fact('broken', says, [silentMs > 0 && ['store.silent', silentMs], next], {
@@ -110,12 +112,12 @@ function brokenStore(store: Store, dump: Dump): Fact | false {
     });
   }
   if (state !== 'Up') return false;
-  if (isFull(store, dump))
+  if (isFull(store, imported))
     return fact(
       'broken',
       ['store.full', id, store.available / MIB, store.capacity / MIB, lowSpaceRatio],
       [],
       { stores },
     );
-  return dump.stores.size === 1 && !store.lacks?.state && fact('fine', says, [], { stores });
+  return imported.stores.size === 1 && !store.lacks?.state && fact('fine', says, [], { stores });
 }

@@ -1,4 +1,4 @@
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import type { LogLine } from '../read/reading.ts';
 import { MINUTE, tsoMs } from '../time.ts';
 import type { Fact } from './fact.ts';
@@ -13,7 +13,7 @@ export type Evidence = 'over' | 'lasts' | null;
 export function dated(
   found: Fact | false,
   atMs: number | null,
-  { latestMs }: Dump,
+  { latestMs }: ImportedCluster,
   evidence: Evidence = null,
   repeatMs = REPEAT_MS,
 ): Fact | false {
@@ -27,14 +27,19 @@ export function dated(
 }
 
 /** The same for a line on what holds a checkpoint. One that names no changefeed is over when all have passed its time. */
-export function datedByCheckpoints(found: Fact | false, { atMs, fields }: LogLine, dump: Dump): Fact | false {
+export function datedByCheckpoints(
+  found: Fact | false,
+  { atMs, fields }: LogLine,
+  imported: ImportedCluster,
+): Fact | false {
   const { changefeed, checkpointts, committs, resolvedts } = fields;
-  const feeds = dump.changefeeds.filter(({ id, state }) =>
+  const changefeeds = imported.changefeeds.filter(({ id, state }) =>
     changefeed === undefined ? state === 'normal' || state === 'warning' : id === changefeed,
   );
   const stuckMs = tsoMs(checkpointts ?? committs ?? resolvedts) ?? 0;
-  const isOver = feeds.length > 0 && feeds.every(({ checkpointMs }) => checkpointMs >= (atMs ?? Infinity));
-  if (isOver) return dated(found, atMs, dump, 'over');
-  const lasts = changefeed !== undefined && feeds.some(({ checkpointMs }) => checkpointMs <= stuckMs);
-  return dated(found, atMs, dump, lasts ? 'lasts' : null);
+  const isOver =
+    changefeeds.length > 0 && changefeeds.every(({ checkpointMs }) => checkpointMs >= (atMs ?? Infinity));
+  if (isOver) return dated(found, atMs, imported, 'over');
+  const lasts = changefeed !== undefined && changefeeds.some(({ checkpointMs }) => checkpointMs <= stuckMs);
+  return dated(found, atMs, imported, lasts ? 'lasts' : null);
 }

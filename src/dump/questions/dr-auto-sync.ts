@@ -1,5 +1,5 @@
-import { isDead } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { isDead } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { idsOf, unique } from '../lists.ts';
 import type { DrAutoSync } from '../placement.ts';
 import type { Sentence } from '../words/index.ts';
@@ -8,7 +8,7 @@ import type { Fact, Maybe } from './fact.ts';
 
 /** While the sites are in sync, a write needs a voter in each of them besides its majority. */
 
-export function drAutoSync({ replicationMode: mode }: Dump): Fact | false {
+export function drAutoSync({ replicationMode: mode }: ImportedCluster): Fact | false {
   if (mode === null) return false;
   const { primary, dr, state, waitStoreMs } = mode;
   if (state !== '' && state !== 'sync') return fact('risk', ['dr.behind', state]);
@@ -24,14 +24,14 @@ const ANY_STORES = new Map<Sentence[0], number>([
 ]);
 
 /** Corrects the losses that are harmless by majority alone. */
-export function underReplicationMode(losses: Maybe<Fact>, dump: Dump): Maybe<Fact> {
-  const mode = dump.replicationMode;
+export function underReplicationMode(losses: Maybe<Fact>, imported: ImportedCluster): Maybe<Fact> {
+  const mode = imported.replicationMode;
   if (mode === null || mode.state === 'async') return losses;
-  const sites = sitesOf(mode, dump);
+  const sites = sitesOf(mode, imported);
   // For each way in which Regions lie, their living voters in one site. Without Regions: the stores of a site.
   const needed = sites.flatMap((site) =>
-    dump.whole.has('region')
-      ? unique(dump.regions.map(({ voters }) => voters.filter((id) => site.includes(id)).join()))
+    imported.whole.has('region')
+      ? unique(imported.regions.map(({ voters }) => voters.filter((id) => site.includes(id)).join()))
           .filter(Boolean)
           .map((ids) => ids.split(',').map(Number))
       : [site],
@@ -42,8 +42,8 @@ export function underReplicationMode(losses: Maybe<Fact>, dump: Dump): Maybe<Fac
     const any = ANY_STORES.get(loss.says[0]) ?? 0;
     const hit = needed.filter((ids) => ids.length <= any || ids.every((each) => loss.stores.includes(each)));
     if (hit.length === 0)
-      return dump.whole.has('region') ? loss : { ...loss, state: 'unknown', more: [['dr.maybe']] };
-    const zone = [...dump.zones].find(([, stores]) => idsOf(stores).join() === loss.stores.join())?.[0];
+      return imported.whole.has('region') ? loss : { ...loss, state: 'unknown', more: [['dr.maybe']] };
+    const zone = [...imported.zones].find(([, stores]) => idsOf(stores).join() === loss.stores.join())?.[0];
     const stores = any === 0 ? loss.stores : (hit[0] ?? []);
     const says: Sentence =
       zone === undefined ? ['dr.stores', stores, mode.waitStoreMs] : ['dr.zone', zone, mode.waitStoreMs];
@@ -53,9 +53,9 @@ export function underReplicationMode(losses: Maybe<Fact>, dump: Dump): Maybe<Fac
 }
 
 /** The living stores of each site; none where the texts do not tell the sites apart. */
-function sitesOf({ labelKey, primary, dr }: DrAutoSync, dump: Dump): number[][] {
+function sitesOf({ labelKey, primary, dr }: DrAutoSync, imported: ImportedCluster): number[][] {
   const sites = [primary, dr].map((name) =>
-    idsOf(dump.tikv.filter(({ id, labels }) => labels.get(labelKey) === name && !isDead(id, dump))),
+    idsOf(imported.tikv.filter(({ id, labels }) => labels.get(labelKey) === name && !isDead(id, imported))),
   );
   return sites.every(({ length }) => length === 0) ? [] : sites.filter(({ length }) => length > 0);
 }

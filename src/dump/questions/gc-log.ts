@@ -1,5 +1,5 @@
-import { linesOf, newestLines } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { linesOf, newestLines } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { highest } from '../lists.ts';
 import type { LogLine } from '../read/reading.ts';
 import { MINUTE, momentMs, tsoMs } from '../time.ts';
@@ -17,26 +17,26 @@ const ROUNDS_MS = 21 * MINUTE;
 export const USUAL_AGE_MS = 60 * MINUTE;
 
 /** What TiDB's GC worker says of its rounds, and TiCDC of what it has lost to them. */
-export function gcLog(dump: Dump): Maybe<Fact> {
-  const round = linesOf('gc-round', dump).at(-1);
+export function gcLog(imported: ImportedCluster): Maybe<Fact> {
+  const round = linesOf('gc-round', imported).at(-1);
   const roundMs = tsoMs(round?.fields['safepoint']);
-  const collectedMs = Math.max(roundMs ?? 0, tsoMs(dump.gcSafePoint) ?? 0);
+  const collectedMs = Math.max(roundMs ?? 0, tsoMs(imported.gcSafePoint) ?? 0);
   const tell = (
     line: LogLine,
     says: Sentence,
     more: Maybe<Sentence>,
     evidence: Evidence,
     state: Fact['state'],
-  ) => dated(fact(state, says, more, { symptom: 'gc' }), line.atMs, dump, evidence, ROUNDS_MS);
+  ) => dated(fact(state, says, more, { symptom: 'gc' }), line.atMs, imported, evidence, ROUNDS_MS);
   const untilRound = ({ atMs }: LogLine): Evidence =>
     (round?.atMs ?? 0) > (atMs ?? Infinity) ? 'over' : null;
   const ofBlocker = (heldMs: number, isSession: boolean): Evidence => {
     // A session holds TiDB's own safe point; a service holds only what is collected.
-    const ownMs = isSession ? (dump.safePoints.find(({ service }) => service === TIDB)?.atMs ?? 0) : 0;
+    const ownMs = isSession ? (imported.safePoints.find(({ service }) => service === TIDB)?.atMs ?? 0) : 0;
     if (Math.max(ownMs, collectedMs) > heldMs) return 'over';
-    return Math.max(ownMs, tsoMs(dump.gcSafePoint) ?? 0) >= heldMs - 1 ? 'lasts' : null;
+    return Math.max(ownMs, tsoMs(imported.gcSafePoint) ?? 0) >= heldMs - 1 ? 'lasts' : null;
   };
-  const last = (kind: LogLine['kind']): LogLine[] => linesOf(kind, dump).slice(-1);
+  const last = (kind: LogLine['kind']): LogLine[] => linesOf(kind, imported).slice(-1);
 
   const blocked = (['gc-session', 'gc-service', 'gc-blocked'] as const).flatMap(last).map((line) => {
     const { globalminstartts, minsafepoint, newtxnsafepoint, blockerdesc = '' } = line.fields;
@@ -50,7 +50,7 @@ export function gcLog(dump: Dump): Maybe<Fact> {
     if (service !== undefined) return tell(line, ['gc.holder', service, ms], [], evidence, 'risk');
     if (line.kind === 'gc-blocked' && blockerdesc === '')
       return tell(line, ['gc.skipped'], [['gc.stays', ms]], evidence, 'note');
-    const which: Sentence | false = !dump.whole.has('service-gc-safepoint') && ['gc.which-service'];
+    const which: Sentence | false = !imported.whole.has('service-gc-safepoint') && ['gc.which-service'];
     return tell(line, ['gc.service', ms, ageMs], [which], evidence, 'risk');
   });
   const troubles = [
@@ -62,12 +62,12 @@ export function gcLog(dump: Dump): Maybe<Fact> {
     }),
     ...last('gc-off').map((line) => tell(line, ['gc.off'], [], untilRound(line), 'risk')),
     ...last('gc-failed').map((line) => {
-      const sent = linesOf('gc-round', dump).findLast(({ message }) => message.includes('sent'));
+      const sent = linesOf('gc-round', imported).findLast(({ message }) => message.includes('sent'));
       const isOver = (sent?.atMs ?? 0) > (line.atMs ?? Infinity);
       return tell(line, ['gc.failed'], [['gc.failed-why']], isOver ? 'over' : null, 'broken');
     }),
     ...last('gc-busy').map((line) => {
-      const first = highest([round, linesOf('gc-busy', dump)[0]], (each) => each?.atMs ?? 0);
+      const first = highest([round, linesOf('gc-busy', imported)[0]], (each) => each?.atMs ?? 0);
       const ms = Math.max(0, (line.atMs ?? 0) - (first?.atMs ?? 0));
       return tell(line, ['gc.busy', ms], [], untilRound(line), ms > USUAL_AGE_MS ? 'risk' : 'note');
     }),
@@ -81,23 +81,23 @@ export function gcLog(dump: Dump): Maybe<Fact> {
         ['gc.round', round.atMs ?? 0, roundMs ?? 0],
         [ageMs > USUAL_AGE_MS && troubles.length === 0 && ['gc.old', ageMs]],
       ),
-    ...newestLines('gc-lost', ['changefeed'], dump).map((line) => lost(line, dump)),
+    ...newestLines('gc-lost', ['changefeed'], imported).map((line) => lost(line, imported)),
   ];
 }
 
 /** This does not pass with time: only a checkpoint that has moved on ends it. */
-function lost(line: LogLine, dump: Dump): Fact | false {
+function lost(line: LogLine, imported: ImportedCluster): Fact | false {
   const code = /Err(?:GCTTLExceeded|SnapshotLostByGC|StartTsBeforeGC)/.exec(line.message)?.[0] ?? '';
   const id = line.fields['changefeed'] ?? /changefeed\(([\w/-]+)\)/.exec(line.message)?.[1] ?? '?';
-  const found = lostFeed(id, code, tsoMs(/(?:checkpoint|start)-ts[( ](\d+)/.exec(line.message)?.[1]));
-  const feed = dump.changefeeds.find((each) => each.id === id);
-  if (feed?.error.includes(code) === true) return false;
-  return (feed?.checkpointMs ?? 0) >= (line.atMs ?? Infinity)
-    ? datedByCheckpoints(found, { ...line, fields: { changefeed: id } }, dump)
-    : dated(found, line.atMs, dump, 'lasts');
+  const found = lostChangefeed(id, code, tsoMs(/(?:checkpoint|start)-ts[( ](\d+)/.exec(line.message)?.[1]));
+  const changefeed = imported.changefeeds.find((each) => each.id === id);
+  if (changefeed?.error.includes(code) === true) return false;
+  return (changefeed?.checkpointMs ?? 0) >= (line.atMs ?? Infinity)
+    ? datedByCheckpoints(found, { ...line, fields: { changefeed: id } }, imported)
+    : dated(found, line.atMs, imported, 'lasts');
 }
 
-export function lostFeed(id: string, code: string, checkpointMs: number | null): Fact {
+export function lostChangefeed(id: string, code: string, checkpointMs: number | null): Fact {
   return fact(
     'broken',
     [code.includes('TTL') ? 'gc.feed-expired' : 'gc.feed-lost', id],

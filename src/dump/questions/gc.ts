@@ -1,12 +1,12 @@
-import { linesOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { linesOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { compareText, groupBy } from '../lists.ts';
 import type { Changefeed, LogLine } from '../read/reading.ts';
 import { DAY, MINUTE, plausible, SECOND, tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact, holding } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
-import { gcLog, lostFeed, TIDB, USUAL_AGE_MS } from './gc-log.ts';
+import { gcLog, lostChangefeed, TIDB, USUAL_AGE_MS } from './gc-log.ts';
 import { hasRecovered } from './lag.ts';
 
 /** Defaults of TiCDC's gc-ttl and of tidb_gc_life_time. */
@@ -15,16 +15,16 @@ const LIFE_TIME_MS = 10 * MINUTE;
 const LAPSES_MAX = 3;
 
 /** Who keeps old versions from being collected, and until when. */
-export function gc(dump: Dump): Maybe<Fact> {
-  const logged = groupBy(linesOf('safe-point', dump), ({ fields }) => fields['serviceid'] ?? '?');
-  const ofLog = holding(gcLog(dump));
+export function gc(imported: ImportedCluster): Maybe<Fact> {
+  const logged = groupBy(linesOf('safe-point', imported), ({ fields }) => fields['serviceid'] ?? '?');
+  const ofLog = holding(gcLog(imported));
   return [
     ...ofLog,
     ...safePoints(
-      dump,
+      imported,
       ofLog.some(({ state }) => state !== 'note'),
     ),
-    ...dump.changefeeds.map((feed) => changefeed(feed, dump)),
+    ...imported.changefeeds.map((changefeed) => changefeedFact(changefeed, imported)),
     ...[...logged].map(([service, lines]) => renewals(service, lines)),
   ];
 }
@@ -33,7 +33,7 @@ const expiry = (ms: number | null): Sentence => (ms === null ? ['gc.for-ever'] :
 
 /** The lowest safe point that has not expired counts. Two of them may differ in their last digit only. */
 function safePoints(
-  { safePoints: all, gcSafePoint, latestMs, whole }: Dump,
+  { safePoints: all, gcSafePoint, latestMs, whole }: ImportedCluster,
   isExplained: boolean,
 ): Maybe<Fact> {
   if (!whole.has('service-gc-safepoint'))
@@ -78,15 +78,15 @@ function safePoints(
 }
 
 /** A failed changefeed holds garbage collection too, unless that made it fail (tiflow: cdc/model/changefeed.go, NeedBlockGC). */
-function changefeed(feed: Changefeed, dump: Dump): Fact | false {
-  const { id, state, checkpointMs, error } = feed;
+function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Fact | false {
+  const { id, state, checkpointMs, error } = changefeed;
   if (state === 'finished' || state === 'removed') return false;
-  const nowMs = dump.latestMs ?? 0;
-  const runs = state === 'normal' || hasRecovered(feed);
-  const collectedMs = tsoMs(dump.gcSafePoint);
-  if (!runs && /GCTTLExceeded|LostByGC|BeforeGC/.test(error)) return lostFeed(id, error, checkpointMs);
+  const nowMs = imported.latestMs ?? 0;
+  const runs = state === 'normal' || hasRecovered(changefeed);
+  const collectedMs = tsoMs(imported.gcSafePoint);
+  if (!runs && /GCTTLExceeded|LostByGC|BeforeGC/.test(error)) return lostChangefeed(id, error, checkpointMs);
   // The answer of a running changefeed may simply be the older paste.
-  if (!runs && (collectedMs ?? 0) > checkpointMs) return lostFeed(id, '', checkpointMs);
+  if (!runs && (collectedMs ?? 0) > checkpointMs) return lostChangefeed(id, '', checkpointMs);
   const holds = runs
     ? nowMs - checkpointMs > LIFE_TIME_MS
     : ['stopped', 'warning', 'pending', 'error', 'failed'].includes(state);

@@ -1,4 +1,4 @@
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { groupBy, highest, idsOf, sum } from '../lists.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
@@ -7,10 +7,10 @@ import type { Fact, Maybe } from './fact.ts';
 const SKEW = 1.5;
 
 /** The busiest store of each list, and whether one Region or several make it so. */
-export function hot(dump: Dump): Maybe<Fact> {
-  const lists = [...groupBy(dump.heat, ({ of, regions }) => `${of} ${regions === null}`).values()];
+export function hot(imported: ImportedCluster): Maybe<Fact> {
+  const lists = [...groupBy(imported.heat, ({ of, regions }) => `${of} ${regions === null}`).values()];
   return [
-    dump.settings.hotLimit === 0 && fact('risk', ['hot.no-limit']),
+    imported.settings.hotLimit === 0 && fact('risk', ['hot.no-limit']),
     ...lists.map((list) => {
       const { store, of, bytes, regions } = highest(list, (each) => each.bytes) ?? list[0];
       if (bytes === 0) return false;

@@ -1,5 +1,5 @@
-import { unplaced } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { unplaced } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { unique } from '../lists.ts';
 import type { Kind } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
@@ -28,9 +28,9 @@ import { warnings } from './warnings.ts';
 /** One file for each, the most important first. */
 const TOPICS = {
   layout,
-  broken: (dump: Dump) => [...broken(dump), ...members(dump), someStores(dump)],
+  broken: (imported: ImportedCluster) => [...broken(imported), ...members(imported), someStores(imported)],
   offline,
-  loss: (dump: Dump) => underReplicationMode(loss(dump), dump),
+  loss: (imported: ImportedCluster) => underReplicationMode(loss(imported), imported),
   placement,
   listed,
   lag,
@@ -67,36 +67,38 @@ export interface Findings {
 
 /** Everything that the texts say without a simulation. Topics in which something is broken come first. */
 export function findingsOf(
-  dump: Dump,
+  imported: ImportedCluster,
   usdPerGb = USD_PER_GB,
   topics = Object.keys(TOPICS) as (keyof typeof TOPICS)[],
 ): Findings {
-  const { version, nowMs, stores, zones, zoneLabel, regions, whole } = dump;
+  const { version, nowMs, stores, zones, zoneLabel, regions, whole } = imported;
   const isBroken = ({ facts }: Section): number => Number(facts[0]?.state === 'broken');
   const sections = topics
-    .filter((topic) => !dump.isInvented || OF_LAYOUT.includes(topic))
+    .filter((topic) => !imported.isInvented || OF_LAYOUT.includes(topic))
     .map((topic): Section => ({
       topic,
-      facts: mostUrgent(holding(TOPICS[topic](dump, usdPerGb))).map((each) => withAddresses(each, dump)),
+      facts: mostUrgent(holding(TOPICS[topic](imported, usdPerGb))).map((each) =>
+        withAddresses(each, imported),
+      ),
     }))
     .filter(({ facts }) => facts.length > 0)
     .sort((a, b) => isBroken(b) - isBroken(a));
-  const facts = [...assumptions(dump), ...missing(dump, sections.length > 0)].map((says) =>
+  const facts = [...assumptions(imported), ...missing(imported, sections.length > 0)].map((says) =>
     fact('unknown', says),
   );
   return {
     summary: holding<Sentence>([
       stores.size > 0 && ['read.stores', stores.size, whole.has('store')],
       zoneLabel !== null && ['read.zones', zones.size - Number(zones.has('')), zoneLabel],
-      dump.members.length > 0 && ['read.members', dump.members.length],
+      imported.members.length > 0 && ['read.members', imported.members.length],
       regions.length > 0 &&
-        (dump.isInvented
+        (imported.isInvented
           ? ['read.invented', regions.length]
           : ['read.regions', regions.length, whole.has('region')]),
       version !== '' && ['read.version', version],
       nowMs !== null && ['read.time', nowMs],
     ]),
-    problems: dump.readings.flatMap(({ problems }) => problems),
+    problems: imported.readings.flatMap(({ problems }) => problems),
     sections: facts.length === 0 ? sections : [...sections, { topic: 'missing', facts }],
   };
 }
@@ -111,25 +113,29 @@ function mostUrgent(facts: Fact[]): Fact[] {
 
 const OF_CLUSTER: readonly Kind[] = ['store', 'region', 'servers'];
 
-function missing(dump: Dump, isAnswered: boolean): Sentence[] {
-  const { kinds, whole, settings } = dump;
-  if (dump.isInvented) return holding([unplaced(dump)]);
+function missing(imported: ImportedCluster, isAnswered: boolean): Sentence[] {
+  const { kinds, whole, settings } = imported;
+  if (imported.isInvented) return holding([unplaced(imported)]);
   // A list is asked for only where a pasted text would gain from it.
   const lacks = (kind: Kind, wantedBy: readonly Kind[]): boolean =>
     !whole.has(kind) && wantedBy.some((each) => kinds.has(each));
   return holding<Sentence>([
-    !isAnswered && kinds.has('log') && dump.logs.length === 0 && ['log.quiet'],
+    !isAnswered && kinds.has('log') && imported.logs.length === 0 && ['log.quiet'],
     !isAnswered && kinds.size > 0 && ['missing.answer'],
     lacks('store', OF_CLUSTER) && ['missing.store'],
     lacks('region', [...OF_CLUSTER, 'config']) && ['missing.region'],
     lacks('config', OF_CLUSTER) && [
       'missing.config',
-      dump.hasRules ? 0 : settings.maxReplicas,
+      imported.hasRules ? 0 : settings.maxReplicas,
       settings.mergeMib,
     ],
     lacks('scheduler', ['store', 'scheduler']) && ['missing.scheduler'],
-    whole.has('store') && unplaced(dump),
-    dump.changefeeds.length > 0 && dump.nowMs === null && ['missing.time'],
-    whole.has('region') && ['missing.rules', dump.hasRules || !settings.usesRules, dump.members.length > 0],
+    whole.has('store') && unplaced(imported),
+    imported.changefeeds.length > 0 && imported.nowMs === null && ['missing.time'],
+    whole.has('region') && [
+      'missing.rules',
+      imported.hasRules || !settings.usesRules,
+      imported.members.length > 0,
+    ],
   ]);
 }

@@ -1,5 +1,5 @@
-import { linesOf, newestLines } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { linesOf, newestLines } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { highest } from '../lists.ts';
 import type { LogLine } from '../read/reading.ts';
 import { ageOf, SECOND } from '../time.ts';
@@ -11,28 +11,28 @@ import type { Fact, Maybe } from './fact.ts';
 /** TiCDC calls a table slow from here on. */
 export const SLOW_MS = 30 * SECOND;
 
-export const feedOf = ({ fields: { changefeed } }: LogLine): Sentence | false =>
+export const changefeedOf = ({ fields: { changefeed } }: LogLine): Sentence | false =>
   changefeed !== undefined && ['lag.of', changefeed];
 
 /** The new architecture names a table only in the lines of its event store; their subscription joins them to the others. */
-export function tableFinder(dump: Dump): (line: LogLine) => string | undefined {
+export function tableFinder(imported: ImportedCluster): (line: LogLine) => string | undefined {
   const tables = new Map(
-    linesOf('late-table', dump).map(({ fields }) => [fields['subid'], fields['tableid']]),
+    linesOf('late-table', imported).map(({ fields }) => [fields['subid'], fields['tableid']]),
   );
   return ({ fields: { tableid, subid } }) => tableid ?? (subid === undefined ? undefined : tables.get(subid));
 }
 
 /** What TiCDC says that it waits for, other than a Region. */
-export function waits(dump: Dump): Maybe<Fact> {
-  const tableOf = tableFinder(dump);
+export function waits(imported: ImportedCluster): Maybe<Fact> {
+  const tableOf = tableFinder(imported);
   const each = (kind: LogLine['kind'], keys: readonly string[], say: (line: LogLine) => Fact | false) =>
-    newestLines(kind, keys, dump).map((line) => datedByCheckpoints(say(line), line, dump));
-  const named = new Set(linesOf('unresolved', dump).map(({ fields }) => fields['subid']));
+    newestLines(kind, keys, imported).map((line) => datedByCheckpoints(say(line), line, imported));
+  const named = new Set(linesOf('unresolved', imported).map(({ fields }) => fields['subid']));
   const held = (says: (line: LogLine) => Sentence) => (line: LogLine) => {
     const ms = ageOf(line.fields['checkpointts'], line.atMs);
-    return fact('risk', says(line), [ms !== null && ['wait.behind', ms], feedOf(line)]);
+    return fact('risk', says(line), [ms !== null && ['wait.behind', ms], changefeedOf(line)]);
   };
-  const memory = linesOf('memory', dump).at(-1);
+  const memory = linesOf('memory', imported).at(-1);
   return [
     ...each('dispatcher', ['changefeed', 'tableid'], dispatcher),
     ...each('late-table', ['subid', 'tableid'], ({ fields, atMs }) => {
@@ -47,14 +47,14 @@ export function waits(dump: Dump): Maybe<Fact> {
     }),
     ...each('ddl-wait', ['changefeed'], (line) => {
       const ms = ageOf(line.fields['resolvedts'], line.atMs);
-      const more: Maybe<Sentence> = [['wait.ddl-why'], feedOf(line)];
+      const more: Maybe<Sentence> = [['wait.ddl-why'], changefeedOf(line)];
       return (
         ms !== null && fact(ms > SLOW_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
       );
     }),
     ...each('barrier', ['changefeed'], barrier),
     ...each('holes', ['changefeed', 'subid', 'tableid'], (line) =>
-      fact('risk', ['wait.holes', tableOf(line) ?? ''], [['wait.holes-why'], feedOf(line)], {
+      fact('risk', ['wait.holes', tableOf(line) ?? ''], [['wait.holes-why'], changefeedOf(line)], {
         symptom: 'scans',
       }),
     ),
@@ -80,7 +80,7 @@ export function waits(dump: Dump): Maybe<Fact> {
           memory.message.includes('pause'),
         ]),
         memory.atMs,
-        dump,
+        imported,
       ),
   ];
 }
@@ -99,7 +99,7 @@ function dispatcher(line: LogLine): Fact | false {
   return fact(
     'broken',
     ['lag.stage', fields['tableid'] ?? '?', ms, stage, adds[stage]],
-    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], feedOf(line)],
+    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], changefeedOf(line)],
     { symptom: stage === 'puller' ? 'unresolved' : 'sink' },
   );
 }
@@ -113,7 +113,7 @@ function barrier(line: LogLine): Fact | false {
   return fact(
     ms > SLOW_MS ? 'broken' : 'note',
     ['wait.barrier', fields['issyncpoint'] === 'true', ms],
-    [step !== null && [`wait.${step}`], feedOf(line)],
+    [step !== null && [`wait.${step}`], changefeedOf(line)],
     { symptom: 'ddl' },
   );
 }

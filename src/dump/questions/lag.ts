@@ -1,5 +1,5 @@
-import { linesByRegion, linesOf, newestLines } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { linesByRegion, linesOf, newestLines } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { decoded, describeKey, tableKey } from '../keys.ts';
 import { bestOfEach, highest } from '../lists.ts';
 import type { Changefeed, LogLine } from '../read/reading.ts';
@@ -8,7 +8,7 @@ import type { Sentence } from '../words/index.ts';
 import { dated, datedByCheckpoints } from './dated.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
-import { feedOf, SLOW_MS, tableFinder, waits } from './lag-waits.ts';
+import { changefeedOf, SLOW_MS, tableFinder, waits } from './lag-waits.ts';
 
 /** `mDDLJob`: the keys that every changefeed follows. */
 const DDL_JOBS = '6d44444c4a6f62';
@@ -16,30 +16,30 @@ const DDL_JOBS = '6d44444c4a6f62';
 const DDL_TABLES = /^28147497671065\d$/;
 
 /** Who holds a checkpoint back. An age is the time of a line less the timestamp in it. */
-export function lag(dump: Dump): Maybe<Fact> {
-  const tables = newestLines('slow-table', ['changefeed', 'tableid'], dump);
+export function lag(imported: ImportedCluster): Maybe<Fact> {
+  const tables = newestLines('slow-table', ['changefeed', 'tableid'], imported);
   const gaps = bestOfEach(
-    linesOf('gap', dump),
+    linesOf('gap', imported),
     ({ message }) => message,
     ({ atMs }) => atMs ?? 0,
   );
   return [
     ...tables
       .sort((a, b) => Number(a.fields['checkpointts']) - Number(b.fields['checkpointts']))
-      .map((line) => datedByCheckpoints(slowTable(line), line, dump)),
-    ...stuckRegions(dump),
-    ...scans(dump),
-    ...waits(dump),
-    ...[...linesByRegion('fell-back', dump)].map(([region, { fields, atMs }]) => {
+      .map((line) => datedByCheckpoints(slowTable(line), line, imported)),
+    ...stuckRegions(imported),
+    ...scans(imported),
+    ...waits(imported),
+    ...[...linesByRegion('fell-back', imported)].map(([region, { fields, atMs }]) => {
       const ms = ageOf(fields['resolvedts'], tsoMs(fields['lastresolvedts']));
       return (
         ms !== null &&
-        dated(fact('risk', ['lag.fell-back', region, ms], [], { regions: [region] }), atMs, dump)
+        dated(fact('risk', ['lag.fell-back', region, ms], [], { regions: [region] }), atMs, imported)
       );
     }),
-    ...gaps.map((line) => dated(gap(line), line.atMs, dump)),
-    ...dump.changefeeds.map((feed) => changefeed(feed, dump.latestMs)),
-    dump.whole.has('changefeed') && dump.changefeeds.length === 0 && fact('fine', ['feed.none']),
+    ...gaps.map((line) => dated(gap(line), line.atMs, imported)),
+    ...imported.changefeeds.map((changefeed) => changefeedFact(changefeed, imported.latestMs)),
+    imported.whole.has('changefeed') && imported.changefeeds.length === 0 && fact('fine', ['feed.none']),
   ];
 }
 
@@ -49,7 +49,7 @@ function slowTable(line: LogLine): Fact | false {
   const resolved = ageOf(fields['resolvedts'], atMs);
   if (ms === null || resolved === null) return false;
   const table = fields['tableid'] ?? '?';
-  const feed = feedOf(line);
+  const changefeed = changefeedOf(line);
   const stages = [
     ...(fields['tablestatus'] ?? '').matchAll(/key:\\?"([\w-]+)\\?" value:<[^>]*?resolved_ts:(\d+)/g),
   ];
@@ -60,8 +60,8 @@ function slowTable(line: LogLine): Fact | false {
   ].map((stage) => ageOf(stages.find(([, name]) => name === stage)?.[2], atMs));
   if (newest === null || pulled === null || sorted === null)
     return 2 * resolved > ms
-      ? fact('broken', ['lag.before-sink', table, ms, resolved], [feed], { symptom: 'unresolved' })
-      : fact('broken', ['lag.stage', table, ms, 'sink', ms - resolved], [['lag.sink'], feed], {
+      ? fact('broken', ['lag.before-sink', table, ms, resolved], [changefeed], { symptom: 'unresolved' })
+      : fact('broken', ['lag.stage', table, ms, 'sink', ms - resolved], [['lag.sink'], changefeed], {
           symptom: 'sink',
         });
   const adds = { source: newest, puller: pulled - newest, sorter: sorted - pulled, sink: ms - sorted };
@@ -69,16 +69,16 @@ function slowTable(line: LogLine): Fact | false {
   return fact(
     'broken',
     ['lag.stage', table, ms, stage, adds[stage]],
-    [[`lag.${stage}`], ['lag.stages', adds.source, adds.puller, adds.sorter, adds.sink], feed],
+    [[`lag.${stage}`], ['lag.stages', adds.source, adds.puller, adds.sorter, adds.sink], changefeed],
     { symptom: stage === 'sorter' || stage === 'sink' ? 'sink' : 'unresolved' },
   );
 }
 
 /** The Region that is furthest behind comes first. */
-function stuckRegions(dump: Dump): Maybe<Fact> {
-  const silent = linesByRegion('silent', dump);
-  const locks = linesByRegion('locks', dump);
-  const tableOf = tableFinder(dump);
+function stuckRegions(imported: ImportedCluster): Maybe<Fact> {
+  const silent = linesByRegion('silent', imported);
+  const locks = linesByRegion('locks', imported);
+  const tableOf = tableFinder(imported);
   const stuck = (region: number, line: LogLine): Fact => {
     const { kind, fields, atMs } = line;
     const { isDdl, holds } = spanOf(line, tableOf(line));
@@ -95,14 +95,14 @@ function stuckRegions(dump: Dump): Maybe<Fact> {
     return fact(
       ms === null || ms > SLOW_MS ? 'broken' : 'risk',
       old || ['lag.named', region],
-      [holds, foundNone ? ['lag.no-lock'] : why, feedOf(line)],
+      [holds, foundNone ? ['lag.no-lock'] : why, changefeedOf(line)],
       about,
     );
   };
   const since = ({ fields }: LogLine): number => tsoMs(fields['resolvedts']) ?? 0;
-  return [...new Map([...silent, ...linesByRegion('unresolved', dump)])]
+  return [...new Map([...silent, ...linesByRegion('unresolved', imported)])]
     .sort(([, a], [, b]) => since(a) - since(b))
-    .map(([region, line]) => datedByCheckpoints(stuck(region, line), line, dump));
+    .map(([region, line]) => datedByCheckpoints(stuck(region, line), line, imported));
 }
 
 /** What the span of a line replicates: the DDL jobs, or a table. */
@@ -117,11 +117,11 @@ function spanOf(
 }
 
 /** Incremental scans that have not ended, unless a later line of their Region says that they have. */
-function scans(dump: Dump): Maybe<Fact> {
-  const tableOf = tableFinder(dump);
-  const ends = [linesByRegion('scanned', dump), linesByRegion('unresolved', dump)];
+function scans(imported: ImportedCluster): Maybe<Fact> {
+  const tableOf = tableFinder(imported);
+  const ends = [linesByRegion('scanned', imported), linesByRegion('unresolved', imported)];
   const open = (kind: LogLine['kind']) =>
-    [...linesByRegion(kind, dump)].filter(([region, { atMs }]) =>
+    [...linesByRegion(kind, imported)].filter(([region, { atMs }]) =>
       ends.every((lines) => (lines.get(region)?.atMs ?? 0) <= (atMs ?? 0)),
     );
   const long = open('long-scan');
@@ -147,17 +147,17 @@ function scans(dump: Dump): Maybe<Fact> {
           ms > 0 && ['lag.subscribed', ms],
           table > 0 && ['lag.table', table],
           ['lag.scan-queue'],
-          feedOf(line),
+          changefeedOf(line),
         ],
         { regions: [region], symptom: 'scans' },
       );
-      return datedByCheckpoints(found, line, dump);
+      return datedByCheckpoints(found, line, imported);
     }),
     takesMs > 0 &&
       dated(
         fact('risk', ['lag.long-scan', regions, takesMs], [], { regions, symptom: 'scans' }),
         lastMs,
-        dump,
+        imported,
       ),
   ];
 }
@@ -189,13 +189,13 @@ function urgencyOf(listed: Changefeed, isSlow: boolean): Fact['state'] {
   return isSlow || isHeld ? 'risk' : 'note';
 }
 
-function changefeed(feed: Changefeed, nowMs: number | null): Fact {
-  const { id, state, checkpointMs, resolvedMs, error, errorMs } = feed;
+function changefeedFact(changefeed: Changefeed, nowMs: number | null): Fact {
+  const { id, state, checkpointMs, resolvedMs, error, errorMs } = changefeed;
   const ms = nowMs === null || nowMs <= checkpointMs ? null : nowMs - checkpointMs;
   const sinkMs = resolvedMs === null ? null : resolvedMs - checkpointMs;
   const isSlow = !['finished', 'removed'].includes(state) && Math.max(ms ?? 0, sinkMs ?? 0) > SLOW_MS;
   return fact(
-    urgencyOf(feed, isSlow),
+    urgencyOf(changefeed, isSlow),
     ['feed.state', id, state, checkpointMs],
     [
       ms !== null && ['feed.lag', ms],
@@ -203,7 +203,7 @@ function changefeed(feed: Changefeed, nowMs: number | null): Fact {
       state === 'normal' && ['feed.normal'],
       error === '' ? state === 'warning' && ['feed.hidden-error'] : ['feed.error', error],
       errorMs !== null && ['feed.error-at', errorMs],
-      hasRecovered(feed) && ['feed.recovered'],
+      hasRecovered(changefeed) && ['feed.recovered'],
     ],
     isSlow && state !== 'stopped' && sinkMs !== null
       ? { symptom: 2 * sinkMs > (ms ?? 0) ? 'sink' : 'unresolved' }

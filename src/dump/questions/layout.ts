@@ -1,11 +1,11 @@
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
 /** What a layout gets wrong before it is deployed. */
-export function layout(dump: Dump): Maybe<Fact> {
-  if (!dump.isInvented) return [];
-  const { regions, tikv, settings, zones, zoneLabel, hasRules } = dump;
+export function layout(imported: ImportedCluster): Maybe<Fact> {
+  if (!imported.isInvented) return [];
+  const { regions, tikv, settings, zones, zoneLabel, hasRules } = imported;
   const { maxReplicas, locationLabels } = settings;
   const voters = regions[0]?.voters.length ?? 0;
   const unlabelled = locationLabels.filter(
@@ -26,8 +26,10 @@ export function layout(dump: Dump): Maybe<Fact> {
 const NAMED_MAX = 3;
 
 /** A running number means nothing to the reader, so the address follows it. */
-export function withAddresses(about: Fact, dump: Dump): Fact {
-  const numbered = about.stores.flatMap((id) => dump.stores.get(id) ?? []).filter(({ lacks }) => lacks?.id);
+export function withAddresses(about: Fact, imported: ImportedCluster): Fact {
+  const numbered = about.stores
+    .flatMap((id) => imported.stores.get(id) ?? [])
+    .filter(({ lacks }) => lacks?.id);
   const isNamed =
     /^(?:store\.(?:state|full)|offline\.|all\.pairs|loss\.(?:store|fragile)|leaders\.(?:uneven|rests))/.test(
       about.says[0],

@@ -1,7 +1,7 @@
 import { allowsLeader } from '../../model/placement/rules.ts';
 import { doubtOf } from '../doubt.ts';
-import { runs, zoneOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { runs, zoneOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { labelled, ruleSetsOf } from '../fit.ts';
 import { groupBy, highest, idsOf, knowing, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
@@ -19,22 +19,22 @@ const SIZE_TOLERANCE = 0.005;
 const YOUNG_MS = 30 * MINUTE;
 
 /** Whether PD would even leaders out, and what keeps it from that. */
-export function leaders(dump: Dump): Maybe<Fact> {
-  const ordered = holding(orders(dump));
+export function leaders(imported: ImportedCluster): Maybe<Fact> {
+  const ordered = holding(orders(imported));
   return [
     ...ordered,
-    ...byRules(dump),
-    largeRegions(dump),
-    dump.whole.has('scheduler') && ordered.length === 0 && fact('fine', ['leaders.schedulers']),
+    ...byRules(imported),
+    largeRegions(imported),
+    imported.whole.has('scheduler') && ordered.length === 0 && fact('fine', ['leaders.schedulers']),
   ];
 }
 
 /** What people have told PD. */
-function orders(dump: Dump): Maybe<Fact> {
-  const { evicted, granted, paused, settings } = dump;
+function orders(imported: ImportedCluster): Maybe<Fact> {
+  const { evicted, granted, paused, settings } = imported;
   return [
     evicted[0] === undefined
-      ? dump.schedulers.includes('evict-leader-scheduler') && fact('risk', ['leaders.evicted-where'])
+      ? imported.schedulers.includes('evict-leader-scheduler') && fact('risk', ['leaders.evicted-where'])
       : fact(
           'risk',
           ['leaders.evicted', evicted],
@@ -45,48 +45,51 @@ function orders(dump: Dump): Maybe<Fact> {
     settings.leaderLimit === 0 && fact('risk', ['leaders.no-limit']),
     ...unique([BALANCE_LEADER, 'balance-region-scheduler', ...paused]).map(
       (name) =>
-        !runs(name, dump) &&
+        !runs(name, imported) &&
         fact('risk', [paused.includes(name) ? 'leaders.paused' : 'leaders.no-scheduler', name]),
     ),
   ];
 }
 
 /** Only stores that the rules let lead the same ranges can be compared. */
-function byRules(dump: Dump): Maybe<Fact> {
-  if (!dump.hasRules || doubtOf(dump) !== false) return [balance(dump.tikv, dump)];
-  const sets = ruleSetsOf(dump).map((rules) => {
+function byRules(imported: ImportedCluster): Maybe<Fact> {
+  if (!imported.hasRules || doubtOf(imported) !== false) return [balance(imported.tikv, imported)];
+  const sets = ruleSetsOf(imported).map((rules) => {
     const leading = rules.filter(({ role }) => role === 'leader');
     return leading.length > 0 ? leading : rules;
   });
-  const groups = groupBy(dump.tikv, ({ id }) =>
-    sets.map((rules) => Number(allowsLeader(rules, labelled(id, dump)))).join(''),
+  const groups = groupBy(imported.tikv, ({ id }) =>
+    sets.map((rules) => Number(allowsLeader(rules, labelled(id, imported)))).join(''),
   );
   return [...groups].map(([leads, stores]) =>
     leads.includes('1')
-      ? balance(stores, dump)
+      ? balance(stores, imported)
       : fact('note', ['leaders.by-rule', idsOf(stores)], [], { stores: idsOf(stores) }),
   );
 }
 
 /** A whole zone without leaders looks like a rule, unless it is one store that a scheduler may be emptying. */
-function doubtAbout({ id }: Store, dump: Dump): Sentence | false {
-  const zone = zoneOf(id, dump);
-  const members = (zone === '' ? undefined : dump.zones.get(zone)) ?? [];
+function doubtAbout({ id }: Store, imported: ImportedCluster): Sentence | false {
+  const zone = zoneOf(id, imported);
+  const members = (zone === '' ? undefined : imported.zones.get(zone)) ?? [];
   const isEvicting =
-    !dump.whole.has('scheduler') || dump.schedulers.some((name) => name.startsWith('evict-leader'));
+    !imported.whole.has('scheduler') || imported.schedulers.some((name) => name.startsWith('evict-leader'));
   const isBare = members.length > Number(isEvicting) && members.every(({ leaders: count }) => count === 0);
-  return doubtOf(dump) || (isBare && !dump.hasRules && dump.settings.usesRules && ['doubt.leaders', zone]);
+  return (
+    doubtOf(imported) ||
+    (isBare && !imported.hasRules && imported.settings.usesRules && ['doubt.leaders', zone])
+  );
 }
 
-function balance(among: readonly Store[], dump: Dump): Fact | false {
-  const { settings } = dump;
+function balance(among: readonly Store[], imported: ImportedCluster): Fact | false {
+  const { settings } = imported;
   const stores = knowing(among, 'leaders').filter(
     ({ id, state, slowScore, replicas, leaderWeight }) =>
       state === 'Up' &&
       replicas !== 0 &&
       leaderWeight > 0 &&
       slowScore < SLOW_SCORE &&
-      !dump.evicted.includes(id),
+      !imported.evicted.includes(id),
   );
   // Without a version or settings, the scores tell what PD compares.
   const bySize =
@@ -110,16 +113,16 @@ function balance(among: readonly Store[], dump: Dump): Fact | false {
   ];
   const about = { stores: idsOf(among), symptom: 'leaders' } as const;
   if (difference <= tolerance)
-    return dump.whole.has('store') && fact('fine', ['leaders.rests', ...ends], rule, about);
+    return imported.whole.has('store') && fact('fine', ['leaders.rests', ...ends], rule, about);
   const uptimeMs = least.uptimeMs ?? Infinity;
-  const doubt = uptimeMs >= YOUNG_MS && doubtAbout(least, dump);
+  const doubt = uptimeMs >= YOUNG_MS && doubtAbout(least, imported);
   if (doubt !== false) return fact('unknown', ['leaders.unknown', ...ends], [doubt], about);
   const cause: Sentence =
     uptimeMs < YOUNG_MS ? ['leaders.young', least.id, uptimeMs] : ['leaders.kept-away', least.id];
   return fact(
     'risk',
     ['leaders.uneven', ...ends],
-    [...rule, runs(BALANCE_LEADER, dump) && settings.leaderLimit > 0 && cause],
+    [...rule, runs(BALANCE_LEADER, imported) && settings.leaderLimit > 0 && cause],
     about,
   );
 }
@@ -128,7 +131,7 @@ function balance(among: readonly Store[], dump: Dump): Fact | false {
 function toleranceOf(
   stores: readonly Store[],
   bySize: boolean,
-  { tolerantSizeRatio }: Dump['settings'],
+  { tolerantSizeRatio }: ImportedCluster['settings'],
 ): number {
   if (!bySize) return tolerantSizeRatio || TOLERANCE;
   const count = sum(stores, (store) => store.leaders ?? 0);
@@ -138,7 +141,7 @@ function toleranceOf(
 }
 
 /** Counts may be even while one store leads nearly all data, in Regions that are larger than TiKV makes them. */
-function largeRegions({ tikv, whole, settings }: Dump): Fact | false {
+function largeRegions({ tikv, whole, settings }: ImportedCluster): Fact | false {
   const sized = knowing(tikv, 'leaders', 'leaderMib');
   const store = highest(sized, ({ leaderMib }) => leaderMib);
   if (store === undefined || !whole.has('store') || sized.length < Math.max(2, tikv.length)) return false;

@@ -1,4 +1,4 @@
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { decoded, tableKey } from '../keys.ts';
 import { ascending, groupBy, highest, idsOf, sum } from '../lists.ts';
 import type { Region, RegionDetail } from '../read/reading.ts';
@@ -10,21 +10,21 @@ import type { Fact, Maybe } from './fact.ts';
 export const FEW = 3;
 
 /** What the texts list without the rest of the cluster: single Regions, and Regions without their replicas. */
-export function listed(dump: Dump): Maybe<Fact> {
-  const known = new Set(idsOf(dump.regions));
-  const alone = [...dump.details.values()].filter(({ id }) => !known.has(id));
-  const { regions, whole } = dump;
+export function listed(imported: ImportedCluster): Maybe<Fact> {
+  const known = new Set(idsOf(imported.regions));
+  const alone = [...imported.details.values()].filter(({ id }) => !known.has(id));
+  const { regions, whole } = imported;
   if (whole.has('region')) return [];
   return [
     ...(regions.length <= FEW
-      ? regions.map((region) => described(region, dump))
+      ? regions.map((region) => described(region, imported))
       : [summed(regions, ['listed.some', regions.length])]),
     ...withoutReplicas(alone),
   ];
 }
 
 /** Health, as far as a part of the stores shows it. */
-export function someStores({ stores, whole }: Dump): Fact | false {
+export function someStores({ stores, whole }: ImportedCluster): Fact | false {
   const all = [...stores.values()];
   const areUp = all.length > 1 && all.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
   return (
@@ -32,7 +32,10 @@ export function someStores({ stores, whole }: Dump): Fact | false {
   );
 }
 
-function described({ id, start, end, mib, keys, table, voters, learners }: Region, { settings }: Dump): Fact {
+function described(
+  { id, start, end, mib, keys, table, voters, learners }: Region,
+  { settings }: ImportedCluster,
+): Fact {
   const [first, last] = [start, end].map((key) => tableKey(decoded(key ?? '')));
   // A Region that ends where a table begins has nothing of that table.
   const through = last && first ? last.table - Number(last.rest === '') : null;
@@ -85,16 +88,16 @@ function withoutReplicas(details: readonly RegionDetail[]): Maybe<Fact> {
 }
 
 /** What the facts take for granted because the texts leave it out. */
-export function assumptions(dump: Dump): Sentence[] {
-  const stores = [...dump.stores.values()];
+export function assumptions(imported: ImportedCluster): Sentence[] {
+  const stores = [...imported.stores.values()];
   const lacking = (what: 'leader' | 'roles' | 'health'): boolean =>
-    dump.regions.some(({ lacks }) => lacks?.[what]);
-  const said = new Map(dump.assumed.map((sentence) => [sentence[0], sentence]));
-  if (dump.whole.has('store')) said.delete('assumed.scale-out');
+    imported.regions.some(({ lacks }) => lacks?.[what]);
+  const said = new Map(imported.assumed.map((sentence) => [sentence[0], sentence]));
+  if (imported.whole.has('store')) said.delete('assumed.scale-out');
   return holding<Sentence>([
     ...said.values(),
-    stores.some(({ lacks }) => lacks?.id) && !dump.isInvented && ['assumed.numbers'],
-    stores.some(({ lacks }) => lacks?.state) && !dump.isInvented && ['assumed.up'],
+    stores.some(({ lacks }) => lacks?.id) && !imported.isInvented && ['assumed.numbers'],
+    stores.some(({ lacks }) => lacks?.state) && !imported.isInvented && ['assumed.up'],
     lacking('roles') && ['assumed.voters'],
     (lacking('leader') || lacking('health')) && ['assumed.healthy', lacking('leader')],
   ]);

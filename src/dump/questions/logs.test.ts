@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { answerText } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
 import { exampleText } from '../example.ts';
-import { answerTo, dumpFrom, logLine, safePointText, tso } from '../testing.ts';
+import { answerTo, importedFrom, logLine, safePointText, tso } from '../testing.ts';
 import { findingsOf } from './index.ts';
 
 const slowRegion = (agoS: number, Initialized = true): string =>
@@ -18,7 +18,7 @@ const MORNING = logLine(
   '10:00:00',
 );
 const NOW = logLine('started', {}).replace('WARN', 'INFO');
-const feed = (state: string, agoS: number, code = '', time = '10:00'): string =>
+const changefeed = (state: string, agoS: number, code = '', time = '10:00'): string =>
   answerText('changefeed list', [
     {
       id: 'orders',
@@ -128,7 +128,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
   ],
   [
     'an old line, and a checkpoint that has passed it',
-    MORNING + NOW + feed('normal', 2),
+    MORNING + NOW + changefeed('normal', 2),
     'note note',
     'This is over',
   ],
@@ -140,7 +140,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
   ],
   [
     'an old line, and a checkpoint that still stands',
-    MORNING + NOW + feed('normal', 28_845),
+    MORNING + NOW + changefeed('normal', 28_845),
     'broken risk risk',
     'The line is from',
   ],
@@ -154,31 +154,31 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
   ],
   [
     'an error after the deadline',
-    feed('warning', 200_000, 'CDC:ErrReachMaxTry'),
+    changefeed('warning', 200_000, 'CDC:ErrReachMaxTry'),
     'broken risk',
     'had to go on before',
   ],
   [
     'a checkpoint after the error',
-    feed('warning', 0, 'CDC:ErrKafkaSendMessage', '09:00'),
+    changefeed('warning', 0, 'CDC:ErrKafkaSendMessage', '09:00'),
     'note',
     'it works again',
   ],
   [
     'a changefeed that is cut in its error',
-    feed('failed', 60, 'CDC:ErrSinkURIInvalid').replace(/"time.*/s, ''),
+    changefeed('failed', 60, 'CDC:ErrSinkURIInvalid').replace(/"time.*/s, ''),
     'broken risk',
     'CDC:ErrSinkURIInvalid',
   ],
   [
     'a failed sink',
-    feed('failed', 3_600, 'CDC:ErrMySQLTxnError'),
+    changefeed('failed', 3_600, 'CDC:ErrMySQLTxnError'),
     'broken risk',
     'must go on before 2025-03-05 09:00:00',
   ],
   [
     'a failure by GC',
-    feed('failed', 3_600, 'CDC:ErrSnapshotLostByGC'),
+    changefeed('failed', 3_600, 'CDC:ErrSnapshotLostByGC'),
     'broken broken',
     'has passed its checkpoint',
   ],
@@ -258,7 +258,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
 ];
 
 test.each(CASES)('%s', (_, text, states, ...says) => {
-  const { sections } = findingsOf(dumpFrom(text));
+  const { sections } = findingsOf(importedFrom(text));
   const facts = sections.filter(({ topic }) => topic !== 'missing').flatMap((section) => section.facts);
   for (const each of says) expect(answerTo(text)).toContain(each);
   expect(facts.map(({ state }) => state).join(' ')).toBe(states);
@@ -278,6 +278,6 @@ test('a log that is pasted twice counts once', () => {
 
 test('a scenario carries nothing of the logs', () => {
   const scenarioOf = (...texts: string[]) =>
-    must(simulationOf(dumpFrom(exampleText(), ...texts)).doc, 'a scenario');
+    must(simulationOf(importedFrom(exampleText(), ...texts)).scenario, 'a scenario');
   expect(scenarioOf(...CASES.map(([, text]) => text))).toEqual(scenarioOf());
 });

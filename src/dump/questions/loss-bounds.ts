@@ -1,6 +1,6 @@
 import { doubtOf } from '../doubt.ts';
-import { isDead } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { isDead } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { ruleSetsOf } from '../fit.ts';
 import { idsOf, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
@@ -18,18 +18,18 @@ export interface Bounds {
   readonly isCounted: boolean;
 }
 
-const holdersOf = ({ tikv }: Dump): Store[] => tikv.filter(({ replicas }) => replicas !== 0);
+const holdersOf = ({ tikv }: ImportedCluster): Store[] => tikv.filter(({ replicas }) => replicas !== 0);
 
 /** Gives what stops when some stores die, by the list of all stores alone; null where that cannot be told. */
-export function boundsBy(dump: Dump): ((dying: readonly Store[]) => Bounds) | null {
-  const replicas = votersOfAll(dump);
-  const holders = holdersOf(dump);
-  if (!dump.whole.has('store') || replicas === null || holders.length < replicas) return null;
+export function boundsBy(imported: ImportedCluster): ((dying: readonly Store[]) => Bounds) | null {
+  const replicas = votersOfAll(imported);
+  const holders = holdersOf(imported);
+  if (!imported.whole.has('store') || replicas === null || holders.length < replicas) return null;
   const isCounted = holders.every((store) => store.replicas !== null);
   const all = isCounted ? Math.round(sum(holders, (store) => store.replicas ?? 0) / replicas) : 1;
   const fatal = Math.ceil(replicas / 2);
   return (dying) => {
-    const gone = holders.filter((store) => dying.includes(store) || isDead(store.id, dump));
+    const gone = holders.filter((store) => dying.includes(store) || isDead(store.id, imported));
     const lost = sum(gone, (store) => store.replicas ?? 0);
     // Each Region loses from `low` to `high` replicas, since a store has at most one of them.
     const low = Math.max(0, replicas - (holders.length - gone.length));
@@ -52,12 +52,12 @@ function stateOf(least: number, most: number): Fact['state'] {
 }
 
 /** What the counts of all stores say about losses when the Regions are not there. */
-export function lossBounds(dump: Dump): Fact[] {
-  const replicas = votersOfAll(dump);
-  const holders = holdersOf(dump);
-  if (!dump.whole.has('store') || holders.length === 0) return [];
+export function lossBounds(imported: ImportedCluster): Fact[] {
+  const replicas = votersOfAll(imported);
+  const holders = holdersOf(imported);
+  if (!imported.whole.has('store') || holders.length === 0) return [];
   if (replicas === null) return [fact('unknown', ['loss.unknown'])];
-  const boundsOf = boundsBy(dump);
+  const boundsOf = boundsBy(imported);
   if (boundsOf === null) return [];
 
   const estimate = (
@@ -82,9 +82,9 @@ export function lossBounds(dump: Dump): Fact[] {
   };
 
   const living = holders
-    .filter(({ id }) => !isDead(id, dump))
+    .filter(({ id }) => !isDead(id, imported))
     .sort((a, b) => (b.replicas ?? 0) - (a.replicas ?? 0));
-  const zones = [...dump.zones]
+  const zones = [...imported.zones]
     .filter(([zone, stores]) => zone !== '' && stores.length > 1)
     .map(([zone, stores]) => estimate(stores, (...figures) => ['loss.zone-bounds', zone, ...figures], zone));
   if (living.length < holders.length)
@@ -107,9 +107,9 @@ export function lossBounds(dump: Dump): Fact[] {
 }
 
 /** Null unless every replica on TiKV is a voter, and all Regions have equally many. */
-function votersOfAll(dump: Dump): number | null {
-  const sets = ruleSetsOf(dump).map((rules) => rules.filter(({ group }) => group !== 'tiflash'));
+function votersOfAll(imported: ImportedCluster): number | null {
+  const sets = ruleSetsOf(imported).map((rules) => rules.filter(({ group }) => group !== 'tiflash'));
   const [voters = null, ...others] = unique(sets.map((rules) => sum(rules, ({ count }) => count)));
   const hasLearners = sets.flat().some(({ role }) => role === 'learner');
-  return doubtOf(dump) !== false || hasLearners || others.length > 0 ? null : voters;
+  return doubtOf(imported) !== false || hasLearners || others.length > 0 ? null : voters;
 }

@@ -1,5 +1,5 @@
-import { hasMajority } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { hasMajority } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { machineOf } from '../join.ts';
 import { groupBy, idsOf, unique } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
@@ -9,9 +9,9 @@ import type { Fact, Maybe } from './fact.ts';
 import { boundsBy } from './loss-bounds.ts';
 
 /** Stores whose addresses differ only in the port die together. PD knows that only from labels. */
-export function machineLosses(working: readonly Region[], dump: Dump): Maybe<Fact> {
+export function machineLosses(working: readonly Region[], imported: ImportedCluster): Maybe<Fact> {
   // People mask addresses: two stores at the same port tell that.
-  const shared = [...groupBy(dump.tikv, machineOf)].filter(
+  const shared = [...groupBy(imported.tikv, machineOf)].filter(
     ([machine, stores]) =>
       stores.length > 1 &&
       machine !== '' &&
@@ -19,17 +19,17 @@ export function machineLosses(working: readonly Region[], dump: Dump): Maybe<Fac
       !/[*?]|x{2}|\bx\b/.test(machine),
   );
   if (shared.length === 0) return [];
-  const isWhole = dump.whole.has('region');
-  const boundsOf = boundsBy(dump);
+  const isWhole = imported.whole.has('region');
+  const boundsOf = boundsBy(imported);
   const stopped = stoppedByMachine(
     new Map(shared.flatMap(([machine, own]) => own.map(({ id }) => [id, machine]))),
     working,
-    dump,
+    imported,
   );
   const facts = shared.map(([machine, own]): Fact | false => {
     const stores = idsOf(own);
     const regions = stopped.get(machine) ?? [];
-    const cause = causeOf(own, dump);
+    const cause = causeOf(own, imported);
     if (regions.length > 0)
       return fact('risk', ['loss.machine', machine, stores, regions.length, isWhole], [cause], {
         ...{ regions, stores },
@@ -37,7 +37,7 @@ export function machineLosses(working: readonly Region[], dump: Dump): Maybe<Fac
       });
     if (isWhole || boundsOf === null) return false;
     const { least, most, all } = boundsOf(own);
-    const isKept = cause === false && dump.config.has('location-labels');
+    const isKept = cause === false && imported.config.has('location-labels');
     return (
       (least > 0 || (most > 0 && !isKept)) &&
       fact(
@@ -56,29 +56,31 @@ export function machineLosses(working: readonly Region[], dump: Dump): Maybe<Fac
 function stoppedByMachine(
   machines: ReadonlyMap<number, string>,
   working: readonly Region[],
-  dump: Dump,
+  imported: ImportedCluster,
 ): Map<string, number[]> {
   const stopped = new Map([...machines.values()].map((machine): [string, number[]] => [machine, []]));
   for (const region of working)
     for (const machine of unique(
       [...region.voters, ...region.outgoing].flatMap((id) => machines.get(id) ?? []),
     ))
-      if (!hasMajority(region, dump, (id) => machines.get(id) === machine))
+      if (!hasMajority(region, imported, (id) => machines.get(id) === machine))
         stopped.get(machine)?.push(region.id);
   return stopped;
 }
 
 /** Whether PD can tell these stores from those of other machines. False where it can, or the texts do not say. */
-function causeOf(own: readonly Store[], dump: Dump): Sentence | false {
-  if (own.some(({ lacks }) => lacks?.labels) && !dump.isInvented) return false;
-  const isListed = dump.hasRules || dump.config.has('location-labels');
+function causeOf(own: readonly Store[], imported: ImportedCluster): Sentence | false {
+  if (own.some(({ lacks }) => lacks?.labels) && !imported.isInvented) return false;
+  const isListed = imported.hasRules || imported.config.has('location-labels');
   const levels = isListed
-    ? unique(dump.rules.flatMap(({ locationLabels = [] }) => locationLabels))
-    : dump.labels;
+    ? unique(imported.rules.flatMap(({ locationLabels = [] }) => locationLabels))
+    : imported.labels;
   const isTold = levels.some((label) => {
     const values = unique(own.map(({ labels }) => labels.get(label)?.toLowerCase()));
     return (
-      values.length === 1 && values[0] !== undefined && (label !== dump.zoneLabel || dump.zones.size > 1)
+      values.length === 1 &&
+      values[0] !== undefined &&
+      (label !== imported.zoneLabel || imported.zones.size > 1)
     );
   });
   return !isTold && ['loss.host-label'];

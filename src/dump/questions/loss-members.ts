@@ -1,5 +1,5 @@
-import { zoneOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { zoneOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { machineOf } from '../join.ts';
 import { groupBy, idsOf } from '../lists.ts';
 import type { Server } from '../read/reading.ts';
@@ -17,16 +17,16 @@ const survives = (all: readonly Server[], dying: readonly Server[]): boolean =>
   2 * all.filter((member) => isLiving(member) && !dying.includes(member)).length > all.length;
 
 /** By its own label, or by a store on its machine; '' where neither tells. */
-export function zoneOfMember(member: Server, dump: Dump): string {
-  const own = member.labels.get(dump.zoneLabel ?? '');
-  if (own !== undefined) return dump.zoneNames.get(own.toLowerCase()) ?? own;
-  const beside = [...dump.stores.values()].filter((store) => machineOf(store) === machineOf(member));
-  const [zone = '', ...others] = beside.map(({ id }) => zoneOf(id, dump)).filter(Boolean);
+export function zoneOfMember(member: Server, imported: ImportedCluster): string {
+  const own = member.labels.get(imported.zoneLabel ?? '');
+  if (own !== undefined) return imported.zoneNames.get(own.toLowerCase()) ?? own;
+  const beside = [...imported.stores.values()].filter((store) => machineOf(store) === machineOf(member));
+  const [zone = '', ...others] = beside.map(({ id }) => zoneOf(id, imported)).filter(Boolean);
   return others.every((other) => other === zone) ? zone : '';
 }
 
 /** PD's health now. */
-export function members({ members: all }: Dump): Maybe<Fact> {
+export function members({ members: all }: ImportedCluster): Maybe<Fact> {
   const dead = all.filter((member) => !isLiving(member));
   if (dead.length === 0)
     return [all.length > 0 && all.every(({ lacks }) => !lacks?.state) && fact('fine', ['pd.up', all.length])];
@@ -35,10 +35,10 @@ export function members({ members: all }: Dump): Maybe<Fact> {
 }
 
 /** Adds what the loss of a zone or a machine does to PD. A zone that takes PD's majority with it is not fine. */
-export function withMembers(facts: readonly Fact[], dump: Dump): Maybe<Fact> {
-  const all = dump.members;
+export function withMembers(facts: readonly Fact[], imported: ImportedCluster): Maybe<Fact> {
+  const all = imported.members;
   if (all.length === 0 || !survives(all, [])) return facts;
-  const byZone = groupBy(all, (member) => zoneOfMember(member, dump));
+  const byZone = groupBy(all, (member) => zoneOfMember(member, imported));
   const unplaced = byZone.get('') ?? [];
   const zones = [...byZone].filter(([zone, own]) => zone !== '' && !survives(all, own));
   const machines = [...groupBy(all, machineOf)].filter(([, own]) => !survives(all, own));
@@ -46,9 +46,9 @@ export function withMembers(facts: readonly Fact[], dump: Dump): Maybe<Fact> {
   const mayBeFatal = (zone: string): boolean => !survives(all, [...(byZone.get(zone) ?? []), ...unplaced]);
   const isOpen =
     unplaced.length > 0 &&
-    dump.zones.size > 1 &&
+    imported.zones.size > 1 &&
     zones.length === 0 &&
-    [...dump.zones.keys()].some(mayBeFatal);
+    [...imported.zones.keys()].some(mayBeFatal);
   const loses = (place: string, own: readonly Server[]): Sentence => [
     'pd.loses',
     place,
@@ -57,7 +57,10 @@ export function withMembers(facts: readonly Fact[], dump: Dump): Maybe<Fact> {
   ];
   return [
     ...zones.map(([zone, own]) =>
-      fact('risk', loses(zone, own), [['pd.needed']], { stores: idsOf(dump.zones.get(zone) ?? []), zone }),
+      fact('risk', loses(zone, own), [['pd.needed']], {
+        stores: idsOf(imported.zones.get(zone) ?? []),
+        zone,
+      }),
     ),
     ...machines.map(([machine, own]) => fact('risk', loses(machine, own), [['pd.needed']])),
     ...facts.map((each): Fact =>
@@ -68,7 +71,7 @@ export function withMembers(facts: readonly Fact[], dump: Dump): Maybe<Fact> {
     isOpen && fact('unknown', ['pd.unplaced', addressesOf(unplaced)]),
     zones.length + machines.length === 0 &&
       (unplaced.length === 0 || !all.some(isPod)) &&
-      fact('fine', ['pd.survives', dump.zones.size > 1 && !isOpen]),
+      fact('fine', ['pd.survives', imported.zones.size > 1 && !isOpen]),
   ].map((each) =>
     each !== false && each.says[0] === 'all.any-machine' && machines.length > 0
       ? { ...each, state: 'note' as const }

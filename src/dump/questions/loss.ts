@@ -1,5 +1,5 @@
-import { hasMajority, isDead, silentOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { hasMajority, isDead, silentOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { add, ascending, idsOf, unique } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { fact, holding } from './fact.ts';
@@ -12,38 +12,44 @@ import { withMembers } from './loss-members.ts';
 const PAIRS_MAX = 100;
 
 /** What stops and what moves when stores die, by each Region's own voters. */
-export function loss(dump: Dump): Maybe<Fact> {
-  const working = dump.regions.filter((region) => hasMajority(region, dump));
-  const isWhole = dump.whole.has('region');
-  if (isWhole && working.length === 0) return withMembers([], dump);
-  const regions = idsOf(working.filter((region) => vitalOf(region, dump).length > 0));
-  const stores = ascending(working.flatMap((region) => vitalOf(region, dump)));
+export function loss(imported: ImportedCluster): Maybe<Fact> {
+  const working = imported.regions.filter((region) => hasMajority(region, imported));
+  const isWhole = imported.whole.has('region');
+  if (isWhole && working.length === 0) return withMembers([], imported);
+  const regions = idsOf(working.filter((region) => vitalOf(region, imported).length > 0));
+  const stores = ascending(working.flatMap((region) => vitalOf(region, imported)));
   const fragile =
     regions.length > 0 && fact('risk', ['loss.fragile', regions, stores], [], { regions, stores });
-  const zones = [...dump.zones].map(
-    ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), working, dump),
+  const zones = [...imported.zones].map(
+    ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), working, imported),
   );
-  const machines = holding(machineLosses(working, dump));
+  const machines = holding(machineLosses(working, imported));
   // That one store may die is no comfort where a machine takes two with it.
   const anyStore = machines.every(({ state }) => state === 'fine') && fact('fine', ['all.any-store']);
-  const few = dump.regions.length <= FEW ? working : [];
+  const few = imported.regions.length <= FEW ? working : [];
   const facts = isWhole
-    ? [...zones, ...machines, fragile || anyStore, pairLoss(working, dump)]
-    : [...zones, ...machines, fragile, ...lossBounds(dump), ...few.map((region) => answers(region, dump))];
-  return withMembers(holding(facts), dump);
+    ? [...zones, ...machines, fragile || anyStore, pairLoss(working, imported)]
+    : [
+        ...zones,
+        ...machines,
+        fragile,
+        ...lossBounds(imported),
+        ...few.map((region) => answers(region, imported)),
+      ];
+  return withMembers(holding(facts), imported);
 }
 
 const votersOf = ({ voters, outgoing }: Region): readonly number[] =>
   outgoing.length === 0 ? voters : unique([...voters, ...outgoing]);
 
 /** The stores that it cannot do without. */
-function vitalOf(region: Region, dump: Dump): number[] {
-  return votersOf(region).filter((voter) => !hasMajority(region, dump, (store) => store === voter));
+function vitalOf(region: Region, imported: ImportedCluster): number[] {
+  return votersOf(region).filter((voter) => !hasMajority(region, imported, (store) => store === voter));
 }
 
-function answers(region: Region, dump: Dump): Fact | false {
+function answers(region: Region, imported: ImportedCluster): Fact | false {
   const { id, voters, leader } = region;
-  const living = voters.filter((store) => !silentOf(region, dump).includes(store));
+  const living = voters.filter((store) => !silentOf(region, imported).includes(store));
   return (
     living.includes(leader) &&
     !region.lacks?.leader &&
@@ -55,17 +61,17 @@ function zoneLoss(
   zone: string,
   stores: readonly number[],
   working: readonly Region[],
-  dump: Dump,
+  imported: ImportedCluster,
 ): Fact | false {
   const dying = new Set(stores);
   const dies = (store: number): boolean => dying.has(store);
   const regions = idsOf(
-    working.filter((region) => votersOf(region).some(dies) && !hasMajority(region, dump, dies)),
+    working.filter((region) => votersOf(region).some(dies) && !hasMajority(region, imported, dies)),
   );
-  if (!dump.whole.has('region') || !dump.whole.has('store'))
+  if (!imported.whole.has('region') || !imported.whole.has('store'))
     return regions.length > 0 && fact('risk', ['loss.zone', zone, regions.length], [], { regions, stores });
-  const moving = working.filter((region) => dies(region.leader) && hasMajority(region, dump, dies));
-  const stopped = dump.regions.length - working.length;
+  const moving = working.filter((region) => dies(region.leader) && hasMajority(region, imported, dies));
+  const stopped = imported.regions.length - working.length;
   return fact(
     regions.length > 0 ? 'risk' : 'fine',
     ['all.zone', zone, regions.length, working.some(({ lacks }) => lacks?.leader) ? null : moving.length],
@@ -79,21 +85,21 @@ function zoneLoss(
 }
 
 /** One pass over the Regions: a pair stops what either store stops alone, corrected for the Regions that are on both. */
-function pairLoss(working: readonly Region[], dump: Dump): Fact | false {
-  const alone = new Map<number, number>(dump.tikv.map(({ id }) => [id, 0]));
+function pairLoss(working: readonly Region[], imported: ImportedCluster): Fact | false {
+  const alone = new Map<number, number>(imported.tikv.map(({ id }) => [id, 0]));
   const both = new Map<string, number>();
   for (const region of working) {
     const voters = votersOf(region);
-    const vital = vitalOf(region, dump);
+    const vital = vitalOf(region, imported);
     for (const a of voters) {
       add(alone, a, Number(vital.includes(a)));
       for (const b of voters.filter((other) => other > a)) {
-        const stops = !hasMajority(region, dump, (store) => store === a || store === b);
+        const stops = !hasMajority(region, imported, (store) => store === a || store === b);
         add(both, `${a} ${b}`, Number(stops) - Number(vital.includes(a)) - Number(vital.includes(b)));
       }
     }
   }
-  const living = [...alone].filter(([store]) => !isDead(store, dump)).sort(([a], [b]) => a - b);
+  const living = [...alone].filter(([store]) => !isDead(store, imported)).sort(([a], [b]) => a - b);
   let pairs: NonNullable<Fact['pairs']> = [];
   let least = Infinity;
   for (const [i, [a, ofA]] of living.entries()) {
@@ -107,7 +113,7 @@ function pairLoss(working: readonly Region[], dump: Dump): Fact | false {
   const { stores, stop } = pairs[0];
   if (stop === 0) return fact('fine', ['all.any-pair']);
   const regions = idsOf(
-    working.filter((region) => !hasMajority(region, dump, (store) => stores.includes(store))),
+    working.filter((region) => !hasMajority(region, imported, (store) => stores.includes(store))),
   );
   return fact('note', ['all.pairs', ...stores, stop, least], [], {
     regions,

@@ -1,8 +1,8 @@
 import { isSatisfied } from '../../model/placement/fit.ts';
 import { ruleBoundsIn } from '../../model/placement/rules.ts';
 import { doubtOf } from '../doubt.ts';
-import { isTiflash, replicasOf, silentOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { isTiflash, replicasOf, silentOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { fitter } from '../fit.ts';
 import { decoded, tableKey, tableOf } from '../keys.ts';
 import { highest, idsOf } from '../lists.ts';
@@ -40,12 +40,12 @@ const TARGET_MAX_MIB = 500;
 const TARGET_MAX_REGIONS = 4;
 
 /** For each Region the first reason of PD's merge checker that a dump can know (pd: pkg/schedule/checker/merge_checker.go). */
-export function mergeVerdicts(dump: Dump): Verdict[] {
-  const { regions, settings } = dump;
-  const hot = new Set(dump.heat.flatMap((each) => idsOf(each.regions ?? [])));
-  const fitOf = fitter(dump);
+export function mergeVerdicts(imported: ImportedCluster): Verdict[] {
+  const { regions, settings } = imported;
+  const hot = new Set(imported.heat.flatMap((each) => idsOf(each.regions ?? [])));
+  const fitOf = fitter(imported);
   const whyNot = (region: Region): Reason | null =>
-    whyUnfit(region, fitOf, dump) ?? (hot.has(region.id) ? 'hot' : null);
+    whyUnfit(region, fitOf, imported) ?? (hot.has(region.id) ? 'hot' : null);
   return regions.map((region, i): Verdict => {
     if (region.leader === 0) return { region, why: 'no-leader' };
     const why = isSmall(region, settings) ? whyNot(region) : 'too-large';
@@ -55,9 +55,10 @@ export function mergeVerdicts(dump: Dump): Verdict[] {
     const next = regions[i + 1]?.start === end ? regions[i + 1] : undefined;
     const before = regions[i - 1]?.end === start ? regions[i - 1] : undefined;
     const lacksNeighbour = (next === undefined && end !== '') || (before === undefined && start !== '');
-    if (lacksNeighbour && !dump.whole.has('region')) return { region, why: whyByKeys(start, end, dump) };
+    if (lacksNeighbour && !imported.whole.has('region'))
+      return { region, why: whyByKeys(start, end, imported) };
     const neighbours = (settings.oneWayMerge ? [next] : [next, before]).filter((each) => each !== undefined);
-    const reasons = neighbours.map((each) => whyApart(region, each, dump) ?? whyNot(each));
+    const reasons = neighbours.map((each) => whyApart(region, each, imported) ?? whyNot(each));
     const target = highest(
       neighbours.filter((_, k) => reasons[k] === null),
       (each) => -sizeOf(each),
@@ -74,41 +75,48 @@ export const isSmall = ({ mib, keys }: Region, { mergeMib, mergeKeys }: Settings
   mib <= mergeMib && keys <= mergeKeys;
 const sizeOf = ({ mib }: Region): number => Math.max(1, mib);
 
-function whyUnfit(region: Region, fitOf: ReturnType<typeof fitter>, dump: Dump): Reason | null {
+function whyUnfit(
+  region: Region,
+  fitOf: ReturnType<typeof fitter>,
+  imported: ImportedCluster,
+): Reason | null {
   if (region.outgoing.length > 0) return 'joint-state';
   if (region.leader === 0) return 'no-leader';
-  if (region.pending.length > 0 || silentOf(region, dump).length > 0) return 'unhealthy';
+  if (region.pending.length > 0 || silentOf(region, imported).length > 0) return 'unhealthy';
   // A learner on a store that is not listed is most likely TiFlash's.
-  const isListed = dump.hasRules || region.learners.every((store) => dump.stores.has(store));
+  const isListed = imported.hasRules || region.learners.every((store) => imported.stores.has(store));
   const fit = fitOf(isListed ? region : { ...region, learners: [] });
   if (fit !== null && isSatisfied(fit)) return null;
-  return fit === null || doubtOf(dump) !== false ? 'rules' : 'replicas';
+  return fit === null || doubtOf(imported) !== false ? 'rules' : 'replicas';
 }
 
 /** What the keys of a Region tell when its neighbours were not pasted. */
-function whyByKeys(start: string, end: string, { whole, settings }: Dump): Reason {
+function whyByKeys(start: string, end: string, { whole, settings }: ImportedCluster): Reason {
   const isTable = tableKey(decoded(start))?.rest === '' && tableOf(start) !== tableOf(end);
   return isTable && !(whole.has('config') && settings.crossTableMerge) ? 'whole-table' : 'unknown';
 }
 
-function whyApart(region: Region, neighbour: Region, dump: Dump): Reason | null {
-  if (!dump.settings.crossTableMerge && tableOf(region.start ?? '') !== tableOf(neighbour.start ?? ''))
+function whyApart(region: Region, neighbour: Region, imported: ImportedCluster): Reason | null {
+  if (!imported.settings.crossTableMerge && tableOf(region.start ?? '') !== tableOf(neighbour.start ?? ''))
     return 'other-table';
-  if (isRuleBetween(region, neighbour, dump)) return 'other-rule';
-  const isLeaving = (store: number): boolean => dump.stores.get(store)?.state === 'Offline';
+  if (isRuleBetween(region, neighbour, imported)) return 'other-rule';
+  const isLeaving = (store: number): boolean => imported.stores.get(store)?.state === 'Offline';
   return replicasOf(neighbour).some((store) => isLeaving(store) && !replicasOf(region).includes(store))
     ? 'offline-peer'
     : null;
 }
 
 /** TiDB gives the rows of each table on TiFlash a rule of their own. */
-function isRuleBetween(a: Region, b: Region, dump: Dump): boolean {
+function isRuleBetween(a: Region, b: Region, imported: ImportedCluster): boolean {
   const [left, right] = a.end === b.start && a.end !== '' ? [a, b] : [b, a];
-  if (ruleBoundsIn(dump.ruleList, { startKey: left.start ?? '', endKey: right.end ?? '' }).length > 0)
+  if (ruleBoundsIn(imported.ruleList, { startKey: left.start ?? '', endKey: right.end ?? '' }).length > 0)
     return true;
-  const [here, there] = [a, b].map(({ learners }) => learners.some((id) => isTiflash(dump.stores.get(id))));
+  const [here, there] = [a, b].map(({ learners }) =>
+    learners.some((id) => isTiflash(imported.stores.get(id))),
+  );
   return (
-    !dump.hasRules && (here !== there || (here === true && tableOf(a.start ?? '') !== tableOf(b.start ?? '')))
+    !imported.hasRules &&
+    (here !== there || (here === true && tableOf(a.start ?? '') !== tableOf(b.start ?? '')))
   );
 }
 

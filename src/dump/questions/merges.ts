@@ -1,5 +1,5 @@
-import { linesByRegion } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { linesByRegion } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { groupBy, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
@@ -12,19 +12,19 @@ import { isSmall, mergeVerdicts } from './merge-checker.ts';
 const isEmpty = ({ mib }: Region): boolean => mib === 1;
 
 /** The setting whose 0 stops all merges; null when there is none. */
-function switchedOffBy({ mergeLimit, mergeMib }: Dump['settings']): string | null {
+function switchedOffBy({ mergeLimit, mergeMib }: ImportedCluster['settings']): string | null {
   if (mergeLimit === 0) return 'merge-schedule-limit';
   return mergeMib === 0 ? 'max-merge-region-size' : null;
 }
 
 /** Why small Regions are still there. */
-export function merges(dump: Dump): Maybe<Fact> {
-  const { settings, whole } = dump;
+export function merges(imported: ImportedCluster): Maybe<Fact> {
+  const { settings, whole } = imported;
   const off = switchedOffBy(settings);
-  const small = mergeVerdicts(dump).filter(
+  const small = mergeVerdicts(imported).filter(
     ({ region }) => isEmpty(region) || (region.mib > 0 && isSmall(region, settings)),
   );
-  const empty = idsOf(dump.regions.filter(isEmpty));
+  const empty = idsOf(imported.regions.filter(isEmpty));
   const groups = groupBy(
     off === null ? small : [],
     ({ why, ofNeighbour, region }) => why && `${why} ${ofNeighbour} ${isEmpty(region)}`,
@@ -33,10 +33,10 @@ export function merges(dump: Dump): Maybe<Fact> {
   return [
     off !== null && fact('risk', ['merge.off', off]),
     whole.has('region') &&
-      dump.regions.some(({ mib }) => mib > 0) &&
+      imported.regions.some(({ mib }) => mib > 0) &&
       fact(
         small.length > 0 ? 'note' : 'fine',
-        ['all.empty', empty.length, small.length - empty.length, dump.regions.length],
+        ['all.empty', empty.length, small.length - empty.length, imported.regions.length],
         [],
         { regions: empty },
       ),
@@ -62,7 +62,7 @@ export function merges(dump: Dump): Maybe<Fact> {
         ['merge.settings', settings.mergeMib, settings.mergeKeys, settings.crossTableMerge],
         [waits],
       ),
-    ...[...linesByRegion('merge-gap', dump)].map(([region, { message, atMs }]) => {
+    ...[...linesByRegion('merge-gap', imported)].map(([region, { message, atMs }]) => {
       const found = /matched: (\d+).*last index: (\d+)/.exec(message);
       const putOff = fact(
         'risk',
@@ -70,7 +70,7 @@ export function merges(dump: Dump): Maybe<Fact> {
         [found !== null && ['merge.matched', Number(found[1]), Number(found[2])]],
         { regions: [region], symptom: 'merges' },
       );
-      return dated(putOff, atMs, dump);
+      return dated(putOff, atMs, imported);
     }),
   ];
 }

@@ -2,8 +2,8 @@ import { placeRegion, storesToReplace } from '../../model/placement/choose.ts';
 import { ruleFitOf } from '../../model/placement/fit.ts';
 import { labelOf, meetsConstraints } from '../../model/placement/labels.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
-import { isDead, isFull, isTiflash, replicasOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { isDead, isFull, isTiflash, replicasOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { fitter, labelled, ruleSetsOf, tiflashRule } from '../fit.ts';
 import { ascending, groupBy, idsOf, sum, unique } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
@@ -20,17 +20,21 @@ export interface Move {
 }
 
 /** PD waits for a store that is only disconnected. */
-const staying = (dump: Dump): Store[] =>
-  [...dump.stores.values()].filter(({ state }) => state === 'Up' || state === 'Disconnected');
-const withRoom = (dump: Dump) =>
-  staying(dump)
-    .filter((store) => !isFull(store, dump))
-    .map(({ id }) => labelled(id, dump));
+const staying = (imported: ImportedCluster): Store[] =>
+  [...imported.stores.values()].filter(({ state }) => state === 'Up' || state === 'Disconnected');
+const withRoom = (imported: ImportedCluster) =>
+  staying(imported)
+    .filter((store) => !isFull(store, imported))
+    .map(({ id }) => labelled(id, imported));
 
 /** Leaves out the Regions whose rules are not known, and those that have the replacement already. */
-export function movesOf(from: number, held: readonly Region[], dump: Dump): (Move & { region: number })[] {
-  const fitOf = fitter(dump);
-  const stores = withRoom(dump);
+export function movesOf(
+  from: number,
+  held: readonly Region[],
+  imported: ImportedCluster,
+): (Move & { region: number })[] {
+  const fitOf = fitter(imported);
+  const stores = withRoom(imported);
   const known = new Map<unknown, number[]>();
   return held.flatMap((region) => {
     const fit = fitOf(region);
@@ -38,7 +42,7 @@ export function movesOf(from: number, held: readonly Region[], dump: Dump): (Mov
     const own = fit && replica && ruleFitOf(fit, replica);
     if (
       !own ||
-      fit.orphans.some((each) => !isDead(each.id, dump) && meetsConstraints(each, own.rule.constraints))
+      fit.orphans.some((each) => !isDead(each.id, imported) && meetsConstraints(each, own.rule.constraints))
     )
       return [];
     const free = (): typeof stores => stores.filter(({ id }) => !replicasOf(region).includes(id));
@@ -49,17 +53,20 @@ export function movesOf(from: number, held: readonly Region[], dump: Dump): (Mov
 }
 
 /** The sets of rules under which the store can hold a replica. Without rules, a TiFlash store holds at least one learner. */
-function ruleSetsFor(store: Store, dump: Dump): (readonly PlacementRule[])[] {
-  const own = labelled(store.id, dump);
-  const sets = isTiflash(store) && !dump.hasRules ? [[tiflashRule(1)]] : ruleSetsOf(dump);
+function ruleSetsFor(store: Store, imported: ImportedCluster): (readonly PlacementRule[])[] {
+  const own = labelled(store.id, imported);
+  const sets = isTiflash(store) && !imported.hasRules ? [[tiflashRule(1)]] : ruleSetsOf(imported);
   return sets.filter((rules) => rules.some(({ constraints }) => meetsConstraints(own, constraints)));
 }
 
 /** A rule that the store serves and that the other stores cannot meet, with the number of replicas that they can take. */
-export function ruleThatNeeds(store: Store, dump: Dump): { rule: PlacementRule; room: number } | undefined {
-  const own = labelled(store.id, dump);
-  const others = staying(dump).map(({ id }) => labelled(id, dump));
-  for (const rules of ruleSetsFor(store, dump)) {
+export function ruleThatNeeds(
+  store: Store,
+  imported: ImportedCluster,
+): { rule: PlacementRule; room: number } | undefined {
+  const own = labelled(store.id, imported);
+  const others = staying(imported).map(({ id }) => labelled(id, imported));
+  for (const rules of ruleSetsFor(store, imported)) {
     const slots = placeRegion(rules, others);
     const rule = slots.find(
       (slot) => slot.store === null && meetsConstraints(own, slot.rule.constraints),
@@ -71,12 +78,12 @@ export function ruleThatNeeds(store: Store, dump: Dump): { rule: PlacementRule; 
 }
 
 /** Without the Regions: every store that may take one of its replicas. With as many zones as replicas, they stay in their zone. */
-export function likelyTargets(store: Store, dump: Dump): number[] {
-  const own = labelled(store.id, dump);
-  const rules = ruleSetsFor(store, dump)
+export function likelyTargets(store: Store, imported: ImportedCluster): number[] {
+  const own = labelled(store.id, imported);
+  const rules = ruleSetsFor(store, imported)
     .flat()
     .filter(({ constraints }) => meetsConstraints(own, constraints));
-  const stores = withRoom(dump);
+  const stores = withRoom(imported);
   return ascending(
     rules.flatMap(({ constraints, count, locationLabels: [widest = ''] = [] }) => {
       const allowed = stores.filter((each) => meetsConstraints(each, constraints));
@@ -91,7 +98,7 @@ export function likelyTargets(store: Store, dump: Dump): number[] {
 }
 
 /** Some stores must take all replicas that can go nowhere else: the slowest such set decides. Each takes its first at once. */
-export function leastTime(moves: readonly Move[], dump: Dump) {
+export function leastTime(moves: readonly Move[], imported: ImportedCluster) {
   const groups = [...groupBy(moves, ({ targets }) => targets.join()).values()].map((group) => ({
     targets: group[0].targets,
     cost: sum(group, ({ cost }) => cost),
@@ -102,7 +109,7 @@ export function leastTime(moves: readonly Move[], dump: Dump) {
       const cost = sum(groups, (group) =>
         group.targets.every((id) => stores.includes(id)) ? group.cost : 0,
       );
-      const perMinute = sum(stores, (id) => dump.storeLimits.get(id)?.addPeer ?? 0);
+      const perMinute = sum(stores, (id) => imported.storeLimits.get(id)?.addPeer ?? 0);
       const ms = perMinute === 0 ? 0 : (Math.max(0, cost - stores.length) * MINUTE) / perMinute;
       return { stores, perMinute, ms };
     })

@@ -1,7 +1,7 @@
 import { isDefaultRule, ruleName } from '../../model/placement/rules.ts';
 import { doubtOf, MOVING_SHARE } from '../doubt.ts';
-import { hasMajority, isTiflash, replicasOf, zoneOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { hasMajority, isTiflash, replicasOf, zoneOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { highest, idsOf, knowing } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
@@ -13,11 +13,11 @@ import { leastTime, likelyTargets, movesOf, ruleThatNeeds } from './offline-targ
 import type { Move } from './offline-targets.ts';
 
 /** Why a store is still Offline: PD buries it only when its last replica has left. */
-export function offline(dump: Dump): Fact[] {
-  return [...dump.stores.values()]
+export function offline(imported: ImportedCluster): Fact[] {
+  return [...imported.stores.values()]
     .filter(({ state }) => state === 'Offline')
-    .map((store) => departureOf(store, dump))
-    .map((departure) => blockage(departure, dump) ?? progress(departure, dump));
+    .map((store) => departureOf(store, imported))
+    .map((departure) => blockage(departure, imported) ?? progress(departure, imported));
 }
 
 /** What is known about the replicas that a store has left. */
@@ -38,13 +38,13 @@ interface Departure {
   readonly about: Pick<Fact, 'stores' | 'regions' | 'symptom'>;
 }
 
-function departureOf(store: Store, dump: Dump): Departure {
-  const held = dump.regions.filter((region) => replicasOf(region).includes(store.id));
-  const doubt = isTiflash(store) && !dump.kinds.has('rules') ? false : doubtOf(dump);
-  const knowsTargets = dump.whole.has('store') && doubt === false;
-  const moves = knowsTargets ? movesOf(store.id, held, dump) : [];
+function departureOf(store: Store, imported: ImportedCluster): Departure {
+  const held = imported.regions.filter((region) => replicasOf(region).includes(store.id));
+  const doubt = isTiflash(store) && !imported.kinds.has('rules') ? false : doubtOf(imported);
+  const knowsTargets = imported.whole.has('store') && doubt === false;
+  const moves = knowsTargets ? movesOf(store.id, held, imported) : [];
   const stuck = moves.filter(({ targets }) => targets.length === 0).map(({ region }) => region);
-  const isGuessed = isTiflash(store) && !dump.hasRules;
+  const isGuessed = isTiflash(store) && !imported.hasRules;
   return {
     store,
     held,
@@ -59,37 +59,40 @@ function departureOf(store: Store, dump: Dump): Departure {
 }
 
 /** What keeps the store from ever becoming empty; null when nothing is known to. */
-function blockage(departure: Departure, dump: Dump): Fact | null {
+function blockage(departure: Departure, imported: ImportedCluster): Fact | null {
   const { store, held, replicas, knowsTargets, moves, stuck, isGuessed, about } = departure;
   const { id } = store;
-  const unled = idsOf(held.filter((region) => region.leader === 0 || !hasMajority(region, dump)));
+  const unled = idsOf(held.filter((region) => region.leader === 0 || !hasMajority(region, imported)));
   if (unled.length > 0)
     return fact('broken', ['offline.no-leader', id, unled], [['region.recover']], {
       ...about,
       regions: unled,
     });
-  const obstacle = knowsTargets && (replicas > 0 || !isTiflash(store)) && obstacleOf(store, dump);
+  const obstacle = knowsTargets && (replicas > 0 || !isTiflash(store)) && obstacleOf(store, imported);
   if (obstacle !== false) return fact('broken', obstacle, [], about);
   if (stuck.length > (isGuessed ? MOVING_SHARE * moves.length : 0)) {
     const says: Sentence = isTiflash(store) ? ['offline.tiflash', id] : ['offline.no-target', id, stuck];
     return fact('broken', says, [], { ...about, regions: stuck });
   }
-  if (dump.settings.replicaLimit === 0) return fact('broken', ['offline.no-limit', id], [], about);
+  if (imported.settings.replicaLimit === 0) return fact('broken', ['offline.no-limit', id], [], about);
   return null;
 }
 
 /** What is left to move, and how long that takes. */
-function progress({ store, held, replicas, knowsTargets, moves, open, about }: Departure, dump: Dump): Fact {
+function progress(
+  { store, held, replicas, knowsTargets, moves, open, about }: Departure,
+  imported: ImportedCluster,
+): Fact {
   const { id } = store;
-  if (replicas === 0 && store.replicas === null && !dump.whole.has('region'))
+  if (replicas === 0 && store.replicas === null && !imported.whole.has('region'))
     return fact('unknown', ['offline.uncounted', id], [], about);
   if (replicas === 0) return fact('note', ['offline.empty', id], [], about);
 
-  const pace = paceOf(store, dump);
+  const pace = paceOf(store, imported);
   if (open !== false && pace[0] === 'offline.again')
     return fact('unknown', ['offline.unknown', id], [open, pace], about);
-  const isCounted = !dump.whole.has('region') && held.length < replicas;
-  const targets = knowsTargets && isCounted ? likelyTargets(store, dump) : null;
+  const isCounted = !imported.whole.has('region') && held.length < replicas;
+  const targets = knowsTargets && isCounted ? likelyTargets(store, imported) : null;
   if (targets?.length === 0 && pace[0] !== 'offline.rate')
     return fact('broken', ['offline.full', id], [], about);
   const all =
@@ -100,8 +103,8 @@ function progress({ store, held, replicas, knowsTargets, moves, open, about }: D
     pace[0] === 'offline.still' ? 'risk' : 'note',
     ['offline.left', id, replicas, store.replicaMib, store.leaders],
     [
-      ...timeLeft(all, isCounted, dump),
-      exampleMove(id, moves, dump),
+      ...timeLeft(all, isCounted, imported),
+      exampleMove(id, moves, imported),
       store.sendingSnapshots > 0 && ['offline.sending', store.sendingSnapshots],
       pace,
     ],
@@ -110,44 +113,45 @@ function progress({ store, held, replicas, knowsTargets, moves, open, about }: D
 }
 
 /** The first replica that can move, and where to: within its zone if possible. */
-function exampleMove(from: number, moves: Departure['moves'], dump: Dump): Sentence | false {
+function exampleMove(from: number, moves: Departure['moves'], imported: ImportedCluster): Sentence | false {
   const first = moves.find(({ targets }) => targets.length > 0);
   if (first === undefined) return false;
-  const near = first.targets.find((target) => zoneOf(target, dump) === zoneOf(from, dump));
+  const near = first.targets.find((target) => zoneOf(target, imported) === zoneOf(from, imported));
   return ['offline.target', first.region, near ?? first.targets[0] ?? 0];
 }
 
 /** What the list of stores alone shows. */
-function obstacleOf(store: Store, dump: Dump): Sentence | false {
+function obstacleOf(store: Store, imported: ImportedCluster): Sentence | false {
   const { id } = store;
-  const needed = ruleThatNeeds(store, dump);
+  const needed = ruleThatNeeds(store, imported);
   if (needed === undefined) return false;
   const { rule, room } = needed;
   if (isTiflash(store)) return ['offline.tiflash', id];
-  if (dump.hasRules || !isDefaultRule(rule)) return ['offline.rule', id, ruleName(rule), rule.count, room];
-  const up = dump.tikv.filter(({ state }) => state === 'Up').length;
+  if (imported.hasRules || !isDefaultRule(rule))
+    return ['offline.rule', id, ruleName(rule), rule.count, room];
+  const up = imported.tikv.filter(({ state }) => state === 'Up').length;
   if (up < rule.count) return ['offline.few-stores', id, up, rule.count];
   // Its Regions say it more exactly.
-  const isListed = dump.regions.some((region) => replicasOf(region).includes(id));
+  const isListed = imported.regions.some((region) => replicasOf(region).includes(id));
   return !isListed && ['offline.isolation', id, rule.isolationLevel ?? ''];
 }
 
 /** PD lifts the limit on removals from an Offline store, so those of the targets decide (pd: server/cluster/cluster.go). */
-function timeLeft(moves: readonly Move[], isCounted: boolean, dump: Dump): Maybe<Sentence> {
-  const { ms, stores, perMinute } = leastTime(moves, dump);
-  if (ms === 0 || !dump.settings.usesStoreLimits) return [];
+function timeLeft(moves: readonly Move[], isCounted: boolean, imported: ImportedCluster): Maybe<Sentence> {
+  const { ms, stores, perMinute } = leastTime(moves, imported);
+  if (ms === 0 || !imported.settings.usesStoreLimits) return [];
   return [
     ['offline.least', ms, stores, perMinute],
-    stores.some((id) => dump.storeLimits.get(id)?.isPasted === false) && ['offline.usual-limit'],
+    stores.some((id) => imported.storeLimits.get(id)?.isPasted === false) && ['offline.usual-limit'],
     isCounted && ['offline.by-count'],
   ];
 }
 
-function paceOf(store: Store, dump: Dump): Sentence {
+function paceOf(store: Store, imported: ImportedCluster): Sentence {
   const age = ({ heartbeatMs }: Store): number =>
     heartbeatMs === null ? 0 : (store.heartbeatMs ?? 0) - heartbeatMs;
   const first = highest(
-    knowing(dump.reports, 'replicas').filter(({ id, state }) => id === store.id && state === 'Offline'),
+    knowing(imported.reports, 'replicas').filter(({ id, state }) => id === store.id && state === 'Offline'),
     age,
   );
   if (first === undefined || store.replicas === null) return ['offline.again'];

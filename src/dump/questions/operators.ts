@@ -1,4 +1,4 @@
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { ascending, bestOfEach, groupBy, highest, unique } from '../lists.ts';
 import type { Operator } from '../read/reading.ts';
 import { dated } from './dated.ts';
@@ -8,10 +8,10 @@ import type { Fact, Maybe } from './fact.ts';
 const STATE = { timeout: 'broken', running: 'note', finished: 'fine' } as const;
 
 /** PD's operators, grouped by what they do and the step that they have reached. */
-export function operators(dump: Dump): Maybe<Fact> {
+export function operators(imported: ImportedCluster): Maybe<Fact> {
   // A log tells of an operator when it begins and again when it ends.
   const all = bestOfEach(
-    dump.operators,
+    imported.operators,
     ({ region, steps }) => `${region} ${steps.join()}`,
     ({ end }) => Number(end !== 'running'),
   );
@@ -40,10 +40,10 @@ export function operators(dump: Dump): Maybe<Fact> {
         const found = ofGroup(group);
         return group[0].end === 'finished'
           ? found
-          : dated(found, atMs, dump, group.every(isRedone) ? 'over' : null);
+          : dated(found, atMs, imported, group.every(isRedone) ? 'over' : null);
       }),
-    ...merges.map((each) => dated(ofMerge(each), each.atMs, dump)),
-    all.length === 0 && dump.whole.has('operator') && fact('fine', ['operator.none']),
+    ...merges.map((each) => dated(ofMerge(each), each.atMs, imported)),
+    all.length === 0 && imported.whole.has('operator') && fact('fine', ['operator.none']),
   ];
 }
 

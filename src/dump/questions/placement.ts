@@ -3,8 +3,8 @@ import { isRuleSatisfied } from '../../model/placement/fit.ts';
 import { ruleName } from '../../model/placement/rules.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { doubtOf } from '../doubt.ts';
-import { hasMajority, replicasOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { hasMajority, replicasOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { fitter, labelled, ruleSetsOf, shapeOf } from '../fit.ts';
 import { groupBy, idsOf, unique } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
@@ -15,22 +15,22 @@ import type { Fact, Maybe } from './fact.ts';
 const LISTED_MAX = 6;
 
 /** What the rules ask for, and whether the stores and Regions meet it. */
-export function placement(dump: Dump): Maybe<Fact> {
-  const doubt = doubtOf(dump);
-  const isRead = dump.kinds.has('rules');
+export function placement(imported: ImportedCluster): Maybe<Fact> {
+  const doubt = doubtOf(imported);
+  const isRead = imported.kinds.has('rules');
   return [
     doubt !== false && fact('unknown', ['rules.withheld'], [doubt]),
-    isRead && (dump.settings.usesRules ? asked(dump) : fact('note', ['rules.off'])),
-    ...(doubt === false && dump.hasRules && dump.whole.has('store') ? unmet(dump) : []),
-    ...(doubt === false ? misfits(dump) : []),
-    ...policies(dump),
-    drAutoSync(dump),
-    limits(dump),
+    isRead && (imported.settings.usesRules ? asked(imported) : fact('note', ['rules.off'])),
+    ...(doubt === false && imported.hasRules && imported.whole.has('store') ? unmet(imported) : []),
+    ...(doubt === false ? misfits(imported) : []),
+    ...policies(imported),
+    drAutoSync(imported),
+    limits(imported),
   ];
 }
 
 /** TiDB makes the same rule for each table, so rules that differ only in their range are said once. */
-function asked({ ruleList, rules, hasRules, readings }: Dump): Fact {
+function asked({ ruleList, rules, hasRules, readings }: ImportedCluster): Fact {
   const pasted = new Set(readings.flatMap(({ placement: { rules: own } }) => own));
   const inForce = unique(ruleList.flatMap((range) => range.rules)).filter((rule) => pasted.has(rule));
   const alike = [...groupBy(inForce, shapeOf).values()];
@@ -55,11 +55,11 @@ function describe(rule: PlacementRule, others: number): Sentence {
 }
 
 /** Rules for which there are too few stores, even if every store that is not leaving answers. */
-function unmet(dump: Dump): Fact[] {
-  const stores = [...dump.stores.values()]
+function unmet(imported: ImportedCluster): Fact[] {
+  const stores = [...imported.stores.values()]
     .filter(({ state }) => state !== 'Offline' && state !== 'Tombstone')
-    .map(({ id }) => labelled(id, dump));
-  return ruleSetsOf(dump).flatMap((rules) => {
+    .map(({ id }) => labelled(id, imported));
+  return ruleSetsOf(imported).flatMap((rules) => {
     const empty = placeRegion(rules, stores).filter(({ store }) => store === null);
     return [...groupBy(empty, ({ rule }) => rule)].map(([rule, { length }]) =>
       fact('risk', ['rules.unmet', ruleName(rule), rule.count, rule.count - length], [['rules.needs']]),
@@ -68,27 +68,27 @@ function unmet(dump: Dump): Fact[] {
 }
 
 /** Missing voters are among the facts of health. */
-function misfits(dump: Dump): Maybe<Fact> {
-  const fitOf = fitter(dump);
-  const fits = dump.regions.flatMap((region) => {
+function misfits(imported: ImportedCluster): Maybe<Fact> {
+  const fitOf = fitter(imported);
+  const fits = imported.regions.flatMap((region) => {
     const isSettled =
       region.outgoing.length === 0 &&
       region.leader !== 0 &&
       !region.lacks?.leader &&
-      hasMajority(region, dump);
+      hasMajority(region, imported);
     // Without rules, only a replica too many is worth a word.
-    const matters = dump.hasRules || replicasOf(region).length > dump.settings.maxReplicas;
+    const matters = imported.hasRules || replicasOf(region).length > imported.settings.maxReplicas;
     const fit = isSettled && matters ? fitOf(region) : null;
     return fit === null
       ? []
       : [{ id: region.id, fit, broken: fit.fits.find((each) => !isRuleSatisfied(each)) }];
   });
   const byRule = groupBy(
-    fits.filter(({ broken }) => dump.hasRules && broken !== undefined),
+    fits.filter(({ broken }) => imported.hasRules && broken !== undefined),
     ({ broken }) => broken && `${shapeOf(broken.rule)} ${broken.replicas.length < broken.rule.count}`,
   );
   const extra = idsOf(fits.filter(({ fit, broken }) => broken === undefined && fit.orphans.length > 0));
-  const isKnown = dump.hasRules || dump.config.has('max-replicas') || dump.whole.has('region');
+  const isKnown = imported.hasRules || imported.config.has('max-replicas') || imported.whole.has('region');
   return [
     ...[...byRule.values()].map((group) => {
       const [{ broken }] = group;
@@ -99,9 +99,9 @@ function misfits(dump: Dump): Maybe<Fact> {
       return fact('risk', [says, regions, rule.count, rule.role], [['rules.repair']], { regions });
     }),
     isKnown && extra.length > 0 && fact('note', ['rules.extra', extra], [], { regions: extra }),
-    dump.hasRules &&
-      dump.whole.has('region') &&
-      fits.length === dump.regions.length &&
+    imported.hasRules &&
+      imported.whole.has('region') &&
+      fits.length === imported.regions.length &&
       byRule.size + extra.length === 0 &&
       fact('fine', ['all.fit', fits.length]),
   ];
@@ -109,9 +109,9 @@ function misfits(dump: Dump): Maybe<Fact> {
 
 const POLICY_STATES = { PENDING: 'risk', INPROGRESS: 'note', SCHEDULED: 'fine' } as const;
 
-function policies(dump: Dump): Maybe<Fact> {
+function policies(imported: ImportedCluster): Maybe<Fact> {
   return (['PENDING', 'INPROGRESS', 'SCHEDULED'] as const).map((state) => {
-    const targets = dump.policies.filter((each) => each.state === state).map(({ target }) => target);
+    const targets = imported.policies.filter((each) => each.state === state).map(({ target }) => target);
     return (
       targets[0] !== undefined &&
       fact(POLICY_STATES[state], [`policy.${state}`, targets[0], targets.length - 1])
@@ -120,7 +120,7 @@ function policies(dump: Dump): Maybe<Fact> {
 }
 
 /** Only where nothing else uses them: with stores, they go into the time of a move. */
-function limits({ readings, stores }: Dump): Fact | false {
+function limits({ readings, stores }: ImportedCluster): Fact | false {
   const rates = readings
     .flatMap(({ placement: own }) => [...own.limits.values()])
     .flatMap(({ addPeer }) => addPeer ?? [])

@@ -1,5 +1,5 @@
-import { linesByRegion } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { linesByRegion } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { highest, idsOf, knowing } from '../lists.ts';
 import { durationMs, SECOND } from '../time.ts';
 import { fact } from './fact.ts';
@@ -10,14 +10,14 @@ const SCANS = 6;
 const MIB_PER_S = 128;
 
 /** How long checkpoints stand after a store has restarted: each Region that it leads is scanned again. */
-export function restart(dump: Dump): Maybe<Fact> {
-  const scans = [...linesByRegion('scanned', dump)].flatMap(([id, { fields }]) => {
+export function restart(imported: ImportedCluster): Maybe<Fact> {
+  const scans = [...linesByRegion('scanned', imported)].flatMap(([id, { fields }]) => {
     const ms = durationMs(fields['takes']);
     return ms === null ? [] : [{ id, ms }];
   });
   const slowest = highest(scans, ({ ms }) => ms);
   const store = highest(
-    knowing(dump.tikv, 'leaders').filter(({ leaders }) => leaders > 0),
+    knowing(imported.tikv, 'leaders').filter(({ leaders }) => leaders > 0),
     ({ leaders }) => leaders,
   );
   const regions = idsOf(scans);
@@ -30,7 +30,7 @@ export function restart(dump: Dump): Maybe<Fact> {
         { regions, symptom: 'scans' },
       ),
     store !== undefined &&
-      scans.length + dump.changefeeds.length > 0 &&
+      scans.length + imported.changefeeds.length > 0 &&
       fact(
         'note',
         ['restart.rounds', store.id, store.leaders, Math.ceil(store.leaders / SCANS) * SECOND],

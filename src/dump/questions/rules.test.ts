@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { answerText, regionText, rowKey, storeText } from '../compose.ts';
 import type { RegionSketch, StoreSketch } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
-import { answerTo, dumpFrom } from '../testing.ts';
+import { answerTo, importedFrom } from '../testing.ts';
 
 /** Stores 1, 2, 3 … as `zone`, `zone:Offline` or `zone+tiflash`. */
 const storesIn = (places: string, status: (id: number) => object = () => ({})): StoreSketch[] =>
@@ -220,6 +220,6 @@ test('a scenario carries no name, label or key of a rule, a policy or a site', (
     '| TABLE secretdb.t | PRIMARY_REGION="secretregion" | PENDING |',
   ].join('\n');
   expect(answerTo(text)).toContain('secretgroup/secretrule');
-  const doc = JSON.stringify(must(simulationOf(dumpFrom(text)).doc, 'a scenario'));
-  expect(doc).not.toMatch(new RegExp(`secret|7777|${rowKey(7_777)}|${rowKey(50, 1)}`, 'i'));
+  const scenario = JSON.stringify(must(simulationOf(importedFrom(text)).scenario, 'a scenario'));
+  expect(scenario).not.toMatch(new RegExp(`secret|7777|${rowKey(7_777)}|${rowKey(50, 1)}`, 'i'));
 });

@@ -1,5 +1,5 @@
-import { linesOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { linesOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { bestOfEach } from '../lists.ts';
 import { durationMs } from '../time.ts';
 import { fact } from './fact.ts';
@@ -11,8 +11,8 @@ export const SLOW_SCORE = 80;
 const STALLED_MS = 10;
 
 /** Stores that say of themselves that they are slow: by their score, or in their log. */
-export function slow(dump: Dump): Fact[] {
-  const polls = linesOf('slow-poll', dump).flatMap(({ message, fields, atMs }) => {
+export function slow(imported: ImportedCluster): Fact[] {
+  const polls = linesOf('slow-poll', imported).flatMap(({ message, fields, atMs }) => {
     const found = /store (\d+)\].* (\d+) entries/.exec(message);
     const ms = durationMs(fields['takes']);
     return found === null || ms === null
@@ -32,7 +32,7 @@ export function slow(dump: Dump): Fact[] {
         { stores: [id], symptom: 'slow' },
       ),
     ),
-    ...dump.tikv
+    ...imported.tikv
       .filter(({ slowScore }) => slowScore >= SLOW_SCORE)
       .map(({ id, slowScore, leaders }) =>
         fact(

@@ -1,6 +1,6 @@
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
-import { isDead, replicasOf, zoneOf } from '../dump.ts';
-import type { Dump } from '../dump.ts';
+import { isDead, replicasOf, zoneOf } from '../cluster.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { add, idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
@@ -12,22 +12,23 @@ const MINUTES_A_MONTH = 30 * 24 * 60;
 const SENDERS_MAX = 5;
 
 /** A leader sends what is written to each replica outside of its zone. */
-export function traffic(dump: Dump, usdPerGb: number): Maybe<Fact> {
+export function traffic(imported: ImportedCluster, usdPerGb: number): Maybe<Fact> {
   const noWrites = fact('unknown', ['traffic.no-writes']);
-  if (!dump.whole.has('region') || !dump.whole.has('store') || dump.zones.size < 2) {
-    const rates = dump.heat.filter(({ of, regions }) => of === 'write' && regions === null);
+  if (!imported.whole.has('region') || !imported.whole.has('store') || imported.zones.size < 2) {
+    const rates = imported.heat.filter(({ of, regions }) => of === 'write' && regions === null);
     return [rates.length > 0 && rates.every(({ bytes }) => bytes === 0) && noWrites];
   }
-  const written = dump.regions
+  const written = imported.regions
     .filter((region) => region.written > 0 && region.leader !== 0)
     .sort((a, b) => b.written - a.written);
   if (written.length === 0) return [noWrites];
   const sent = new Map<string, number>();
   for (const region of written) {
-    const from = zoneOf(region.leader, dump);
+    const from = zoneOf(region.leader, imported);
     for (const store of replicasOf(region)) {
-      const to = zoneOf(store, dump);
-      if (from !== to && from !== '' && to !== '' && !isDead(store, dump)) add(sent, from, region.written);
+      const to = zoneOf(store, imported);
+      if (from !== to && from !== '' && to !== '' && !isDead(store, imported))
+        add(sent, from, region.written);
     }
   }
   const senders = [...sent].sort(([, a], [, b]) => b - a);

@@ -1,11 +1,11 @@
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { ascending, bestOfEach, groupBy, sum, unique } from '../lists.ts';
 import type { Warning } from '../read/warnings.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
 /** What else the logs complain of: errors first, then the commonest. These are counts, and no verdict on the cluster. */
-export function warnings({ readings }: Dump): Fact[] {
+export function warnings({ readings }: ImportedCluster): Fact[] {
   // The same log may have been pasted twice.
   const all = bestOfEach(
     readings.flatMap((reading) => [...reading.warnings.values()]),
@@ -23,7 +23,7 @@ export function warnings({ readings }: Dump): Fact[] {
         of(({ firstMs, lastMs }) => (firstMs === null ? [] : [firstMs, lastMs ?? firstMs])),
       );
       const [regions, stores] = [ascending(of((each) => each.regions)), ascending(of((each) => each.stores))];
-      const [feeds, codes] = [of((each) => each.changefeeds), of((each) => each.codes)];
+      const [changefeeds, codes] = [of((each) => each.changefeeds), of((each) => each.codes)];
       return fact(
         isError ? 'risk' : 'note',
         ['log.count', count, isError, message],
@@ -31,7 +31,7 @@ export function warnings({ readings }: Dump): Fact[] {
           times[0] !== undefined && ['log.between', times[0], times.at(-1) ?? 0],
           regions.length > 0 && ['log.regions', regions],
           stores.length > 0 && ['log.stores', stores],
-          feeds.length > 0 && ['log.changefeeds', feeds.join(', ')],
+          changefeeds.length > 0 && ['log.changefeeds', changefeeds.join(', ')],
           codes.length > 0 && ['log.codes', codes.join(', ')],
         ],
         { regions, stores },

@@ -62,8 +62,8 @@ export function withUsualNames(message: string, given: Record<string, string>): 
   const { slowregion = '', region = '', namespace = given['keyspace'] } = given;
   const inner = (name: string): string | undefined =>
     new RegExp(`(?:${name})\\\\?": ?\\\\?"?([\\w:.+-]+)\\\\?["},]`).exec(slowregion)?.[1];
-  const feed = (given['changefeed'] ?? given['changefeedid'])?.replace(/^default\//, '');
-  const isQualified = feed?.includes('/') === true || (namespace ?? 'default') === 'default';
+  const changefeed = (given['changefeed'] ?? given['changefeedid'])?.replace(/^default\//, '');
+  const isQualified = changefeed?.includes('/') === true || (namespace ?? 'default') === 'default';
   const created = momentMs(inner('Created') ?? '');
   const found = {
     regionid: [given['regionid'], inner('RegionID'), region, /^\[region (\d+)\]/.exec(message)?.[1]].find(
@@ -74,7 +74,7 @@ export function withUsualNames(message: string, given: Record<string, string>): 
     createdms: created === null ? undefined : String(created),
     subid: given['subid'] ?? given['subscriptionid'],
     tableid: given['tableid'] ?? /table(?:_id:|ID: )(\d+)/.exec(given['span'] ?? '')?.[1],
-    changefeed: feed === undefined || isQualified ? feed : `${namespace}/${feed}`,
+    changefeed: changefeed === undefined || isQualified ? changefeed : `${namespace}/${changefeed}`,
   };
   const entries = Object.entries({ ...given, ...found });
   return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== undefined));

@@ -4,9 +4,9 @@ import { must } from '../../base/assert.ts';
 import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
 import { regionText, rowKey, storeText } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
-import type { Dump } from '../dump.ts';
+import type { ImportedCluster } from '../cluster.ts';
 import { planOf } from '../plan/index.ts';
-import { answerTo, dumpFrom, slowTableLine } from '../testing.ts';
+import { answerTo, importedFrom, slowTableLine } from '../testing.ts';
 
 /** One cluster in every form in which operators hold it. Region 12 has two voters in the zone `quay`. */
 const ZONES = ['quay', 'quay', 'moor', 'glen'];
@@ -142,21 +142,21 @@ describe('tables of SQL', () => {
     const texts = [form(STORE_ROWS), form(PEER_ROWS)];
     expect(answerTo(...texts)).toContain(`${QUAY} and 1 leader moves.`);
     expect(answerTo(texts.join(''))).toBe(answerTo(...texts));
-    expect(dumpFrom(...texts).readings.flatMap(({ problems }) => problems)).toEqual([]);
+    expect(importedFrom(...texts).readings.flatMap(({ problems }) => problems)).toEqual([]);
   });
 
   test('are enough for a plan and a simulation, without keys', () => {
-    const dump = dumpFrom(STORES, PEERS);
-    expect(planOf(dump, 'remove 1')).toMatchObject({ ok: true, value: { replicas: 2 } });
-    expect(simulationOf(dump).doc?.cluster.regions).toHaveLength(4);
+    const imported = importedFrom(STORES, PEERS);
+    expect(planOf(imported, 'remove 1')).toMatchObject({ ok: true, value: { replicas: 2 } });
+    expect(simulationOf(imported).scenario?.cluster.regions).toHaveLength(4);
   });
 
   test('take keys and sizes from the status of Regions', () => {
-    const shape = ({ regions }: Dump) =>
+    const shape = ({ regions }: ImportedCluster) =>
       regions.map(({ id, start, end, voters }) => [id, start, end, voters]);
-    const dump = dumpFrom(barred(STATUS_ROWS), STORES, PEERS);
-    expect(shape(dump)).toEqual(shape(dumpFrom(regionText(SKETCH))));
-    expect(dump.regions[2]).toMatchObject({ mib: 72, table: 'ledger.payroll' });
+    const imported = importedFrom(barred(STATUS_ROWS), STORES, PEERS);
+    expect(shape(imported)).toEqual(shape(importedFrom(regionText(SKETCH))));
+    expect(imported.regions[2]).toMatchObject({ mib: 72, table: 'ledger.payroll' });
     expect(answerTo(barred(STATUS_ROWS))).toContain('The largest is Region 13, with 73 MiB');
   });
 
@@ -182,7 +182,7 @@ describe('tables of SQL', () => {
     ['a cut within a Region', lines(PEER_ROWS.slice(0, -1), ',')],
     ['the leaders only', barred(PEER_ROWS.filter((row) => row[3] !== 0))],
   ])('are a part of the Regions with %s', (_, peers) => {
-    expect(dumpFrom(STORES, peers).whole.has('region')).toBe(false);
+    expect(importedFrom(STORES, peers).whole.has('region')).toBe(false);
     expect(answerTo(STORES, peers)).not.toMatch(/fewer than 3 voters|no Region stops/);
   });
 });
@@ -200,9 +200,12 @@ describe('tiup cluster display', () => {
     expect(answerTo(...texts)).toMatch(
       /^4 stores.*If quay dies, PD loses its majority: 2 of its 3.*no Region stops[^.]*\. But PD stops/,
     );
-    const { cluster } = must(simulationOf(dumpFrom(...texts), { keepNames: true }).doc, 'a scenario');
+    const { cluster } = must(
+      simulationOf(importedFrom(...texts), { keepNames: true }).scenario,
+      'a scenario',
+    );
     const names = [cluster.pd.az, ...cluster.pd.otherAzs].map(
-      (az) => cluster.azs.find(({ id }) => id === az)?.name,
+      (zone) => cluster.azs.find(({ id }) => id === zone)?.name,
     );
     expect(names).toEqual(['quay', 'quay', 'moor']);
   });
@@ -223,7 +226,7 @@ describe('tiup cluster display', () => {
   });
 
   test('gives no numbers to stores beside Regions that have the real ones', () => {
-    expect(dumpFrom(TWO_IN_QUAY, regionText(SKETCH)).stores.size).toBe(0);
+    expect(importedFrom(TWO_IN_QUAY, regionText(SKETCH)).stores.size).toBe(0);
   });
 });
 
@@ -235,8 +238,16 @@ describe('jq and grep', () => {
   });
 
   test('two excerpts of the stores add up', () => {
-    const dump = dumpFrom('{"id":7,"address":"a:1","state_name":"Down"}\n', '{"id":7,"region_count":9}\n');
-    expect(dump.stores.get(7)).toMatchObject({ state: 'Down', address: 'a:1', replicas: 9, leaders: null });
+    const imported = importedFrom(
+      '{"id":7,"address":"a:1","state_name":"Down"}\n',
+      '{"id":7,"region_count":9}\n',
+    );
+    expect(imported.stores.get(7)).toMatchObject({
+      state: 'Down',
+      address: 'a:1',
+      replicas: 9,
+      leaders: null,
+    });
   });
 
   test.each(['"id"|state_name|leader_count', 'address|state_name|leader_count'])(
@@ -245,9 +256,9 @@ describe('jq and grep', () => {
       const picked = storeText(SKETCH)
         .split('\n')
         .filter((line) => new RegExp(pattern).test(line));
-      const dump = dumpFrom(`$ pd-ctl store | grep -E '${pattern}'\n${picked.join('\n')}\n`);
-      expect(dump.tikv.map(({ leaders }) => leaders)).toEqual([1, 1, 1, 1]);
-      expect(dump.whole.has('store')).toBe(true);
+      const imported = importedFrom(`$ pd-ctl store | grep -E '${pattern}'\n${picked.join('\n')}\n`);
+      expect(imported.tikv.map(({ leaders }) => leaders)).toEqual([1, 1, 1, 1]);
+      expect(imported.whole.has('store')).toBe(true);
     },
   );
 });
@@ -259,7 +270,7 @@ describe('a layout', () => {
       /60 invented Regions.*If quay dies, no Region stops.*PD keeps its majority if any one zone/,
     );
     expect(answer).not.toMatch(/is Up|Leaders|empty/);
-    expect(simulationOf(dumpFrom(TOPOLOGY)).doc?.shows).toContain('invented');
+    expect(simulationOf(importedFrom(TOPOLOGY)).scenario?.shows).toContain('invented');
   });
 
   test('without location-labels does not survive the zone with two stores', () => {
@@ -281,8 +292,8 @@ describe('a layout', () => {
   });
 
   test('leaves a cluster that runs as it is', () => {
-    const dump = dumpFrom(TOPOLOGY, storeText(SKETCH));
-    expect([dump.stores.size, dump.regions.length, dump.members.length]).toEqual([4, 0, 3]);
+    const imported = importedFrom(TOPOLOGY, storeText(SKETCH));
+    expect([imported.stores.size, imported.regions.length, imported.members.length]).toEqual([4, 0, 3]);
   });
 });
 
@@ -344,7 +355,7 @@ test.each([
   ['{"id": 71, "max_peer_count": 3}\n', 'JSON of an unknown kind', 'pd-ctl store'],
   ['kind: Service\nspec:\n  type: ClusterIP\n', 'YAML', 'show-config'],
 ])('%j is refused by its kind, also beside a text that is read', (text, kind, command) => {
-  const problemsOf = (whole: string) => dumpFrom(whole).readings[0]?.problems;
+  const problemsOf = (whole: string) => importedFrom(whole).readings[0]?.problems;
   expect(answerTo(text)).toMatch(new RegExp(`^text: line 1: ${kind}.*${command}`));
   expect(problemsOf(text)).toHaveLength(1);
   expect(answerTo(STORES + text)).toContain(`line ${STORES.split('\n').length}: ${kind}`);
@@ -365,7 +376,7 @@ const CLUSTERS = {
 };
 
 test.each(Object.entries(CLUSTERS))('a link made of %s carries no name, address or key', async (_, text) => {
-  const link = await encodeLink(must(simulationOf(dumpFrom(text)).doc, 'a scenario'));
+  const link = await encodeLink(must(simulationOf(importedFrom(text)).scenario, 'a scenario'));
   const opened = link.ok ? await decodeLink(link.value) : link;
   if (!opened.ok) throw new Error(opened.error);
   const secrets = /quay|moor|glen|db\.example|takings|ledger|payroll|20160|2379|777|74800/;
@@ -385,7 +396,7 @@ test('damage anywhere in these texts gets words', () => {
         const at = where % text.length;
         const damaged = text.slice(0, at) + put + text.slice(at + length);
         expect(answerTo(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
-        expect(simulationOf(dumpFrom(damaged))).toHaveProperty('doc');
+        expect(simulationOf(importedFrom(damaged))).toHaveProperty('doc');
       },
     ),
     { numRuns: 150 },

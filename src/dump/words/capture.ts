@@ -18,7 +18,7 @@ export const captureWords = {
     'Changes have arrived and wait in the sorter: its disk is slow, or the sink does not take them.',
   'lag.sink':
     'Changes have arrived and are not written: the downstream is slow, an error is retried, or a DDL or syncpoint holds them.',
-  'lag.of': (feed: string) => `Changefeed: \`${feed}\`.`,
+  'lag.of': (changefeed: string) => `Changefeed: \`${changefeed}\`.`,
   'lag.unresolved': (region: number, ms: number) => `The resolved ts of Region ${region} is ${span(ms)} old.`,
   'lag.silent': (region: number, ms: number) =>
     `Region ${region} has sent nothing for ${span(ms)}: its subscription is dead. A lock would not stop its events.`,

@@ -3,7 +3,7 @@ import { listed, num, some, span } from './figures.ts';
 import type { Ids } from './figures.ts';
 import { have, n, regions, stores } from './grammar.ts';
 
-const feed = (id: string): string => (id === '?' ? 'A changefeed' : `Changefeed \`${id}\``);
+const changefeed = (id: string): string => (id === '?' ? 'A changefeed' : `Changefeed \`${id}\``);
 const table = (id: string): string => (id === '' ? 'a table' : `table ${id}`);
 
 /** What log lines say, and how old they are. */
@@ -80,8 +80,9 @@ export const logWords = {
     `The last round of garbage collection in the log, at ${utc(atMs)}, has the safe point ${utc(ms)}.`,
   'gc.old': (ms: number) =>
     `That is ${span(ms)} back. Unless \`tidb_gc_life_time\` is that long, look for \`blocked by a running session\` and \`requires an earlier safe point\` in TiDB’s log.`,
-  'gc.feed-expired': (id: string) => `${feed(id)} has failed: it fell further behind than \`gc-ttl\`.`,
-  'gc.feed-lost': (id: string) => `${feed(id)} cannot go on: garbage collection has passed its checkpoint.`,
+  'gc.feed-expired': (id: string) => `${changefeed(id)} has failed: it fell further behind than \`gc-ttl\`.`,
+  'gc.feed-lost': (id: string) =>
+    `${changefeed(id)} cannot go on: garbage collection has passed its checkpoint.`,
   'gc.needs': (ms: number) => `It needs the versions from ${utc(ms)} on.`,
   'gc.anew':
     'If the versions that it needs are gone, restore the downstream from a backup and create the changefeed anew from there.',

@@ -5,8 +5,8 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Situation } from './handler.ts';
 
 /** The two changefeeds of BDR mode stay as the document has them. A third writer would not mark its writes. */
-export function whyNotInBdrMode(action: Action, { doc }: Situation): RefusalStatement | null {
-  const pair = changefeedIds(doc.cluster.changefeeds.filter(({ bdrMode }) => bdrMode === true));
+export function whyNotInBdrMode(action: Action, { scenario }: Situation): RefusalStatement | null {
+  const pair = changefeedIds(scenario.cluster.changefeeds.filter(({ bdrMode }) => bdrMode === true));
   return pair.size > 0 && disturbs(action, pair) ? ['no.in-bdr-mode'] : null;
 }
 

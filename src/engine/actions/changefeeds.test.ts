@@ -48,8 +48,8 @@ test('a stopped changefeed gets another sink and goes on there from its checkpoi
 
 test('a changefeed ends when everything up to its target ts has arrived, and nothing later has', () => {
   const story = storyOf('mq-consumer', { commands: [] });
-  const [feed] = story.cluster.changefeeds;
-  const changefeeds = [{ ...must(feed, 'changefeed'), targetTs: 4 * S }];
+  const [changefeed] = story.cluster.changefeeds;
+  const changefeeds = [{ ...must(changefeed, 'changefeed'), targetTs: 4 * S }];
   const engine = engineOf({ ...story, cluster: { ...story.cluster, changefeeds } }, false);
   const reasons: string[] = [];
   let newest = 0;

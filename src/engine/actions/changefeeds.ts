@@ -21,7 +21,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pdTimeUs } from '../run/watch.ts';
 import { Builder } from '../servers/builder.ts';
 import { captures, joinCapture, liveCapture, nextCapture } from '../servers/captures.ts';
-import { infoOfFeed, ownerRow, sinkOfFeed, stateOfFeed } from '../servers/changefeeds.ts';
+import { infoOfChangefeed, ownerRow, sinkOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { addTarget } from '../servers/targets.ts';
 import { toolsOf } from '../recovery/index.ts';
@@ -29,18 +29,18 @@ import { zoneIds } from '../servers/zones.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
 import { creationOrder, ORDER_BYTES } from './orders.ts';
 import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
-import { orderFeed } from './removals.ts';
+import { orderChangefeed } from './removals.ts';
 
 /** What an operator says to the capture cluster: any capture hands it to the owner. */
 export const CHANGEFEED_HANDLERS = {
   createChangefeed: {
     whyNot: (
       { changefeed, startKey = '', endKey = '', sink, startTs, targetTs },
-      { doc, world, standing },
+      { scenario, world, standing },
     ) => {
       const problem =
-        whyNoSink(sink ?? DEFAULT_SINK, doc, world) ??
-        whyNoStart(startTs, targetTs, { doc, world, standing });
+        whyNoSink(sink ?? DEFAULT_SINK, scenario, world) ??
+        whyNoStart(startTs, targetTs, { scenario, world, standing });
       if (problem !== null) return problem;
       if (standing.changefeeds.has(changefeed)) return ['no.changefeed-twice', changefeed];
       if (endKey !== '' && encodeRawKey(startKey) >= encodeRawKey(endKey))
@@ -48,10 +48,10 @@ export const CHANGEFEED_HANDLERS = {
       return whyNoCapture(world);
     },
     perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs }, on) => {
-      const { doc, world, standing } = on;
+      const { scenario, world, standing } = on;
       // An operator copies the schema that the changefeed starts from.
       const tables = startTs === 'now' ? standing.schema.tables : undefined;
-      if (sink !== undefined) addTarget(sink, new Builder(doc, world), tables);
+      if (sink !== undefined) addTarget(sink, new Builder(scenario, world), tables);
       standing.changefeeds = new Set([...standing.changefeeds, changefeed]);
       const spec = {
         ...{ id: changefeed, startKey, endKey, spans: 1 },
@@ -59,32 +59,37 @@ export const CHANGEFEED_HANDLERS = {
       };
       const start = startOf(startTs, on);
       const target = targetTs === undefined ? undefined : tsOf(targetTs);
-      orderFeed(creationOrder(spec, start, target, standing.generations.get(changefeed)), on);
+      orderChangefeed(creationOrder(spec, start, target, standing.generations.get(changefeed)), on);
     },
   },
   pauseChangefeed: {
     whyNot: ({ changefeed }, at) =>
-      whyNoFeed(changefeed, at) ??
-      (stateOfFeed(changefeed, at.world) === 'stopped' ? ['no.changefeed-running', changefeed] : null),
+      whyNoChangefeed(changefeed, at) ??
+      (stateOfChangefeed(changefeed, at.world) === 'stopped' ? ['no.changefeed-running', changefeed] : null),
     perform: ({ changefeed }, on) => setChangefeed(changefeed, 'stopped', on),
   },
   resumeChangefeed: {
     whyNot: ({ changefeed, overwriteCheckpointTs: from }, at) => {
-      const missing = whyNoFeed(changefeed, at);
+      const missing = whyNoChangefeed(changefeed, at);
       if (missing !== null) return missing;
       if (!hasStopped(changefeed, at.world)) return ['no.changefeed-stopped', changefeed];
       if (from === undefined) return null;
       if (from !== 'now' && isFuture(from, at.world)) return ['no.future-checkpoint'];
-      return hasPrecautions(infoOfFeed(changefeed, at.world) ?? {}) ? ['no.overwrite', changefeed] : null;
+      return hasPrecautions(infoOfChangefeed(changefeed, at.world) ?? {})
+        ? ['no.overwrite', changefeed]
+        : null;
     },
     perform: ({ changefeed, overwriteCheckpointTs: from }, on) => {
       notePaused(changefeed, false, on);
       const moved = from === undefined ? {} : { checkpoint: from === 'now' ? from : tsOf(from) };
-      orderFeed({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to: 'normal', ...moved }, on);
+      orderChangefeed(
+        { kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to: 'normal', ...moved },
+        on,
+      );
     },
   },
   removeChangefeed: {
-    whyNot: ({ changefeed }, at) => whyNoFeed(changefeed, at),
+    whyNot: ({ changefeed }, at) => whyNoChangefeed(changefeed, at),
     perform: ({ changefeed }, on) => {
       const { standing } = on;
       standing.changefeeds = new Set([...standing.changefeeds].filter((each) => each !== changefeed));
@@ -95,7 +100,7 @@ export const CHANGEFEED_HANDLERS = {
   },
   updateChangefeed: {
     whyNot: ({ changefeed, sink, targetTs }, at) => {
-      const missing = whyNoFeed(changefeed, at);
+      const missing = whyNoChangefeed(changefeed, at);
       if (missing !== null) return missing;
       // As there: ErrChangefeedUpdateRefused.
       if (!hasStopped(changefeed, at.world)) return ['no.changefeed-stopped', changefeed];
@@ -103,26 +108,26 @@ export const CHANGEFEED_HANDLERS = {
       if (sink === undefined) return null;
       // Its log would go on, and the cluster that it is for would not.
       if (
-        !sameDownstream(sink, sinkOfFeed(changefeed, at.world)) &&
-        hasPrecautions(infoOfFeed(changefeed, at.world) ?? {})
+        !sameDownstream(sink, sinkOfChangefeed(changefeed, at.world)) &&
+        hasPrecautions(infoOfChangefeed(changefeed, at.world) ?? {})
       )
         return ['no.redo-elsewhere'];
-      return whyNoSink(sink, at.doc, at.world);
+      return whyNoSink(sink, at.scenario, at.world);
     },
     perform: ({ changefeed, sink, targetTs }, on) => {
-      if (sink !== undefined) addTarget(sink, new Builder(on.doc, on.world), on.standing.schema.tables);
+      if (sink !== undefined) addTarget(sink, new Builder(on.scenario, on.world), on.standing.schema.tables);
       const change = {
         ...(sink === undefined ? {} : { sink }),
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
       };
-      orderFeed({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, on);
+      orderChangefeed({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, on);
     },
   },
   splitSpans: {
     whyNot: ({ changefeed, by, key }, at) => {
-      const missing = whyNoFeed(changefeed, at);
+      const missing = whyNoChangefeed(changefeed, at);
       if (missing !== null) return missing;
-      const target = parseSinkUri(sinkOfFeed(changefeed, at.world));
+      const target = parseSinkUri(sinkOfChangefeed(changefeed, at.world));
       if (target.ok && sinkTraits(target.value).wholeTables) return ['no.whole-tables', changefeed];
       // The second cluster gets each transaction whole: a table stays in one span.
       if (key !== undefined && target.ok && target.value.kind === 'tikv' && isRecordKey(key))
@@ -132,16 +137,16 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, by, key }, on) => {
       const { world } = on;
-      const before = infoOfFeed(changefeed, world)?.splitKeys ?? [];
+      const before = infoOfChangefeed(changefeed, world)?.splitKeys ?? [];
       const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
       const change = { splitKeys };
-      orderFeed({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, on);
+      orderChangefeed({ kind: 'ticdc.update-changefeed', bytes: ORDER_BYTES, changefeed, change }, on);
     },
   },
   moveSpan: {
     whyNot: ({ changefeed, key, to }, at) =>
       whyNoTarget(to, at.world, changefeed) ??
-      whyNoFeed(changefeed, at) ??
+      whyNoChangefeed(changefeed, at) ??
       (spanAt(changefeed, key, at.world) === null ? ['no.span', changefeed, key] : null),
     perform: ({ changefeed, key, to }, { world }) => {
       const span = must(spanAt(changefeed, key, world), 'span');
@@ -155,18 +160,18 @@ export const CHANGEFEED_HANDLERS = {
       send({ kind: 'ticdc.drain-capture', bytes: ORDER_BYTES, process }, world),
   },
   addCapture: {
-    whyNot: ({ az }, { doc, world, standing }) => {
+    whyNot: ({ az: zone }, { scenario, world, standing }) => {
       const { length } = captures(world);
       // Without one from the start there is no etcd to join.
       if (length === 0) return ['no.captures'];
       if (standing.lost) return ['no.upstream', nextCapture(world)];
       return (
-        whyNoZone(az, zoneIds(doc, world)) ??
+        whyNoZone(zone, zoneIds(scenario, world)) ??
         (length < LIMITS.captures ? null : ['no.more-captures', LIMITS.captures])
       );
     },
-    perform: ({ az }, { doc, world }) => joinCapture(az, new Builder(doc, world)),
-    says: ({ az }, world) => ['do.add-named-capture', nextCapture(world), az],
+    perform: ({ az: zone }, { scenario, world }) => joinCapture(zone, new Builder(scenario, world)),
+    says: ({ az: zone }, world) => ['do.add-named-capture', nextCapture(world), zone],
   },
 } satisfies Partial<Handlers>;
 
@@ -179,7 +184,7 @@ function send(order: ConsoleMessage, world: World): void {
 
 function setChangefeed(changefeed: ChangefeedId, to: 'stopped' | 'removed', on: Stage): void {
   notePaused(changefeed, to === 'stopped', on);
-  orderFeed({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to }, on);
+  orderChangefeed({ kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to }, on);
 }
 
 function notePaused(changefeed: ChangefeedId, paused: boolean, { standing }: Stage): void {
@@ -216,7 +221,7 @@ function whyNoStart(
   return targetTs !== undefined && tsOf(targetTs) <= tsOf(startTs) ? ['no.target-before-start'] : null;
 }
 
-function whyNoFeed(changefeed: ChangefeedId, { world, standing }: Situation): RefusalStatement | null {
+function whyNoChangefeed(changefeed: ChangefeedId, { world, standing }: Situation): RefusalStatement | null {
   return (
     whyNoCapture(world, changefeed) ??
     (standing.changefeeds.has(changefeed) ? null : ['no.changefeed', changefeed])
@@ -245,7 +250,7 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
 }
 
 function hasStopped(changefeed: ChangefeedId, world: World): boolean {
-  const state = stateOfFeed(changefeed, world);
+  const state = stateOfChangefeed(changefeed, world);
   return state === 'stopped' || state === 'failed';
 }
 
@@ -255,7 +260,7 @@ function boundsFor(
   by: 'regions' | 'written-keys' | undefined,
   world: World,
 ): readonly string[] {
-  const { startKey = '', endKey = '' } = infoOfFeed(changefeed, world) ?? {};
+  const { startKey = '', endKey = '' } = infoOfChangefeed(changefeed, world) ?? {};
   const range = {
     startKey: startKey === '' ? '' : encodeRawKey(startKey),
     endKey: endKey === '' ? '' : encodeRawKey(endKey),
@@ -271,7 +276,7 @@ function boundsFor(
     }));
   const count = captures(world).filter(({ health }) => health === 'up').length;
   const bounds = (by === 'written-keys' ? boundsByWrites : boundsByRegions)(regions, count);
-  const target = parseSinkUri(sinkOfFeed(changefeed, world));
+  const target = parseSinkUri(sinkOfChangefeed(changefeed, world));
   return target.ok && target.value.kind === 'tikv' ? bounds.filter((bound) => !isRecordKey(bound)) : bounds;
 }
 

@@ -119,8 +119,8 @@ test('an impossible action is refused with the reason, and nothing happens', () 
 });
 
 test('an impossible command of a document is traced as refused and listed', () => {
-  const doc = storyOf('rawkv-case-1', { commands: [{ at: 200 * MS, do: 'mergeRegion', region: 1 }] });
-  const engine = engineOf(doc, false);
+  const scenario = storyOf('rawkv-case-1', { commands: [{ at: 200 * MS, do: 'mergeRegion', region: 1 }] });
+  const engine = engineOf(scenario, false);
   const refused: TraceRecord[] = [];
   engine.onRecord = (record) => {
     if (record.event.kind === 'command.refused') refused.push(record);

@@ -2,7 +2,7 @@ import { AssertionError } from '../../base/assert.ts';
 import type { FaultKind, FaultParams } from '../../faults/index.ts';
 import { findFault } from '../../faults/index.ts';
 import type { ActionOf } from '../../model/command.ts';
-import type { AzId } from '../../model/ids.ts';
+import type { ZoneId } from '../../model/ids.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { zoneIds, zoneOfEndpoint } from '../servers/zones.ts';
@@ -12,13 +12,13 @@ import { whyNoProcess, whyNoZone } from './refusals.ts';
 /** Faults of the catalogue: the kernel folds the effects of those that are active. */
 export const FAULT_HANDLERS = {
   fault: {
-    whyNot: (action, { doc, world, standing }) => {
+    whyNot: (action, { scenario, world, standing }) => {
       if (standing.faults.some(({ id }) => id === action.id)) return ['no.fault-twice', action.id];
       const kind = findFault(action.fault);
       if (!kind.ok) return kind.error;
       const params = kind.value.check(action.with);
       if (!params.ok) return params.error;
-      const zones = zoneIds(doc, world);
+      const zones = zoneIds(scenario, world);
       for (const param of kind.value.params) {
         const value = params.value[param.name];
         if (typeof value !== 'string') continue;
@@ -27,13 +27,13 @@ export const FAULT_HANDLERS = {
       }
       return null;
     },
-    perform: (action, { doc, world, standing }) => {
+    perform: (action, { scenario, world, standing }) => {
       const { id, fault } = action;
       const { kind, params } = checked(action);
       const says = kind.says(params);
       standing.faults = [...standing.faults, { id, fault, says, since: world.now }];
       world.trace('', { kind: 'fault.began', id, fault, says });
-      world.beginFault(id, kind.effects(params, { azs: zoneIds(doc, world) }));
+      world.beginFault(id, kind.effects(params, { zones: zoneIds(scenario, world) }));
     },
     says: (action) => {
       const { kind, params } = checked(action);
@@ -57,7 +57,7 @@ export const FAULT_HANDLERS = {
 function whyNoSubject(
   type: FaultKind['params'][number]['type'],
   value: string,
-  zones: readonly AzId[],
+  zones: readonly ZoneId[],
   world: World,
 ): RefusalStatement | null {
   if (type === 'az') return whyNoZone(value, zones);

@@ -17,7 +17,7 @@ export function futile(action: Action, world: World): RefusalStatement | null {
   const kind = findFault(action.fault);
   const params = kind.ok ? kind.value.check(action.with) : kind;
   if (!kind.ok || !params.ok) return null;
-  const [effect] = kind.value.effects(params.value, { azs: [] });
+  const [effect] = kind.value.effects(params.value, { zones: [] });
   return effect === undefined ? null : whyIdle(effect, world);
 }
 

@@ -41,7 +41,7 @@ export interface Standing {
 
 /** What decides whether an action is possible. */
 export interface Situation {
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly world: World;
   readonly standing: Readonly<Standing>;
 }

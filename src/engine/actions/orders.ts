@@ -4,7 +4,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { AdminRequest, Order, Step } from '../../systems/pd/msg.ts';
-import { specOfFeed } from '../../systems/ticdc/index.ts';
+import { specOfChangefeed } from '../../systems/ticdc/index.ts';
 import type { CreateChangefeed } from '../../systems/ticdc/msg.ts';
 import { liveCapture } from '../servers/captures.ts';
 import { pdLeader } from '../servers/pd.ts';
@@ -37,7 +37,7 @@ export function creationOrder(
     kind: 'ticdc.create-changefeed',
     bytes: ORDER_BYTES,
     spec: {
-      ...specOfFeed(spec, startTs),
+      ...specOfChangefeed(spec, startTs),
       ...(targetTs === undefined ? {} : { targetTs }),
       ...(generation === 0 ? {} : { generation }),
     },

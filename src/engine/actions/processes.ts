@@ -1,4 +1,4 @@
-import type { AzId, ProcessId } from '../../model/ids.ts';
+import type { ZoneId, ProcessId } from '../../model/ids.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { isGivenUp } from '../servers/pd.ts';
@@ -17,11 +17,13 @@ export const PROCESS_HANDLERS = {
     perform: ({ process }, { world }) => world.kill(process),
   },
   restart: {
-    whyNot: ({ process }, { doc, world, standing }) =>
+    whyNot: ({ process }, { scenario, world, standing }) =>
       whyNoProcess(process, world) ??
       (healthOf(process, world) === 'down' ? null : ['no.process-runs', process]) ??
-      (standing.lost && endsWithUpstream(world.process(process), doc) ? ['no.upstream', process] : null) ??
-      whyNotToolAgain(process, { doc, world, standing }) ??
+      (standing.lost && endsWithUpstream(world.process(process), scenario)
+        ? ['no.upstream', process]
+        : null) ??
+      whyNotToolAgain(process, { scenario, world, standing }) ??
       (hasDisk(world.process(process)) ? null : ['no.disk', process]) ??
       (isGivenUp(process, world) ? ['no.store-given-up', process] : null),
     perform: ({ process }, { world }) => world.restart(process),
@@ -42,28 +44,28 @@ export const PROCESS_HANDLERS = {
     perform: ({ process }, { world }) => world.resume(process),
   },
   killAz: {
-    whyNot: ({ az }, at) =>
-      whyNoZone(az, zoneIds(at.doc, at.world)) ??
-      (processesToKill(az, at.world).length === 0 ? ['no.zone-all-down', az] : null),
-    perform: ({ az }, { world }) => {
-      for (const { id } of processesToKill(az, world)) world.kill(id);
+    whyNot: ({ az: zone }, at) =>
+      whyNoZone(zone, zoneIds(at.scenario, at.world)) ??
+      (processesToKill(zone, at.world).length === 0 ? ['no.zone-all-down', zone] : null),
+    perform: ({ az: zone }, { world }) => {
+      for (const { id } of processesToKill(zone, world)) world.kill(id);
     },
   },
   restartAz: {
-    whyNot: ({ az }, at) =>
-      whyNoZone(az, zoneIds(at.doc, at.world)) ??
-      (comingBack(az, at).length === 0 ? ['no.zone-none-down', az] : null),
-    perform: ({ az }, at) => {
-      for (const { id } of comingBack(az, at)) at.world.restart(id);
+    whyNot: ({ az: zone }, at) =>
+      whyNoZone(zone, zoneIds(at.scenario, at.world)) ??
+      (comingBack(zone, at).length === 0 ? ['no.zone-none-down', zone] : null),
+    perform: ({ az: zone }, at) => {
+      for (const { id } of comingBack(zone, at)) at.world.restart(id);
     },
   },
 } satisfies Partial<Handlers>;
 
 /** What a disaster took does not come back with the power. */
-function comingBack(az: AzId, { doc, world, standing }: Situation): readonly Process[] {
+function comingBack(zone: ZoneId, { scenario, world, standing }: Situation): readonly Process[] {
   // Nor does a tool: somebody has to start it.
-  const down = processesToRestart(az, world).filter(({ kind }) => kind !== 'recovery-tool');
-  return standing.lost ? down.filter((process) => !endsWithUpstream(process, doc)) : down;
+  const down = processesToRestart(zone, world).filter(({ kind }) => kind !== 'recovery-tool');
+  return standing.lost ? down.filter((process) => !endsWithUpstream(process, scenario)) : down;
 }
 
 function healthOf(process: ProcessId, world: World): string {

@@ -6,14 +6,17 @@ import { createEngine } from '../index.ts';
 
 /** What the console answers to commands typed one after the other on three stores. */
 function answers(...typed: string[]): string[] {
-  const doc = libraryDoc('rawkv-case-3-3-transfer');
-  if (doc === null) throw new Error('no story');
+  const scenario = libraryDoc('rawkv-case-3-3-transfer');
+  if (scenario === null) throw new Error('no story');
   const commands = typed.map((text, i): ScenarioCommand => {
     const timed = parseTimed(`at=${1_000 + i * 100}ms ${text}`);
     if (!timed.ok) throw new Error(timed.error);
     return { at: timed.value.at, ...timed.value.action };
   });
-  const engine = createEngine({ ...doc, workload: [], churn: [], beats: [], commands }, { history: false });
+  const engine = createEngine(
+    { ...scenario, workload: [], churn: [], beats: [], commands },
+    { history: false },
+  );
   if (!engine.ok) throw new Error(engine.error);
   engine.value.advance(4_000_000);
   expect(engine.value.violations).toEqual([]);

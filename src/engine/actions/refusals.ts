@@ -1,4 +1,4 @@
-import type { AzId, ChangefeedId, ProcessId } from '../../model/ids.ts';
+import type { ZoneId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { captures, liveCapture } from '../servers/captures.ts';
@@ -38,6 +38,6 @@ export function whyNoCapture(world: World, changefeed?: ChangefeedId): RefusalSt
   return liveCapture(world, changefeed) === null ? ['no.running-capture'] : null;
 }
 
-export function whyNoZone(az: AzId, zones: readonly AzId[]): RefusalStatement | null {
-  return zones.includes(az) ? null : ['no.zone', az, zones.join(', ')];
+export function whyNoZone(zone: ZoneId, zones: readonly ZoneId[]): RefusalStatement | null {
+  return zones.includes(zone) ? null : ['no.zone', zone, zones.join(', ')];
 }

@@ -15,7 +15,7 @@ import { whyDown, whyNoPd } from './refusals.ts';
 /** What PD is asked to do to a Region, as `pd-ctl operator add` asks it. */
 export const REGION_HANDLERS = {
   splitRegion: {
-    whyNot: ({ region: id, key }, { doc, world }) => {
+    whyNot: ({ region: id, key }, { scenario, world }) => {
       const down = whyNoPd(world);
       if (down !== null) return down;
       const pd = pdOf(world).state;
@@ -23,7 +23,7 @@ export const REGION_HANDLERS = {
       if (region !== null && key !== undefined && !isInside(region, encodeRawKey(key)))
         return keyOutside(key, region);
       const highest = Math.max(...pd.regions().map((each) => each.region.id));
-      if (highest + 1 >= firstRecoveryRegion(doc)) return ['no.region-ids-left'];
+      if (highest + 1 >= firstRecoveryRegion(scenario)) return ['no.region-ids-left'];
       return whyPd(id, splitAt(key), world);
     },
     perform: ({ region, key }, { world }) => askPd(region, splitAt(key), world),

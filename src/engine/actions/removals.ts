@@ -15,15 +15,15 @@ export interface Removal {
   /** When the operator looks next. */
   readonly nextAt: SimTime;
   readonly order: SetChangefeed;
-  readonly waiting: readonly FeedOrder[];
+  readonly waiting: readonly ChangefeedOrder[];
 }
 
-type FeedOrder = CreateChangefeed | SetChangefeed | UpdateChangefeed;
+type ChangefeedOrder = CreateChangefeed | SetChangefeed | UpdateChangefeed;
 
 const LOOK_EVERY_US = 100 * US_PER_MS;
 
 /** Sends an order to the captures, or queues it behind a removal of the same name. */
-export function orderFeed(order: FeedOrder, { world, standing, progress }: Stage): void {
+export function orderChangefeed(order: ChangefeedOrder, { world, standing, progress }: Stage): void {
   const creates = order.kind === 'ticdc.create-changefeed';
   const changefeed = creates ? order.spec.id : order.changefeed;
   if (standing.removals.some((each) => each.changefeed === changefeed)) {
@@ -62,7 +62,7 @@ export function followRemoval(removal: Removal, on: Stage): void {
     world.trace('', { kind: 'changefeed.state-changed', changefeed, state: 'removed', reason });
   }
   progress.forgetChangefeed(successorOf(changefeed));
-  for (const each of waiting) orderFeed(each, on);
+  for (const each of waiting) orderChangefeed(each, on);
 }
 
 /** A name without a checkpoint: it keeps the run from draining while orders wait. */

@@ -39,10 +39,10 @@ export function beginRolling(
 }
 
 /** Its next step; null when it is over. Call inside `world.external`. */
-export function roll(rolling: RollingRestart, doc: ScenarioDoc, world: World): RollingRestart | null {
+export function roll(rolling: RollingRestart, scenario: ScenarioDoc, world: World): RollingRestart | null {
   const { left, phase, since } = rolling;
   const { now } = world;
-  const { tickUs } = doc.config.raft;
+  const { tickUs } = scenario.config.raft;
   const [store, ...others] = left;
   if (store === undefined) return null;
   const process = world.process(storeProcess(store));
@@ -63,7 +63,7 @@ export function roll(rolling: RollingRestart, doc: ScenarioDoc, world: World): R
       const leads = pdOf(world)
         .state.regions()
         .some(({ leaderStore }) => leaderStore === store);
-      if (leads && now - since < PATIENCE * doc.config.pd.operatorTimeoutUs) return later;
+      if (leads && now - since < PATIENCE * scenario.config.pd.operatorTimeoutUs) return later;
       if (process.health === 'up') world.kill(process.id);
       return onTo('stopped', rolling.downUs ?? AWAY_TICKS * tickUs);
     }

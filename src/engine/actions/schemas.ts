@@ -10,8 +10,8 @@ import { whyDown } from './refusals.ts';
 /** The first client stands for the TiDB server that runs schema changes. */
 export const SCHEMA_HANDLERS = {
   ddl: {
-    whyNot: (action, { doc, world, standing }) => {
-      if (doc.cluster.tables === undefined) return ['no.job-table'];
+    whyNot: (action, { scenario, world, standing }) => {
+      if (scenario.cluster.tables === undefined) return ['no.job-table'];
       const job = planJob(standing.schema, action);
       return job.ok ? whyDown(CLIENT, world) : job.error;
     },

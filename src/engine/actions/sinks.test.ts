@@ -70,7 +70,7 @@ test('partition-num may not exceed that of the topic, and without it all partiti
 
 test('no story has a sink to warn of', () => {
   const stories = libraryList().map(({ id }) => storyOf(id));
-  expect(stories.flatMap((doc) => sinkWarnings(doc, doc.commands.length))).toEqual([]);
+  expect(stories.flatMap((scenario) => sinkWarnings(scenario, scenario.commands.length))).toEqual([]);
 });
 
 test('updates stay updates when an incremental scan sends them', () => {

@@ -9,11 +9,11 @@ import { engineAt, engineOf, storyOf } from '../testing.ts';
 const S = 1_000_000;
 const STORY = { ...storyOf('ycsb-a'), untilUs: 30 * S };
 
-function after(until: number, ...deeds: readonly (readonly [number, Action])[]): [Engine, TraceEvent[]] {
+function after(until: number, ...actions: readonly (readonly [number, Action])[]): [Engine, TraceEvent[]] {
   const engine = engineOf(STORY);
   const events: TraceEvent[] = [];
   engine.onRecord = ({ event }) => void events.push(event);
-  for (const [at, action] of deeds) {
+  for (const [at, action] of actions) {
     engine.advance(at * S);
     expect(engine.act(action), action.do).toEqual({ ok: true, value: null });
   }

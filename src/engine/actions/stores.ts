@@ -1,4 +1,4 @@
-import type { AzId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, StoreId } from '../../model/ids.ts';
 import { labelOf, parseLabels } from '../../model/placement/labels.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
@@ -24,27 +24,27 @@ export const STORE_HANDLERS = {
     perform: ({ store }, { world }) => setLeaving(store, false, world),
   },
   addStore: {
-    whyNot: ({ az, labels, addressOf }, { doc, world }) => {
-      const zones = zoneIds(doc, world);
+    whyNot: ({ az: zone, labels, addressOf }, { scenario, world }) => {
+      const zones = zoneIds(scenario, world);
       const full = storeIds(world).length >= LIMITS.stores;
       return (
-        (zones.includes(az) || zones.length < LIMITS.azs ? null : ['no.zones-left', LIMITS.azs]) ??
+        (zones.includes(zone) || zones.length < LIMITS.azs ? null : ['no.zones-left', LIMITS.azs]) ??
         (labels === undefined ? null : whyNoLabels(labels)) ??
         (full ? ['no.store-ids-left', LIMITS.stores] : whyNoPd(world)) ??
-        (addressOf === undefined ? null : whyNoAddress(addressOf, az, world))
+        (addressOf === undefined ? null : whyNoAddress(addressOf, zone, world))
       );
     },
-    perform: ({ az, labels, addressOf }, { doc, world }) => {
-      const place = { az, labels: parseLabels(labels ?? '') ?? undefined };
+    perform: ({ az: zone, labels, addressOf }, { scenario, world }) => {
+      const place = { zone, labels: parseLabels(labels ?? '') ?? undefined };
       if (addressOf === undefined) {
-        joinStore(place, doc, world);
+        joinStore(place, scenario, world);
         return;
       }
       // As tiup cluster prune does.
       wipe(addressOf, world);
       const gone = storeProcess(addressOf);
       const first = [...world.allProcesses()].find(({ successor }) => successor === gone)?.id ?? gone;
-      handAddressOver(world, gone, joinStore({ ...place, address: first }, doc, world));
+      handAddressOver(world, gone, joinStore({ ...place, address: first }, scenario, world));
     },
   },
   evictLeader: {
@@ -95,10 +95,10 @@ function whyNoLabels(text: string): RefusalStatement | null {
 }
 
 /** PD registers no second store at the address of one that is not Tombstone (pd: server/cluster/cluster.go). */
-function whyNoAddress(store: StoreId, zone: AzId, world: World): RefusalStatement | null {
+function whyNoAddress(store: StoreId, zone: ZoneId, world: World): RefusalStatement | null {
   if (!storeIds(world).includes(store)) return ['no.store', store];
-  const { id, az, successor } = world.process(storeProcess(store));
-  if (az !== zone) return ['no.address-in-zone', store, az];
+  const { id, zone: home, successor } = world.process(storeProcess(store));
+  if (home !== zone) return ['no.address-in-zone', store, home];
   const isFree = successor === null && pdOf(world).state.storeStanding(store)?.state === 'Tombstone';
   return isFree ? null : ['no.free-address', successor ?? id];
 }

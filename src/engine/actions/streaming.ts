@@ -12,7 +12,7 @@ function forwarded<K extends StreamKind>(kind: K): Handler<K> {
   };
   return {
     whyNot: (action, at) =>
-      at.doc.cluster.streaming === undefined ? ['no.streaming'] : handler().whyNot(action, at),
+      at.scenario.cluster.streaming === undefined ? ['no.streaming'] : handler().whyNot(action, at),
     perform: (action, on) => handler().perform(action, on),
   };
 }

@@ -52,7 +52,7 @@ describe('what is known of a run', () => {
   test('another future is judged as if there had been no other', () => {
     const engine = engineOf(BROKEN);
     engine.advance(20 * S);
-    const { doc } = engine;
+    const { doc: scenario } = engine;
     const first = engine.violations[0];
     expect(first).toBeDefined();
     engine.seek((first?.at ?? 0) - 50 * MS);
@@ -61,7 +61,7 @@ describe('what is known of a run', () => {
     engine.advance(until);
     const straight = engineOf(engine.doc, false);
     straight.advance(until);
-    expect(engine.doc.commands).not.toEqual(doc.commands);
+    expect(engine.doc.commands).not.toEqual(scenario.commands);
     expect(engine.violations).toEqual(straight.violations);
     expect(engine.report()).toEqual(straight.report());
     expect(engine.marks()).toHaveLength(engine.series(0, until, 10).marks.length);

@@ -39,12 +39,12 @@ export class AnalysisHistory implements Witness {
   private readonly peers: number;
 
   constructor(
-    doc: ScenarioDoc,
+    scenario: ScenarioDoc,
     private readonly history: boolean,
     checks?: readonly string[],
   ) {
-    this.now = new Analysis(doc, history, checks);
-    const { splitKeys, replicas, recovery } = doc.cluster;
+    this.now = new Analysis(scenario, history, checks);
+    const { splitKeys, replicas, recovery } = scenario.cluster;
     this.peers = (splitKeys.length + 1) * (replicas + (recovery?.replicas ?? 0));
     if (history) this.copies.push(this.now.clone());
     this.noteStanding();
@@ -115,7 +115,11 @@ export class AnalysisHistory implements Witness {
     const { findings } = this;
     // Of two that stand at the same record, the one that has not been sampled either.
     const samplesNextAt = analysis.sampledAt + SAMPLE_US;
-    const replay = keyframes.before(analysis.length + 1, Math.min(run.world.now, samplesNextAt - 1), run.doc);
+    const replay = keyframes.before(
+      analysis.length + 1,
+      Math.min(run.world.now, samplesNextAt - 1),
+      run.scenario,
+    );
     replay.witness = {
       observe: (record) => {
         if (record.n === analysis.length && record.n < length) analysis.observe(record);
@@ -140,11 +144,11 @@ export class AnalysisHistory implements Witness {
   }
 
   private noteStanding(): void {
-    const { alerts, census, judges, length, losses, sampledAt } = this.now;
+    const { alerts, counter, judges, length, losses, sampledAt } = this.now;
     const standing = {
       ...{ comparison: judges.comparison(sampledAt), targets: judges.targets(), tables: judges.tables() },
       caveats: judges.caveats(sampledAt),
-      census: census?.census ?? null,
+      counts: counter?.counts ?? null,
       alerts: alerts.firing,
       alertGauges: alerts.gauges,
       recovery: losses.report(sampledAt, judges.holds('point-in-time')),

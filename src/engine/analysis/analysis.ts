@@ -15,8 +15,8 @@ import { isImported } from '../../scenario/document/imported.ts';
 import { paceOf } from '../../scenario/document/pace.ts';
 import { Alerts } from '../metrics/alerts.ts';
 import { Collector } from '../metrics/collector.ts';
-import { AckedWrites, feedIntoDatabase, feedWithPoints, Losses } from '../recovery/index.ts';
-import { CensusTaker } from './census.ts';
+import { AckedWrites, changefeedIntoDatabase, changefeedWithPoints, Losses } from '../recovery/index.ts';
+import { ImportedCounter } from './imported-counter.ts';
 import { Heat } from './heat.ts';
 import { Judges } from './judges.ts';
 import { Freshness } from './freshness.ts';
@@ -48,14 +48,14 @@ export class Analysis {
   readonly streams: StreamStats | null;
   readonly outages: Outages;
   /** Only of an imported cluster, and only for the page. */
-  readonly census: CensusTaker | null;
+  readonly counter: ImportedCounter | null;
   marks: readonly MarkRow[] = [];
   incidents: readonly { readonly at: SimTime; readonly event: TraceEvent }[] = [];
   /** Records read. */
   length = 0;
   /** Moment of the newest sample. */
   sampledAt: SimTime = 0;
-  private readonly doc: ScenarioDoc;
+  private readonly scenario: ScenarioDoc;
   private readonly forPage: boolean;
   private readonly beats: Beats;
   private readonly freshness: Freshness;
@@ -68,39 +68,40 @@ export class Analysis {
   private command = -1;
 
   constructor(
-    doc: ScenarioDoc,
+    scenario: ScenarioDoc,
     forPage: boolean,
     private readonly checks?: readonly string[],
     from: Analysis | null = null,
   ) {
-    this.doc = doc;
+    this.scenario = scenario;
     this.forPage = forPage;
     this.judges =
       from?.judges.clone() ??
       Judges.of(
-        Basis.of(doc.config, hasPoints(doc), doc.cluster.changefeeds, doc.cluster.tables),
-        checksOf(doc, checks),
+        Basis.of(scenario.config, hasPoints(scenario), scenario.cluster.changefeeds, scenario.cluster.tables),
+        checksOf(scenario, checks),
       );
     const { basis } = this.judges;
-    this.census = forPage && isImported(doc) ? new CensusTaker(doc, from?.census) : null;
+    this.counter = forPage && isImported(scenario) ? new ImportedCounter(scenario, from?.counter) : null;
     this.freshness = new Freshness(
-      doc.cluster.stores.map(({ az }) => az),
+      scenario.cluster.stores.map(({ az: zone }) => zone),
       basis.rows,
     );
     this.uncarried = new Map(from?.uncarried);
     this.checkpoints = new Map(from?.checkpoints);
     if (from === null) {
-      this.streams = doc.cluster.streaming === undefined ? null : new (part('streaming').StreamStats)(doc);
-      this.beats = new Beats(doc.beats);
+      this.streams =
+        scenario.cluster.streaming === undefined ? null : new (part('streaming').StreamStats)(scenario);
+      this.beats = new Beats(scenario.beats);
       this.series = new Series();
       this.heat = new Heat();
       this.totals = new Totals();
-      this.outages = new Outages(doc.config.raft);
-      this.collector = new Collector(hasRawKeys(doc));
-      this.alerts = new Alerts(paceOf(doc.config).factor);
+      this.outages = new Outages(scenario.config.raft);
+      this.collector = new Collector(hasRawKeys(scenario));
+      this.alerts = new Alerts(paceOf(scenario.config).factor);
       this.losses = new Losses(
-        new AckedWrites(basis, feedIntoDatabase(doc)?.id),
-        feedWithPoints(doc)?.id ?? null,
+        new AckedWrites(basis, changefeedIntoDatabase(scenario)?.id),
+        changefeedWithPoints(scenario)?.id ?? null,
       );
       this.writes = new WriteTracker();
       return;
@@ -123,7 +124,7 @@ export class Analysis {
   }
 
   clone(): Analysis {
-    return new Analysis(this.doc, this.forPage, this.checks, this);
+    return new Analysis(this.scenario, this.forPage, this.checks, this);
   }
 
   /** The next record; returns what the checks have against it. */
@@ -134,7 +135,7 @@ export class Analysis {
     this.collector.observe(event);
     this.streams?.observe(at, event);
     if (this.forPage) this.heat.observe(event);
-    if (this.doc.cluster.recovery !== null) {
+    if (this.scenario.cluster.recovery !== null) {
       this.writes.observe(event, (write) => this.onEffective(write, at));
       this.losses.observe(at, event);
     } else if (this.losses.acked.database !== null) this.losses.observe(at, event);
@@ -152,8 +153,8 @@ export class Analysis {
     this.streams?.sample(world, this.series);
     const [outage, ...more] = this.outages.sample(world).filter(({ hasMajority }) => hasMajority);
     if (outage !== undefined) this.mark(now, 'outage', ['mark.outage', outage.region, more.length]);
-    this.census?.sample(world, this.outages.all, rehearsal);
-    if (this.doc.cluster.captures.length > 0) {
+    this.counter?.sample(world, this.outages.all, rehearsal);
+    if (this.scenario.cluster.captures.length > 0) {
       this.collector.sample(world);
       this.alerts.sample(world, this.collector);
     }

@@ -10,6 +10,6 @@ export function usdOf(bytes: number, { config }: ScenarioDoc): number {
   return (bytes / BYTES_PER_GB) * (config.replication.centsPerGb / CENTS_PER_USD);
 }
 
-export function usdPerMonth(bytesPerS: number, doc: ScenarioDoc): number {
-  return usdOf(bytesPerS * S_PER_MONTH, doc);
+export function usdPerMonth(bytesPerS: number, scenario: ScenarioDoc): number {
+  return usdOf(bytesPerS * S_PER_MONTH, scenario);
 }

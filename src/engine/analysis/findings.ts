@@ -1,5 +1,5 @@
 import type { Comparison, TargetComparison, Violation } from '../../checks/index.ts';
-import type { Census } from '../../model/census.ts';
+import type { ImportedCounts } from '../../model/imported-counts.ts';
 import type { AlertGauge, AlertRow, CheckRow, TablesRow } from '../../model/frame.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { TraceEvent } from '../../model/trace.ts';
@@ -20,7 +20,7 @@ export interface Standing {
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster cost so far, null without one. */
   readonly recovery: RecoveryReport | null;
-  readonly census: Census | null;
+  readonly counts: ImportedCounts | null;
 }
 
 const NOTHING: Omit<Standing, 'checks'> = {
@@ -31,7 +31,7 @@ const NOTHING: Omit<Standing, 'checks'> = {
   alerts: [],
   alertGauges: [],
   recovery: null,
-  census: null,
+  counts: null,
 };
 
 /** The standing of a run that nobody judges. */

@@ -1,6 +1,6 @@
 import type { Sketch } from '../../base/sketch.ts';
 import type { ByRegion, RegionRows } from '../../checks/index.ts';
-import type { AzId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf } from '../../model/trace.ts';
 
@@ -26,7 +26,7 @@ export class Freshness {
 
   /** `azs[i]`: where store `i + 1` runs. */
   constructor(
-    private readonly azs: readonly AzId[],
+    private readonly zones: readonly ZoneId[],
     rows: RegionRows,
   ) {
     this.led = rows.byRegion('freshness', (led) => ({ ...led, newest: led.newest.slice() }));
@@ -49,8 +49,8 @@ export class Freshness {
   /** Adds the age of the newest entry that is now on the disk of another zone. */
   onPersisted({ region, store, index }: EventOf<'raft.persisted'>, at: SimTime, ages: Sketch): void {
     const led = this.led.get(region);
-    const az = this.azs[store - 1];
-    if (led === undefined || az === undefined || az === this.azs[led.leader - 1]) return;
+    const zone = this.zones[store - 1];
+    if (led === undefined || zone === undefined || zone === this.zones[led.leader - 1]) return;
     const since = sinceWhen(led, index);
     if (since >= 0) ages.add(at - since);
   }

@@ -1,4 +1,4 @@
-import type { AzId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, StoreId } from '../../model/ids.ts';
 import type { Quantiles, ReplicationReport } from '../../model/report.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
@@ -9,7 +9,7 @@ const NO_TRAFFIC = { payloadBytes: 0, ackBytes: 0, heartbeatBytes: 0, snapshotBy
 
 /** How the logs of upstream Regions travelled, from the meters of all stores. */
 export function replicationOf(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   world: World,
   targetLag: Quantiles | null,
 ): ReplicationReport {
@@ -25,23 +25,23 @@ export function replicationOf(
   const fallbacks = new Map<string, number>();
   const agents = new Map<string, number>();
   const links = new Map<string, ReplicationReport['links'][number]>();
-  const azOf = (store: StoreId): AzId => world.process(storeProcess(store)).az;
+  const zoneOf = (store: StoreId): ZoneId => world.process(storeProcess(store)).zone;
   for (const process of world.allProcesses()) {
     if (!isStore(process) || process.cluster !== 'upstream') continue;
     const actor = storeActor(process);
     const { meter } = actor;
     sum.zonesKept += actor.zonesKept;
-    const from = process.az;
+    const from = process.zone;
     sum.entries += meter.entries;
     sum.zoneNews += meter.zoneNews;
-    addCounts(agents, meter.deeds);
+    addCounts(agents, meter.actions);
     for (const [store, traffic] of meter.stores) {
-      const to = azOf(store);
+      const to = zoneOf(store);
       const crosses = from !== to;
       for (const [leader, { entries, bytes }] of traffic.relayed) {
         sum.relayed += entries;
         // Saved is what the leader would have sent across; a wrong label makes the agent send it across instead.
-        sum.savedBytes += (azOf(leader) === to ? 0 : bytes) - (crosses ? bytes : 0);
+        sum.savedBytes += (zoneOf(leader) === to ? 0 : bytes) - (crosses ? bytes : 0);
       }
       if (crosses) {
         sum.copiesAcrossAz += traffic.copies;
@@ -60,16 +60,16 @@ export function replicationOf(
       });
     }
   }
-  let crossAzBytes = 0;
-  for (const { from, to, bytes } of world.traffic.byLink()) if (from !== to) crossAzBytes += bytes;
+  let crossZoneBytes = 0;
+  for (const { from, to, bytes } of world.traffic.byLink()) if (from !== to) crossZoneBytes += bytes;
   return {
-    mode: doc.config.replication.mode,
+    mode: scenario.config.replication.mode,
     ...sum,
     fallbacks: Object.fromEntries([...fallbacks].sort(byName)),
     agents: Object.fromEntries([...agents].sort(byName)),
     targetLag,
     links: [...links].sort(byName).map(([, link]) => link),
-    costUsd: usdOf(crossAzBytes, doc),
+    costUsd: usdOf(crossZoneBytes, scenario),
   };
 }
 

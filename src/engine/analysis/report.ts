@@ -20,7 +20,7 @@ export function reportOf(
   run: Run,
   { judges, totals, incidents, losses, outages, streams }: Analysis,
 ): Report {
-  const { doc, world, watch } = run;
+  const { scenario, world, watch } = run;
   const { progress } = watch;
   const comparison = judges.comparison(world.now);
   const { damage, notJudged } = caveatsOf(
@@ -28,13 +28,13 @@ export function reportOf(
       ...caveatsWhile(run.state, judges.caveats(world.now)),
       ...losses.caveats(judges.basis.choices.command('disaster')),
     ],
-    doc,
+    scenario,
   );
   const equal = comparison !== null && comparison.missing + comparison.extra + comparison.stale === 0;
   return {
     v: 1,
-    scenario: doc.id,
-    seed: doc.seed,
+    scenario: scenario.id,
+    seed: scenario.seed,
     simMs: world.now / US_PER_MS,
     events: world.handled,
     wallMs: null,
@@ -67,7 +67,7 @@ export function reportOf(
             equal,
           },
     traffic: traffic(world),
-    replication: replicationOf(doc, world, quantiles(totals.targetLag)),
+    replication: replicationOf(scenario, world, quantiles(totals.targetLag)),
     operations: progress.operations,
     recovery: losses.report(world.now, judges.holds('point-in-time')),
     rehearsal: rehearsalOf(run),
@@ -81,7 +81,7 @@ export function reportOf(
   };
 }
 
-function rehearsalOf({ doc: { rehearsal: plan }, watch }: Run): Report['rehearsal'] {
+function rehearsalOf({ scenario: { rehearsal: plan }, watch }: Run): Report['rehearsal'] {
   const progress = progressOf(watch.rehearsal);
   if (plan === undefined || progress === null) return null;
   const { lastAt, ...figures } = progress;
@@ -115,13 +115,17 @@ function quantiles(sketch: Sketch): Quantiles | null {
 }
 
 function traffic(world: World): Report['traffic'] {
-  let intraAzBytes = 0;
-  let crossAzBytes = 0;
+  let intraZoneBytes = 0;
+  let crossZoneBytes = 0;
   for (const { from, to, bytes } of world.traffic.byLink()) {
-    if (from === to) intraAzBytes += bytes;
-    else crossAzBytes += bytes;
+    if (from === to) intraZoneBytes += bytes;
+    else crossZoneBytes += bytes;
   }
-  return { intraAzBytes, crossAzBytes, byKind: Object.fromEntries([...world.traffic.byKind()].sort(byName)) };
+  return {
+    intraAzBytes: intraZoneBytes,
+    crossAzBytes: crossZoneBytes,
+    byKind: Object.fromEntries([...world.traffic.byKind()].sort(byName)),
+  };
 }
 
 function byName([a]: readonly [string, number], [b]: readonly [string, number]): number {

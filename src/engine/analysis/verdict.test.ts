@@ -63,10 +63,10 @@ describe('damage that the user chose', () => {
 });
 
 function reportOf(document: object) {
-  const doc = parseScenario({ v: 1, id: 'verdict', ...document });
-  if (!doc.ok) throw new Error(doc.error);
-  const engine = engineOf(doc.value, false);
-  engine.advance(doc.value.untilUs);
+  const scenario = parseScenario({ v: 1, id: 'verdict', ...document });
+  if (!scenario.ok) throw new Error(scenario.error);
+  const engine = engineOf(scenario.value, false);
+  engine.advance(scenario.value.untilUs);
   return engine.report();
 }
 

@@ -15,14 +15,14 @@ import type { Outage } from './outages.ts';
 
 /** What breaks no promise, and what the reader of "every check held" would yet want to know. */
 export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: boolean): string[] {
-  const { doc, world, watch, conductor } = run;
+  const { scenario, world, watch, conductor } = run;
   const warnings = [true, false].flatMap((hasMajority) =>
     outageWarning(
       outages.filter((outage) => outage.hasMajority === hasMajority && !conductor.lost),
       world.now,
     ),
   );
-  for (const command of doc.commands.slice(0, conductor.executed)) {
+  for (const command of scenario.commands.slice(0, conductor.executed)) {
     const reason = futile(withRolesFilled(command, world), world);
     if (reason !== null)
       warnings.push(
@@ -37,11 +37,11 @@ export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: b
     );
   if (isRecovering)
     warnings.push('the unsafe recovery has not finished: some keys may have no Region with a majority');
-  warnings.push(...sinkWarnings(doc, conductor.executed));
-  for (const { id, changefeed } of doc.cluster.streaming ?? [])
+  warnings.push(...sinkWarnings(scenario, conductor.executed));
+  for (const { id, changefeed } of scenario.cluster.streaming ?? [])
     if (!conductor.changefeeds.has(changefeed))
       warnings.push(`changefeed ${changefeed} was removed, and the views of ${id} get nothing more from it`);
-  if (run.state === 'ended' && doc.stopWhenDrained && !run.atRest)
+  if (run.state === 'ended' && scenario.stopWhenDrained && !run.atRest)
     warnings.push('the run did not come to rest before its end');
   if (run.state === 'full')
     warnings.push(
@@ -53,14 +53,14 @@ export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: b
 /** The caveats of a run as its report has them. */
 export function caveatsOf(
   caveats: readonly Caveat[],
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
 ): Pick<Report, 'damage' | 'notJudged'> {
   const worded = ({ check, size, unit, keys, says }: Caveat): CaveatReport => ({
     ...{ check, size, unit, keys },
     words: put(says, english),
   });
   const typed = ({ cause }: Caveat): string | null => {
-    const command = doc.commands[cause?.command ?? -1];
+    const command = scenario.commands[cause?.command ?? -1];
     return command === undefined ? null : formatTimed({ at: command.at, action: command });
   };
   return {

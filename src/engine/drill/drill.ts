@@ -50,25 +50,25 @@ export class Drill {
     untilUs: SimTime,
   ) {
     this.untilUs = Math.min(untilUs, SPAN_US);
-    this.watermarks = new Prospects(calm.run.doc);
+    this.watermarks = new Prospects(calm.run.scenario);
     calm.run.listener = ({ event }) => this.watermarks.observe(event);
     this.last = copyOf(calm);
     this.copies = [this.last];
   }
 
   /** `checks`: ids of those that judge; all when absent. */
-  static of(doc: ScenarioDoc, checks?: readonly string[]): Result<Drill> {
+  static of(scenario: ScenarioDoc, checks?: readonly string[]): Result<Drill> {
     const calm = {
-      ...doc,
-      commands: doc.commands.filter(isCalm),
-      untilUs: doc.untilUs + SPAN_US,
+      ...scenario,
+      commands: scenario.commands.filter(isCalm),
+      untilUs: scenario.untilUs + SPAN_US,
       stopWhenDrained: false,
       stopOnViolation: false,
       beats: [],
     };
     const started = startRun(calm, false);
     return started.ok
-      ? ok(new Drill(judged(started.value, new Analysis(calm, false, checks)), doc.untilUs))
+      ? ok(new Drill(judged(started.value, new Analysis(calm, false, checks)), scenario.untilUs))
       : started;
   }
 
@@ -110,7 +110,7 @@ export class Drill {
     const { losses, judges } = analysis;
     const { refusal } = heard;
     return {
-      ...{ way, refusal, commands: run.doc.commands, violations: judges.total },
+      ...{ way, refusal, commands: run.scenario.commands, violations: judges.total },
       report: refusal === null ? losses.report(run.world.now, judges.holds('point-in-time')) : null,
       missing: losses.acked.missing().slice(0, MISSING_MAX),
       sql: [...run.world.allProcesses()].map(undoSqlOf).join(''),
@@ -164,10 +164,13 @@ function copyOf({ run, analysis }: Judged): Judged {
 
 /** As a command of this moment, so that the commands of the copy replay it. */
 function act(run: Run, action: Action): RefusalStatement | null {
-  const { doc, world, conductor } = run;
-  const reason = impossible(action, conductor.situation(doc, world));
+  const { scenario, world, conductor } = run;
+  const reason = impossible(action, conductor.situation(scenario, world));
   if (reason !== null) return reason;
-  run.doc = { ...doc, commands: doc.commands.toSpliced(conductor.executed, 0, { at: world.now, ...action }) };
+  run.scenario = {
+    ...scenario,
+    commands: scenario.commands.toSpliced(conductor.executed, 0, { at: world.now, ...action }),
+  };
   run.advance(world.now, Infinity);
   return null;
 }

@@ -34,9 +34,9 @@ export class Branch {
   }
 
   sampleAges(): void {
-    const { doc, world } = this.run;
-    if (doc.cluster.streaming === undefined) return;
-    const clusters = part('streaming').streamRows(doc, world);
+    const { scenario, world } = this.run;
+    if (scenario.cluster.streaming === undefined) return;
+    const clusters = part('streaming').streamRows(scenario, world);
     const us = new Map<string, number>();
     for (const { id, views } of clusters)
       for (const { name, ageUs } of views)

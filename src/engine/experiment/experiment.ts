@@ -1,13 +1,13 @@
 import { must } from '../../base/assert.ts';
 import { OBSERVED_US } from '../../model/experiment.ts';
-import type { Before, ExperimentSpec, ExperimentView } from '../../model/experiment.ts';
+import type { Before, ExperimentSpec, ExperimentState } from '../../model/experiment.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Run } from '../run/run.ts';
-import { frameOf } from '../view/frame.ts';
+import { frameOf } from '../frames/frame.ts';
 import { Branch } from './branch.ts';
 import { impactOf, OLDER_US, presentLag } from './impact.ts';
 
@@ -95,16 +95,19 @@ export class Experiment {
     journal: Journal,
     private readonly spec: ExperimentSpec,
   ) {
-    const { doc } = run;
-    this.commands = spec.commands.map((index) => must(doc.commands[index], 'command of an experiment'));
+    const { scenario } = run;
+    this.commands = spec.commands.map((index) => must(scenario.commands[index], 'command of an experiment'));
     this.from = must(this.commands[0], 'first command').at;
     this.lastAt = must(this.commands.at(-1), 'last command').at;
     this.reached = this.from - 1;
     const lasts = this.commands.some((command) => command.do === 'fault' || command.do === 'pause');
     const withoutViewsUs = lasts ? LASTING_US : OBSERVED_US;
-    this.observedUs = doc.cluster.streaming === undefined ? withoutViewsUs : VIEWS_US;
+    this.observedUs = scenario.cluster.streaming === undefined ? withoutViewsUs : VIEWS_US;
     const ghost = run.clone();
-    ghost.doc = { ...doc, commands: doc.commands.filter((_, index) => !spec.commands.includes(index)) };
+    ghost.scenario = {
+      ...scenario,
+      commands: scenario.commands.filter((_, index) => !spec.commands.includes(index)),
+    };
     this.runs = {
       with: new Branch(run, journal, (record) => this.note(record)),
       without: new Branch(ghost, journal),
@@ -133,7 +136,7 @@ export class Experiment {
     return this.closedAt !== null || this.reached >= until;
   }
 
-  view(now: SimTime): ExperimentView {
+  view(now: SimTime): ExperimentState {
     const { reached, closedAt, caughtUpAt, before, records, runs, from, ranges } = this;
     const to = Math.max(from, Math.min(now, reached));
     return {

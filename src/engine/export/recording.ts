@@ -25,9 +25,9 @@ const WINDOW_US = 250 * US_PER_MS;
 /** What a browser still opens. */
 const STEPS_MAX = 400_000;
 
-/** Runs `doc` to its end and keeps what caused what. Fails when the cluster cannot be built or the run is too long to draw. */
-export function record(doc: ScenarioDoc): Result<Recording> {
-  const built = createEngine(doc, { history: true });
+/** Runs `scenario` to its end and keeps what caused what. Fails when the cluster cannot be built or the run is too long to draw. */
+export function record(scenario: ScenarioDoc): Result<Recording> {
+  const built = createEngine(scenario, { history: true });
   if (!built.ok) return built;
   const engine = built.value;
   const byItem = new Map<number, TraceRecord[]>();
@@ -35,8 +35,8 @@ export function record(doc: ScenarioDoc): Result<Recording> {
   engine.onRecord = (each) => void records.push(each);
   const steps: SpaceTimeItem[] = [];
   let seen = -1;
-  for (let from = 0; from <= doc.untilUs;) {
-    const to = Math.min(doc.untilUs, from + WINDOW_US);
+  for (let from = 0; from <= scenario.untilUs;) {
+    const to = Math.min(scenario.untilUs, from + WINDOW_US);
     const { ended } = engine.advance(to);
     for (let at = from; at <= to;) {
       const part = engine.spaceTime(at, to);
@@ -49,7 +49,7 @@ export function record(doc: ScenarioDoc): Result<Recording> {
       return fail(
         `more than ${STEPS_MAX} events up to ${formatMoment(to)}, too many for a picture; give a shorter --until`,
       );
-    if (ended || to >= doc.untilUs) break;
+    if (ended || to >= scenario.untilUs) break;
     from = to + 1;
   }
   const known = new Set(steps.map((item) => item.seq));

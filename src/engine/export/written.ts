@@ -9,7 +9,7 @@ import { undoSqlOf } from '../recovery/index.ts';
 export function brokerFiles(process: Process): WrittenFile[] {
   const line = ({ key, value }: { readonly key: string; readonly value: string }) =>
     value.startsWith('{') ? `${value}\n` : `{"key":"${base64(key)}","value":"${base64(value)}"}\n`;
-  return [...brokerActor(process).view()].flatMap(([topic, logs]) =>
+  return [...brokerActor(process).status()].flatMap(([topic, logs]) =>
     logs.map((log, partition) => ({
       path: `${topic}/${partition}.jsonl`,
       text: log.slice(0).map(line).join(''),

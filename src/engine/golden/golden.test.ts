@@ -46,25 +46,25 @@ function fileOf(id: string): string {
   return fileURLToPath(new URL(`./${id}.json`, import.meta.url));
 }
 
-function goldenOf(doc: ScenarioDoc, engine: Engine): Golden {
-  return { scenario: doc.id, untilMs: UNTIL_MS, fingerprint: engine.fingerprint, events: engine.events };
+function goldenOf(scenario: ScenarioDoc, engine: Engine): Golden {
+  return { scenario: scenario.id, untilMs: UNTIL_MS, fingerprint: engine.fingerprint, events: engine.events };
 }
 
 describe.each(libraryList().map((entry) => entry.id))('%s', (id) => {
-  const doc = libraryDoc(id);
-  if (doc === null) throw new Error(`no story ${id}`);
+  const scenario = libraryDoc(id);
+  if (scenario === null) throw new Error(`no story ${id}`);
   const untilUs = UNTIL_MS * US_PER_MS;
 
   test('is what it was', () => {
-    const engine = engineOf(doc, false);
+    const engine = engineOf(scenario, false);
     engine.advance(untilUs);
-    const golden = goldenOf(doc, engine);
+    const golden = goldenOf(scenario, engine);
     const file = fileOf(id);
     if (env['UPDATE_GOLDEN'] === '1') writeFileSync(file, `${JSON.stringify(golden, null, 2)}\n`);
     expect(existsSync(file), `${file} is missing: write it with UPDATE_GOLDEN=1`).toBe(true);
     expect(golden).toEqual(JSON.parse(readFileSync(file, 'utf8')));
     expect(engine.violations).toEqual([]);
-    const told = doc.beats
+    const told = scenario.beats
       .map(({ on, caption }) =>
         'at' in on ? on.at : (engine.marks().find(({ says }) => says === caption)?.at ?? Infinity),
       )
@@ -74,24 +74,24 @@ describe.each(libraryList().map((entry) => entry.id))('%s', (id) => {
 
   test('is the same in random portions with random seeks on the way', () => {
     const golden = JSON.parse(readFileSync(fileOf(id), 'utf8')) as Golden;
-    const rng = Rng.fromSeed(doc.seed).fork(`golden/${id}`);
-    const seeking = engineOf(doc, true);
+    const rng = Rng.fromSeed(scenario.seed).fork(`golden/${id}`);
+    const seeking = engineOf(scenario, true);
     for (let i = 0; i < (THOROUGH.has(id) ? 4 : 1); i++) {
       const goal = rng.below(untilUs);
       while (!seeking.ended && seeking.at < goal) seeking.advance(goal, rng.between(1, 3_000));
       seeking.seek(rng.below(seeking.newest + 1));
     }
     seeking.advance(untilUs);
-    expect(goldenOf(doc, seeking)).toEqual(golden);
+    expect(goldenOf(scenario, seeking)).toEqual(golden);
   });
 
   if (!THOROUGH.has(id)) return;
 
   test('goes on the same in a copy, whatever becomes of the original', () => {
     const golden = JSON.parse(readFileSync(fileOf(id), 'utf8')) as Golden;
-    const built = buildWorld(doc);
+    const built = buildWorld(scenario);
     if (!built.ok) throw new Error(built.error);
-    let run = new Run(doc, built.value, new Watch(doc, false));
+    let run = new Run(scenario, built.value, new Watch(scenario, false));
     for (const stop of [0.1, 0.4, 0.9]) {
       run.advance(Math.floor(untilUs * stop), Infinity);
       const copy = run.clone();

@@ -12,9 +12,9 @@ function asked(engine: Engine, before: number, kinds: readonly TraceKind[]): rea
 }
 
 test('turning points are known from the beginning, however long the run and wherever the cursor stands', () => {
-  const doc = must(libraryDoc('first-light'), 'the story');
+  const scenario = must(libraryDoc('first-light'), 'the story');
   // So few records are kept that the beginning would have to be replayed.
-  const engine = createEngine(doc, { history: true, recordsMax: 500 });
+  const engine = createEngine(scenario, { history: true, recordsMax: 500 });
   if (!engine.ok) throw new Error(engine.error);
   const all: TraceRecord[] = [];
   for (let at = 0; at <= 12e6; at += 2e4) {
@@ -42,9 +42,9 @@ test('turning points are known from the beginning, however long the run and wher
 });
 
 test('other kinds are known from the beginning only when they were asked for', () => {
-  const doc = must(libraryDoc('hlc-transfer'), 'the story');
+  const scenario = must(libraryDoc('hlc-transfer'), 'the story');
   const acknowledged = (keptKinds: readonly TraceKind[]) => {
-    const engine = createEngine(doc, { history: true, recordsMax: 20, keptKinds });
+    const engine = createEngine(scenario, { history: true, recordsMax: 20, keptKinds });
     if (!engine.ok) throw new Error(engine.error);
     engine.value.advance(5e6);
     return engine.value.trace({

@@ -98,9 +98,9 @@ export class Keyframes {
   }
 
   /** A run at the one before the newest, mostly made of `former`. */
-  beforeNewest(former: Run | null, doc: Run['doc']): Run {
+  beforeNewest(former: Run | null, scenario: Run['scenario']): Run {
     const kept = must(this.kept[this.count - 2], 'keyframe before the newest');
-    return former === null ? this.restore(kept, doc) : this.readInto(former, kept);
+    return former === null ? this.restore(kept, scenario) : this.readInto(former, kept);
   }
 
   /** What going back has left at hand for going back again takes memory. */
@@ -112,14 +112,14 @@ export class Keyframes {
   private readInto(run: Run, kept: Kept): Run {
     const { root, isWhole } = this.codec.readInto(run.parts, this.states.unpack(kept), kept.about.streams);
     const parts = root as RunParts;
-    if (!isWhole || parts.world !== run.world) return Run.of(run.doc, parts);
+    if (!isWhole || parts.world !== run.world) return Run.of(run.scenario, parts);
     run.become(parts);
     return run;
   }
 
   /** The newest one at or before `at`: a run to go on with. */
-  nearest(at: SimTime, doc: Run['doc']): Run {
-    return this.restore(this.find(at), doc);
+  nearest(at: SimTime, scenario: Run['scenario']): Run {
+    return this.restore(this.find(at), scenario);
   }
 
   /** Where the newest one at or before `at` stands. */
@@ -128,10 +128,10 @@ export class Keyframes {
   }
 
   /** The newest one that stands before trace record `n` and at or before `at`: a run to go on with. */
-  before(n: number, at: SimTime, doc: Run['doc']): Run {
+  before(n: number, at: SimTime, scenario: Run['scenario']): Run {
     let i = this.count - 1;
     while (i > 0 && !standsBefore((this.kept[i] as Kept).about, n, at)) i--;
-    return this.restore(this.kept[i] as Kept, doc);
+    return this.restore(this.kept[i] as Kept, scenario);
   }
 
   /** True when one of them lies between the run and `at`: jumping there saves a part of the way. */
@@ -184,9 +184,9 @@ export class Keyframes {
     this.inTable = 0;
   }
 
-  private restore(kept: Kept, doc: Run['doc']): Run {
+  private restore(kept: Kept, scenario: Run['scenario']): Run {
     const state = this.states.unpack(kept);
-    return Run.of(doc, this.codec.read(state, kept.about.streams) as RunParts);
+    return Run.of(scenario, this.codec.read(state, kept.about.streams) as RunParts);
   }
 }
 

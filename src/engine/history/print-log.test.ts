@@ -37,7 +37,7 @@ test('a run that another model replays is told from the moment on at which it is
   opened.advance(3 * S);
   const from = opened.differsFrom(print) ?? Infinity;
   // Both fingerprints stood there, and they were the same at the step before.
-  const fingerprints = (at: number) => [SHORT, OTHER].map((doc) => engineAt(doc, at).fingerprint);
+  const fingerprints = (at: number) => [SHORT, OTHER].map((scenario) => engineAt(scenario, at).fingerprint);
   const [a, b] = fingerprints(from);
   expect(a).not.toBe(b);
   expect(from).toBeLessThanOrEqual(0.5 * S);

@@ -20,7 +20,7 @@ const SILENT: Witness = {
     alerts: [],
     alertGauges: [],
     recovery: null,
-    census: null,
+    counts: null,
   }),
 };
 
@@ -41,7 +41,10 @@ function rehearsed(noted: (word: number) => number): {
   run.listener = (record) => replayCheck.note(record, noted(run.world.fingerprint.short));
   const selfTest = new ReplaySelfTest(2);
   while (keyframes.count <= KEYFRAMES) {
-    must(run.advance(run.doc.untilUs, keyframes.itemsLeft(run)) || null, 'items enough for all keyframes');
+    must(
+      run.advance(run.scenario.untilUs, keyframes.itemsLeft(run)) || null,
+      'items enough for all keyframes',
+    );
     if (keyframes.maybeKeep(run)) selfTest.onKept(run, keyframes, replayCheck, SILENT);
   }
   return { run, replayCheck };

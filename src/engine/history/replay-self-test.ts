@@ -25,9 +25,9 @@ export class ReplaySelfTest {
   /** A keyframe was kept of `now`. */
   onKept(now: Run, keyframes: Keyframes, replayCheck: ReplayCheck, memory: Witness): void {
     if (++this.kept % this.every !== 0 || keyframes.count < 2) return;
-    const run = keyframes.beforeNewest(this.run, now.doc);
+    const run = keyframes.beforeNewest(this.run, now.scenario);
     this.run = run;
-    run.doc = now.doc;
+    run.scenario = now.scenario;
     run.witness = memory;
     run.listener = (record) => {
       const isNew = replayCheck.note(record, run.world.fingerprint.short);

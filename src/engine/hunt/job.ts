@@ -20,9 +20,9 @@ const ROUND_END_US = 100 * US_PER_MS;
 export function doHuntJob(job: HuntJob): HuntAnswer {
   const answer = play(job);
   if (!answer.ok || job.control === null) return answer;
-  const { doc, finding, events } = answer.value;
+  const { scenario, finding, events } = answer.value;
   if (finding === null) return answer;
-  const control = play({ ...job, doc: { ...doc, rules: job.control }, nemesis: false });
+  const control = play({ ...job, scenario: { ...scenario, rules: job.control }, nemesis: false });
   if (!control.ok) return control;
   return ok({ ...answer.value, control: control.value.finding, events: events + control.value.events });
 }
@@ -30,60 +30,60 @@ export function doHuntJob(job: HuntJob): HuntAnswer {
 /** The nemesis, and the wait for a run to come to rest, are a trial's work. What it finds is replayed, as a link would. */
 function play(job: HuntJob): HuntAnswer {
   const forViolation = job.goal.on === 'violation';
-  if (!job.nemesis && !(forViolation && job.doc.stopWhenDrained)) return replay(job.doc, job);
+  if (!job.nemesis && !(forViolation && job.scenario.stopWhenDrained)) return replay(job.scenario, job);
   const checks = forViolation ? job.checks : [];
-  const trial = runTrial(job.doc, {
+  const trial = runTrial(job.scenario, {
     nemesis: job.nemesis,
     asGiven: job.asGiven ?? false,
     checks,
-    keepDoc: true,
+    keepScenario: true,
   });
   if (!trial.ok) return trial;
-  const { failure, print, events, deeds, paths } = trial.value;
-  const doc = must(trial.value.doc, 'the document of a trial');
-  if (forViolation && (failure === null || doc.stopWhenDrained)) {
+  const { failure, print, events, actions, paths } = trial.value;
+  const scenario = must(trial.value.scenario, 'the document of a trial');
+  if (forViolation && (failure === null || scenario.stopWhenDrained)) {
     const finding = failure === null ? null : unstated(failure.id, failure.words, failure.at);
-    return ok({ doc, finding, control: null, print, events, refused: [], deeds, paths });
+    return ok({ scenario, finding, control: null, print, events, refused: [], actions, paths });
   }
-  const again = replay(held(doc, job), job);
+  const again = replay(held(scenario, job), job);
   return again.ok ? ok({ ...again.value, events: events + again.value.events }) : again;
 }
 
 /** Puts off the later commands, so that the faults which stand before them last longer. */
-function held(doc: ScenarioDoc, { hold }: HuntJob): ScenarioDoc {
-  if (hold === undefined) return doc;
-  const last = Math.floor((doc.commands.length * hold.percent) / 100);
-  const untilUs = Math.min(LIMITS.untilUs, doc.untilUs + hold.us);
-  const commands = doc.commands.map((each, i) => (i > last ? { ...each, at: each.at + hold.us } : each));
-  return { ...doc, untilUs, commands: commands.filter(({ at }) => at <= untilUs) };
+function held(scenario: ScenarioDoc, { hold }: HuntJob): ScenarioDoc {
+  if (hold === undefined) return scenario;
+  const last = Math.floor((scenario.commands.length * hold.percent) / 100);
+  const untilUs = Math.min(LIMITS.untilUs, scenario.untilUs + hold.us);
+  const commands = scenario.commands.map((each, i) => (i > last ? { ...each, at: each.at + hold.us } : each));
+  return { ...scenario, untilUs, commands: commands.filter(({ at }) => at <= untilUs) };
 }
 
 function replay(given: ScenarioDoc, job: HuntJob): HuntAnswer {
   const forViolation = job.goal.on === 'violation';
-  const doc = { ...given, stopWhenDrained: false };
+  const scenario = { ...given, stopWhenDrained: false };
   const built = createEngine(
-    { ...doc, stopOnViolation: forViolation },
+    { ...scenario, stopOnViolation: forViolation },
     { history: false, checks: job.checks },
   );
   if (!built.ok) return built;
   const engine = built.value;
-  const paths = new RarePaths(doc, true);
+  const paths = new RarePaths(scenario, true);
   engine.onRecord = ({ event }) => paths.observe(event);
   const finding = findingOf(engine, job);
   const refused = engine.refusals.map(({ id }) => Number(id.slice(1)) - 1);
-  const deeds: Record<string, number> = {};
-  for (const [i, command] of doc.commands.entries()) {
+  const actions: Record<string, number> = {};
+  for (const [i, command] of scenario.commands.entries()) {
     const name = kindOf(command);
-    if (command.at <= engine.at && !refused.includes(i)) deeds[name] = (deeds[name] ?? 0) + 1;
+    if (command.at <= engine.at && !refused.includes(i)) actions[name] = (actions[name] ?? 0) + 1;
   }
   return ok({
-    doc: finding === null ? doc : cut(doc, finding),
+    scenario: finding === null ? scenario : cut(scenario, finding),
     finding,
     control: null,
     print: engine.print(finding?.at ?? 0),
     events: engine.events,
     refused,
-    deeds,
+    actions,
     paths: paths.tally,
   });
 }
@@ -110,11 +110,11 @@ function unstated(check: string, words: string, at: number): Finding {
   return { check, says: null, words, at, seenAt: at };
 }
 
-function cut(doc: ScenarioDoc, { seenAt }: Finding): ScenarioDoc {
+function cut(scenario: ScenarioDoc, { seenAt }: Finding): ScenarioDoc {
   const endUs = Math.ceil((seenAt + AFTER_FAILURE_US) / ROUND_END_US) * ROUND_END_US;
   return {
-    ...doc,
-    commands: doc.commands.filter(({ at }) => at <= seenAt),
-    untilUs: Math.min(doc.untilUs, endUs),
+    ...scenario,
+    commands: scenario.commands.filter(({ at }) => at <= seenAt),
+    untilUs: Math.min(scenario.untilUs, endUs),
   };
 }

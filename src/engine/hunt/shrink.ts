@@ -4,16 +4,16 @@ import type { Failure } from '../sweep/trial.ts';
 import { doHuntJob } from './job.ts';
 
 export interface Shrunk {
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly failure: Failure;
   readonly tries: number;
 }
 
 /** Shrinks the failure of a trial on this thread, as a hunt does with its workers. */
-export function shrink(doc: ScenarioDoc, failure: Failure, checks?: readonly string[]): Shrunk {
+export function shrink(scenario: ScenarioDoc, failure: Failure, checks?: readonly string[]): Shrunk {
   const judged = { goal: { on: 'violation' }, checks, control: null } as const;
-  const first = doHuntJob({ ...judged, doc, nemesis: false });
-  if (!first.ok || first.value.finding?.check !== failure.id) return { doc, failure, tries: 1 };
+  const first = doHuntJob({ ...judged, scenario, nemesis: false });
+  if (!first.ok || first.value.finding?.check !== failure.id) return { scenario, failure, tries: 1 };
   const shrinker = new Shrinker({ ...first.value, finding: first.value.finding }, judged);
   for (const jobs of shrinker.steps())
     for (const [i, job] of jobs.entries()) {
@@ -22,7 +22,7 @@ export function shrink(doc: ScenarioDoc, failure: Failure, checks?: readonly str
     }
   const { finding, tries } = shrinker.best;
   return {
-    doc: shrinker.best.doc,
+    scenario: shrinker.best.scenario,
     failure: { id: finding.check, words: finding.words, at: finding.at },
     tries,
   };

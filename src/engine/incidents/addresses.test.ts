@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { replay, WRITERS } from './testing.ts';
 
-const FOUR = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((az) => ({ az })) };
+const FOUR = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((zone) => ({ az: zone })) };
 const REUSE = ['1s deleteStore store=1', '3s addStore az=az-1 addressOf=1'];
 
 describe('a new store at an old address', () => {

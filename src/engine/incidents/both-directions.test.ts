@@ -2,8 +2,12 @@ import { describe, expect, test } from 'vitest';
 import type { Incident } from './testing.ts';
 import { replay, WRITERS } from './testing.ts';
 
-const FEED = { id: 'cf-1', bdrMode: true };
-const CLUSTER = { captures: [{ az: 'az-1' }, { az: 'az-2' }], recovery: { az: 'az-3' }, changefeeds: [FEED] };
+const CHANGEFEED = { id: 'cf-1', bdrMode: true };
+const CLUSTER = {
+  captures: [{ az: 'az-1' }, { az: 'az-2' }],
+  recovery: { az: 'az-3' },
+  changefeeds: [CHANGEFEED],
+};
 const HERE = {
   kind: 'bank',
   id: 'here',
@@ -24,9 +28,9 @@ const bdr = ({ cluster, ...incident }: Partial<Incident>) =>
     cluster: { ...CLUSTER, ...cluster },
   });
 
-const keysOf = (run: ReturnType<typeof bdr>, feed: string) =>
+const keysOf = (run: ReturnType<typeof bdr>, id: string) =>
   [
-    ...new Set(run.all('sink.wrote').flatMap(({ changefeed, key }) => (changefeed === feed ? key : []))),
+    ...new Set(run.all('sink.wrote').flatMap(({ changefeed, key }) => (changefeed === id ? key : []))),
   ].toSorted();
 
 const restarts = (...processes: string[]) => [
@@ -55,7 +59,9 @@ describe('two clusters copy to each other', () => {
 
   test('raw keys go one way, and a queue gets the rows of both clusters', () => {
     const run = bdr({
-      cluster: { changefeeds: [FEED, { id: 'mq', sink: 'kafka://broker:9092/t?protocol=open-protocol' }] },
+      cluster: {
+        changefeeds: [CHANGEFEED, { id: 'mq', sink: 'kafka://broker:9092/t?protocol=open-protocol' }],
+      },
       workload: [HERE, THERE, { ...WRITERS, endAtUs: '3s' }],
     });
     expect(keysOf(run, 'cf-1-back')).toHaveLength(4);
@@ -81,8 +87,8 @@ describe('two clusters copy to each other', () => {
 
   test.each([
     [[{ id: 'cf-1' }], 'workload[1].cluster: expected upstream, or a changefeed with bdrMode'],
-    [[{ ...FEED, endKey: 'm' }], 'changefeeds[0].endKey: expected none with bdrMode'],
-    [[FEED, { id: 'cf-2' }], 'changefeeds[1].sink: expected the second cluster for the one'],
+    [[{ ...CHANGEFEED, endKey: 'm' }], 'changefeeds[0].endKey: expected none with bdrMode'],
+    [[CHANGEFEED, { id: 'cf-2' }], 'changefeeds[1].sink: expected the second cluster for the one'],
   ])('a document with the changefeeds %j is refused', (changefeeds, line) => {
     expect(() => bdr({ cluster: { changefeeds } })).toThrow(line);
   });

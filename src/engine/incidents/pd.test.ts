@@ -3,7 +3,7 @@ import { physicalMs } from '../../model/ts.ts';
 import { told } from '../testing.ts';
 import { replay, THREE_PDS, WRITERS } from './testing.ts';
 
-const stores = (...azs: number[]) => ({ stores: azs.map((n) => ({ az: `az-${n}` })) });
+const stores = (...zones: number[]) => ({ stores: zones.map((n) => ({ az: `az-${n}` })) });
 const regions = (count: number) => ({
   splitKeys: Array.from({ length: count - 1 }, (_, i) => `k${100 + i}`),
 });

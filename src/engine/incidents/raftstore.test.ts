@@ -3,7 +3,7 @@ import { engineAt } from '../testing.ts';
 import { replay, WRITERS } from './testing.ts';
 
 const QUICK_WRITERS = { ...WRITERS, threads: 4, thinkUs: '20ms' };
-const FOUR_STORES = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((az) => ({ az })) };
+const FOUR_STORES = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((zone) => ({ az: zone })) };
 
 describe('leaders', () => {
   test('tikv#3578: the Region that a split makes has one within milliseconds', () => {

@@ -7,8 +7,8 @@ const OTHER_TOPIC = 'startTs=beginning sink=kafka://kafka-1:9092/other?protocol=
 
 function play(story: string, untilS: number, script: readonly string[], off: readonly string[] = []): Played {
   const commands = script.map((line) => `at=${line}`);
-  const doc = variantOf(story, commands, [], off);
-  const run = new Played({ ...doc, untilUs: untilS * S, stopWhenDrained: false }, untilS);
+  const scenario = variantOf(story, commands, [], off);
+  const run = new Played({ ...scenario, untilUs: untilS * S, stopWhenDrained: false }, untilS);
   expect(run.engine.refusals).toEqual([]);
   return run;
 }
@@ -18,10 +18,10 @@ const newestCheckpointAt = (run: Played) => run.all('changefeed.checkpoint').at(
 
 describe('a removed changefeed owes nothing', () => {
   test('the run drains only after it is gone', () => {
-    const doc = variantOf('rawkv-case-3-1-split', null);
+    const scenario = variantOf('rawkv-case-3-1-split', null);
     const removal = variantOf('rawkv-case-3-1-split', [`at=1500ms ${REMOVE}`]).commands;
-    const commands = [...doc.commands, ...removal].toSorted((a, b) => a.at - b.at);
-    const run = new Played({ ...doc, commands }, 10);
+    const commands = [...scenario.commands, ...removal].toSorted((a, b) => a.at - b.at);
+    const run = new Played({ ...scenario, commands }, 10);
     expect(run.violated).toEqual([]);
     expect(states(run).at(-1)).toBe('removed');
     expect(run.engine.drained).toBe(true);

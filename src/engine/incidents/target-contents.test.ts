@@ -16,9 +16,9 @@ const ALL = [CANAL, OPEN, CSV, JSON_FILES, MYSQL, TIDB];
 
 /** A slow bank that ends after three seconds, with one changefeed for each sink. */
 function bank(sinks: readonly string[], commands: readonly string[] = [], set: readonly string[] = []) {
-  const feeds = sinks.map((sink, i) => ({ id: `cf-${i + 1}`, sink }));
+  const changefeeds = sinks.map((sink, i) => ({ id: `cf-${i + 1}`, sink }));
   return variantOf('mq-consumer', commands, [
-    ...[`cluster.changefeeds=${JSON.stringify(feeds)}`, 'untilUs=60s', 'workload[0].threads=1'],
+    ...[`cluster.changefeeds=${JSON.stringify(changefeeds)}`, 'untilUs=60s', 'workload[0].threads=1'],
     ...['workload[0].thinkUs=200ms', 'workload[0].endAtUs=3s', ...set],
   ]);
 }
@@ -160,12 +160,12 @@ test('a put that the document’s changefeed cannot carry is named as the cause'
 });
 
 test('two changefeeds of a document that overwrite each other’s files do damage, and break no promise', () => {
-  const feeds = [
+  const changefeeds = [
     { id: 'low', endKey: 't1_r5', sink: CSV },
     { id: 'high', startKey: 't1_r5', sink: CSV },
   ];
   const { ok, damage } = new Played(
-    bank([], [], [`cluster.changefeeds=${JSON.stringify(feeds)}`]),
+    bank([], [], [`cluster.changefeeds=${JSON.stringify(changefeeds)}`]),
     8,
   ).engine.report();
   expect([ok, damage[0]?.cause]).toEqual([true, null]);

@@ -30,13 +30,13 @@ export function replay({ seconds, realClocks, cluster = {}, workload = [], set =
     .map((line) => valueOf(parseTimed(`at=${line}`)))
     .map(({ at, action }) => ({ at, ...action }));
   const config = realClocks === true ? DEFAULT_CONFIG : WATCHABLE_CONFIG;
-  const doc = valueOf(
+  const scenario = valueOf(
     parseScenario({ v: 1, id: 'incident', untilUs: seconds * US_PER_S, cluster, config, workload, commands }),
   );
   const engine = engineOf(
     valueOf(
       setPaths(
-        doc,
+        scenario,
         set.map((each) => `config.${each}`),
       ),
     ),
@@ -44,7 +44,7 @@ export function replay({ seconds, realClocks, cluster = {}, workload = [], set =
   );
   const records: TraceRecord[] = [];
   engine.onRecord = (record) => records.push(record);
-  engine.advance(doc.untilUs);
+  engine.advance(scenario.untilUs);
   if (engine.refusals.length > 0) throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
 
   /** The events of a kind between two seconds, each with its own second as `s`. */

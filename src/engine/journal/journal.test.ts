@@ -9,8 +9,8 @@ import type { Engine } from '../index.ts';
 const S = 1_000_000;
 const STORY = must(libraryDoc('a-store-dies'), 'the story');
 
-function engineOf(doc: ScenarioDoc): Engine {
-  const built = createEngine(doc, { history: true });
+function engineOf(scenario: ScenarioDoc): Engine {
+  const built = createEngine(scenario, { history: true });
   if (!built.ok) throw new Error(built.error);
   return built.value;
 }

@@ -16,7 +16,7 @@ const skipped = absent && env['NEEDS_PROGRAMS'] === undefined;
 const SCRAPES = 400;
 const CAPTURE = { instance: 'capture-a' };
 const OTHER_CAPTURE = { instance: 'capture-b' };
-const FEED = { ...CAPTURE, namespace: 'default', changefeed: 'cf-1' };
+const CHANGEFEED = { ...CAPTURE, namespace: 'default', changefeed: 'cf-1' };
 const STORE = { instance: 'store-1' };
 const OTHER_STORE = { instance: 'store-2' };
 
@@ -24,11 +24,11 @@ const OTHER_STORE = { instance: 'store-2' };
 const SERIES: readonly (readonly [FamilyName, Sample['labels'], readonly (number | 'rises')[]])[] = [
   ['ticdc_owner_ownership_counter', CAPTURE, ['rises', 0]],
   ['ticdc_owner_ownership_counter', OTHER_CAPTURE, ['rises', 0, 0]],
-  ['ticdc_owner_status', FEED, [0, 1, 2]],
-  ['ticdc_owner_checkpoint_ts_lag', FEED, [3, 700, 600]],
-  ['ticdc_owner_resolved_ts_lag', FEED, [3, 301]],
-  ['ticdc_sink_execution_error', FEED, [0, 'rises']],
-  ['ticdc_processor_exit_with_error_count', FEED, [0, 'rises']],
+  ['ticdc_owner_status', CHANGEFEED, [0, 1, 2]],
+  ['ticdc_owner_checkpoint_ts_lag', CHANGEFEED, [3, 700, 600]],
+  ['ticdc_owner_resolved_ts_lag', CHANGEFEED, [3, 301]],
+  ['ticdc_sink_execution_error', CHANGEFEED, [0, 'rises']],
+  ['ticdc_processor_exit_with_error_count', CHANGEFEED, [0, 'rises']],
   ['tikv_cdc_min_resolved_ts', STORE, ['rises', 7]],
   ['tikv_cdc_min_resolved_ts', OTHER_STORE, ['rises', 7]],
   ['tikv_cdc_region_resolve_status', { ...STORE, status: 'resolved' }, [2]],

@@ -61,7 +61,7 @@ export class Collector {
 
   scrape(world: World): Scrape {
     const samples: Sample[] = [];
-    const tso = pdOf(world).view().tso;
+    const tso = pdOf(world).status().tso;
     if (world.process(pdLeader(world)).health === 'up')
       samples.push({ name: 'pd_cluster_tso', labels: { type: 'tso' }, value: wallMs(tso) });
     for (const process of captureClusters(world).flat())
@@ -82,7 +82,7 @@ export class Collector {
 
   private ofCapture(instance: ProcessId, world: World, now: Ts): Sample[] {
     const actor = captureActor(world.process(instance));
-    const { capture, changefeeds } = actor.view();
+    const { capture, changefeeds } = actor.status();
     const owned = (this.owned.get(instance) ?? 0) / US_PER_S;
     const samples: Sample[] = [{ name: 'ticdc_owner_ownership_counter', labels: { instance }, value: owned }];
     if (this.hasRawKeys)
@@ -149,7 +149,7 @@ export class Collector {
 }
 
 function ofStore(instance: ProcessId, world: World): Sample[] {
-  const { regions, proposed } = storeActor(world.process(instance)).view(world.now);
+  const { regions, proposed } = storeActor(world.process(instance)).status(world.now);
   const captured = regions.filter(({ leader, subscribed }) => leader && subscribed);
   const resolved = captured.filter(({ resolvedTs }) => resolvedTs > TS_ZERO);
   const samples: Sample[] = [

@@ -14,37 +14,38 @@ import { part } from '../parts/index.ts';
 import { captureActor, captures } from '../servers/captures.ts';
 import { objectStoreActor } from '../servers/targets.ts';
 import {
-  feedIntoDatabase,
-  feedWithPoints,
-  feedWithRedo,
+  changefeedIntoDatabase,
+  changefeedWithPoints,
+  changefeedWithRedo,
   flashbackJob,
   SECOND_CLIENT,
   toolsOf,
 } from './tools.ts';
 import { endsWithUpstream } from '../servers/zones.ts';
-import { infoOfFeed, sinkOfFeed, stateOfFeed } from '../servers/changefeeds.ts';
+import { infoOfChangefeed, sinkOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import { beginSwitchover, idleFailover } from './failover.ts';
 import type { Handlers, Situation } from '../actions/handler.ts';
 import { whyDown } from '../actions/refusals.ts';
 
 export const DISASTER_HANDLERS = {
   disaster: {
-    whyNot: (_, { doc, standing }) => {
-      if (doc.cluster.recovery === null && feedIntoDatabase(doc) === null) return ['no.downstream'];
+    whyNot: (_, { scenario, standing }) => {
+      if (scenario.cluster.recovery === null && changefeedIntoDatabase(scenario) === null)
+        return ['no.downstream'];
       return standing.lost ? ['no.disaster-twice'] : null;
     },
-    perform: (_, { doc, world, standing }) => {
+    perform: (_, { scenario, world, standing }) => {
       standing.lost = true;
       for (const process of world.allProcesses())
-        if (process.health !== 'down' && endsWithUpstream(process, doc)) world.kill(process.id);
+        if (process.health !== 'down' && endsWithUpstream(process, scenario)) world.kill(process.id);
     },
   },
   recover: {
     whyNot: (action, at) =>
       whyNotItsParameters(action) ?? whyNotRecover(action.way, at) ?? whyNotThere(action, at),
     perform: (action, on) => {
-      const { doc, standing } = on;
-      const moves = standing.lost && doc.cluster.recovery !== null;
+      const { scenario, standing } = on;
+      const moves = standing.lost && scenario.cluster.recovery !== null;
       standing.failover = { ...(standing.failover ?? idleFailover()), moves };
       part('recoveryTools').startRecovery(action, on);
     },
@@ -64,14 +65,14 @@ export const DISASTER_HANDLERS = {
   backup: {
     whyNot: (action, { world, standing }) =>
       standing.lost ? ['no.upstream-left'] : (whyNoRawRange(action) ?? whyNoSecondTool(world)),
-    perform: (action, { doc, world, standing }) => {
+    perform: (action, { scenario, world, standing }) => {
       standing.failover ??= idleFailover();
-      part('recoveryTools').startBr(action, doc, world);
+      part('recoveryTools').startBr(action, scenario, world);
     },
   },
   restore: {
     whyNot: (action, at) => whyNoRawRange(action) ?? whyNotRestore(at),
-    perform: (action, { doc, world }) => part('recoveryTools').startBr(action, doc, world),
+    perform: (action, { scenario, world }) => part('recoveryTools').startBr(action, scenario, world),
   },
 } satisfies Partial<Handlers>;
 
@@ -127,19 +128,21 @@ function whyNotItsParameters({
 }
 
 /** The log begins at the checkpoint, so any other database would lack what came before. */
-function whyNotThere({ sink }: ActionOf['recover'], { doc }: Situation): RefusalStatement | null {
+function whyNotThere({ sink }: ActionOf['recover'], { scenario }: Situation): RefusalStatement | null {
   if (sink === undefined) return null;
   const target = parseSinkUri(sink);
   if (!target.ok) return ['no.sink', target.error];
-  return sameDownstream(sink, feedWithRedo(doc)?.sink ?? DEFAULT_SINK) ? null : ['no.redo-elsewhere'];
+  return sameDownstream(sink, changefeedWithRedo(scenario)?.sink ?? DEFAULT_SINK)
+    ? null
+    : ['no.redo-elsewhere'];
 }
 
 function whyNotRecover(way: RecoveryWay, at: Situation): RefusalStatement | null {
-  const { doc, world, standing } = at;
+  const { scenario, world, standing } = at;
   if (!standing.lost && way !== 'redo') return ['no.disaster'];
-  if (!doc.workload.some(writesRows)) return ['no.tables'];
-  if (way === 'redo' && feedWithRedo(doc) === null) return ['no.redo'];
-  if (way !== 'redo' && feedWithPoints(doc) === null) return ['no.syncpoints'];
+  if (!scenario.workload.some(writesRows)) return ['no.tables'];
+  if (way === 'redo' && changefeedWithRedo(scenario) === null) return ['no.redo'];
+  if (way !== 'redo' && changefeedWithPoints(scenario) === null) return ['no.syncpoints'];
   const unpaused = standing.lost ? null : whyNoDrill(at);
   if (unpaused !== null) return unpaused;
   const writer = whoMayWrite(at);
@@ -149,19 +152,19 @@ function whyNotRecover(way: RecoveryWay, at: Situation): RefusalStatement | null
 }
 
 /** While upstream lives, every changefeed into the downstream must stand still. */
-function whyNoDrill({ doc, world, standing }: Situation): RefusalStatement | null {
-  const { id, sink = DEFAULT_SINK } = must(feedWithRedo(doc), 'changefeed');
+function whyNoDrill({ scenario, world, standing }: Situation): RefusalStatement | null {
+  const { id, sink = DEFAULT_SINK } = must(changefeedWithRedo(scenario), 'changefeed');
   if (!standing.changefeeds.has(id) || standing.generations.has(id)) return ['no.redo'];
   const running = [...standing.changefeeds].find(
     (each) =>
-      (each === id || sameDownstream(sink, sinkOfFeed(each, world))) &&
-      !(standing.paused.has(each) && stateOfFeed(each, world) === 'stopped'),
+      (each === id || sameDownstream(sink, sinkOfChangefeed(each, world))) &&
+      !(standing.paused.has(each) && stateOfChangefeed(each, world) === 'stopped'),
   );
   return running === undefined ? null : ['no.redo-unpaused', running];
 }
 
 /** A drill must end before its changefeed writes again or its log is deleted. */
-export function whyNotDuringDrill(action: Action, { doc, world }: Situation): RefusalStatement | null {
+export function whyNotDuringDrill(action: Action, { scenario, world }: Situation): RefusalStatement | null {
   if (
     action.do !== 'createChangefeed' &&
     action.do !== 'resumeChangefeed' &&
@@ -170,8 +173,8 @@ export function whyNotDuringDrill(action: Action, { doc, world }: Situation): Re
     return null;
   const tool = toolsOf(world).find(({ tool: { name }, working }) => working && name === 'redo');
   if (tool === undefined) return null;
-  const sink = action.do === 'createChangefeed' ? action.sink : sinkOfFeed(action.changefeed, world);
-  return sameDownstream(sink ?? DEFAULT_SINK, feedWithRedo(doc)?.sink ?? DEFAULT_SINK)
+  const sink = action.do === 'createChangefeed' ? action.sink : sinkOfChangefeed(action.changefeed, world);
+  return sameDownstream(sink ?? DEFAULT_SINK, changefeedWithRedo(scenario)?.sink ?? DEFAULT_SINK)
     ? ['no.recovery-while-written', tool.id]
     : null;
 }
@@ -183,33 +186,33 @@ function whoMayWrite({ world, standing }: Situation): ProcessId | null {
     const actor = captureActor(process);
     return standing.lost
       ? actor.mayWrite
-      : actor.view().capture.spans.some(({ changefeed }) => standing.paused.has(changefeed));
+      : actor.status().capture.spans.some(({ changefeed }) => standing.paused.has(changefeed));
   });
   const probing = standing.failover !== null && standing.failover.step !== 'idle';
   return capture?.id ?? toolsOf(world).find(({ working }) => working)?.id ?? (probing ? SECOND_CLIENT : null);
 }
 
-function whyNotSwitchOver({ doc, world, standing }: Situation): RefusalStatement | null {
-  if (doc.cluster.recovery === null) return ['no.downstream'];
+function whyNotSwitchOver({ scenario, world, standing }: Situation): RefusalStatement | null {
+  if (scenario.cluster.recovery === null) return ['no.downstream'];
   if (standing.lost) return ['no.upstream-left'];
-  if (doc.cluster.tables !== undefined) return ['no.switchover-tables'];
-  if (!doc.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
-  if (doc.workload.some(({ kind }) => kind !== 'bank')) return ['no.switchover-raw'];
+  if (scenario.cluster.tables !== undefined) return ['no.switchover-tables'];
+  if (!scenario.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
+  if (scenario.workload.some(({ kind }) => kind !== 'bank')) return ['no.switchover-raw'];
   const [id = '', other] = standing.changefeeds;
-  const feed = infoOfFeed(id, world);
+  const changefeed = infoOfChangefeed(id, world);
   const carriesAll =
-    feed?.startKey === '' &&
-    feed.endKey === '' &&
-    feed.targetTs === undefined &&
-    writesToTikv(sinkOfFeed(id, world));
+    changefeed?.startKey === '' &&
+    changefeed.endKey === '' &&
+    changefeed.targetTs === undefined &&
+    writesToTikv(sinkOfChangefeed(id, world));
   const alone = other === undefined && standing.removals.length === 0;
-  return carriesAll && alone && stateOfFeed(id, world) === 'normal' ? null : ['no.switchover-feed'];
+  return carriesAll && alone && stateOfChangefeed(id, world) === 'normal' ? null : ['no.switchover-feed'];
 }
 
-function whyNotRestore({ doc, world, standing }: Situation): RefusalStatement | null {
-  if (doc.cluster.recovery === null) return ['no.downstream'];
-  const feed = [...standing.changefeeds].find((id) => writesToTikv(sinkOfFeed(id, world)));
-  return feed === undefined ? whyNoSecondTool(world) : ['no.restore-under-feed', feed];
+function whyNotRestore({ scenario, world, standing }: Situation): RefusalStatement | null {
+  if (scenario.cluster.recovery === null) return ['no.downstream'];
+  const changefeed = [...standing.changefeeds].find((id) => writesToTikv(sinkOfChangefeed(id, world)));
+  return changefeed === undefined ? whyNoSecondTool(world) : ['no.restore-under-feed', changefeed];
 }
 
 function whyNoSecondTool(world: World): RefusalStatement | null {

@@ -14,8 +14,8 @@ import { probeOf } from '../../systems/client/workloads/bank.ts';
 import type { SetChangefeed } from '../../systems/ticdc/msg.ts';
 import { cdcOwner } from '../servers/captures.ts';
 import { clientActor } from '../servers/clients.ts';
-import { SECOND_CLIENT, startReversedFeed, startSecondClient, toolsOf } from './tools.ts';
-import { infoOfFeed, stateOfFeed } from '../servers/changefeeds.ts';
+import { SECOND_CLIENT, startReversedChangefeed, startSecondClient, toolsOf } from './tools.ts';
+import { infoOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import type { Stage } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
 
@@ -100,7 +100,7 @@ function stepOf(
   on: Stage,
   progress: Progress,
 ): Partial<Failover> | null {
-  const { doc, world } = on;
+  const { scenario, world } = on;
   const changefeed = switched ?? '';
   switch (step) {
     case 'stop-writes':
@@ -114,15 +114,15 @@ function stepOf(
       return reverse(changefeed, on, progress);
     case 'create':
       // Only what is written after its start ts will reach the first cluster.
-      return stateOfFeed(reversedId(changefeed), world) === 'normal' ? { step: 'open' } : null;
+      return stateOfChangefeed(reversedId(changefeed), world) === 'normal' ? { step: 'open' } : null;
     case 'open':
       enter('first-commit', world);
       // After a disaster the workloads stay off, so that the recovered state can be looked at and another way tried.
       if (!world.hasProcess(SECOND_CLIENT))
-        startSecondClient(switched === null ? [] : doc.workload, doc, world);
+        startSecondClient(switched === null ? [] : scenario.workload, scenario, world);
       return { step: 'probe' };
     case 'probe':
-      probe(doc, world);
+      probe(scenario, world);
       return null;
     case 'served':
     case 'idle':
@@ -133,13 +133,13 @@ function stepOf(
 
 function stopWrites(
   changefeed: ChangefeedId,
-  { doc, world }: Stage,
+  { scenario, world }: Stage,
   progress: Progress,
 ): Partial<Failover> | null {
   const stop: ClientStop = { kind: 'client.stop', bytes: ORDER_BYTES };
   for (const { id, kind, health } of world.allProcesses())
     if (kind === 'client' && health === 'up') world.inject(id, stop);
-  const stopTs = progress.endOfWrites(doc);
+  const stopTs = progress.endOfWrites(scenario);
   if (stopTs === null) return null;
   world.trace('', {
     kind: 'recovery.began',
@@ -155,12 +155,12 @@ function stopWrites(
 /** The old changefeed must be gone first: it would copy back what the new one writes. */
 function reverse(
   changefeed: ChangefeedId,
-  { doc, world, standing }: Stage,
+  { scenario, world, standing }: Stage,
   progress: Progress,
 ): Partial<Failover> | null {
   const owner = cdcOwner(world);
   if (owner === undefined) return null;
-  if (infoOfFeed(changefeed, world) !== null) {
+  if (infoOfChangefeed(changefeed, world) !== null) {
     const order: SetChangefeed = {
       kind: 'ticdc.set-changefeed',
       bytes: ORDER_BYTES,
@@ -174,15 +174,15 @@ function reverse(
   standing.changefeeds = new Set([reversed]);
   progress.forgetChangefeed(changefeed);
   world.trace('', { kind: 'recovery.reversed', changefeed: reversed });
-  startReversedFeed({ id: reversed, startKey: '', startTs: 'now' }, doc, world);
+  startReversedChangefeed({ id: reversed, startKey: '', startTs: 'now' }, scenario, world);
   return { step: 'create' };
 }
 
 /** Again whenever the client has given the last one up. */
-function probe(doc: ScenarioDoc, world: World): void {
+function probe(scenario: ScenarioDoc, world: World): void {
   const client = world.process(SECOND_CLIENT);
   if (client.health !== 'up' || clientActor(client).totals().inFlight > 0) return;
-  const bank = doc.workload.find((spec) => spec.kind === 'bank') ?? NO_BANK;
+  const bank = scenario.workload.find((spec) => spec.kind === 'bank') ?? NO_BANK;
   const order: ClientDo = { kind: 'client.do', bytes: ORDER_BYTES, spec: probeOf(bank), typed: '' };
   world.inject(SECOND_CLIENT, order);
 }

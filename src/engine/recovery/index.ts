@@ -5,11 +5,11 @@ export { advanceFailover, followFailover, isRecovering, type Failover } from './
 export { Losses } from './losses.ts';
 export { Prospects } from './prospects.ts';
 export {
-  feedIntoDatabase,
-  feedWithPoints,
-  feedWithRedo,
+  changefeedIntoDatabase,
+  changefeedWithPoints,
+  changefeedWithRedo,
   flashbackJob,
-  startReversedFeed,
+  startReversedChangefeed,
   startSecondClient,
   toolsOf,
   undoSqlOf,

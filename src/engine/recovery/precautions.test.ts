@@ -3,7 +3,7 @@ import { physicalMs } from '../../model/ts.ts';
 import { runTrial } from '../sweep/trial.ts';
 import { Played, S, variantOf } from './testing.ts';
 
-const FEED = 'cluster.changefeeds[0]';
+const CHANGEFEED = 'cluster.changefeeds[0]';
 const cut = (at: string, from: string, to: string): string =>
   `at=${at} fault id=${from} fault=cut-link from=${from} to=${to}`;
 const REDO_AT = (at: string): readonly string[] => [`at=${at} disaster`, `at=${at} recover way=redo`];
@@ -70,9 +70,9 @@ test('an outage of the store holds rows and syncpoints back, and loses none (tif
 
 test('with the older alignment points drift, also over a change of owner, and old rows are deleted', () => {
   const set = [
-    `${FEED}.syncpointAlign=resolved`,
-    `${FEED}.syncpointIntervalUs=1s`,
-    `${FEED}.syncpointRetentionUs=1s`,
+    `${CHANGEFEED}.syncpointAlign=resolved`,
+    `${CHANGEFEED}.syncpointIntervalUs=1s`,
+    `${CHANGEFEED}.syncpointRetentionUs=1s`,
   ];
   const run = new Played(variantOf('dr-undo', ['at=3.3s resignOwner', 'at=8s disaster'], set), 8.1);
   const points = run.all('syncpoint.written');
@@ -85,7 +85,7 @@ test('with the older alignment points drift, also over a change of owner, and ol
 });
 
 test('syncpoints and the redo log are for the second cluster, with the limits of the real ones', () => {
-  const refusal = (id: string, set: string) => () => variantOf(id, [], [`${FEED}.${set}`]);
+  const refusal = (id: string, set: string) => () => variantOf(id, [], [`${CHANGEFEED}.${set}`]);
   expect(refusal('dr-redo', 'redo.flushUs=49999')).toThrow('expected µs from 50000');
   expect(refusal('dr-redo', 'sink=blackhole://')).toThrow('whose tables the redo log is for');
   expect(refusal('dr-undo', 'sink=blackhole://')).toThrow('ErrSinkURIInvalid');

@@ -8,7 +8,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { AckedWrites } from './acked-writes.ts';
 import { dataLossOf } from './losses.ts';
-import { feedWithPoints, feedWithRedo } from './tools.ts';
+import { changefeedWithPoints, changefeedWithRedo } from './tools.ts';
 
 /** Follows how far the changes of one changefeed have come. */
 export class Prospects {
@@ -24,9 +24,9 @@ export class Prospects {
   private followed: ChangefeedId | undefined;
   private readonly elsewhere = new Set<ChangefeedId>();
 
-  constructor(doc: ScenarioDoc) {
-    this.pointsOf = feedWithPoints(doc)?.id;
-    this.logOf = feedWithRedo(doc)?.id;
+  constructor(scenario: ScenarioDoc) {
+    this.pointsOf = changefeedWithPoints(scenario)?.id;
+    this.logOf = changefeedWithRedo(scenario)?.id;
     this.followed = this.logOf ?? this.pointsOf;
   }
 

@@ -108,8 +108,11 @@ describe('into an SQL database', () => {
   });
 
   test('the checks see rows that the tool leaves out', () => {
-    const doc = behind().engine.doc;
-    const run = new Played({ ...doc, rules: { ...doc.rules, off: ['R-REDO-KEEP', 'R-REDO-FIRST'] } }, 4.5);
+    const scenario = behind().engine.doc;
+    const run = new Played(
+      { ...scenario, rules: { ...scenario.rules, off: ['R-REDO-KEEP', 'R-REDO-FIRST'] } },
+      4.5,
+    );
     expect(run.violated).toContain('redo-coverage');
   });
 });

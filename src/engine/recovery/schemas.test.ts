@@ -6,7 +6,7 @@ import { Played, S, variantOf } from './testing.ts';
 
 const STORY = 'ddl-no-way-back';
 const TRUNCATE = 'at=2.1s ddl op=truncateTable table=journal';
-const FEED = 'cluster.changefeeds[0]';
+const CHANGEFEED = 'cluster.changefeeds[0]';
 
 test('after a TRUNCATE undo refuses and writes nothing; redo repeats it, and flashback takes it back', () => {
   const run = new Played(variantOf(STORY, [TRUNCATE, 'at=6.7s disaster']), 8);
@@ -35,12 +35,15 @@ test('after a TRUNCATE undo refuses and writes nothing; redo repeats it, and fla
 });
 
 test('redo executes the schema changes that the second cluster lacks, also where no bank runs', () => {
-  const doc = variantOf(STORY, [
+  const scenario = variantOf(STORY, [
     'at=2s ddl op=addColumn table=journal column=fee default=7',
     'at=2.3s ddl op=renameTable table=journal to=ledger',
     'at=3.8s disaster',
   ]);
-  const run = new Played({ ...doc, workload: doc.workload.filter(({ kind }) => kind === 'journal') }, 4);
+  const run = new Played(
+    { ...scenario, workload: scenario.workload.filter(({ kind }) => kind === 'journal') },
+    4,
+  );
   expect(run.all('ddl.applied')).toEqual([]);
   expect(run.type('recover way=redo', 4)).toBe('');
   expect(run.all('ddl.applied').map(({ verb }) => verb)).toEqual(['ADD COLUMN', 'RENAME TABLE']);
@@ -49,7 +52,7 @@ test('redo executes the schema changes that the second cluster lacks, also where
 });
 
 test('flashback refuses a syncpoint that was written while a job ran', () => {
-  const set = [`${FEED}.syncpointAlign=resolved`, `${FEED}.syncpointIntervalUs=3s`];
+  const set = [`${CHANGEFEED}.syncpointAlign=resolved`, `${CHANGEFEED}.syncpointIntervalUs=3s`];
   const run = new Played(variantOf(STORY, [TRUNCATE], set), 0);
   run.until('ddl.finished');
   run.engine.advance(run.engine.at + S / 2);

@@ -21,14 +21,14 @@ export function variantOf(
   set: readonly string[] = [],
   off: readonly string[] = [],
 ): ScenarioDoc {
-  const doc = withChanges(storyOf(id, commands === null ? {} : { commands: [] }), {
+  const scenario = withChanges(storyOf(id, commands === null ? {} : { commands: [] }), {
     set,
     off,
     on: [],
     do: commands ?? [],
   });
-  if (!doc.ok) throw new Error(doc.error);
-  return doc.value;
+  if (!scenario.ok) throw new Error(scenario.error);
+  return scenario.value;
 }
 
 /** A run, and what a test asks of its trace. Tests only. */
@@ -36,8 +36,8 @@ export class Played {
   readonly engine: Engine;
   private readonly records: TraceRecord[] = [];
 
-  constructor(doc: ScenarioDoc, untilS: number) {
-    this.engine = engineOf(doc, false);
+  constructor(scenario: ScenarioDoc, untilS: number) {
+    this.engine = engineOf(scenario, false);
     this.engine.onRecord = (record) => this.records.push(record);
     this.engine.advance(untilS * S);
   }

@@ -1,4 +1,4 @@
-import type { AzId, ClusterName, ProcessId } from '../../model/ids.ts';
+import type { ZoneId, ClusterName, ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
@@ -24,18 +24,18 @@ const SECOND_CAPTURE: ProcessId = 'r-capture-a';
 const FIRST_REQUEST = 100_000_000_001;
 
 /** The changefeed whose syncpoints a recovery goes by, null when none has any. */
-export function feedWithPoints({ cluster }: ScenarioDoc) {
+export function changefeedWithPoints({ cluster }: ScenarioDoc) {
   return cluster.changefeeds.find(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined) ?? null;
 }
 
 /** The changefeed whose redo log a recovery applies, null when none has any. */
-export function feedWithRedo({ cluster }: ScenarioDoc) {
+export function changefeedWithRedo({ cluster }: ScenarioDoc) {
   return cluster.changefeeds.find(({ redo }) => redo !== undefined) ?? null;
 }
 
 /** The changefeed whose SQL database takes the place of the second cluster in a recovery, null when there is none. */
-export function feedIntoDatabase(doc: ScenarioDoc) {
-  return doc.cluster.recovery === null ? feedWithRedo(doc) : null;
+export function changefeedIntoDatabase(scenario: ScenarioDoc) {
+  return scenario.cluster.recovery === null ? changefeedWithRedo(scenario) : null;
 }
 
 /** Tools are told apart by kind and name, since their classes are loaded only when one is started. */
@@ -65,34 +65,44 @@ export function undoSqlOf(process: Process): string {
   return tool?.name === 'undo' ? (tool as Undo).sql : '';
 }
 
-export function startSecondClient(workloads: ScenarioDoc['workload'], doc: ScenarioDoc, world: World): void {
-  const { config, rules } = doc;
+export function startSecondClient(
+  workloads: ScenarioDoc['workload'],
+  scenario: ScenarioDoc,
+  world: World,
+): void {
+  const { config, rules } = scenario;
   const actor = new ClientActor(
     { process: SECOND_CLIENT, pd: RECOVERY_PD, config, rules, workloads },
     0,
     FIRST_REQUEST,
   );
-  new Builder(doc, world).add(SECOND_CLIENT, 'client', 'recovery', zoneOf('recovery', doc), actor);
+  new Builder(scenario, world).add(SECOND_CLIENT, 'client', 'recovery', zoneOf('recovery', scenario), actor);
 }
 
 /** A capture cluster of the second cluster's own, with one changefeed into the first. */
-export function startReversedFeed(
-  feed: Omit<ConfiguredChangefeed, 'atUs' | 'endKey' | 'spans'>,
-  doc: ScenarioDoc,
+export function startReversedChangefeed(
+  changefeed: Omit<ConfiguredChangefeed, 'atUs' | 'endKey' | 'spans'>,
+  scenario: ScenarioDoc,
   world: World,
 ): void {
-  const { config, rules } = doc;
-  const az = zoneOf('recovery', doc);
-  const builder = new Builder(doc, world);
+  const { config, rules } = scenario;
+  const zone = zoneOf('recovery', scenario);
+  const builder = new Builder(scenario, world);
   const capture = new CaptureActor({
-    ...{ process: SECOND_CAPTURE, az, config, rules, etcd: SECOND_ETCD },
-    ...{ upstreamPd: RECOVERY_PD, recoveryPd: UPSTREAM_PD, recoveryPdMembers: membersOf('upstream', doc) },
-    changefeeds: [{ ...feed, atUs: 0, endKey: '', spans: 1 }],
+    ...{ process: SECOND_CAPTURE, zone, config, rules, etcd: SECOND_ETCD },
+    ...{
+      upstreamPd: RECOVERY_PD,
+      recoveryPd: UPSTREAM_PD,
+      recoveryPdMembers: membersOf('upstream', scenario),
+    },
+    changefeeds: [{ ...changefeed, atUs: 0, endKey: '', spans: 1 }],
   });
-  builder.add(SECOND_ETCD, 'etcd', 'recovery', az, new EtcdActor(SECOND_ETCD, new StatusTap()));
-  builder.add(SECOND_CAPTURE, 'capture', 'recovery', az, capture);
+  builder.add(SECOND_ETCD, 'etcd', 'recovery', zone, new EtcdActor(SECOND_ETCD, new StatusTap()));
+  builder.add(SECOND_CAPTURE, 'capture', 'recovery', zone, capture);
 }
 
-export function zoneOf(cluster: ClusterName, doc: ScenarioDoc): AzId {
-  return cluster === 'upstream' ? doc.cluster.pd.az : (doc.cluster.recovery?.az ?? doc.cluster.clientAz);
+export function zoneOf(cluster: ClusterName, scenario: ScenarioDoc): ZoneId {
+  return cluster === 'upstream'
+    ? scenario.cluster.pd.az
+    : (scenario.cluster.recovery?.az ?? scenario.cluster.clientAz);
 }

@@ -40,8 +40,8 @@ const SETTINGS = [
 
 test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B and a disaster at 14 s', () => {
   const slowB = 'at=12s fault id=slow fault=slow-link from=capture-a to=r-store-101 ways=one addUs=3s';
-  const doc = variantOf('dr-redo', [slowB, 'at=14s disaster'], SETTINGS);
-  const started = startRun(doc, false);
+  const scenario = variantOf('dr-redo', [slowB, 'at=14s disaster'], SETTINGS);
+  const started = startRun(scenario, false);
   if (!started.ok) throw new Error(started.error);
   const run = started.value;
   const before: TraceRecord[] = [];
@@ -66,9 +66,10 @@ test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B
     const copy = run.clone();
     const records = [...before];
     copy.listener = (record) => records.push(record);
-    if (way !== null) copy.doc = { ...doc, commands: [...doc.commands, { at: 15 * S, do: 'recover', way }] };
+    if (way !== null)
+      copy.scenario = { ...scenario, commands: [...scenario.commands, { at: 15 * S, do: 'recover', way }] };
     copy.advance(16 * S, Infinity);
-    const analysis = new Analysis(doc, false);
+    const analysis = new Analysis(scenario, false);
     expect(records.flatMap((record) => analysis.observe(record))).toEqual([]);
     const rows = records.flatMap(({ event }) =>
       event.kind === 'txn.commit-proposed' && event.cluster === 'recovery'

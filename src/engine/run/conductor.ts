@@ -54,8 +54,8 @@ export class Conductor implements Standing {
   private awaited: readonly Awaited[];
   private churns: Churn[];
 
-  constructor(doc: ScenarioDoc, from: Conductor | null = null) {
-    this.schema = from?.schema ?? firstSchema(initialTables(doc.cluster.tables));
+  constructor(scenario: ScenarioDoc, from: Conductor | null = null) {
+    this.schema = from?.schema ?? firstSchema(initialTables(scenario.cluster.tables));
     if (from !== null) {
       this.executed = from.executed;
       this.faults = from.faults;
@@ -71,18 +71,18 @@ export class Conductor implements Standing {
       this.churns = from.churns.map((churn) => churn.clone());
       return;
     }
-    const { changefeeds } = doc.cluster;
+    const { changefeeds } = scenario.cluster;
     this.changefeeds = changefeedIds(changefeeds);
     this.awaited = changefeeds
       .filter((spec) => !fromTheStart(spec))
       .map((spec) => ({ spec, dueAt: spec.after === undefined ? spec.atUs : Infinity }));
-    const root = Rng.fromSeed(doc.seed);
-    this.churns = doc.churn.map((spec, i) => new Churn(spec, root.fork(`churn/${i}/${spec.do}`)));
+    const root = Rng.fromSeed(scenario.seed);
+    this.churns = scenario.churn.map((spec, i) => new Churn(spec, root.fork(`churn/${i}/${spec.do}`)));
   }
 
   /** When something is due next, Infinity when nothing is. */
-  nextAt(doc: ScenarioDoc): SimTime {
-    let next = doc.commands[this.executed]?.at ?? Infinity;
+  nextAt(scenario: ScenarioDoc): SimTime {
+    let next = scenario.commands[this.executed]?.at ?? Infinity;
     for (const { dueAt } of this.awaited) if (dueAt < next) next = dueAt;
     for (const churn of this.churns) if (churn.nextAt < next) next = churn.nextAt;
     if (this.rolling !== null && this.rolling.nextAt < next) next = this.rolling.nextAt;
@@ -113,7 +113,7 @@ export class Conductor implements Standing {
   }
 
   /** Does the one thing that is due first at `world.now`. */
-  performNext(doc: ScenarioDoc, world: World, progress: Progress): void {
+  performNext(scenario: ScenarioDoc, world: World, progress: Progress): void {
     const { now } = world;
     const due = this.awaited.find((entry) => entry.dueAt <= now);
     if (due !== undefined) {
@@ -122,36 +122,36 @@ export class Conductor implements Standing {
     }
     const churn = this.churns.find((each) => each.nextAt <= now);
     if (churn !== undefined) {
-      world.external(() => churn.tick(doc, world, progress.workloadsFinished));
+      world.external(() => churn.tick(scenario, world, progress.workloadsFinished));
       return;
     }
     const { rolling } = this;
     if (rolling !== null && rolling.nextAt <= now) {
-      this.rolling = world.external(() => roll(rolling, doc, world));
+      this.rolling = world.external(() => roll(rolling, scenario, world));
       return;
     }
     const { failover } = this;
     if (failover !== null && failover.nextAt <= now) {
       this.failover = world.external(() =>
-        advanceFailover(failover, { doc, world, standing: this, progress }, progress),
+        advanceFailover(failover, { scenario, world, standing: this, progress }, progress),
       );
       return;
     }
     const removal = this.removals.find(({ nextAt }) => nextAt <= now);
     if (removal !== undefined) {
-      world.external(() => followRemoval(removal, { doc, world, standing: this, progress }));
+      world.external(() => followRemoval(removal, { scenario, world, standing: this, progress }));
       return;
     }
-    const command = doc.commands[this.executed];
-    if (command !== undefined && command.at <= now) this.execute(command, doc, world, progress);
+    const command = scenario.commands[this.executed];
+    if (command !== undefined && command.at <= now) this.execute(command, scenario, world, progress);
   }
 
-  situation(doc: ScenarioDoc, world: World): Situation {
-    return { doc, world, standing: this };
+  situation(scenario: ScenarioDoc, world: World): Situation {
+    return { scenario, world, standing: this };
   }
 
-  clone(doc: ScenarioDoc): Conductor {
-    return new Conductor(doc, this);
+  clone(scenario: ScenarioDoc): Conductor {
+    return new Conductor(scenario, this);
   }
 
   private create(due: Awaited, world: World): void {
@@ -166,11 +166,11 @@ export class Conductor implements Standing {
     world.external(() => createChangefeed(due.spec, 'beginning', world));
   }
 
-  private execute(command: ScenarioCommand, doc: ScenarioDoc, world: World, progress: Progress): void {
+  private execute(command: ScenarioCommand, scenario: ScenarioDoc, world: World, progress: Progress): void {
     this.executed++;
     const id = `c${this.executed}`;
     const action = withRolesFilled(actionOf(command), world);
-    const reason = impossible(action, this.situation(doc, world));
+    const reason = impossible(action, this.situation(scenario, world));
     world.external(() => {
       if (reason !== null) {
         this.refusals = [...this.refusals, { id, at: world.now, action, reason }];
@@ -178,7 +178,7 @@ export class Conductor implements Standing {
         return;
       }
       world.trace('', { kind: 'command.applied', id, action: action.do, says: saidOf(action, world) });
-      perform(action, { doc, world, standing: this, progress });
+      perform(action, { scenario, world, standing: this, progress });
     });
   }
 }

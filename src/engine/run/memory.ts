@@ -41,10 +41,10 @@ export class Memory {
   private subscriptions = 0;
 
   constructor(
-    private readonly doc: ScenarioDoc,
+    private readonly scenario: ScenarioDoc,
     readonly budget: number,
   ) {
-    for (const spec of doc.workload) {
+    for (const spec of scenario.workload) {
       const reads = spec.kind === 'bank' && spec.sumPercent > 0 ? spec.accounts : 0;
       this.kept += spec.threads * (BYTES.thread + reads * BYTES.read);
     }
@@ -59,7 +59,7 @@ export class Memory {
       case 'txn.prewrite-proposed':
       case 'txn.commit-proposed':
         this.kept +=
-          (event.cluster === 'upstream' ? BYTES.write : 0) + this.doc.cluster.replicas * BYTES.replica;
+          (event.cluster === 'upstream' ? BYTES.write : 0) + this.scenario.cluster.replicas * BYTES.replica;
         if (event.kind !== 'raw.proposed' || event.cluster !== 'upstream')
           this.kept += VALUE_COPIES * heldOf(event.value);
         if (event.cluster !== 'upstream' || event.kind === 'txn.commit-proposed') return;
@@ -103,7 +103,7 @@ export class Memory {
   }
 
   clone(): Memory {
-    return Object.assign(new Memory(this.doc, this.budget), this);
+    return Object.assign(new Memory(this.scenario, this.budget), this);
   }
 }
 

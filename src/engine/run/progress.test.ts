@@ -86,8 +86,8 @@ test('a run whose workload never ends never drains; nor does one that does nothi
       },
     ],
   };
-  for (const doc of [endless, { ...CASE, workload: [] }]) {
-    const progress = new Progress(doc);
+  for (const scenario of [endless, { ...CASE, workload: [] }]) {
+    const progress = new Progress(scenario);
     progress.observe(finished(1));
     expect(progress.observe(checkpoint('cf-1', 1_000))).toBe(false);
   }

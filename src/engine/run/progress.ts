@@ -39,14 +39,14 @@ export class Progress {
   private transfersTo = new Map<RegionId, StoreId>();
   private operationsDone = { splits: 0, merges: 0, transfers: 0, whileWriting: 0 };
 
-  constructor(doc: ScenarioDoc) {
-    const endless = doc.workload.some(isEndless);
-    this.finite = endless ? null : doc.workload.map((spec) => spec.id);
-    this.changefeeds = changefeedIds(doc.cluster.changefeeds);
+  constructor(scenario: ScenarioDoc) {
+    const endless = scenario.workload.some(isEndless);
+    this.finite = endless ? null : scenario.workload.map((spec) => spec.id);
+    this.changefeeds = changefeedIds(scenario.cluster.changefeeds);
     // A streaming cluster is waited for like one more changefeed.
-    for (const { id } of doc.cluster.streaming ?? []) this.expectChangefeed(`stream/${id}`);
-    const waited = doc.cluster.changefeeds.some((changefeed) => changefeed.after === 'first-puts');
-    this.firstRound = waited ? keysOfFirstRound(doc) : null;
+    for (const { id } of scenario.cluster.streaming ?? []) this.expectChangefeed(`stream/${id}`);
+    const waited = scenario.cluster.changefeeds.some((changefeed) => changefeed.after === 'first-puts');
+    this.firstRound = waited ? keysOfFirstRound(scenario) : null;
   }
 
   /** The checks hold a changefeed to its promises until it is really gone, so the run does not drain before. */
@@ -135,8 +135,8 @@ export class Progress {
   }
 
   /** Above all that the workloads wrote; null while one of them runs. */
-  endOfWrites(doc: ScenarioDoc): Ts | null {
-    return this.finished.size < doc.workload.length
+  endOfWrites(scenario: ScenarioDoc): Ts | null {
+    return this.finished.size < scenario.workload.length
       ? null
       : [...this.finished.values()].reduce(maxTs, this.newestWrite);
   }
@@ -175,8 +175,8 @@ export class Progress {
     return this.operationsDone;
   }
 
-  clone(doc: ScenarioDoc): Progress {
-    const copy = new Progress({ ...doc, cluster: { ...doc.cluster, changefeeds: [] } });
+  clone(scenario: ScenarioDoc): Progress {
+    const copy = new Progress({ ...scenario, cluster: { ...scenario.cluster, changefeeds: [] } });
     copy.finished = new Map(this.finished);
     copy.changefeeds = this.changefeeds;
     copy.checkpoints = new Map(this.checkpoints);
@@ -239,10 +239,10 @@ export class Progress {
   }
 }
 
-function keysOfFirstRound(doc: ScenarioDoc): Set<string> {
+function keysOfFirstRound(scenario: ScenarioDoc): Set<string> {
   const keys = new Set<string>();
   let firstThread = 0;
-  for (const spec of doc.workload) {
+  for (const spec of scenario.workload) {
     const keysEach = spec.kind === 'counter' ? spec.keys : 0;
     for (let thread = 0; thread < spec.threads; thread++) {
       for (let i = 0; i < keysEach; i++) keys.add(keyOf(firstThread + thread, i));

@@ -1,5 +1,5 @@
 import type { ReplicationRow } from '../../model/frame.ts';
-import type { AzId, RegionId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
@@ -8,8 +8,8 @@ import { isStore, storeActor } from '../servers/stores.ts';
 interface Sample {
   readonly at: SimTime;
   readonly links: readonly {
-    readonly from: AzId;
-    readonly to: AzId;
+    readonly from: ZoneId;
+    readonly to: ZoneId;
     readonly bytes: number;
     readonly messages: number;
   }[];
@@ -69,8 +69,8 @@ export class Rates {
   }
 
   links(): {
-    readonly from: AzId;
-    readonly to: AzId;
+    readonly from: ZoneId;
+    readonly to: ZoneId;
     readonly bytesPerS: number;
     readonly messagesPerS: number;
   }[] {
@@ -127,11 +127,11 @@ function sampleOf(world: World): Sample {
   for (const process of world.allProcesses()) {
     if (!isStore(process)) continue;
     const actor = storeActor(process);
-    const view = actor.view(world.now);
+    const status = actor.status(world.now);
     if (process.cluster === 'upstream' && ++upstream <= PAIRED_STORES_MAX)
       for (const [to, { payload }] of actor.meter.stores)
-        copies.push({ from: view.store.id, to, bytes: payload });
-    for (const { region, writesApplied, readsServed } of view.regions) {
+        copies.push({ from: status.store.id, to, bytes: payload });
+    for (const { region, writesApplied, readsServed } of status.regions) {
       // Every peer applies the writes; reads are served by whoever leads.
       const known = regions.get(region.id);
       if (known === undefined) regions.set(region.id, { writes: writesApplied, reads: readsServed });

@@ -60,7 +60,7 @@ export function followRehearsal(
 export function judgeRehearsal(
   before: Rehearsal,
   world: World,
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   isRolling: boolean,
 ): Rehearsal {
   const { now } = world;
@@ -68,13 +68,13 @@ export function judgeRehearsal(
   const hasPd = whyNoPd(world) === null;
   if (isRolling || (hasPd && pd.operators().some(([kind]) => kind in EFFECTS)))
     return { ...before, state: 'moving', busyAt: now };
-  if (now - before.busyAt < IDLE_US + (60 * US_PER_S) / doc.config.pd.storeLimitPerMinute) return before;
+  if (now - before.busyAt < IDLE_US + (60 * US_PER_S) / scenario.config.pd.storeLimitPerMinute) return before;
   // While a store is away, PD may only be waiting for it.
   const isWhole = storeIds(world).every(
     (id) =>
       world.process(storeProcess(id)).health === 'up' ||
-      doc.cluster.stores[id - 1]?.offline === true ||
-      isKilledAtOnce(id, doc),
+      scenario.cluster.stores[id - 1]?.offline === true ||
+      isKilledAtOnce(id, scenario),
   );
   const state = hasPd && isWhole && !pd.hasWorkLeft(now) ? 'done' : 'stalled';
   return state === before.state ? before : { ...before, state };

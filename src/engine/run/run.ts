@@ -37,7 +37,7 @@ export interface RunParts {
  *     items of the world at T ──▶ sample at T ──▶ changefeeds, churn, commands at T, each followed by its items
  */
 export class Run {
-  doc: ScenarioDoc;
+  scenario: ScenarioDoc;
   readonly world: World;
   readonly watch: Watch;
   readonly conductor: Conductor;
@@ -51,8 +51,13 @@ export class Run {
   private halted = false;
   private nextSampleAt: SimTime = SAMPLE_US;
 
-  constructor(doc: ScenarioDoc, world: World, watch: Watch, conductor: Conductor = new Conductor(doc)) {
-    this.doc = doc;
+  constructor(
+    scenario: ScenarioDoc,
+    world: World,
+    watch: Watch,
+    conductor: Conductor = new Conductor(scenario),
+  ) {
+    this.scenario = scenario;
     this.world = world;
     this.watch = watch;
     this.conductor = conductor;
@@ -67,24 +72,24 @@ export class Run {
 
   /** When something happens next: an item, a command or the end. */
   get nextAt(): SimTime {
-    return Math.min(this.world.nextAt, this.conductor.nextAt(this.doc), this.doc.untilUs);
+    return Math.min(this.world.nextAt, this.conductor.nextAt(this.scenario), this.scenario.untilUs);
   }
 
   /** Runs to `until` or the end, at most `itemsMax` items; returns how many. */
   advance(until: SimTime, itemsMax: number): number {
     const { world, conductor } = this;
-    const goal = Math.min(until, this.doc.untilUs);
+    const goal = Math.min(until, this.scenario.untilUs);
     let handled = 0;
     this.halted = false;
     while (this.state === 'running' && !this.halted) {
-      const dueAt = conductor.nextAt(this.doc);
+      const dueAt = conductor.nextAt(this.scenario);
       const stop = Math.max(world.now, Math.min(goal, dueAt, this.nextSampleAt));
       handled += world.runUntil(stop, itemsMax - handled);
       if (world.stopRequested) continue;
       if (world.nextAt <= stop || world.now < stop) break;
       if (this.nextSampleAt <= world.now) this.sample();
-      else if (dueAt <= world.now) conductor.performNext(this.doc, world, this.watch.progress);
-      else if (world.now >= this.doc.untilUs) this.state = 'ended';
+      else if (dueAt <= world.now) conductor.performNext(this.scenario, world, this.watch.progress);
+      else if (world.now >= this.scenario.untilUs) this.state = 'ended';
       else if (world.now >= goal) break;
     }
     return handled;
@@ -108,7 +113,7 @@ export class Run {
 
   /** Carries the next command out; it is due now and everything before it has been done. */
   performCommand(): void {
-    this.conductor.performNext(this.doc, this.world, this.watch.progress);
+    this.conductor.performNext(this.scenario, this.world, this.watch.progress);
   }
 
   get parts(): RunParts {
@@ -133,23 +138,23 @@ export class Run {
   }
 
   /** A run of copies of these parts. */
-  static of(doc: ScenarioDoc, { world, watch, conductor, state, nextSampleAt }: RunParts): Run {
-    const run = new Run(doc, world.clone(), watch.clone(), conductor.clone(doc));
+  static of(scenario: ScenarioDoc, { world, watch, conductor, state, nextSampleAt }: RunParts): Run {
+    const run = new Run(scenario, world.clone(), watch.clone(), conductor.clone(scenario));
     run.state = state;
     run.nextSampleAt = nextSampleAt;
     return run;
   }
 
   clone(): Run {
-    return Run.of(this.doc, this.parts);
+    return Run.of(this.scenario, this.parts);
   }
 
   private sample(): void {
-    const { watch, world, doc, conductor } = this;
+    const { watch, world, scenario, conductor } = this;
     watch.sample(world);
     if (watch.rehearsal !== null) {
-      watch.rehearsal = judgeRehearsal(watch.rehearsal, world, doc, conductor.rolling !== null);
-      if (watch.rehearsal.state === 'done' && conductor.executed === doc.commands.length)
+      watch.rehearsal = judgeRehearsal(watch.rehearsal, world, scenario, conductor.rolling !== null);
+      if (watch.rehearsal.state === 'done' && conductor.executed === scenario.commands.length)
         this.state = 'ended';
     }
     this.nextSampleAt += SAMPLE_US;
@@ -158,16 +163,16 @@ export class Run {
   }
 
   private onRecord(record: TraceRecord): void {
-    const { watch, world, doc } = this;
+    const { watch, world, scenario } = this;
     const drained = watch.observe(record);
     this.listener?.(record);
     for (const event of this.witness?.observe(record) ?? NONE) {
       world.trace('', event);
-      if (doc.stopOnViolation) this.end('violated');
+      if (scenario.stopOnViolation) this.end('violated');
     }
     if (drained) {
       world.trace('', { kind: 'run.drained' });
-      if (doc.stopWhenDrained) this.end('ended');
+      if (scenario.stopWhenDrained) this.end('ended');
     }
     if (this.conductor.follow(watch.progress, record)) world.stopRequested = true;
   }

@@ -7,9 +7,9 @@ import { Run } from './run.ts';
 import { Watch } from './watch.ts';
 
 /** The run of a document at time 0, its commands in order. Fails with one line when the cluster cannot be built. */
-export function startRun(doc: ScenarioDoc, forPage: boolean, memoryBytes?: number): Result<Run> {
-  const built = buildWorld(doc);
+export function startRun(scenario: ScenarioDoc, forPage: boolean, memoryBytes?: number): Result<Run> {
+  const built = buildWorld(scenario);
   if (!built.ok) return built;
-  const sorted = { ...doc, commands: inOrder(doc.commands) };
+  const sorted = { ...scenario, commands: inOrder(scenario.commands) };
   return ok(new Run(sorted, built.value, new Watch(sorted, forPage, memoryBytes)));
 }

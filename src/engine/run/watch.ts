@@ -37,7 +37,7 @@ export class Watch {
   readonly memory: Memory;
   /** Null in a document that rehearses no plan. */
   rehearsal: Rehearsal | null;
-  private readonly doc: ScenarioDoc;
+  private readonly scenario: ScenarioDoc;
   private readonly forPage: boolean;
   private readonly positions: Map<ChangefeedId, Position>;
   /** Sink URIs of changefeeds that do not write to a TiKV cluster: those of the document, and what was changed since. */
@@ -46,25 +46,25 @@ export class Watch {
   private sampled: Lags = { resolvedUs: -1, checkpointUs: -1 };
 
   constructor(
-    doc: ScenarioDoc,
+    scenario: ScenarioDoc,
     forPage: boolean,
     memoryBytes: number = LIMITS.memoryBytes,
     from: Watch | null = null,
   ) {
-    this.doc = doc;
+    this.scenario = scenario;
     this.forPage = forPage;
-    this.progress = from?.progress.clone(doc) ?? new Progress(doc);
-    this.beats = from?.beats.clone() ?? new Beats(doc.beats);
+    this.progress = from?.progress.clone(scenario) ?? new Progress(scenario);
+    this.beats = from?.beats.clone() ?? new Beats(scenario.beats);
     this.rates = from?.rates.clone() ?? new Rates();
-    this.memory = from?.memory.clone() ?? new Memory(doc, memoryBytes);
-    this.rehearsal = from?.rehearsal ?? (doc.rehearsal === undefined ? null : REHEARSAL_START);
+    this.memory = from?.memory.clone() ?? new Memory(scenario, memoryBytes);
+    this.rehearsal = from?.rehearsal ?? (scenario.rehearsal === undefined ? null : REHEARSAL_START);
     this.positions = new Map(from?.positions);
-    this.sinks = new Map(from?.sinks ?? doc.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
+    this.sinks = new Map(from?.sinks ?? scenario.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
     if (from !== null) this.sampled = from.sampled;
   }
 
   clone(): Watch {
-    return new Watch(this.doc, this.forPage, this.memory.budget, this);
+    return new Watch(this.scenario, this.forPage, this.memory.budget, this);
   }
 
   /** True with the one record that makes the run drained. */
@@ -73,7 +73,7 @@ export class Watch {
     const { kind } = event;
     this.beats.observe(record);
     this.memory.observe(event);
-    if (this.rehearsal !== null) this.rehearsal = followRehearsal(this.rehearsal, record, this.doc);
+    if (this.rehearsal !== null) this.rehearsal = followRehearsal(this.rehearsal, record, this.scenario);
     if (kind === 'changefeed.checkpoint')
       this.positions.set(event.changefeed, { checkpoint: event.checkpoint, resolved: event.resolved });
     if (kind === 'recovery.reversed') this.positions.clear();

@@ -4,18 +4,18 @@ import { reversedId } from '../../model/recovery.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import { runsUpstream } from '../../scenario/workloads/traits.ts';
 import type { Builder } from './builder.ts';
-import { startReversedFeed, startSecondClient } from '../recovery/index.ts';
+import { startReversedChangefeed, startSecondClient } from '../recovery/index.ts';
 
 /** What the second cluster has of its own in BDR mode. Only tables go back: a raw write has no place for a source id. */
-export function addSecondDirection(changefeed: ChangefeedId, { doc, world }: Builder): void {
-  startReversedFeed(
+export function addSecondDirection(changefeed: ChangefeedId, { scenario, world }: Builder): void {
+  startReversedChangefeed(
     { id: reversedId(changefeed), startKey: recordKey(ACCOUNTS.id, 0), bdrMode: true },
-    doc,
+    scenario,
     world,
   );
   startSecondClient(
-    doc.workload.filter((spec) => !runsUpstream(spec)),
-    doc,
+    scenario.workload.filter((spec) => !runsUpstream(spec)),
+    scenario,
     world,
   );
 }

@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import type { AzId, ClusterName, RegionId } from '../../model/ids.ts';
+import type { ZoneId, ClusterName, RegionId } from '../../model/ids.ts';
 import type { ClusterSpec, Distance, RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import type { RuleList } from '../../model/placement/rules.ts';
 import { firstRules } from '../../scenario/document/placement.ts';
@@ -31,44 +31,51 @@ import { part } from '../parts/index.ts';
  * downstream cluster's PD and stores, then what else changefeeds write to. Fails with one line when it cannot be built. New kinds of
  * servers come last: the order is in every fingerprint.
  */
-export function buildWorld(doc: ScenarioDoc): Result<World> {
-  const problem = whyNotCluster(doc);
+export function buildWorld(scenario: ScenarioDoc): Result<World> {
+  const problem = whyNotCluster(scenario);
   if (problem !== null) return fail(problem);
-  const { azs, distances } = doc.cluster;
+  const { azs: zones, distances } = scenario.cluster;
   const world = new World({
-    seed: doc.seed,
-    net: doc.config.net,
-    disk: doc.config.disk,
-    ...(distances === undefined ? {} : { zoneLatencies: latenciesOf(azs, distances) }),
+    seed: scenario.seed,
+    net: scenario.config.net,
+    disk: scenario.config.disk,
+    ...(distances === undefined ? {} : { zoneLatencies: latenciesOf(zones, distances) }),
   });
-  const builder = new Builder(doc, world);
-  const { pd, splitKeys, regions, replicas, recovery } = doc.cluster;
-  addCluster(builder, 'upstream', upstreamStores(doc), {
-    pdAzs: [pd.az, ...pd.otherAzs],
-    ...{ splitKeys, regions, replicas, rules: firstRules(doc.cluster), firstRegionId: 1, firstPeerId: 1 },
+  const builder = new Builder(scenario, world);
+  const { pd, splitKeys, regions, replicas, recovery } = scenario.cluster;
+  addCluster(builder, 'upstream', upstreamStores(scenario), {
+    pdZones: [pd.az, ...pd.otherAzs],
+    ...{
+      splitKeys,
+      regions,
+      replicas,
+      rules: firstRules(scenario.cluster),
+      firstRegionId: 1,
+      firstPeerId: 1,
+    },
   });
   addEtcd(builder);
   addCaptures(builder);
   addClients(builder);
   if (recovery !== null) {
     addCluster(builder, 'recovery', recoveryStores(recovery.stores, recovery.az), {
-      pdAzs: [recovery.az],
+      pdZones: [recovery.az],
       splitKeys: recovery.splitKeys ?? [],
       replicas: recovery.replicas,
       rules: null,
-      firstRegionId: firstRecoveryRegion(doc),
+      firstRegionId: firstRecoveryRegion(scenario),
       firstPeerId: FIRST_RECOVERY_PEER,
     });
   }
   addTargets(builder);
-  for (const { id, bdrMode } of doc.cluster.changefeeds)
+  for (const { id, bdrMode } of scenario.cluster.changefeeds)
     if (bdrMode === true) addSecondDirection(id, builder);
-  const unbuilt = doc.cluster.streaming === undefined ? null : part('streaming').addStreams(builder);
+  const unbuilt = scenario.cluster.streaming === undefined ? null : part('streaming').addStreams(builder);
   return unbuilt === null ? ok(world) : fail(unbuilt);
 }
 
-function latenciesOf(azs: ClusterSpec['azs'], distances: readonly Distance[]): ZoneLatencies {
-  const latencies = new Map(azs.map(({ id }) => [id, new Map<AzId, number>()]));
+function latenciesOf(zones: ClusterSpec['azs'], distances: readonly Distance[]): ZoneLatencies {
+  const latencies = new Map(zones.map(({ id }) => [id, new Map<ZoneId, number>()]));
   for (const {
     between: [a = '', b = ''],
     roundTripUs,
@@ -80,7 +87,7 @@ function latenciesOf(azs: ClusterSpec['azs'], distances: readonly Distance[]): Z
 }
 
 interface ClusterPlan {
-  readonly pdAzs: readonly AzId[];
+  readonly pdZones: readonly ZoneId[];
   readonly splitKeys: readonly string[];
   readonly regions?: readonly RegionSpec[] | undefined;
   readonly replicas: number;
@@ -101,7 +108,7 @@ function addCluster(
   const isGiven =
     plan.regions !== undefined || plan.rules !== null || stores.some(({ offline }) => offline === true);
   addPd(builder, cluster, {
-    azs: plan.pdAzs,
+    zones: plan.pdZones,
     rules: plan.rules,
     firstRegionId: plan.firstRegionId + placed.length,
     firstPeerId: plan.firstPeerId + placed.reduce((sum, { region }) => sum + region.peers.length, 0),

@@ -1,7 +1,7 @@
 import { Rng } from '../../base/rng.ts';
 import { StringPool } from '../../base/string-pool.ts';
 import type { ProcessKind } from '../../model/servers.ts';
-import type { AzId, ClusterName, ProcessId } from '../../model/ids.ts';
+import type { ZoneId, ClusterName, ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
@@ -16,14 +16,14 @@ export class Builder {
   readonly strings = new StringPool();
 
   constructor(
-    readonly doc: ScenarioDoc,
+    readonly scenario: ScenarioDoc,
     readonly world: World,
   ) {
-    this.chance = Rng.fromSeed(doc.seed);
+    this.chance = Rng.fromSeed(scenario.seed);
   }
 
-  add(id: ProcessId, kind: ProcessKind, cluster: ClusterName, az: AzId, actor: Actor): void {
+  add(id: ProcessId, kind: ProcessKind, cluster: ClusterName, zone: ZoneId, actor: Actor): void {
     const clockOffsetUs = this.chance.fork(`${id}/clock`).between(-CLOCK_OFFSET_MAX_US, CLOCK_OFFSET_MAX_US);
-    this.world.addProcess({ id, kind, cluster, az, actor, clockOffsetUs });
+    this.world.addProcess({ id, kind, cluster, zone, actor, clockOffsetUs });
   }
 }

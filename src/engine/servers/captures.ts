@@ -1,6 +1,6 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { CaptureRow } from '../../model/frame.ts';
-import { type AzId, captureProcess, type ChangefeedId, type ProcessId } from '../../model/ids.ts';
+import { type ZoneId, captureProcess, type ChangefeedId, type ProcessId } from '../../model/ids.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Process } from '../../sim/process.ts';
@@ -17,14 +17,14 @@ export function fromTheStart(changefeed: ScenarioDoc['cluster']['changefeeds'][n
 }
 
 export function addCaptures(builder: Builder): void {
-  const { cluster } = builder.doc;
+  const { cluster } = builder.scenario;
   const changefeeds = cluster.changefeeds.filter(fromTheStart);
-  cluster.captures.forEach(({ az }, i) => addCapture(builder, i, az, changefeeds));
+  cluster.captures.forEach(({ az: zone }, i) => addCapture(builder, i, zone, changefeeds));
 }
 
 /** It finds the changefeeds in etcd, and the owner finds it there. */
-export function joinCapture(az: AzId, builder: Builder): void {
-  addCapture(builder, captures(builder.world).length, az, []);
+export function joinCapture(zone: ZoneId, builder: Builder): void {
+  addCapture(builder, captures(builder.world).length, zone, []);
 }
 
 /** The name that the next capture to join will have. */
@@ -35,23 +35,23 @@ export function nextCapture(world: World): ProcessId {
 function addCapture(
   builder: Builder,
   index: number,
-  az: AzId,
+  zone: ZoneId,
   changefeeds: CaptureOptions['changefeeds'],
 ): void {
-  const { doc } = builder;
+  const { scenario } = builder;
   const process = captureProcess(index);
-  const pdMembers = membersOf('upstream', doc);
-  const etcdMembers = etcdMembersOf(doc);
+  const pdMembers = membersOf('upstream', scenario);
+  const etcdMembers = etcdMembersOf(scenario);
   // Each begins with another one, as clients of etcd spread over its members.
   const turned = etcdMembers.map((_, n) => etcdMembers[(index + n) % etcdMembers.length] ?? '');
   const actor = new CaptureActor({
-    ...{ process, az, config: doc.config, rules: doc.rules, changefeeds },
+    ...{ process, zone, config: scenario.config, rules: scenario.rules, changefeeds },
     ...{ etcd: turned[0] ?? '', etcdMembers: turned },
     ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
-    ...tablesOf(doc),
+    ...tablesOf(scenario),
     ...(pdMembers.length > 1 ? { upstreamPdMembers: pdMembers } : {}),
   });
-  builder.add(process, 'capture', 'upstream', az, actor);
+  builder.add(process, 'capture', 'upstream', zone, actor);
 }
 
 /** The capture clusters at work, the primary one first: that of the second cluster works beside it in BDR mode, and replaces it in a switchover. */
@@ -86,7 +86,7 @@ export function captureRows(world: World): CaptureRow[] {
   return captureClusters(world)
     .flat()
     .map((process) => {
-      const { capture } = captureActor(process).view();
+      const { capture } = captureActor(process).status();
       if (process.health !== 'down') return { ...capture, health: process.health };
       return {
         ...capture,

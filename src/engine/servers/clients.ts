@@ -17,14 +17,14 @@ const REQUESTS_PER_CLIENT = 1_000_000_000;
 
 /** The workloads are dealt out to all of them. */
 export function addClients(builder: Builder): void {
-  const { config, rules, workload, cluster } = builder.doc;
-  const pdMembers = membersOf('upstream', builder.doc);
+  const { config, rules, workload, cluster } = builder.scenario;
+  const pdMembers = membersOf('upstream', builder.scenario);
   for (let i = 0; i < cluster.clients; i++) {
     const process = i === 0 ? CLIENT : `client-${i + 1}`;
     const options = {
       ...{ process, pd: UPSTREAM_PD, config, rules },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
-      ...tablesOf(builder.doc),
+      ...tablesOf(builder.scenario),
       workloads: workload.filter((spec, at) => runsUpstream(spec) && at % cluster.clients === i),
     };
     // Requests are told apart by their number, whoever sends them.

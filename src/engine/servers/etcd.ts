@@ -13,14 +13,14 @@ import { etcdInside, pdMembers } from './pd.ts';
  * etcd is inside PD.
  */
 export function addEtcd(builder: Builder): void {
-  const { captures, pd, etcd } = builder.doc.cluster;
+  const { captures, pd, etcd } = builder.scenario.cluster;
   if (etcd === null || (captures.length === 0 && pd.otherAzs.length === 0)) return;
   builder.add(
     ETCD,
     'etcd',
     'upstream',
     etcd.az,
-    new EtcdActor(ETCD, new StatusTap(builder.doc.cluster.tables !== undefined)),
+    new EtcdActor(ETCD, new StatusTap(builder.scenario.cluster.tables !== undefined)),
   );
 }
 
@@ -28,7 +28,7 @@ export function addEtcd(builder: Builder): void {
 export function etcdRow(world: World): EtcdRow | null {
   if (!world.hasProcess(ETCD)) return rowInPd(world);
   const { actor } = world.process(ETCD);
-  if (actor instanceof EtcdActor) return actor.view(OWNER_PREFIX, world.now);
+  if (actor instanceof EtcdActor) return actor.status(OWNER_PREFIX, world.now);
   throw new AssertionError(`${ETCD} is no etcd`);
 }
 
@@ -40,5 +40,5 @@ function rowInPd(world: World): EtcdRow | null {
     if (member === null || world.process(process).health === 'down') continue;
     if (best === null || member.leads || (!best.leads && member.revision > best.revision)) best = member;
   }
-  return best?.view(OWNER_PREFIX, world.now) ?? null;
+  return best?.status(OWNER_PREFIX, world.now) ?? null;
 }

@@ -39,8 +39,8 @@ export function knownToPd(
   return {
     replicas,
     reports: placed.flatMap(({ given }) => given ?? []),
-    stores: stores.map(({ id, az, labels, learners, offline }) => ({
-      ...{ store: id, process: storeProcess(id), az, labels },
+    stores: stores.map(({ id, az: zone, labels, learners, offline }) => ({
+      ...{ store: id, process: storeProcess(id), zone, labels },
       ...(learners === true ? { learners } : {}),
       ...(offline === true ? { leaving: 'offline' } : {}),
     })),

@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts';
-import type { AzId, PeerId, RegionId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, PeerId, RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { placeRegion } from '../../model/placement/choose.ts';
 import type { Labels } from '../../model/placement/labels.ts';
@@ -19,7 +19,7 @@ export interface PlacedRegion {
 
 export interface StorePlace {
   readonly id: StoreId;
-  readonly az: AzId;
+  readonly az: ZoneId;
   readonly labels?: Labels;
   /** It holds a learner of every Region, and no voter. */
   readonly learners?: boolean;

@@ -72,8 +72,8 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
     'tidb://mysql-1:4000/',
   ])('executes what %s wrote unchanged, and has the same rows', (sink) => {
     const story = storyOf('sql-sink');
-    const [feed] = story.cluster.changefeeds;
-    const cluster = { ...story.cluster, changefeeds: [{ ...must(feed, 'changefeed'), sink }] };
+    const [changefeed] = story.cluster.changefeeds;
+    const cluster = { ...story.cluster, changefeeds: [{ ...must(changefeed, 'changefeed'), sink }] };
     const commands = story.commands.filter((command) => command.do !== 'fault');
     const engine = engineOf({ ...story, cluster, commands }, false);
     engine.advance(30 * S);

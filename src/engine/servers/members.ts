@@ -13,11 +13,11 @@ export function pdProcesses(count: number): ProcessId[] {
 }
 
 /** Whom stores, captures and clients of a cluster ask. */
-export function membersOf(cluster: ClusterName, doc: ScenarioDoc): readonly ProcessId[] {
-  return cluster === 'upstream' ? pdProcesses(1 + doc.cluster.pd.otherAzs.length) : [RECOVERY_PD];
+export function membersOf(cluster: ClusterName, scenario: ScenarioDoc): readonly ProcessId[] {
+  return cluster === 'upstream' ? pdProcesses(1 + scenario.cluster.pd.otherAzs.length) : [RECOVERY_PD];
 }
 
 /** Whom captures ask for etcd: its own process, or the members of PD that have it inside. */
-export function etcdMembersOf(doc: ScenarioDoc): readonly ProcessId[] {
-  return doc.cluster.etcd === null ? membersOf('upstream', doc) : [ETCD];
+export function etcdMembersOf(scenario: ScenarioDoc): readonly ProcessId[] {
+  return scenario.cluster.etcd === null ? membersOf('upstream', scenario) : [ETCD];
 }

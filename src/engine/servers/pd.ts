@@ -1,7 +1,7 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import type { PdRow } from '../../model/frame.ts';
-import type { AzId, ClusterName, ProcessId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, ClusterName, ProcessId, StoreId } from '../../model/ids.ts';
 import type { RuleList } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
 import type { ClusterSpec } from '../../scenario/document/document.ts';
@@ -19,7 +19,7 @@ import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './member
 
 /** Where PD's ids begin, and what it knows at the start. */
 export interface PdStart {
-  readonly azs: readonly AzId[];
+  readonly zones: readonly ZoneId[];
   /** Null: the default rule, by zone. */
   readonly rules: RuleList | null;
   readonly firstRegionId: number;
@@ -30,37 +30,41 @@ export interface PdStart {
 }
 
 export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): void {
-  const { config: common, rules } = builder.doc;
-  const gcLifeTimeUs = cluster === 'recovery' ? builder.doc.cluster.recovery?.gcLifeTimeUs : undefined;
+  const { config: common, rules } = builder.scenario;
+  const gcLifeTimeUs = cluster === 'recovery' ? builder.scenario.cluster.recovery?.gcLifeTimeUs : undefined;
   const { firstRegionId, firstPeerId } = start;
   const own = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
-  const config = start.rules === null ? own : withPlacement(own, builder.doc.cluster, start.rules);
-  const members = membersOf(cluster, builder.doc);
-  const hasEtcd = cluster === 'upstream' && builder.doc.cluster.etcd === null;
+  const config = start.rules === null ? own : withPlacement(own, builder.scenario.cluster, start.rules);
+  const members = membersOf(cluster, builder.scenario);
+  const hasEtcd = cluster === 'upstream' && builder.scenario.cluster.etcd === null;
   const separateEtcd = members.length > 1 ? { etcd: ETCD } : {};
   members.forEach((process, i) => {
     const etcd = hasEtcd ? { etcd: process } : separateEtcd;
     const pd = new PdActor({ process, cluster, config, rules, firstRegionId, firstPeerId, ...etcd });
     pd.bootstrap(start.regions, start.leaders, start.known);
     const actor: Actor = hasEtcd ? new PdServer(pd, etcdMember(process, members, builder)) : pd;
-    builder.add(process, 'pd', cluster, start.azs[i] ?? '', actor);
+    builder.add(process, 'pd', cluster, start.zones[i] ?? '', actor);
   });
 }
 
 /** Rules would mean nothing without the checker that holds Regions to them. */
 function withPlacement(config: SystemConfig, cluster: ClusterSpec, first: RuleList): PdOptions['config'] {
-  const { leaderAz } = cluster;
+  const { leaderAz: leaderZone } = cluster;
   const rules = cluster.placement?.rules === undefined ? undefined : first;
   const schedulers = new Set(config.pd.schedulers);
-  if ((rules ?? leaderAz) !== undefined) schedulers.add('rule-checker');
-  const placement = { rules, leaderAz, isolation: isolationOf(cluster) };
+  if ((rules ?? leaderZone) !== undefined) schedulers.add('rule-checker');
+  const placement = { rules, leaderZone, isolation: isolationOf(cluster) };
   return { store: config.store, pd: { ...config.pd, schedulers: [...schedulers] }, placement };
 }
 
-function etcdMember(process: ProcessId, members: readonly ProcessId[], { doc, chance }: Builder): EtcdMember {
-  const { etcdTickUs, etcdElectionUs } = doc.config.pd;
+function etcdMember(
+  process: ProcessId,
+  members: readonly ProcessId[],
+  { scenario, chance }: Builder,
+): EtcdMember {
+  const { etcdTickUs, etcdElectionUs } = scenario.config.pd;
   const rng = chance.fork(`${process}/etcd`);
-  const tap = new StatusTap(doc.cluster.tables !== undefined);
+  const tap = new StatusTap(scenario.cluster.tables !== undefined);
   return new EtcdMember({ process, members, tickUs: etcdTickUs, electionUs: etcdElectionUs, rng, tap });
 }
 
@@ -91,7 +95,7 @@ export function pdRows(world: World): PdRow[] {
   return [...pdMembers(world), RECOVERY_PD]
     .filter((id) => world.hasProcess(id))
     .map((id) => {
-      const row = pdOf(world, id).view();
+      const row = pdOf(world, id).status();
       return world.process(id).health === 'down' ? { ...row, leader: false, operators: [] } : row;
     });
 }

@@ -35,9 +35,9 @@ test('views follow the inserts, updates and deletes of one table each, and never
     'at=5.5s ddl op=truncateTable table=journal',
   ];
   const set = ['cluster.changefeeds[0].startKey=""', 'workload[1].endAtUs=3s', 'stopWhenDrained=false'];
-  const doc = variantOf('ddl-column-first', commands, set);
+  const scenario = variantOf('ddl-column-first', commands, set);
   const streaming = [stream(views.map((view) => ({ ...DEFAULT_VIEW, ...view })))];
-  const run = new Played({ ...doc, cluster: { ...doc.cluster, streaming } }, 5.4);
+  const run = new Played({ ...scenario, cluster: { ...scenario.cluster, streaming } }, 5.4);
   const before = rowsIn(run, 'bank.journal');
   const sizes = () =>
     ['accounts', 'journal'].map(

@@ -19,7 +19,7 @@ import type { ToolOptions } from '../../systems/recovery/tool.ts';
 import { Undo } from '../../systems/recovery/undo.ts';
 import { makeSpan } from '../../systems/ticdc/span.ts';
 import type { Stage } from '../actions/handler.ts';
-import { feedWithPoints, feedWithRedo, flashbackJob, zoneOf } from '../recovery/index.ts';
+import { changefeedWithPoints, changefeedWithRedo, flashbackJob, zoneOf } from '../recovery/index.ts';
 import { Builder } from './builder.ts';
 import { membersOf } from './members.ts';
 import { addObjectStore } from './targets.ts';
@@ -30,15 +30,15 @@ const MIB = 1_048_576;
 
 export function startRecovery(
   { way, mode = 'collapse', tso, storage = '', sink }: ActionOf['recover'],
-  { doc, world, standing }: Stage,
+  { scenario, world, standing }: Stage,
 ): void {
   const {
     id: changefeed,
     startKey,
     endKey,
     sink: ownSink,
-  } = must(way === 'redo' ? feedWithRedo(doc) : feedWithPoints(doc), 'changefeed');
-  startTool('recovery', doc, world, (options) => {
+  } = must(way === 'redo' ? changefeedWithRedo(scenario) : changefeedWithPoints(scenario), 'changefeed');
+  startTool('recovery', scenario, world, (options) => {
     if (way === 'redo') {
       const redo = { ...options, folder: folderOf(storage) ?? redoFolder(changefeed), drill: !standing.lost };
       const database = sqlTargetOf(sink ?? ownSink);
@@ -46,7 +46,7 @@ export function startRecovery(
     }
     const span = makeSpan(startKey, endKey);
     const rewind = { ...options, changefeed, span, schemaVersion: standing.schema.version };
-    if (way === 'undo') return new Undo({ ...rewind, mode, tables: initialTables(doc.cluster.tables) });
+    if (way === 'undo') return new Undo({ ...rewind, mode, tables: initialTables(scenario.cluster.tables) });
     return new Flashback({
       ...rewind,
       tso: (tso ?? null) as Ts | null,
@@ -56,7 +56,7 @@ export function startRecovery(
 }
 
 /** The defaults are those of tikv-br (migration: br/pkg/utils/safe_point.go). */
-export function startBr(action: ActionOf['backup' | 'restore'], doc: ScenarioDoc, world: World): void {
+export function startBr(action: ActionOf['backup' | 'restore'], scenario: ScenarioDoc, world: World): void {
   const { storage, startKey = '', endKey = '', ratelimit = Infinity, checksum } = action;
   const br = {
     folder: must(folderOf(storage), 'folder'),
@@ -65,31 +65,36 @@ export function startBr(action: ActionOf['backup' | 'restore'], doc: ScenarioDoc
     bytesPerS: ratelimit * MIB,
     checksum: checksum === 'yes',
   };
-  addObjectStore(REDO_STORE, new Builder(doc, world));
+  addObjectStore(REDO_STORE, new Builder(scenario, world));
   if (action.do === 'restore') {
-    startTool('recovery', doc, world, (options) => new Restore({ ...options, ...br }));
+    startTool('recovery', scenario, world, (options) => new Restore({ ...options, ...br }));
     return;
   }
   const { safeInterval: safeIntervalUs = 60 * US_PER_S, gcttl: gcTtlUs = 300 * US_PER_S } = action;
-  startTool('upstream', doc, world, (options) => new Backup({ ...options, ...br, safeIntervalUs, gcTtlUs }));
+  startTool(
+    'upstream',
+    scenario,
+    world,
+    (options) => new Backup({ ...options, ...br, safeIntervalUs, gcTtlUs }),
+  );
 }
 
 /** A tool stands beside the cluster that it works on, and is lost with it. */
 function startTool(
   cluster: ClusterName,
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   world: World,
   make: (options: ToolOptions) => Actor,
 ): void {
   let n = 1;
   while (world.hasProcess(`tool-${n}`)) n++;
   const process = `tool-${n}`;
-  const { config, rules } = doc;
-  new Builder(doc, world).add(
+  const { config, rules } = scenario;
+  new Builder(scenario, world).add(
     process,
     'recovery-tool',
     cluster,
-    zoneOf(cluster, doc),
-    make({ process, pd: membersOf(cluster, doc), config, rules }),
+    zoneOf(cluster, scenario),
+    make({ process, pd: membersOf(cluster, scenario), config, rules }),
   );
 }

@@ -1,5 +1,5 @@
 import { AssertionError } from '../../base/assert.ts';
-import type { AzId, ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -19,20 +19,20 @@ export const FIRST_RECOVERY_PEER: PeerId = 100_001;
 const MANY_REGIONS = 400;
 
 /** Recovery Regions start here; in a cluster that begins with many Regions, far above them. */
-export function firstRecoveryRegion(doc: ScenarioDoc): RegionId {
-  return doc.cluster.splitKeys.length < MANY_REGIONS ? 1_001 : 100_001;
+export function firstRecoveryRegion(scenario: ScenarioDoc): RegionId {
+  return scenario.cluster.splitKeys.length < MANY_REGIONS ? 1_001 : 100_001;
 }
 
 export function storeProcess(id: StoreId): ProcessId {
   return id >= FIRST_RECOVERY_STORE ? `r-store-${id}` : `store-${id}`;
 }
 
-export function upstreamStores(doc: ScenarioDoc): StorePlace[] {
-  return doc.cluster.stores.map((store, i) => ({ id: i + 1, ...store }));
+export function upstreamStores(scenario: ScenarioDoc): StorePlace[] {
+  return scenario.cluster.stores.map((store, i) => ({ id: i + 1, ...store }));
 }
 
-export function recoveryStores(count: number, az: AzId): StorePlace[] {
-  return Array.from({ length: count }, (_, i) => ({ id: FIRST_RECOVERY_STORE + i, az }));
+export function recoveryStores(count: number, zone: ZoneId): StorePlace[] {
+  return Array.from({ length: count }, (_, i) => ({ id: FIRST_RECOVERY_STORE + i, az: zone }));
 }
 
 export function addStores(
@@ -41,19 +41,19 @@ export function addStores(
   stores: readonly StorePlace[],
   placed: readonly PlacedRegion[],
 ): void {
-  const { doc, strings, chance } = builder;
-  const { config, rules } = doc;
+  const { scenario, strings, chance } = builder;
+  const { config, rules } = scenario;
   const regions = placed.map((entry) => entry.region);
-  const pdMembers = membersOf(cluster, doc);
+  const pdMembers = membersOf(cluster, scenario);
   const [pd = ''] = pdMembers;
   const storeProcesses = processesOf(cluster, stores);
   const sizes = new Map(
     placed.flatMap(({ region, given }) => (given === undefined ? [] : [[region.id, given]])),
   );
-  for (const { id: storeId, az, labels, learners, rawResolvedTs } of stores) {
+  for (const { id: storeId, az: zone, labels, learners, rawResolvedTs } of stores) {
     const process = storeProcess(storeId);
     const options: StoreOptions = {
-      ...{ process, storeId, cluster, az, config, rules, pd, storeProcesses, strings },
+      ...{ process, storeId, cluster, zone, config, rules, pd, storeProcesses, strings },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
       ...(labels === undefined ? {} : { labels }),
       ...(learners === true ? { learners } : {}),
@@ -63,7 +63,7 @@ export function addStores(
       campaign: placed.filter((entry) => entry.leaderStore === storeId).map((entry) => entry.region.id),
       rng: chance.fork(`${process}/raft`),
     };
-    builder.add(process, 'store', cluster, az, new StoreActor(options));
+    builder.add(process, 'store', cluster, zone, new StoreActor(options));
   }
 }
 
@@ -85,17 +85,17 @@ export function storeIds(world: World): StoreId[] {
 
 /** A new store joins the running upstream cluster; it has nothing yet. */
 export function joinStore(
-  place: Pick<StoreOptions, 'az' | 'labels' | 'address'>,
-  doc: ScenarioDoc,
+  place: Pick<StoreOptions, 'zone' | 'labels' | 'address'>,
+  scenario: ScenarioDoc,
   world: World,
 ): ProcessId {
   const ids = storeIds(world);
   const storeId = Math.max(...ids) + 1;
   const process = storeProcess(storeId);
-  const builder = new Builder(doc, world);
+  const builder = new Builder(scenario, world);
   const rng = builder.chance.fork(`${process}/raft`);
   const actor = storeOf(world, ids[0] ?? 0).newcomer({ ...place, process, storeId, rng });
-  builder.add(process, 'store', 'upstream', place.az, actor);
+  builder.add(process, 'store', 'upstream', place.zone, actor);
   return process;
 }
 

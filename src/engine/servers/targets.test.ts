@@ -75,15 +75,15 @@ test('spread by commit ts, versions of an account come in another order than the
 });
 
 test('a reader leaves alone what another changefeed writes to its topic in another protocol', () => {
-  const doc = storyOf('mq-consumer');
-  const [feed] = doc.cluster.changefeeds;
+  const scenario = storyOf('mq-consumer');
+  const [changefeed] = scenario.cluster.changefeeds;
   const other = {
-    ...must(feed, 'changefeed'),
+    ...must(changefeed, 'changefeed'),
     id: 'cf-2',
     sink: 'kafka://kafka-1:9092/bank?protocol=open-protocol',
   };
   const engine = engineOf(
-    { ...doc, cluster: { ...doc.cluster, changefeeds: [...doc.cluster.changefeeds, other] } },
+    { ...scenario, cluster: { ...scenario.cluster, changefeeds: [...scenario.cluster.changefeeds, other] } },
     false,
   );
   engine.advance(3 * S);
@@ -159,13 +159,13 @@ test('a database that commits and cannot say so has the rows already: the change
 });
 
 test('a queue that is away makes the changefeed warn, and nothing is lost', () => {
-  const doc = storyOf('mq-consumer', {
+  const scenario = storyOf('mq-consumer', {
     commands: [
       { at: 2 * S, do: 'kill', process: 'kafka-1' },
       { at: 9 * S, do: 'restart', process: 'kafka-1' },
     ],
   });
-  const engine = engineOf({ ...doc, untilUs: 14 * S, stopWhenDrained: false }, false);
+  const engine = engineOf({ ...scenario, untilUs: 14 * S, stopWhenDrained: false }, false);
   const states: string[] = [];
   engine.onRecord = ({ event }) => {
     if (event.kind === 'changefeed.state-changed') states.push(event.state);

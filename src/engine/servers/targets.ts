@@ -50,10 +50,10 @@ const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
   },
   mysql: {
     add: ({ server }, builder, tables) => addOnce(server, 'sql-server', new SqlServerActor(tables), builder),
-    row(_, process, { doc }) {
+    row(_, process, { scenario }) {
       const server = sqlServerActor(process);
-      const tables = doc.cluster.tables === undefined ? {} : { tables: server.view() };
-      return { parts: server.parts(), balances: balancesIn(server, doc), ...tables };
+      const tables = scenario.cluster.tables === undefined ? {} : { tables: server.status() };
+      return { parts: server.parts(), balances: balancesIn(server, scenario), ...tables };
     },
   },
 };
@@ -64,7 +64,7 @@ function serversOf<K extends SinkKind>(kind: K): SinkServers<K> | null {
 
 /** The servers, besides TiKV clusters, that the changefeeds of a document write to. */
 export function addTargets(builder: Builder): void {
-  for (const { sink, redo } of builder.doc.cluster.changefeeds) {
+  for (const { sink, redo } of builder.scenario.cluster.changefeeds) {
     if (sink !== undefined) addTarget(sink, builder);
     if (redo !== undefined) addObjectStore(REDO_STORE, builder);
   }
@@ -74,7 +74,7 @@ export function addTargets(builder: Builder): void {
 export function addTarget(
   sink: string,
   builder: Builder,
-  tables = initialTables(builder.doc.cluster.tables),
+  tables = initialTables(builder.scenario.cluster.tables),
 ): void {
   const spec = parseSinkUri(sink);
   if (spec.ok) serversOf(spec.value.kind)?.add(spec.value, builder, tables);
@@ -85,8 +85,8 @@ export function addObjectStore(id: ProcessId, builder: Builder): void {
 }
 
 function addOnce(id: ProcessId, kind: ProcessKind, actor: Actor, builder: Builder): void {
-  const { recovery, clientAz } = builder.doc.cluster;
-  if (!builder.world.hasProcess(id)) builder.add(id, kind, 'recovery', recovery?.az ?? clientAz, actor);
+  const { recovery, clientAz: clientZone } = builder.scenario.cluster;
+  if (!builder.world.hasProcess(id)) builder.add(id, kind, 'recovery', recovery?.az ?? clientZone, actor);
 }
 
 export function brokerActor(process: Process): BrokerActor {
@@ -147,6 +147,6 @@ function balancesIn(server: SqlServerActor, { workload }: ScenarioDoc): TargetRo
 function readerOf(world: World, broker: ProcessId, topic: string): ReaderRow | null {
   for (const { id, actor } of world.allProcesses())
     if (actor instanceof ConsumerActor && actor.broker === broker && actor.topic === topic)
-      return { process: id, ...actor.view() };
+      return { process: id, ...actor.status() };
   return null;
 }

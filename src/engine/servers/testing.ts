@@ -49,8 +49,8 @@ export function tablesInStores(engine: Engine, cluster: ClusterName = 'upstream'
 /** Every kind of schema change into each of these sinks, while both captures crash in turn, until all has arrived. Tests only. */
 export function everyDdlWithCrashes(sinks: readonly string[]): Engine {
   const story = storyOf('ddl-every-kind');
-  const feed = must(story.cluster.changefeeds[0], 'changefeed');
-  const changefeeds = sinks.map((sink, i) => ({ ...feed, id: `cf-${i + 1}`, sink }));
+  const changefeed = must(story.cluster.changefeeds[0], 'changefeed');
+  const changefeeds = sinks.map((sink, i) => ({ ...changefeed, id: `cf-${i + 1}`, sink }));
   const crashes = Object.entries({ 'capture-a': 2_600, 'capture-b': 7_000 }).flatMap(([process, ms]) => [
     { at: ms * MS, do: 'kill', process } as const,
     { at: (ms + 500) * MS, do: 'restart', process } as const,

@@ -34,10 +34,10 @@ function handler<K extends ActionKind>(
 
 function inClusters(
   stream: string | undefined,
-  { doc, world }: Situation,
+  { scenario, world }: Situation,
   orderFor: (cluster: Cluster) => Order,
 ): Order[] {
-  const all = clustersOf(doc, world);
+  const all = clustersOf(scenario, world);
   const named = all.filter(({ spec }) => stream === undefined || spec.id === stream);
   return named.length > 0
     ? named.map(orderFor)

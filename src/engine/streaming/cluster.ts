@@ -21,11 +21,11 @@ import { brokerActor } from '../servers/targets.ts';
 
 /** They stand beside the broker. Null, or one line that says why they cannot be built. */
 export function addStreams(builder: Builder): string | null {
-  const streams = resolveStreams(builder.doc);
+  const streams = resolveStreams(builder.scenario);
   if (!streams.ok) return streams.error;
   for (const { spec, broker, topic, definitions } of streams.value) {
-    const env = { spec, rules: builder.doc.rules, broker, topic };
-    const { cluster, az } = builder.world.process(broker);
+    const env = { spec, rules: builder.scenario.rules, broker, topic };
+    const { cluster, zone } = builder.world.process(broker);
     const { id, scope, isolation, barrierIntervalUs, checkpointFrequency, inFlightBarriers, maxLagEpochs } =
       spec;
     const taken = processesOf(spec).find((process) => builder.world.hasProcess(process));
@@ -40,10 +40,11 @@ export function addStreams(builder: Builder): string | null {
       maxLagEpochs,
     };
     const version = { id: 0, params, views: definitions.map(storedView), nextViewId: definitions.length };
-    builder.add(metaOf(id), 'stream-meta', cluster, az, new MetaActor(env, version));
-    for (const node of nodesOf(spec)) builder.add(node, 'stream-compute', cluster, az, new ComputeNode(env));
-    builder.add(storageOf(id), 'object-store', cluster, az, new ObjectStoreActor());
-    builder.add(frontendOf(id), 'stream-frontend', cluster, az, new FrontendActor(env));
+    builder.add(metaOf(id), 'stream-meta', cluster, zone, new MetaActor(env, version));
+    for (const node of nodesOf(spec))
+      builder.add(node, 'stream-compute', cluster, zone, new ComputeNode(env));
+    builder.add(storageOf(id), 'object-store', cluster, zone, new ObjectStoreActor());
+    builder.add(frontendOf(id), 'stream-frontend', cluster, zone, new FrontendActor(env));
   }
   return null;
 }
@@ -87,7 +88,7 @@ export class Cluster {
     return this.nodeOf(view).actors.get(this.meta.job(view).actor);
   }
 
-  /** The position in the feed that a query would see; TS_ZERO where it would see nothing. */
+  /** The position in the changefeed that a query would see; TS_ZERO where it would see nothing. */
   visibleTs({ id }: StoredView): Ts {
     const visible = this.frontend.version?.views.find((view) => view.id === id);
     return visible !== undefined && isReadable(visible) ? upToTsOf(visible) : TS_ZERO;

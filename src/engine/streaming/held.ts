@@ -122,7 +122,7 @@ function ofInput(view: StoredView, cluster: Cluster): Chain {
     return [['late.lag-limit', laggard.name, meta.version.params.maxLagEpochs], ...ofActor(laggard, cluster)];
   if (actor === undefined || actor.busy || actor.blockedBy !== undefined) return ofActor(view, cluster);
   const silentUs =
-    actor.feed === null ? 0 : world.now - cluster.stoodAt(actor.feed.watermark || actor.feed.position);
+    actor.reader === null ? 0 : world.now - cluster.stoodAt(actor.reader.watermark || actor.reader.position);
   return silentUs > WATERMARK_US
     ? [['late.feed', spec.changefeed, silentUs], ...firstAway([meta.env.broker], cluster)]
     : [['late.next']];

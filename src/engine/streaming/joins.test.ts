@@ -6,7 +6,7 @@ test('joins of many pairs work in small portions, and each counts every pair', (
   const accounts = 400;
   const sql = 'SELECT count(*) FROM a x JOIN a y ON x.note = y.note';
   const joins = ['j1', 'j2', 'j3'].map((name) => ({ name, sql, rowUs: 1 }));
-  const doc = parseScenario({
+  const scenario = parseScenario({
     ...{ v: 1, id: 'self-joins', untilUs: '12s' },
     cluster: {
       captures: [{ az: 'az-1' }],
@@ -19,8 +19,8 @@ test('joins of many pairs work in small portions, and each counts every pair', (
     },
     workload: [{ kind: 'bank', id: 'b', accounts, threads: 1, thinkUs: '1m', sumPercent: 0 }],
   });
-  if (!doc.ok) throw new Error(doc.error);
-  const run = new Played(doc.value);
+  if (!scenario.ok) throw new Error(scenario.error);
+  const run = new Played(scenario.value);
   const chunks: number[] = [];
   run.engine.onRecord = ({ event }) => {
     if (event.kind === 'stream.took' && event.view === 'j1') chunks.push(event.rows);

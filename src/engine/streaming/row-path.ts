@@ -5,7 +5,7 @@ import { storageOf } from '../../model/streaming/spec.ts';
 import { ACCOUNTS, decodeRow, isRow } from '../../model/table-row.ts';
 import type { Cell } from '../../model/table-row.ts';
 import { TS_MAX } from '../../model/ts.ts';
-import { upsertIn } from '../../systems/streaming/compute/feed-reader.ts';
+import { upsertIn } from '../../systems/streaming/compute/changefeed-reader.ts';
 import { tableIn } from '../../systems/streaming/storage.ts';
 import type { StateObject } from '../../systems/streaming/storage.ts';
 import { isReadable, isTable, pathsAt } from '../../systems/streaming/version.ts';
@@ -45,7 +45,7 @@ function inTikv({ world }: Cluster): Cell {
 }
 
 function inTopic({ plan }: StoredView, { world, meta: { env } }: Cluster): Cell {
-  const logs = brokerActor(world.process(env.broker)).view().get(env.topic) ?? [];
+  const logs = brokerActor(world.process(env.broker)).status().get(env.topic) ?? [];
   const records = logs.flatMap(
     (log) => log.slice(0).findLast(({ changes }) => changes[0]?.key === KEY) ?? [],
   );

@@ -1,5 +1,5 @@
 import type { PipeRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
-import { FEED } from '../../model/streaming/spec.ts';
+import { SOURCE } from '../../model/streaming/spec.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { namesOf } from '../../systems/streaming/meta/state.ts';
@@ -17,8 +17,8 @@ import type { Cluster } from './cluster.ts';
 import { heldBy } from './held.ts';
 import { rowPathOf } from './row-path.ts';
 
-export function streamRows(doc: ScenarioDoc, world: World): StreamRow[] {
-  return clustersOf(doc, world).map((cluster, _, all) => {
+export function streamRows(scenario: ScenarioDoc, world: World): StreamRow[] {
+  return clustersOf(scenario, world).map((cluster, _, all) => {
     const { spec, meta, frontend } = cluster;
     return {
       id: spec.id,
@@ -67,7 +67,7 @@ function pipesOf(view: StoredView, cluster: Cluster): PipeRow[] {
   const { meta } = cluster;
   const actor = cluster.actorOf(view);
   if (isTable(view))
-    return [{ from: FEED, kind: 'feed', rows: actor?.backlog ?? 0, barriers: actor?.barriers.length ?? 0 }];
+    return [{ from: SOURCE, kind: 'feed', rows: actor?.backlog ?? 0, barriers: actor?.barriers.length ?? 0 }];
   return upstreamsOf(view, meta.version).map((upstream, i) => ({
     from: upstream.name,
     kind: meta.hasChannel(upstream, view) ? 'channel' : 'log',

@@ -4,9 +4,9 @@ import { Nemesis } from '../sweep/nemesis/index.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
 test('clusters in trouble look the same when the run goes back to them', () => {
-  const doc = storyOf('nemesis-streaming', { seed: 1 });
-  const engine = engineOf(doc);
-  const nemesis = new Nemesis(doc);
+  const scenario = storyOf('nemesis-streaming', { seed: 1 });
+  const engine = engineOf(scenario);
+  const nemesis = new Nemesis(scenario);
   const look = () => [engine.fingerprint, JSON.stringify(engine.frame().streams)];
   const seen = new Map<number, string[]>();
   while (nemesis.nextAt < 12 * US_PER_S) {

@@ -19,7 +19,7 @@ const RESTARTS_MAX = 500;
 
 class ViewStats {
   readonly age = new Sketch();
-  readonly feedLag = new Sketch();
+  readonly changefeedLag = new Sketch();
   /** Rows that its actor has processed: in all, up to each barrier that is not committed, and up to the last commit. */
   taken = 0;
   marks: readonly { readonly epoch: Epoch; readonly taken: number }[] = [];
@@ -88,8 +88,8 @@ class ClusterStats {
 export class StreamStats {
   private readonly clusters: ReadonlyMap<string, ClusterStats>;
 
-  constructor(private readonly doc: ScenarioDoc) {
-    this.clusters = new Map(doc.cluster.streaming?.map(({ id }) => [id, new ClusterStats()]));
+  constructor(private readonly scenario: ScenarioDoc) {
+    this.clusters = new Map(scenario.cluster.streaming?.map(({ id }) => [id, new ClusterStats()]));
   }
 
   observe(at: SimTime, event: TraceEvent): void {
@@ -97,34 +97,34 @@ export class StreamStats {
   }
 
   sample(world: World, series: Series): void {
-    for (const cluster of clustersOf(this.doc, world)) {
+    for (const cluster of clustersOf(this.scenario, world)) {
       const { id } = cluster.spec;
       for (const view of cluster.meta.version.views) {
         const ageUs = cluster.ageUs(view);
         const stats = this.clusters.get(id)?.views.get(view.name);
         if (ageUs === null || stats === undefined) continue;
         stats.age.add(ageUs);
-        stats.feedLag.add(world.now - ageUs - physicalMs(cluster.visibleTs(view)) * US_PER_MS);
+        stats.changefeedLag.add(world.now - ageUs - physicalMs(cluster.visibleTs(view)) * US_PER_MS);
         series.onAge(world.now, `age:${id}/${view.name}`, ageUs);
       }
     }
   }
 
   report(world: World, words: Vocabulary): StreamReport[] {
-    return clustersOf(this.doc, world).map((cluster) => {
+    return clustersOf(this.scenario, world).map((cluster) => {
       const { id, barrierRpc } = cluster.spec;
       const { views, restarts, barrierUs, logKeptBytes, rowsRepeated } =
         this.clusters.get(id) ?? new ClusterStats();
       const ms = (sketch: Sketch, percent: number) => (sketch.quantile(percent) ?? 0) / US_PER_MS;
       const rows = viewRows(cluster).map(({ name, state, committed, safe, heldBy }) => {
-        const { age, feedLag } = views.get(name) ?? new ViewStats();
+        const { age, changefeedLag } = views.get(name) ?? new ViewStats();
         return {
           name,
           state,
           committedEpoch: committed === 0 ? null : committed,
           safeEpoch: safe === 0 ? null : safe,
           lagMs: age.count === 0 ? null : { p50: ms(age, 50), p99: ms(age, 99) },
-          feedLagMs: age.count === 0 ? null : ms(feedLag, 50),
+          feedLagMs: age.count === 0 ? null : ms(changefeedLag, 50),
           heldBy: heldBy.length === 0 ? null : putChain(heldBy, words),
         };
       });

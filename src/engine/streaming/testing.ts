@@ -13,8 +13,8 @@ import { engineOf, told } from '../testing.ts';
 export class Played {
   readonly engine: Engine;
 
-  constructor(doc: ScenarioDoc) {
-    this.engine = engineOf(doc, false);
+  constructor(scenario: ScenarioDoc) {
+    this.engine = engineOf(scenario, false);
   }
 
   static of(...streams: readonly StreamingSpec[]): Played {

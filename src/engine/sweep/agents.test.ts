@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../testing.ts';
-import { deedToAgent } from './agents.ts';
+import { actionOnAgent } from './agents.ts';
 import { runTrial } from './trial.ts';
 
 const S = 1_000_000;
@@ -22,12 +22,12 @@ test('what is done to a store counts where that passes entries on', () => {
   const engine = engineOf(storyOf('fr-trouble', { beats: [] }), false);
   engine.advance(2 * S);
   const frame = engine.frame();
-  expect(deedToAgent({ do: 'kill', process: 'store-3' }, frame)).toBe('agent killed');
-  expect(deedToAgent({ do: 'labelStore', store: 3, zone: 'az-1' }, frame)).toBe('agent relabelled');
+  expect(actionOnAgent({ do: 'kill', process: 'store-3' }, frame)).toBe('agent killed');
+  expect(actionOnAgent({ do: 'labelStore', store: 3, zone: 'az-1' }, frame)).toBe('agent relabelled');
   const partition = { do: 'fault', id: 'f', fault: 'partition-az', with: { az: 'az-2' } } as const;
-  expect(deedToAgent(partition, frame)).toBe('agent cut off');
+  expect(actionOnAgent(partition, frame)).toBe('agent cut off');
   // Alone in its zone: it has nobody to pass anything on to.
-  expect(deedToAgent({ do: 'kill', process: 'store-5' }, frame)).toBeNull();
+  expect(actionOnAgent({ do: 'kill', process: 'store-5' }, frame)).toBeNull();
 });
 
 test('a trial says what became of those who pass entries on, also what did not happen', () => {

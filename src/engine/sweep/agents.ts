@@ -23,11 +23,11 @@ const AGENTS: readonly string[] = ['disk-read', 'late-read', 'snapshot', 'snapsh
  * proves nothing about them.
  */
 export function agentTally(
-  deeds: readonly string[],
+  actions: readonly string[],
   { fallbacks, agents, relayed }: ReplicationReport,
 ): Tally {
   const tally: Record<string, number> = {};
-  for (const name of DONE) tally[name] = deeds.filter((deed) => deed === name).length;
+  for (const name of DONE) tally[name] = actions.filter((action) => action === name).length;
   tally['entries passed on'] = relayed;
   for (const name of FALLBACKS) tally[`sent directly: ${name}`] = fallbacks[name] ?? 0;
   for (const name of AGENTS) tally[`agents: ${name}`] = agents[name] ?? 0;
@@ -35,11 +35,11 @@ export function agentTally(
 }
 
 /** What `action` does to a store that is passing entries on right now; null when it hurts none. */
-export function deedToAgent(action: Action, frame: Frame): string | null {
+export function actionOnAgent(action: Action, frame: Frame): string | null {
   const busy = new Set(frame.peers.filter(({ note }) => note === 'relaying').map(({ store }) => store));
   const agents = frame.stores.filter(({ id, cluster }) => cluster === 'upstream' && busy.has(id));
   const isOne = (end: unknown): boolean =>
-    agents.some(({ process, az }) => end === process || end === az || end === `az:${az}`);
+    agents.some(({ process, az: zone }) => end === process || end === zone || end === `az:${zone}`);
   switch (action.do) {
     case 'kill':
       return isOne(action.process) ? 'agent killed' : null;
@@ -50,10 +50,10 @@ export function deedToAgent(action: Action, frame: Frame): string | null {
     case 'labelStore':
       return agents.some(({ id }) => id === action.store) ? 'agent relabelled' : null;
     case 'fault': {
-      const { az, process, from, to } = action.with;
+      const { az: zone, process, from, to } = action.with;
       if (action.fault.endsWith('-disk')) return isOne(process) ? 'agent with a slow disk' : null;
       const cut = action.fault === 'partition-az' || action.fault === 'cut-link';
-      return cut && [az, from, to].some(isOne) ? 'agent cut off' : null;
+      return cut && [zone, from, to].some(isOne) ? 'agent cut off' : null;
     }
     default:
       return null;

@@ -11,11 +11,11 @@ const LOOK_EVERY_US = 100_000;
 const BROKEN = 'assertion';
 
 /**
- * Ids of the checks that a run of `doc` violates, each once, in the order of time. The run ends soon after one of
+ * Ids of the checks that a run of `scenario` violates, each once, in the order of time. The run ends soon after one of
  * `wanted`, else with the document. Error: the cluster cannot be built.
  */
-export function violatedIn(doc: ScenarioDoc, wanted: readonly string[] = []): Result<readonly string[]> {
-  const built = createEngine(doc, { history: false });
+export function violatedIn(scenario: ScenarioDoc, wanted: readonly string[] = []): Result<readonly string[]> {
+  const built = createEngine(scenario, { history: false });
   if (!built.ok) return built;
   const engine = built.value;
   const found = new Set<string>();
@@ -23,8 +23,8 @@ export function violatedIn(doc: ScenarioDoc, wanted: readonly string[] = []): Re
     for (const { check } of engine.violations) found.add(check);
   };
   try {
-    for (let at = 0; at < doc.untilUs && !engine.ended && !wanted.some((check) => found.has(check));) {
-      at = Math.min(doc.untilUs, at + LOOK_EVERY_US);
+    for (let at = 0; at < scenario.untilUs && !engine.ended && !wanted.some((check) => found.has(check));) {
+      at = Math.min(scenario.untilUs, at + LOOK_EVERY_US);
       engine.advance(at);
       look();
     }

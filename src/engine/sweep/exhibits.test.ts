@@ -36,24 +36,24 @@ const VARIANTS: readonly {
 ];
 
 function storyOf(id: string): ScenarioDoc {
-  const doc = libraryDoc(id);
-  if (doc === null) throw new Error(`no story ${id}`);
-  return doc;
+  const scenario = libraryDoc(id);
+  if (scenario === null) throw new Error(`no story ${id}`);
+  return scenario;
 }
 
 /** The checks that a run violates, the whole of it or until one of `wanted`. */
-function violated(doc: ScenarioDoc, wanted: readonly string[] = []): readonly string[] {
-  const found = violatedIn(doc, wanted);
+function violated(scenario: ScenarioDoc, wanted: readonly string[] = []): readonly string[] {
+  const found = violatedIn(scenario, wanted);
   if (!found.ok) throw new Error(found.error);
   return found.value;
 }
 
-function without(doc: ScenarioDoc, rule: string): ScenarioDoc {
-  return { ...doc, rules: withRule(doc.rules, rule, false) };
+function without(scenario: ScenarioDoc, rule: string): ScenarioDoc {
+  return { ...scenario, rules: withRule(scenario.rules, rule, false) };
 }
 
-function withSettings(doc: ScenarioDoc, settings: readonly string[]): ScenarioDoc {
-  const set = setPaths(doc, settings);
+function withSettings(scenario: ScenarioDoc, settings: readonly string[]): ScenarioDoc {
+  const set = setPaths(scenario, settings);
   if (!set.ok) throw new Error(set.error);
   return set.value;
 }
@@ -67,10 +67,10 @@ describe.each(exhibits.map((rule) => [rule.id, rule] as const))('%s', (_, rule) 
     `switched off in ${rule.story}, is missed by a check that guards it`,
     () => {
       const { given = [] } = rule;
-      const doc = given.length === 0 ? storyOf(rule.story) : withSettings(storyOf(rule.story), given);
+      const scenario = given.length === 0 ? storyOf(rule.story) : withSettings(storyOf(rule.story), given);
       const guards = (checks: readonly string[]) => checks.filter((check) => rule.guards.includes(check));
-      expect(guards(violated(without(doc, rule.id), rule.guards))).not.toEqual([]);
-      if (given.length > 0) expect(guards(violated(doc))).toEqual([]);
+      expect(guards(violated(without(scenario, rule.id), rule.guards))).not.toEqual([]);
+      if (given.length > 0) expect(guards(violated(scenario))).toEqual([]);
     },
     TIMEOUT_MS,
   );
@@ -80,7 +80,9 @@ describe.each(
   VARIANTS.map((variant) => [`${variant.story} with ${variant.set.join(' ')}`, variant] as const),
 )('%s', (_, variant) => {
   test('is caught', () => {
-    const doc = variant.off.reduce(without, withSettings(storyOf(variant.story), variant.set));
-    expect(violated(doc, variant.guards).filter((check) => variant.guards.includes(check))).not.toEqual([]);
+    const scenario = variant.off.reduce(without, withSettings(storyOf(variant.story), variant.set));
+    expect(violated(scenario, variant.guards).filter((check) => variant.guards.includes(check))).not.toEqual(
+      [],
+    );
   });
 });

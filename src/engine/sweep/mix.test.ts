@@ -22,8 +22,8 @@ test.each(STORIES)('%s: any actions in any order break no promise', (story) => {
 });
 
 test('a mix can draw every kind of action, repeats actions, and gives several at one instant', () => {
-  const doc = storyOf('ckpt-whole-way', { commands: [] });
-  const [engine, mix] = [engineOf(doc, false), new Mix(doc)];
+  const scenario = storyOf('ckpt-whole-way', { commands: [] });
+  const [engine, mix] = [engineOf(scenario, false), new Mix(scenario)];
   engine.act({ do: 'fault', id: 'f', fault: 'slow-disk', with: { process: 'store-1' } });
   engine.advance(US_PER_S / 2);
   while (engine.frame().flights.length === 0) engine.step('event');
@@ -72,12 +72,12 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
 };
 
 test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
-  const doc = variantOf(
+  const scenario = variantOf(
     story,
     script.map((line) => `at=${line}`),
     set,
   );
-  const engine = engineOf({ ...doc, workload: doc.workload.map(lightened) }, false);
+  const engine = engineOf({ ...scenario, workload: scenario.workload.map(lightened) }, false);
   engine.advance(seconds * US_PER_S);
   expect([engine.violations, engine.refusals]).toEqual([[], []]);
 });

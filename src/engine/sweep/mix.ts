@@ -80,17 +80,17 @@ export class Mix implements Troublemaker {
   private readonly kinds: readonly ActionKind[];
   private last: Action | null = null;
 
-  constructor(doc: ScenarioDoc) {
-    const rng = Rng.fromSeed(doc.seed).fork(`mix/${doc.id}`);
+  constructor(scenario: ScenarioDoc) {
+    const rng = Rng.fromSeed(scenario.seed).fork(`mix/${scenario.id}`);
     this.rng = rng;
-    this.electionUs = electionUsOf(doc);
+    this.electionUs = electionUsOf(scenario);
     this.untilUs = MIX_ELECTIONS * this.electionUs;
     this.healedByUs = Math.min(LIMITS.untilUs, this.untilUs + HEALING_ELECTIONS * this.electionUs);
     this.nextAt = rng.below(2 * this.electionUs);
     this.kinds = [
       ...GROUPS.filter(() => rng.below(5) < 2).flat(),
       ...OPERATIONS.filter(() => rng.below(OPERATIONS.length) < SINGLE_KINDS),
-      ...ACTION_KINDS.filter((kind) => kind in STREAM_ACTIONS && doc.cluster.streaming !== undefined),
+      ...ACTION_KINDS.filter((kind) => kind in STREAM_ACTIONS && scenario.cluster.streaming !== undefined),
       'fault',
     ];
   }

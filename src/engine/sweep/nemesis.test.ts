@@ -24,11 +24,11 @@ const SEEDS =
  * equal and no promise broken. Captures are not paused: a writer that wakes up after its lease has run out does harm
  * in the real system too (docs/protocols/capture-cluster.md#writers-without-a-lease), and that is a story of its own.
  */
-function docOf(seed: number): ScenarioDoc {
-  const doc = libraryDoc('first-light');
-  if (doc === null) throw new Error('no story');
-  const workload = doc.workload.map((spec) => ({ ...spec, endAtUs: WRITES_UNTIL_US, thinkUs: 60 * MS }));
-  return { ...doc, seed, workload, commands: [], beats: [], untilUs: 60 * S, stopWhenDrained: true };
+function scenarioOf(seed: number): ScenarioDoc {
+  const scenario = libraryDoc('first-light');
+  if (scenario === null) throw new Error('no story');
+  const workload = scenario.workload.map((spec) => ({ ...spec, endAtUs: WRITES_UNTIL_US, thinkUs: 60 * MS }));
+  return { ...scenario, seed, workload, commands: [], beats: [], untilUs: 60 * S, stopWhenDrained: true };
 }
 
 function trouble(rng: Rng, frame: Frame, step: number): Action[] {
@@ -77,7 +77,7 @@ function healing(frame: Frame): Action[] {
 
 describe('the whole system under trouble', () => {
   test.each(SEEDS)('seed %i: it comes to rest, equal and unbroken, and replays from its document', (seed) => {
-    const engine = engineOf(docOf(seed), true);
+    const engine = engineOf(scenarioOf(seed), true);
     const rng = Rng.fromSeed(seed).fork('nemesis');
     for (let at = S, step = 0; at < TROUBLE_UNTIL_US; at += rng.between(100 * MS, 800 * MS), step++) {
       engine.advance(at);

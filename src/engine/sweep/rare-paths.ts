@@ -19,8 +19,8 @@ function path<K extends TraceKind>(
 }
 
 /** Those that a run of this document can take. */
-function pathsOf(doc: ScenarioDoc): readonly Path[] {
-  const { cluster } = doc;
+function pathsOf(scenario: ScenarioDoc): readonly Path[] {
+  const { cluster } = scenario;
   const targets = cluster.changefeeds.flatMap(({ sink }) => {
     const target = sink === undefined ? null : parseSinkUri(sink);
     return (target?.ok === true ? serverOf(target.value)?.id : null) ?? [];
@@ -29,7 +29,7 @@ function pathsOf(doc: ScenarioDoc): readonly Path[] {
   const neverGivesUp =
     cluster.recovery !== null &&
     cluster.changefeeds.every(({ sink }) => sink === undefined) &&
-    doc.workload.every(({ kind }) => kind === 'bank');
+    scenario.workload.every(({ kind }) => kind === 'bank');
   return [
     path('store crashed', 'process.crashed', ({ process }) => process.startsWith('store-')),
     path('PD crashed', 'process.crashed', ({ process }) => process.startsWith('pd-')),
@@ -52,7 +52,7 @@ function pathsOf(doc: ScenarioDoc): readonly Path[] {
               ]),
         ]),
     ...(cluster.streaming ?? []).flatMap(streamPaths),
-    ...recoveryPaths(doc),
+    ...recoveryPaths(scenario),
     ...[...new Set(targets)].map((id) =>
       path(`${id} crashed`, 'process.crashed', ({ process }) => process === id),
     ),
@@ -115,8 +115,8 @@ export class RarePaths {
   readonly tally: Record<string, number> = {};
   private readonly byKind = new Map<TraceKind, readonly Path[]>();
 
-  constructor(doc: ScenarioDoc, nemesis = true) {
-    for (const each of [...(nemesis ? pathsOf(doc) : []), ...goalsOf(doc)]) {
+  constructor(scenario: ScenarioDoc, nemesis = true) {
+    for (const each of [...(nemesis ? pathsOf(scenario) : []), ...goalsOf(scenario)]) {
       this.tally[each.name] = 0;
       this.byKind.set(each.kind, [...(this.byKind.get(each.kind) ?? []), each]);
     }

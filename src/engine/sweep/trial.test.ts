@@ -11,70 +11,73 @@ import { runTrial } from './trial.ts';
 
 const S = 1_000_000;
 
-function docOf(seed: number, off: readonly string[]): ScenarioDoc {
-  const doc = must(libraryDoc('nemesis-tikv'), 'the story');
-  return { ...doc, seed, rules: { off: [...off] }, untilUs: 40 * S };
+function scenarioOf(seed: number, off: readonly string[]): ScenarioDoc {
+  const scenario = must(libraryDoc('nemesis-tikv'), 'the story');
+  return { ...scenario, seed, rules: { off: [...off] }, untilUs: 40 * S };
 }
 
-function trialOf(doc: ScenarioDoc, nemesis: boolean) {
-  const trial = runTrial(doc, { nemesis });
+function trialOf(scenario: ScenarioDoc, nemesis: boolean) {
+  const trial = runTrial(scenario, { nemesis });
   if (!trial.ok) throw new Error(trial.error);
   return trial.value;
 }
 
 describe('a trial under the nemesis', () => {
   test('does many different things, breaks nothing, and comes to rest', () => {
-    const trial = trialOf(docOf(3, []), true);
+    const trial = trialOf(scenarioOf(3, []), true);
     expect(trial.failure).toBeNull();
     expect(trial.commands).toBeGreaterThan(5);
-    expect(trialOf(docOf(3, []), true).fingerprint).toBe(trial.fingerprint);
-    expect(trialOf(docOf(4, []), true).fingerprint).not.toBe(trial.fingerprint);
+    expect(trialOf(scenarioOf(3, []), true).fingerprint).toBe(trial.fingerprint);
+    expect(trialOf(scenarioOf(4, []), true).fingerprint).not.toBe(trial.fingerprint);
   });
 
   test('may be judged by some checks alone, and is the same run', () => {
-    const all = trialOf(docOf(3, []), true);
-    const some = runTrial(docOf(3, ['R-SORT']), { nemesis: true, checks: ['election-safety'] });
+    const all = trialOf(scenarioOf(3, []), true);
+    const some = runTrial(scenarioOf(3, ['R-SORT']), { nemesis: true, checks: ['election-safety'] });
     expect(some).toMatchObject({ ok: true, value: { failure: null } });
-    expect(runTrial(docOf(3, []), { nemesis: true, checks: ['election-safety'] })).toMatchObject({
+    expect(runTrial(scenarioOf(3, []), { nemesis: true, checks: ['election-safety'] })).toMatchObject({
       value: { fingerprint: all.fingerprint },
     });
   });
 
   test('a leader that hands over while its links are slow answers no read in its old term', () => {
-    const doc = { ...must(libraryDoc('nemesis-tikv'), 'the story'), seed: 13 };
-    const trial = runTrial(doc, { nemesis: true, checks: ['lease-disjoint'] });
+    const scenario = { ...must(libraryDoc('nemesis-tikv'), 'the story'), seed: 13 };
+    const trial = runTrial(scenario, { nemesis: true, checks: ['lease-disjoint'] });
     expect(trial).toMatchObject({ ok: true, value: { failure: null } });
   });
 
   test('that passed keeps its document on request, which replays it', () => {
-    const trial = runTrial(storyOf('nemesis-tikv', { untilUs: 6 * S }), { nemesis: true, keepDoc: true });
+    const trial = runTrial(storyOf('nemesis-tikv', { untilUs: 6 * S }), {
+      nemesis: true,
+      keepScenario: true,
+    });
     if (!trial.ok) throw new Error(trial.error);
-    const doc = must(trial.value.doc, 'its document');
+    const scenario = must(trial.value.scenario, 'its document');
     expect(trial.value.failure).toBeNull();
-    expect(engineAt(doc, doc.untilUs).fingerprint).toBe(trial.value.fingerprint);
+    expect(engineAt(scenario, scenario.untilUs).fingerprint).toBe(trial.value.fingerprint);
   });
 
   test('a failure replays from its document, and shrinks to what it takes', () => {
     // Fails early: each attempt to shrink it is a short run.
     let seed = 1;
-    let trial = trialOf(docOf(seed, ['R-SORT']), true);
+    let trial = trialOf(scenarioOf(seed, ['R-SORT']), true);
     while ((trial.failure === null || trial.commands === 0) && seed < 8)
-      trial = trialOf(docOf(++seed, ['R-SORT']), true);
+      trial = trialOf(scenarioOf(++seed, ['R-SORT']), true);
     const failure = must(trial.failure, 'a failing seed');
-    const doc = must(trial.doc, 'its document');
+    const scenario = must(trial.scenario, 'its document');
 
-    const built = createEngine({ ...doc, stopOnViolation: true }, { history: false });
+    const built = createEngine({ ...scenario, stopOnViolation: true }, { history: false });
     if (!built.ok) throw new Error(built.error);
-    built.value.advance(doc.untilUs);
+    built.value.advance(scenario.untilUs);
     expect(built.value.refusals).toEqual([]);
     const [first] = built.value.violations;
     expect(first).toMatchObject({ check: failure.id, at: failure.at });
     expect(put(must(first, 'a violation').says, english)).toBe(failure.words);
 
-    const small = shrink(doc, failure);
+    const small = shrink(scenario, failure);
     expect(small.failure.id).toBe(failure.id);
-    expect(small.doc.commands.length).toBeLessThan(doc.commands.length);
-    expect(trialOf(small.doc, false).failure).toEqual(small.failure);
+    expect(small.scenario.commands.length).toBeLessThan(scenario.commands.length);
+    expect(trialOf(small.scenario, false).failure).toEqual(small.failure);
   });
 });
 
@@ -92,9 +95,9 @@ describe('a sweep finds no failure in a story', () => {
 test('the document of a run that does not come to rest says so when it is run', () => {
   const story = must(libraryDoc('rawkv-case-1'), 'the story');
   const commands = [{ at: S / 10, do: 'kill', process: 'r-store-101' } as const];
-  const { failure, doc } = trialOf({ ...story, commands, untilUs: 8 * S }, false);
+  const { failure, scenario } = trialOf({ ...story, commands, untilUs: 8 * S }, false);
   expect(failure?.id).toBe('not-drained');
-  expect(engineAt(must(doc, 'its document'), 8 * S).report().warnings).toContain(
+  expect(engineAt(must(scenario, 'its document'), 8 * S).report().warnings).toContain(
     'the run did not come to rest before its end',
   );
 });

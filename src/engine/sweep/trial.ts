@@ -36,7 +36,7 @@ export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
   readonly seed: number;
   readonly failure: Failure | null;
   /** With every command, load and setting that chance has drawn; replays the trial. Null when nothing failed, unless `keepDoc` asks for it. */
-  readonly doc: ScenarioDoc | null;
+  readonly scenario: ScenarioDoc | null;
   /** For the link to the failure. */
   readonly print: RunPrint;
   readonly events: number;
@@ -44,7 +44,7 @@ export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
   /** What the nemesis drew for this seed: its kinds of trouble first, then what it aimed at, the load and the settings. */
   readonly swarm: readonly string[];
   /** How often each operation was carried out and each fault began: chance may never draw what a sweep is to prove. */
-  readonly deeds: Readonly<Record<string, number>>;
+  readonly actions: Readonly<Record<string, number>>;
   /** Under the nemesis, where replicas pass entries on: what became of those; else empty. */
   readonly agents: Tally;
   /** How often the nemesis led where a calm run never goes, and a recovery came to its end. */
@@ -63,51 +63,54 @@ export interface TrialOptions {
   readonly mix?: boolean;
   /** Ids of the checks that judge; all when absent. */
   readonly checks?: readonly string[] | undefined;
-  /** `Trial.doc` is there also when nothing failed. It then ends where the trial did. */
-  readonly keepDoc?: boolean;
+  /** `Trial.scenario` is there also when nothing failed. It then ends where the trial did. */
+  readonly keepScenario?: boolean;
 }
 
 /**
- * Runs `doc` to its end, or to its first violation. With the nemesis, or where the document says that it stops when drained,
+ * Runs `scenario` to its end, or to its first violation. With the nemesis, or where the document says that it stops when drained,
  * it must also come to rest: every write answered, every change arrived, and the same log and data in all replicas of a Region.
  * After a disaster only the recovery has to end.
  */
 export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Trial> {
   const nemesis = options.nemesis ? new Nemesis(given, options.asGiven) : null;
-  const doc = nemesis?.doc ?? given;
-  const mix = options.mix === true ? new Mix(doc) : null;
+  const scenario = nemesis?.scenario ?? given;
+  const mix = options.mix === true ? new Mix(scenario) : null;
   const chance = mix ?? nemesis;
-  const mustRest = mix === null && (doc.stopWhenDrained || nemesis !== null);
-  const judged = scenarioToJudge(doc, mix, nemesis);
+  const mustRest = mix === null && (scenario.stopWhenDrained || nemesis !== null);
+  const judged = scenarioToJudge(scenario, mix, nemesis);
   const built = createEngine(judged, { history: false, checks: options.checks });
   if (!built.ok) return built;
   const engine = built.value;
-  const paths = new RarePaths(doc, options.nemesis);
+  const paths = new RarePaths(scenario, options.nemesis);
   engine.onRecord = (record) => {
     paths.observe(record.event);
     nemesis?.observe(record);
   };
   const failure = catchingAssertions(engine, () => {
     if (chance !== null) trouble(engine, chance);
-    if (mustRest || mix !== null) settle(engine, { ...doc, commands: judged.commands }, chance);
+    if (mustRest || mix !== null) settle(engine, { ...scenario, commands: judged.commands }, chance);
     else engine.advance(judged.untilUs);
     return verdict(engine, mustRest);
   });
   const { doc: played } = engine;
   const { damage, notJudged, replication } = engine.report();
   return ok({
-    seed: doc.seed,
+    seed: scenario.seed,
     failure,
     damage,
     notJudged,
-    doc: failure === null && options.keepDoc !== true ? null : scenarioToReplay(doc, judged, engine, failure),
+    scenario:
+      failure === null && options.keepScenario !== true
+        ? null
+        : scenarioToReplay(scenario, judged, engine, failure),
     print: engine.print(failure?.at ?? 0),
     events: engine.events,
     commands: played.commands.length,
     swarm: nemesis?.names ?? [],
-    deeds: deedsOf(played.commands),
+    actions: actionCounts(played.commands),
     agents:
-      nemesis === null || doc.config.replication.mode === 'leader'
+      nemesis === null || scenario.config.replication.mode === 'leader'
         ? {}
         : agentTally(nemesis.toAgents, replication),
     paths: { ...paths.tally, ...(mix === null ? {} : { [engine.atRest ? 'at rest' : 'not at rest']: 1 }) },
@@ -117,27 +120,27 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
 }
 
 /** The scenario as a trial plays it: it stops at a violation, and its load ends with the trouble. */
-function scenarioToJudge(doc: ScenarioDoc, mix: Mix | null, nemesis: Nemesis | null): ScenarioDoc {
+function scenarioToJudge(scenario: ScenarioDoc, mix: Mix | null, nemesis: Nemesis | null): ScenarioDoc {
   // Replicas still have to hear what is committed, so it goes on when drained.
-  const judged: ScenarioDoc = { ...doc, stopOnViolation: true, stopWhenDrained: false, beats: [] };
+  const judged: ScenarioDoc = { ...scenario, stopOnViolation: true, stopWhenDrained: false, beats: [] };
   if (mix !== null) {
-    const workload = doc.workload.map((spec) => endingBy(lightened(spec), mix.untilUs));
+    const workload = scenario.workload.map((spec) => endingBy(lightened(spec), mix.untilUs));
     return { ...judged, untilUs: mix.healedByUs, commands: [], workload };
   }
   if (nemesis === null) return judged;
-  const workload = doc.workload.map((spec) => endingBy(spec, nemesis.untilUs));
-  return { ...judged, untilUs: endOfHealing(doc), workload };
+  const workload = scenario.workload.map((spec) => endingBy(spec, nemesis.untilUs));
+  return { ...judged, untilUs: endOfHealing(scenario), workload };
 }
 
 /** It stays close to the scenario that was given, so that a library story keeps its short link. */
 function scenarioToReplay(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   judged: ScenarioDoc,
   engine: Engine,
   failure: Failure | null,
 ): ScenarioDoc {
   return {
-    ...doc,
+    ...scenario,
     workload: judged.workload,
     commands: engine.doc.commands,
     untilUs: failure === null ? engine.at : judged.untilUs,
@@ -155,13 +158,13 @@ function catchingAssertions(engine: Engine, play: () => Failure | null): Failure
   }
 }
 
-function deedsOf(commands: ScenarioDoc['commands']): Readonly<Record<string, number>> {
-  const deeds: Record<string, number> = {};
+function actionCounts(commands: ScenarioDoc['commands']): Readonly<Record<string, number>> {
+  const actions: Record<string, number> = {};
   for (const command of commands) {
     const name = command.do === 'fault' ? command.fault : command.do;
-    deeds[name] = (deeds[name] ?? 0) + 1;
+    actions[name] = (actions[name] ?? 0) + 1;
   }
-  return deeds;
+  return actions;
 }
 
 /** A load without an end could never drain. */
@@ -176,12 +179,12 @@ const LOOK_EVERY_US = 200 * US_PER_MS;
 /** Election timeouts that healing may take, however short the story: leases run out, and changefeeds back off. */
 const HEALING_ELECTIONS = 30;
 
-function endOfHealing(doc: ScenarioDoc): SimTime {
-  const { electionTicks, tickUs } = doc.config.raft;
-  const healedAt = Math.max(endOfTrouble(doc), endOfScript(doc));
+function endOfHealing(scenario: ScenarioDoc): SimTime {
+  const { electionTicks, tickUs } = scenario.config.raft;
+  const healedAt = Math.max(endOfTrouble(scenario), endOfScript(scenario));
   return Math.min(
     LIMITS.untilUs,
-    Math.max(doc.untilUs, healedAt + HEALING_ELECTIONS * electionTicks * tickUs),
+    Math.max(scenario.untilUs, healedAt + HEALING_ELECTIONS * electionTicks * tickUs),
   );
 }
 
@@ -190,10 +193,10 @@ function endOfScript({ commands, untilUs }: ScenarioDoc): SimTime {
 }
 
 /** Runs until everything is at rest, or to the end. What the story's own script breaks or pauses is put right too. */
-function settle(engine: Engine, doc: ScenarioDoc, nemesis: Troublemaker | null): void {
+function settle(engine: Engine, scenario: ScenarioDoc, nemesis: Troublemaker | null): void {
   // A run is at rest between a disaster and the recovery that the script has for it.
-  const disaster = doc.commands.some((command) => command.do === 'disaster');
-  if (nemesis !== null || doc.workload.length === 0 || disaster) engine.advance(endOfScript(doc));
+  const disaster = scenario.commands.some((command) => command.do === 'disaster');
+  if (nemesis !== null || scenario.workload.length === 0 || disaster) engine.advance(endOfScript(scenario));
   while (!engine.ended) {
     // Again and again: an order that had to wait may still pause a changefeed or create a slow view.
     nemesis?.heal(engine);

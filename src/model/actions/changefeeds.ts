@@ -1,4 +1,4 @@
-import type { AzId, ChangefeedId, ProcessId } from '../ids.ts';
+import type { ZoneId, ChangefeedId, ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, choiceParam, momentParam, optional, orTso, param, rangeParam } from './declaration.ts';
 
@@ -130,7 +130,7 @@ export const CHANGEFEED_ACTIONS = {
     words:
       'Start another capture in a zone. It joins through etcd, and the owner moves spans to it when it next balances them.',
     params: { az: param('az', 'the zone, for example az-2') },
-    says: ({ az }) => ['do.add-capture', az],
+    says: ({ az: zone }) => ['do.add-capture', zone],
     example: 'addCapture az=az-2',
     source: 'tiflow: cdc/capture/capture.go',
   }),
@@ -145,8 +145,8 @@ export type ChangefeedActionSentences = {
   'do.split-spans': [changefeed: ChangefeedId];
   'do.move-span': [changefeed: ChangefeedId, key: string, to: ProcessId];
   'do.drain-capture': [process: ProcessId];
-  'do.add-capture': [az: AzId];
-  'do.add-named-capture': [process: ProcessId, az: AzId];
+  'do.add-capture': [az: ZoneId];
+  'do.add-named-capture': [process: ProcessId, az: ZoneId];
 };
 
 export const changefeedActionWords: WordsFor<ChangefeedActionSentences> = {
@@ -158,7 +158,7 @@ export const changefeedActionWords: WordsFor<ChangefeedActionSentences> = {
   'do.split-spans': (changefeed) => `divide the spans of ${changefeed} anew`,
   'do.move-span': (changefeed, key, to) =>
     `move the span of ${changefeed} that holds ${JSON.stringify(key)} to ${to}`,
-  'do.add-capture': (az) => `add a capture in zone ${az}`,
-  'do.add-named-capture': (process, az) => `add ${process} in zone ${az}`,
+  'do.add-capture': (zone) => `add a capture in zone ${zone}`,
+  'do.add-named-capture': (process, zone) => `add ${process} in zone ${zone}`,
   'do.drain-capture': (process) => `move all spans away from ${process}`,
 };

@@ -1,4 +1,4 @@
-import type { AzId, ProcessId } from '../ids.ts';
+import type { ZoneId, ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, param } from './declaration.ts';
 
@@ -7,7 +7,7 @@ import { action, param } from './declaration.ts';
 const SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
 
 const PROCESS = param('process', 'for example store-2, capture-a, pd-1');
-const AZ = param('az', 'the zone, for example az-2');
+const ZONE = param('az', 'the zone, for example az-2');
 
 export const PROCESS_ACTIONS = {
   kill: action({
@@ -40,15 +40,15 @@ export const PROCESS_ACTIONS = {
   }),
   killAz: action({
     words: 'Crash every process of a zone at once, as a power cut does.',
-    params: { az: AZ },
-    says: ({ az }) => ['do.kill-zone', az],
+    params: { az: ZONE },
+    says: ({ az: zone }) => ['do.kill-zone', zone],
     example: 'killAz az=az-2',
     source: SOURCE,
   }),
   restartAz: action({
     words: 'Start every crashed process of a zone again from its disk.',
-    params: { az: AZ },
-    says: ({ az }) => ['do.restart-zone', az],
+    params: { az: ZONE },
+    says: ({ az: zone }) => ['do.restart-zone', zone],
     example: 'restartAz az=az-2',
     source: SOURCE,
   }),
@@ -59,8 +59,8 @@ export type ProcessActionSentences = {
   'do.restart': [process: ProcessId];
   'do.pause': [process: ProcessId];
   'do.resume': [process: ProcessId];
-  'do.kill-zone': [az: AzId];
-  'do.restart-zone': [az: AzId];
+  'do.kill-zone': [az: ZoneId];
+  'do.restart-zone': [az: ZoneId];
 };
 
 export const processActionWords: WordsFor<ProcessActionSentences> = {
@@ -68,6 +68,6 @@ export const processActionWords: WordsFor<ProcessActionSentences> = {
   'do.restart': (process) => `restart ${process}`,
   'do.pause': (process) => `pause ${process}`,
   'do.resume': (process) => `resume ${process}`,
-  'do.kill-zone': (az) => `take zone ${az} down`,
-  'do.restart-zone': (az) => `bring zone ${az} up again`,
+  'do.kill-zone': (zone) => `take zone ${zone} down`,
+  'do.restart-zone': (zone) => `bring zone ${zone} up again`,
 };

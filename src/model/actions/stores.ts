@@ -1,4 +1,4 @@
-import type { AzId, StoreId } from '../ids.ts';
+import type { ZoneId, StoreId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
@@ -33,8 +33,8 @@ export const STORE_ACTIONS = {
       ),
       labels: optional(param('text', 'its other labels, for example host=h7,engine=tiflash')),
     },
-    says: ({ az, addressOf }) =>
-      addressOf === undefined ? ['do.add-store', az] : ['do.add-store-at', addressOf],
+    says: ({ az: zone, addressOf }) =>
+      addressOf === undefined ? ['do.add-store', zone] : ['do.add-store-at', addressOf],
     example: 'addStore az=az-2',
     source: `${TIUP}/scale_out.go`,
   }),
@@ -80,7 +80,7 @@ export const STORE_ACTIONS = {
 export type StoreActionSentences = {
   'do.delete-store': [store: StoreId];
   'do.cancel-delete-store': [store: StoreId];
-  'do.add-store': [az: AzId];
+  'do.add-store': [az: ZoneId];
   'do.add-store-at': [store: StoreId];
   'do.let-lead': [store: StoreId];
   'do.evict-leaders': [store: StoreId];
@@ -92,7 +92,7 @@ export type StoreActionSentences = {
 export const storeActionWords: WordsFor<StoreActionSentences> = {
   'do.delete-store': (store) => `take store ${store} out of service`,
   'do.cancel-delete-store': (store) => `keep store ${store} in service`,
-  'do.add-store': (az) => `add a store in zone ${az}`,
+  'do.add-store': (zone) => `add a store in zone ${zone}`,
   'do.add-store-at': (store) => `add a store at the address of store ${store}`,
   'do.let-lead': (store) => `let store ${store} lead again`,
   'do.evict-leaders': (store) => `keep store ${store} free of leaders`,

@@ -1,7 +1,7 @@
 import type { CaptureId, ChangefeedId, ProcessId, RegionId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
 import type { Held } from '../words/held.ts';
-import type { FeedStateReason } from '../words/servers.ts';
+import type { ChangefeedStateReason } from '../words/servers.ts';
 
 export type SpanState = 'Absent' | 'Prepare' | 'Commit' | 'Replicating' | 'Removing';
 
@@ -82,4 +82,9 @@ export type CaptureEvent =
       fresh: boolean;
       revision: number;
     }
-  | { kind: 'changefeed.state-changed'; changefeed: ChangefeedId; state: string; reason: FeedStateReason };
+  | {
+      kind: 'changefeed.state-changed';
+      changefeed: ChangefeedId;
+      state: string;
+      reason: ChangefeedStateReason;
+    };

@@ -30,7 +30,7 @@ export type StreamEvent =
   | ({ kind: 'stream.joined'; epoch: Epoch } & OfView)
   | ({ kind: 'stream.created' } & OfView)
   | ({ kind: 'stream.dropped' } & OfView)
-  /** Epoch 0 saves the progress through a snapshot. `held`: tables that are to stop reading the feed. */
+  /** Epoch 0 saves the progress through a snapshot. `held`: tables that are to stop reading the changefeed. */
   | ({ kind: 'stream.injected'; epoch: Epoch; checkpoint: boolean; held: readonly ViewName[] } & OfViews)
   | ({ kind: 'stream.took'; actor: number; input: number; rows: number } & OfView)
   /** An input of a join has delivered a barrier. */
@@ -52,7 +52,7 @@ export type StreamEvent =
   /** Its log has only what came after `epoch`. */
   | ({ kind: 'stream.truncated'; epoch: Epoch } & OfView)
   | ({ kind: 'stream.log-lost'; upstream: ViewName } & OfView)
-  /** The end of a commit. Every view that can still follow the feed has it up to `upToTs`. */
+  /** The end of a commit. Every view that can still follow the changefeed has it up to `upToTs`. */
   | { kind: 'stream.published'; stream: string; version: number; logBytes: number; upToTs: Ts }
   | { kind: 'stream.visible'; stream: string; version: number }
   /** `culprit`: a view or a process. */

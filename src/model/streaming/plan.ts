@@ -3,7 +3,7 @@ import { fail, ok } from '../../base/result.ts';
 import { qualified } from '../catalogue.ts';
 import { ACCOUNTS, FIRST_COLUMNS } from '../table-row.ts';
 import type { SqlError } from '../words/streaming.ts';
-import { databaseOf, FEED, STREAM_LIMITS } from './spec.ts';
+import { databaseOf, SOURCE, STREAM_LIMITS } from './spec.ts';
 import type { ViewName, ViewSpec } from './spec.ts';
 import { parseSelect, parseViewName, Rejected, unlessRejected } from './sql.ts';
 import type { Comparison, Select } from './sql.ts';
@@ -16,7 +16,7 @@ interface Column {
 /** A query whose names are looked up. Columns are places in the row of its input; of a join, in both rows side by side. */
 export interface Plan {
   readonly inputs: readonly ViewName[];
-  /** The upstream table whose rows it takes from the feed, unless these are the accounts. */
+  /** The upstream table whose rows it takes from the changefeed, unless these are the accounts. */
   readonly source?: string;
   /** The column of each side, as a place in that side's own row. */
   readonly on: readonly [number, number] | null;
@@ -28,7 +28,7 @@ export interface Plan {
   /** Null: it aggregates nothing. Empty: all rows are one group. */
   readonly groupBy: readonly number[] | null;
   readonly columns: readonly (Column & { readonly fn: 'value' | 'count' | 'sum'; readonly of: number })[];
-  /** From the feed to here. */
+  /** From the changefeed to here. */
   readonly paths: number;
 }
 
@@ -36,21 +36,28 @@ export interface Definition extends ViewSpec {
   readonly plan: Plan;
 }
 
-/** Of a table: it has the rows of the feed as they are, with the columns that `source` begins with. */
+/** Of a table: it has the rows of the changefeed as they are, with the columns that `source` begins with. */
 function tablePlan(source: string): Plan {
   const isAccounts = source === ACCOUNTS.name;
   const columns: readonly Column[] = [
     { name: 'id', type: 'int' },
     ...(isAccounts ? ACCOUNTS.columns : FIRST_COLUMNS),
   ];
-  const plan = { inputs: [FEED], on: null, where: [], groupBy: null, columns: columns.map(asItIs), paths: 1 };
+  const plan = {
+    inputs: [SOURCE],
+    on: null,
+    where: [],
+    groupBy: null,
+    columns: columns.map(asItIs),
+    paths: 1,
+  };
   return isAccounts ? plan : { ...plan, source };
 }
 
 /** The upstream table that `feed` or `feed.journal` stands for; null for any other name. */
 export function sourceNamed(view: ViewName): string | null {
-  if (view === FEED) return ACCOUNTS.name;
-  return databaseOf(view) === FEED ? qualified(view.slice(FEED.length + 1)) : null;
+  if (view === SOURCE) return ACCOUNTS.name;
+  return databaseOf(view) === SOURCE ? qualified(view.slice(SOURCE.length + 1)) : null;
 }
 
 function asItIs({ name, type }: Column, of: number): Plan['columns'][number] {
@@ -66,7 +73,7 @@ export function define(
   const named = parseViewName(spec.name);
   if (!named.ok) return named;
   const name = named.value;
-  if (name === FEED || others.some((other) => other.name === name)) return fail(['sql.exists', name]);
+  if (name === SOURCE || others.some((other) => other.name === name)) return fail(['sql.exists', name]);
   if (others.length >= STREAM_LIMITS.views) return fail(['sql.views-max', STREAM_LIMITS.views]);
   if (spec.node > nodes) return fail(['sql.no-node', spec.node, nodes]);
   const select = parseSelect(spec.sql, databaseOf(name));

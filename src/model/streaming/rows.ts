@@ -84,7 +84,7 @@ export interface StreamReport {
     readonly state: ViewRow['state'];
     readonly committedEpoch: Epoch | null;
     readonly safeEpoch: Epoch | null;
-    /** Now minus the moment when the newest change that a query sees stood in the feed, with its watermark. */
+    /** Now minus the moment when the newest change that a query sees stood in the changefeed, with its watermark. */
     readonly lagMs: { readonly p50: number; readonly p99: number } | null;
     /** How old that watermark was by then, median: the changefeed's share. */
     readonly feedLagMs: number | null;

@@ -12,7 +12,7 @@ export type Epoch = number;
 export type Row = readonly Cell[];
 
 /**
- * How far a view has read the feed, for each of its inputs: a watermark where the input is the feed, else the position of the view
+ * How far a view has read the changefeed, for each of its inputs: a watermark where the input is the changefeed, else the position of the view
  * that it reads. Null: it has read nothing of that view.
  */
 export type Position = readonly (Ts | Position | null)[];
@@ -60,7 +60,7 @@ export interface SystemParams {
   readonly checkpointFrequency: number;
   /** Barriers of a graph that may be injected and not yet committed. */
   readonly inFlightBarriers: number;
-  /** A table stops reading the feed while a view is so many epochs of changes behind it; 0: never. */
+  /** A table stops reading the changefeed while a view is so many epochs of changes behind it; 0: never. */
   readonly maxLagEpochs: number;
 }
 
@@ -123,7 +123,7 @@ export const STREAM_LIMITS = {
   rows: 10_000,
   /** Rows of one side of a join times those of the other. */
   pairs: 2_000_000,
-  /** Paths from the feed to one view: joins of joins double them. */
+  /** Paths from the changefeed to one view: joins of joins double them. */
   paths: 16,
   rowUs: 10 * US_PER_S,
   intervalMinMs: 50,
@@ -132,7 +132,7 @@ export const STREAM_LIMITS = {
 } as const;
 
 /** The accounts in the topic, as a definition names them. Another table is `feed.journal`. */
-export const FEED = 'feed';
+export const SOURCE = 'feed';
 export const DEFAULT_DATABASE = 'bank';
 
 export function databaseOf(view: ViewName): string {

@@ -2,7 +2,15 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { parseDuration, US_PER_MS } from '../time.ts';
 import type { SqlError } from '../words/streaming.ts';
-import { databaseOf, DEFAULT_DATABASE, DEFAULT_VIEW, FEED, POLICIES, SCOPES, STREAM_LIMITS } from './spec.ts';
+import {
+  databaseOf,
+  DEFAULT_DATABASE,
+  DEFAULT_VIEW,
+  SOURCE,
+  POLICIES,
+  SCOPES,
+  STREAM_LIMITS,
+} from './spec.ts';
 import type { Epoch, Policy, SystemParams, ViewName, ViewSpec } from './spec.ts';
 
 /** The SQL of the streaming database, from text to syntax (docs/streaming.md has the grammar). */
@@ -149,7 +157,7 @@ class Parser {
   viewName(database: string): ViewName {
     const first = this.name();
     const [within, name] = this.take('.') ? [first, this.name()] : [database, first];
-    return within === DEFAULT_DATABASE || name === FEED ? name : `${within}.${name}`;
+    return within === DEFAULT_DATABASE || name === SOURCE ? name : `${within}.${name}`;
   }
 
   end(): void {

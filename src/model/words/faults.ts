@@ -1,4 +1,4 @@
-import type { AzId, ProcessId, RegionId } from '../ids.ts';
+import type { ZoneId, ProcessId, RegionId } from '../ids.ts';
 import { formatDuration } from '../time.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
@@ -7,7 +7,7 @@ export type Ways = 'both' | 'one';
 
 /** What a fault does. An end of a link is a process, or a zone as `az:az-1`. */
 export type FaultSentences = {
-  'fault.zone-cut-off': [az: AzId];
+  'fault.zone-cut-off': [az: ZoneId];
   'fault.link-cut': [from: string, to: string, ways: Ways];
   'fault.link-slow': [from: string, to: string, ways: Ways, addUs: number];
   'fault.link-lossy': [from: string, to: string, ways: Ways, lossPpm: number];
@@ -23,7 +23,7 @@ export type FaultSentences = {
 export type FaultStatement = StatementOf<FaultSentences>;
 
 export const faultWords: WordsFor<FaultSentences> = {
-  'fault.zone-cut-off': (az) => `zone ${az} is cut off from the others`,
+  'fault.zone-cut-off': (zone) => `zone ${zone} is cut off from the others`,
   'fault.link-cut': (from, to, ways) => `nothing passes ${link(from, to, ways)}`,
   'fault.link-slow': (from, to, ways, addUs) =>
     `${link(from, to, ways)} is slower by ${formatDuration(addUs)}`,

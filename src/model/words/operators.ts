@@ -1,4 +1,4 @@
-import type { AzId, PeerId, RegionId, StoreId } from '../ids.ts';
+import type { ZoneId, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { ActionStatement } from '../actions/index.ts';
 import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
@@ -18,7 +18,7 @@ export type OperatorSentences = {
   'operator.leader-by-rule': [region: RegionId, from: StoreId, to: StoreId];
   'operator.add-missing-replica': [region: RegionId, store: StoreId];
   'operator.remove-extra-replica': [region: RegionId, store: StoreId];
-  'operator.isolate-replica': [region: RegionId, from: StoreId, fromAz: AzId, to: StoreId, toAz: AzId];
+  'operator.isolate-replica': [region: RegionId, from: StoreId, fromAz: ZoneId, to: StoreId, toAz: ZoneId];
   'operator.demote-voter': [region: RegionId, store: StoreId];
   'operator.make-room': [region: RegionId, from: StoreId, to: StoreId, rule: string];
   'operator.split-by-rule': [region: RegionId];
@@ -115,8 +115,8 @@ export const operatorWords: WordsFor<OperatorSentences> = {
     `add the missing replica of Region ${region} on store ${store}`,
   'operator.remove-extra-replica': (region, store) =>
     `remove the extra replica of Region ${region} from store ${store}`,
-  'operator.isolate-replica': (region, from, fromAz, to, toAz) =>
-    `move the replica of Region ${region} from store ${from} (${fromAz}) to store ${to} (${toAz}): better isolated`,
+  'operator.isolate-replica': (region, from, fromZone, to, toZone) =>
+    `move the replica of Region ${region} from store ${from} (${fromZone}) to store ${to} (${toZone}): better isolated`,
   'operator.demote-voter': (region, store) =>
     `demote the voter of Region ${region} on store ${store}, as the placement rules ask`,
   'operator.make-room': (region, from, to, rule) =>

@@ -1,4 +1,4 @@
-import type { AzId, ChangefeedId, ProcessId, RegionId, StoreId } from '../ids.ts';
+import type { ZoneId, ChangefeedId, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { SimTime } from '../time.ts';
 import { formatMoment } from '../time.ts';
 import type { OperatorStatement } from './operators.ts';
@@ -13,13 +13,13 @@ export type RefusalSentences = {
   'no.labels': [text: string];
   'no.default-rule': [];
   'no.voter-on-tiflash': [store: StoreId];
-  'no.zone': [az: AzId, all: string];
+  'no.zone': [az: ZoneId, all: string];
   'no.process-health': [process: ProcessId, health: string];
   'no.process-already': [process: ProcessId, health: string];
   'no.process-runs': [process: ProcessId];
   'no.process-not-paused': [process: ProcessId];
-  'no.zone-all-down': [az: AzId];
-  'no.zone-none-down': [az: AzId];
+  'no.zone-all-down': [az: ZoneId];
+  'no.zone-none-down': [az: ZoneId];
 
   'no.region': [region: RegionId];
   'no.region-busy': [region: RegionId, operator: OperatorStatement];
@@ -46,7 +46,7 @@ export type RefusalSentences = {
   'no.stores-left': [store: StoreId, left: number, replicas: number];
   'no.store-leads': [store: StoreId];
   'no.free-address': [holder: ProcessId];
-  'no.address-in-zone': [store: StoreId, az: AzId];
+  'no.address-in-zone': [store: StoreId, az: ZoneId];
   'no.store-ids-left': [max: number];
   'no.more-captures': [max: number];
   'no.eviction': [store: StoreId];
@@ -168,13 +168,13 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.default-rule':
     'max-replicas is the count of the rule pd/default, and no such rule is in force for all keys',
   'no.voter-on-tiflash': (store) => `store ${store} is a TiFlash store: it takes only learners`,
-  'no.zone': (az, all) => `there is no zone ${JSON.stringify(az)}; there are ${all}`,
+  'no.zone': (zone, all) => `there is no zone ${JSON.stringify(zone)}; there are ${all}`,
   'no.process-health': (process, health) => `${process} is ${health}`,
   'no.process-already': (process, health) => `${process} is ${health} already`,
   'no.process-runs': (process) => `${process} is running`,
   'no.process-not-paused': (process) => `${process} is not paused`,
-  'no.zone-all-down': (az) => `no process runs in zone ${az}`,
-  'no.zone-none-down': (az) => `no process is down in zone ${az}`,
+  'no.zone-all-down': (zone) => `no process runs in zone ${zone}`,
+  'no.zone-none-down': (zone) => `no process is down in zone ${zone}`,
 
   'no.region': (region) => `there is no Region ${region}`,
   'no.region-busy': (region, operator) => `Region ${region} is busy: ${operator}`,
@@ -204,7 +204,7 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
     `without store ${store} there would be ${left} ${left === 1 ? 'store' : 'stores'} for ${replicas} replicas: add one first`,
   'no.free-address': (holder) =>
     `duplicated store address: ${holder} has it, and can hand it on only as Tombstone`,
-  'no.address-in-zone': (store, az) => `the machine of store ${store} stands in zone ${az}`,
+  'no.address-in-zone': (store, zone) => `the machine of store ${store} stands in zone ${zone}`,
   'no.more-captures': (max) => `a run has at most ${max} captures`,
   'no.store-ids-left': (max) => `the upstream cluster has had ${max} stores: there are no more`,
   'no.eviction': (store) => `nobody keeps store ${store} free of leaders`,

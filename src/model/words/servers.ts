@@ -54,7 +54,7 @@ export type SinkErrorSentences = {
 };
 
 /** Why a changefeed changed its state. */
-export type FeedStateSentences = {
+export type ChangefeedStateSentences = {
   'feed.created': [];
   'feed.starts-over': [];
   'feed.recovered': [];
@@ -75,14 +75,14 @@ export type PeerGone = StatementOf<PeerGoneSentences>;
 export type StepDown = StatementOf<StepDownSentences>;
 export type NoTimestamp = StatementOf<NoTimestampSentences>;
 export type SinkError = StatementOf<SinkErrorSentences>;
-export type FeedStateReason = StatementOf<FeedStateSentences>;
+export type ChangefeedStateReason = StatementOf<ChangefeedStateSentences>;
 
 export type ServerSentences = LossSentences &
   PeerGoneSentences &
   StepDownSentences &
   NoTimestampSentences &
   SinkErrorSentences &
-  FeedStateSentences;
+  ChangefeedStateSentences;
 
 export const serverWords: WordsFor<ServerSentences> = {
   'loss.link-cut': 'the link is cut',

@@ -110,10 +110,10 @@ export const streamWords: WordsFor<StreamSentences> = {
   'sql.type': (column, type, expected) => `column ${column} is ${type}, expected ${expected}`,
   'sql.not-grouped': (column) => `column ${column} must stand in GROUP BY or in an aggregate`,
   'sql.join-sides': 'ON must compare a column of each side',
-  'sql.feed': 'only a view defined as SELECT * FROM feed reads the feed; select from such a view',
+  'sql.feed': 'only a view defined as SELECT * FROM feed reads the changefeed; select from such a view',
   'sql.exists': (view) => `the name ${view} is taken`,
   'sql.views-max': (max) => `a cluster has at most ${max} views`,
-  'sql.paths-max': (max) => `too many joins: at most ${max} paths may lead from the feed to a view`,
+  'sql.paths-max': (max) => `too many joins: at most ${max} paths may lead from the changefeed to a view`,
   'sql.rows-max': (max, pairs) =>
     `the query makes more than ${max} rows, or its join has more than ${pairs} pairs to consider`,
   'sql.depended-on': (view, others) => `${view} is needed by ${others}; drop those first, or add CASCADE`,

@@ -81,7 +81,7 @@ const key =
 
 const TLS = { ca: ignored, cert: ignored, key: ignored };
 const CLI = { ...TLS, server: ignored, pd: ignored, 'log-level': ignored, 'no-confirm': ignored };
-const FEED = { ...CLI, 'changefeed-id': text('changefeed') };
+const CHANGEFEED = { ...CLI, 'changefeed-id': text('changefeed') };
 const REDO = { storage, 'tmp-dir': ignored, 'log-level': ignored };
 const FORMAT = among('raw', 'escaped', 'hex');
 const BR: CommandLine['flags'] = {
@@ -120,7 +120,7 @@ const LINES: Readonly<Record<string, CommandLine>> = {
     fields: { do: 'createChangefeed' },
     required: ['sink-uri'],
     flags: {
-      ...FEED,
+      ...CHANGEFEED,
       'sink-uri': text('sink'),
       'start-ts': optionalTso('startTs'),
       'target-ts': optionalTso('targetTs'),
@@ -132,18 +132,22 @@ const LINES: Readonly<Record<string, CommandLine>> = {
   'cdc cli changefeed update': {
     fields: { do: 'updateChangefeed' },
     required: ['changefeed-id'],
-    flags: { ...FEED, 'sink-uri': text('sink'), 'target-ts': optionalTso('targetTs') },
+    flags: { ...CHANGEFEED, 'sink-uri': text('sink'), 'target-ts': optionalTso('targetTs') },
   },
-  'cdc cli changefeed pause': { fields: { do: 'pauseChangefeed' }, required: ['changefeed-id'], flags: FEED },
+  'cdc cli changefeed pause': {
+    fields: { do: 'pauseChangefeed' },
+    required: ['changefeed-id'],
+    flags: CHANGEFEED,
+  },
   'cdc cli changefeed resume': {
     fields: { do: 'resumeChangefeed' },
     required: ['changefeed-id'],
-    flags: { ...FEED, 'overwrite-checkpoint-ts': tso('overwriteCheckpointTs') },
+    flags: { ...CHANGEFEED, 'overwrite-checkpoint-ts': tso('overwriteCheckpointTs') },
   },
   'cdc cli changefeed remove': {
     fields: { do: 'removeChangefeed' },
     required: ['changefeed-id'],
-    flags: FEED,
+    flags: CHANGEFEED,
   },
   'tikv-br backup raw': {
     fields: { do: 'backup' },

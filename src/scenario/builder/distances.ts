@@ -1,4 +1,4 @@
-import type { AzId } from '../../model/ids.ts';
+import type { ZoneId } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
@@ -27,74 +27,79 @@ const PLACES_MS: Readonly<Record<Geography, readonly (readonly number[])[]>> = {
 
 /** The zones of the upstream cluster. The site of the second cluster is one only if something of the first stands in it. */
 export function zonesOf({
-  azs,
+  azs: zones,
   stores,
   captures,
   pd,
   etcd,
-  clientAz,
+  clientAz: clientZone,
   recovery,
 }: ClusterSpec): ClusterSpec['azs'] {
   const used = new Set([
-    ...[...stores, ...captures, pd].map(({ az }) => az),
+    ...[...stores, ...captures, pd].map(({ az: zone }) => zone),
     ...pd.otherAzs,
     etcd?.az,
-    clientAz,
+    clientZone,
   ]);
-  return azs.filter(({ id }) => used.has(id) || (id !== RECOVERY_ZONE.id && id !== recovery?.az));
+  return zones.filter(({ id }) => used.has(id) || (id !== RECOVERY_ZONE.id && id !== recovery?.az));
 }
 
 /** Asks `distance` for every pair, and writes down those that differ from `config.net.crossAzUs`. */
-export function withDistances(doc: ScenarioDoc, distance: (a: AzId, b: AzId) => number): ScenarioDoc {
-  const ids = doc.cluster.azs.map(({ id }) => id);
+export function withDistances(
+  scenario: ScenarioDoc,
+  distance: (a: ZoneId, b: ZoneId) => number,
+): ScenarioDoc {
+  const ids = scenario.cluster.azs.map(({ id }) => id);
   const distances = ids
     .flatMap((a, i) => ids.slice(i + 1).map((b) => ({ between: [a, b], roundTripUs: distance(a, b) })))
-    .filter((pair) => pair.roundTripUs !== 2 * doc.config.net.crossAzUs);
-  return withCluster(doc, { distances: distances.length === 0 ? undefined : distances });
+    .filter((pair) => pair.roundTripUs !== 2 * scenario.config.net.crossAzUs);
+  return withCluster(scenario, { distances: distances.length === 0 ? undefined : distances });
 }
 
-export function setDistance(doc: ScenarioDoc, pair: readonly AzId[], us: number): ScenarioDoc {
-  return withDistances(doc, (a, b) => (pair.includes(a) && pair.includes(b) ? us : roundTripUs(doc, a, b)));
+export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: number): ScenarioDoc {
+  return withDistances(scenario, (a, b) =>
+    pair.includes(a) && pair.includes(b) ? us : roundTripUs(scenario, a, b),
+  );
 }
 
 /**
  * Puts a zone `us` away from the clients, in a place of its own: another zone is as far from it as the farther of the two is from the
  * clients. No detour through a third zone is then shorter than the direct way.
  */
-export function moveZone(doc: ScenarioDoc, az: AzId, us: number): ScenarioDoc {
-  const { clientAz } = doc.cluster;
-  const own = zonesOf(doc.cluster).map(({ id }) => id);
-  return withDistances(doc, (a, b) => {
-    const other = a === az ? b : a;
-    if ((a !== az && b !== az) || !own.includes(other)) return roundTripUs(doc, a, b);
-    return other === clientAz ? us : Math.max(us, roundTripUs(doc, clientAz, other));
+export function moveZone(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
+  const { clientAz: clientZone } = scenario.cluster;
+  const own = zonesOf(scenario.cluster).map(({ id }) => id);
+  return withDistances(scenario, (a, b) => {
+    const other = a === zone ? b : a;
+    if ((a !== zone && b !== zone) || !own.includes(other)) return roundTripUs(scenario, a, b);
+    return other === clientZone ? us : Math.max(us, roundTripUs(scenario, clientZone, other));
   });
 }
 
 /** Of two cities the first has about two thirds of the zones. Continents get theirs in turn. */
-export function setGeography(doc: ScenarioDoc, geography: Geography): Edited {
-  const ids = zonesOf(doc.cluster).map(({ id }) => id);
+export function setGeography(scenario: ScenarioDoc, geography: Geography): Edited {
+  const ids = zonesOf(scenario.cluster).map(({ id }) => id);
   const places = PLACES_MS[geography];
   if (ids.length < places.length) return 'too-few-zones';
-  const placeOf = (az: AzId): number =>
+  const placeOf = (zone: ZoneId): number =>
     geography === 'two-cities'
-      ? Number(ids.indexOf(az) >= Math.round((2 * ids.length) / 3))
-      : ids.indexOf(az) % places.length;
-  return withDistances(doc, (a, b) =>
+      ? Number(ids.indexOf(zone) >= Math.round((2 * ids.length) / 3))
+      : ids.indexOf(zone) % places.length;
+  return withDistances(scenario, (a, b) =>
     ids.includes(a) && ids.includes(b)
       ? Math.max(IN_A_CITY_US, (places[placeOf(a)]?.[placeOf(b)] ?? 0) * US_PER_MS)
-      : roundTripUs(doc, a, b),
+      : roundTripUs(scenario, a, b),
   );
 }
 
 /** The preset that the distances of a document equal, if any. */
-export function geographyOf(doc: ScenarioDoc): Geography | undefined {
-  const ids = zonesOf(doc.cluster).map(({ id }) => id);
+export function geographyOf(scenario: ScenarioDoc): Geography | undefined {
+  const ids = zonesOf(scenario.cluster).map(({ id }) => id);
   return GEOGRAPHIES.find((geography) => {
-    const preset = setGeography(doc, geography);
+    const preset = setGeography(scenario, geography);
     return (
       typeof preset !== 'string' &&
-      ids.every((a) => ids.every((b) => roundTripUs(preset, a, b) === roundTripUs(doc, a, b)))
+      ids.every((a) => ids.every((b) => roundTripUs(preset, a, b) === roundTripUs(scenario, a, b)))
     );
   });
 }

@@ -5,7 +5,7 @@ import { keyAt } from '../library/many-regions.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
-import { feedsForLoad } from './feeds.ts';
+import { changefeedsForLoad } from './changefeeds.ts';
 import { type Edited, withCluster } from './refusal.ts';
 import { withCommands } from './renaming.ts';
 
@@ -32,8 +32,8 @@ export function readPercentOf({ workload: [spec] }: ScenarioDoc): number | null 
 }
 
 /** The Regions and the changefeeds follow the keys of the new load. Tables and their schema changes belonged to the former one. */
-export function setLoad(doc: ScenarioDoc, load: Load): Edited {
-  const threads = Math.min(doc.workload[0]?.threads ?? 8, DEFAULT_MIXED.keys);
+export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
+  const threads = Math.min(scenario.workload[0]?.threads ?? 8, DEFAULT_MIXED.keys);
   const common = { id: 'load', threads, startAtUs: START_US };
   const workloads: Readonly<Record<Load, readonly WorkloadSpec[]>> = {
     none: [],
@@ -63,20 +63,23 @@ export function setLoad(doc: ScenarioDoc, load: Load): Edited {
     ],
   };
   const plain = withCommands(
-    doc,
-    doc.commands.map((command) => (command.do === 'ddl' ? null : command)),
+    scenario,
+    scenario.commands.map((command) => (command.do === 'ddl' ? null : command)),
   );
-  const next = feedsForLoad({ ...withCluster(plain, { tables: undefined }), workload: workloads[load] });
+  const next = changefeedsForLoad({
+    ...withCluster(plain, { tables: undefined }),
+    workload: workloads[load],
+  });
   return typeof next === 'string' || load === 'none'
     ? next
-    : setRegions(next, doc.cluster.splitKeys.length + 1);
+    : setRegions(next, scenario.cluster.splitKeys.length + 1);
 }
 
-export function setThreads(doc: ScenarioDoc, threads: number): Edited {
-  const [spec] = doc.workload;
+export function setThreads(scenario: ScenarioDoc, threads: number): Edited {
+  const [spec] = scenario.workload;
   if (spec === undefined) return 'no-load';
   if (threads < 1 || threads > LIMITS.threads) return 'limit';
-  return { ...doc, workload: doc.workload.with(0, withThreads(spec, threads)) };
+  return { ...scenario, workload: scenario.workload.with(0, withThreads(spec, threads)) };
 }
 
 function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
@@ -88,24 +91,27 @@ function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
   return { ...spec, threads };
 }
 
-export function setReads(doc: ScenarioDoc, percent: number): Edited {
-  const [spec] = doc.workload;
+export function setReads(scenario: ScenarioDoc, percent: number): Edited {
+  const [spec] = scenario.workload;
   if (spec === undefined) return 'no-load';
   if (spec.kind === 'bank')
-    return { ...doc, workload: doc.workload.with(0, { ...spec, sumPercent: percent }) };
+    return { ...scenario, workload: scenario.workload.with(0, { ...spec, sumPercent: percent }) };
   if (spec.kind !== 'mixed') return 'fixed-mix';
   const deletePercent = Math.min(spec.deletePercent, 100 - percent);
-  return { ...doc, workload: doc.workload.with(0, { ...spec, readPercent: percent, deletePercent }) };
+  return {
+    ...scenario,
+    workload: scenario.workload.with(0, { ...spec, readPercent: percent, deletePercent }),
+  };
 }
 
 /** Divides the keys of the first workload evenly. A bank gets at least one account for each Region. */
-export function setRegions(doc: ScenarioDoc, count: number): Edited {
+export function setRegions(scenario: ScenarioDoc, count: number): Edited {
   if (count < 1 || count > LIMITS.regions) return 'limit';
-  const [first] = doc.workload;
+  const [first] = scenario.workload;
   const spec = first?.kind === 'bank' ? { ...first, accounts: Math.max(first.accounts, count) } : first;
   const splitKeys = Array.from({ length: count - 1 }, (_, i) => boundaryOf(spec, i + 1, count));
-  const next = withCluster(doc, { splitKeys, regions: undefined });
-  return spec === undefined ? next : { ...next, workload: doc.workload.with(0, spec) };
+  const next = withCluster(scenario, { splitKeys, regions: undefined });
+  return spec === undefined ? next : { ...next, workload: scenario.workload.with(0, spec) };
 }
 
 function boundaryOf(spec: WorkloadSpec | undefined, index: number, count: number): string {

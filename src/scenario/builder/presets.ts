@@ -26,22 +26,22 @@ const EMPTY: ScenarioDoc = scenarioOf({
 const THREE_ZONES: readonly Edit[] = [
   { do: 'addZone' },
   { do: 'addZone' },
-  { do: 'addServer', kind: 'pd', az: 'az-2' },
-  { do: 'addServer', kind: 'pd', az: 'az-3' },
+  { do: 'addServer', kind: 'pd', zone: 'az-2' },
+  { do: 'addServer', kind: 'pd', zone: 'az-3' },
   { do: 'replicas', value: 3 },
   { do: 'regions', value: 6 },
   { do: 'load', load: 'mixed' },
-  { do: 'addFeed' },
-  { do: 'addServer', kind: 'capture', az: 'az-2' },
+  { do: 'addChangefeed' },
+  { do: 'addServer', kind: 'capture', zone: 'az-2' },
 ];
 
 /** A preset is the empty cluster after a few edits. */
-export function presetDoc(preset: Preset, title: string): ScenarioDoc {
+export function presetScenario(preset: Preset, title: string): ScenarioDoc {
   const edits: readonly Edit[] =
     preset === 'empty' ? [] : [...THREE_ZONES, { do: 'geography', geography: preset }];
   return edits.reduce(
-    (doc, edit) => {
-      const next = applyEdit(doc, edit);
+    (scenario, edit) => {
+      const next = applyEdit(scenario, edit);
       assert(next.ok, `the edit ${edit.do} of the preset ${preset}`);
       return next.value;
     },
@@ -53,17 +53,21 @@ export function presetDoc(preset: Preset, title: string): ScenarioDoc {
  * A story of the library, ready to be edited: the same run under another name, without the captions, which an edit would make untrue.
  * It no longer ends when its load does, since an edit may take that away. Other documents keep theirs.
  */
-export function ownCopy(doc: ScenarioDoc, title: string): ScenarioDoc {
-  const original = libraryDoc(doc.id);
+export function ownCopy(scenario: ScenarioDoc, title: string): ScenarioDoc {
+  const original = libraryDoc(scenario.id);
   // After an edit, a rehearsal is no longer that of its plan.
   if (original === null)
-    return doc.rehearsal === undefined ? doc : changed(doc, { rehearsal: undefined, beats: [] });
-  const beats = doc.beats.filter(({ caption }) => !original.beats.some((beat) => beat.caption === caption));
+    return scenario.rehearsal === undefined
+      ? scenario
+      : changed(scenario, { rehearsal: undefined, beats: [] });
+  const beats = scenario.beats.filter(
+    ({ caption }) => !original.beats.some((beat) => beat.caption === caption),
+  );
   return {
-    ...doc,
+    ...scenario,
     id: OWN_ID,
-    title: doc.title === original.title ? title : doc.title,
-    shows: doc.shows === original.shows ? '' : doc.shows,
+    title: scenario.title === original.title ? title : scenario.title,
+    shows: scenario.shows === original.shows ? '' : scenario.shows,
     beats,
     stopWhenDrained: false,
   };

@@ -11,7 +11,7 @@ export type Refusal =
   | 'last-pd'
   | 'last-capture'
   | 'needs-tables'
-  | 'feed-needs-tables'
+  | 'changefeed-needs-tables'
   | 'views-read-it'
   | 'second-cluster-taken'
   | 'needs-second-cluster'
@@ -33,6 +33,6 @@ export function changed<T extends object>(value: T, changes: Changes<T>): T {
   ) as T;
 }
 
-export function withCluster(doc: ScenarioDoc, changes: Changes<ClusterSpec>): ScenarioDoc {
-  return { ...doc, cluster: changed(doc.cluster, changes) };
+export function withCluster(scenario: ScenarioDoc, changes: Changes<ClusterSpec>): ScenarioDoc {
+  return { ...scenario, cluster: changed(scenario.cluster, changes) };
 }

@@ -16,21 +16,26 @@ export function afterRemoving(
 }
 
 /** The commands go on meaning the same processes. Those about one that is gone are dropped. */
-export function renamed(doc: ScenarioDoc, names: Renaming): ScenarioDoc {
+export function renamed(scenario: ScenarioDoc, names: Renaming): ScenarioDoc {
   return withCommands(
-    doc,
-    doc.commands.map((command) => renamedCommand(command, names)),
+    scenario,
+    scenario.commands.map((command) => renamedCommand(command, names)),
   );
 }
 
-/** `commands` are those of `doc`, with null for each that is dropped. The healing of a dropped fault goes with it. */
-export function withCommands(doc: ScenarioDoc, commands: readonly (ScenarioCommand | null)[]): ScenarioDoc {
+/** `commands` are those of `scenario`, with null for each that is dropped. The healing of a dropped fault goes with it. */
+export function withCommands(
+  scenario: ScenarioDoc,
+  commands: readonly (ScenarioCommand | null)[],
+): ScenarioDoc {
   const isOrphan = (id: string, index: number): boolean => {
-    const fault = doc.commands.findLastIndex((each, i) => i < index && each.do === 'fault' && each.id === id);
+    const fault = scenario.commands.findLastIndex(
+      (each, i) => i < index && each.do === 'fault' && each.id === id,
+    );
     return commands[fault] === null;
   };
   return {
-    ...doc,
+    ...scenario,
     commands: commands.flatMap((command, i) =>
       command === null || (command.do === 'heal' && isOrphan(command.id, i)) ? [] : [command],
     ),

@@ -1,4 +1,4 @@
-import { type AzId, captureProcess } from '../../model/ids.ts';
+import { type ZoneId, captureProcess } from '../../model/ids.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -10,137 +10,139 @@ import { afterRemoving, renamed } from './renaming.ts';
 export const SERVER_KINDS = ['store', 'learner', 'capture', 'pd'] as const;
 export type ServerKind = (typeof SERVER_KINDS)[number];
 
-export function pdZones({ pd }: ClusterSpec): readonly AzId[] {
+export function pdZones({ pd }: ClusterSpec): readonly ZoneId[] {
   return [pd.az, ...pd.otherAzs];
 }
 
 /** With one store, in the same city as the clients. */
-export function addZone(doc: ScenarioDoc): Edited {
-  const { azs, clientAz } = doc.cluster;
-  if (azs.length >= LIMITS.azs) return 'limit';
-  let number = zonesOf(doc.cluster).length + 1;
-  while (azs.some(({ id }) => id === `az-${number}`)) number++;
+export function addZone(scenario: ScenarioDoc): Edited {
+  const { azs: zones, clientAz: clientZone } = scenario.cluster;
+  if (zones.length >= LIMITS.azs) return 'limit';
+  let number = zonesOf(scenario.cluster).length + 1;
+  while (zones.some(({ id }) => id === `az-${number}`)) number++;
   const id = `az-${number}`;
-  const last = azs.findIndex((zone) => zone === zonesOf(doc.cluster).at(-1));
+  const last = zones.findIndex((zone) => zone === zonesOf(scenario.cluster).at(-1));
   // "Data centre 3" is followed by "Data centre 4".
-  const stem = /^(.*\D)\d+$/.exec(azs[last]?.name ?? '')?.[1];
-  const isFree = !azs.some(({ name }) => name === `${stem}${number}`);
+  const stem = /^(.*\D)\d+$/.exec(zones[last]?.name ?? '')?.[1];
+  const isFree = !zones.some(({ name }) => name === `${stem}${number}`);
   const name = stem !== undefined && isFree ? `${stem}${number}` : `AZ ${number}`;
-  const grown = withCluster(doc, { azs: azs.toSpliced(last + 1, 0, { id, name }) });
+  const grown = withCluster(scenario, { azs: zones.toSpliced(last + 1, 0, { id, name }) });
   const placed = withDistances(grown, (a, b) => {
     const other = a === id ? b : a;
-    return (a === id || b === id) && other !== clientAz
-      ? roundTripUs(doc, clientAz, other)
-      : roundTripUs(doc, a, b);
+    return (a === id || b === id) && other !== clientZone
+      ? roundTripUs(scenario, clientZone, other)
+      : roundTripUs(scenario, a, b);
   });
   return addServer(placed, 'store', id);
 }
 
 /** Its servers go with it. What a cluster cannot do without moves to the first zone that is left. */
-export function removeZone(doc: ScenarioDoc, az: AzId): Edited {
-  const { azs, stores, captures, etcd, clientAz, recovery } = doc.cluster;
-  const home = zonesOf(doc.cluster).find(({ id }) => id !== az)?.id;
+export function removeZone(scenario: ScenarioDoc, zone: ZoneId): Edited {
+  const { azs: zones, stores, captures, etcd, clientAz: clientZone, recovery } = scenario.cluster;
+  const home = zonesOf(scenario.cluster).find(({ id }) => id !== zone)?.id;
   if (home === undefined) return 'last-zone';
-  const moved = (id: AzId): AzId => (id === az ? home : id);
-  const members = pdZones(doc.cluster);
-  const isAll = (zones: readonly AzId[]) => zones.length > 0 && zones.every((id) => id === az);
+  const moved = (id: ZoneId): ZoneId => (id === zone ? home : id);
+  const members = pdZones(scenario.cluster);
+  const isAll = (ids: readonly ZoneId[]) => ids.length > 0 && ids.every((id) => id === zone);
   const steps: readonly ((from: ScenarioDoc) => Edited)[] = [
-    (from) => removeStores(from, (i) => stores[i]?.az === az),
+    (from) => removeStores(from, (i) => stores[i]?.az === zone),
     (from) =>
       isAll(captures.map((capture) => capture.az))
         ? withCluster(from, { captures: captures.map(() => ({ az: home })) })
-        : removeCaptures(from, (i) => captures[i]?.az === az),
+        : removeCaptures(from, (i) => captures[i]?.az === zone),
     (from) =>
       isAll(members)
         ? withCluster(from, { pd: { az: home, otherAzs: members.slice(1).map(moved) } })
-        : removePdMembers(from, (i) => members[i] === az),
+        : removePdMembers(from, (i) => members[i] === zone),
     (from) =>
-      withCluster(renamed(from, new Map([[`az:${az}`, null]])), {
-        azs: azs.filter(({ id }) => id !== az),
+      withCluster(renamed(from, new Map([[`az:${zone}`, null]])), {
+        azs: zones.filter(({ id }) => id !== zone),
         etcd: etcd === null ? null : { az: moved(etcd.az) },
-        clientAz: moved(clientAz),
+        clientAz: moved(clientZone),
         recovery: recovery === null ? null : { ...recovery, az: moved(recovery.az) },
       }),
-    (from) => withDistances(from, (a, b) => roundTripUs(doc, a, b)),
+    (from) => withDistances(from, (a, b) => roundTripUs(scenario, a, b)),
   ];
-  return steps.reduce<Edited>((from, step) => (typeof from === 'string' ? from : step(from)), doc);
+  return steps.reduce<Edited>((from, step) => (typeof from === 'string' ? from : step(from)), scenario);
 }
 
-export function addServer(doc: ScenarioDoc, kind: ServerKind, az: AzId): Edited {
-  const { stores, captures, pd } = doc.cluster;
+export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId): Edited {
+  const { stores, captures, pd } = scenario.cluster;
   if (kind === 'capture')
     return captures.length >= LIMITS.captures
       ? 'limit'
-      : withCluster(doc, { captures: [...captures, { az }] });
+      : withCluster(scenario, { captures: [...captures, { az: zone }] });
   if (kind === 'pd')
-    return pdZones(doc.cluster).length >= LIMITS.pdMembers
+    return pdZones(scenario.cluster).length >= LIMITS.pdMembers
       ? 'limit'
-      : withCluster(doc, { pd: { ...pd, otherAzs: [...pd.otherAzs, az] } });
+      : withCluster(scenario, { pd: { ...pd, otherAzs: [...pd.otherAzs, zone] } });
   if (stores.length >= LIMITS.stores) return 'limit';
-  return withCluster(doc, { stores: [...stores, kind === 'learner' ? { az, learners: true } : { az }] });
+  return withCluster(scenario, {
+    stores: [...stores, kind === 'learner' ? { az: zone, learners: true } : { az: zone }],
+  });
 }
 
 /** `index` counts in `stores`, in `captures` or among the members of PD. */
-export function removeServer(doc: ScenarioDoc, kind: ServerKind, index: number): Edited {
+export function removeServer(scenario: ScenarioDoc, kind: ServerKind, index: number): Edited {
   const removers = {
     store: removeStores,
     learner: removeStores,
     capture: removeCaptures,
     pd: removePdMembers,
   };
-  return removers[kind](doc, (i) => i === index);
+  return removers[kind](scenario, (i) => i === index);
 }
 
-export function setReplicas(doc: ScenarioDoc, replicas: number): Edited {
-  if (doc.cluster.placement?.rules !== undefined) return 'rules-decide';
+export function setReplicas(scenario: ScenarioDoc, replicas: number): Edited {
+  if (scenario.cluster.placement?.rules !== undefined) return 'rules-decide';
   if (replicas < 1 || replicas > LIMITS.replicas) return 'limit';
-  if (replicas > votingStores(doc.cluster.stores).length) return 'too-few-stores';
+  if (replicas > votingStores(scenario.cluster.stores).length) return 'too-few-stores';
   // An imported cluster has the number in PD's settings too.
-  const config = { ...doc.config, pd: { ...doc.config.pd, maxReplicas: 0 } };
-  return withCluster({ ...doc, config }, { replicas, regions: undefined });
+  const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
+  return withCluster({ ...scenario, config }, { replicas, regions: undefined });
 }
 
 /** Null: leaders may be anywhere. */
-export function setLeaderZone(doc: ScenarioDoc, az: AzId | null): Edited {
-  if (az !== null && doc.cluster.placement?.rules !== undefined) return 'rules-decide';
-  if (az !== null && !votingStores(doc.cluster.stores).some((store) => store.az === az))
+export function setLeaderZone(scenario: ScenarioDoc, zone: ZoneId | null): Edited {
+  if (zone !== null && scenario.cluster.placement?.rules !== undefined) return 'rules-decide';
+  if (zone !== null && !votingStores(scenario.cluster.stores).some((store) => store.az === zone))
     return 'no-voter-there';
-  return withCluster(doc, { leaderAz: az ?? undefined });
+  return withCluster(scenario, { leaderAz: zone ?? undefined });
 }
 
-function removeStores(doc: ScenarioDoc, isRemoved: (index: number) => boolean): Edited {
-  const { replicas, leaderAz } = doc.cluster;
-  const stores = doc.cluster.stores.filter((_, i) => !isRemoved(i));
-  if (stores.length === doc.cluster.stores.length) return doc;
+function removeStores(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): Edited {
+  const { replicas, leaderAz: leaderZone } = scenario.cluster;
+  const stores = scenario.cluster.stores.filter((_, i) => !isRemoved(i));
+  if (stores.length === scenario.cluster.stores.length) return scenario;
   const voting = votingStores(stores);
   if (voting.length < replicas) return 'too-few-stores';
-  const names = afterRemoving(doc.cluster.stores.length, isRemoved, (i) => `store-${i + 1}`);
-  return withCluster(renamed(doc, names), {
+  const names = afterRemoving(scenario.cluster.stores.length, isRemoved, (i) => `store-${i + 1}`);
+  return withCluster(renamed(scenario, names), {
     stores,
     regions: undefined,
-    leaderAz: voting.some(({ az }) => az === leaderAz) ? leaderAz : undefined,
+    leaderAz: voting.some(({ az: zone }) => zone === leaderZone) ? leaderZone : undefined,
   });
 }
 
-function removeCaptures(doc: ScenarioDoc, isRemoved: (index: number) => boolean): Edited {
-  const { captures, changefeeds } = doc.cluster;
+function removeCaptures(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): Edited {
+  const { captures, changefeeds } = scenario.cluster;
   const left = captures.filter((_, i) => !isRemoved(i));
   if (left.length === 0 && changefeeds.length > 0) return 'last-capture';
-  return withCluster(renamed(doc, afterRemoving(captures.length, isRemoved, captureProcess)), {
+  return withCluster(renamed(scenario, afterRemoving(captures.length, isRemoved, captureProcess)), {
     captures: left,
   });
 }
 
-function removePdMembers(doc: ScenarioDoc, isRemoved: (index: number) => boolean): Edited {
-  const members = pdZones(doc.cluster);
-  const [az, ...otherAzs] = members.filter((_, i) => !isRemoved(i));
-  if (az === undefined) return 'last-pd';
+function removePdMembers(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): Edited {
+  const members = pdZones(scenario.cluster);
+  const [zone, ...otherZones] = members.filter((_, i) => !isRemoved(i));
+  if (zone === undefined) return 'last-pd';
   return withCluster(
     renamed(
-      doc,
+      scenario,
       afterRemoving(members.length, isRemoved, (i) => `pd-${i + 1}`),
     ),
-    { pd: { az, otherAzs } },
+    { pd: { az: zone, otherAzs: otherZones } },
   );
 }
 

@@ -1,4 +1,4 @@
-import type { AzId } from '../../model/ids.ts';
+import type { ZoneId } from '../../model/ids.ts';
 import { WAITS_US } from '../../model/journal.ts';
 import { writesRawKeys } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
@@ -6,7 +6,7 @@ import type { ScenarioDoc } from './document.ts';
 /** Zones that are nearer than this are in one city, and the page does not mention their distance. */
 export const FAR_US = 5_000;
 
-export function roundTripUs({ cluster, config }: ScenarioDoc, a: AzId, b: AzId): number {
+export function roundTripUs({ cluster, config }: ScenarioDoc, a: ZoneId, b: ZoneId): number {
   if (a === b) return 2 * config.net.intraAzUs;
   const own = cluster.distances?.find(({ between }) => between.includes(a) && between.includes(b));
   return own?.roundTripUs ?? 2 * config.net.crossAzUs;
@@ -21,6 +21,6 @@ export function farthestUs({ cluster }: ScenarioDoc): number {
  * A write that takes longer has waited for something other than distance. A raw write needs two round trips: to its leader, and from there
  * to a majority. A transaction needs those twice, two for timestamps, and two for its reads.
  */
-export function waitsUsOf(doc: ScenarioDoc): number {
-  return WAITS_US + farthestUs(doc) * (doc.workload.every(writesRawKeys) ? 2 : 8);
+export function waitsUsOf(scenario: ScenarioDoc): number {
+  return WAITS_US + farthestUs(scenario) * (scenario.workload.every(writesRawKeys) ? 2 : 8);
 }

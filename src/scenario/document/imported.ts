@@ -2,8 +2,8 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioDoc } from './document.ts';
 
 /** The document was made of a real cluster. */
-export function isImported(doc: ScenarioDoc | null): boolean {
-  return doc?.cluster.regions?.[0]?.realId !== undefined;
+export function isImported(scenario: ScenarioDoc | null): boolean {
+  return scenario?.cluster.regions?.[0]?.realId !== undefined;
 }
 
 /** How many real Regions a Region of the run stands for. One that a split has made counts once. */

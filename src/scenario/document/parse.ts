@@ -30,10 +30,10 @@ export function parseScenario(json: unknown): ParsedScenario {
   if (!parsed.success) return fail(issueLine(parsed.issues[0], 'scenario', fieldNames()));
   const { $schema: _, ...fields } = parsed.output;
   const cluster = inOwnZones(parsed.output.cluster, upgraded.value['cluster']);
-  const doc: ScenarioDoc = { ...fields, cluster, commands: inOrder(parsed.output.commands) };
-  const problem = validate(doc);
+  const scenario: ScenarioDoc = { ...fields, cluster, commands: inOrder(parsed.output.commands) };
+  const problem = validate(scenario);
   if (problem !== null) return fail(problem);
-  return dropped.length === 0 ? ok(doc) : { ...ok(doc), droppedSecrets: dropped };
+  return dropped.length === 0 ? ok(scenario) : { ...ok(scenario), droppedSecrets: dropped };
 }
 
 /** {@link parseScenario} of a document that has just been edited. A secret is refused here, since its author can leave it out. */

@@ -17,7 +17,7 @@ export function isolationOf({ placement = {} }: ClusterSpec): Isolation {
 
 /** The rules that hold at the start, over encoded keys; null where the document says nothing about placement. */
 export function firstRules(cluster: ClusterSpec): RuleList | null {
-  const { placement, leaderAz, replicas, stores } = cluster;
+  const { placement, leaderAz: leaderZone, replicas, stores } = cluster;
   if (placement?.rules !== undefined) {
     const encoded = (key = ''): string => (key === '' ? '' : encodeRawKey(key));
     return buildRuleList(
@@ -29,11 +29,15 @@ export function firstRules(cluster: ClusterSpec): RuleList | null {
       placement.groups,
     );
   }
-  if (placement === undefined && leaderAz === undefined && stores.every(({ labels }) => labels === undefined))
+  if (
+    placement === undefined &&
+    leaderZone === undefined &&
+    stores.every(({ labels }) => labels === undefined)
+  )
     return null;
   const usual = defaultRule(replicas, isolationOf(cluster));
   const voting = stores.filter(({ learners }) => learners !== true).map(labelled);
   return [
-    { startKey: '', rules: leaderAz === undefined ? [usual] : leaderZoneRules(leaderAz, usual, voting) },
+    { startKey: '', rules: leaderZone === undefined ? [usual] : leaderZoneRules(leaderZone, usual, voting) },
   ];
 }

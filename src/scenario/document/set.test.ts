@@ -4,15 +4,15 @@ import { libraryDoc, libraryList } from '../library/index.ts';
 import { parseScenario } from './parse.ts';
 import { setPaths } from './set.ts';
 
-const doc = libraryDoc('rawkv-case-1') as ScenarioDoc;
+const scenario = libraryDoc('rawkv-case-1') as ScenarioDoc;
 
 function after(assignment: string): ScenarioDoc {
-  const result = setPaths(doc, [assignment]);
+  const result = setPaths(scenario, [assignment]);
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
 
-function errorOf(assignment: string, start = doc): string {
+function errorOf(assignment: string, start = scenario): string {
   const result = setPaths(start, [assignment]);
   return result.ok ? 'it was accepted' : result.error;
 }
@@ -43,25 +43,25 @@ describe('setting a field', () => {
 
   test('of several fields needs to make sense only in the end', () => {
     const faster = ['config.raft.tickUs=50ms', 'config.raft.leaderLeaseUs=450ms'];
-    expect(setPaths(doc, [faster[0] ?? '']).ok).toBe(false);
-    expect(setPaths(doc, faster)).toMatchObject({
+    expect(setPaths(scenario, [faster[0] ?? '']).ok).toBe(false);
+    expect(setPaths(scenario, faster)).toMatchObject({
       ok: true,
       value: { config: { raft: { tickUs: 50_000, leaderLeaseUs: 450_000 } } },
     });
-    expect(setPaths(doc, ['untilUs=2s', 'untilUs=3000000'])).toMatchObject({
+    expect(setPaths(scenario, ['untilUs=2s', 'untilUs=3000000'])).toMatchObject({
       ok: true,
       value: { untilUs: 3_000_000 },
     });
-    expect(setPaths(doc, ['untilUs=2s', 'untill=1'])).toMatchObject({
+    expect(setPaths(scenario, ['untilUs=2s', 'untill=1'])).toMatchObject({
       ok: false,
       error: 'untill=1: untill: there is no such field (did you mean untilUs?)',
     });
   });
 
   test('leaves the document that it started from as it was', () => {
-    const before = JSON.stringify(doc);
+    const before = JSON.stringify(scenario);
     after('workload.threads=400');
-    expect(JSON.stringify(doc)).toBe(before);
+    expect(JSON.stringify(scenario)).toBe(before);
   });
 });
 
@@ -99,7 +99,7 @@ describe('a setting that makes no sense gets one line', () => {
 });
 
 test('a document without tables can be given some', () => {
-  const set = setPaths(doc, ['cluster.tables=[{"name":"journal"}]', 'cluster.tables.rows=5']);
+  const set = setPaths(scenario, ['cluster.tables=[{"name":"journal"}]', 'cluster.tables.rows=5']);
   expect(set.ok && set.value.cluster.tables).toEqual([{ name: 'journal', rows: 5 }]);
 });
 

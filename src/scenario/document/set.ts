@@ -28,8 +28,8 @@ interface Shape {
  * so `workload.threads=400` is the first workload's. A field that the document lacks is added. Only the final
  * result is checked, like any document.
  */
-export function setPaths(doc: ScenarioDoc, assignments: readonly string[]): Result<ScenarioDoc> {
-  const root = plain(doc) as MutableObject;
+export function setPaths(scenario: ScenarioDoc, assignments: readonly string[]): Result<ScenarioDoc> {
+  const root = plain(scenario) as MutableObject;
   for (const assignment of assignments) {
     const problem = assign(root, assignment);
     if (problem !== null) return assignments.length === 1 ? fail(problem) : fail(`${assignment}: ${problem}`);

@@ -9,7 +9,7 @@ import { ACCOUNTS } from '../../model/table-row.ts';
 import { writesRawKeys, writesRows } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
 
-interface Feed {
+interface Changefeed {
   readonly changefeed: string;
   readonly sink?: string;
   readonly startKey?: string;
@@ -20,30 +20,30 @@ interface Feed {
 const TICDC_ID = /^[a-z\d]+(?:-[a-z\d]+)*$/i;
 
 /** Why the sink that an action names at `at` cannot work; null if it can, and for any other action. */
-export function whySinkIsUnfit(action: Action, at: SimTime, doc: ScenarioDoc): string | null {
+export function whySinkIsUnfit(action: Action, at: SimTime, scenario: ScenarioDoc): string | null {
   if (action.do !== 'createChangefeed' && action.do !== 'updateChangefeed') return null;
-  const earlier = feedsOf(
-    doc,
-    doc.commands.filter((command) => command.at <= at),
+  const earlier = changefeedsOf(
+    scenario,
+    scenario.commands.filter((command) => command.at <= at),
   );
-  const feed = withRange(action, earlier);
-  return whyNotCarried(feed, doc) ?? whyTooManyPartitions(feed, earlier);
+  const changefeed = withRange(action, earlier);
+  return whyNotCarried(changefeed, scenario) ?? whyTooManyPartitions(changefeed, earlier);
 }
 
 /** What a reader should know about the sinks of a document and of its first `executed` commands. */
-export function sinkWarnings(doc: ScenarioDoc, executed: number): readonly string[] {
-  const feeds = feedsOf(doc, doc.commands.slice(0, executed));
-  const ids = new Set(feeds.map(({ changefeed }) => changefeed).filter((id) => !TICDC_ID.test(id)));
-  const ofSinks = feeds.flatMap((feed, i) => {
-    if (feed.sink === undefined) return [];
-    const refused = whyRefused(feed.sink) ?? whyTooManyPartitions(feed, feeds.slice(0, i));
+export function sinkWarnings(scenario: ScenarioDoc, executed: number): readonly string[] {
+  const changefeeds = changefeedsOf(scenario, scenario.commands.slice(0, executed));
+  const ids = new Set(changefeeds.map(({ changefeed }) => changefeed).filter((id) => !TICDC_ID.test(id)));
+  const ofSinks = changefeeds.flatMap((changefeed, i) => {
+    if (changefeed.sink === undefined) return [];
+    const refused = whyRefused(changefeed.sink) ?? whyTooManyPartitions(changefeed, changefeeds.slice(0, i));
     const remarks = [
-      whyNotCarried(feed, doc),
-      ignoredParameters(feed.sink),
+      whyNotCarried(changefeed, scenario),
+      ignoredParameters(changefeed.sink),
       refused === null ? null : `TiCDC would refuse it: ${refused}`,
     ];
     return remarks.flatMap((remark) =>
-      remark === null ? [] : [`the sink of ${feed.changefeed}: ${remark}`],
+      remark === null ? [] : [`the sink of ${changefeed.changefeed}: ${remark}`],
     );
   });
   return [
@@ -55,24 +55,27 @@ export function sinkWarnings(doc: ScenarioDoc, executed: number): readonly strin
 }
 
 /** Each time that a changefeed is created or updated, in order. */
-function feedsOf({ cluster }: ScenarioDoc, commands: readonly Action[]): readonly Feed[] {
-  const feeds: Feed[] = cluster.changefeeds.map((feed) => ({ ...feed, changefeed: feed.id }));
+function changefeedsOf({ cluster }: ScenarioDoc, commands: readonly Action[]): readonly Changefeed[] {
+  const changefeeds: Changefeed[] = cluster.changefeeds.map((changefeed) => ({
+    ...changefeed,
+    changefeed: changefeed.id,
+  }));
   for (const command of commands)
     if (command.do === 'createChangefeed' || command.do === 'updateChangefeed')
-      feeds.push(withRange(command, feeds));
-  return feeds;
+      changefeeds.push(withRange(command, changefeeds));
+  return changefeeds;
 }
 
 /** An update keeps the range that the changefeed has. */
-function withRange(action: Feed & Pick<Action, 'do'>, earlier: readonly Feed[]): Feed {
+function withRange(action: Changefeed & Pick<Action, 'do'>, earlier: readonly Changefeed[]): Changefeed {
   if (action.do !== 'updateChangefeed') return action;
   const { startKey = '', endKey = '' } =
-    earlier.findLast((feed) => feed.changefeed === action.changefeed) ?? {};
+    earlier.findLast((changefeed) => changefeed.changefeed === action.changefeed) ?? {};
   return { ...action, startKey, endKey };
 }
 
 function whyNotCarried(
-  { sink = '', startKey = '', endKey = '' }: Feed,
+  { sink = '', startKey = '', endKey = '' }: Changefeed,
   { workload, cluster }: ScenarioDoc,
 ): string | null {
   const spec = parseSinkUri(sink);
@@ -93,8 +96,8 @@ function whyNotCarried(
 }
 
 /** The first changefeed that names a topic creates it (tiflow: pkg/sink/kafka/options.go). */
-function whyTooManyPartitions(feed: Feed, earlier: readonly Feed[]): string | null {
-  const [mine, ...others] = [feed, ...earlier].map(({ sink = '' }) => {
+function whyTooManyPartitions(changefeed: Changefeed, earlier: readonly Changefeed[]): string | null {
+  const [mine, ...others] = [changefeed, ...earlier].map(({ sink = '' }) => {
     const spec = parseSinkUri(sink);
     return spec.ok && spec.value.kind === 'kafka' ? spec.value : null;
   });

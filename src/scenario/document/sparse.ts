@@ -14,8 +14,8 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 export type JsonObject = { readonly [name: string]: Json };
 
 /** The document as it is written: only what differs from the defaults. `parseScenario` is the inverse. */
-export function toSparse(doc: ScenarioDoc): JsonObject {
-  const { v, id, cluster, config, rules, workload, commands, churn, beats, ...run } = doc;
+export function toSparse(scenario: ScenarioDoc): JsonObject {
+  const { v, id, cluster, config, rules, workload, commands, churn, beats, ...run } = scenario;
   return {
     v,
     id,
@@ -62,7 +62,7 @@ export function toSparse(doc: ScenarioDoc): JsonObject {
 }
 
 /** Same run: everything that decides what happens is equal. */
-export function sameDoc(a: ScenarioDoc, b: ScenarioDoc): boolean {
+export function sameScenario(a: ScenarioDoc, b: ScenarioDoc): boolean {
   return samePlain(toSparse(a), toSparse(b));
 }
 

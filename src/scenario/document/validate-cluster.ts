@@ -9,35 +9,35 @@ import { expected, firstDuplicate, pathText } from './path-text.ts';
 import { validatePlacement } from './validate-placement.ts';
 
 /** What the cluster of a document lacks to be built, as one line; null when it can be. */
-export function whyNotCluster(doc: ScenarioDoc): string | null {
+export function whyNotCluster(scenario: ScenarioDoc): string | null {
   return (
-    validateCluster(doc) ??
-    validateDistances(doc) ??
-    validatePlacement(doc.cluster) ??
-    validateRegions(doc) ??
-    validateTables(doc) ??
-    validateChangefeeds(doc)
+    validateCluster(scenario) ??
+    validateDistances(scenario) ??
+    validatePlacement(scenario.cluster) ??
+    validateRegions(scenario) ??
+    validateTables(scenario) ??
+    validateChangefeeds(scenario)
   );
 }
 
-function validateCluster(doc: ScenarioDoc): string | null {
-  const { cluster } = doc;
+function validateCluster(scenario: ScenarioDoc): string | null {
+  const { cluster } = scenario;
   const zones = cluster.azs.map((zone) => zone.id);
   const twice = firstDuplicate(zones);
   if (twice >= 0) return expected(['cluster', 'azs', twice, 'id'], 'an id of its own', zones[twice]);
-  const places: { path: Path; az: string }[] = [
-    ...cluster.stores.map((store, i) => ({ path: ['cluster', 'stores', i, 'az'], az: store.az })),
-    { path: ['cluster', 'pd', 'az'], az: cluster.pd.az },
-    ...cluster.pd.otherAzs.map((az, i) => ({ path: ['cluster', 'pd', 'otherAzs', i], az })),
-    ...cluster.captures.map((capture, i) => ({ path: ['cluster', 'captures', i, 'az'], az: capture.az })),
-    { path: ['cluster', 'clientAz'], az: cluster.clientAz },
+  const places: { path: Path; zone: string }[] = [
+    ...cluster.stores.map((store, i) => ({ path: ['cluster', 'stores', i, 'az'], zone: store.az })),
+    { path: ['cluster', 'pd', 'az'], zone: cluster.pd.az },
+    ...cluster.pd.otherAzs.map((zone, i) => ({ path: ['cluster', 'pd', 'otherAzs', i], zone: zone })),
+    ...cluster.captures.map((capture, i) => ({ path: ['cluster', 'captures', i, 'az'], zone: capture.az })),
+    { path: ['cluster', 'clientAz'], zone: cluster.clientAz },
   ];
-  if (cluster.etcd !== null) places.push({ path: ['cluster', 'etcd', 'az'], az: cluster.etcd.az });
-  if (cluster.leaderAz !== undefined) places.push({ path: ['cluster', 'leaderAz'], az: cluster.leaderAz });
+  if (cluster.etcd !== null) places.push({ path: ['cluster', 'etcd', 'az'], zone: cluster.etcd.az });
+  if (cluster.leaderAz !== undefined) places.push({ path: ['cluster', 'leaderAz'], zone: cluster.leaderAz });
   if (cluster.recovery !== null)
-    places.push({ path: ['cluster', 'recovery', 'az'], az: cluster.recovery.az });
+    places.push({ path: ['cluster', 'recovery', 'az'], zone: cluster.recovery.az });
   for (const place of places) {
-    if (!zones.includes(place.az)) return expected(place.path, `one of ${zones.join(', ')}`, place.az);
+    if (!zones.includes(place.zone)) return expected(place.path, `one of ${zones.join(', ')}`, place.zone);
   }
   const voting = cluster.stores.filter((store) => store.learners !== true).length;
   if (cluster.replicas > voting) {
@@ -65,7 +65,7 @@ function validateDistances({ cluster: { azs, distances = [] } }: ScenarioDoc): s
   const twice = firstDuplicate(distances.map(({ between }) => between.toSorted().join(' ')));
   for (const [i, { between }] of distances.entries()) {
     const path = ['cluster', 'distances', i, 'between'];
-    if (between[0] === between[1] || between.some((az) => !zones.includes(az)))
+    if (between[0] === between[1] || between.some((zone) => !zones.includes(zone)))
       return expected(path, `two different zones of ${zones.join(', ')}`, between);
     if (i === twice) return expected(path, 'each pair of zones once', between);
   }
@@ -128,8 +128,8 @@ function validateTables({ cluster: { tables, changefeeds }, workload }: Scenario
     : expected(['cluster', 'changefeeds', both, 'bdrMode'], 'none beside cluster.tables', true);
 }
 
-function validateChangefeeds(doc: ScenarioDoc): string | null {
-  const { cluster } = doc;
+function validateChangefeeds(scenario: ScenarioDoc): string | null {
+  const { cluster } = scenario;
   const twice = firstDuplicate(cluster.changefeeds.map((changefeed) => changefeed.id));
   if (twice >= 0)
     return expected(
@@ -142,7 +142,7 @@ function validateChangefeeds(doc: ScenarioDoc): string | null {
     const path: Path = ['cluster', 'changefeeds', i];
     const sink = parseSinkUri(changefeed.sink ?? DEFAULT_SINK);
     if (!sink.ok) return `${pathText([...path, 'sink'])}: ${sink.error}`;
-    const unfit = validateSinkOptions(changefeed, sink.value, doc, path);
+    const unfit = validateSinkOptions(changefeed, sink.value, scenario, path);
     if (unfit !== null) return unfit;
     const server = serverOf(sink.value);
     const known = server === null ? undefined : servers.get(server.id);
@@ -161,7 +161,7 @@ function validateChangefeeds(doc: ScenarioDoc): string | null {
         changefeed.endKey,
       );
     }
-    const endless = validateAfter(changefeed, doc, path);
+    const endless = validateAfter(changefeed, scenario, path);
     if (endless !== null) return endless;
   }
   return null;

@@ -13,17 +13,17 @@ const PLACEMENT = ['cluster', 'placement'];
 
 /** Why PD would refuse the rules, or no first layout meets them; null when all is well. */
 export function validatePlacement(cluster: ClusterSpec): string | null {
-  const { placement = {}, leaderAz, stores } = cluster;
+  const { placement = {}, leaderAz: leaderZone, stores } = cluster;
   const { rules, groups = [] } = placement;
-  if (leaderAz !== undefined) {
+  if (leaderZone !== undefined) {
     const path = ['cluster', 'leaderAz'];
-    if (rules !== undefined) return expected(path, 'none beside cluster.placement.rules', leaderAz);
+    if (rules !== undefined) return expected(path, 'none beside cluster.placement.rules', leaderZone);
     if (
       !stores.some(
-        (each) => each.az === leaderAz && each.learners !== true && meetsConstraints(labelled(each)),
+        (each) => each.az === leaderZone && each.learners !== true && meetsConstraints(labelled(each)),
       )
     )
-      return expected(path, 'a zone with a store that can lead', leaderAz);
+      return expected(path, 'a zone with a store that can lead', leaderZone);
   }
   for (const [i, { labels = {} }] of stores.entries()) {
     const path = ['cluster', 'stores', i, 'labels'];

@@ -25,7 +25,7 @@ test.each([
   ['SELECT id, id FROM accounts', 'two columns are named id'],
   ['SELECT balance FROM accounts JOIN levels ON id = n', 'both sides of the join have a column balance'],
   ['SELECT id FROM accounts JOIN levels ON money = n', 'ON must compare a column of each side'],
-  ['SELECT id FROM feed', 'only a view defined as SELECT * FROM feed reads the feed'],
+  ['SELECT id FROM feed', 'only a view defined as SELECT * FROM feed reads the changefeed'],
 ])('a view defined as %s is refused', (sql, words) => {
   expect(problem(`cluster.streaming.views.3.sql=${sql}`)).toContain(
     `cluster.streaming[0].views[3]: ${words}`,

@@ -25,20 +25,22 @@ export function resolveStreams({ cluster }: ScenarioDoc): Result<readonly Resolv
     const path = ['cluster', 'streaming', i];
     if (resolved.some((other) => other.spec.id === spec.id))
       return fail(expected([...path, 'id'], 'an id of its own', spec.id));
-    const wrongFeed = (what: string) => fail(expected([...path, 'changefeed'], what, spec.changefeed));
-    const feed = cluster.changefeeds.find(({ id }) => id === spec.changefeed);
-    if (feed === undefined) return wrongFeed('the id of an entry in cluster.changefeeds');
-    const queue = queueOf(feed);
+    const wrongChangefeed = (what: string) => fail(expected([...path, 'changefeed'], what, spec.changefeed));
+    const changefeed = cluster.changefeeds.find(({ id }) => id === spec.changefeed);
+    if (changefeed === undefined) return wrongChangefeed('the id of an entry in cluster.changefeeds');
+    const queue = queueOf(changefeed);
     if (queue?.protocol !== 'canal-json' || !queue.extension)
-      return wrongFeed('a changefeed into kafka:// with protocol=canal-json and enable-tidb-extension=true');
-    if (feed.startKey !== '' || feed.endKey !== '' || feed.targetTs !== undefined)
-      return wrongFeed('a changefeed without startKey, endKey and targetTs');
+      return wrongChangefeed(
+        'a changefeed into kafka:// with protocol=canal-json and enable-tidb-extension=true',
+      );
+    if (changefeed.startKey !== '' || changefeed.endKey !== '' || changefeed.targetTs !== undefined)
+      return wrongChangefeed('a changefeed without startKey, endKey and targetTs');
     const { server, topic } = queue;
     if (
       cluster.changefeeds.map(queueOf).filter((other) => other?.server === server && other.topic === topic)
         .length > 1
     )
-      return wrongFeed('a changefeed that has its topic to itself');
+      return wrongChangefeed('a changefeed that has its topic to itself');
     const definitions: Definition[] = [];
     for (const [k, view] of spec.views.entries()) {
       const defined = define(view, definitions, spec.computeNodes);

@@ -12,22 +12,22 @@ import { runsUpstream } from '../workloads/traits.ts';
 import { resolveStreams } from './validate-streaming.ts';
 
 /** What the shape cannot say: references, orders, sums. The first problem as one line, or null. */
-export function validate(doc: ScenarioDoc): string | null {
-  const streams = resolveStreams(doc);
+export function validate(scenario: ScenarioDoc): string | null {
+  const streams = resolveStreams(scenario);
   return (
-    whyNotCluster(doc) ??
+    whyNotCluster(scenario) ??
     (streams.ok ? null : streams.error) ??
-    validateBdr(doc) ??
-    validateConfig(doc) ??
-    validateRun(doc)
+    validateBdr(scenario) ??
+    validateConfig(scenario) ??
+    validateRun(scenario)
   );
 }
 
 /** Both directions carry all tables from the start, and nothing else writes to the second cluster. */
 function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): string | null {
   const at = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
-  const feed = changefeeds[at];
-  if (feed === undefined) {
+  const changefeed = changefeeds[at];
+  if (changefeed === undefined) {
     const stray = workload.findIndex((spec) => !runsUpstream(spec));
     return stray < 0
       ? null
@@ -42,10 +42,10 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
     'redo',
     'syncpointIntervalUs',
   ] as const)
-    if (feed[field] !== undefined && feed[field] !== '' && feed[field] !== 0)
-      return expected(['cluster', 'changefeeds', at, field], 'none with bdrMode', feed[field]);
+    if (changefeed[field] !== undefined && changefeed[field] !== '' && changefeed[field] !== 0)
+      return expected(['cluster', 'changefeeds', at, field], 'none with bdrMode', changefeed[field]);
   for (const [i, { id, sink = DEFAULT_SINK }] of changefeeds.entries()) {
-    if (id === reversedId(feed.id))
+    if (id === reversedId(changefeed.id))
       return expected(['cluster', 'changefeeds', i, 'id'], 'an id of its own', id);
     if (writesToTikv(sink) !== (i === at))
       return expected(
@@ -57,8 +57,8 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
   return null;
 }
 
-function validateConfig(doc: ScenarioDoc): string | null {
-  const { raft, causalTs, client } = doc.config;
+function validateConfig(scenario: ScenarioDoc): string | null {
+  const { raft, causalTs, client } = scenario.config;
   if (raft.heartbeatTicks >= raft.electionTicks) {
     return expected(
       ['config', 'raft', 'heartbeatTicks'],
@@ -91,20 +91,21 @@ function validateConfig(doc: ScenarioDoc): string | null {
   return null;
 }
 
-function validateRun(doc: ScenarioDoc): string | null {
-  for (const [i, rule] of doc.rules.off.entries()) {
+function validateRun(scenario: ScenarioDoc): string | null {
+  for (const [i, rule] of scenario.rules.off.entries()) {
     if (!RULE_IDS.includes(rule))
       return `${expected(['rules', 'off', i], 'the id of a rule', rule)}${didYouMean(rule, RULE_IDS)}`;
   }
   const extra = RULES.filter((entry) => entry.initially === 'off').map((entry) => entry.id);
-  for (const [i, rule] of (doc.rules.on ?? []).entries()) {
+  for (const [i, rule] of (scenario.rules.on ?? []).entries()) {
     if (!extra.includes(rule))
       return `${expected(['rules', 'on', i], 'the id of a rule that is off by default', rule)}${didYouMean(rule, extra)}`;
   }
-  const twice = firstDuplicate(doc.workload.map((entry) => entry.id));
-  if (twice >= 0) return expected(['workload', twice, 'id'], 'an id of its own', doc.workload[twice]?.id);
+  const twice = firstDuplicate(scenario.workload.map((entry) => entry.id));
+  if (twice >= 0)
+    return expected(['workload', twice, 'id'], 'an id of its own', scenario.workload[twice]?.id);
   let keys = 0;
-  for (const [i, entry] of doc.workload.entries()) {
+  for (const [i, entry] of scenario.workload.entries()) {
     keys += workloadKeys(entry);
     if (keys > LIMITS.keysTotal)
       return expected(
@@ -115,9 +116,9 @@ function validateRun(doc: ScenarioDoc): string | null {
     const problem = workloadProblem(entry);
     if (problem !== null) return expected(['workload', i, problem.field], problem.expected, problem.got);
   }
-  const again = firstDuplicate(doc.beats.map((beat) => beat.id));
-  if (again >= 0) return expected(['beats', again, 'id'], 'an id of its own', doc.beats[again]?.id);
-  for (const [i, beat] of doc.beats.entries()) {
+  const again = firstDuplicate(scenario.beats.map((beat) => beat.id));
+  if (again >= 0) return expected(['beats', again, 'id'], 'an id of its own', scenario.beats[again]?.id);
+  for (const [i, beat] of scenario.beats.entries()) {
     const action = beat.tryNext === undefined ? null : parseAction(beat.tryNext);
     if (action !== null && !action.ok) return `${pathText(['beats', i, 'tryNext'])}: ${action.error}`;
   }

@@ -4,7 +4,7 @@ import { libraryDoc } from '../library/index.ts';
 import { holds } from '../rules/index.ts';
 import { formatChanges, NO_CHANGES, parseChanges, splitWords, withChanges } from './variant.ts';
 
-const doc = must(libraryDoc('first-light'), 'story');
+const scenario = must(libraryDoc('first-light'), 'story');
 
 describe('changes as text', () => {
   it.each([
@@ -35,7 +35,7 @@ describe('changes as text', () => {
 
 describe('withChanges', () => {
   it('switches rules, sets fields and adds commands in order', () => {
-    const changed = withChanges(doc, {
+    const changed = withChanges(scenario, {
       set: ['workload.threads=3'],
       on: [],
       off: ['R-SORT'],
@@ -45,7 +45,7 @@ describe('withChanges', () => {
     expect(holds(changed.value.rules, 'R-SORT')).toBe(false);
     expect(changed.value.workload[0]?.threads).toBe(3);
     expect(changed.value.commands[0]).toEqual({ at: 500_000, do: 'kill', process: 'store-2' });
-    expect(changed.value.seed).toBe(doc.seed);
+    expect(changed.value.seed).toBe(scenario.seed);
   });
 
   it.each([
@@ -53,7 +53,7 @@ describe('withChanges', () => {
     [{ set: ['workload.threads=-1'] }, '--set workload.threads=-1: '],
     [{ do: ['at=1s explode'] }, '--do "at=1s explode": no action'],
   ])('names the change that cannot be: %j', (changes, start) => {
-    const failed = withChanges(doc, { ...NO_CHANGES, ...changes });
+    const failed = withChanges(scenario, { ...NO_CHANGES, ...changes });
     expect(failed.ok ? '' : failed.error).toContain(start);
   });
 });

@@ -28,32 +28,35 @@ export const NO_CHANGES: Changes = { set: [], on: [], off: [], do: [] };
 
 /** The document with the changes; fails with one line that names the change. */
 export function withChanges(start: ScenarioDoc, changes: Changes): Result<ScenarioDoc> {
-  let doc = start;
+  let scenario = start;
   if (changes.set.length > 0) {
-    const set = setPaths(doc, changes.set);
+    const set = setPaths(scenario, changes.set);
     if (!set.ok)
       return fail(
         withoutSecretsInText(`--set ${changes.set.length === 1 ? `${changes.set[0]}: ` : ''}${set.error}`),
       );
-    doc = set.value;
+    scenario = set.value;
   }
   for (const way of ['on', 'off'] as const) {
     for (const rule of changes[way]) {
-      const rules = rule.split(',').reduce((set, id) => withRule(set, id, way === 'on'), doc.rules);
-      const checked = parseScenario(toSparse({ ...doc, rules }));
+      const rules = rule.split(',').reduce((set, id) => withRule(set, id, way === 'on'), scenario.rules);
+      const checked = parseScenario(toSparse({ ...scenario, rules }));
       if (!checked.ok) return fail(`--${way} ${rule}: ${checked.error}`);
-      doc = checked.value;
+      scenario = checked.value;
     }
   }
   for (const text of changes.do) {
     const command = parseTimed(text);
     if (!command.ok) return fail(withoutSecretsInText(`--do ${JSON.stringify(text)}: ${command.error}`));
-    const unfit = whySinkIsUnfit(command.value.action, command.value.at, doc);
+    const unfit = whySinkIsUnfit(command.value.action, command.value.at, scenario);
     if (unfit !== null) return fail(`--do ${JSON.stringify(text)}: ${unfit}`);
-    if (doc.commands.length >= LIMITS.commands) return fail(`--do: at most ${LIMITS.commands} commands`);
-    doc = { ...doc, commands: inOrder([...doc.commands, { at: command.value.at, ...command.value.action }]) };
+    if (scenario.commands.length >= LIMITS.commands) return fail(`--do: at most ${LIMITS.commands} commands`);
+    scenario = {
+      ...scenario,
+      commands: inOrder([...scenario.commands, { at: command.value.at, ...command.value.action }]),
+    };
   }
-  return ok(doc);
+  return ok(scenario);
 }
 
 /** Reads `--off R-SORT --set workload.threads=8`, the flags of the headless runner. */

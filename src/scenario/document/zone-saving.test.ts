@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { DEFAULT_CLUSTER } from './defaults.ts';
 import { zoneSaving } from './zone-saving.ts';
 
-const places = (...azs: readonly string[]) => azs.map((az) => ({ az }));
-const learners = (...azs: readonly string[]) => azs.map((az) => ({ az, learners: true }));
+const places = (...zones: readonly string[]) => zones.map((zone) => ({ az: zone }));
+const learners = (...zones: readonly string[]) => zones.map((zone) => ({ az: zone, learners: true }));
 const three = places('az-1', 'az-2', 'az-3');
 
 test.each([

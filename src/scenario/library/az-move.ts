@@ -2,7 +2,7 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
 /** Placement by zone (PD location labels): replicas of a Region belong into different zones. */
-export const azMove = drill({
+export const zoneMove = drill({
   id: 'az-move',
   title: 'PD restores zone isolation',
   shows:

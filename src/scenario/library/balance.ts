@@ -13,7 +13,7 @@ export const balance = drill({
     store: { ...WATCHABLE_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
   },
   cluster: {
-    stores: ['az-1', 'az-2', 'az-3', 'az-1', 'az-2', 'az-3'].map((az) => ({ az })),
+    stores: ['az-1', 'az-2', 'az-3', 'az-1', 'az-2', 'az-3'].map((zone) => ({ az: zone })),
     splitKeys: [],
   },
   commands: [

@@ -3,7 +3,7 @@ import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** Everything between apply and the second cluster is slow enough to be overtaken. */
-export const busyFeed = story({
+export const busyChangefeed = story({
   id: 'busy-feed',
   title: 'A changefeed starts under load',
   shows:

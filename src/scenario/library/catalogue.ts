@@ -356,11 +356,11 @@ const SINKS: Readonly<Record<string, string>> = { kafka: 'Kafka', s3: 'S3', mysq
 /** The names under which people look for what a story shows, the most specific first. */
 export function keywordsOf({ id, cluster, config }: ScenarioDoc): readonly string[] {
   // A streaming cluster always reads a topic, but its stories are not about that.
-  const feeds = cluster.streaming === undefined ? cluster.changefeeds : [];
+  const changefeeds = cluster.streaming === undefined ? cluster.changefeeds : [];
   const row = rowOf(id);
   return [
     ...new Set([
-      ...feeds.flatMap(({ sink = '' }) => SINKS[sink.split(':')[0] ?? ''] ?? []),
+      ...changefeeds.flatMap(({ sink = '' }) => SINKS[sink.split(':')[0] ?? ''] ?? []),
       ...(config.causalTs.generation === 'hlc' ? ['HLC', 'hybrid logical clock'] : []),
       ...(row?.keywords ?? []),
       ...((row === undefined ? undefined : OF_TOPIC[row.topic]) ?? []),

@@ -12,7 +12,7 @@ import { RECOVERY_SITE } from './txn-parts.ts';
 /** The upstream cluster is lost while money moves; each story does something else about it. */
 
 /** Two spans on two captures, as two tables would be: a transfer between them arrives in two parts. */
-const FEED = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, splitKeys: ['t1_r5'] };
+const CHANGEFEED = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, splitKeys: ['t1_r5'] };
 const EVERY_2_S = { syncpointIntervalUs: 2 * US_PER_S };
 /** Faster than in a real system, as the other clocks of these stories are. */
 const REDO_LOG = {
@@ -55,7 +55,7 @@ function disasterStory(
       recovery,
       azs: FOUR_ZONES,
       splitKeys: ['t1_r3', 't1_r7'],
-      changefeeds: [{ ...FEED, ...prepared }],
+      changefeeds: [{ ...CHANGEFEED, ...prepared }],
     },
     workload: [
       {

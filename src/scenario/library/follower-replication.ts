@@ -21,7 +21,7 @@ const TWO_TWO_ONE = {
 const THREE_AND_LEARNERS = {
   stores: [
     ...[{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
-    ...['az-1', 'az-2', 'az-3'].map((az) => ({ az, learners: true })),
+    ...['az-1', 'az-2', 'az-3'].map((zone) => ({ az: zone, learners: true })),
   ],
   splitKeys: [],
 };

@@ -16,7 +16,7 @@ import { spanHotKey } from './span-hot-key.ts';
 import { manyChangefeeds } from './many-changefeeds.ts';
 import { slowSinkBackpressure } from './slow-sink-backpressure.ts';
 import { ycsbA } from './ycsb-a.ts';
-import { busyFeed } from './busy-feed.ts';
+import { busyChangefeed } from './busy-feed.ts';
 import { oneBatchTwice } from './one-batch-twice.ts';
 import { rtsBeforeInit } from './rts-before-init.ts';
 import { formerOwner } from './former-owner.ts';
@@ -36,7 +36,7 @@ import { oneLockHoldsAll } from './one-lock-holds-all.ts';
 import { rtsLockFree } from './rts-lock-free.ts';
 import { fullHands } from './full-hands.ts';
 import { zombieWriter } from './zombie-writer.ts';
-import { twoFeeds } from './two-feeds.ts';
+import { twoChangefeeds } from './two-feeds.ts';
 import { lostLease } from './lost-lease.ts';
 import { ownerSwitch } from './owner-switch.ts';
 import { asyncCommit } from './async-commit.ts';
@@ -44,9 +44,9 @@ import { CONSENSUS_STORIES } from './consensus-stories.ts';
 import { DISASTER_STORIES } from './disasters.ts';
 import { FOLLOWER_REPLICATION_STORIES } from './follower-replication.ts';
 import { halfCommitted } from './half-committed.ts';
-import { lateFeed } from './late-feed.ts';
+import { lateChangefeed } from './late-feed.ts';
 import { lateLock } from './late-lock.ts';
-import { locksBeforeFeed } from './locks-before-feed.ts';
+import { locksBeforeChangefeed } from './locks-before-feed.ts';
 import { oldObservation } from './old-observation.ts';
 import { txnBank } from './txn-bank.ts';
 import { stuckLock } from './stuck-lock.ts';
@@ -82,15 +82,15 @@ const STORIES: readonly Story[] = [
   h8LockAfterTs,
   h9CasOrder,
   ycsbA,
-  busyFeed,
-  lateFeed,
+  busyChangefeed,
+  lateChangefeed,
   captureJoins,
   ownerSwitch,
   lostLease,
   addressReused,
   bothDirections,
   fullHands,
-  twoFeeds,
+  twoChangefeeds,
   zombieWriter,
   oneLockHoldsAll,
   rtsLockFree,
@@ -125,7 +125,7 @@ const STORIES: readonly Story[] = [
   txnLockHoldsResolvedTs,
   stuckLock,
   asyncCommit,
-  locksBeforeFeed,
+  locksBeforeChangefeed,
   oldObservation,
   ...CONSENSUS_STORIES,
   writeWithoutPd,

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-export const lateFeed = story({
+export const lateChangefeed = story({
   id: 'late-feed',
   title: 'The incremental scan of a new changefeed',
   shows:

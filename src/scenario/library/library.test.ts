@@ -22,14 +22,14 @@ test('the ids that links rely on are there, first-light first', () => {
   expect(libraryDoc('no-such-story')).toBeNull();
 });
 
-describe.each(stories)('%s', (_, doc) => {
+describe.each(stories)('%s', (_, scenario) => {
   test('says what it shows', () => {
-    expect(doc.title.length).toBeGreaterThan(5);
-    expect(doc.shows.length).toBeGreaterThan(40);
+    expect(scenario.title.length).toBeGreaterThan(5);
+    expect(scenario.shows.length).toBeGreaterThan(40);
   });
 
   test('keeps the ratios that the protocols depend on', () => {
-    const { raft, causalTs, ticdc } = doc.config;
+    const { raft, causalTs, ticdc } = scenario.config;
     expect(raft.leaderLeaseUs).toBe(raft.tickUs * raft.electionTicks * 0.9);
     // Without the safe interval a story shows what the stores do by themselves.
     if (ticdc.safeIntervalUs > 0) expect(ticdc.safeIntervalUs).toBeGreaterThanOrEqual(causalTs.allocAheadUs);
@@ -37,35 +37,37 @@ describe.each(stories)('%s', (_, doc) => {
   });
 
   test('has captions in the order of their moments', () => {
-    const moments = doc.beats.flatMap((beat) => ('at' in beat.on ? [beat.on.at] : []));
+    const moments = scenario.beats.flatMap((beat) => ('at' in beat.on ? [beat.on.at] : []));
     expect(moments).toEqual([...moments].sort((a, b) => a - b));
-    expect(doc.beats.length).toBeGreaterThan(2);
+    expect(scenario.beats.length).toBeGreaterThan(2);
   });
 });
 
 describe('the matrix', () => {
-  const matrix = stories.filter(([id]) => id.startsWith('rawkv-case-')).map(([, doc]) => doc);
+  const matrix = stories.filter(([id]) => id.startsWith('rawkv-case-')).map(([, scenario]) => scenario);
 
   test('puts every key twice with one counter workload and ends when all has arrived', () => {
-    for (const doc of matrix) {
-      expect(doc.workload.map((entry) => entry.kind)).toEqual(['counter']);
-      expect(doc.stopWhenDrained).toBe(true);
-      expect(doc.cluster.captures).toHaveLength(1);
-      expect(doc.cluster.recovery).toMatchObject({ stores: 1, replicas: 1 });
-      expect(doc.cluster.changefeeds).toHaveLength(1);
+    for (const scenario of matrix) {
+      expect(scenario.workload.map((entry) => entry.kind)).toEqual(['counter']);
+      expect(scenario.stopWhenDrained).toBe(true);
+      expect(scenario.cluster.captures).toHaveLength(1);
+      expect(scenario.cluster.recovery).toMatchObject({ stores: 1, replicas: 1 });
+      expect(scenario.cluster.changefeeds).toHaveLength(1);
     }
   });
 
   test('has one store in cases 1 and 2 and three in case 3', () => {
-    for (const doc of matrix) {
-      const wide = doc.id.startsWith('rawkv-case-3');
-      expect([doc.cluster.stores.length, doc.cluster.replicas]).toEqual(wide ? [3, 3] : [1, 1]);
-      expect(doc.churn.length > 0).toBe(wide);
+    for (const scenario of matrix) {
+      const wide = scenario.id.startsWith('rawkv-case-3');
+      expect([scenario.cluster.stores.length, scenario.cluster.replicas]).toEqual(wide ? [3, 3] : [1, 1]);
+      expect(scenario.churn.length > 0).toBe(wide);
     }
   });
 
   test('creates the changefeed at the right moment whatever the size', () => {
-    const after = Object.fromEntries(matrix.map((doc) => [doc.id, doc.cluster.changefeeds[0]?.after]));
+    const after = Object.fromEntries(
+      matrix.map((scenario) => [scenario.id, scenario.cluster.changefeeds[0]?.after]),
+    );
     expect(after).toMatchObject({
       'rawkv-case-1': undefined,
       'rawkv-case-2-between': 'first-puts',
@@ -80,7 +82,8 @@ describe('the matrix', () => {
   });
 
   test('churns for longer than any load lasts', () => {
-    for (const doc of matrix)
-      for (const churn of doc.churn) expect(churn.everyUs * churn.count).toBeGreaterThan(doc.untilUs / 2);
+    for (const scenario of matrix)
+      for (const churn of scenario.churn)
+        expect(churn.everyUs * churn.count).toBeGreaterThan(scenario.untilUs / 2);
   });
 });

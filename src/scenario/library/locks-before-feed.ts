@@ -3,7 +3,7 @@ import { BARE_CONFIG } from './captured.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { BETWEEN_TWO_ACCOUNTS, RECOVERY_SITE, slowToAccount0, twoAccounts } from './txn-parts.ts';
 
-export const locksBeforeFeed = story({
+export const locksBeforeChangefeed = story({
   id: 'locks-before-feed',
   title: 'Locks that are older than the changefeed',
   shows:

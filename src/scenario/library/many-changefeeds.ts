@@ -2,7 +2,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { bankInto, QUEUE_CONFIG, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
-const feed = (id: string, sink: string) => ({
+const changefeed = (id: string, sink: string) => ({
   ...{ id, atUs: 0, startKey: '', endKey: '', spans: 1 },
   sink,
 });
@@ -19,12 +19,12 @@ export const manyChangefeeds = story({
   cluster: {
     ...bankInto('blackhole://'),
     changefeeds: [
-      feed(
+      changefeed(
         'cf-queue',
         'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition=index-value',
       ),
-      feed('cf-files', 's3://backup/bank?protocol=csv&flush-interval=2s'),
-      feed('cf-sql', 'mysql://root@mysql-1:3306/?transaction-atomicity=table'),
+      changefeed('cf-files', 's3://backup/bank?protocol=csv&flush-interval=2s'),
+      changefeed('cf-sql', 'mysql://root@mysql-1:3306/?transaction-atomicity=table'),
     ],
   },
   config: QUEUE_CONFIG,

@@ -1,4 +1,4 @@
-import { azMove } from './az-move.ts';
+import { zoneMove } from './az-move.ts';
 import { balance } from './balance.ts';
 import { forgottenLease } from './forgotten-lease.ts';
 import { hotRegion } from './hot-region.ts';
@@ -27,7 +27,7 @@ export const REGION_STORIES: readonly Story[] = [
   majorityLost,
   balance,
   hotRegion,
-  azMove,
+  zoneMove,
   mergeGenerations,
   mergeRollbackMinority,
   mergeRestart,

@@ -136,7 +136,7 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Two clusters read one feed. The first publishes all views together, and the second each view separately.',
+          'Two clusters read one changefeed. The first publishes all views together, and the second each view separately.',
       },
       {
         id: 'slow',
@@ -182,7 +182,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Two clusters read one feed. Views that are published together also restart together.',
+        caption: 'Two clusters read one changefeed. Views that are published together also restart together.',
       },
       {
         id: 'actor',
@@ -223,7 +223,7 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Two databases, “bank” and “audit”, read one feed. Each has its own barriers and checkpoints.',
+          'Two databases, “bank” and “audit”, read one changefeed. Each has its own barriers and checkpoints.',
       },
       {
         id: 'kill',
@@ -234,7 +234,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       {
         id: 'back',
         on: { at: seconds(5.5) },
-        caption: 'The node is back. “bank” resumes from its committed offset in the feed.',
+        caption: 'The node is back. “bank” resumes from its committed offset in the changefeed.',
       },
       {
         id: 'off',
@@ -259,7 +259,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       sql(15, 'DROP MATERIALIZED VIEW levels'),
     ],
     beats: [
-      { id: 'start', on: { at: 0 }, caption: 'Three views consume the feed.' },
+      { id: 'start', on: { at: 0 }, caption: 'Three views consume the changefeed.' },
       {
         id: 'create',
         on: { at: seconds(2.5) },
@@ -294,7 +294,7 @@ export const STREAMING_STORIES: readonly Story[] = [
     title: 'An upload fails, then a commit',
     shows:
       'A checkpoint counts only when every upload and the commit have succeeded. A failed upload restarts the databases on its compute node, and a failed ' +
-      'commit restarts all. The feed offset rolls back with the rows, so nothing is lost or counted twice.',
+      'commit restarts all. The changefeed offset rolls back with the rows, so nothing is lost or counted twice.',
     untilUs: seconds(25),
     commands: [
       { at: seconds(3.9), do: 'failUpload', process: 'mv-compute-2' },
@@ -322,7 +322,8 @@ export const STREAMING_STORIES: readonly Story[] = [
       {
         id: 'answer',
         on: { kind: 'stream.answered', nth: 1 },
-        caption: 'The total is still 1000, because the feed offset was rolled back together with the rows.',
+        caption:
+          'The total is still 1000, because the changefeed offset was rolled back together with the rows.',
       },
     ],
   }),
@@ -496,7 +497,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       id: 'nemesis-streaming',
       title: 'Random faults under four checkpoint scopes',
       shows:
-        'Four streaming clusters, one for each checkpoint scope, read one feed. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and ' +
+        'Four streaming clusters, one for each checkpoint scope, read one changefeed. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and ' +
         'fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
       untilUs: seconds(16),
       cluster: { captures: [{ az: 'az-3' }] },

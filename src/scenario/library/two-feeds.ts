@@ -3,7 +3,7 @@ import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** tikv#12262. */
-export const twoFeeds = story({
+export const twoChangefeeds = story({
   id: 'two-feeds',
   title: 'Two changefeeds on one Region',
   shows:

@@ -6,7 +6,7 @@ import { deflateAscii } from './deflate.ts';
 import { decodeBase64Url, encodeBase64Url } from './base64url.ts';
 import { libraryDoc } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
-import { NO_ORIGIN, NO_VIEW } from './view.ts';
+import { NO_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
 
 const firstLight = libraryDoc('first-light') as ScenarioDoc;
 
@@ -26,15 +26,15 @@ describe('a link of a library story', () => {
   });
 
   test('carries what the run is compared with, in the words of the headless runner', async () => {
-    const view = {
+    const viewpoint = {
       at: null,
       selection: 'link:az-1/az-2',
       versus: `--off R-SORT --set 'title=50 % & "more"'`,
     };
-    const link = await encodeLink(firstLight, view);
+    const link = await encodeLink(firstLight, viewpoint);
     if (!link.ok) throw new Error(link.error);
     expect(link.value).toMatch(/^#\/first-light\?sel=link:az-1\/az-2&vs=--off%20R-SORT/);
-    expect(await decodeLink(link.value)).toMatchObject({ ok: true, value: { view, ignored: [] } });
+    expect(await decodeLink(link.value)).toMatchObject({ ok: true, value: { view: viewpoint, ignored: [] } });
     expect(await decodeLink('#/first-light?vs=%07')).toMatchObject({ ok: false });
   });
 
@@ -100,16 +100,16 @@ describe('a link of an edited run', () => {
 describe('the print of the run that the sender saw', () => {
   const print = { steps: 5, digits: [1, 2, 3, 63, 0] };
   const edited: ScenarioDoc = { ...firstLight, rate: 1 };
-  const linkOf = async (doc: ScenarioDoc) => {
-    const link = await encodeLink(doc, { ...NO_VIEW, at: 500_000 }, print);
+  const linkOf = async (scenario: ScenarioDoc) => {
+    const link = await encodeLink(scenario, { ...NO_VIEWPOINT, at: 500_000 }, print);
     return link.ok ? link.value : link.error;
   };
 
   test('stands behind the moment of a story, and inside an edited run', async () => {
     expect(await linkOf(firstLight)).toMatch(/^#\/first-light\?t=0.5s&fp=[\w-]{10}$/);
     expect(await linkOf(edited)).toMatch(/^#\/run\/v1\.[\w-]+\?t=0.5s$/);
-    for (const doc of [firstLight, edited])
-      expect(await decodeLink(await linkOf(doc))).toMatchObject({
+    for (const scenario of [firstLight, edited])
+      expect(await decodeLink(await linkOf(scenario))).toMatchObject({
         ok: true,
         value: { ignored: [], origin: { print, mayDiffer: false } },
       });

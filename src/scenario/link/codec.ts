@@ -13,17 +13,17 @@ import { LIMITS } from '../document/limits.ts';
 import { fragmentOf } from './pasted.ts';
 import type { RunPrint } from './run-print.ts';
 import { formatPrint, parsePrint } from './run-print.ts';
-import type { LinkOrigin, LinkView, Look } from './view.ts';
-import { isLook, NO_ORIGIN, NO_VIEW, SELECTION } from './view.ts';
+import type { LinkOrigin, Viewpoint, Look } from './viewpoint.ts';
+import { isLook, NO_ORIGIN, NO_VIEWPOINT, SELECTION } from './viewpoint.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
 import { show } from '../document/schema-parts.ts';
 import { dropSecrets } from '../document/secrets.ts';
-import { sameDoc, toSparse } from '../document/sparse.ts';
+import { sameScenario, toSparse } from '../document/sparse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
 
 /**
- * Links. A run and the view on it are kept apart:
+ * Links. A run and the viewpoint on it are kept apart:
  *
  *     #/first-light?seed=7&t=12.5s&sel=region:3&fp=…   a story of the library, as it is
  *     #/run/v1.<payload>?t=12.5s&sel=region:3          anything else
@@ -34,8 +34,8 @@ import { DOCUMENT_VERSION } from '../document/upgrades.ts';
  */
 export interface DecodedLink {
   readonly doc: ScenarioDoc;
-  readonly view: LinkView;
-  /** The doc is the library's own story, with this seed. */
+  readonly view: Viewpoint;
+  /** The scenario is the library's own story, with this seed. */
   readonly unmodified: boolean;
   /** Parts that this Raftide does not know, or that are spoilt, and that it left out. */
   readonly ignored: readonly string[];
@@ -51,23 +51,27 @@ const SPOILT = '?';
 
 /** The part of an address from `#` on, without any secret. Fails when the run does not fit into a link. */
 export async function encodeLink(
-  doc: ScenarioDoc,
-  view: LinkView = NO_VIEW,
+  scenario: ScenarioDoc,
+  viewpoint: Viewpoint = NO_VIEWPOINT,
   print: RunPrint | null = null,
 ): Promise<Result<string>> {
-  const story = libraryDoc(doc.id);
-  const fp = print === null || print.steps === 0 ? '' : formatPrint(print, seededId(doc));
-  if (story !== null && sameDoc({ ...story, seed: doc.seed }, doc)) {
-    const seed = doc.seed === story.seed ? [] : [`seed=${doc.seed}`];
-    return ok(`#/${doc.id}${query([...seed, ...viewParams(view), ...(fp === '' ? [] : [`fp=${fp}`])])}`);
+  const story = libraryDoc(scenario.id);
+  const fp = print === null || print.steps === 0 ? '' : formatPrint(print, seededId(scenario));
+  if (story !== null && sameScenario({ ...story, seed: scenario.seed }, scenario)) {
+    const seed = scenario.seed === story.seed ? [] : [`seed=${scenario.seed}`];
+    return ok(
+      `#/${scenario.id}${query([...seed, ...viewpointParams(viewpoint), ...(fp === '' ? [] : [`fp=${fp}`])])}`,
+    );
   }
-  const ownWords = story !== null && sameDoc({ ...doc, ...words(story) }, doc);
-  const body = dropSecrets(toSparse(ownWords ? { ...doc, title: '', shows: '', beats: [] } : doc)).value;
+  const ownWords = story !== null && sameScenario({ ...scenario, ...words(story) }, scenario);
+  const body = dropSecrets(
+    toSparse(ownWords ? { ...scenario, title: '', shows: '', beats: [] } : scenario),
+  ).value;
   const json = ascii(JSON.stringify({ fp, ...(ownWords ? { words: 'library' } : {}), doc: body }));
   if (json.length + SUM_HEAD.length + SUM_DIGITS + 2 > LIMITS.linkJsonBytes) return fail(tooLarge());
   const packed = await deflateAscii(`${SUM_HEAD}${checksum(json)}",${json.slice(1)}`);
   if (!packed.ok) return packed;
-  const link = `#/run/v${DOCUMENT_VERSION}.${encodeBase64Url(packed.value)}${query(viewParams(view))}`;
+  const link = `#/run/v${DOCUMENT_VERSION}.${encodeBase64Url(packed.value)}${query(viewpointParams(viewpoint))}`;
   return link.length > LIMITS.linkChars ? fail(tooLarge()) : ok(link);
 }
 
@@ -82,7 +86,7 @@ export async function decodeLink(address: string): Promise<Result<DecodedLink>> 
   const params = readParams(search.join('?'));
   if (!params.ok) return params;
   const { seed, fp, ignored } = params.value;
-  const { value: view, dropped } = dropSecrets(params.value.view);
+  const { value: viewpoint, dropped } = dropSecrets(params.value.viewpoint);
   if (!path.startsWith('run/')) {
     const story = libraryDoc(path);
     if (story === null)
@@ -92,16 +96,28 @@ export async function decodeLink(address: string): Promise<Result<DecodedLink>> 
           libraryList().map((entry) => entry.id),
         )}`,
       );
-    const doc = { ...story, seed: seed ?? story.seed };
-    return ok({ doc, view, unmodified: true, ...originOf(fp, doc, ignored), ...secretsField(dropped) });
+    const scenario = { ...story, seed: seed ?? story.seed };
+    return ok({
+      doc: scenario,
+      view: viewpoint,
+      unmodified: true,
+      ...originOf(fp, scenario, ignored),
+      ...secretsField(dropped),
+    });
   }
   const run = await decodeRun(path.slice('run/'.length).replaceAll(/ |%20|%E2%80%8B/g, ''));
   if (!run.ok) return run;
-  const { doc } = run.value;
-  const isOther = seed !== null && seed !== doc.seed;
-  const origin = isOther ? { origin: NO_ORIGIN, ignored } : originOf(run.value.fp, doc, ignored);
+  const { scenario } = run.value;
+  const isOther = seed !== null && seed !== scenario.seed;
+  const origin = isOther ? { origin: NO_ORIGIN, ignored } : originOf(run.value.fp, scenario, ignored);
   const secrets = secretsField([...run.value.dropped, ...dropped]);
-  return ok({ doc: isOther ? { ...doc, seed } : doc, view, unmodified: false, ...origin, ...secrets });
+  return ok({
+    doc: isOther ? { ...scenario, seed } : scenario,
+    view: viewpoint,
+    unmodified: false,
+    ...origin,
+    ...secrets,
+  });
 }
 
 function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSecrets'> {
@@ -111,11 +127,11 @@ function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSec
 /** `fp`: as the link has it; null: it is older than prints, and of an edited run. */
 function originOf(
   fp: string | null,
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   ignored: readonly string[],
 ): Pick<DecodedLink, 'origin' | 'ignored'> {
   if (fp === null) return { origin: { print: null, mayDiffer: true }, ignored };
-  const print = fp === '' ? null : parsePrint(fp, seededId(doc));
+  const print = fp === '' ? null : parsePrint(fp, seededId(scenario));
   return {
     origin: { print, mayDiffer: false },
     ignored: fp === '' || print !== null ? ignored : [...ignored, 'fp'],
@@ -128,7 +144,7 @@ function seededId({ id, seed }: ScenarioDoc): string {
 
 async function decodeRun(
   text: string,
-): Promise<Result<{ doc: ScenarioDoc; fp: string | null; dropped: readonly string[] }>> {
+): Promise<Result<{ scenario: ScenarioDoc; fp: string | null; dropped: readonly string[] }>> {
   const match = /^v(\d{1,6})(?:\.(.*))?$/s.exec(text);
   if (match === null)
     return fail(`link: expected #/run/v${DOCUMENT_VERSION}.…, got ${show(`#/run/${text}`)}`);
@@ -148,22 +164,22 @@ async function decodeRun(
   }
   const envelope = openEnvelope(inflated.value);
   if (!envelope.ok) return envelope;
-  const { doc, words: wordsFrom, fp } = envelope.value;
-  if (typeof doc !== 'object' || doc === null || !('v' in doc) || doc.v !== version) {
+  const { scenario, words: wordsFrom, fp } = envelope.value;
+  if (typeof scenario !== 'object' || scenario === null || !('v' in scenario) || scenario.v !== version) {
     return fail(damaged(`its document is not of version ${version}`));
   }
-  const parsed = parseScenario(doc);
+  const parsed = parseScenario(scenario);
   if (!parsed.ok) return fail(`link: ${parsed.error}`);
   const story = wordsFrom === 'library' ? libraryDoc(parsed.value.id) : null;
   return ok({
-    doc: story === null ? parsed.value : { ...parsed.value, ...words(story) },
+    scenario: story === null ? parsed.value : { ...parsed.value, ...words(story) },
     fp,
     dropped: parsed.droppedSecrets ?? [],
   });
 }
 
 /** Checks the sum and takes the JSON apart. */
-function openEnvelope(text: string): Result<{ doc: unknown; words: unknown; fp: string | null }> {
+function openEnvelope(text: string): Result<{ scenario: unknown; words: unknown; fp: string | null }> {
   const sumEnd = SUM_HEAD.length + SUM_DIGITS;
   if (!text.startsWith(SUM_HEAD) || text.slice(sumEnd, sumEnd + 2) !== '",')
     return fail(damaged('its checksum is missing'));
@@ -179,7 +195,7 @@ function openEnvelope(text: string): Result<{ doc: unknown; words: unknown; fp: 
   if (typeof value !== 'object' || value === null || !('doc' in value))
     return fail(damaged('it carries no scenario'));
   return ok({
-    doc: value.doc,
+    scenario: value.doc,
     words: 'words' in value ? value.words : null,
     fp: 'fp' in value ? printText(value.fp) : null,
   });
@@ -191,7 +207,7 @@ function printText(fp: unknown): string {
 
 interface Params {
   readonly seed: number | null;
-  readonly view: LinkView;
+  readonly viewpoint: Viewpoint;
   /** '' without one. */
   readonly fp: string;
   readonly ignored: readonly string[];
@@ -230,8 +246,13 @@ function readParams(search: string): Result<Params> {
       ignored.push(name);
     }
   }
-  const view = { at, selection, ...(versus === null ? {} : { versus }), ...(look === null ? {} : { look }) };
-  return ok({ seed, view, fp, ignored });
+  const viewpoint = {
+    at,
+    selection,
+    ...(versus === null ? {} : { versus }),
+    ...(look === null ? {} : { look }),
+  };
+  return ok({ seed, viewpoint, fp, ignored });
 }
 
 /** `a=1&b` as names with their unescaped values. */
@@ -245,12 +266,12 @@ function splitParams(search: string): (readonly [name: string, value: string])[]
     });
 }
 
-function viewParams(view: LinkView): string[] {
+function viewpointParams(viewpoint: Viewpoint): string[] {
   return [
-    ...(view.at === null ? [] : [`t=${formatSeconds(view.at)}`]),
-    ...(view.selection === null ? [] : [`sel=${view.selection}`]),
-    ...(view.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(view.versus))}`]),
-    ...(view.look === undefined ? [] : [`look=${view.look}`]),
+    ...(viewpoint.at === null ? [] : [`t=${formatSeconds(viewpoint.at)}`]),
+    ...(viewpoint.selection === null ? [] : [`sel=${viewpoint.selection}`]),
+    ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(viewpoint.versus))}`]),
+    ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
   ];
 }
 
@@ -278,8 +299,8 @@ function ascii(json: string): string {
   );
 }
 
-function words(doc: ScenarioDoc): Pick<ScenarioDoc, 'title' | 'shows' | 'beats'> {
-  return { title: doc.title, shows: doc.shows, beats: doc.beats };
+function words(scenario: ScenarioDoc): Pick<ScenarioDoc, 'title' | 'shows' | 'beats'> {
+  return { title: scenario.title, shows: scenario.shows, beats: scenario.beats };
 }
 
 function damaged(why: string): string {

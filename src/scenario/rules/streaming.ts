@@ -21,7 +21,7 @@ export const STREAM_RULES: readonly RuleSpec[] = [
   ),
   rule(
     'R-STREAM-CURSOR',
-    'A table commits its position in the feed together with its rows.',
+    'A table commits its position in the changefeed together with its rows.',
     ['stream-one-epoch'],
     CHECKPOINTS,
     'ckpt-upload-fails',

@@ -101,7 +101,7 @@ export class BrokerActor implements Actor {
   }
 
   /** Messages by topic and partition. */
-  view(): ReadonlyMap<string, readonly SharedLog<QueueRecord>[]> {
+  status(): ReadonlyMap<string, readonly SharedLog<QueueRecord>[]> {
     return this.topics;
   }
 

@@ -96,7 +96,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   /* ---- looking ------------------------------------------------------------------------------------ */
 
-  view(): WorkloadRow[] {
+  status(): WorkloadRow[] {
     return this.workloads.map((workload) => workload.row(this.process));
   }
 

@@ -1,4 +1,4 @@
-/** The door of the client for the engine. Other systems import `msg.ts` only. */
+/** The entry point of the client for the engine. Other systems import `msg.ts` only. */
 export { ClientActor, OP_TIMEOUT_US } from './actor.ts';
 export type { ClientOptions, ClientTotals } from './options.ts';
 export { keyOf, valueOf } from './keys.ts';

@@ -50,7 +50,7 @@ function serve(b: Bench, untilUs: number): { op: string; key: string; value: str
 describe('a counter workload', () => {
   it('puts v and then v+1 to each key and reads it back, and has not finished before it has a timestamp', () => {
     const b = new Bench([COUNTER]);
-    expect(b.client.view()).toMatchObject([
+    expect(b.client.status()).toMatchObject([
       { id: 'w', issued: 0, total: 36, says: ['workload.counter', 3, 4, 1] },
     ]);
     const log = serve(b, 1_000_000 - 1);
@@ -65,7 +65,7 @@ describe('a counter workload', () => {
         ]),
       ]);
     }
-    expect(b.client.view()).toMatchObject([{ issued: 36, acked: 36, failed: 0, unknown: 0, inFlight: 0 }]);
+    expect(b.client.status()).toMatchObject([{ issued: 36, acked: 36, failed: 0, unknown: 0, inFlight: 0 }]);
     expect(b.ctx.tracedOf('workload.finished')).toEqual([]);
   });
 
@@ -108,7 +108,7 @@ describe('a counter workload', () => {
       b.waitMs();
     }
     expect(b.ctx.nowUs).toBeGreaterThan(60_000 * MS);
-    expect(b.client.view()).toMatchObject([{ issued: 1, inFlight: 1, unknown: 0, failed: 0 }]);
+    expect(b.client.status()).toMatchObject([{ issued: 1, inFlight: 1, unknown: 0, failed: 0 }]);
   });
 
   it('begins anew after a crash, with new values and new request numbers', () => {
@@ -152,7 +152,7 @@ describe('a mixed workload', () => {
     expect(new Set(log.map((entry) => entry.key)).size).toBe(10);
     const puts = log.filter((entry) => entry.op === 'put').map((entry) => entry.value);
     expect(new Set(puts).size).toBe(puts.length);
-    expect(b.client.view()).toMatchObject([{ inFlight: 0, total: 0 }]);
+    expect(b.client.status()).toMatchObject([{ inFlight: 0, total: 0 }]);
   });
 
   it('does not share keys with another workload of the same client', () => {

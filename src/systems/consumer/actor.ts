@@ -104,7 +104,7 @@ export class ConsumerActor implements Actor {
     this.asked = { ...this.asked, polls: 0 };
   }
 
-  view(): Omit<ReaderRow, 'process'> {
+  status(): Omit<ReaderRow, 'process'> {
     let rows = 0;
     for (const { deleted } of this.records.values()) if (!deleted) rows++;
     return { rows, repeated: this.repeated, backwards: this.backwards, beforeDdl: this.beforeDdl };

@@ -95,8 +95,8 @@ export class EtcdActor implements Actor {
   }
 
   /** The row of the page; see {@link EtcdState.view}. */
-  view(electionPrefix: string, nowUs: number): EtcdRow {
-    return { ...this.state.view(this.process, electionPrefix, nowUs), insidePd: false };
+  status(electionPrefix: string, nowUs: number): EtcdRow {
+    return { ...this.state.status(this.process, electionPrefix, nowUs), insidePd: false };
   }
 
   private with(state: EtcdState): EtcdActor {

@@ -290,7 +290,7 @@ describe('crash and restart', () => {
 
   test('the row names the holder with the smallest create revision and what is left of its lease', () => {
     const bench = new Bench();
-    expect(bench.etcd.view('own/', 0)).toMatchObject({
+    expect(bench.etcd.status('own/', 0)).toMatchObject({
       owner: null,
       ownerProcess: null,
       ownerLeaseLeftUs: 0,
@@ -299,7 +299,7 @@ describe('crash and restart', () => {
     const second = bench.grant(TTL_US, 'c-2');
     bench.txn([put('own/z', 'capture-a', first)]);
     bench.txn([put('own/a', 'capture-b', second)]);
-    expect(bench.etcd.view('own/', 1_000_000)).toEqual({
+    expect(bench.etcd.status('own/', 1_000_000)).toEqual({
       process: 'etcd-1',
       insidePd: false,
       revision: 3,

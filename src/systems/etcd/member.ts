@@ -157,8 +157,8 @@ export class EtcdMember {
     return this.state.revision;
   }
 
-  view(electionPrefix: string, nowUs: number): EtcdRow {
-    return { ...this.state.view(this.options.process, electionPrefix, nowUs), insidePd: true };
+  status(electionPrefix: string, nowUs: number): EtcdRow {
+    return { ...this.state.status(this.options.process, electionPrefix, nowUs), insidePd: true };
   }
 
   start(ctx: Context): void {

@@ -136,7 +136,7 @@ export class EtcdState {
    * The row of the page. The holder of an election is the key under `electionPrefix` with the smallest create
    * revision; its value is the capture's id. `nowUs` is the monotonic clock of `process`.
    */
-  view(process: ProcessId, electionPrefix: string, nowUs: number): Omit<EtcdRow, 'insidePd'> {
+  status(process: ProcessId, electionPrefix: string, nowUs: number): Omit<EtcdRow, 'insidePd'> {
     let holder = null;
     for (const kv of this.store.range(electionPrefix, true)) {
       if (holder === null || kv.createRevision < holder.createRevision) holder = kv;

@@ -104,7 +104,7 @@ describe('PD’s timestamps', () => {
     const b = new Bench();
     b.pd.start(b.ctx);
     expect(b.tso(3)).toBeNull();
-    expect(b.pd.view().leader).toBe(false);
+    expect(b.pd.status().leader).toBe(false);
     b.flush();
     const response = b.ctx.takeSent('store-1')[0] as TsoResponse;
     expect([response.id, response.count, response.last]).toEqual([5, 3, composeTs(1_000, 3)]);
@@ -144,7 +144,7 @@ describe('PD’s timestamps', () => {
     b.crash();
     b.pd.start(b.ctx);
     b.flush();
-    expect(b.pd.view().savedMs).toBe(6_001 + 5_000);
+    expect(b.pd.status().savedMs).toBe(6_001 + 5_000);
   });
 
   it('wait for the next tick when the window is used up, which saves the next one (1.1.3)', () => {
@@ -260,10 +260,10 @@ describe('PD’s operators', () => {
     ]);
     b.beat(LEFT, 1);
     expect(b.steps(1)).toHaveLength(1);
-    expect(b.pd.view().operators).toEqual([['do.transfer-leader', 1, 3]]);
+    expect(b.pd.status().operators).toEqual([['do.transfer-leader', 1, 3]]);
     b.beat(LEFT, 3, 6);
     expect(b.ended()).toEqual([['finished', 'transfer the leader of Region 1 to store 3']]);
-    expect(b.pd.view().operators).toEqual([]);
+    expect(b.pd.status().operators).toEqual([]);
   });
 
   it('finish a split when the Region got smaller', () => {
@@ -381,7 +381,7 @@ describe('PD’s operators', () => {
     const b = new Bench().started();
     b.admin(1, { type: 'transfer-leader', toStore: 3 });
     b.crash();
-    expect(b.pd.view().operators).toEqual([]);
+    expect(b.pd.status().operators).toEqual([]);
     b.pd.start(b.ctx);
     b.admin(1, { type: 'transfer-leader', toStore: 3 });
     expect(b.ctx.tracedOf('pd.operator-created').map((e) => e.operator)).toEqual([2]);
@@ -412,7 +412,7 @@ it('a clone of PD goes on by itself', () => {
   b.admin(1, { type: 'split', splitKeys: [] });
   b.beat(region(2, KEY_M, '', 9), 3);
   const first = b.tso(10)?.last as Ts;
-  expect(copy.view().operators).toEqual([]);
+  expect(copy.status().operators).toEqual([]);
   expect(copy.state.regionById(2)?.leaderStore).toBe(2);
   const other = new FakeContext('pd-1');
   copy.receive('store-1', { kind: 'pd.tso-request', bytes: 1, ...{ id: 1, count: 10 } }, other);

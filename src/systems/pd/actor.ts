@@ -110,7 +110,7 @@ export class PdActor implements Actor {
 
   /* ---- looking ------------------------------------------------------------------------------------ */
 
-  view(): PdRow {
+  status(): PdRow {
     return {
       process: this.options.process,
       cluster: this.options.cluster,

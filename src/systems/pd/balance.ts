@@ -2,7 +2,7 @@ import type { PdSchedulerName } from '../../model/config.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { isSatisfied, mayReplace } from '../../model/placement/fit.ts';
 import { isJoint, peerOnStore } from '../../model/region.ts';
-import type { Advice, ClusterView } from './cluster-view.ts';
+import type { Advice, ClusterInfo } from './cluster-info.ts';
 import {
   factsOf,
   mayBalanceLeader,
@@ -11,7 +11,7 @@ import {
   sizeOf,
   takesLeaders,
   takesReplicas,
-} from './cluster-view.ts';
+} from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 import { EMPTY_MIB } from './store-book.ts';
 
@@ -19,7 +19,7 @@ import { EMPTY_MIB } from './store-book.ts';
  * Schedulers even things out over the cluster (pd: pkg/schedule/schedulers). Each proposes at most one thing a
  * round, and leaves stores alone that differ by no more than a tolerance: what is moved costs more than it brings.
  */
-export type BalanceScheduler = (view: ClusterView, pick: (count: number) => number) => Advice;
+export type BalanceScheduler = (info: ClusterInfo, pick: (count: number) => number) => Advice;
 
 /** Hot for this many heartbeats before anything is moved. */
 const HOT_DEGREE_MIN = 3;
@@ -33,18 +33,18 @@ const MOVING_WEIGHT = 5;
 const EMPTY_MOVES_BELOW = 100;
 
 /** Leaders go from the store that leads most to the one that leads least. */
-const balanceLeader: BalanceScheduler = (view, pick) => {
-  const { leaders } = view.load();
+const balanceLeader: BalanceScheduler = (info, pick) => {
+  const { leaders } = info.load();
   const tolerance =
-    2 * (view.config.tolerantSizeRatio === 0 ? LEADER_TOLERANCE : view.config.tolerantSizeRatio);
+    2 * (info.config.tolerantSizeRatio === 0 ? LEADER_TOLERANCE : info.config.tolerantSizeRatio);
   const count = (store: StoreId): number => leaders.get(store) ?? 0;
-  const sources = ranked(view, leaders, ({ state }) => state === 'up').reverse();
-  const targets = ranked(view, leaders, takesLeaders);
+  const sources = ranked(info, leaders, ({ state }) => state === 'up').reverse();
+  const targets = ranked(info, leaders, takesLeaders);
   for (const from of sources) {
     for (const to of targets) {
       if (count(from) - count(to) <= tolerance) break;
-      const rows = view.regions.filter(
-        (row) => row.leaderStore === from && isFree(view, row) && mayBalanceLeader(view, row, to),
+      const rows = info.regions.filter(
+        (row) => row.leaderStore === from && isFree(info, row) && mayBalanceLeader(info, row, to),
       );
       const row = rows[pick(rows.length)];
       if (row === undefined) continue;
@@ -64,9 +64,9 @@ const balanceLeader: BalanceScheduler = (view, pick) => {
 };
 
 /** Replicas go from the fullest store to the emptiest, where that fits their rules and isolates them no worse. */
-const balanceRegion: BalanceScheduler = (view, pick) => {
-  const { sizes, peers, moving } = view.load();
-  const tolerance = 2 * sizeTolerance(view, Math.max(0, ...peers.values()));
+const balanceRegion: BalanceScheduler = (info, pick) => {
+  const { sizes, peers, moving } = info.load();
+  const tolerance = 2 * sizeTolerance(info, Math.max(0, ...peers.values()));
   const size = (store: StoreId): number => sizes.get(store) ?? 0;
   // Sizes are as if everything under way had arrived.
   const spare = (store: StoreId): number => {
@@ -77,14 +77,14 @@ const balanceRegion: BalanceScheduler = (view, pick) => {
     const under = moving.get(store) ?? 0;
     return size(store) - under + MOVING_WEIGHT * Math.abs(under);
   };
-  const sources = ranked(view, sizes, ({ state }) => state === 'up').reverse();
-  const targets = ranked(view, sizes, takesReplicas);
+  const sources = ranked(info, sizes, ({ state }) => state === 'up').reverse();
+  const targets = ranked(info, sizes, takesReplicas);
   for (const from of sources) {
-    if (!view.mayChange('remove', from)) continue;
-    const held = view.regions.filter(({ region }) => peerOnStore(region, from) !== null);
+    if (!info.mayChange('remove', from)) continue;
+    const held = info.regions.filter(({ region }) => peerOnStore(region, from) !== null);
     for (const to of targets) {
-      if (spare(from) - need(to) <= tolerance || !view.mayChange('add', to)) continue;
-      const rows = held.filter((row) => mayMove(view, row, from, to));
+      if (spare(from) - need(to) <= tolerance || !info.mayChange('add', to)) continue;
+      const rows = held.filter((row) => mayMove(info, row, from, to));
       // Followers first: moving a leader costs a transfer.
       const followers = rows.filter((row) => row.leaderStore !== from);
       const choice = followers.length > 0 ? followers : rows;
@@ -106,7 +106,7 @@ const balanceRegion: BalanceScheduler = (view, pick) => {
 };
 
 /** So many average Regions: one, or what tolerant-size-ratio says, or more where stores have very many. */
-function sizeTolerance({ config, regions }: ClusterView, mostPeers: number): number {
+function sizeTolerance({ config, regions }: ClusterInfo, mostPeers: number): number {
   const total = regions.reduce((sum, row) => sum + sizeOf(row), 0);
   const average = Math.floor(total / Math.max(1, regions.length));
   if (config.tolerantSizeRatio > 0) return average * config.tolerantSizeRatio;
@@ -114,22 +114,22 @@ function sizeTolerance({ config, regions }: ClusterView, mostPeers: number): num
 }
 
 /** Regions with much traffic are led from different stores. */
-const balanceHot: BalanceScheduler = (view) => {
-  const hot = view.regions.filter((row) => view.flow(row.region.id).hotDegree >= HOT_DEGREE_MIN);
+const balanceHot: BalanceScheduler = (info) => {
+  const hot = info.regions.filter((row) => info.flow(row.region.id).hotDegree >= HOT_DEGREE_MIN);
   if (hot.length === 0) return ['rest.no-hot-region'];
-  const loads = new Map<StoreId, number>(view.stores.map(({ store }) => [store, 0]));
-  for (const row of view.regions)
-    loads.set(row.leaderStore, (loads.get(row.leaderStore) ?? 0) + view.flow(row.region.id).opsPerS);
-  for (const from of ranked(view, loads, ({ state }) => state === 'up').reverse()) {
+  const loads = new Map<StoreId, number>(info.stores.map(({ store }) => [store, 0]));
+  for (const row of info.regions)
+    loads.set(row.leaderStore, (loads.get(row.leaderStore) ?? 0) + info.flow(row.region.id).opsPerS);
+  for (const from of ranked(info, loads, ({ state }) => state === 'up').reverse()) {
     const led = hot
-      .filter((row) => row.leaderStore === from && isFree(view, row))
-      .sort((a, b) => view.flow(b.region.id).opsPerS - view.flow(a.region.id).opsPerS);
+      .filter((row) => row.leaderStore === from && isFree(info, row))
+      .sort((a, b) => info.flow(b.region.id).opsPerS - info.flow(a.region.id).opsPerS);
     for (const row of led) {
-      const rate = view.flow(row.region.id).opsPerS;
-      const to = ranked(view, loads, takesLeaders).find(
+      const rate = info.flow(row.region.id).opsPerS;
+      const to = ranked(info, loads, takesLeaders).find(
         (store) =>
           // Only if the two stores end up closer to each other than they are.
-          (loads.get(from) ?? 0) - (loads.get(store) ?? 0) > rate && mayBalanceLeader(view, row, store),
+          (loads.get(from) ?? 0) - (loads.get(store) ?? 0) > rate && mayBalanceLeader(info, row, store),
       );
       if (to === undefined) continue;
       return {
@@ -154,28 +154,28 @@ export function balancers(): readonly (readonly [PdSchedulerName, BalanceSchedul
 
 /** Stores that are `suitable`, emptiest first. */
 function ranked(
-  view: ClusterView,
+  info: ClusterInfo,
   counts: ReadonlyMap<StoreId, number>,
-  suitable: (facts: ClusterView['stores'][number]) => boolean,
+  suitable: (facts: ClusterInfo['stores'][number]) => boolean,
 ): StoreId[] {
-  return view.stores
+  return info.stores
     .filter(suitable)
     .map(({ store }) => store)
     .sort((a, b) => (counts.get(a) ?? 0) - (counts.get(b) ?? 0) || a - b);
 }
 
-function isFree(view: ClusterView, { region }: RegionRow): boolean {
-  return !view.busy(region.id) && !isJoint(region);
+function isFree(info: ClusterInfo, { region }: RegionRow): boolean {
+  return !info.busy(region.id) && !isJoint(region);
 }
 
 /** The Region has a replica on `from`. The checks that fail most often come first. */
-function mayMove(view: ClusterView, row: RegionRow, from: StoreId, to: StoreId): boolean {
+function mayMove(info: ClusterInfo, row: RegionRow, from: StoreId, to: StoreId): boolean {
   const { region } = row;
   if (peerOnStore(region, to) !== null) return false;
-  const fit = view.fit(row);
-  const [replica, target] = [memberOn(fit, from), factsOf(view, to)];
+  const fit = info.fit(row);
+  const [replica, target] = [memberOn(fit, from), factsOf(info, to)];
   if (replica === undefined || target === undefined || !mayReplace(fit, replica, target) || !isSatisfied(fit))
     return false;
-  if (!isFree(view, row) || !isHealthy(view, row) || view.flow(region.id).hotDegree > 0) return false;
-  return sizeOf(row) > EMPTY_MIB || view.regions.length < EMPTY_MOVES_BELOW;
+  if (!isFree(info, row) || !isHealthy(info, row) || info.flow(region.id).hotDegree > 0) return false;
+  return sizeOf(row) > EMPTY_MIB || info.regions.length < EMPTY_MOVES_BELOW;
 }

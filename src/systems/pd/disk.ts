@@ -10,7 +10,7 @@ import type { Work } from '../../sim/actor.ts';
 export interface StoreRecord {
   readonly store: StoreId;
   readonly process: ProcessId;
-  readonly az: string;
+  readonly zone: string;
   /** Beside its zone. */
   readonly labels?: Labels | undefined;
   /** The first process that listened at its address; absent: the address is new. */

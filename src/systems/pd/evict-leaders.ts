@@ -1,19 +1,19 @@
 import type { StoreId } from '../../model/ids.ts';
 import { isJoint } from '../../model/region.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
-import type { Advice, ClusterView } from './cluster-view.ts';
-import { canLead } from './cluster-view.ts';
+import type { Advice, ClusterInfo } from './cluster-info.ts';
+import { canLead } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 
 /** Keeps a store free of leaders: each goes to any other replica that can lead (pd: pkg/schedule/schedulers/evict_leader.go). */
-export function evictLeader(store: StoreId, view: ClusterView, pick: (count: number) => number): Advice {
-  const led = view.regions.filter((row) => row.leaderStore === store);
+export function evictLeader(store: StoreId, info: ClusterInfo, pick: (count: number) => number): Advice {
+  const led = info.regions.filter((row) => row.leaderStore === store);
   if (led.length === 0) return ['rest.no-leaders-left', store];
-  const free = led.filter(({ region }) => !view.busy(region.id) && !isJoint(region));
+  const free = led.filter(({ region }) => !info.busy(region.id) && !isJoint(region));
   const [busy] = led;
   if (free.length === 0 && busy !== undefined) return ['rest.busy', busy.region.id];
   const heirs = (row: RegionRow): StoreId[] =>
-    row.region.peers.map((peer) => peer.storeId).filter((other) => canLead(view, row, other));
+    row.region.peers.map((peer) => peer.storeId).filter((other) => canLead(info, row, other));
   const [row] = free.filter((each) => heirs(each).length > 0);
   if (row === undefined) return ['rest.no-heir', free[0]?.region.id ?? 0];
   const all = heirs(row);
@@ -39,7 +39,7 @@ export interface SlowStore {
 /** Which store is too slow to lead, after what the stores say of themselves (pd: pkg/schedule/schedulers/evict_slow_store.go). */
 export function slowStoreAfter(
   before: SlowStore | null,
-  { stores, config }: Pick<ClusterView, 'stores' | 'config'>,
+  { stores, config }: Pick<ClusterInfo, 'stores' | 'config'>,
   nowUs: number,
 ): SlowStore | null {
   if (before !== null) {
@@ -55,7 +55,7 @@ export function slowStoreAfter(
   return { store: only.store, quickSinceUs: null };
 }
 
-export function whyNoSlowStore(view: ClusterView): RestStatement {
-  const slow = view.stores.filter(({ leaving, slowScore }) => !leaving && slowScore >= SLOW_SCORE);
+export function whyNoSlowStore(info: ClusterInfo): RestStatement {
+  const slow = info.stores.filter(({ leaving, slowScore }) => !leaving && slowScore >= SLOW_SCORE);
   return slow.length > 1 ? ['rest.several-slow-stores'] : ['rest.no-slow-store'];
 }

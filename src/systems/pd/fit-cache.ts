@@ -1,6 +1,6 @@
 import type { RegionFit } from '../../model/placement/fit.ts';
 import type { Region } from '../../model/region.ts';
-import type { Member } from './cluster-view.ts';
+import type { Member } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 
 /**

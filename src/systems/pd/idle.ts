@@ -2,8 +2,8 @@ import type { RegionId } from '../../model/ids.ts';
 import { peerOnStore } from '../../model/region.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
 import { balancers } from './balance.ts';
-import type { Advice } from './cluster-view.ts';
-import { isProposal, touchesLeaving } from './cluster-view.ts';
+import type { Advice } from './cluster-info.ts';
+import { isProposal, touchesLeaving } from './cluster-info.ts';
 import { evictLeader, whyNoSlowStore } from './evict-leaders.ts';
 import { checkMerge } from './merge-checker.ts';
 import { rowToCheck } from './picture.ts';
@@ -16,14 +16,14 @@ export type Idle = readonly [scheduler: string, reason: RestStatement];
 
 /** Why each scheduler that is on does nothing now; those that would do something are left out. */
 export function idleSchedulers(picture: Picture, around: Around, nowUs: number): readonly Idle[] {
-  const view = picture.view(around, nowUs);
+  const info = picture.info(around, nowUs);
   const first = (): number => 0;
   const advice: (readonly [string, Advice])[] = [];
   for (const [name, balance] of balancers())
-    if (picture.isOn(name)) advice.push([name, balance(view, first)]);
+    if (picture.isOn(name)) advice.push([name, balance(info, first)]);
   if (picture.isOn('evict-slow-store') && picture.slow === null)
-    advice.push(['evict-slow-store', whyNoSlowStore(view)]);
-  for (const store of picture.withoutLeaders) advice.push(['evict-leader', evictLeader(store, view, first)]);
+    advice.push(['evict-slow-store', whyNoSlowStore(info)]);
+  for (const store of picture.withoutLeaders) advice.push(['evict-leader', evictLeader(store, info, first)]);
   return resting(advice);
 }
 
@@ -36,15 +36,15 @@ export function idleCheckers(
 ): readonly Idle[] {
   const row = around.world.regions.table.byId(region);
   if (row === null) return [];
-  const view = picture.view(around, nowUs);
-  const rules = picture.keepsReplicas || touchesLeaving(view, row);
+  const info = picture.info(around, nowUs);
+  const rules = picture.keepsReplicas || touchesLeaving(info, row);
   const ask = (name: string, on: boolean, check: () => Advice): readonly [string, Advice] => {
     if (!on) return [name, ['rest.off', name]];
-    return [name, view.busy(region) ? ['rest.busy', region] : check()];
+    return [name, info.busy(region) ? ['rest.busy', region] : check()];
   };
   return resting([
-    ask('rule-checker', rules, () => checkRules(rowToCheck(row, around), view)),
-    ask('merge-checker', picture.isOn('merge-checker'), () => checkMerge(rowToCheck(row, around), view)),
+    ask('rule-checker', rules, () => checkRules(rowToCheck(row, around), info)),
+    ask('merge-checker', picture.isOn('merge-checker'), () => checkMerge(rowToCheck(row, around), info)),
   ]);
 }
 
@@ -61,14 +61,14 @@ export function stalledStores(
   nowUs: number,
 ): Stalled[] {
   if (offline.length === 0) return [];
-  const view = picture.view(around, nowUs);
+  const info = picture.info(around, nowUs);
   return offline.flatMap((each) => {
-    const reasons = view.regions
+    const reasons = info.regions
       .filter(({ region }) => peerOnStore(region, each.store) !== null)
-      .map((row) => (view.busy(row.region.id) ? null : checkRules(row, view)))
+      .map((row) => (info.busy(row.region.id) ? null : checkRules(row, info)))
       .map((advice) => (advice === null || isProposal(advice) ? null : advice));
     const isStuck = reasons.length > 0 && reasons.every((reason) => reason?.[0] === 'rest.no-store');
-    if (!isStuck && nowUs - each.sinceUs < view.config.operatorTimeoutUs) return [];
+    if (!isStuck && nowUs - each.sinceUs < info.config.operatorTimeoutUs) return [];
     return [{ ...each, reason: reasons.includes(null) ? null : (reasons[0] ?? null) }];
   });
 }
@@ -78,12 +78,12 @@ export function stalledStores(
  * way, has none at all, or only waits for a store limit.
  */
 export function obstacleOf(picture: Picture, around: Around, nowUs: number): RestStatement | null {
-  const view = picture.view(around, nowUs);
-  const leaving = view.regions.filter((row) => touchesLeaving(view, row));
+  const info = picture.info(around, nowUs);
+  const leaving = info.regions.filter((row) => touchesLeaving(info, row));
   let obstacle: RestStatement | null = null;
-  for (const row of leaving.length > 0 ? leaving : view.regions) {
-    if (view.busy(row.region.id)) return null;
-    const advice = checkRules(rowToCheck(row, around), view);
+  for (const row of leaving.length > 0 ? leaving : info.regions) {
+    if (info.busy(row.region.id)) return null;
+    const advice = checkRules(rowToCheck(row, around), info);
     if (isProposal(advice) || advice[0] === 'rest.store-limit') return null;
     if (advice[0] !== 'rest.nothing-wrong') obstacle ??= advice;
   }

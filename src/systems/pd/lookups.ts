@@ -12,7 +12,7 @@ import type { PdState } from './state.ts';
 /** Answers to the requests that only read what PD knows. */
 
 export function getStores(state: PdState): GetStoresResponse {
-  const stores = state.stores.all().map(({ store, az }) => ({ store, zone: az }));
+  const stores = state.stores.all().map(({ store, zone }) => ({ store, zone }));
   stores.sort((a, b) => a.store - b.store);
   return { kind: 'pd.get-stores-response', bytes: ANSWER_BYTES + stores.length * ROUTE_BYTES, stores };
 }

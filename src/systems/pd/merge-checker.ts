@@ -5,8 +5,8 @@ import { tableOfBoundary } from '../../model/record-key.ts';
 import { isJoint, peerOnStore, rangesTouch, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
-import type { Advice, ClusterView } from './cluster-view.ts';
-import { sizeOf, stateOf } from './cluster-view.ts';
+import type { Advice, ClusterInfo } from './cluster-info.ts';
+import { sizeOf, stateOf } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 
 /** A target may be this large, or four times what a Region may have: larger ones take too long. */
@@ -19,15 +19,15 @@ const KEYS_PER_MIB = 10_000;
  * Small neighbours become one (pd: pkg/schedule/checker/merge_checker.go). What was split lately stays split; what was merged may
  * be merged again at once. The source's replicas move to the stores of the target first.
  */
-export function checkMerge(row: RegionRow, view: ClusterView): Advice {
+export function checkMerge(row: RegionRow, info: ClusterInfo): Advice {
   const { region } = row;
-  const why = whyNotMerge(row, view);
+  const why = whyNotMerge(row, info);
   if (why !== null) return why;
-  const at = view.regions.findIndex((each) => each.region.id === region.id);
-  const adjacent = [view.regions[at + 1], view.regions[at - 1]].filter(
+  const at = info.regions.findIndex((each) => each.region.id === region.id);
+  const adjacent = [info.regions[at + 1], info.regions[at - 1]].filter(
     (each) => each !== undefined && (rangesTouch(region, each.region) || rangesTouch(each.region, region)),
   ) as RegionRow[];
-  const reasons = adjacent.map((each) => whyNotInto(each, row, view));
+  const reasons = adjacent.map((each) => whyNotInto(each, row, info));
   const [target] = adjacent.filter((_, i) => reasons[i] === null).sort((a, b) => sizeOf(a) - sizeOf(b));
   if (target === undefined) {
     const [reason] = reasons;
@@ -36,7 +36,7 @@ export function checkMerge(row: RegionRow, view: ClusterView): Advice {
       : (['rest.neighbour', reason] as Advice);
   }
   return (
-    whyTooLarge(row, target, view) ?? {
+    whyTooLarge(row, target, info) ?? {
       kind: 'merge',
       region: region.id,
       step: { type: 'merge', target: target.region },
@@ -45,57 +45,57 @@ export function checkMerge(row: RegionRow, view: ClusterView): Advice {
   );
 }
 
-function whyNotMerge(row: RegionRow, view: ClusterView): RestStatement | null {
+function whyNotMerge(row: RegionRow, info: ClusterInfo): RestStatement | null {
   const { id } = row.region;
-  const { maxMergeRegionBytes, maxMergeRegionKeys } = view.config;
-  if (view.startedLeftUs > 0) return ['rest.pd-started', view.startedLeftUs];
-  if (view.splitLeftUs(id) > 0) return ['rest.split-lately', id, view.splitLeftUs(id)];
+  const { maxMergeRegionBytes, maxMergeRegionKeys } = info.config;
+  if (info.startedLeftUs > 0) return ['rest.pd-started', info.startedLeftUs];
+  if (info.splitLeftUs(id) > 0) return ['rest.split-lately', id, info.splitLeftUs(id)];
   if (row.leaderStore === 0) return ['rest.no-leader', id];
   // PD hears of whole MiB. Stories with limits below that count bytes.
   const bytes = row.bytes < MIB ? row.bytes : sizeOf(row) * MIB;
   if (bytes > maxMergeRegionBytes || row.keys > maxMergeRegionKeys)
     return ['rest.too-large', id, sizeOf(row), row.keys];
-  return whyUnfit(row, view);
+  return whyUnfit(row, info);
 }
 
 /** Why `target` cannot take its neighbour `row`. */
-function whyNotInto(target: RegionRow, row: RegionRow, view: ClusterView): RestStatement | null {
+function whyNotInto(target: RegionRow, row: RegionRow, info: ClusterInfo): RestStatement | null {
   const { id, peers } = target.region;
-  if (view.splitLeftUs(id) > 0) return ['rest.split-lately', id, view.splitLeftUs(id)];
-  if (rulesFor(view.rules, target.region) !== rulesFor(view.rules, row.region))
+  if (info.splitLeftUs(id) > 0) return ['rest.split-lately', id, info.splitLeftUs(id)];
+  if (rulesFor(info.rules, target.region) !== rulesFor(info.rules, row.region))
     return ['rest.other-rules', id];
-  if (!view.config.crossTableMerge && tableOf(target) !== tableOf(row)) return ['rest.other-table', id];
+  if (!info.config.crossTableMerge && tableOf(target) !== tableOf(row)) return ['rest.other-table', id];
   // Else the source would bring a replica to a store that is being emptied.
   const leaving = peers.find(
-    ({ storeId }) => view.leaving.includes(storeId) && peerOnStore(row.region, storeId) === null,
+    ({ storeId }) => info.leaving.includes(storeId) && peerOnStore(row.region, storeId) === null,
   );
   if (leaving !== undefined) return ['rest.offline-peer', id, leaving.storeId];
-  return whyUnfit(target, view);
+  return whyUnfit(target, info);
 }
 
 function tableOf({ region }: RegionRow): string {
   return tableOfBoundary(decodeRawKey(region.startKey));
 }
 
-function whyUnfit(row: RegionRow, view: ClusterView): RestStatement | null {
+function whyUnfit(row: RegionRow, info: ClusterInfo): RestStatement | null {
   const { region } = row;
-  if (view.busy(region.id)) return ['rest.busy', region.id];
+  if (info.busy(region.id)) return ['rest.busy', region.id];
   if (isJoint(region)) return ['rest.joint-state', region.id];
   if (row.leaderStore === 0) return ['rest.no-leader', region.id];
-  if (row.pending.length > 0 || region.peers.some(({ storeId }) => stateOf(view, storeId) !== 'up'))
+  if (row.pending.length > 0 || region.peers.some(({ storeId }) => stateOf(info, storeId) !== 'up'))
     return ['rest.unhealthy', region.id];
-  const rules = rulesFor(view.rules, region);
+  const rules = rulesFor(info.rules, region);
   const wanted = replicasOf(rules);
   if (rules.length > 0 && region.peers.length !== wanted)
     return ['rest.replicas', region.id, region.peers.length, wanted];
-  if (!isSatisfied(view.fit(row))) return ['rest.rules-unmet', region.id];
+  if (!isSatisfied(info.fit(row))) return ['rest.rules-unmet', region.id];
   if (!region.peers.every(staysVoter)) return ['rest.learner', region.id];
-  return view.flow(region.id).hotDegree > 0 ? ['rest.hot', region.id] : null;
+  return info.flow(region.id).hotDegree > 0 ? ['rest.hot', region.id] : null;
 }
 
 /** What would be split again must not leave a part that is merged again. */
-function whyTooLarge(row: RegionRow, target: RegionRow, view: ClusterView): RestStatement | null {
-  const { splitMib, config } = view;
+function whyTooLarge(row: RegionRow, target: RegionRow, info: ClusterInfo): RestStatement | null {
+  const { splitMib, config } = info;
   const maxMib = Math.floor((splitMib * 3) / 2);
   const { id } = target.region;
   const size = sizeOf(target);

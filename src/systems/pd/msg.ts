@@ -63,7 +63,7 @@ export interface RegisterStore extends Message {
   readonly kind: 'pd.register-store';
   readonly store: StoreId;
   readonly process: ProcessId;
-  readonly az: string;
+  readonly zone: string;
   /** Beside its zone. */
   readonly labels?: Labels;
   /** The first process that listened at its address; absent: the address is new. */

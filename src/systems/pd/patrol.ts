@@ -4,8 +4,8 @@ import type { StoreId } from '../../model/ids.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
 import type { Context } from '../../sim/actor.ts';
 import { balancers } from './balance.ts';
-import type { Advice, ClusterView, Proposal } from './cluster-view.ts';
-import { isProposal, sizeOf, touchesLeaving } from './cluster-view.ts';
+import type { Advice, ClusterInfo, Proposal } from './cluster-info.ts';
+import { isProposal, sizeOf, touchesLeaving } from './cluster-info.ts';
 import type { Schedule } from './disk.ts';
 import { evictLeader, whyNoSlowStore } from './evict-leaders.ts';
 import { checkMerge } from './merge-checker.ts';
@@ -107,15 +107,15 @@ export class Patrol {
     }
     picture.refresh(around, nowUs);
     // Within a round only operators change what there is to see.
-    let seen = picture.view(around, nowUs);
-    const view = (): ClusterView => {
-      if (seen.operators.length !== around.scheduler.running) seen = picture.view(around, nowUs);
+    let seen = picture.info(around, nowUs);
+    const info = (): ClusterInfo => {
+      if (seen.operators.length !== around.scheduler.running) seen = picture.info(around, nowUs);
       return seen;
     };
-    const { leaving } = view();
+    const { leaving } = info();
     if (picture.keepsReplicas || leaving.length > 0)
       this.showRegions(around, (row) => {
-        const now = view();
+        const now = info();
         const leaves = touchesLeaving(now, row);
         if (!picture.keepsReplicas && !leaves) return;
         const advice = checkRules(rowToCheck(row, around), now);
@@ -124,19 +124,19 @@ export class Patrol {
       });
     if (picture.isOn('merge-checker'))
       this.showRegions(around, (row) => {
-        const advice = checkMerge(rowToCheck(row, around), view());
+        const advice = checkMerge(rowToCheck(row, around), info());
         if (isProposal(advice)) this.propose(advice, around, ctx);
       });
     const rng = ctx.rng('patrol');
     const pick = (count: number): number => (count === 0 ? 0 : rng.below(count));
     for (const [name, balance] of balancers())
-      if (picture.isOn(name)) this.follow(name, balance(view(), pick), around, ctx);
+      if (picture.isOn(name)) this.follow(name, balance(info(), pick), around, ctx);
     if (picture.isOn('evict-slow-store') && picture.slow === null)
-      this.rest('evict-slow-store', whyNoSlowStore(view()), ctx);
+      this.rest('evict-slow-store', whyNoSlowStore(info()), ctx);
     for (const store of picture.withoutLeaders) {
       const name = picture.schedule.evicted.includes(store) ? 'evict-leader' : 'evict-slow-store';
       // As many at a time as the limit allows.
-      while (this.follow(name, evictLeader(store, view(), pick), around, ctx));
+      while (this.follow(name, evictLeader(store, info(), pick), around, ctx));
     }
   }
 

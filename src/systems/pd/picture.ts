@@ -5,8 +5,8 @@ import type { RuleList } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
 import { peerOnStore } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import type { ClusterView, Member } from './cluster-view.ts';
-import { fitOf, Load, mayLead } from './cluster-view.ts';
+import type { ClusterInfo, Member } from './cluster-info.ts';
+import { fitOf, Load, mayLead } from './cluster-info.ts';
 import type { Schedule, StoreRecord } from './disk.ts';
 import type { SlowStore } from './evict-leaders.ts';
 import { slowStoreAfter } from './evict-leaders.ts';
@@ -157,7 +157,7 @@ export class Picture {
     for (const [region, at] of this.splitUs)
       if (nowUs - at >= this.config.splitMergeIntervalUs) this.splitUs.delete(region);
     this.slow = this.isOn('evict-slow-store')
-      ? slowStoreAfter(this.slow, this.view(around, nowUs), nowUs)
+      ? slowStoreAfter(this.slow, this.info(around, nowUs), nowUs)
       : null;
   }
 
@@ -168,7 +168,7 @@ export class Picture {
     return facts !== undefined && mayLead(this.rules(stores), region, facts);
   }
 
-  private rules(stores: ClusterView['stores']): RuleList {
+  private rules(stores: ClusterInfo['stores']): RuleList {
     return rulesNow(this.placement, this.maxReplicas, (this.schedule.settings.maxReplicas ?? 0) > 0, stores);
   }
 
@@ -176,12 +176,12 @@ export class Picture {
     return this.book.state(store, nowUs, this.config);
   }
 
-  private facts(records: readonly StoreRecord[], nowUs: number): ClusterView['stores'] {
+  private facts(records: readonly StoreRecord[], nowUs: number): ClusterInfo['stores'] {
     const placed = records.filter(({ learners }) => learners !== true);
     return this.book.facts(placed, this.withoutLeaders, nowUs, this.config);
   }
 
-  view({ scheduler, records, world }: Around, nowUs: number): ClusterView {
+  info({ scheduler, records, world }: Around, nowUs: number): ClusterInfo {
     const { config, flow, book } = this;
     const apart = storesApart(records);
     const stores = this.facts(records, nowUs);
@@ -191,15 +191,15 @@ export class Picture {
     const fits = new Map<RegionRow, RegionFit<Member>>();
     const circumstances = JSON.stringify([stores, this.maxReplicas, this.schedule.settings.maxReplicas]);
     let load: Load | undefined;
-    const view: ClusterView = {
+    const info: ClusterInfo = {
       ...{ config, stores, leaving },
       rules: this.rules(stores),
       load: () => {
-        load ??= new Load(view);
+        load ??= new Load(info);
         return load;
       },
       fit: (row) => {
-        const fit = fits.get(row) ?? cachedFit(row, circumstances, () => fitOf(view, row));
+        const fit = fits.get(row) ?? cachedFit(row, circumstances, () => fitOf(info, row));
         fits.set(row, fit);
         return fit;
       },
@@ -217,7 +217,7 @@ export class Picture {
         return at === undefined ? 0 : Math.max(0, at + splitMergeIntervalUs - nowUs);
       },
     };
-    return view;
+    return info;
   }
 
   clone(): Picture {

@@ -1,4 +1,4 @@
-import type { AzId } from '../../model/ids.ts';
+import type { ZoneId } from '../../model/ids.ts';
 import type { Isolation, RuleList } from '../../model/placement/rules.ts';
 import { defaultRule, isDefaultRule, leaderZoneRules } from '../../model/placement/rules.ts';
 import type { StoreFacts } from './store-book.ts';
@@ -9,14 +9,14 @@ export interface Placement {
   readonly rules?: RuleList | undefined;
   /** Of that default rule. */
   readonly isolation: Isolation;
-  readonly leaderAz?: AzId | undefined;
+  readonly leaderZone?: ZoneId | undefined;
 }
 
 export const BY_ZONE: Placement = { isolation: { locationLabels: ['zone'] } };
 
 /** The rules that hold now. `changed`: max-replicas was set while the cluster ran; until then a given default rule has its own count. */
 export function rulesNow(
-  { rules, isolation, leaderAz }: Placement,
+  { rules, isolation, leaderZone }: Placement,
   maxReplicas: number,
   changed: boolean,
   stores: readonly StoreFacts[],
@@ -29,9 +29,9 @@ export function rulesNow(
           rules: range.rules.map((rule) => (isDefaultRule(rule) ? { ...rule, count: maxReplicas } : rule)),
         }));
   const usual = defaultRule(maxReplicas, isolation);
-  if (leaderAz === undefined) return [{ startKey: '', rules: [usual] }];
+  if (leaderZone === undefined) return [{ startKey: '', rules: [usual] }];
   const staying = stores.filter(({ state, leaving }) => state !== 'down' && !leaving);
-  return [{ startKey: '', rules: leaderZoneRules(leaderAz, usual, staying) }];
+  return [{ startKey: '', rules: leaderZoneRules(leaderZone, usual, staying) }];
 }
 
 /** Whether max-replicas has a rule to change (pd: server/server.go). */

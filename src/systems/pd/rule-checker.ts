@@ -5,8 +5,8 @@ import { isRuleSatisfied, mayReplace } from '../../model/placement/fit.ts';
 import { keepsIsolationLevel } from '../../model/placement/labels.ts';
 import { ruleBoundsIn, ruleName } from '../../model/placement/rules.ts';
 import { isJoint, peerOnStore } from '../../model/region.ts';
-import type { Advice, ClusterView, Member, Proposal } from './cluster-view.ts';
-import { canLead, isHealthy, isProposal, takesReplicas } from './cluster-view.ts';
+import type { Advice, ClusterInfo, Member, Proposal } from './cluster-info.ts';
+import { canLead, isHealthy, isProposal, takesReplicas } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 import type { StoreFacts } from './store-book.ts';
 
@@ -16,7 +16,7 @@ const CONTENT = new WeakSet<RegionFit<Member>>();
 /** What the checks of one Region share. */
 interface Check {
   readonly row: RegionRow;
-  readonly view: ClusterView;
+  readonly info: ClusterInfo;
   readonly fit: RegionFit<Member>;
   /** Stores that could get a replica, now or once they are free and heard of again. */
   readonly stores: readonly StoreFacts[];
@@ -28,19 +28,19 @@ interface Check {
  * roles are changed, and each replica moves where it is better isolated (pd: pkg/schedule/checker/rule_checker.go; before
  * placement rules replica_checker.go did the same).
  */
-export function checkRules(row: RegionRow, view: ClusterView): Advice {
+export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
   const { region, leaderStore } = row;
   if (leaderStore === 0) return ['rest.no-leader', region.id];
   if (isJoint(region)) return ['rest.joint-state', region.id];
-  const splitKeys = ruleBoundsIn(view.rules, region);
+  const splitKeys = ruleBoundsIn(info.rules, region);
   if (splitKeys.length > 0)
     return propose(row, { type: 'split', splitKeys }, ['operator.split-by-rule', region.id]);
-  const fit = view.fit(row);
+  const fit = info.fit(row);
   if (CONTENT.has(fit)) return ['rest.nothing-wrong'];
-  const stores = view.stores.filter(
+  const stores = info.stores.filter(
     ({ store, state, leaving }) => state !== 'down' && !leaving && peerOnStore(region, store) === null,
   );
-  const check = { row, view, fit, stores };
+  const check = { row, info, fit, stores };
   const orphans = checkOrphans(check);
   if (orphans !== null && isProposal(orphans)) return orphans;
   // A rule that cannot be met keeps no other from being met.
@@ -64,12 +64,12 @@ function propose(row: RegionRow, step: Proposal['step'], says: Proposal['says'])
 }
 
 /** Proposes something for the emptiest of the best stores. While they are all busy or silent, PD waits for them. */
-function onBest({ row, view }: Check, best: readonly StoreFacts[], act: (to: StoreFacts) => Advice): Advice {
+function onBest({ row, info }: Check, best: readonly StoreFacts[], act: (to: StoreFacts) => Advice): Advice {
   const [first] = best;
   if (first === undefined) return ['rest.no-store', row.region.id];
-  const free = best.filter((each) => takesReplicas(each) && view.mayChange('add', each.store));
+  const free = best.filter((each) => takesReplicas(each) && info.mayChange('add', each.store));
 
-  const sizes = free.length > 1 ? view.load().sizes : null;
+  const sizes = free.length > 1 ? info.load().sizes : null;
   const [to] = free.sort((a, b) => (sizes?.get(a.store) ?? 0) - (sizes?.get(b.store) ?? 0));
   if (to !== undefined) return act(to);
   return [first.state === 'up' ? 'rest.store-limit' : 'rest.store-silent', row.region.id, first.store];
@@ -93,12 +93,12 @@ function promote(row: RegionRow, { store, peer, pending }: Member): Advice {
 }
 
 /** A replica that no rule needs stays as long as one that is needed is missing, silent or behind. */
-function checkOrphans({ row, view, fit }: Check): Advice | null {
+function checkOrphans({ row, info, fit }: Check): Advice | null {
   const { fits, orphans } = fit;
   const last = orphans.at(-1);
   if (last === undefined) return null;
   const dropLast = (): Advice =>
-    last.state === 'down' || view.mayChange('remove', last.store)
+    last.state === 'down' || info.mayChange('remove', last.store)
       ? remove(row, last)
       : ['rest.store-limit', row.region.id, last.store];
   const isWell = ({ state, pending }: Member): boolean => state === 'up' && !pending;
@@ -179,7 +179,7 @@ function makeRoom(check: Check, { rule, replicas }: RuleFit<Member>): Advice | n
   return null;
 }
 
-function checkRoles({ row, view }: Check, { rule, wrongRole }: RuleFit<Member>): Advice | null {
+function checkRoles({ row, info }: Check, { rule, wrongRole }: RuleFit<Member>): Advice | null {
   const { region, leaderStore } = row;
   const transfer = (toStore: StoreId): Advice =>
     propose(row, { type: 'transfer-leader', toStore }, [
@@ -192,9 +192,9 @@ function checkRoles({ row, view }: Check, { rule, wrongRole }: RuleFit<Member>):
   if (wrong === undefined) return null;
   const { store, peer } = wrong;
   if (rule.role === 'leader')
-    return canLead(view, row, store) ? transfer(store) : ['rest.cannot-lead', region.id, store];
+    return canLead(info, row, store) ? transfer(store) : ['rest.cannot-lead', region.id, store];
   if (wrong.role === 'leader') {
-    const heir = region.peers.find(({ storeId }) => canLead(view, row, storeId));
+    const heir = region.peers.find(({ storeId }) => canLead(info, row, storeId));
     return heir === undefined ? ['rest.no-heir', region.id] : transfer(heir.storeId);
   }
   const step = { type: 'enter-joint', promote: [], demote: [{ peer, store }] } as const;
@@ -203,7 +203,7 @@ function checkRoles({ row, view }: Check, { rule, wrongRole }: RuleFit<Member>):
 
 /** A replica moves where it is better isolated from the others. */
 function checkIsolation(check: Check, own: RuleFit<Member>): Advice | null {
-  const { row, view, fit, stores } = check;
+  const { row, info, fit, stores } = check;
   const { id } = row.region;
   let reason: Advice | null = null;
   // The leader last: moving it costs a transfer.
@@ -212,11 +212,11 @@ function checkIsolation(check: Check, own: RuleFit<Member>): Advice | null {
   )) {
     const best = storesToImprove(fit, own, from, stores);
     if (best.length === 0) continue;
-    if (!isHealthy(view, row)) return ['rest.unhealthy', id];
-    const advice: Advice = !view.mayChange('remove', from.store)
+    if (!isHealthy(info, row)) return ['rest.unhealthy', id];
+    const advice: Advice = !info.mayChange('remove', from.store)
       ? ['rest.store-limit', id, from.store]
       : onBest(check, best, (to) => {
-          const says = ['operator.isolate-replica', id, from.store, from.az, to.store, to.az] as const;
+          const says = ['operator.isolate-replica', id, from.store, from.zone, to.store, to.zone] as const;
           return propose(row, { type: 'move-peer', from: from.store, to: to.store }, says);
         });
     if (isProposal(advice)) return advice;

@@ -5,7 +5,7 @@ import { MIB } from '../../model/settings/setting.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Context } from '../../sim/actor.ts';
-import type { Proposal } from './cluster-view.ts';
+import type { Proposal } from './cluster-info.ts';
 import type { IdAllocator } from './id-allocator.ts';
 import type { AdminRequest, Order, OperatorStep, OperatorStepFailed, Step } from './msg.ts';
 import { OperatorBook } from './operator-book.ts';

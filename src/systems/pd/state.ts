@@ -6,7 +6,7 @@ import { staysVoter } from '../../model/region.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { RestStatement } from '../../model/words/rests.ts';
-import { touchesLeaving } from './cluster-view.ts';
+import { touchesLeaving } from './cluster-info.ts';
 import type { Known, PdDisk } from './disk.ts';
 import { IdAllocator } from './id-allocator.ts';
 import type { Order, RegionRoute, Step } from './msg.ts';
@@ -136,7 +136,7 @@ export class PdState {
 
   /** The zone that a store's label names, null when it has not announced itself. */
   zoneOf(store: StoreId): string | null {
-    return this.stores.get(store)?.az ?? null;
+    return this.stores.get(store)?.zone ?? null;
   }
 
   /** Why an admin request would be refused now, null when it would be accepted. */
@@ -209,11 +209,11 @@ export class PdState {
   /** Whether a store is yet to be emptied, or the rule checker has a Region that does not meet its rules. */
   hasWorkLeft(nowUs: number): boolean {
     const { picture } = this.patrol;
-    const view = picture.view(this.around(nowUs), nowUs);
-    return view.regions.some(
+    const info = picture.info(this.around(nowUs), nowUs);
+    return info.regions.some(
       (row) =>
-        touchesLeaving(view, row) ||
-        (picture.keepsReplicas && row.leaderStore !== 0 && !isSatisfied(view.fit(row))),
+        touchesLeaving(info, row) ||
+        (picture.keepsReplicas && row.leaderStore !== 0 && !isSatisfied(info.fit(row))),
     );
   }
 

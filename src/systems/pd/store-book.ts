@@ -1,5 +1,5 @@
 import type { PdConfig } from '../../model/config.ts';
-import type { AzId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, StoreId } from '../../model/ids.ts';
 import type { Labels } from '../../model/placement/labels.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { StoreRecord } from './disk.ts';
@@ -18,7 +18,7 @@ export type StoreState = 'up' | 'disconnected' | 'down';
 
 export interface StoreFacts {
   readonly store: StoreId;
-  readonly az: AzId;
+  readonly zone: ZoneId;
   /** With its zone. */
   readonly labels: Labels;
   readonly state: StoreState;
@@ -79,9 +79,9 @@ export class StoreBook {
   ): StoreFacts[] {
     return records
       .filter(({ leaving, failed }) => leaving !== 'tombstone' || failed === true)
-      .map(({ store, az, labels, leaving }) => ({
-        labels: { ...labels, zone: az },
-        ...{ store, az, state: this.state(store, nowUs, config), leaving: leaving !== undefined },
+      .map(({ store, zone, labels, leaving }) => ({
+        labels: { ...labels, zone },
+        ...{ store, zone, state: this.state(store, nowUs, config), leaving: leaving !== undefined },
         ...{ evicted: evicted.includes(store), slowScore: this.slowScores.get(store) ?? 1 },
       }))
       .sort((a, b) => a.store - b.store);

@@ -69,12 +69,12 @@ export class StoreRegistry {
     return [...this.records.values()].some(({ leaving, failed }) => leaving === 'offline' || failed === true);
   }
 
-  register({ store, process, az, labels, learners, address }: RegisterStore, ctx: Context): void {
+  register({ store, process, zone, labels, learners, address }: RegisterStore, ctx: Context): void {
     const known = this.records.get(store);
     if (known?.failed === true) return;
-    if (known !== undefined && known.process === process && known.az === az) return;
+    if (known !== undefined && known.process === process && known.zone === zone) return;
     this.keep(
-      { ...known, store, process, az, labels, address, ...(learners === true ? { learners } : {}) },
+      { ...known, store, process, zone, labels, address, ...(learners === true ? { learners } : {}) },
       ctx,
     );
   }
@@ -82,7 +82,7 @@ export class StoreRegistry {
   /** pd-ctl `store label`: where the store counts as being, until it announces itself anew. */
   label(store: StoreId, zone: string, ctx: Context): void {
     const record = this.records.get(store);
-    if (record !== undefined) this.keep({ ...record, az: zone }, ctx);
+    if (record !== undefined) this.keep({ ...record, zone }, ctx);
   }
 
   /** Why a store cannot be taken out of service; null when it can. */

@@ -40,7 +40,7 @@ interface UndoState extends RewindState {
  * changefeed's are left alone.
  */
 export class Undo extends Rewind<UndoOptions, UndoState> {
-  private feed: KvClient | null = null;
+  private kvClient: KvClient | null = null;
   private sorter = new Sorter();
   private intake = new Intake();
   private resolver = new LockResolver();
@@ -57,14 +57,14 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   override disconnected(peer: ProcessId, ctx: Context): void {
     const context = this.context(ctx);
     this.intake.reset(peer);
-    this.feed?.onDisconnected(peer, context);
-    this.resolver.disconnected(peer, this.feeds, context);
+    this.kvClient?.onDisconnected(peer, context);
+    this.resolver.disconnected(peer, this.subscriptions, context);
     super.disconnected(peer, ctx);
   }
 
   override clone(): Undo {
     const copy = this.copyInto(this.fresh());
-    copy.feed = this.feed?.clone() ?? null;
+    copy.kvClient = this.kvClient?.clone() ?? null;
     copy.sorter = this.sorter.clone();
     copy.intake = this.intake.clone();
     copy.resolver = this.resolver.clone();
@@ -87,8 +87,8 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
       return;
     }
     this.enter('read-changes', 0, context);
-    this.feed = new KvClient(this.name, this.name, this.options.span, this.state.pair.secondaryTs);
-    this.feed.start(context);
+    this.kvClient = new KvClient(this.name, this.name, this.options.span, this.state.pair.secondaryTs);
+    this.kvClient.start(context);
     // A capture that died in a commit has left locks, and these hold the resolved ts.
     this.resolver.start(context);
   }
@@ -98,35 +98,37 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     if (known.kind !== 'cdc.events' && known.kind !== 'cdc.resolved')
       return (
         super.take(from, message, context) ||
-        this.resolver.receive(from, message, this.feeds, context) ||
-        (known.kind === 'pd.scan-regions-response' && this.feed?.onScanRegions(known, context) === true)
+        this.resolver.receive(from, message, this.subscriptions, context) ||
+        (known.kind === 'pd.scan-regions-response' && this.kvClient?.onScanRegions(known, context) === true)
       );
     this.intake.take(from, known.bytes, known.stream, context);
-    if (known.kind === 'cdc.events') this.feed?.onEvents(known, this.sorter, context);
-    else for (const request of known.requestIds) this.feed?.onResolved(request, known.ts, context);
+    if (known.kind === 'cdc.events') this.kvClient?.onEvents(known, this.sorter, context);
+    else for (const request of known.requestIds) this.kvClient?.onResolved(request, known.ts, context);
     this.maybeInvert(context);
     return true;
   }
 
   protected override onTimer(timer: CaptureTimer, context: CaptureContext): void {
-    if (timer.kind === 'ticdc.kv-retry') this.feed?.onRetry(timer.id, context);
-    else if (timer.kind === 'ticdc.resolve-locks') this.resolver.tick(this.feeds, context);
-    else if (timer.kind === 'ticdc.lock-resolver') this.resolver.timer(timer.due ?? {}, this.feeds, context);
+    if (timer.kind === 'ticdc.kv-retry') this.kvClient?.onRetry(timer.id, context);
+    else if (timer.kind === 'ticdc.resolve-locks') this.resolver.tick(this.subscriptions, context);
+    else if (timer.kind === 'ticdc.lock-resolver')
+      this.resolver.timer(timer.due ?? {}, this.subscriptions, context);
     else super.onTimer(timer, context);
   }
 
   protected override tick(context: CaptureContext): void {
-    this.feed?.checkTimeouts(context.env.config.client.rpcTimeoutUs, context);
+    this.kvClient?.checkTimeouts(context.env.config.client.rpcTimeoutUs, context);
     super.tick(context);
   }
 
   /** Once everything has come that was written before the tool began. */
   private maybeInvert(context: CaptureContext): void {
-    const { feed, sorter } = this;
+    const { kvClient, sorter } = this;
     const { rules, mode } = this.options;
-    if (feed === null || !feed.frontier.initialized || feed.frontier.min < this.state.startTs) return;
-    feed.close(context);
-    this.feed = null;
+    if (kvClient === null || !kvClient.frontier.initialized || kvClient.frontier.min < this.state.startTs)
+      return;
+    kvClient.close(context);
+    this.kvClient = null;
     sorter.raiseGate(this.state.startTs);
     const changes: CdcRow[] = [];
     for (let row = sorter.next(rules); row !== null; row = sorter.next(rules))
@@ -149,7 +151,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
       );
   }
 
-  private get feeds() {
-    return this.feed?.subscriptions ?? [];
+  private get subscriptions() {
+    return this.kvClient?.subscriptions ?? [];
   }
 }

@@ -122,7 +122,7 @@ export class SqlServerActor implements Actor {
       .toSorted((a, b) => Number(a.id) - Number(b.id));
   }
 
-  view(): readonly SqlTableRow[] {
+  status(): readonly SqlTableRow[] {
     return [...this.tables].map(([name, { columns, indexes, rows }]) => ({
       ...{ name, indexes, rows: rows.size },
       columns: columns.slice(1).map((column) => column.name),

@@ -27,9 +27,9 @@ export interface LogRead {
 export interface Barrier {
   readonly epoch: Epoch;
   readonly checkpoint: boolean;
-  /** A table reads nothing of the feed until the next barrier. */
+  /** A table reads nothing of the changefeed until the next barrier. */
   readonly hold: boolean;
-  /** By input; null where the barrier comes through a channel, or the input is the feed. */
+  /** By input; null where the barrier comes through a channel, or the input is the changefeed. */
   readonly reads: readonly (LogRead | null)[];
 }
 
@@ -46,7 +46,7 @@ export interface Upload {
   readonly rows: number;
   readonly digest: number;
   readonly workUs: number;
-  /** Rows of the snapshot, or of the feed, that the actor has still to process. */
+  /** Rows of the snapshot, or of the changefeed, that the actor has still to process. */
   readonly left: number;
 }
 

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import type { Definition } from '../../model/streaming/plan.ts';
-import { FEED } from '../../model/streaming/spec.ts';
+import { SOURCE } from '../../model/streaming/spec.ts';
 import type { Epoch, Position, SystemParams, ViewName } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { minTs, TS_ZERO } from '../../model/ts.ts';
@@ -66,7 +66,7 @@ export function viewOf({ views }: Version, name: ViewName): StoredView {
 }
 
 export function isTable({ plan }: Definition): boolean {
-  return plan.inputs[0] === FEED;
+  return plan.inputs[0] === SOURCE;
 }
 
 export function isReadable(view: StoredView): boolean {
@@ -117,7 +117,7 @@ export function logBytesOf(view: StoredView): number {
   return checkpointsAfter(view, view.logFrom).reduce((sum, { logBytes }) => sum + logBytes, 0);
 }
 
-/** The view has every change of the feed up to here. */
+/** The view has every change of the changefeed up to here. */
 export function upToTsOf({ history }: StoredView): Ts {
   const lowest = (position: Position[number]): Ts => {
     if (position === null) return TS_ZERO;

@@ -222,7 +222,7 @@ export class ScriptedStore implements Actor {
       const newest = new Map<string, CdcRow>();
       for (const row of this.rows) newest.set(row.key, row);
       const rows = [...newest.values()].filter((row) => row.ts > ask.checkpointTs && inRange(row.key, ask));
-      this.feed(from, ask, rows, true, ctx);
+      this.sendRows(from, ask, rows, true, ctx);
     } else if (ask.kind === 'cdc.deregister') {
       this.subscribers = this.subscribers.filter((each) => each.register.requestId !== ask.requestId);
     } else if (message.kind === 'test.commit') {
@@ -271,11 +271,11 @@ export class ScriptedStore implements Actor {
   private commit(row: CdcRow, ctx: Context): void {
     this.rows.push(row);
     for (const { process, register } of this.subscribers) {
-      if (inRange(row.key, register)) this.feed(process, register, [row], false, ctx);
+      if (inRange(row.key, register)) this.sendRows(process, register, [row], false, ctx);
     }
   }
 
-  private feed(
+  private sendRows(
     to: ProcessId,
     register: CdcRegister,
     rows: CdcRow[],
@@ -349,7 +349,7 @@ export function captureCluster(
   const store = new ScriptedStore();
   const recovery = new ScriptedStore();
   const add = (id: ProcessId, kind: ProcessKind, actor: Actor): void => {
-    world.addProcess({ id, kind, cluster: 'upstream', az: 'az-1', actor, clockOffsetUs: 0 });
+    world.addProcess({ id, kind, cluster: 'upstream', zone: 'az-1', actor, clockOffsetUs: 0 });
   };
   add('etcd-1', 'etcd', new EtcdActor('etcd-1'));
   add('pd-1', 'pd', pd);
@@ -360,7 +360,7 @@ export function captureCluster(
     const id = `capture-${letter}`;
     const rules = options.rules ?? ALL_RULES_ON;
     const known = { etcd: 'etcd-1', upstreamPd: 'pd-1', recoveryPd: 'r-pd-1', changefeeds };
-    add(id, 'capture', new CaptureActor({ process: id, az: 'az-1', config, rules, ...known }));
+    add(id, 'capture', new CaptureActor({ process: id, zone: 'az-1', config, rules, ...known }));
   }
   return { bench: new Bench(world), world, pd, store, recovery };
 }

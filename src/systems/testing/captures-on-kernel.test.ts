@@ -48,8 +48,8 @@ describe('a capture cluster', () => {
     commit(cluster, 'pear', null);
     cluster.bench.run(12 * S);
     expect(contents(cluster)).toEqual({ apple: '2', pear: null, zoo: '1' });
-    const views = ['capture-a', 'capture-b'].map((process) => captureOf(cluster.world, process).view());
-    const owning = views.filter((view) => view.changefeeds !== null);
+    const statuses = ['capture-a', 'capture-b'].map((process) => captureOf(cluster.world, process).status());
+    const owning = statuses.filter((status) => status.changefeeds !== null);
     expect(owning).toHaveLength(1);
     expect(owning[0]?.changefeeds?.[0]).toMatchObject({ id: 'cf-1', state: 'normal' });
     expect(owning[0]?.changefeeds?.[0]?.heldBy).toEqual([
@@ -57,7 +57,7 @@ describe('a capture cluster', () => {
       ['held.capture', expect.any(String)],
       ['held.oldest-region', expect.any(Number), 'store-1'],
     ]);
-    expect(views.flatMap((view) => view.capture.spans.map((span) => span.tableState))).toEqual([
+    expect(statuses.flatMap((status) => status.capture.spans.map((span) => span.tableState))).toEqual([
       'Replicating',
       'Replicating',
     ]);
@@ -195,7 +195,7 @@ describe('a capture cluster', () => {
     cluster.world.resume('capture-b');
     cluster.bench.run(25 * S);
     expect(cluster.bench.tracedOf('capture.session-lost')).toEqual([]);
-    const rows = captureOf(cluster.world, 'capture-b').view().capture;
+    const rows = captureOf(cluster.world, 'capture-b').status().capture;
     expect(rows.capture).toBe('capture-b#1');
     expect(rows.spans.map((span) => span.tableState)).toEqual(['Replicating']);
     expect(new Set(Object.values(primaries(cluster)))).toEqual(new Set(['capture-a#1']));
@@ -267,9 +267,9 @@ describe('a capture cluster', () => {
     commit(cluster, 'apple', '1');
     const captures = ['capture-a', 'capture-b'].map((process) => captureOf(cluster.world, process));
     const copies = captures.map((capture) => capture.clone());
-    const before = copies.map((copy) => JSON.stringify(copy.view()));
+    const before = copies.map((copy) => JSON.stringify(copy.status()));
     cluster.bench.run(9 * S);
-    expect(copies.map((copy) => JSON.stringify(copy.view()))).toEqual(before);
-    expect(captures.map((capture) => JSON.stringify(capture.view()))).not.toEqual(before);
+    expect(copies.map((copy) => JSON.stringify(copy.status()))).toEqual(before);
+    expect(captures.map((capture) => JSON.stringify(capture.status()))).not.toEqual(before);
   });
 });

@@ -153,17 +153,17 @@ function build(): { world: World; finished: EventOf<'workload.finished'>[] } {
     workloads: [COUNTER],
   });
   const base = { cluster: 'upstream' as const, clockOffsetUs: 0 };
-  world.addProcess({ ...base, id: 'pd-1', kind: 'pd', az: 'az-1', actor: pd });
+  world.addProcess({ ...base, id: 'pd-1', kind: 'pd', zone: 'az-1', actor: pd });
   for (const store of [1, 2]) {
     world.addProcess({
       ...base,
       id: `store-${store}`,
       kind: 'store',
-      az: `az-${store}`,
+      zone: `az-${store}`,
       actor: new PlainStore(store),
     });
   }
-  world.addProcess({ ...base, id: 'client-1', kind: 'client', az: 'az-1', actor });
+  world.addProcess({ ...base, id: 'client-1', kind: 'client', zone: 'az-1', actor });
   const finished: EventOf<'workload.finished'>[] = [];
   world.onRecord = (record: TraceRecord): void => {
     if (record.event.kind === 'workload.finished') finished.push(record.event);
@@ -226,7 +226,7 @@ describe('the client on the kernel', () => {
     }
     expect(copy.traceLength).toBeGreaterThan(2_000);
     expect(copy.traceLength).toBe(world.traceLength);
-    expect(client(copy).view()).toEqual(client(world).view());
+    expect(client(copy).status()).toEqual(client(world).status());
     expect(storedValues(copy)).toEqual(storedValues(world));
   });
 });

@@ -206,7 +206,7 @@ export function etcdGroup(seed: number, members: readonly ProcessId[] = MEMBERS)
       id: process,
       kind: 'pd',
       cluster: 'upstream',
-      az: `az-${i + 1}`,
+      zone: `az-${i + 1}`,
       actor,
       clockOffsetUs: 0,
     });
@@ -214,7 +214,7 @@ export function etcdGroup(seed: number, members: readonly ProcessId[] = MEMBERS)
   const users = members.map((_, i) => new EtcdUser(`user-${i + 1}`, i, () => world.now, seed));
   users.forEach((actor, i) => {
     const id = `user-${i + 1}`;
-    world.addProcess({ id, kind: 'client', cluster: 'upstream', az: 'az-0', actor, clockOffsetUs: 0 });
+    world.addProcess({ id, kind: 'client', cluster: 'upstream', zone: 'az-0', actor, clockOffsetUs: 0 });
   });
   return {
     world,

@@ -46,7 +46,7 @@ export class Listener implements Actor {
   }
 }
 
-/** A cluster with a listener, watched by the checks of what a feed promises. */
+/** A cluster with a listener, watched by the checks of what a changefeed promises. */
 export function listening(options: MiniOptions): { c: MiniCluster; ear: Listener; violations: Violation[] } {
   const c = new MiniCluster(options);
   const ear = new Listener();
@@ -54,7 +54,7 @@ export function listening(options: MiniOptions): { c: MiniCluster; ear: Listener
     id: 'ear',
     kind: 'capture',
     cluster: 'upstream',
-    az: 'az-1',
+    zone: 'az-1',
     actor: ear,
     clockOffsetUs: 0,
   });

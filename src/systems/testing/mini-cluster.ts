@@ -200,7 +200,7 @@ export class MiniCluster {
       id: 'pd-1',
       kind: 'pd',
       cluster: 'upstream',
-      az: 'az-1',
+      zone: 'az-1',
       actor: pd,
       clockOffsetUs: 0,
     });
@@ -212,7 +212,7 @@ export class MiniCluster {
         process: `store-${id}`,
         storeId: id,
         cluster: 'upstream',
-        az: `az-${id}`,
+        zone: `az-${id}`,
         config,
         rules,
         pd: 'pd-1',
@@ -226,7 +226,7 @@ export class MiniCluster {
         id: `store-${id}`,
         kind: 'store',
         cluster: 'upstream',
-        az: `az-${id}`,
+        zone: `az-${id}`,
         actor,
         clockOffsetUs: 0,
       });
@@ -242,7 +242,7 @@ export class MiniCluster {
       id: 'client-1',
       kind: 'client',
       cluster: 'upstream',
-      az: 'az-1',
+      zone: 'az-1',
       actor: client,
       clockOffsetUs: 0,
     });
@@ -273,7 +273,7 @@ export class MiniCluster {
     let term = 0;
     for (const process of this.world.allProcesses()) {
       if (process.kind !== 'store' || process.health !== 'up') continue;
-      for (const led of (process.actor as StoreActor).view(this.world.now).regions) {
+      for (const led of (process.actor as StoreActor).status(this.world.now).regions) {
         if (led.region.id === region && led.leader && led.term > term) {
           found = Number(process.id.slice('store-'.length));
           term = led.term;
@@ -286,7 +286,7 @@ export class MiniCluster {
   regionOn(store: number, region: number): Region | null {
     return (
       this.store(store)
-        .view(this.world.now)
+        .status(this.world.now)
         .regions.find((r) => r.region.id === region)?.region ?? null
     );
   }

@@ -40,7 +40,7 @@ export function torment(seed: number, options: MiniOptions = {}, moving = false)
       const store = `store-${1 + rng.below(stores)}`;
       const regions = cluster
         .store(1 + rng.below(stores))
-        .view(world.now)
+        .status(world.now)
         .regions.map((r) => r.region);
       const region = regions[rng.below(Math.max(1, regions.length))];
       if (dice < 2 && region !== undefined) {

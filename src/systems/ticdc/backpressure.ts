@@ -1,12 +1,12 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { CdcEventBatch, CdcResolved } from '../tikv/msg.ts';
 
-type FeedMessage = CdcEventBatch | CdcResolved;
+type EventFeedMessage = CdcEventBatch | CdcResolved;
 
 interface Waiting {
   readonly from: ProcessId;
   readonly changefeed: ChangefeedId;
-  readonly messages: readonly FeedMessage[];
+  readonly messages: readonly EventFeedMessage[];
 }
 
 /**
@@ -19,7 +19,7 @@ export class Backpressure {
   private streams = new Map<string, Waiting>();
 
   /** True when the message has to wait. */
-  holds(from: ProcessId, message: FeedMessage, hasRoom: (changefeed: ChangefeedId) => boolean): boolean {
+  holds(from: ProcessId, message: EventFeedMessage, hasRoom: (changefeed: ChangefeedId) => boolean): boolean {
     const changefeed = message.stream;
     if (changefeed === undefined) return false;
     const name = `${from}/${changefeed}`;
@@ -32,7 +32,7 @@ export class Backpressure {
   /** The next message for which there is room now, null without one. */
   next(hasRoom: (changefeed: ChangefeedId) => boolean): {
     readonly from: ProcessId;
-    readonly message: FeedMessage;
+    readonly message: EventFeedMessage;
   } | null {
     for (const [name, { from, changefeed, messages }] of this.streams) {
       const [message, ...others] = messages;

@@ -17,11 +17,11 @@ import { Intake } from './intake.ts';
 import { IdSource, setTimer, type CaptureTimer, type Env, type CaptureContext } from './capture-context.ts';
 import { Mirror } from './mirror.ts';
 import type { AgentToOwner, ChangefeedSpec, ConsoleMessage, OwnerToAgent, TicdcMessage } from './msg.ts';
-import type { CaptureOptions, CaptureView } from './options.ts';
+import type { CaptureOptions, CaptureStatus } from './options.ts';
 import { Owner } from './owner.ts';
 import { Processor } from './processor.ts';
 import { Session } from './session.ts';
-import { captureRow } from './view.ts';
+import { captureRow } from './status.ts';
 
 export const R_SUICIDE = 'R-SUICIDE';
 
@@ -254,10 +254,15 @@ export class CaptureActor implements Actor {
     return this.owner !== null;
   }
 
-  view(): CaptureView {
-    const { process, az, config } = this.options;
+  status(): CaptureStatus {
+    const { process, zone, config } = this.options;
     const capture = captureRow(
-      { process, az, capture: this.session.registered ? this.env.capture : '', owner: this.owner !== null },
+      {
+        process,
+        az: zone,
+        capture: this.session.registered ? this.env.capture : '',
+        owner: this.owner !== null,
+      },
       [...this.processor.tables()],
       this.processor.rowsPerTick,
       config.ticdc.processorTickUs,

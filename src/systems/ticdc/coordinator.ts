@@ -3,7 +3,7 @@ import type { ChangefeedRow } from '../../model/frame.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import { TS_MAX, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
-import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import { R_EPOCH_FILTER } from './agent.ts';
 import { CaptureManager } from './capture-manager.ts';
 import type { DdlManager } from './ddl/ddl-manager.ts';
@@ -37,7 +37,7 @@ export class Coordinator {
   private heartbeatAtUs = 0;
   private balanceAtUs: number;
   private moves: { readonly span: string; readonly to: ProcessId }[] = [];
-  private failureNow: FeedStateReason | null = null;
+  private failureNow: ChangefeedStateReason | null = null;
   private syncpoints: Syncpoints | null = null;
   private log: MetaLog | null;
   private tickedAtUs = 0;
@@ -70,12 +70,12 @@ export class Coordinator {
   }
 
   /** Why the changefeed must start over; null while it need not. */
-  get failure(): FeedStateReason | null {
+  get failure(): ChangefeedStateReason | null {
     return this.failureNow;
   }
 
   /** Why a sink is being rebuilt; null while none is. */
-  get warning(): FeedStateReason | null {
+  get warning(): ChangefeedStateReason | null {
     return this.replication.warning;
   }
 

@@ -22,7 +22,7 @@ export class Creation {
     return new Creation(
       changefeeds
         .filter(({ atUs }) => atUs === 0)
-        .map((feed) => specOfFeed(feed, feed.startTs ?? 'beginning')),
+        .map((changefeed) => specOfChangefeed(changefeed, changefeed.startTs ?? 'beginning')),
     );
   }
 
@@ -67,11 +67,11 @@ export class Creation {
 }
 
 /** A changefeed of a document or an action, as captures take it. */
-export function specOfFeed(
-  { targetTs, ...feed }: Omit<ConfiguredChangefeed, 'atUs'>,
+export function specOfChangefeed(
+  { targetTs, ...changefeed }: Omit<ConfiguredChangefeed, 'atUs'>,
   startTs: ChangefeedSpec['startTs'],
 ): ChangefeedSpec {
-  return { ...feed, startTs, ...(targetTs === undefined ? {} : { targetTs: tsOfTarget(targetTs) }) };
+  return { ...changefeed, startTs, ...(targetTs === undefined ? {} : { targetTs: tsOfTarget(targetTs) }) };
 }
 
 /** The first timestamp of a moment of PD's clock, µs. */

@@ -1,5 +1,5 @@
 import type { ChangefeedId } from '../../model/ids.ts';
-import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import type { EtcdCompare, EtcdOp, EtcdRequest } from '../etcd/msg.ts';
 import { CDC_PREFIX, type ChangefeedStatus } from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
@@ -15,7 +15,7 @@ export type Purpose =
       readonly changefeed: ChangefeedId;
       readonly status: ChangefeedStatus;
       /** '' when only the progress moved. */
-      readonly reason: FeedStateReason | null;
+      readonly reason: ChangefeedStateReason | null;
     };
 
 /** Remembers what was asked. Answers that come after the connection broke belong to nothing and are dropped. */

@@ -3,7 +3,7 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import type { UpdateSafePoint, UpdateSafePointResponse } from '../pd/msg.ts';
 import type { CaptureContext } from './capture-context.ts';
 
@@ -22,7 +22,7 @@ export interface Ensured {
   /** PD has said whether it keeps what the changefeed needs. */
   readonly answered: boolean;
   /** Why it does not; null when it does. */
-  readonly lost: FeedStateReason | null;
+  readonly lost: ChangefeedStateReason | null;
 }
 
 interface Ensure extends Ensured {
@@ -112,7 +112,7 @@ export class GcManager {
   }
 
   /** Why a changefeed cannot go on from its checkpoint, null when it can. */
-  lost(checkpoint: Ts, pdNow: Ts, context: CaptureContext): FeedStateReason | null {
+  lost(checkpoint: Ts, pdNow: Ts, context: CaptureContext): ChangefeedStateReason | null {
     if (!ruleOn(context.env.rules, R_GC_SAFEPOINT)) return null;
     if (!this.blocksGc)
       return checkpoint > this.safePoint ? null : ['feed.checkpoint-collected', checkpoint, this.safePoint];

@@ -1,8 +1,8 @@
 export { CaptureActor } from './capture.ts';
-export type { CaptureOptions, CaptureView, ConfiguredChangefeed } from './options.ts';
+export type { CaptureOptions, CaptureStatus, ConfiguredChangefeed } from './options.ts';
 /** Where `EtcdActor.view` finds the election of the capture cluster. */
 export { OWNER_PREFIX } from './keys.ts';
 export { divideRange } from './span.ts';
-export { specOfFeed, tsOfTarget } from './creation.ts';
+export { specOfChangefeed, tsOfTarget } from './creation.ts';
 export { boundsByRegions, boundsByWrites } from './span-splitters.ts';
 export { StatusTap } from './status-tap.ts';

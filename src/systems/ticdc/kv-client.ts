@@ -7,7 +7,7 @@ import { LOGICAL_PER_TICK, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
 import type { ScanRegions, ScanRegionsResponse } from '../pd/msg.ts';
 import type { CdcDeregister, CdcError, CdcEventBatch, CdcRegister } from '../tikv/msg.ts';
-import { blameOf, type Feed, type RegionTask } from './feed.ts';
+import { blameOf, type Subscription, type RegionTask } from './subscription.ts';
 import { smallerEnd, SpanFrontier } from './frontier.ts';
 import { setTimer, type CaptureContext } from './capture-context.ts';
 import { Limiter } from './limiter.ts';
@@ -18,7 +18,7 @@ import type { Sorter } from './sorter.ts';
 import { StoreCache } from './store-cache.ts';
 
 export const R_RANGE_LOCK = 'R-RANGE-LOCK';
-/** Kept at both ends of the feed (tikv#12156). */
+/** Kept at both ends of the event feed (tikv#12156). */
 const R_NO_RTS_BEFORE_INIT = 'R-NO-RTS-BEFORE-INIT';
 export const R_SAFE_INTERVAL = 'R-SAFE-INTERVAL';
 
@@ -54,7 +54,7 @@ export class KvClient {
   readonly range: KeyRange;
   private lock: RangeLock;
   private spanFrontier: SpanFrontier;
-  private feeds = new Map<number, Feed>();
+  private byRequest = new Map<number, Subscription>();
   private scans = new Map<number, { readonly range: KeyRange; readonly sentAtUs: number }>();
   private waiting: RegionTask[] = [];
   private retries = new Map<number, QueuedRetry>();
@@ -80,8 +80,8 @@ export class KvClient {
     return this.spanFrontier;
   }
 
-  get subscriptions(): Iterable<Feed> {
-    return this.feeds.values();
+  get subscriptions(): Iterable<Subscription> {
+    return this.byRequest.values();
   }
 
   start(context: CaptureContext): void {
@@ -90,8 +90,8 @@ export class KvClient {
 
   /** Ends every subscription. */
   close(context: CaptureContext): void {
-    for (const feed of this.feeds.values()) this.deregister(feed, context);
-    this.feeds.clear();
+    for (const subscription of this.byRequest.values()) this.deregister(subscription, context);
+    this.byRequest.clear();
     this.scans.clear();
     this.waiting = [];
     this.retries.clear();
@@ -125,8 +125,8 @@ export class KvClient {
   }
 
   onEvents(message: CdcEventBatch, sorter: Sorter, context: CaptureContext): void {
-    const feed = this.feeds.get(message.requestId);
-    if (feed === undefined) return;
+    const subscription = this.byRequest.get(message.requestId);
+    if (subscription === undefined) return;
     const { rules } = context.env;
     for (const row of message.rows) {
       // A Region may reach beyond the span, and its scan ignores the asked range.
@@ -134,35 +134,36 @@ export class KvClient {
     }
     for (const each of message.txns ?? []) {
       if (!this.isMine(each.key)) continue;
-      const row = feed.matcher.take(each, feed.initialized);
+      const row = subscription.matcher.take(each, subscription.initialized);
       if (row !== null) sorter.push(row, rules);
     }
     if (message.initialized) {
-      feed.initialized = true;
-      feed.risenUs = context.ctx.monotonicUs();
-      for (const row of feed.matcher.takeEarly()) sorter.push(row, rules);
+      subscription.initialized = true;
+      subscription.risenUs = context.ctx.monotonicUs();
+      for (const row of subscription.matcher.takeEarly()) sorter.push(row, rules);
     }
-    if (message.error !== null) this.onError(feed, message.error, context);
+    if (message.error !== null) this.onError(subscription, message.error, context);
   }
 
   onResolved(requestId: number, ts: Ts, context: CaptureContext): void {
-    const feed = this.feeds.get(requestId);
+    const subscription = this.byRequest.get(requestId);
     const { rules, config } = context.env;
-    if (feed === undefined || (!feed.initialized && ruleOn(rules, R_NO_RTS_BEFORE_INIT))) return;
+    if (subscription === undefined || (!subscription.initialized && ruleOn(rules, R_NO_RTS_BEFORE_INIT)))
+      return;
     const lowered = ruleOn(rules, R_SAFE_INTERVAL) ? lowerTs(ts, config.ticdc.safeIntervalUs) : ts;
-    if (lowered <= feed.resolved) return;
-    feed.published = ts;
-    feed.resolved = lowered;
-    feed.risenUs = context.ctx.monotonicUs();
-    this.spanFrontier.forward(feed.lock, lowered);
+    if (lowered <= subscription.resolved) return;
+    subscription.published = ts;
+    subscription.resolved = lowered;
+    subscription.risenUs = context.ctx.monotonicUs();
+    this.spanFrontier.forward(subscription.lock, lowered);
   }
 
   /** The stream to a store broke: its subscriptions begin again from what they reached. */
   onDisconnected(process: ProcessId, context: CaptureContext): void {
-    const broken = [...this.feeds.values()].filter((feed) => feed.process === process);
-    for (const feed of broken) {
-      this.release(feed, context);
-      this.retryLater({ type: 'range', range: feed.lock }, context.env.config.ticdc.retryUs, context);
+    const broken = [...this.byRequest.values()].filter((subscription) => subscription.process === process);
+    for (const subscription of broken) {
+      this.release(subscription, context);
+      this.retryLater({ type: 'range', range: subscription.lock }, context.env.config.ticdc.retryUs, context);
     }
     if (process === context.env.upstreamPd) this.askAgain(Infinity, context);
   }
@@ -188,9 +189,9 @@ export class KvClient {
   /** What holds the frontier: the slowest piece and why it does not move. */
   heldBy(nowUs: number): readonly Held[] {
     const slowest = this.spanFrontier.slowest;
-    for (const feed of this.feeds.values()) {
-      if (!rangesOverlap(feed.lock, slowest)) continue;
-      return blameOf(feed, nowUs);
+    for (const subscription of this.byRequest.values()) {
+      if (!rangesOverlap(subscription.lock, slowest)) continue;
+      return blameOf(subscription, nowUs);
     }
     for (const task of this.waiting) {
       if (rangesOverlap(task.range, slowest)) return [['held.region-waits-for-range', task.region.id]];
@@ -203,19 +204,20 @@ export class KvClient {
 
   get regionsInitialized(): number {
     let count = 0;
-    for (const feed of this.feeds.values()) if (feed.initialized) count++;
+    for (const subscription of this.byRequest.values()) if (subscription.initialized) count++;
     return count;
   }
 
   get regions(): number {
-    return this.feeds.size;
+    return this.byRequest.size;
   }
 
   clone(): KvClient {
     const copy = new KvClient(this.table, this.changefeed, this.span, TS_ZERO, this.wishes);
     copy.lock = this.lock.clone();
     copy.spanFrontier = this.spanFrontier.clone();
-    for (const [id, feed] of this.feeds) copy.feeds.set(id, { ...feed, matcher: feed.matcher.clone() });
+    for (const [id, subscription] of this.byRequest)
+      copy.byRequest.set(id, { ...subscription, matcher: subscription.matcher.clone() });
     copy.scans = new Map(this.scans);
     copy.waiting = this.waiting.slice();
     copy.retries = new Map(this.retries);
@@ -271,7 +273,7 @@ export class KvClient {
     const { checkpoint } = result;
     const requestId = context.ids.next();
     const sinceUs = context.ctx.monotonicUs();
-    this.feeds.set(requestId, {
+    this.byRequest.set(requestId, {
       requestId,
       task,
       lock: wanted,
@@ -302,9 +304,9 @@ export class KvClient {
     context.ctx.send(process, register);
   }
 
-  private onError(feed: Feed, error: CdcError, context: CaptureContext): void {
-    this.release(feed, context);
-    const { task } = feed;
+  private onError(subscription: Subscription, error: CdcError, context: CaptureContext): void {
+    this.release(subscription, context);
+    const { task } = subscription;
     const divide: Retry = { type: 'range', range: task.range };
     switch (error.type) {
       case 'NotLeader': {
@@ -328,20 +330,25 @@ export class KvClient {
   }
 
   /** Unlocks at what was reached, and lets those try that waited for the range. */
-  private release(feed: Feed, context: CaptureContext): void {
-    this.feeds.delete(feed.requestId);
-    context.router.delete(feed.requestId);
-    this.lock.unlock(feed.lock, feed.resolved);
+  private release(subscription: Subscription, context: CaptureContext): void {
+    this.byRequest.delete(subscription.requestId);
+    context.router.delete(subscription.requestId);
+    this.lock.unlock(subscription.lock, subscription.resolved);
     const waiting = this.waiting;
     this.waiting = [];
     for (const task of waiting) this.subscribe(task, context);
   }
 
-  private deregister(feed: Feed, context: CaptureContext): void {
-    context.router.delete(feed.requestId);
-    const region = feed.task.region.id;
-    const message: CdcDeregister = { kind: 'cdc.deregister', bytes: 32, requestId: feed.requestId, region };
-    context.ctx.send(feed.process, message);
+  private deregister(subscription: Subscription, context: CaptureContext): void {
+    context.router.delete(subscription.requestId);
+    const region = subscription.task.region.id;
+    const message: CdcDeregister = {
+      kind: 'cdc.deregister',
+      bytes: 32,
+      requestId: subscription.requestId,
+      region,
+    };
+    context.ctx.send(subscription.process, message);
   }
 
   /** At once while the Region has not failed too often lately, else from the queue. */

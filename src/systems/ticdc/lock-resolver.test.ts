@@ -14,7 +14,7 @@ import type {
 import { CONFIG } from '../testing/capture-cluster.ts';
 import { FakeContext } from '../testing/fake-context.ts';
 import type { CaptureTimer, CaptureContext } from './capture-context.ts';
-import type { Feed } from './feed.ts';
+import type { Subscription } from './subscription.ts';
 import { LockResolver, R_RESOLVE_STUCK_LOCKS } from './lock-resolver.ts';
 import { Matcher } from './matcher.ts';
 import { kitOf } from './testing.ts';
@@ -51,11 +51,11 @@ function lockOf(key: string, primary: string, more: Partial<LockInfo> = {}): Loc
   return { key, primary, startTs, ttlMs: TTL_MS, minCommitTs, asyncCommit: false, secondaries: [], ...more };
 }
 
-/** A resolver with feeds of two Regions, whose PD and stores the test plays. */
+/** A resolver with subscriptions to two Regions, whose PD and stores the test plays. */
 class Bench {
   readonly ctx = new FakeContext('capture-a');
   readonly resolver = new LockResolver();
-  readonly feeds: Feed[] = [feedOf(LEFT, 1), feedOf(RIGHT, 2)];
+  readonly subscriptions: Subscription[] = [subscriptionOf(LEFT, 1), subscriptionOf(RIGHT, 2)];
   private readonly context: CaptureContext;
 
   constructor(off: readonly string[] = []) {
@@ -66,8 +66,8 @@ class Bench {
   passTo(untilUs: number): this {
     for (let timer = this.ctx.nextTimer(untilUs); timer !== null; timer = this.ctx.nextTimer(untilUs)) {
       const { kind, due } = timer as CaptureTimer;
-      if (kind === 'ticdc.resolve-locks') this.resolver.tick(this.feeds, this.context);
-      else if (due !== undefined) this.resolver.timer(due, this.feeds, this.context);
+      if (kind === 'ticdc.resolve-locks') this.resolver.tick(this.subscriptions, this.context);
+      else if (due !== undefined) this.resolver.timer(due, this.subscriptions, this.context);
       this.pd();
     }
     return this;
@@ -104,13 +104,13 @@ class Bench {
     error: RegionError | null = null,
   ): this {
     const message = { bytes: 1, request, call, error, keyError: null, ...body } as TxnResponse;
-    expect(this.resolver.receive(to, message, this.feeds, this.context)).toBe(true);
+    expect(this.resolver.receive(to, message, this.subscriptions, this.context)).toBe(true);
     return this;
   }
 
   /** Lets the right Region stand still until it is scanned, and answers with these locks. */
   find(locks: readonly LockInfo[]): this {
-    this.feeds.shift();
+    this.subscriptions.shift();
     const scan = this.start()
       .passTo(23 * S)
       .one('kv.scan-lock');
@@ -130,7 +130,7 @@ class Bench {
       if (ask.kind === 'pd.tso-request') {
         const last = composeTs(Math.floor(this.ctx.nowUs / 1_000), 0);
         const grant = { kind: 'pd.tso-response', bytes: 1, id: ask.id, last, count: 1, error: null } as const;
-        this.resolver.receive('pd-1', grant, this.feeds, this.context);
+        this.resolver.receive('pd-1', grant, this.subscriptions, this.context);
         this.pd();
         continue;
       }
@@ -147,12 +147,12 @@ class Bench {
           { store: 2, process: 'store-2' },
         ],
       };
-      this.resolver.receive('pd-1', answer, this.feeds, this.context);
+      this.resolver.receive('pd-1', answer, this.subscriptions, this.context);
     }
   }
 }
 
-function feedOf(region: Region, requestId: number): Feed {
+function subscriptionOf(region: Region, requestId: number): Subscription {
   const range = { startKey: region.startKey, endKey: region.endKey };
   return {
     requestId,
@@ -173,7 +173,7 @@ describe('the watchdog over resolved timestamps', () => {
     const bench = new Bench().start();
     for (let at = 1; at <= 19; at++) {
       bench.passTo(at * S);
-      (bench.feeds[0] as Feed).risenUs = at * S;
+      (bench.subscriptions[0] as Subscription).risenUs = at * S;
     }
     expect(bench.requests()).toEqual([]);
     const scan = bench.passTo(23 * S).one('kv.scan-lock');
@@ -181,13 +181,13 @@ describe('the watchdog over resolved timestamps', () => {
     // Nothing follows an unanswered scan but the same scan again.
     bench.answer(scan, { kind: 'kv.scan-lock-response', locks: [] });
     expect(bench.passTo(29 * S).requests()).toEqual([]);
-    (bench.feeds[0] as Feed).risenUs = 29 * S;
+    (bench.subscriptions[0] as Subscription).risenUs = 29 * S;
     expect(bench.passTo(33 * S).one('kv.scan-lock')).toMatchObject({ region: 2 });
   });
 
   test('does nothing while a Region is not initialized, and with its rule off', () => {
     const scanning = new Bench();
-    for (const feed of scanning.feeds) feed.initialized = false;
+    for (const subscription of scanning.subscriptions) subscription.initialized = false;
     expect(
       scanning
         .start()
@@ -204,7 +204,7 @@ describe('the watchdog over resolved timestamps', () => {
 
   test('asks the new leader when the old one sends it on', () => {
     const bench = new Bench();
-    bench.feeds.shift();
+    bench.subscriptions.shift();
     const scan = bench
       .start()
       .passTo(23 * S)

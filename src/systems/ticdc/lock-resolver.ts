@@ -17,7 +17,7 @@ import type { Inquiry, Step } from '../tikv-client/txn/lock-inquiry.ts';
 import type { KvBody } from '../tikv-client/txn/send.ts';
 import { callId, setTimer } from './capture-context.ts';
 import type { CaptureContext } from './capture-context.ts';
-import type { Feed } from './feed.ts';
+import type { Subscription } from './subscription.ts';
 
 export const R_RESOLVE_STUCK_LOCKS = 'R-RESOLVE-STUCK-LOCKS';
 
@@ -74,28 +74,33 @@ export class LockResolver {
     setTimer(context, context.env.config.ticdc.resolveLockTickUs, 'ticdc.resolve-locks');
   }
 
-  tick(feeds: Iterable<Feed>, context: CaptureContext): void {
+  tick(subscriptions: Iterable<Subscription>, context: CaptureContext): void {
     this.start(context);
     if (!ruleOn(context.env.rules, R_RESOLVE_STUCK_LOCKS)) return;
-    const host = this.host(feeds, context);
+    const host = this.host(subscriptions, context);
     this.tikv?.sweep(host, context.ctx);
-    if (this.askedTime || this.stuck(feeds, context).length === 0) return;
+    if (this.askedTime || this.stuck(subscriptions, context).length === 0) return;
     this.askedTime = true;
     this.tikv ??= new TikvClient(context.env.upstreamPdMembers, context.env.config.client);
     this.tikv.askTs(TIME, host, context.ctx);
   }
 
   /** False when the message is no answer to this resolver. */
-  receive(from: ProcessId, message: Message, feeds: Iterable<Feed>, context: CaptureContext): boolean {
-    return this.tikv?.receive(from, message, this.host(feeds, context), context.ctx) ?? false;
+  receive(
+    from: ProcessId,
+    message: Message,
+    subscriptions: Iterable<Subscription>,
+    context: CaptureContext,
+  ): boolean {
+    return this.tikv?.receive(from, message, this.host(subscriptions, context), context.ctx) ?? false;
   }
 
-  timer(due: object, feeds: Iterable<Feed>, context: CaptureContext): void {
-    this.tikv?.timer(due as ClientTimer, this.host(feeds, context), context.ctx);
+  timer(due: object, subscriptions: Iterable<Subscription>, context: CaptureContext): void {
+    this.tikv?.timer(due as ClientTimer, this.host(subscriptions, context), context.ctx);
   }
 
-  disconnected(peer: ProcessId, feeds: Iterable<Feed>, context: CaptureContext): void {
-    this.tikv?.disconnected(peer, this.host(feeds, context), context.ctx);
+  disconnected(peer: ProcessId, subscriptions: Iterable<Subscription>, context: CaptureContext): void {
+    this.tikv?.disconnected(peer, this.host(subscriptions, context), context.ctx);
   }
 
   clone(): LockResolver {
@@ -116,9 +121,9 @@ export class LockResolver {
   }
 
   /** PD's time: locks of transactions that have begun by now are looked for. */
-  onTime(nowTs: Ts, feeds: Iterable<Feed>, context: CaptureContext): void {
+  onTime(nowTs: Ts, subscriptions: Iterable<Subscription>, context: CaptureContext): void {
     this.askedTime = false;
-    for (const region of this.stuck(feeds, context)) {
+    for (const region of this.stuck(subscriptions, context)) {
       this.lookedUs.set(region.id, context.ctx.monotonicUs());
       this.scanning.add(region.id);
       this.scan(region, '', nowTs, context);
@@ -149,11 +154,11 @@ export class LockResolver {
   }
 
   /** Regions whose resolved ts stands still and which are due for a look, each once. */
-  private stuck(feeds: Iterable<Feed>, context: CaptureContext): readonly Region[] {
+  private stuck(subscriptions: Iterable<Subscription>, context: CaptureContext): readonly Region[] {
     const { resolveLockLagUs, resolveLockIntervalUs } = context.env.config.ticdc;
     const nowUs = context.ctx.monotonicUs();
     const found = new Map<RegionId, Region>();
-    for (const { initialized, risenUs, task } of feeds) {
+    for (const { initialized, risenUs, task } of subscriptions) {
       if (!initialized || nowUs - risenUs < resolveLockLagUs) continue;
       const { region } = task;
       const rested = nowUs - (this.lookedUs.get(region.id) ?? -Infinity) >= resolveLockIntervalUs;
@@ -224,15 +229,15 @@ export class LockResolver {
     must(this.tikv, 'client').call(question, spec, this.host([], context), context.ctx);
   }
 
-  private host(feeds: Iterable<Feed>, context: CaptureContext): ResolverHost {
-    return new ResolverHost(this, feeds, context);
+  private host(subscriptions: Iterable<Subscription>, context: CaptureContext): ResolverHost {
+    return new ResolverHost(this, subscriptions, context);
   }
 }
 
 class ResolverHost implements ClientHost {
   constructor(
     private readonly resolver: LockResolver,
-    private readonly feeds: Iterable<Feed>,
+    private readonly subscriptions: Iterable<Subscription>,
     private readonly context: CaptureContext,
   ) {}
 
@@ -261,7 +266,7 @@ class ResolverHost implements ClientHost {
   }
 
   onTs(_caller: number, ts: Ts): void {
-    this.resolver.onTime(ts, this.feeds, this.context);
+    this.resolver.onTime(ts, this.subscriptions, this.context);
   }
 
   wake(us: number, due: object): void {

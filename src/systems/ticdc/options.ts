@@ -1,13 +1,13 @@
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureRow, ChangefeedRow } from '../../model/frame.ts';
-import type { AzId, ChangefeedId, ProcessId } from '../../model/ids.ts';
+import type { ZoneId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { Precautions } from '../../model/recovery.ts';
 import type { Table } from '../../model/table-row.ts';
 
 /** How a capture is started: its place, its settings and whom it talks to. */
 export interface CaptureOptions {
   readonly process: ProcessId;
-  readonly az: AzId;
+  readonly zone: ZoneId;
   readonly config: SystemConfig;
   readonly rules: RuleSet;
   readonly etcd: ProcessId;
@@ -40,7 +40,7 @@ export interface ConfiguredChangefeed extends Precautions {
   readonly splitKeys?: readonly string[];
 }
 
-export interface CaptureView {
+export interface CaptureStatus {
   /** All of the page's row but its health, which the process itself cannot know. */
   readonly capture: Omit<CaptureRow, 'health'>;
   /** Null unless this capture owns. */

@@ -10,13 +10,13 @@ import { Mirror } from './mirror.ts';
 import { Owner } from './owner.ts';
 import { kitOf } from './testing.ts';
 
-const FEED = { id: 'cf-1', startKey: '', endKey: '', spans: 1, startTs: 'now' as const };
+const CHANGEFEED = { id: 'cf-1', startKey: '', endKey: '', spans: 1, startTs: 'now' as const };
 const STATUS = { checkpoint: composeTs(5, 0), resolved: composeTs(5, 0), state: 'normal' as const, epoch: 1 };
 
 test('goes on after a refused write, though the watch never shows the revision of the answer', () => {
   const mirror = new Mirror();
   const kv = (key: string, value: string) => ({ key, value, createRevision: 3, modRevision: 3, lease: 0 });
-  mirror.load([kv(infoKey('cf-1'), encodeInfo(FEED)), kv(statusKey('cf-1'), encodeStatus(STATUS))], 3);
+  mirror.load([kv(infoKey('cf-1'), encodeInfo(CHANGEFEED)), kv(statusKey('cf-1'), encodeStatus(STATUS))], 3);
   const ctx = new FakeContext('capture-a');
   const context = kitOf(ctx, CONFIG);
   const etcd = new EtcdClient();

@@ -19,7 +19,7 @@ import { LogCleanup } from './redo/cleanup.ts';
 import { Retries } from './retries.ts';
 import { announce } from './sinks/watermark.ts';
 import { StatusWriter, type StatusWrite } from './status-writer.ts';
-import { changefeedRow } from './view.ts';
+import { changefeedRow } from './status.ts';
 
 /** tiflow: cdc/owner/ddl_sink.go */
 const ANNOUNCE_EVERY_US = 1_000_000;

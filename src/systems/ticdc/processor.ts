@@ -9,7 +9,7 @@ import { Agent } from './agent.ts';
 import type { JobPuller } from './ddl/job-puller.ts';
 import { infoKey, isRunning } from './keys.ts';
 import { setTimer, type CaptureTimer, type CaptureContext } from './capture-context.ts';
-import type { Feed } from './feed.ts';
+import type { Subscription } from './subscription.ts';
 import { LockResolver } from './lock-resolver.ts';
 import type { Mirror } from './mirror.ts';
 import type { AgentToOwner, OwnerToAgent } from './msg.ts';
@@ -103,10 +103,10 @@ export class Processor {
         this.agentOf(table)?.tableByKey(table)?.onSinkTimer(due, context);
         return;
       case 'ticdc.lock-resolver':
-        this.resolver.timer(due, this.feeds(), context);
+        this.resolver.timer(due, this.subscriptions(), context);
         return;
       case 'ticdc.resolve-locks':
-        this.resolver.tick(this.feeds(), context);
+        this.resolver.tick(this.subscriptions(), context);
         return;
       default:
         unreachable(kind);
@@ -143,7 +143,7 @@ export class Processor {
   /** An answer of either cluster's stores or PD: whoever asked takes it. */
   receive(from: ProcessId, message: Message, context: CaptureContext): void {
     for (const { redo } of this.agents.values()) if (redo?.receive(from, message, context) === true) return;
-    if (this.resolver.receive(from, message, this.feeds(), context)) return;
+    if (this.resolver.receive(from, message, this.subscriptions(), context)) return;
     for (const table of this.tables()) if (table.receive(from, message, context)) return;
   }
 
@@ -156,7 +156,7 @@ export class Processor {
     for (const { redo } of this.agents.values()) redo?.disconnected(peer, context);
     for (const table of this.tables()) table.onDisconnected(peer, context);
     for (const { jobs } of this.agents.values()) jobs?.client.onDisconnected(peer, context);
-    this.resolver.disconnected(peer, this.feeds(), context);
+    this.resolver.disconnected(peer, this.subscriptions(), context);
   }
 
   /** Another member of the upstream PD is asked from now on: also what the former one has not answered. */
@@ -206,7 +206,7 @@ export class Processor {
     }
   }
 
-  private *feeds(): Iterable<Feed> {
+  private *subscriptions(): Iterable<Subscription> {
     for (const { client } of this.pullers()) yield* client.subscriptions;
   }
 

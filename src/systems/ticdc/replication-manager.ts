@@ -4,7 +4,7 @@ import type { CaptureId } from '../../model/ids.ts';
 import type { Table } from '../../model/table-row.ts';
 import { maxTs, minTs, TS_MAX, type Ts } from '../../model/ts.ts';
 import type { Held } from '../../model/words/held.ts';
-import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import type { CaptureManager } from './capture-manager.ts';
 import type { DdlManager } from './ddl/ddl-manager.ts';
 import type { Placement } from './schedulers.ts';
@@ -33,11 +33,11 @@ export class ReplicationManager {
   private sets = new Map<string, ReplicationSet>();
   private heldBy = new Map<string, readonly Held[]>();
   /** By span, why its sink is being rebuilt. */
-  private warnings = new Map<string, FeedStateReason>();
+  private warnings = new Map<string, ChangefeedStateReason>();
   /** The resolved ts that each span reported last; kept only without R-REDO-MONOTONE. */
   private reported = new Map<string, Ts>();
   private dispatches: Dispatch[] = [];
-  private failure: FeedStateReason | null = null;
+  private failure: ChangefeedStateReason | null = null;
 
   constructor(
     private readonly spec: ChangefeedSpec,
@@ -55,7 +55,7 @@ export class ReplicationManager {
   }
 
   /** Why a sink is being rebuilt; null while none is. */
-  get warning(): FeedStateReason | null {
+  get warning(): ChangefeedStateReason | null {
     const [first = null] = this.warnings.values();
     return first;
   }
@@ -157,7 +157,7 @@ export class ReplicationManager {
   }
 
   /** The newest failure of a span since the last call; null for none. */
-  takeFailure(): FeedStateReason | null {
+  takeFailure(): ChangefeedStateReason | null {
     const { failure } = this;
     this.failure = null;
     return failure;

@@ -1,7 +1,7 @@
 import type { CaptureId } from '../../model/ids.ts';
 import { maxTs, type Ts } from '../../model/ts.ts';
 import type { SpanState } from '../../model/trace.ts';
-import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import type { Span, TableState } from './msg.ts';
 
 export type Role = 'Primary' | 'Secondary' | 'Undetermined';
@@ -37,7 +37,7 @@ export class ReplicationSet {
   private stateNow: SpanState = 'Absent';
   private primaryNow: CaptureId | null = null;
   private roles = new Map<CaptureId, Role>();
-  private failureNow: FeedStateReason | null = null;
+  private failureNow: ChangefeedStateReason | null = null;
 
   constructor(
     readonly span: Span,
@@ -69,7 +69,7 @@ export class ReplicationSet {
   }
 
   /** Why the changefeed must start over: two captures replicate the span. Null while they do not. */
-  get failure(): FeedStateReason | null {
+  get failure(): ChangefeedStateReason | null {
     return this.failureNow;
   }
 

@@ -1,6 +1,6 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import type { CaptureContext } from './capture-context.ts';
 import type { Coordinator } from './coordinator.ts';
 import type { ChangefeedStatus } from './keys.ts';
@@ -22,7 +22,7 @@ interface Errors {
 
 export interface Transition {
   readonly status: ChangefeedStatus;
-  readonly reason: FeedStateReason;
+  readonly reason: ChangefeedStateReason;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import type { FeedStateReason } from '../../model/words/servers.ts';
+import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import type { EtcdCompare, EtcdOp, EtcdTxnResponse } from '../etcd/msg.ts';
 import type { EtcdClient } from './etcd-client.ts';
 import { encodeInfo, encodeStatus, infoKey, statusKey, type ChangefeedStatus } from './keys.ts';
@@ -13,7 +13,7 @@ export const R_OWNER_TXN_GUARD = 'R-OWNER-TXN-GUARD';
 export interface StatusWrite {
   readonly status: ChangefeedStatus;
   /** Why the state changes; null where only progress is saved. */
-  readonly reason: FeedStateReason | null;
+  readonly reason: ChangefeedStateReason | null;
   /** The changefeed's new configuration, saved in the same transaction. */
   readonly info?: ChangefeedSpec;
 }

@@ -75,7 +75,7 @@ function sleepers(c: MiniCluster): number[] {
   return [1, 2, 3].filter((store) =>
     c
       .store(store)
-      .view(c.world.now)
+      .status(c.world.now)
       .peers.some((peer) => peer.region === 1 && peer.note === 'hibernated'),
   );
 }
@@ -98,7 +98,7 @@ function heal(c: MiniCluster, others: readonly string[]): void {
   for (const other of others) c.world.external(() => c.world.healFault(`cut ${other}`));
 }
 
-describe('the feed of a hibernating Region', () => {
+describe('the event feed of a hibernating Region', () => {
   it('goes on resolving: CheckLeader confirms the leader without waking anybody', () => {
     const { c, ear, violations } = listening({ config: hibernating(2) });
     c.run(1);

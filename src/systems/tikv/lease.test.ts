@@ -12,5 +12,5 @@ test('a leader renews its lease though nobody reads or writes, until it sleeps',
   }
   const asleep = watched({ config: { ...TEST_CONFIG, raft: { ...TEST_CONFIG.raft, hibernate: true } } });
   asleep.run(6);
-  expect(asleep.store(1).view(asleep.world.now).peers[0]?.note).toBe('hibernated');
+  expect(asleep.store(1).status(asleep.world.now).peers[0]?.note).toBe('hibernated');
 });

@@ -305,7 +305,7 @@ describe('a Region where nothing happens', () => {
   const asleep = (c: MiniCluster, store: number): boolean =>
     c
       .store(store)
-      .view(c.world.now)
+      .status(c.world.now)
       .peers.some((p) => p.region === 1 && p.note === 'hibernated');
   const quiet = (): MiniCluster => {
     const c = new MiniCluster({ config: HIBERNATING });
@@ -349,6 +349,6 @@ describe('a Region where nothing happens', () => {
   it('sleeps with a clone of the world as it did before', () => {
     const c = quiet();
     const copy = c.store(2).clone();
-    expect(copy.view(c.world.now).peers[0]?.note).toBe('hibernated');
+    expect(copy.status(c.world.now).peers[0]?.note).toBe('hibernated');
   });
 });

@@ -12,9 +12,9 @@ import type { TsReady } from './timestamps.ts';
 /** The store's line to PD: which member it talks to, what that one must hear first, and what waits for timestamps. */
 
 export function registerStore(s: Store, ctx: Context): void {
-  const { process, storeId, az, labels, learners, address } = s.options;
+  const { process, storeId, zone, labels, learners, address } = s.options;
   const hello: RegisterStore = {
-    ...{ kind: 'pd.register-store', bytes: 64, store: storeId, process, az, address },
+    ...{ kind: 'pd.register-store', bytes: 64, store: storeId, process, zone, address },
     ...(labels === undefined ? {} : { labels }),
     ...(learners === true ? { learners } : {}),
   };

@@ -44,7 +44,7 @@ describe('a store', () => {
     const c = new MiniCluster({ workloads: [counter(8, 100)], config });
     let before = 0;
     while (c.count('region.split-proposed') === 0 && c.world.now < 20_000_000) {
-      before = c.store(1).view(c.world.now).regions[0]?.bytes ?? 0;
+      before = c.store(1).status(c.world.now).regions[0]?.bytes ?? 0;
       c.run(0.001);
     }
     expect(before).toBeGreaterThanOrEqual(1.5 * regionSplitBytes);
@@ -102,7 +102,7 @@ describe('a store', () => {
       (s) =>
         c
           .store(s)
-          .view(c.world.now)
+          .status(c.world.now)
           .peers.find((p) => p.region === 1)?.applied,
     );
     expect(applied[0]).toBe(applied[1]);
@@ -122,7 +122,7 @@ describe('a store', () => {
       (s) =>
         c
           .store(s)
-          .view(c.world.now)
+          .status(c.world.now)
           .peers.find((p) => p.region === 1)?.applied,
     );
     expect(peers[0]).toBe(peers[1]);

@@ -58,8 +58,8 @@ import type { Replica } from './replicas.ts';
 import { sameReplica } from './replicas.ts';
 import { TxnService } from './txn/service.ts';
 import type { TsTimeout } from './timestamps.ts';
-import { peerDetail, viewStore } from './view.ts';
-import type { PeerDetail, StoreView } from './view.ts';
+import { peerDetail, storeStatus } from './status.ts';
+import type { PeerDetail, StoreStatus } from './status.ts';
 
 type Incoming = TikvMessage | PdMessage | Misdirected;
 
@@ -445,7 +445,7 @@ export class StoreActor implements Actor {
 
   /** A store that joins the cluster of this one, with nothing yet. */
   newcomer(
-    place: Pick<StoreOptions, 'process' | 'storeId' | 'az' | 'labels' | 'rng' | 'address'>,
+    place: Pick<StoreOptions, 'process' | 'storeId' | 'zone' | 'labels' | 'rng' | 'address'>,
   ): StoreActor {
     const { diskLost: _ownDisk, rawResolvedTs: _ownSetting, learners: _ownRole, ...options } = this.s.options;
     return new StoreActor({ ...options, labels: undefined, ...place, bootstrap: [], campaign: [] });
@@ -479,8 +479,8 @@ export class StoreActor implements Actor {
   }
 
   /** What the page and the inspector may know. */
-  view(nowUs: number): StoreView {
-    return viewStore(this.s, this.cdc, nowUs);
+  status(nowUs: number): StoreStatus {
+    return storeStatus(this.s, this.cdc, nowUs);
   }
 
   /** Raft detail of one peer, null when the store has none of the Region. */

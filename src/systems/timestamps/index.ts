@@ -1,4 +1,4 @@
-/** The door of the timestamps library: imported by pd (allocator) and tikv (provider). */
+/** The entry point of the timestamps library: imported by pd (allocator) and tikv (provider). */
 export {
   BATCH_LIST_MAX,
   BatchTsoProvider,

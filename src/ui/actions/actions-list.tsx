@@ -4,7 +4,7 @@ import { offersFor } from '../offers/offers.ts';
 import { describe } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
-import { showView } from '../state/show-view.ts';
+import { showPane } from '../state/show-pane.ts';
 import { say } from '../strings/index.ts';
 import { withRealIds } from '../subjects/imported.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
@@ -26,12 +26,12 @@ export function ActionsList({
 }) {
   const page = usePage();
   const { store, controller } = page;
-  const { frame, doc, look } = store.getState();
+  const { frame, scenario, look } = store.getState();
   if (frame === null) return null;
   const offers = offersFor(frame, target);
   // The story view knows an imported cluster's stores and Regions by their real ids only.
   const named = (words: string) =>
-    look === 'story' && doc !== null && isImported(doc) ? withRealIds(words, doc) : words;
+    look === 'story' && scenario !== null && isImported(scenario) ? withRealIds(words, scenario) : words;
   const name = named(describe(frame, target)?.name ?? '');
   const groups = (['messages', 'regions', 'processes', 'faults', 'data'] as const)
     .map((group) => offers.filter((offer) => offer.group === group))
@@ -50,7 +50,7 @@ export function ActionsList({
         className="menu-item"
         onSelect={() => {
           controller.select(target);
-          showView(controller, 'inspector');
+          showPane(controller, 'inspector');
         }}
       >
         {say.menu.inspect}

@@ -2,7 +2,7 @@ import { Command } from 'cmdk';
 import { useState } from 'react';
 import { ACTIONS, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
-import { LOOKS } from '../../scenario/link/view.ts';
+import { LOOKS } from '../../scenario/link/viewpoint.ts';
 import { libraryList } from '../../scenario/library/index.ts';
 import { allOffers, offersFor } from '../offers/offers.ts';
 import type { Offer } from '../offers/offer.ts';
@@ -12,11 +12,11 @@ import { huntHere, openBuilder } from '../state/navigate.ts';
 import { usePage } from '../state/context.ts';
 import { resetLayout } from '../state/layout.ts';
 import { actAlone } from '../state/act-alone.ts';
-import { showView } from '../state/show-view.ts';
-import { offeredOf, VIEWS } from '../state/views.ts';
+import { showPane } from '../state/show-pane.ts';
+import { offeredOf, PANES } from '../state/panes.ts';
 import { selectMessage } from '../state/messages.ts';
 import type { Page } from '../state/page.ts';
-import type { ViewId } from '../state/views.ts';
+import type { PaneId } from '../state/panes.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, tellStory } from '../strings/index.ts';
 import { rank } from './palette-rank.ts';
@@ -29,7 +29,7 @@ interface Choice {
   readonly run: () => void;
 }
 
-const VIEW_KEYS: Readonly<Partial<Record<ViewId, string>>> = { inspector: 'I', log: 'L', checks: 'C' };
+const PANE_KEYS: Readonly<Partial<Record<PaneId, string>>> = { inspector: 'I', log: 'L', checks: 'C' };
 
 /** What is searched ({@link rank}); no two actions have the same. */
 function valueOf({ group, words, hint }: Choice): string {
@@ -174,8 +174,8 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
     ...others.map((offer) => fromOffer(offer.group)(offer)),
-    ...offeredOf(VIEWS, store.getState().doc).map((id) =>
-      plain('go', say.palette.show(say.views[id]), VIEW_KEYS[id] ?? '', () => showView(controller, id)),
+    ...offeredOf(PANES, store.getState().scenario).map((id) =>
+      plain('go', say.palette.show(say.panes[id]), PANE_KEYS[id] ?? '', () => showPane(controller, id)),
     ),
     ...(frame === null
       ? []
@@ -209,7 +209,7 @@ function makeEntries(page: Page, close: () => void, setText: (text: string) => v
     plain('page', say.glossary.title, 'H', () => store.setState({ dialog: 'glossary' })),
     plain('page', say.help.title, '?', () => store.setState({ dialog: 'help' })),
     ...THEME_CHOICES.map((theme) => plain('page', say.header.theme[theme], '', () => page.setTheme(theme))),
-    plain('page', say.views.resetLayout, '', () => resetLayout(store)),
+    plain('page', say.panes.resetLayout, '', () => resetLayout(store)),
     ...LANGUAGES.map(({ id, name }) =>
       plain('page', `${say.header.language}: ${name}`, '', () => void page.setLanguage(id)),
     ),

@@ -1,4 +1,4 @@
-/** CSS pixels in the coordinates of one view. */
+/** CSS pixels in the coordinates of one pane. */
 export interface Point {
   readonly x: number;
   readonly y: number;

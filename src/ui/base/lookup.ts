@@ -20,8 +20,10 @@ export const upstreamRegions: (rows: Frame['regions']) => readonly RegionRow[] =
 );
 
 /** Zones that hold a store of the upstream cluster, in the order of the document. */
-export function storeZones({ azs, stores }: Frame): Frame['azs'] {
-  return azs.filter(({ id }) => stores.some(({ az, cluster }) => az === id && cluster === 'upstream'));
+export function storeZones({ azs: zones, stores }: Frame): Frame['azs'] {
+  return zones.filter(({ id }) =>
+    stores.some(({ az: zone, cluster }) => zone === id && cluster === 'upstream'),
+  );
 }
 
 export const hibernating: (rows: Frame['peers']) => ReadonlySet<RegionId> = memo(

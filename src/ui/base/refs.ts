@@ -13,7 +13,7 @@ export const refTo = {
   /** With its database: `bank.journal`. */
   table: (name: string): EntityRef => `table:${name}`,
   message: (id: number): EntityRef => `message:${id}`,
-  az: (id: string): EntityRef => `az:${id}`,
+  zone: (id: string): EntityRef => `az:${id}`,
   link: (a: string, b: string): EntityRef => `link:${a}/${b}`,
 };
 

@@ -1,15 +1,15 @@
-import type { AzRow, Frame } from '../../model/frame.ts';
+import type { ZoneRow, Frame } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
 
 /** The page says "zone". Saved documents number theirs as "AZ 1" or "Data centre 1"; any other name is its author's choice. */
-export function zoneName({ name }: AzRow): string {
+export function zoneName({ name }: ZoneRow): string {
   const number = /^(?:AZ|Data centre|Zone) (\d+)$/.exec(name)?.[1];
   return number === undefined ? name : say.story.zone(number);
 }
 
 /** The name of the zone `id`, or the id where the frame has no such zone. */
-export function zoneNameIn({ azs }: Pick<Frame, 'azs'>, id: string): string {
-  return zoneName(azs.find((zone) => zone.id === id) ?? { id, name: id });
+export function zoneNameIn({ azs: zones }: Pick<Frame, 'azs'>, id: string): string {
+  return zoneName(zones.find((zone) => zone.id === id) ?? { id, name: id });
 }
 
 /** The same inside a sentence: "Cut zone 2 off". */

@@ -5,7 +5,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { setPaths } from '../../scenario/document/set.ts';
 import { withRule } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
-import type { EngineDoor, TraceFilter } from '../../worker/protocol.ts';
+import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
 import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
 import { kindsFor } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';
@@ -18,20 +18,20 @@ import { rowsOf } from './steps.ts';
 import type { Row } from './steps.ts';
 import { witnessesOf } from './witnesses.ts';
 
-type RunEngine = Pick<EngineDoor, 'load' | 'advance' | 'seek' | 'trace'> & { close(): void };
+type RunEngine = Pick<EngineCalls, 'load' | 'advance' | 'seek' | 'trace'> & { close(): void };
 
 /** One story with a rule and without it, up to the damage. */
 export interface Both {
   readonly damage: Damage;
   readonly subject: Damaged | null;
   readonly rows: readonly Row[];
-  /** When the view begins to play: a little before the runs part. */
+  /** When the screen begins to play: a little before the runs part. */
   readonly from: SimTime;
   /** The picture of each run, at even steps from `from` to the damage. */
   readonly safe: readonly Picture[];
   readonly broken: readonly Picture[];
   /** The run without the rule, to look around in. */
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   /** What is wrong with the rule, too; null: nothing. */
   readonly alsoBroken: Damage | null;
 }
@@ -45,11 +45,11 @@ const PICTURES = 16;
 const SHOWS_DAMAGE: ReadonlySet<Subject['is']> = new Set(['clocks', 'spans', 'sink', 'gate', 'relay']);
 
 /** The document with the rule and without it; settings that only belong to a fault of the real system come with both. */
-export function docsOf(
+export function scenariosOf(
   rule: RuleSpec,
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
 ): Result<{ readonly safe: ScenarioDoc; readonly broken: ScenarioDoc }> {
-  const set = rule.given === undefined ? ok(doc) : setPaths(doc, rule.given);
+  const set = rule.given === undefined ? ok(scenario) : setPaths(scenario, rule.given);
   if (!set.ok) return set;
   const side = (on: boolean): ScenarioDoc => ({
     ...set.value,
@@ -63,22 +63,22 @@ export function docsOf(
 export async function runBoth(
   startEngine: () => RunEngine,
   rule: RuleSpec,
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   progress: (share: number) => void = () => undefined,
 ): Promise<Result<Both | null>> {
-  const docs = docsOf(rule, doc);
-  if (!docs.ok) return docs;
+  const scenarios = scenariosOf(rule, scenario);
+  if (!scenarios.ok) return scenarios;
   const engines = [startEngine(), startEngine()] as const;
   const [without, with_] = engines;
   try {
     for (const [engine, each] of [
-      [without, docs.value.broken],
-      [with_, docs.value.safe],
+      [without, scenarios.value.broken],
+      [with_, scenarios.value.safe],
     ] as const) {
       const loaded = await engine.load(each, null, kindsToKeep(each));
       if (!loaded.ok) return loaded;
     }
-    const damage = await findDamage(without, docs.value.broken, rule.guards, progress);
+    const damage = await findDamage(without, scenarios.value.broken, rule.guards, progress);
     if (damage === null) return ok(null);
     await advanceTo(with_, damage.at + GRACE_US, (share) => progress(0.6 + 0.4 * share));
     const subject = subjectOf(damage);
@@ -99,7 +99,7 @@ export async function runBoth(
     const rows = rowsOf(damage, subject, safe, broken);
     const first = rows[0]?.broken?.at ?? damage.at;
     const from = Math.floor(Math.max(0, first - (damage.at - first) * 0.15 - 50_000));
-    const drawn = drawnFor(subjectFor(doc), subject);
+    const drawn = drawnFor(subjectFor(scenario), subject);
     const [safePictures, brokenPictures] = await Promise.all([
       picturesOf(with_, drawn, from, damage.at, damage.at + GRACE_US),
       picturesOf(without, drawn, from, damage.at, damage.at),
@@ -111,7 +111,7 @@ export async function runBoth(
       from,
       safe: safePictures,
       broken: brokenPictures,
-      doc: docs.value.broken,
+      scenario: scenarios.value.broken,
       alsoBroken: damageOf(wrong, rule.guards),
     });
   } catch (error) {

@@ -7,9 +7,9 @@ import { useBuilder } from './context.ts';
 
 /** A button that makes one edit. One that cannot work stays in place, and says why when it is pointed at or pressed. */
 export function EditButton({ edit, children, ...rest }: { edit: Edit } & ComponentProps<'button'>) {
-  const { doc, session } = useBuilder();
+  const { scenario, session } = useBuilder();
   const isChosen = rest['aria-pressed'] === true;
-  const refusal = isChosen ? null : refusalOf(doc, edit);
+  const refusal = isChosen ? null : refusalOf(scenario, edit);
   return (
     <button
       type="button"

@@ -33,11 +33,11 @@ interface FlagProps extends CommandProps {
 
 /** A command on the chart. The arrow keys move it, and Delete removes it. */
 export function Flag({ command, index, axis, right, draggedTo, handlers, onMove }: FlagProps) {
-  const { doc, session } = useBuilder();
+  const { scenario, session } = useBuilder();
   const refusal = useRefusal(index);
-  const { commands } = doc;
+  const { commands } = scenario;
   const at = draggedTo ?? command.at;
-  const name = withZoneNames(stepWords(command, commands), doc.cluster);
+  const name = withZoneNames(stepWords(command, commands), scenario.cluster);
   const full = say.builder.command(name, seconds(at), refusal ?? '');
   const x = xOf(axis, at);
   const next = commands[index + 1];

@@ -9,24 +9,24 @@ import { EditButton, Slider, Stepper } from './controls.tsx';
 
 /** What clients do, and how the data is divided and replicated. */
 export function LoadCard() {
-  const { doc, session } = useBuilder();
-  const { cluster, workload } = doc;
+  const { scenario, session } = useBuilder();
+  const { cluster, workload } = scenario;
   const words = say.builder;
   const zones = zonesOf(cluster);
   const threads = workload[0]?.threads;
-  const reads = readPercentOf(doc);
+  const reads = readPercentOf(scenario);
   return (
     <div className="builder-card">
       <section data-card="load" aria-label={words.load} tabIndex={-1}>
         <h2>{words.load}</h2>
         <div className="builder-choices">
           {LOADS.map((load) => (
-            <EditButton key={load} edit={{ do: 'load', load }} aria-pressed={load === loadOf(doc)}>
+            <EditButton key={load} edit={{ do: 'load', load }} aria-pressed={load === loadOf(scenario)}>
               {words.loads[load]}
             </EditButton>
           ))}
         </div>
-        {loadOf(doc) === null && (
+        {loadOf(scenario) === null && (
           <p className="builder-note">{words.ownLoad(workload.map(({ kind }) => kind).join(', '))}</p>
         )}
         {threads !== undefined && (
@@ -52,7 +52,7 @@ export function LoadCard() {
           <select
             className="field"
             value={cluster.clientAz}
-            onChange={({ target }) => session.edit({ do: 'clients', az: target.value })}
+            onChange={({ target }) => session.edit({ do: 'clients', zone: target.value })}
           >
             {zones.map((zone) => (
               <option key={zone.id} value={zone.id}>
@@ -80,11 +80,11 @@ export function LoadCard() {
           <select
             className="field"
             value={cluster.leaderAz ?? ''}
-            onChange={({ target }) => session.edit({ do: 'leaders', az: target.value || null })}
+            onChange={({ target }) => session.edit({ do: 'leaders', zone: target.value || null })}
           >
             <option value="">{words.anyZone}</option>
             {zones
-              .filter(({ id }) => refusalOf(doc, { do: 'leaders', az: id }) === null)
+              .filter(({ id }) => refusalOf(scenario, { do: 'leaders', zone: id }) === null)
               .map((zone) => (
                 <option key={zone.id} value={zone.id}>
                   {zoneName(zone)}

@@ -1,5 +1,5 @@
 import { zonesOf } from '../../scenario/builder/distances.ts';
-import { targetOf } from '../../scenario/builder/feeds.ts';
+import { targetOf } from '../../scenario/builder/changefeeds.ts';
 import { loadOf } from '../../scenario/builder/load.ts';
 import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -7,13 +7,13 @@ import { distanceWords } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
 /** The document in one sentence. Each marked part names the card that changes it: `[[zones|Three zones]]`. */
-export function sentenceOf(doc: ScenarioDoc): string {
-  const { cluster, workload } = doc;
+export function sentenceOf(scenario: ScenarioDoc): string {
+  const { cluster, workload } = scenario;
   const words = say.builder.sentence;
   const zones = zonesOf(cluster).map(({ id }) => id);
   const farthest = Math.max(
     0,
-    ...zones.flatMap((a) => zones.filter((b) => b !== a).map((b) => roundTripUs(doc, a, b))),
+    ...zones.flatMap((a) => zones.filter((b) => b !== a).map((b) => roundTripUs(scenario, a, b))),
   );
   const threads = workload.reduce((sum, spec) => sum + spec.threads, 0);
   return words.whole(
@@ -22,8 +22,8 @@ export function sentenceOf(doc: ScenarioDoc): string {
       farthest < FAR_US ? '' : distanceWords(farthest),
       cluster.splitKeys.length + 1,
     ),
-    threads === 0 ? words.idle : words.load(threads, words.does[loadOf(doc) ?? 'other']),
-    copyingWords(doc),
+    threads === 0 ? words.idle : words.load(threads, words.does[loadOf(scenario) ?? 'other']),
+    copyingWords(scenario),
   );
 }
 
@@ -33,5 +33,5 @@ function copyingWords({ cluster: { changefeeds } }: ScenarioDoc): string {
   if (first === undefined) return words.uncopied;
   return changefeeds.length === 1
     ? words.copied(words.targets[targetOf(first)])
-    : words.feeds(changefeeds.length);
+    : words.changefeeds(changefeeds.length);
 }

@@ -12,7 +12,7 @@ import { say } from '../strings/index.ts';
 const FIRST_MOMENT_US = 10 * US_PER_S;
 
 export interface Building {
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   /** Every edit runs again to this moment. */
   readonly moment: SimTime;
   readonly undo: readonly ScenarioDoc[];
@@ -33,12 +33,20 @@ export class BuilderSession {
   private wanted: SimTime;
 
   constructor(
-    private readonly page: Pick<Page, 'store' | 'controller' | 'door' | 'rememberRun'>,
-    doc: ScenarioDoc,
+    private readonly page: Pick<Page, 'store' | 'controller' | 'engine' | 'rememberRun'>,
+    scenario: ScenarioDoc,
   ) {
     this.wanted = Math.max(FIRST_MOMENT_US, Math.floor(page.store.getState().cursor));
-    const moment = Math.min(doc.untilUs, this.wanted);
-    const start: Building = { doc, moment, undo: [], redo: [], curve: null, former: null, isRunning: false };
+    const moment = Math.min(scenario.untilUs, this.wanted);
+    const start: Building = {
+      scenario,
+      moment,
+      undo: [],
+      redo: [],
+      curve: null,
+      former: null,
+      isRunning: false,
+    };
     this.store = createStore<Building>(() => start);
   }
 
@@ -46,9 +54,10 @@ export class BuilderSession {
   start(): () => void {
     this.isClosed = false;
     void this.run();
-    const unsubscribe = this.page.store.subscribe(({ doc, commands }, before) => {
-      const isNew = doc !== before.doc || commands !== before.commands;
-      if (doc !== null && isNew && !this.store.getState().isRunning) this.replace({ ...doc, commands });
+    const unsubscribe = this.page.store.subscribe(({ scenario, commands }, before) => {
+      const isNew = scenario !== before.scenario || commands !== before.commands;
+      if (scenario !== null && isNew && !this.store.getState().isRunning)
+        this.replace({ ...scenario, commands });
     });
     return () => {
       this.isClosed = true;
@@ -58,8 +67,8 @@ export class BuilderSession {
 
   /** Says why, if it cannot be done. */
   edit(edit: Edit): void {
-    const { doc } = this.store.getState();
-    const next = applyEdit(ownCopy(doc, say.builder.ownTitle), edit);
+    const { scenario } = this.store.getState();
+    const next = applyEdit(ownCopy(scenario, say.builder.ownTitle), edit);
     if (next.ok) this.replace(next.value);
     else
       this.page.controller.toast(
@@ -69,32 +78,32 @@ export class BuilderSession {
   }
 
   /** Another scenario altogether, shown to the usual moment. Undo still leads back. */
-  startFrom(doc: ScenarioDoc): void {
+  startFrom(scenario: ScenarioDoc): void {
     this.wanted = FIRST_MOMENT_US;
-    this.replace(doc);
+    this.replace(scenario);
   }
 
   private replace(next: ScenarioDoc): void {
-    const { doc, undo } = this.store.getState();
-    this.show(next, [...undo, doc].slice(-UNDO_MAX), []);
+    const { scenario, undo } = this.store.getState();
+    this.show(next, [...undo, scenario].slice(-UNDO_MAX), []);
   }
 
   undo(): void {
-    const { doc, undo, redo } = this.store.getState();
+    const { scenario, undo, redo } = this.store.getState();
     const before = undo.at(-1);
-    if (before !== undefined) this.show(before, undo.slice(0, -1), [...redo, doc]);
+    if (before !== undefined) this.show(before, undo.slice(0, -1), [...redo, scenario]);
   }
 
   redo(): void {
-    const { doc, undo, redo } = this.store.getState();
+    const { scenario, undo, redo } = this.store.getState();
     const after = redo.at(-1);
-    if (after !== undefined) this.show(after, [...undo, doc], redo.slice(0, -1));
+    if (after !== undefined) this.show(after, [...undo, scenario], redo.slice(0, -1));
   }
 
   /** A moment beyond the end makes the run that long. */
   runTo(moment: SimTime): void {
     this.wanted = moment;
-    if (moment > this.store.getState().doc.untilUs) this.edit({ do: 'length', us: moment });
+    if (moment > this.store.getState().scenario.untilUs) this.edit({ do: 'length', us: moment });
     this.store.setState({ moment });
     this.runAgain();
   }
@@ -110,8 +119,8 @@ export class BuilderSession {
       });
   }
 
-  private show(doc: ScenarioDoc, undo: Building['undo'], redo: Building['redo']): void {
-    this.store.setState({ doc, undo, redo, moment: Math.min(this.wanted, doc.untilUs) });
+  private show(scenario: ScenarioDoc, undo: Building['undo'], redo: Building['redo']): void {
+    this.store.setState({ scenario, undo, redo, moment: Math.min(this.wanted, scenario.untilUs) });
     this.runAgain();
   }
 
@@ -133,16 +142,16 @@ export class BuilderSession {
 
   /** False if there was another edit meanwhile. */
   private async runOnce(): Promise<boolean> {
-    const { controller, door } = this.page;
-    const { doc, moment } = this.store.getState();
-    const loaded = await controller.load(doc, { at: moment, selection: null });
-    const curve = loaded.ok ? await door.journal(0, Math.floor(this.page.store.getState().cursor)) : null;
+    const { controller, engine } = this.page;
+    const { scenario, moment } = this.store.getState();
+    const loaded = await controller.load(scenario, { at: moment, selection: null });
+    const curve = loaded.ok ? await engine.journal(0, Math.floor(this.page.store.getState().cursor)) : null;
     if (!loaded.ok) controller.toast('problem', loaded.error);
     else if (this.drawn !== null) await this.page.rememberRun();
     const now = this.store.getState();
-    if (now.doc !== doc || now.moment !== moment) return false;
-    this.store.setState({ curve, former: doc === this.drawn ? now.former : now.curve });
-    this.drawn = doc;
+    if (now.scenario !== scenario || now.moment !== moment) return false;
+    this.store.setState({ curve, former: scenario === this.drawn ? now.former : now.curve });
+    this.drawn = scenario;
     return true;
   }
 }

@@ -11,14 +11,14 @@ import { useBuilder } from './context.ts';
 
 /** The round trip of each pair of zones, in milliseconds. */
 export function DistancesSheet({ onClose }: { onClose: () => void }) {
-  const { doc, session } = useBuilder();
-  const zones = zonesOf(doc.cluster);
+  const { scenario, session } = useBuilder();
+  const zones = zonesOf(scenario.cluster);
   const pairs = zones.flatMap((a, i) => zones.slice(i + 1).map((b) => [a, b] as const));
   return (
     <Sheet title={say.builder.distances} intro={say.builder.distancesIntro} onClose={onClose}>
       <div className="grid gap-x-8 gap-y-2 pt-1 sm:grid-cols-2">
         {pairs.map(([a, b]) => {
-          const ms = roundTripUs(doc, a.id, b.id) / US_PER_MS;
+          const ms = roundTripUs(scenario, a.id, b.id) / US_PER_MS;
           const commit = (input: HTMLInputElement) => {
             if (input.valueAsNumber !== ms)
               session.edit({
@@ -55,9 +55,9 @@ export function DistancesSheet({ onClose }: { onClose: () => void }) {
 }
 
 export function JsonSheet({ onClose }: { onClose: () => void }) {
-  const { doc } = useBuilder();
-  const file = `${doc.id}.raftide.json`;
-  const json = `${JSON.stringify(toSparse(doc), null, 2)}\n`;
+  const { scenario } = useBuilder();
+  const file = `${scenario.id}.raftide.json`;
+  const json = `${JSON.stringify(toSparse(scenario), null, 2)}\n`;
   return (
     <Sheet title={say.builder.json} intro={say.builder.jsonIntro(file)} onClose={onClose}>
       <textarea

@@ -25,18 +25,18 @@ type Open =
 /** The chart of the run, with its commands as flags, and the chips that are dropped on it to add one. */
 export function Timeline() {
   const { controller, store } = usePage();
-  const { doc, moment, session } = useBuilder();
+  const { scenario, moment, session } = useBuilder();
   const plot = useRef<HTMLDivElement>(null);
   const size = useSize(plot);
   const [open, setOpen] = useState<Open | null>(null);
   const words = say.builder;
-  const { commands } = doc;
+  const { commands } = scenario;
   const keys = keysOf(commands);
   const last = commands.at(-1)?.at ?? 0;
-  const until = Math.max(moment, Math.min(doc.untilUs, last + US_PER_S), last);
+  const until = Math.max(moment, Math.min(scenario.untilUs, last + US_PER_S), last);
   const axis = axisOf(size, until);
   const snapped = (at: SimTime): SimTime =>
-    clamp(Math.round(at / GRID_US) * GRID_US, 0, Math.min(until, doc.untilUs - 1));
+    clamp(Math.round(at / GRID_US) * GRID_US, 0, Math.min(until, scenario.untilUs - 1));
   const { dragged, draggable } = useTimeDrag<Chip | number>((clientX) => {
     const left = plot.current?.getBoundingClientRect().left ?? 0;
     return snapped(momentAt(axis, clientX - left));

@@ -1,6 +1,6 @@
 import { Users } from 'lucide-react';
 import { type CSSProperties, useState } from 'react';
-import type { AzRow, Frame, PeerRow } from '../../model/frame.ts';
+import type { ZoneRow, Frame, PeerRow } from '../../model/frame.ts';
 import { captureProcess, type StoreId } from '../../model/ids.ts';
 import { GEOGRAPHIES, geographyOf, zonesOf } from '../../scenario/builder/distances.ts';
 import { pdZones, SERVER_KINDS } from '../../scenario/builder/servers.ts';
@@ -19,11 +19,11 @@ const CELLS_MAX = 12;
 
 /** A row for each zone. Its card stands as far to the right as it is from the clients. */
 export function Zones() {
-  const { doc } = useBuilder();
+  const { scenario } = useBuilder();
   const [showsPairs, setShowsPairs] = useState(false);
   const words = say.builder;
-  const zones = zonesOf(doc.cluster);
-  const chosen = geographyOf(doc);
+  const zones = zonesOf(scenario.cluster);
+  const chosen = geographyOf(scenario);
   return (
     <section className="builder-zones" data-card="zones" aria-label={words.zones} tabIndex={-1}>
       <div className="builder-zones-bar">
@@ -50,7 +50,7 @@ export function Zones() {
       </div>
       <ol>
         {zones.map((zone) => (
-          <ZoneRow key={zone.id} zone={zone} />
+          <ZoneLine key={zone.id} zone={zone} />
         ))}
       </ol>
       {showsPairs && <DistancesSheet onClose={() => setShowsPairs(false)} />}
@@ -58,17 +58,17 @@ export function Zones() {
   );
 }
 
-function ZoneRow({ zone }: { zone: AzRow }) {
-  const { doc } = useBuilder();
-  const { id: az } = zone;
+function ZoneLine({ zone }: { zone: ZoneRow }) {
+  const { scenario } = useBuilder();
+  const { id } = zone;
   const words = say.builder;
   const name = zoneName(zone);
-  const isHome = az === doc.cluster.clientAz;
+  const isHome = id === scenario.cluster.clientAz;
   const { input, shown, share } = useSlider({
     steps: DISTANCES_US,
-    value: roundTripUs(doc, doc.cluster.clientAz, az),
+    value: roundTripUs(scenario, scenario.cluster.clientAz, id),
     words: distanceWords,
-    edit: (us) => ({ do: 'moveZone', az, us }),
+    edit: (us) => ({ do: 'moveZone', zone: id, us }),
   });
   const style: CSSProperties & { '--share': number } = { '--share': isHome ? 0 : share };
   return (
@@ -86,7 +86,7 @@ function ZoneRow({ zone }: { zone: AzRow }) {
           {SERVER_KINDS.map((kind) => (
             <EditButton
               key={kind}
-              edit={{ do: 'addServer', kind, az }}
+              edit={{ do: 'addServer', kind, zone: id }}
               className="builder-add"
               aria-label={words.addTo(words.servers[kind], name)}
             >
@@ -94,16 +94,16 @@ function ZoneRow({ zone }: { zone: AzRow }) {
             </EditButton>
           ))}
         </span>
-        <RemoveButton edit={{ do: 'removeZone', az }} name={name} />
-        <Servers az={az} />
+        <RemoveButton edit={{ do: 'removeZone', zone: id }} name={name} />
+        <Servers zone={id} />
       </div>
     </li>
   );
 }
 
 /** Those of the document, in the state that they have at the moment shown. */
-function Servers({ az }: { az: string }) {
-  const { cluster } = useBuilder().doc;
+function Servers({ zone }: { zone: string }) {
+  const { cluster } = useBuilder().scenario;
   const frame = useUi((state) => state.shown);
   const words = say.builder;
   const servers = [
@@ -128,14 +128,14 @@ function Servers({ az }: { az: string }) {
         }) as const,
     ),
     ...pdZones(cluster).map(
-      (zone, index) =>
-        ({ az: zone, kind: 'pd', index, id: `pd-${index + 1}`, name: `PD ${index + 1}` }) as const,
+      (home, index) =>
+        ({ az: home, kind: 'pd', index, id: `pd-${index + 1}`, name: `PD ${index + 1}` }) as const,
     ),
   ];
   return (
     <ul>
       {servers
-        .filter((server) => server.az === az)
+        .filter((server) => server.az === zone)
         .map(({ kind, index, id, name }) => {
           const isDown = frame?.processes.some((row) => row.id === id && row.health === 'down') === true;
           return (

@@ -9,15 +9,15 @@ const GENERATIONS = ['batch-tso', 'hlc'] as const;
  */
 export function ClockSwitch({ isBrief = false }: { isBrief?: boolean }) {
   const { controller, store } = usePage();
-  const current = useUi((state) => state.doc?.config.causalTs.generation);
+  const current = useUi((state) => state.scenario?.config.causalTs.generation);
   const words = say.story.clocks;
   if (current === undefined) return null;
   const choose = async (generation: (typeof GENERATIONS)[number]) => {
-    const { doc, commands, cursor, selection, playing, versions, rate } = store.getState();
-    if (doc === null || generation === current) return;
-    const config = { ...doc.config, causalTs: { ...doc.config.causalTs, generation } };
+    const { scenario, commands, cursor, selection, playing, versions, rate } = store.getState();
+    if (scenario === null || generation === current) return;
+    const config = { ...scenario.config, causalTs: { ...scenario.config.causalTs, generation } };
     const loaded = await controller.load(
-      { ...doc, config, commands },
+      { ...scenario, config, commands },
       { at: Math.floor(cursor), selection, play: playing },
     );
     if (!loaded.ok) {

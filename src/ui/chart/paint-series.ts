@@ -100,11 +100,11 @@ export function paintChart(ctx: Brush, layout: ChartLayout, colours: Palette): v
 export function paintChartNeedles(
   ctx: Brush,
   layout: ChartLayout,
-  view: { readonly cursor: SimTime; readonly hoverAt: SimTime | null },
+  options: { readonly cursor: SimTime; readonly hoverAt: SimTime | null },
   colours: Palette,
 ): void {
-  needle(ctx, layout, view.cursor, colours.accent, 1.6);
-  if (view.hoverAt !== null) needle(ctx, layout, view.hoverAt, colours.ink3, 1);
+  needle(ctx, layout, options.cursor, colours.accent, 1.6);
+  if (options.hoverAt !== null) needle(ctx, layout, options.hoverAt, colours.ink3, 1);
 }
 
 /** A value between two gaps is a point: a line alone would hide it. */

@@ -78,7 +78,7 @@ function AtCursor({ sides, at }: { sides: Sides; at: SimTime }) {
       </thead>
       <tbody>
         <tr className="border-t border-hairline align-top">
-          <th className="py-[2px] pr-2 text-left font-normal text-ink-2">{say.views.timeline}</th>
+          <th className="py-[2px] pr-2 text-left font-normal text-ink-2">{say.panes.timeline}</th>
           {SIDES.map((side) => {
             const mark = marksUntil(sides[side].series, at).at(-1);
             return (

@@ -19,30 +19,30 @@ const LEAST_US = 10_000_000;
 
 /** Two variants of one run on the same arrivals: one time axis, differences first. */
 export function CompareDialog() {
-  const { store, controller, door } = usePage();
+  const { store, controller, engine } = usePage();
   const close = () => store.setState({ dialog: null });
-  const [doc, setDoc] = useState<ScenarioDoc | null>(null);
+  const [scenario, setScenario] = useState<ScenarioDoc | null>(null);
   useEffect(() => {
     // As it stands, with every command carried out so far.
-    door.document().then(setDoc, () => store.setState({ dialog: null }));
+    engine.document().then(setScenario, () => store.setState({ dialog: null }));
     controller.pause();
-  }, [door, controller, store]);
+  }, [engine, controller, store]);
   return (
     <Sheet title={say.compare.title} intro={say.compare.intro} width="gallery" onClose={close}>
-      {doc !== null && <Comparison doc={doc} />}
+      {scenario !== null && <Comparison scenario={scenario} />}
     </Sheet>
   );
 }
 
-function Comparison({ doc }: { doc: ScenarioDoc }) {
+function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const page = usePage();
   const { store } = page;
   const [start] = useState(() => parseChanges(store.getState().compared));
   const [changes, setChanges] = useState<Changes>(start.ok ? start.value : NO_CHANGES);
   const [until, setUntil] = useState(() =>
-    seconds(Math.min(doc.untilUs, Math.max(store.getState().newest, LEAST_US))),
+    seconds(Math.min(scenario.untilUs, Math.max(store.getState().newest, LEAST_US))),
   );
-  const { outcome, run, stop } = useComparison(doc, start.ok ? null : start.error);
+  const { outcome, run, stop } = useComparison(scenario, start.ok ? null : start.error);
   const isEmpty = formatChanges(changes) === '';
 
   const change = (next: Changes) => {
@@ -59,7 +59,7 @@ function Comparison({ doc }: { doc: ScenarioDoc }) {
   const running = outcome.stage === 'running';
   return (
     <div className="flex flex-col gap-4">
-      <CompareForm doc={doc} changes={changes} onChange={change} />
+      <CompareForm scenario={scenario} changes={changes} onChange={change} />
       <div className="flex flex-wrap items-center gap-2">
         <label className="flex items-center gap-2 text-xs text-ink-2">
           {say.compare.until}

@@ -14,19 +14,19 @@ const FIELDS = ['off', 'on', 'set', 'do'] as const;
 
 /** What the variant does differently, put together piece by piece; each piece is judged before it is taken. */
 export function CompareForm({
-  doc,
+  scenario,
   changes,
   onChange,
 }: {
-  doc: ScenarioDoc;
+  scenario: ScenarioDoc;
   changes: Changes;
   onChange: (changes: Changes) => void;
 }) {
   const [kind, setKind] = useState<Kind>('off');
   const [text, setText] = useState('');
   const [problem, setProblem] = useState('');
-  const opposites = oppositesOf(doc);
-  const rules = RULES.filter(({ id }) => holds(doc.rules, id) === (kind === 'off'));
+  const opposites = oppositesOf(scenario);
+  const rules = RULES.filter(({ id }) => holds(scenario.rules, id) === (kind === 'off'));
   const byRule = kind === 'off' || kind === 'on';
   const [rule, setRule] = useState('');
   const chosen = rules.some(({ id }) => id === rule) ? rule : (rules[0]?.id ?? '');
@@ -38,7 +38,7 @@ export function CompareForm({
     const field = isSwitch ? 'set' : kind;
     if (value === '' || changes[field].includes(value)) return;
     const next = { ...changes, [field]: [...changes[field], value] };
-    const judged = withChanges(doc, next);
+    const judged = withChanges(scenario, next);
     setProblem(judged.ok ? '' : tell(judged.error));
     if (!judged.ok) return;
     setText('');

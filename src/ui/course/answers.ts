@@ -30,7 +30,7 @@ interface Trial {
   readonly records: readonly TraceRecord[];
 }
 
-type Try = (kinds?: readonly TraceKind[], vary?: (doc: ScenarioDoc) => ScenarioDoc) => Promise<Trial>;
+type Try = (kinds?: readonly TraceKind[], vary?: (scenario: ScenarioDoc) => ScenarioDoc) => Promise<Trial>;
 type Engine = Pick<SpareEngine, 'load' | 'advance' | 'trace'>;
 
 const STEP_US = 50_000;
@@ -38,9 +38,9 @@ const BUDGET_MS = 200;
 /** A resolved ts or a view that is older than this has fallen behind. */
 const LATE_MS = 1_500;
 
-export function answerOf(chapter: Chapter, doc: ScenarioDoc, engine: Engine): Promise<Answer> {
+export function answerOf(chapter: Chapter, scenario: ScenarioDoc, engine: Engine): Promise<Answer> {
   return ANSWERS[chapter.id](async (kinds = [], vary = (same) => same) => {
-    const loaded = await engine.load(vary(doc), null, kinds);
+    const loaded = await engine.load(vary(scenario), null, kinds);
     if (!loaded.ok) throw new Error(loaded.error);
     const frames: Frame[] = [];
     for (let at = chapter.askedAt; at < chapter.answeredAt; at += STEP_US)

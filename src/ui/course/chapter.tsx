@@ -10,7 +10,7 @@ import { actAlone } from '../state/act-alone.ts';
 import { moveCommand } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { BreakView } from '../breaking/break-view.tsx';
+import { BreakScreen } from '../breaking/break-screen.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { Predict } from './predict.tsx';
@@ -50,9 +50,9 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
     const mine = ++wishes.current;
     isGoing.current = true;
     controller.pause();
-    const { doc, commands } = store.getState();
-    if (doc !== null && JSON.stringify(commands) !== JSON.stringify(doc.commands))
-      await controller.rewrite('edit', doc.commands);
+    const { scenario, commands } = store.getState();
+    if (scenario !== null && JSON.stringify(commands) !== JSON.stringify(scenario.commands))
+      await controller.rewrite('edit', scenario.commands);
     const startOf = { watch: 0, predict: chapter.askedAt, do: chapter.taskAt };
     await controller.seek(startOf[next]);
     if (mine !== wishes.current) return;
@@ -94,7 +94,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
         {isLast ? words.finish : words.next}
       </a>
     );
-    return <BreakView key={breaking} rule={breaking} header={header} onward={onward} />;
+    return <BreakScreen key={breaking} rule={breaking} header={header} onward={onward} />;
   }
   return (
     <>
@@ -119,7 +119,9 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
 
 function Task({ chapter: { id, task }, onward }: { chapter: ChapterSpec; onward: () => void }) {
   const { controller, store } = usePage();
-  const isDone = useUi(({ doc, commands }) => JSON.stringify(commands) !== JSON.stringify(doc?.commands));
+  const isDone = useUi(
+    ({ scenario, commands }) => JSON.stringify(commands) !== JSON.stringify(scenario?.commands),
+  );
   const words = say.course;
   const show = async () => {
     if ('act' in task) for (const action of task.act) await actAlone(controller, action);

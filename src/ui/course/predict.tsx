@@ -90,13 +90,13 @@ export function Predict({ chapter, onward }: { chapter: Chapter; onward: () => v
 /** Computed in another worker while the reader thinks. */
 function useAnswer(chapter: Chapter): Answer | null {
   const page = usePage();
-  const doc = useUi((state) => state.doc);
+  const scenario = useUi((state) => state.scenario);
   const [answer, setAnswer] = useState<Answer | null>(null);
   useEffect(() => {
-    if (doc === null) return undefined;
+    if (scenario === null) return undefined;
     const engine = page.startSpareEngine();
     let isWanted = true;
-    void answerOf(chapter, doc, engine)
+    void answerOf(chapter, scenario, engine)
       .then(
         (found) => isWanted && setAnswer(found),
         (error: unknown) => isWanted && page.crashed(error),
@@ -106,6 +106,6 @@ function useAnswer(chapter: Chapter): Answer | null {
       isWanted = false;
       engine.close();
     };
-  }, [page, chapter, doc]);
+  }, [page, chapter, scenario]);
   return answer;
 }

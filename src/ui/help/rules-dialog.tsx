@@ -16,10 +16,10 @@ import { Said } from '../glossary/term.tsx';
 
 /** Protocol rules as switches. A change builds the run anew: a rule cannot be withdrawn from the past. */
 export function RulesDialog() {
-  const { door, store, controller } = usePage();
-  const doc = useUi((state) => state.doc);
-  const [switched, setSwitched] = useState<RuleSet>(doc?.rules ?? { off: [] });
-  const before = doc?.config.replication.mode ?? 'leader';
+  const { engine, store, controller } = usePage();
+  const scenario = useUi((state) => state.scenario);
+  const [switched, setSwitched] = useState<RuleSet>(scenario?.rules ?? { off: [] });
+  const before = scenario?.config.replication.mode ?? 'leader';
   const [mode, setMode] = useState(before);
   const [text, setText] = useState('');
   const close = () => store.setState({ dialog: null });
@@ -28,10 +28,12 @@ export function RulesDialog() {
     `${rule.id} ${rule.words} ${tellRule(rule)}`.toLowerCase().includes(wanted),
   );
   const same =
-    doc !== null && mode === before && RULES.every(({ id }) => holds(switched, id) === holds(doc.rules, id));
+    scenario !== null &&
+    mode === before &&
+    RULES.every(({ id }) => holds(switched, id) === holds(scenario.rules, id));
   const apply = async () => {
     // Everything that the person did so far happens again, under the other rules.
-    const whole = await door.document();
+    const whole = await engine.document();
     // Only now: a pause between closing and loading would be lost.
     close();
     const { versions } = store.getState();
@@ -71,15 +73,15 @@ export function RulesDialog() {
           onClick={() =>
             store.setState({
               dialog: 'compare',
-              compared: changesOf(doc?.rules, switched, mode === before ? [] : [mode]),
+              compared: changesOf(scenario?.rules, switched, mode === before ? [] : [mode]),
             })
           }
         >
           {say.rules.compare}
         </button>
       </div>
-      {wanted === '' && doc !== null && (
-        <ReplicationDial cluster={doc.cluster} mode={mode} onChange={setMode} />
+      {wanted === '' && scenario !== null && (
+        <ReplicationDial cluster={scenario.cluster} mode={mode} onChange={setMode} />
       )}
       {rules.length === 0 && <p className="chart-voice py-4 text-[15px] text-ink-3">{say.rules.none}</p>}
       <ul>

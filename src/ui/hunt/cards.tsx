@@ -87,10 +87,10 @@ export function ShrinkCard({ state: { find, shrunk, futures, tried } }: { state:
   if (find === null || shrunk === null)
     return (
       <Card number={2} name={words.name} note={words.waiting}>
-        <Tried deeds={tried.deeds} />
+        <Tried actions={tried.deeds} />
       </Card>
     );
-  const { commands } = find.doc;
+  const { commands } = find.scenario;
   return (
     <Card number={2} name={words.name} note={words.note(find.trial + 1, commands.length, shrunk.kept.length)}>
       {commands.length === 0 && <p>{words.loadAlone}</p>}
@@ -127,8 +127,8 @@ export function ShrinkCard({ state: { find, shrunk, futures, tried } }: { state:
 const TRIED_MAX = 9;
 
 /** By the names that links and the command line use. */
-function Tried({ deeds }: { deeds: Counts }) {
-  const counts = Object.entries(deeds).sort(([, a], [, b]) => b - a);
+function Tried({ actions }: { actions: Counts }) {
+  const counts = Object.entries(actions).sort(([, a], [, b]) => b - a);
   const most = counts[0]?.[1];
   if (most === undefined) return null;
   return (

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { futureDoc, FUTURES_PER_MOMENT, momentsOf } from '../../hunt/index.ts';
+import { futureScenario, FUTURES_PER_MOMENT, momentsOf } from '../../hunt/index.ts';
 import type { Branching, Failing, Futures, HuntState, Later } from '../../hunt/index.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -10,7 +10,7 @@ import { lanesOf } from './steps.ts';
 import { stepWords } from '../state/command-words.ts';
 import { say } from '../strings/index.ts';
 
-type Open = (doc: ScenarioDoc, at: SimTime) => void;
+type Open = (scenario: ScenarioDoc, at: SimTime) => void;
 
 const LATERS: readonly Later[] = ['dropped', 'kept'];
 const LANES_MAX = 4;
@@ -55,13 +55,13 @@ function Plot({
   later: Later;
   onOpen: Open;
 }) {
-  const { doc, finding } = run;
+  const { scenario, finding } = run;
   const curve = futures[later];
   const moments = [...new Set([...momentsOf(run), ...curve.map(({ at }) => at)])].sort((a, b) => a - b);
   const percent = (at: SimTime) => 100 * columnShareOf(moments, at);
   const from = later === 'dropped' ? futures.inevitable?.at : undefined;
   const words = say.hunt.futures;
-  const isBeforeStep = (at: SimTime) => at > 0 && doc.commands.some((command) => command.at === at + 1);
+  const isBeforeStep = (at: SimTime) => at > 0 && scenario.commands.some((command) => command.at === at + 1);
   return (
     <>
       {from !== undefined && <div className="hunt-doomed" style={{ left: `${percent(from)}%` }} />}
@@ -80,7 +80,7 @@ function Plot({
               title={label}
               aria-label={label}
               data-fails={failed > 0 || undefined}
-              onClick={() => onOpen(futureDoc(doc, at, later, escaped), at)}
+              onClick={() => onOpen(futureScenario(scenario, at, later, escaped), at)}
             >
               <b className="num">
                 {failed}
@@ -105,8 +105,8 @@ function Plot({
         ))}
       </div>
       <ol className="hunt-lanes">
-        {lanesOf(doc.commands)
-          .map((lane) => ({ ...lane, index: doc.commands.indexOf(lane.command) }))
+        {lanesOf(scenario.commands)
+          .map((lane) => ({ ...lane, index: scenario.commands.indexOf(lane.command) }))
           .slice(-LANES_MAX)
           .map(({ command, until, index }) => {
             const left = percent(command.at);
@@ -119,7 +119,7 @@ function Plot({
                   data-left={left > 60 || undefined}
                   style={left > 60 ? { left: 0, right: `${100 - left}%` } : { left: `${left}%`, right: 0 }}
                 >
-                  {stepWords(command, doc.commands)}
+                  {stepWords(command, scenario.commands)}
                 </span>
               </li>
             );

@@ -22,19 +22,21 @@ const BUDGET_MS = 200;
 /** Plays a failing run with its history, and draws the damage as Now break it would. */
 export async function harmOf(
   startEngine: () => SpareEngine,
-  { doc: given, finding }: Failing,
+  { scenario: given, finding }: Failing,
   goal: RunCondition,
 ): Promise<Harm> {
-  const doc = { ...given, stopOnViolation: false };
+  const scenario = { ...given, stopOnViolation: false };
   const engine = startEngine();
   try {
-    const loaded = await engine.load(doc, null, kindsToKeep(doc));
+    const loaded = await engine.load(scenario, null, kindsToKeep(scenario));
     if (!loaded.ok) throw new Error(loaded.error);
-    const damage = finding.says === null ? null : await findDamage(engine, doc, [finding.check]);
+    const damage = finding.says === null ? null : await findDamage(engine, scenario, [finding.check]);
     const at = damage?.at ?? finding.at;
     await advanceTo(engine, at);
     const isLag = goal.on === 'lag' && goal.of !== 'write';
-    const subject: Subject = isLag ? { is: 'tide' } : drawnFor(subjectFor(doc), damage && subjectOf(damage));
+    const subject: Subject = isLag
+      ? { is: 'tide' }
+      : drawnFor(subjectFor(scenario), damage && subjectOf(damage));
     const records = await recordsFor(subject, at, (filter) => engine.trace(filter));
     const { frame } = await engine.seek(at, BUDGET_MS);
     return { picture: pictureOf(subject, frame, records), says: damage?.says ?? finding.says };

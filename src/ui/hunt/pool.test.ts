@@ -5,7 +5,7 @@ import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 import { Pool } from './pool.ts';
 
 const jobs = [0, 1, 2, 3].map((seed): HuntJob => ({
-  doc: { ...aStoreDies, seed },
+  scenario: { ...aStoreDies, seed },
   goal: { on: 'violation' },
   nemesis: false,
   control: null,
@@ -19,8 +19,8 @@ function bench() {
   const pool = new Pool(() => {
     let seed = -1;
     return {
-      huntJob: ({ doc }) =>
-        new Promise((finish, crash) => void busy.set((seed = doc.seed), { finish, crash })),
+      huntJob: ({ scenario }) =>
+        new Promise((finish, crash) => void busy.set((seed = scenario.seed), { finish, crash })),
       close() {
         busy.get(seed)?.crash(new Error('closed'));
         busy.delete(seed);

@@ -21,7 +21,7 @@ export interface Session {
 
 const sessions = new WeakMap<HuntRequest, HuntSession>();
 
-/** A hunt outlives its view, so that one can watch a run of it and come back. */
+/** A hunt outlives its screen, so that one can watch a run of it and come back. */
 export function sessionFor(page: Page, request: HuntRequest): HuntSession {
   const session = sessions.get(request) ?? new HuntSession(page, request);
   sessions.set(request, session);

@@ -4,7 +4,7 @@ import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 import { lanesOf, stepRows } from './steps.ts';
 
 const kill = (at: number): ScenarioCommand => ({ at, do: 'kill', process: 'store-1' });
-const withCommands = (commands: readonly ScenarioCommand[]) => ({ doc: { ...aStoreDies, commands } });
+const withCommands = (commands: readonly ScenarioCommand[]) => ({ scenario: { ...aStoreDies, commands } });
 
 test('a long list folds struck steps, and shows the kept ones as shrinking left them', () => {
   const find = withCommands(Array.from({ length: 30 }, (_, i) => kill(i)));

@@ -12,12 +12,12 @@ const ROWS_MAX = 10;
 
 /** Every command of the find. While the list is too long, its longest stretch of struck commands is folded into one row. */
 export function stepRows(
-  find: Pick<Find, 'doc'>,
-  { doc, kept }: Pick<Shrunk, 'doc' | 'kept'>,
+  find: Pick<Find, 'scenario'>,
+  { scenario, kept }: Pick<Shrunk, 'scenario' | 'kept'>,
 ): readonly StepRow[] {
   const stretches: StepRow[][] = [];
-  for (const [index, original] of find.doc.commands.entries()) {
-    const command = doc.commands[kept.indexOf(index)];
+  for (const [index, original] of find.scenario.commands.entries()) {
+    const command = scenario.commands[kept.indexOf(index)];
     const row: StepRow = {
       is: command === undefined ? 'struck' : 'kept',
       index,

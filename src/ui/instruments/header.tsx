@@ -15,12 +15,12 @@ import type { LucideIcon } from 'lucide-react';
 import { must } from '../../base/assert.ts';
 import { count, fingerprint } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { showView } from '../state/show-view.ts';
+import { showPane } from '../state/show-pane.ts';
 import { verdictOf } from '../state/verdict.ts';
 import { LANGUAGES, say } from '../strings/index.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
-import { InspectButton } from '../widgets/inspect-button.tsx';
+import { PasteButton } from '../widgets/paste-button.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { LookSwitch } from '../widgets/look-switch.tsx';
 
@@ -37,7 +37,7 @@ export function Header() {
   const { choice, language, rulesOff } = useUi((state) => ({
     choice: state.themeChoice,
     language: state.language,
-    rulesOff: state.doc?.rules.off.length ?? 0,
+    rulesOff: state.scenario?.rules.off.length ?? 0,
   }));
   const otherLanguage = must(
     LANGUAGES.find(({ id }) => id !== language),
@@ -51,7 +51,7 @@ export function Header() {
       <AlertsPill />
       <Stamp />
       <LookSwitch />
-      <InspectButton compact />
+      <PasteButton compact />
       <button
         type="button"
         className="btn max-lg:hidden"
@@ -131,7 +131,7 @@ function ChecksPill() {
     <button
       type="button"
       className={`btn rounded-full ${PILL_TONES[verdict.tone]}`}
-      onClick={() => showView(controller, 'checks')}
+      onClick={() => showPane(controller, 'checks')}
     >
       {verdict.tone !== 'ok' ? (
         <TriangleAlert size={13} aria-hidden="true" />
@@ -155,7 +155,7 @@ function AlertsPill() {
   const { alerts } = useUi((state) => ({ alerts: state.shown?.alerts.length ?? 0 }));
   if (alerts === 0) return null;
   return (
-    <button type="button" className="btn rounded-full" onClick={() => showView(controller, 'checks')}>
+    <button type="button" className="btn rounded-full" onClick={() => showPane(controller, 'checks')}>
       <Siren size={13} className="text-warn" aria-hidden="true" />
       <span className="max-sm:sr-only">{say.header.alerts(alerts)}</span>
       <span aria-hidden="true" className="sm:hidden">

@@ -1,4 +1,4 @@
-import type { ExperimentView, Impact, Twins } from '../../model/experiment.ts';
+import type { ExperimentState, Impact, Twins } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import { WAITS_US } from '../../model/journal.ts';
 import { say } from '../strings/index.ts';
@@ -51,7 +51,7 @@ export interface Circumstances {
 
 /** The closing sentence's second half, computed from the two runs. */
 export function effectWords(
-  { impact }: ExperimentView,
+  { impact }: ExperimentState,
   frame: Frame,
   { tookUs, clientZone }: Circumstances,
 ): string {
@@ -90,7 +90,7 @@ export function targetOf({ targets }: Frame, changefeed: string | null): string 
   return targets.find((row) => row.changefeed === changefeed)?.process ?? null;
 }
 
-function waitedWords(impact: ExperimentView['impact']): string {
+function waitedWords(impact: ExperimentState['impact']): string {
   const { with: a, without: b } = impact;
   const words = say.story.effects;
   const sentences = [words.waited(a.waited, a.slowestUs ?? 0, b.waited)];

@@ -29,20 +29,20 @@ export interface Episode {
  */
 export function episodesOf(
   original: ScenarioDoc,
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   commands: readonly ScenarioCommand[],
   joined: ReadonlySet<SimTime>,
 ): readonly Episode[] {
-  const from = tracedFrom(original, doc, commands);
+  const from = tracedFrom(original, scenario, commands);
   const isAdded = isNotIn(original.commands);
-  const horizonUs = Math.max(HORIZON_US, HORIZON_VIEWER_US * doc.rate);
+  const horizonUs = Math.max(HORIZON_US, HORIZON_VIEWER_US * scenario.rate);
   const episodes: Episode[] = [];
   for (const [index, command] of commands.entries()) {
     const { at } = command;
     if (at < from) continue;
     const isMine = isAdded(command);
     // What an imported cluster's script does is told from the frame.
-    if (!isMine && isImported(doc)) continue;
+    if (!isMine && isImported(scenario)) continue;
     const last = episodes.at(-1);
     const gap = at - (last?.lastAt ?? -Infinity);
     if (last?.isMine === true && !isMine && gap < ANSWER_US) continue;
@@ -60,8 +60,8 @@ export function episodesOf(
 }
 
 /** Two more copies of an imported cluster would slow its run down, so only a request that wants an answer gets them. */
-export function hasExperiment(doc: ScenarioDoc | null, { commands }: Episode): boolean {
-  return !isImported(doc) || commands.some((command) => 'key' in command || command.do === 'batchPut');
+export function hasExperiment(scenario: ScenarioDoc | null, { commands }: Episode): boolean {
+  return !isImported(scenario) || commands.some((command) => 'key' in command || command.do === 'batchPut');
 }
 
 /** The newest episode at a moment, with the commands that it has by then. */

@@ -1,4 +1,4 @@
-import type { ExperimentView } from '../../model/experiment.ts';
+import type { ExperimentState } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceKind } from '../../model/trace.ts';
@@ -11,7 +11,7 @@ export interface Evidence {
   /** What the timeline's mark says of it. */
   readonly words: string;
   readonly frame: Frame;
-  readonly experiment: ExperimentView | null;
+  readonly experiment: ExperimentState | null;
 }
 
 export type Found<K extends TraceKind> = EventOf<K> & { readonly at: SimTime };

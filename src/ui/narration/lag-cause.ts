@@ -20,20 +20,24 @@ export interface LagRoot {
   readonly fault: FaultRow | null;
 }
 
-export function stepsOf(frame: Frame, feed: ChangefeedRow): readonly LagStep[] {
-  const last = feed.heldBy.at(-1);
+export function stepsOf(frame: Frame, changefeed: ChangefeedRow): readonly LagStep[] {
+  const last = changefeed.heldBy.at(-1);
   // Captures know which Region is late. Only its store knows why.
   const inStore = last?.[0] === 'held.oldest-region' ? regionsById(frame.regions).get(last[1])?.heldBy : null;
-  let ref = refTo.changefeed(feed.id);
-  return [...feed.heldBy, ...(inStore ? [inStore] : [])].map((says) => {
-    const [named, waitsFor] = partiesOf(frame, feed, says);
+  let ref = refTo.changefeed(changefeed.id);
+  return [...changefeed.heldBy, ...(inStore ? [inStore] : [])].map((says) => {
+    const [named, waitsFor] = partiesOf(frame, changefeed, says);
     ref = named ?? ref;
     const table = says[0] === 'held.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
     return { says: table === null ? says : ['held.span', table], ref, waitsFor };
   });
 }
 
-function partiesOf(frame: Frame, feed: ChangefeedRow, says: Held): [EntityRef | null, readonly ProcessId[]] {
+function partiesOf(
+  frame: Frame,
+  changefeed: ChangefeedRow,
+  says: Held,
+): [EntityRef | null, readonly ProcessId[]] {
   const all = (wanted: (process: ProcessRow) => boolean) =>
     frame.processes.filter(wanted).map(({ id }) => id);
   switch (says[0]) {
@@ -62,7 +66,7 @@ function partiesOf(frame: Frame, feed: ChangefeedRow, says: Held): [EntityRef | 
     case 'held.rows-not-acknowledged':
     case 'held.sink-rebuilt':
     case 'held.table-stopping': {
-      const target = frame.targets.find(({ changefeed }) => changefeed === feed.id)?.process;
+      const target = frame.targets.find((row) => row.changefeed === changefeed.id)?.process;
       const table = says[0] === 'held.ddl-running' ? refTo.table(says[2]) : null;
       return [table, target === undefined ? all(({ cluster }) => cluster === 'recovery') : [target]];
     }
@@ -87,7 +91,7 @@ export function rootOf(frame: Frame, steps: readonly LagStep[]): LagRoot | null 
 }
 
 function hinders({ says }: FaultRow, process: ProcessRow, others: readonly ProcessRow[]): boolean {
-  const isEnd = (end: string, { id, az }: ProcessRow) => end === id || end === `az:${az}`;
+  const isEnd = (end: string, { id, az: zone }: ProcessRow) => end === id || end === `az:${zone}`;
   switch (says[0]) {
     case 'fault.zone-cut-off':
       return says[1] === process.az;

@@ -1,4 +1,4 @@
-import type { ExperimentView, FollowedWrite } from '../../model/experiment.ts';
+import type { ExperimentState, FollowedWrite } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -26,7 +26,7 @@ const READ_US = 5_000_000;
 /** Everything that the story view says at a moment. */
 export interface Narrative extends Sentence {
   /** What was done, if the sentence is about that; else ''. */
-  readonly deed: string;
+  readonly opening: string;
   readonly steps: readonly Step[];
   /** The steps' times count from here. */
   readonly stepsFrom: SimTime;
@@ -38,41 +38,48 @@ export interface Narrative extends Sentence {
 
 /** What the page knows of a run when it tells it. */
 export interface Narrated {
-  readonly doc: ScenarioDoc | null;
+  readonly scenario: ScenarioDoc | null;
   readonly commands: readonly ScenarioCommand[];
   readonly marks: readonly MarkRow[];
   readonly tracedFrom: SimTime | null;
   readonly episode: Episode | null;
-  readonly experiment: ExperimentView | null;
+  readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
 }
 
-const QUIET = { deed: '', steps: [], stepsFrom: 0, highlights: {}, compares: false, followed: null } as const;
+const QUIET = {
+  opening: '',
+  steps: [],
+  stepsFrom: 0,
+  highlights: {},
+  compares: false,
+  followed: null,
+} as const;
 
 /** The story's written captions while they hold, and after that what the trace says. */
 export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Narrative {
-  const { doc, marks, episode, experiment, followed, tracedFrom } = state;
-  if (frame === null || doc === null || tracedFrom === null) return { ...QUIET, at: 0, words: '' };
-  if (isImported(doc)) return { ...QUIET, ...ofImported(state, doc, frame, now) };
+  const { scenario, marks, episode, experiment, followed, tracedFrom } = state;
+  if (frame === null || scenario === null || tracedFrom === null) return { ...QUIET, at: 0, words: '' };
+  if (isImported(scenario)) return { ...QUIET, ...ofImported(state, scenario, frame, now) };
   if (episode !== null) {
     const told = tellEpisode(episode, experiment, { frame, now, marks });
     const isOver = !episode.isMine && state.commands.every(({ at }) => at <= episode.lastAt);
     const isWell = lastingTrouble(frame) === null && frame.stores.every(({ health }) => health === 'up');
     if (
-      stagingOf(doc.id).isToldFromTrace &&
+      stagingOf(scenario.id).isToldFromTrace &&
       isOver &&
       isWell &&
       marks.every(({ kind }) => kind !== 'violation')
     )
       return {
         ...QUIET,
-        deed: told.deed,
+        opening: told.opening,
         at: episode.lastAt,
-        words: `${told.deed}${say.story.space}${say.story.yourTurn}`,
+        words: `${told.opening}${say.story.space}${say.story.yourTurn}`,
       };
     return { ...told, stepsFrom: episode.lastAt, compares: frame.recovery === null, followed: null };
   }
-  const written = writtenCaptions(doc, marks, now, tracedFrom).at(-1);
+  const written = writtenCaptions(scenario, marks, now, tracedFrom).at(-1);
   const news = now < tracedFrom ? null : newsOf(frame, marks, now, tracedFrom);
   const sentence = news ?? written;
   if (sentence !== undefined) return { ...QUIET, ...sentence };
@@ -89,33 +96,33 @@ export function narrate(state: Narrated, frame: Frame | null, now: SimTime): Nar
 }
 
 /** The state of the cluster, after the visitor's last click. Until there is any news, the document's first caption stands. */
-function ofImported(state: Narrated, doc: ScenarioDoc, frame: Frame, now: SimTime): Sentence {
+function ofImported(state: Narrated, scenario: ScenarioDoc, frame: Frame, now: SimTime): Sentence {
   const { marks, episode, experiment, tracedFrom } = state;
-  const isFresh = (at: SimTime) => frame.run === 'running' && now < at + READ_US * doc.rate;
+  const isFresh = (at: SimTime) => frame.run === 'running' && now < at + READ_US * scenario.rate;
   const broken = marks.find(({ kind, at }) => kind === 'violation' && at <= now);
   if (broken !== undefined)
-    return { at: broken.at, words: say.story.broken(withRealIds(tell(broken.says), doc)) };
-  const news = tellImported(doc, frame);
+    return { at: broken.at, words: say.story.broken(withRealIds(tell(broken.says), scenario)) };
+  const news = tellImported(scenario, frame);
   if (episode !== null && isFresh(episode.lastAt)) {
-    const { deed, words } = tellEpisode(episode, experiment, { frame, now, marks });
-    if (hasExperiment(doc, episode)) return { at: episode.lastAt, words };
-    const done = withRealIds(deed === '' ? words : deed, doc);
+    const { opening, words } = tellEpisode(episode, experiment, { frame, now, marks });
+    if (hasExperiment(scenario, episode)) return { at: episode.lastAt, words };
+    const done = withRealIds(opening === '' ? words : opening, scenario);
     return { at: episode.lastAt, words: news === null ? done : `${done}${say.story.space}${news.words}` };
   }
-  const beats = doc.beats.filter(({ id }) => id.startsWith('caption-'));
-  const added = writtenCaptions({ ...doc, beats }, [], now, tracedFrom ?? -1).at(-1);
+  const beats = scenario.beats.filter(({ id }) => id.startsWith('caption-'));
+  const added = writtenCaptions({ ...scenario, beats }, [], now, tracedFrom ?? -1).at(-1);
   if (added !== undefined && isFresh(added.at)) return added;
-  return news ?? { at: 0, words: doc.beats[0]?.caption ?? doc.shows };
+  return news ?? { at: 0, words: scenario.beats[0]?.caption ?? scenario.shows };
 }
 
 /** The document's captions that have come and that hold: those at a moment, and those that an event brought. */
 export function writtenCaptions(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   marks: readonly MarkRow[],
   now: SimTime,
   until: SimTime,
 ): readonly Sentence[] {
-  const timed = doc.beats.flatMap(({ on, caption }) => ('at' in on ? [{ at: on.at, caption }] : []));
+  const timed = scenario.beats.flatMap(({ on, caption }) => ('at' in on ? [{ at: on.at, caption }] : []));
   const brought = marks.flatMap(({ kind, at, says }) =>
     kind === 'caption' && typeof says === 'string' ? [{ at, caption: says }] : [],
   );
@@ -124,7 +131,7 @@ export function writtenCaptions(
       // What was written about the beginning holds there, whatever is done in its first moment.
       .filter(({ at }) => at <= now && (at < until || (at === 0 && until === 0)))
       .sort((a, b) => a.at - b.at)
-      .map(({ at, caption }) => ({ at, words: markNames(tellStory(doc.id, caption)) }))
+      .map(({ at, caption }) => ({ at, words: markNames(tellStory(scenario.id, caption)) }))
   );
 }
 

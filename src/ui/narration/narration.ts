@@ -21,7 +21,7 @@ import {
 /** How one kind of action is told. */
 interface Narration<A> {
   /** What was done, as the predicate of a sentence: "killed capture B". It must be true at `evidence.now`. */
-  deed(action: A, evidence: Evidence): string;
+  opening(action: A, evidence: Evidence): string;
   steps(action: A, evidence: Evidence): Step[];
   /** What the system answered, for an action that asks something. */
   reply?(action: A, evidence: Evidence): Reply | undefined;
@@ -34,20 +34,20 @@ export interface Reply {
   readonly words: string;
 }
 
-const deeds = () => say.story.deeds;
+const actions = () => say.story.actions;
 const whatFollows = (_: unknown, evidence: Evidence): Step[] => aftermath(evidence);
 
 /** For actions whose own words say it well: "chose to keep store 2 free of leaders". */
 const CHOSEN: Narration<unknown> = {
-  deed: (_, { words }) => deeds().chose(markNames(words)),
+  opening: (_, { words }) => actions().chose(markNames(words)),
   steps: whatFollows,
 };
-const askedPd = (_: unknown, { words }: Evidence): string => deeds().askedPd(markNames(words));
-const MEMBERSHIP = { deed: askedPd, steps: membershipSteps };
+const askedPd = (_: unknown, { words }: Evidence): string => actions().askedPd(markNames(words));
+const MEMBERSHIP = { opening: askedPd, steps: membershipSteps };
 
 /** An operation that was typed for a client. Its text is the visitor's, and is not searched for names. */
 const TYPED: Narration<unknown> = {
-  deed: (_, { words }) => deeds().sent(words),
+  opening: (_, { words }) => actions().sent(words),
   steps: (_, evidence) => [expected(say.story.steps.answered, first(evidence, 'client.answered'))],
   reply(_, evidence) {
     const answered = first(evidence, 'client.answered');
@@ -70,7 +70,7 @@ const TOOL: Narration<unknown> = {
 
 function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: ProcessId }> {
   return {
-    deed: ({ process }) => deeds()[verb](marked(process)),
+    opening: ({ process }) => actions()[verb](marked(process)),
     steps: ({ process }, evidence) => stops(verb === 'killed' ? 'dies' : 'freezes', [process], evidence),
   };
 }
@@ -86,13 +86,13 @@ function marked(process: ProcessId): string {
   return `[[${store === undefined ? `process:${process}` : `store:${store}`}|${say.story.process(process)}]]`;
 }
 
-function zone(az: string, { frame }: Evidence): string {
-  const row = frame.azs.find(({ id }) => id === az) ?? { id: az, name: az };
-  return `[[az:${az}|${say.story.inSentence(zoneName(row))}]]`;
+function zoneLink(zone: string, { frame }: Evidence): string {
+  const row = frame.azs.find(({ id }) => id === zone) ?? { id: zone, name: zone };
+  return `[[az:${zone}|${say.story.inSentence(zoneName(row))}]]`;
 }
 
-function inZone(az: string, { frame }: Evidence): readonly ProcessId[] {
-  return frame.processes.flatMap((row) => (row.az === az ? [row.id] : []));
+function inZone(zone: string, { frame }: Evidence): readonly ProcessId[] {
+  return frame.processes.flatMap((row) => (row.az === zone ? [row.id] : []));
 }
 
 function cutZoneOf({ fault, with: given }: ActionOf['fault']): string | null {
@@ -115,23 +115,25 @@ function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
 /** Every kind of action has words: a kind without an entry does not compile. */
 const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
-    deed: (action, evidence) =>
-      deeds()[hasHappened(splitOf(action, evidence).cut, evidence) ? 'split' : 'askedToSplit'](action.region),
+    opening: (action, evidence) =>
+      actions()[hasHappened(splitOf(action, evidence).cut, evidence) ? 'split' : 'askedToSplit'](
+        action.region,
+      ),
     steps: splitSteps,
     doneAt: (action, evidence) => splitOf(action, evidence).ready?.at,
   },
   mergeRegion: {
-    deed(action, evidence) {
+    opening(action, evidence) {
       const { closed } = mergeOf(action, evidence);
-      if (hasHappened(closed, evidence)) return deeds().merged(action.region, closed.region);
-      return deeds().askedToMerge(action.region, action.target ?? null);
+      if (hasHappened(closed, evidence)) return actions().merged(action.region, closed.region);
+      return actions().askedToMerge(action.region, action.target ?? null);
     },
     steps: mergeSteps,
     doneAt: (action, evidence) => mergeOf(action, evidence).ready?.at,
   },
   transferLeader: {
-    deed: (action, evidence) =>
-      deeds()[hasHappened(transferOf(action, evidence).elected, evidence) ? 'moved' : 'askedToMove'](
+    opening: (action, evidence) =>
+      actions()[hasHappened(transferOf(action, evidence).elected, evidence) ? 'moved' : 'askedToMove'](
         action.region,
         action.store,
       ),
@@ -146,32 +148,35 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   labelStore: CHOSEN,
   pdScheduler: CHOSEN,
   pdConfig: CHOSEN,
-  deleteStore: { deed: askedPd, steps: whatFollows },
-  cancelDeleteStore: { deed: askedPd, steps: whatFollows },
-  evictLeader: { deed: askedPd, steps: whatFollows },
-  removeFailedStores: { deed: askedPd, steps: whatFollows },
+  deleteStore: { opening: askedPd, steps: whatFollows },
+  cancelDeleteStore: { opening: askedPd, steps: whatFollows },
+  evictLeader: { opening: askedPd, steps: whatFollows },
+  removeFailedStores: { opening: askedPd, steps: whatFollows },
   addStore: CHOSEN,
   rollingRestart: CHOSEN,
   loseDisk: {
-    deed: ({ store }) => deeds().lostDisk(store),
+    opening: ({ store }) => actions().lostDisk(store),
     steps: ({ store }, evidence) => stops('dies', [`store-${store}`], evidence),
   },
 
   kill: signal('killed'),
   pause: signal('froze'),
   restart: {
-    deed: ({ process }) => deeds().restarted(marked(process)),
+    opening: ({ process }) => actions().restarted(marked(process)),
     steps: (_, evidence) => [
       ...ifFound(say.story.steps.registers, first(evidence, 'capture.registered')),
       ...aftermath(evidence),
     ],
   },
-  resume: { deed: ({ process }) => deeds().thawed(marked(process)), steps: whatFollows },
+  resume: { opening: ({ process }) => actions().thawed(marked(process)), steps: whatFollows },
   killAz: {
-    deed: ({ az }, evidence) => deeds().cutPower(zone(az, evidence)),
-    steps: ({ az }, evidence) => aftermath(evidence, inZone(az, evidence)),
+    opening: ({ az: zone }, evidence) => actions().cutPower(zoneLink(zone, evidence)),
+    steps: ({ az: zone }, evidence) => aftermath(evidence, inZone(zone, evidence)),
   },
-  restartAz: { deed: ({ az }, evidence) => deeds().restoredPower(zone(az, evidence)), steps: whatFollows },
+  restartAz: {
+    opening: ({ az: zone }, evidence) => actions().restoredPower(zoneLink(zone, evidence)),
+    steps: whatFollows,
+  },
 
   put: TYPED,
   delete: TYPED,
@@ -182,47 +187,61 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   batchDelete: TYPED,
   scan: TYPED,
 
-  createChangefeed: { deed: ({ changefeed }) => deeds().createdFeed(changefeed), steps: whatFollows },
-  pauseChangefeed: { deed: ({ changefeed }) => deeds().pausedFeed(changefeed), steps: whatFollows },
-  resumeChangefeed: { deed: ({ changefeed }) => deeds().resumedFeed(changefeed), steps: whatFollows },
-  removeChangefeed: { deed: ({ changefeed }) => deeds().removedFeed(changefeed), steps: whatFollows },
+  createChangefeed: {
+    opening: ({ changefeed }) => actions().createdChangefeed(changefeed),
+    steps: whatFollows,
+  },
+  pauseChangefeed: {
+    opening: ({ changefeed }) => actions().pausedChangefeed(changefeed),
+    steps: whatFollows,
+  },
+  resumeChangefeed: {
+    opening: ({ changefeed }) => actions().resumedChangefeed(changefeed),
+    steps: whatFollows,
+  },
+  removeChangefeed: {
+    opening: ({ changefeed }) => actions().removedChangefeed(changefeed),
+    steps: whatFollows,
+  },
   updateChangefeed: CHOSEN,
   splitSpans: CHOSEN,
   moveSpan: CHOSEN,
   drainCapture: CHOSEN,
   addCapture: {
-    deed: ({ az }, evidence) => deeds().addedCapture(zone(az, evidence)),
+    opening: ({ az: zone }, evidence) => actions().addedCapture(zoneLink(zone, evidence)),
     steps: (_, evidence) => [
       expected(say.story.steps.registers, first(evidence, 'capture.registered')),
       ...aftermath(evidence),
     ],
   },
   ddl: {
-    deed: ({ op, table, to }) =>
-      deeds().ranDdl(verbOf(op), qualified(table) + (to === undefined ? '' : ` → ${qualified(to)}`)),
+    opening: ({ op, table, to }) =>
+      actions().ranDdl(verbOf(op), qualified(table) + (to === undefined ? '' : ` → ${qualified(to)}`)),
     steps: ddlSteps,
   },
   resignOwner: CHOSEN,
   resignPd: CHOSEN,
 
   fault: {
-    deed(action, evidence) {
-      const az = cutZoneOf(action);
-      return az === null ? deeds().beganFault(markNames(evidence.words)) : deeds().cutOff(zone(az, evidence));
+    opening(action, evidence) {
+      const zone = cutZoneOf(action);
+      return zone === null
+        ? actions().beganFault(markNames(evidence.words))
+        : actions().cutOff(zoneLink(zone, evidence));
     },
     steps(action, evidence) {
-      const az = cutZoneOf(action);
+      const zone = cutZoneOf(action);
       // Captures in a zone that is cut off lose their spans too, but a second row of steps would not fit.
-      return aftermath(evidence, az === null ? [] : inZone(az, evidence));
+      return aftermath(evidence, zone === null ? [] : inZone(zone, evidence));
     },
   },
-  heal: { deed: (_, { words }) => deeds().endedFault(markNames(words)), steps: whatFollows },
+  heal: { opening: (_, { words }) => actions().endedFault(markNames(words)), steps: whatFollows },
   reroll: { ...CHOSEN, steps: () => [] },
   dropMessage: CHOSEN,
   delayMessage: CHOSEN,
   duplicateMessage: CHOSEN,
 
-  disaster: { deed: () => deeds().destroyedUpstream, steps: () => [] },
+  disaster: { opening: () => actions().destroyedUpstream, steps: () => [] },
   switchover: { ...TOOL, steps: () => [] },
   recover: { ...TOOL, steps: () => [] },
   redoMeta: TOOL,
@@ -230,14 +249,14 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   restore: TOOL,
 
   sql: {
-    deed: ({ text }) => deeds().sent(text),
+    opening: ({ text }) => actions().sent(text),
     steps: whatFollows,
     reply({ text }, evidence) {
       const answered = first(evidence, 'stream.answered', (event) => event.text === text);
       return answered && { at: answered.at, words: say.story.answer(tell(answered.says)) };
     },
   },
-  slowView: { deed: ({ view, rowUs }) => deeds().slowedView(view, rowUs), steps: whatFollows },
+  slowView: { opening: ({ view, rowUs }) => actions().slowedView(view, rowUs), steps: whatFollows },
   failActor: CHOSEN,
   failUpload: CHOSEN,
   failCommit: CHOSEN,
@@ -251,7 +270,7 @@ export function narrationOf(action: Action, evidence: Evidence) {
 function apply<K extends ActionKind>(kind: K, action: ActionOf[K], evidence: Evidence) {
   const narration = NARRATIONS[kind];
   return {
-    deed: narration.deed(action, evidence),
+    opening: narration.opening(action, evidence),
     steps: narration.steps(action, evidence),
     reply: narration.reply?.(action, evidence),
     doneAt: narration.doneAt?.(action, evidence),

@@ -26,48 +26,55 @@ export interface Progress {
   readonly awaitsEvent: boolean;
 }
 
-export function progressOf(doc: ScenarioDoc, marks: readonly MarkRow[], now: SimTime): Progress {
-  const captions = writtenCaptions(doc, marks, now, Infinity);
+export function progressOf(scenario: ScenarioDoc, marks: readonly MarkRow[], now: SimTime): Progress {
+  const captions = writtenCaptions(scenario, marks, now, Infinity);
   const { at = 0, words = '' } = captions.at(-1) ?? {};
   const readUs = Math.max(READ_MIN_US, lettersOf(words) * READ_LETTER_US);
-  const done = doc.commands.findLast((command) => command.at <= now)?.at ?? 0;
-  const timed = doc.beats.flatMap(({ on }) => ('at' in on ? [on.at] : []));
-  const ahead = [...timed, ...doc.commands.map((command) => command.at)].filter((moment) => moment > now);
+  const done = scenario.commands.findLast((command) => command.at <= now)?.at ?? 0;
+  const timed = scenario.beats.flatMap(({ on }) => ('at' in on ? [on.at] : []));
+  const ahead = [...timed, ...scenario.commands.map((command) => command.at)].filter(
+    (moment) => moment > now,
+  );
   return {
-    seenAt: Math.max(at + readUs * doc.rate, done + AFTER_US * doc.rate),
+    seenAt: Math.max(at + readUs * scenario.rate, done + AFTER_US * scenario.rate),
     nextAt: ahead.length === 0 ? null : Math.min(...ahead),
-    awaitsEvent: captions.length + timed.filter((moment) => moment > now).length < doc.beats.length,
+    awaitsEvent: captions.length + timed.filter((moment) => moment > now).length < scenario.beats.length,
   };
 }
 
 /** Everything has been told and done. A run that ends by itself has its result only then. */
-export function isOver(doc: ScenarioDoc, { seenAt, nextAt, awaitsEvent }: Progress, now: SimTime): boolean {
-  return !doc.stopWhenDrained && nextAt === null && !awaitsEvent && now >= seenAt;
+export function isOver(
+  scenario: ScenarioDoc,
+  { seenAt, nextAt, awaitsEvent }: Progress,
+  now: SimTime,
+): boolean {
+  return !scenario.stopWhenDrained && nextAt === null && !awaitsEvent && now >= seenAt;
 }
 
 /** Fast-forward from the end of what is being told to the next thing that the script does or says. */
-export function quietStretchOf(doc: ScenarioDoc, progress: Progress): Stretch[] {
+export function quietStretchOf(scenario: ScenarioDoc, progress: Progress): Stretch[] {
   const { seenAt: from, nextAt, awaitsEvent } = progress;
-  if (isOver(doc, progress, from)) return [];
-  const to = nextAt === null ? doc.untilUs : nextAt - BEFORE_US * doc.rate;
+  if (isOver(scenario, progress, from)) return [];
+  const to = nextAt === null ? scenario.untilUs : nextAt - BEFORE_US * scenario.rate;
   const needed = (to - from) / QUIET_US;
-  const rate = awaitsEvent || nextAt === null ? Math.min(needed, BLIND_SPEED_MAX * doc.rate) : needed;
+  const rate = awaitsEvent || nextAt === null ? Math.min(needed, BLIND_SPEED_MAX * scenario.rate) : needed;
   // A whole multiple of the story's speed reads well on the speed control.
-  return rate > doc.rate ? [{ from, to, rate: Math.ceil(rate / doc.rate) * doc.rate }] : [];
+  return rate > scenario.rate ? [{ from, to, rate: Math.ceil(rate / scenario.rate) * scenario.rate }] : [];
 }
 
 /** How long a story takes to watch, in µs, given the marks of its whole run. */
-export function watchingUs(doc: ScenarioDoc, marks: readonly MarkRow[], endAt: SimTime): number {
+export function watchingUs(scenario: ScenarioDoc, marks: readonly MarkRow[], endAt: SimTime): number {
   const moments = [...marks.map(({ at }) => at), endAt];
   let viewerUs = 0;
   for (let now = 0; now < endAt;) {
-    const progress = progressOf(doc, marks, now);
-    if (isOver(doc, progress, now)) break;
-    const [quiet] = quietStretchOf(doc, progress);
+    const progress = progressOf(scenario, marks, now);
+    if (isOver(scenario, progress, now)) break;
+    const [quiet] = quietStretchOf(scenario, progress);
     const edges = [...moments, progress.seenAt, progress.nextAt ?? endAt, quiet?.to ?? endAt];
     const next = Math.min(...edges.filter((edge) => edge > now));
     viewerUs +=
-      (next - now) / (quiet !== undefined && now >= quiet.from && now < quiet.to ? quiet.rate : doc.rate);
+      (next - now) /
+      (quiet !== undefined && now >= quiet.from && now < quiet.to ? quiet.rate : scenario.rate);
     now = next;
   }
   return viewerUs;

@@ -12,10 +12,10 @@ import { recordsFor, recordsOf } from '../subjects/subject.ts';
 import type { Ask } from '../subjects/subject.ts';
 
 /** What a story has come to at this frame, in one sentence with figures. */
-export async function resultOf(doc: ScenarioDoc, frame: Frame, ask: Ask): Promise<string> {
+export async function resultOf(scenario: ScenarioDoc, frame: Frame, ask: Ask): Promise<string> {
   const words = say.result;
-  const subject = subjectFor(doc);
-  const isCounter = doc.workload.some(({ kind }) => kind === 'counter');
+  const subject = subjectFor(scenario);
+  const isCounter = scenario.workload.some(({ kind }) => kind === 'counter');
   const own = isCounter
     ? ofCounter(await recordsOf(ask, frame.at, CLIENT_KINDS, null), frame)
     : ofPicture(pictureOf(subject, frame, await recordsFor(subject, frame.at, ask)), frame);

@@ -9,11 +9,11 @@ import { stagingOf } from './staging.ts';
  */
 export function holdsUntil(
   original: ScenarioDoc,
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   commands: readonly ScenarioCommand[],
 ): SimTime {
   const same = (part: keyof ScenarioDoc) =>
-    original[part] === doc[part] || JSON.stringify(original[part]) === JSON.stringify(doc[part]);
+    original[part] === scenario[part] || JSON.stringify(original[part]) === JSON.stringify(scenario[part]);
   if (!(['seed', 'cluster', 'config', 'workload', 'churn'] as const).every(same)) return -1;
   const changed = [
     ...commands.filter(isNotIn(original.commands)),
@@ -26,11 +26,11 @@ export function holdsUntil(
 /** From when on the story view tells the run from its trace, instead of showing the written captions. */
 export function tracedFrom(
   original: ScenarioDoc,
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   commands: readonly ScenarioCommand[],
 ): SimTime {
-  if (stagingOf(doc.id).isToldFromTrace || original.beats.length === 0) return -1;
-  return holdsUntil(original, doc, commands);
+  if (stagingOf(scenario.id).isToldFromTrace || original.beats.length === 0) return -1;
+  return holdsUntil(original, scenario, commands);
 }
 
 /** Given a story's script, this tells the commands that the visitor added. */

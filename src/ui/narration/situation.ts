@@ -46,7 +46,7 @@ export function passingTrouble(frame: Frame, named: ProcessId | null = null): st
     frame.stores.some(({ id, health }) => health !== 'up' && stores.includes(id));
   const leaderless = upstreamRegions(frame.regions).filter((region) => region.leader === 0 && isLost(region));
   if (leaderless.length > 0) return words.noLeader(leaderless.map(({ id }) => id));
-  const spans = frame.changefeeds.flatMap((feed) => feed.spans);
+  const spans = frame.changefeeds.flatMap((changefeed) => changefeed.spans);
   const hasNoOwner = frame.changefeeds.some(({ state }) => state === 'no owner');
   const silent = frame.captures.filter(({ health }) => health !== 'up');
   const missed = silent.find(({ process }) =>
@@ -59,8 +59,8 @@ export function passingTrouble(frame: Frame, named: ProcessId | null = null): st
   const target = frame.targets.find(({ health }) => health === 'down');
   if (target !== undefined) return words.targetDown(target.process);
   const stopped = frame.changefeeds.find(({ state }) => state === 'stopped');
-  if (stopped !== undefined) return words.feedStopped(stopped.id);
-  const [held] = frame.changefeeds.flatMap((feed) => ddlHolding(frame, feed) ?? []);
+  if (stopped !== undefined) return words.changefeedStopped(stopped.id);
+  const [held] = frame.changefeeds.flatMap((changefeed) => ddlHolding(frame, changefeed) ?? []);
   if (held !== undefined) return words.checkpointHeld(held);
   return frame.streams.some(({ views }) => views.some(({ heldBy }) => heldBy.length > 0))
     ? words.viewsLate

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import type { ActionKind } from '../../model/command.ts';
-import type { ExperimentView } from '../../model/experiment.ts';
+import type { ExperimentState } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -21,8 +21,8 @@ import { lastingTrouble, passingTrouble, recoveryWords } from './situation.ts';
 
 /** After a disaster, these are part of it and get no sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
-/** A sentence lists this many deeds, and counts more. */
-const DEEDS_MAX = 3;
+/** A sentence lists this many actions, and counts more. */
+const ACTIONS_MAX = 3;
 
 export interface Sentence {
   /** Since when it has been the sentence, as far as that is known. */
@@ -33,7 +33,7 @@ export interface Sentence {
 
 export interface ToldEpisode extends Sentence {
   /** Its first half: what was done. */
-  readonly deed: string;
+  readonly opening: string;
   readonly steps: readonly Step[];
   readonly highlights: Highlights;
   readonly isClosed: boolean;
@@ -48,7 +48,7 @@ export interface Moment {
 /** One sentence about an episode: what was done, then what is happening, or once the experiment has closed, what it caused. */
 export function tellEpisode(
   episode: Episode,
-  experiment: ExperimentView | null,
+  experiment: ExperimentState | null,
   moment: Moment,
 ): ToldEpisode {
   const told = episode.commands.map((command, i) => {
@@ -59,12 +59,12 @@ export function tellEpisode(
   const closedAt = experiment?.closedAt ?? Infinity;
   // The figures are those of the close only once they were asked for at or after it.
   const isClosed = moment.now >= closedAt && experiment?.without.to === closedAt;
-  const deed = deedOf(episode, told);
-  const { at, words } = sentenceOf(episode, told, deed, moment, isClosed);
+  const opening = openingOf(episode, told);
+  const { at, words } = sentenceOf(episode, told, opening, moment, isClosed);
   return {
     at,
     words,
-    deed,
+    opening,
     steps: last.steps.filter((step) => !isClosed || step.at !== null),
     highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
     isClosed,
@@ -82,29 +82,29 @@ function tellCommand(command: ScenarioCommand, mark: MarkRow | undefined, known:
   const evidence = { ...known, words };
   if (mark?.kind !== 'refused')
     return { command, evidence, refusal: null, ...narrationOf(command, evidence) };
-  return { command, evidence, refusal: words, deed: '', steps: [], reply: undefined, doneAt: undefined };
+  return { command, evidence, refusal: words, opening: '', steps: [], reply: undefined, doneAt: undefined };
 }
 
-function deedOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
+function openingOf({ isMine }: Episode, told: readonly ToldCommand[]): string {
   const done = told.filter(({ refusal }) => refusal === null);
   const [only] = done.length === 1 ? done : [];
   if (only !== undefined && !isMine) {
     const { command } = only;
-    const name = /\[\[.*\]\]/.exec(only.deed)?.[0] ?? '';
+    const name = /\[\[.*\]\]/.exec(only.opening)?.[0] ?? '';
     if (command.do === 'kill') return say.story.hasDied(name);
     if (command.do === 'restart') return say.story.isBack(name);
   }
-  const deeds =
-    done.length > DEEDS_MAX
-      ? [say.story.deeds.several(done.length, done.at(-1)?.deed ?? '')]
-      : done.map(({ deed }) => deed);
-  return deeds.length === 0 ? '' : say.story.did(isMine, deeds);
+  const actions =
+    done.length > ACTIONS_MAX
+      ? [say.story.actions.several(done.length, done.at(-1)?.opening ?? '')]
+      : done.map(({ opening }) => opening);
+  return actions.length === 0 ? '' : say.story.did(isMine, actions);
 }
 
 function sentenceOf(
   episode: Episode,
   told: readonly ToldCommand[],
-  deed: string,
+  opening: string,
   { frame, now, marks }: Moment,
   isClosed: boolean,
 ): Sentence {
@@ -112,7 +112,7 @@ function sentenceOf(
   const { evidence, reply } = last;
   const then = (at: SimTime, words: string | null): Sentence => ({
     at,
-    words: [deed, words ?? ''].filter((part) => part !== '').join(say.story.space),
+    words: [opening, words ?? ''].filter((part) => part !== '').join(say.story.space),
   });
 
   // A script goes on after a promise was broken, but that stays the news. A visitor's later click gets its own answer.
@@ -156,7 +156,7 @@ function isOfDisaster({ isMine, commands }: Episode): boolean {
 /** What the commands caused, once their experiment has closed. `lasting` is trouble that has outlived it. */
 function closingWords(
   told: readonly ToldCommand[],
-  experiment: ExperimentView,
+  experiment: ExperimentState,
   lasting: string | null,
 ): string {
   const last = must(told.at(-1), 'a command of an episode');
@@ -210,10 +210,10 @@ function ledNothing({ command, evidence }: ToldCommand): string | null {
 /** A leader in the client's zone saves a crossing each way, which explains a shift after a transfer. */
 function clientZoneOf({ command, evidence }: ToldCommand): string | null {
   const { transfer } = highlightsOf(command, evidence);
-  const { processes, stores, azs } = evidence.frame;
+  const { processes, stores, azs: zones } = evidence.frame;
   const az = processes.find(({ kind }) => kind === 'client')?.az;
   const isThere = (store: number) => stores.some(({ id, az: its }) => id === store && its === az);
-  const zone = azs.find(({ id }) => id === az);
+  const zone = zones.find(({ id }) => id === az);
   if (transfer === undefined || zone === undefined || isThere(transfer.from) === isThere(transfer.to))
     return null;
   return say.story.inSentence(zoneName(zone));

@@ -1,4 +1,4 @@
-import type { Census } from '../../model/census.ts';
+import type { ImportedCounts } from '../../model/imported-counts.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { RehearsalProgress, RehearsalSpec } from '../../model/rehearsal.ts';
@@ -21,93 +21,98 @@ const TOLERANCE = 0.1;
  * What stands still in an imported cluster and how far its change has come; null while there is nothing to say. It speaks of the
  * present frame alone, so it is true whatever the visitor has done.
  */
-export function tellImported(doc: ScenarioDoc, frame: Frame): Sentence | null {
-  const { census, rehearsal } = frame;
-  if (census === null) return null;
+export function tellImported(scenario: ScenarioDoc, frame: Frame): Sentence | null {
+  const { census: counts, rehearsal } = frame;
+  if (counts === null) return null;
   const change =
-    doc.rehearsal === undefined || rehearsal === null
-      ? tellEmptying(doc, frame, census)
-      : tellRehearsal(doc, doc.rehearsal, rehearsal, frame, census);
+    scenario.rehearsal === undefined || rehearsal === null
+      ? tellEmptying(scenario, frame, counts)
+      : tellRehearsal(scenario, scenario.rehearsal, rehearsal, frame, counts);
   const parts = [
-    tellOutage(doc, frame, census, change !== null),
+    tellOutage(scenario, frame, counts, change !== null),
     change,
     change === null ? pdTrouble(frame) : null,
   ];
   const words = parts.filter((part) => part !== null).join(say.story.space);
-  const { since = 0, until = null } = census.outage ?? {};
+  const { since = 0, until = null } = counts.outage ?? {};
   return words === '' ? null : { at: frame.run === 'running' ? (until ?? since) : frame.at, words };
 }
 
-function namesOf(doc: ScenarioDoc, stores: readonly StoreId[]): string {
+function namesOf(scenario: ScenarioDoc, stores: readonly StoreId[]): string {
   const words = say.imported;
   return stores.length > NAMES_MAX
     ? words.stores(stores.length)
-    : words.list(stores.map((id) => realStoreName(doc, id)));
+    : words.list(stores.map((id) => realStoreName(scenario, id)));
 }
 
-function tellOutage(doc: ScenarioDoc, frame: Frame, census: Census, isBrief: boolean): string | null {
+function tellOutage(
+  scenario: ScenarioDoc,
+  frame: Frame,
+  counts: ImportedCounts,
+  isBrief: boolean,
+): string | null {
   const words = say.imported;
-  const { stopped, outage, regions } = census;
+  const { stopped, outage, regions } = counts;
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
   const away = stores.filter(({ health }) => health !== 'up');
-  const zones = storeZones(frame).filter(({ id }) => away.some(({ az }) => az === id));
+  const zones = storeZones(frame).filter(({ id }) => away.some(({ az: zone }) => zone === id));
   const isWhole =
     away.length > zones.length &&
-    stores.every(({ az, health }) => health !== 'up' || zones.every(({ id }) => id !== az));
+    stores.every(({ az: zone, health }) => health !== 'up' || zones.every(({ id }) => id !== zone));
   const who = isWhole
     ? words.list(zones.map(({ id }) => zoneInSentence(frame, id)))
     : namesOf(
-        doc,
+        scenario,
         away.map(({ id }) => id),
       );
   const isDown = away.every(({ health }) => health === 'down');
   const cause = away.length === 0 ? null : words.away(who, (isWhole ? zones : away).length, isDown);
-  const all = countOf(doc, stopped);
+  const all = countOf(scenario, stopped);
   const lost = countOf(
-    doc,
+    scenario,
     stopped.filter(({ hasMajority }) => !hasMajority),
   );
   if (all > 0) return words.standStill(cause, all, regions, lost);
   // In a rolling restart a store that is down is the plan.
-  if (isBrief) return cause === null || rehearsesRestart(doc) ? null : words.unharmed(cause);
+  if (isBrief) return cause === null || rehearsesRestart(scenario) ? null : words.unharmed(cause);
   if (outage !== null) return words.recovered(cause, outage.peak, (outage.until ?? frame.at) - outage.since);
   return cause === null ? null : words.unharmed(cause);
 }
 
 /** A run without a plan, in which stores are Offline. */
-function tellEmptying(doc: ScenarioDoc, frame: Frame, census: Census): string | null {
+function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedCounts): string | null {
   const words = say.imported;
-  const { leaving, done, doneAt, obstacle } = census;
-  const planned = plannedOf(doc, census);
+  const { leaving, done, doneAt, obstacle } = counts;
+  const planned = plannedOf(scenario, counts);
   if (planned === 0) return null;
   const who = namesOf(
-    doc,
+    scenario,
     leaving.map(({ id }) => id),
   );
   if (done === planned) return words.emptied(who, leaving.length, planned, doneAt);
   if (frame.run !== 'running' && obstacle === null) return words.notEmptied(who, planned - done, planned);
-  const why = pdTrouble(frame) ?? (obstacle && words.because(withRealIds(tell(obstacle), doc)));
+  const why = pdTrouble(frame) ?? (obstacle && words.because(withRealIds(tell(obstacle), scenario)));
   return why === null
     ? words.emptying(who, leaving.length, percentOf(done, planned), planned)
     : `${words.stalledEmptying(who, planned - done)}${say.story.space}${why}`;
 }
 
 function tellRehearsal(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   { speedup }: RehearsalSpec,
   progress: RehearsalProgress,
   frame: Frame,
-  census: Census,
+  counts: ImportedCounts,
 ): string {
   const words = say.imported;
   const { state, moved, dropped, restarted, bytes, crossZoneBytes, lastAt } = progress;
-  const isRestart = rehearsesRestart(doc);
-  const planned = plannedOf(doc, census);
+  const isRestart = rehearsesRestart(scenario);
+  const planned = plannedOf(scenario, counts);
   const done = isRestart ? restarted : moved + dropped;
   const kept = upstreamStores(frame).flatMap(({ id, service }) =>
-    service === 'Up' && doc.cluster.stores[id - 1]?.offline === true && frame.at >= US_PER_S ? id : [],
+    service === 'Up' && scenario.cluster.stores[id - 1]?.offline === true && frame.at >= US_PER_S ? id : [],
   );
-  const stays = kept.length === 0 ? null : words.kept(namesOf(doc, kept), kept.length);
+  const stays = kept.length === 0 ? null : words.kept(namesOf(scenario, kept), kept.length);
   const said = (...parts: (string | null)[]) => parts.filter((part) => part !== null).join(say.story.space);
   if (state === 'done') {
     const work = [
@@ -120,12 +125,12 @@ function tellRehearsal(
       stays,
       work.length === 0 ? words.nothingDone : words.done(lastAt * speedup, work, stays === null),
       stays === null && isOff ? words.planHad(planned) : null,
-      isRestart && census.outage === null ? words.noneStopped : null,
+      isRestart && counts.outage === null ? words.noneStopped : null,
     );
   }
   if (state === 'stalled') {
-    const { obstacle } = census;
-    const why = obstacle === null ? words.waits : words.because(withRealIds(tell(obstacle), doc));
+    const { obstacle } = counts;
+    const why = obstacle === null ? words.waits : words.because(withRealIds(tell(obstacle), scenario));
     return said(stays, words.stalled(done, planned, isRestart), pdTrouble(frame) ?? why);
   }
   if (frame.run !== 'running') return words.unfinished(frame.at * speedup, done, planned, isRestart);
@@ -133,7 +138,7 @@ function tellRehearsal(
     stays ??
       (isRestart
         ? words.restarting(done, planned)
-        : words.moving(percentOf(done, planned), planned, doc.rehearsal?.replicas === 0)),
+        : words.moving(percentOf(done, planned), planned, scenario.rehearsal?.replicas === 0)),
     words.clock(speedup),
   );
 }

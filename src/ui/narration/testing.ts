@@ -1,4 +1,4 @@
-import type { ExperimentSpec, ExperimentView } from '../../model/experiment.ts';
+import type { ExperimentSpec, ExperimentState } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -17,7 +17,7 @@ interface Run {
   marks(): readonly MarkRow[];
   experiment(spec: ExperimentSpec): {
     advance(until: SimTime, itemsMax: number): boolean;
-    view(now: SimTime): ExperimentView;
+    view(now: SimTime): ExperimentState;
   };
 }
 
@@ -26,18 +26,18 @@ export function toldOf(
   run: Run,
   original: ScenarioDoc,
   aheadUs = 400_000,
-): Narrative & { readonly plain: string; readonly experiment: ExperimentView | null } {
-  const { doc, at: now } = run;
-  const { commands } = doc;
-  const episode = episodeAt(episodesOf(original, doc, commands, new Set()), now);
+): Narrative & { readonly plain: string; readonly experiment: ExperimentState | null } {
+  const { doc: scenario, at: now } = run;
+  const { commands } = scenario;
+  const episode = episodeAt(episodesOf(original, scenario, commands, new Set()), now);
   const copies = episode === null ? null : run.experiment(episode.spec);
   while (copies?.advance(now + aheadUs, 10_000) === false);
   const experiment = copies?.view(now) ?? null;
   const state = {
-    doc,
+    scenario,
     commands,
     marks: run.marks(),
-    tracedFrom: tracedFrom(original, doc, commands),
+    tracedFrom: tracedFrom(original, scenario, commands),
     episode,
     experiment,
     followed: null,

@@ -28,14 +28,14 @@ export function faultOffers(frame: Frame): readonly Offer[] {
     );
   const offers: Offer[] = [];
   if (frame.azs.length > 1) {
-    for (const { id: az } of frame.azs)
+    for (const { id: zone } of frame.azs)
       offers.push(
         start(
-          cutOf(frame.faults, az)?.id ?? `cut-${az}`,
+          cutOf(frame.faults, zone)?.id ?? `cut-${zone}`,
           'partition-az',
-          { az },
-          say.offers.cutAz(zoneInSentence(frame, az)),
-          [refTo.az(az)],
+          { az: zone },
+          say.offers.cutZone(zoneInSentence(frame, zone)),
+          [refTo.zone(zone)],
         ),
       );
   }
@@ -64,7 +64,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
     const about = frame.processes
       .filter((process) => strikes(process.id))
       .flatMap((process) => aboutProcess(frame, process));
-    const zones = frame.azs.filter((az) => strikes(az.id) || strikes(`az:${az.id}`));
+    const zones = frame.azs.filter((zone) => strikes(zone.id) || strikes(`az:${zone.id}`));
     const links = pairsOf(frame.azs).filter(([a, b]) =>
       fault.fault === 'partition-az'
         ? zones.includes(a) || zones.includes(b)
@@ -73,7 +73,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
     offers.push(
       offer('faults', { do: 'heal', id: fault.id }, say.offers.heal(tell(fault.says)), '', [
         ...about,
-        ...zones.map((az) => refTo.az(az.id)),
+        ...zones.map((zone) => refTo.zone(zone.id)),
         ...links.map(([a, b]) => refTo.link(a.id, b.id)),
       ]),
     );
@@ -82,6 +82,6 @@ export function faultOffers(frame: Frame): readonly Offer[] {
 }
 
 /** Every link between two zones, once. */
-function pairsOf(azs: Frame['azs']): readonly (readonly [Frame['azs'][number], Frame['azs'][number]])[] {
-  return azs.flatMap((a, i) => azs.slice(i + 1).map((b) => [a, b] as const));
+function pairsOf(zones: Frame['azs']): readonly (readonly [Frame['azs'][number], Frame['azs'][number]])[] {
+  return zones.flatMap((a, i) => zones.slice(i + 1).map((b) => [a, b] as const));
 }

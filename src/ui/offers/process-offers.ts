@@ -48,7 +48,7 @@ export function processOffers(frame: Frame): readonly Offer[] {
 function captureOffers(frame: Frame): readonly Offer[] {
   const noOwner = frame.etcd === null || frame.etcd.ownerProcess === null ? say.offers.why.noOwner : '';
   const captures = frame.captures.map((capture) => capture.process);
-  const feeds = frame.changefeeds.flatMap(({ id, state, spans }) => {
+  const changefeeds = frame.changefeeds.flatMap(({ id, state, spans }) => {
     const about = [refTo.changefeed(id)];
     const stopped = state === 'stopped' || state === 'failed';
     const moves = spans.flatMap(({ startWords, span, primary }) => {
@@ -68,9 +68,9 @@ function captureOffers(frame: Frame): readonly Offer[] {
     const to = (kind: `${'pause' | 'resume' | 'remove'}Changefeed`, words: string, refusal: string) =>
       offer('processes', { do: kind, changefeed: id }, words, refusal, about);
     return [
-      to('pauseChangefeed', say.offers.pauseFeed(id), stopped ? say.offers.why.pausedAlready : noOwner),
-      to('resumeChangefeed', say.offers.resumeFeed(id), stopped ? noOwner : say.offers.why.notPaused),
-      to('removeChangefeed', say.offers.removeFeed(id), noOwner),
+      to('pauseChangefeed', say.offers.pauseChangefeed(id), stopped ? say.offers.why.pausedAlready : noOwner),
+      to('resumeChangefeed', say.offers.resumeChangefeed(id), stopped ? noOwner : say.offers.why.notPaused),
+      to('removeChangefeed', say.offers.removeChangefeed(id), noOwner),
       ...moves,
     ];
   });
@@ -83,15 +83,21 @@ function captureOffers(frame: Frame): readonly Offer[] {
       [refTo.capture(process), refTo.process(process)],
     ),
   );
-  const joins = (captures.length === 0 ? [] : frame.azs).map(({ id: az }) =>
-    offer('processes', { do: 'addCapture', az }, say.offers.addCapture(zoneInSentence(frame, az)), '', [
-      refTo.az(az),
-      ...frame.captures
-        .filter((row) => row.az === az)
-        .flatMap(({ process }) => [refTo.capture(process), refTo.process(process)]),
-    ]),
+  const joins = (captures.length === 0 ? [] : frame.azs).map(({ id: zone }) =>
+    offer(
+      'processes',
+      { do: 'addCapture', az: zone },
+      say.offers.addCapture(zoneInSentence(frame, zone)),
+      '',
+      [
+        refTo.zone(zone),
+        ...frame.captures
+          .filter((row) => row.az === zone)
+          .flatMap(({ process }) => [refTo.capture(process), refTo.process(process)]),
+      ],
+    ),
   );
-  return [...feeds, ...drains, ...joins];
+  return [...changefeeds, ...drains, ...joins];
 }
 
 function isLost(frame: Frame, process: ProcessId): boolean {

@@ -14,12 +14,14 @@ export function storeOffers(frame: Frame): readonly Offer[] {
     ...stores.flatMap(offersOf),
     ...(stores.length === 0 ? [] : [offer('processes', { do: 'rollingRestart' }, rollingRestart, '', all)]),
     ...frame.azs.map(({ id }) =>
-      offer('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), '', [refTo.az(id)]),
+      offer('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), '', [
+        refTo.zone(id),
+      ]),
     ),
   ];
 }
 
-function offersOf({ id: store, process, az, service, evicted, diskLost }: StoreRow): readonly Offer[] {
+function offersOf({ id: store, process, az: zone, service, evicted, diskLost }: StoreRow): readonly Offer[] {
   const { why, ...words } = say.offers;
   const about = [refTo.process(process), refTo.store(store)];
   const gone = service === 'Tombstone' ? why.gone : '';
@@ -34,7 +36,15 @@ function offersOf({ id: store, process, az, service, evicted, diskLost }: StoreR
   const reuse =
     gone === ''
       ? []
-      : [offer('processes', { do: 'addStore', az, addressOf: store }, words.addStoreAt(store), '', about)];
+      : [
+          offer(
+            'processes',
+            { do: 'addStore', az: zone, addressOf: store },
+            words.addStoreAt(store),
+            '',
+            about,
+          ),
+        ];
   return [
     stays,
     leads,

@@ -11,20 +11,20 @@ export function zoneOffers(frame: Frame): readonly Offer[] {
     const name = zoneInSentence(frame, id);
     const own = frame.processes.filter((process) => process.az === id && process.kind !== 'client');
     const down = own.filter((process) => process.health === 'down').length;
-    const about = [refTo.az(id)];
-    const { killAz, restartAz, why } = say.offers;
+    const about = [refTo.zone(id)];
+    const { killAz: killZone, restartAz: restartZone, why } = say.offers;
     return [
       offer(
         'processes',
         { do: 'killAz', az: id },
-        killAz(name, own.length - down),
+        killZone(name, own.length - down),
         down === own.length ? why.nothingRuns : '',
         about,
       ),
       offer(
         'processes',
         { do: 'restartAz', az: id },
-        restartAz(name),
+        restartZone(name),
         down === 0 ? why.nothingDown : '',
         about,
       ),

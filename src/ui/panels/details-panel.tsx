@@ -2,9 +2,9 @@ import { Suspense } from 'react';
 import type { ComponentType } from 'react';
 import { sidewaysStep } from '../base/arrow-keys.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { showView } from '../state/show-view.ts';
-import { PANELS } from '../state/views.ts';
-import type { PanelId } from '../state/views.ts';
+import { showPane } from '../state/show-pane.ts';
+import { PANELS } from '../state/panes.ts';
+import type { PanelId } from '../state/panes.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
 
@@ -22,13 +22,13 @@ export function DetailsPanel() {
   const Panel = PANEL_COMPONENTS[panel];
   return (
     <section
-      aria-label={say.views.details}
+      aria-label={say.panes.details}
       className="flex min-h-0 min-w-0 flex-1 flex-col"
       data-view="details"
     >
       <div
         role="tablist"
-        aria-label={say.views.details}
+        aria-label={say.panes.details}
         className="flex h-[38px] shrink-0 items-end gap-4 px-[14px]"
       >
         {PANELS.map((id, index) => (
@@ -40,19 +40,19 @@ export function DetailsPanel() {
             aria-selected={panel === id}
             aria-controls="details-body"
             tabIndex={panel === id ? 0 : -1}
-            onClick={() => showView(controller, id)}
+            onClick={() => showPane(controller, id)}
             onKeyDown={(event) => {
               const by = sidewaysStep(event.key);
               const next = PANELS[(index + by + PANELS.length) % PANELS.length];
               if (by === 0 || next === undefined) return;
               event.preventDefault();
               event.stopPropagation();
-              showView(controller, next);
+              showPane(controller, next);
               document.getElementById(`tab-${next}`)?.focus();
             }}
             className={`border-b-2 pb-[6px] text-[13px] ${panel === id ? 'border-accent font-semibold text-ink' : 'border-transparent text-ink-3 hover:text-ink-2'}`}
           >
-            {say.views[id]}
+            {say.panes[id]}
           </button>
         ))}
       </div>

@@ -9,7 +9,7 @@ import { refTo } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, spoken, tell } from '../strings/index.ts';
 import { findTerm } from '../glossary/split.ts';
-import { LogMatrixView } from './log-matrix.tsx';
+import { LogMatrixTable } from './log-matrix.tsx';
 import { ProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
 import { TakeFiles } from './take-files.tsx';
@@ -23,7 +23,7 @@ const PRIMER = 'resolved-ts';
 export function InspectorPanel() {
   const { controller, store, openStory } = usePage();
   const { source, selection, inspection, before, frame, playing } = useUi((state) => ({
-    source: state.doc?.id ?? '',
+    source: state.scenario?.id ?? '',
     playing: state.playing,
     selection: state.selection,
     inspection: state.inspection,
@@ -74,7 +74,7 @@ export function InspectorPanel() {
         {target !== undefined && <TakeFiles />}
         {target?.kind === 'sql-server' && <QueryBox key={target.process} process={target.process} />}
         {was !== null && <Changes before={was} now={now} />}
-        {inspection.log !== null && <LogMatrixView log={inspection.log} />}
+        {inspection.log !== null && <LogMatrixTable log={inspection.log} />}
         {inspection.log !== null && <ProgressTable log={inspection.log} />}
         <Facts inspection={now} before={was} />
       </div>
@@ -158,18 +158,18 @@ function isText({ value }: InspectionFact<string>): boolean {
 }
 
 /** Shown at once; the rest waits behind a button, so that what the thing is stays in sight. */
-const DEEDS_FIRST = 4;
+const ACTIONS_FIRST = 4;
 
 /** Impossible actions come last, with their reason. */
 function Choices({ offers }: { offers: readonly Offer[] }) {
   const [all, setAll] = useState(false);
   const choices = offers.toSorted((a, b) => Number(a.impossible !== '') - Number(b.impossible !== ''));
   if (choices.length === 0) return null;
-  const hidden = choices.length - DEEDS_FIRST;
+  const hidden = choices.length - ACTIONS_FIRST;
   return (
     <section aria-label={say.inspector.actions}>
       <div className="flex flex-wrap gap-[5px]">
-        {choices.slice(0, all || hidden === 1 ? choices.length : DEEDS_FIRST).map((choice) => (
+        {choices.slice(0, all || hidden === 1 ? choices.length : ACTIONS_FIRST).map((choice) => (
           <Choice key={choice.words} offer={choice} />
         ))}
         {hidden > 1 && (

@@ -13,7 +13,7 @@ const AROUND_W = 214;
  * Raft logs of a Region's peers in aligned columns: a divergence is a broken column. Filled: committed; dashed: not
  * yet; a dot under a cell is what the leader knows to match, a caret is where it sends next.
  */
-export function LogMatrixView({ log }: { log: LogMatrix }) {
+export function LogMatrixTable({ log }: { log: LogMatrix }) {
   const figure = useRef<HTMLElement>(null);
   const { w } = useSize(figure);
   const all = Math.max(0, ...log.rows.map((row) => row.terms.length));

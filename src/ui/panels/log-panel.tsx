@@ -40,7 +40,7 @@ export function LogPanel() {
         ref={scroller}
         className="min-h-0 flex-1 overflow-auto border-t border-hairline"
         role="log"
-        aria-label={say.views.log}
+        aria-label={say.panes.log}
         aria-live="off"
       >
         {log !== null && log.oldestKept > 0 && (

@@ -6,11 +6,11 @@ import { say } from '../strings/index.ts';
 
 /** Everything that changefeeds have written up to the moment shown, in one archive. */
 export function TakeFiles() {
-  const { controller, crashed, door, store } = usePage();
+  const { controller, crashed, engine, store } = usePage();
   const take = async (): Promise<void> => {
-    const files = await door.written();
+    const files = await engine.written();
     if (files.length === 0) controller.toast('info', say.written.nothing);
-    else saveFile(`${store.getState().doc?.id ?? 'raftide'}.zip`, await archiveOf(files));
+    else saveFile(`${store.getState().scenario?.id ?? 'raftide'}.zip`, await archiveOf(files));
   };
   return (
     <button type="button" className="btn self-start" onClick={() => void take().catch(crashed)}>

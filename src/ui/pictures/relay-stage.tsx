@@ -19,7 +19,7 @@ const IN_STEP_US = 1_000_000;
 export function RelayStage({ picture }: { picture: Picture }) {
   const { controller } = usePage();
   const { isPhone } = useVenue();
-  const isRelayed = useUi((state) => state.doc?.config.replication.mode !== 'leader');
+  const isRelayed = useUi((state) => state.scenario?.config.replication.mode !== 'leader');
   const twin = useTwin();
   const isInStep = useUi(({ shownAt }) => Math.abs((twin?.at ?? -Infinity) - shownAt) < IN_STEP_US);
   const other = useMemo(() => (twin === null || !isInStep ? null : relayAt(twin)), [twin, isInStep]);

@@ -25,7 +25,7 @@ export function ScriptStrip() {
   const { controller } = usePage();
   const { commands, script, untilUs, shownAt } = useUi((state) => ({
     commands: state.commands,
-    script: state.doc?.commands,
+    script: state.scenario?.commands,
     untilUs: state.untilUs,
     shownAt: state.shownAt,
   }));

@@ -17,8 +17,8 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
   const { controller } = usePage();
   const { changefeed, captures, columns } = picture;
   const words = say.story.stage;
-  const running = (az: string) =>
-    frame.captures.filter((row) => row.az === az && row.health !== 'down').length;
+  const running = (zone: string) =>
+    frame.captures.filter((row) => row.az === zone && row.health !== 'down').length;
   const [emptiest] = storeZones(frame).toSorted((a, b) => running(a.id) - running(b.id));
   return (
     <Sized>

@@ -9,24 +9,24 @@ const REST_MS = 150;
 
 /** What a disaster would cost at each moment of the run on the page; null until that is known. */
 export function useProspects(): readonly Prospect[] | null {
-  const { door, controller } = usePage();
+  const { engine, controller } = usePage();
   const [prospects, setProspects] = useState<readonly Prospect[] | null>(null);
   useEffect(() => {
-    door.prospects().then(setProspects, (error: unknown) => controller.toast('info', String(error)));
-  }, [door, controller]);
+    engine.prospects().then(setProspects, (error: unknown) => controller.toast('info', String(error)));
+  }, [engine, controller]);
   return prospects;
 }
 
 /** Each way after a disaster at `at`, as they come in. */
 export function useRehearsals(at: SimTime): readonly Rehearsal[] {
-  const { door, controller } = usePage();
+  const { engine, controller } = usePage();
   const [known, setKnown] = useState<{ at: SimTime; all: readonly Rehearsal[] }>({ at, all: [] });
   useEffect(() => {
     let wanted = true;
     const rehearse = async (): Promise<void> => {
       const all: Rehearsal[] = [];
       for (const way of DRILL_WAYS) {
-        const rehearsal = await door.rehearse(at, way);
+        const rehearsal = await engine.rehearse(at, way);
         if (!wanted || rehearsal === null) return;
         all.push(rehearsal);
         setKnown({ at, all: [...all] });
@@ -40,6 +40,6 @@ export function useRehearsals(at: SimTime): readonly Rehearsal[] {
       wanted = false;
       clearTimeout(timer);
     };
-  }, [door, controller, at]);
+  }, [engine, controller, at]);
   return known.at === at ? known.all : [];
 }

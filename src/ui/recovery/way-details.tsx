@@ -3,7 +3,7 @@ import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { age } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { showView } from '../state/show-view.ts';
+import { showPane } from '../state/show-pane.ts';
 import { say } from '../strings/index.ts';
 
 /** The run is played from so long before the disaster. */
@@ -21,7 +21,9 @@ export function WayDetails({
   rehearsal: Rehearsal | null;
 }) {
   const { controller } = usePage();
-  const logged = useUi((state) => state.doc?.cluster.changefeeds.find(({ redo }) => redo !== undefined)?.id);
+  const logged = useUi(
+    (state) => state.scenario?.cluster.changefeeds.find(({ redo }) => redo !== undefined)?.id,
+  );
   const words = say.recovery;
   const report = rehearsal?.report ?? null;
   const phases: Readonly<Record<string, string>> = words.phases;
@@ -34,7 +36,7 @@ export function WayDetails({
   }[way];
   const play = async ({ commands }: Rehearsal): Promise<void> => {
     if (!(await controller.rewrite('edit', commands)).ok) return;
-    showView(controller, 'map');
+    showPane(controller, 'map');
     await controller.seek(Math.max(0, prospect.at - RUN_UP_US));
     controller.play();
   };

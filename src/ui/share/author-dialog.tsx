@@ -13,9 +13,9 @@ import { Sheet } from '../widgets/dialog.tsx';
 /** Makes a story of what was done: its title, what it shows, and captions at its moments. */
 export function AuthorDialog() {
   const { controller, store } = usePage();
-  const doc = useUi((state) => state.doc);
+  const scenario = useUi((state) => state.scenario);
   useEffect(() => controller.pause(), [controller]);
-  if (doc === null) return null;
+  if (scenario === null) return null;
   return (
     <Sheet
       title={say.author.title}
@@ -23,7 +23,7 @@ export function AuthorDialog() {
       wide
       onClose={() => store.setState({ dialog: null })}
     >
-      <Form doc={doc} />
+      <Form scenario={scenario} />
     </Sheet>
   );
 }
@@ -37,17 +37,17 @@ interface Line {
 const compact = (us: number): string => formatMoment(us).replace(/\s/g, '');
 const lineOf = (beat: Beat): Line => ({ beat, moment: 'at' in beat.on ? compact(beat.on.at) : '' });
 
-function Form({ doc }: { doc: ScenarioDoc }) {
+function Form({ scenario }: { scenario: ScenarioDoc }) {
   const page = usePage();
   const { store, controller } = page;
-  const [title, setTitle] = useState(doc.title);
-  const [shows, setShows] = useState(doc.shows);
-  const [lines, setLines] = useState<readonly Line[]>(() => doc.beats.map(lineOf));
+  const [title, setTitle] = useState(scenario.title);
+  const [shows, setShows] = useState(scenario.shows);
+  const [lines, setLines] = useState<readonly Line[]>(() => scenario.beats.map(lineOf));
   const [problem, setProblem] = useState('');
   const close = () => store.setState({ dialog: null });
 
   const apply = async (): Promise<boolean> => {
-    const beats = beatsOf(lines, doc.untilUs);
+    const beats = beatsOf(lines, scenario.untilUs);
     const wrongBeat = typeof beats === 'string' ? beats : '';
     const wrong = title.trim() === '' ? say.author.emptyTitle : wrongBeat;
     setProblem(wrong);
@@ -62,7 +62,7 @@ function Form({ doc }: { doc: ScenarioDoc }) {
     close();
   };
   const save = async () => {
-    const told = await page.door.document();
+    const told = await page.engine.document();
     saveFile(`${told.id}.raftide.json`, `${JSON.stringify(toSparse(told), null, 2)}\n`);
   };
 
@@ -217,20 +217,20 @@ function CaptionLine({
 }
 
 function NewCaption({ add }: { add: (caption: string, on: Beat['on'], at: number) => void }) {
-  const { door, store } = usePage();
+  const { engine, store } = usePage();
   const [caption, setCaption] = useState('');
   const [toEvent, setToEvent] = useState(false);
   const [anchor, setAnchor] = useState<Anchor | null>(null);
   const cursor = useUi((state) => Math.round(state.shownAt));
   useEffect(() => {
     let open = true;
-    void lastEventOf(door, store.getState()).then((found) => {
+    void lastEventOf(engine, store.getState()).then((found) => {
       if (open) setAnchor(found);
     });
     return () => {
       open = false;
     };
-  }, [door, store, cursor]);
+  }, [engine, store, cursor]);
   const submit = () => {
     if (caption.trim() === '') return;
     const bound = toEvent ? anchor : null;

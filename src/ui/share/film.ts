@@ -23,14 +23,14 @@ export function framesOf({ from, to, rate }: FilmPlan): number {
  * Null when it was cancelled.
  */
 export async function filmOf(
-  view: HTMLElement,
+  pane: HTMLElement,
   plan: FilmPlan,
   show: (at: SimTime) => Promise<void>,
   progress: (share: number, leftS: number) => void,
   signal: AbortSignal,
 ): Promise<Blob | null> {
   const [{ getFontEmbedCSS }, media] = await Promise.all([import('html-to-image'), import('mediabunny')]);
-  const { width, height } = evenSize(view);
+  const { width, height } = evenSize(pane);
   const canvas = new OffscreenCanvas(width, height);
   const ctx = canvas.getContext('2d');
   if (ctx === null) throw new Error('the browser gives no canvas');
@@ -41,7 +41,7 @@ export async function filmOf(
   await output.start();
   const frames = framesOf(plan);
   const began = performance.now();
-  const fonts = await getFontEmbedCSS(view);
+  const fonts = await getFontEmbedCSS(pane);
   // Without `content` a pseudo-element is lost, such as the line between two steps.
   const properties = new Set(['content']);
   for (let i = 0; i < frames; i++) {
@@ -51,8 +51,8 @@ export async function filmOf(
     }
     await show(Math.round(plan.from + ((plan.to - plan.from) * i) / Math.max(1, frames - 1)));
     // Things change their looks on the way.
-    if (i % 10 === 0) for (const name of usedProperties(view)) properties.add(name);
-    const picture = await imageOf(view, {
+    if (i % 10 === 0) for (const name of usedProperties(pane)) properties.add(name);
+    const picture = await imageOf(pane, {
       fontEmbedCSS: fonts,
       includeStyleProperties: [...properties],
       filter: isSeen,
@@ -69,8 +69,8 @@ export async function filmOf(
 }
 
 /** Encoders want even sides. */
-function evenSize(view: HTMLElement): { width: number; height: number } {
-  return { width: view.clientWidth & ~1, height: view.clientHeight & ~1 };
+function evenSize(pane: HTMLElement): { width: number; height: number } {
+  return { width: pane.clientWidth & ~1, height: pane.clientHeight & ~1 };
 }
 
 /** Buttons over things that a canvas draws cannot be seen, and are most of what stands in a map. */
@@ -83,16 +83,16 @@ function isSeen(node: HTMLElement): boolean {
 }
 
 /**
- * The style properties in which anything in the view differs from an element without styles: a picture copies each of them for
+ * The style properties in which anything in the pane differs from an element without styles: a picture copies each of them for
  * each element, and there are hundreds.
  */
-function usedProperties(view: HTMLElement): string[] {
+function usedProperties(pane: HTMLElement): string[] {
   const used = new Set<string>();
   const bare = new Map<string, CSSStyleDeclaration>();
   const nowhere = document.createElement('iframe');
   nowhere.hidden = true;
   document.body.append(nowhere);
-  for (const element of [view, ...view.querySelectorAll('*')]) {
+  for (const element of [pane, ...pane.querySelectorAll('*')]) {
     const { tagName } = element;
     if (!bare.has(tagName)) {
       const plain = document.createElementNS(element.namespaceURI, tagName);

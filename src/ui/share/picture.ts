@@ -3,25 +3,25 @@ import { must } from '../../base/assert.ts';
 import { SOURCE_FONT, SOURCE_H, stampPaint, svgOf } from './svg.ts';
 import type { Source } from './svg.ts';
 
-/** How a view leaves the page as a picture. */
+/** How a pane leaves the page as a picture. */
 export type PictureFormat = 'png' | 'svg';
 
 /** Buttons that also say something: terms, the latency chart's legend, a story's steps, and which timestamps and changefeed its stage shows. */
 const LABELS = '[data-ref], .term, [data-view=latency] *, .story-steps *, .stage .switch, .stage .switch *';
-/** What belongs to handling a view and not to what it shows. */
+/** What belongs to handling a pane and not to what it shows. */
 const CONTROLS = `:is(button, [role=tablist], fieldset, .story-foot):not(${LABELS})`;
 
 /** What may not stand in XML, as it stands in a URL. */
 const UNWRITABLE = /%0[0-8BCEF]|%1[\dA-F]|%EF%BF%B[EF]/g;
 
-/** A picture of one view as it stands, with its fonts: at twice its size as PNG, as shapes and text as SVG. */
-export async function pictureOf(view: HTMLElement, format: PictureFormat, source: Source): Promise<Blob> {
+/** A picture of one pane as it stands, with its fonts: at twice its size as PNG, as shapes and text as SVG. */
+export async function pictureOf(pane: HTMLElement, format: PictureFormat, source: Source): Promise<Blob> {
   const filter = (node: Node) => !(node instanceof HTMLElement && node.matches(CONTROLS));
-  const fonts = await (await import('html-to-image')).getFontEmbedCSS(view);
-  const height = heightOf(view);
+  const fonts = await (await import('html-to-image')).getFontEmbedCSS(pane);
+  const height = heightOf(pane);
   if (format === 'svg')
-    return new Blob([svgOf(view, height, fonts, filter, source)], { type: 'image/svg+xml' });
-  const image = await imageOf(view, { fontEmbedCSS: fonts, filter });
+    return new Blob([svgOf(pane, height, fonts, filter, source)], { type: 'image/svg+xml' });
+  const image = await imageOf(pane, { fontEmbedCSS: fonts, filter });
   const canvas = new OffscreenCanvas(2 * image.width, 2 * (height + SOURCE_H));
   const ctx = must(canvas.getContext('2d'), 'a canvas');
   const { backgroundColor, color } = getComputedStyle(document.body);
@@ -36,26 +36,26 @@ export async function pictureOf(view: HTMLElement, format: PictureFormat, source
 }
 
 /** A story's picture ends above its verbs. */
-function heightOf(view: HTMLElement): number {
-  const { top, bottom } = view.getBoundingClientRect();
-  return Math.round((view.querySelector('.story-foot')?.getBoundingClientRect().top ?? bottom) - top);
+function heightOf(pane: HTMLElement): number {
+  const { top, bottom } = pane.getBoundingClientRect();
+  return Math.round((pane.querySelector('.story-foot')?.getBoundingClientRect().top ?? bottom) - top);
 }
 
-/** A view as the browser draws it, for a canvas. One control character in somebody's text would spoil it. */
+/** A pane as the browser draws it, for a canvas. One control character in somebody's text would spoil it. */
 export async function imageOf(
-  view: HTMLElement,
+  pane: HTMLElement,
   options: Parameters<typeof toCanvas>[1],
 ): Promise<HTMLImageElement> {
   const { toSvg } = await import('html-to-image');
   const { backgroundColor } = getComputedStyle(document.body);
   const image = new Image();
-  stampPaint(view);
-  image.src = (await toSvg(view, { backgroundColor, ...options })).replaceAll(UNWRITABLE, '%20');
+  stampPaint(pane);
+  image.src = (await toSvg(pane, { backgroundColor, ...options })).replaceAll(UNWRITABLE, '%20');
   await image.decode();
   return image;
 }
 
-/** The element of a view by its name (`map`, `tide` …), null when it is not on the page now. */
-export function viewElement(name: string): HTMLElement | null {
+/** The element of a pane by its name (`map`, `tide` …), null when it is not on the page now. */
+export function paneElement(name: string): HTMLElement | null {
   return document.querySelector<HTMLElement>(`[data-view="${name}"]`);
 }

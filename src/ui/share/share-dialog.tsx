@@ -7,15 +7,15 @@ import { copyText } from '../base/clipboard.ts';
 import { embedSnippet } from './embed-snippet.ts';
 import { saveFile } from '../base/file.ts';
 import { FILM_FRAMES_MAX, filmOf, framesOf } from './film.ts';
-import { pictureOf, viewElement } from './picture.ts';
+import { pictureOf, paneElement } from './picture.ts';
 import type { PictureFormat } from './picture.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
-import type { EmbedView } from '../state/views.ts';
+import type { EmbedPane } from '../state/panes.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
-type ViewName = EmbedView | 'stores' | 'regions' | 'timeline' | 'details';
+type PaneName = EmbedPane | 'stores' | 'regions' | 'timeline' | 'details';
 
 /** Everything that leaves the page: the link, a frame for another page, pictures, a film, the document. */
 export function ShareDialog() {
@@ -94,7 +94,7 @@ function OneFilePart() {
     setBusy(true);
     const made = await page.oneFile();
     setBusy(false);
-    if (made.ok) saveFile(`raftide-${page.store.getState().doc?.id ?? 'run'}.html`, made.value);
+    if (made.ok) saveFile(`raftide-${page.store.getState().scenario?.id ?? 'run'}.html`, made.value);
     else page.controller.toast('problem', say.share.failed(made.error));
   };
   return (
@@ -109,11 +109,11 @@ function OneFilePart() {
 function EmbedPart() {
   const { controller } = usePage();
   const link = useLink();
-  const { title, view } = useUi((state) => ({
+  const { title, view: pane } = useUi((state) => ({
     title: state.title,
     view: state.look === 'story' || state.stage === 'stores' ? ('story' as const) : state.stage,
   }));
-  const snippet = link === '' ? '' : embedSnippet(link, view, title);
+  const snippet = link === '' ? '' : embedSnippet(link, pane, title);
   return (
     <Part title={say.share.embed} words={say.share.embedWords}>
       <textarea
@@ -141,12 +141,12 @@ function EmbedPart() {
   );
 }
 
-const nameOf = (view: ViewName): string => (view === 'story' ? say.story.view : say.views[view]);
+const nameOf = (pane: PaneName): string => (pane === 'story' ? say.story.screen : say.panes[pane]);
 
 function PicturePart() {
   const page = usePage();
   const { controller, store } = page;
-  const views: readonly ViewName[] = [
+  const panes: readonly PaneName[] = [
     'story',
     store.getState().stage,
     'tide',
@@ -155,12 +155,12 @@ function PicturePart() {
     'details',
     'timeline',
   ];
-  const here = views.filter((name) => viewElement(name) !== null);
-  const save = async (name: ViewName, format: PictureFormat) => {
-    const view = viewElement(name);
-    if (view === null) return;
+  const here = panes.filter((name) => paneElement(name) !== null);
+  const save = async (name: PaneName, format: PictureFormat) => {
+    const pane = paneElement(name);
+    if (pane === null) return;
     try {
-      saveFile(`raftide-${name}.${format}`, await pictureOf(view, format, await sourceOf(page)));
+      saveFile(`raftide-${name}.${format}`, await pictureOf(pane, format, await sourceOf(page)));
     } catch (error) {
       controller.toast('problem', say.share.failed(error instanceof Error ? error.message : String(error)));
     }
@@ -208,9 +208,9 @@ function FilmPart() {
   const tooLong = frames > FILM_FRAMES_MAX ? say.share.filmLong(FILM_FRAMES_MAX) : '';
   const problem = plan === null ? say.share.filmRange : tooLong;
   const record = async () => {
-    const name = viewElement('story') === null ? store.getState().stage : 'story';
-    const view = viewElement(name);
-    if (plan === null || view === null) return;
+    const name = paneElement('story') === null ? store.getState().stage : 'story';
+    const pane = paneElement(name);
+    if (plan === null || pane === null) return;
     const abort = new AbortController();
     cancel.current = abort;
     const before = store.getState().cursor;
@@ -218,7 +218,7 @@ function FilmPart() {
     setShare(0);
     try {
       const film = await filmOf(
-        view,
+        pane,
         plan,
         async (at) => {
           await controller.seek(at);
@@ -277,14 +277,15 @@ const TRACE_FILES: readonly { readonly format: TraceFormat; readonly name: strin
   ];
 
 function TracePart() {
-  const { controller, door, store } = usePage();
+  const { controller, engine, store } = usePage();
   const [busy, setBusy] = useState(false);
   const save = async (format: TraceFormat, file: string) => {
     setBusy(true);
     controller.pause();
-    const made = await door.exportTrace(format);
+    const made = await engine.exportTrace(format);
     setBusy(false);
-    if (made.ok) saveFile(`raftide-${store.getState().doc?.id ?? 'run'}.${file}`, made.value, 'text/plain');
+    if (made.ok)
+      saveFile(`raftide-${store.getState().scenario?.id ?? 'run'}.${file}`, made.value, 'text/plain');
     else controller.toast('problem', say.share.failed(made.error));
   };
   return (
@@ -309,11 +310,11 @@ function TracePart() {
 
 function DocumentPart() {
   const page = usePage();
-  const { controller, door } = page;
+  const { controller, engine } = page;
   const input = useRef<HTMLInputElement>(null);
   const save = async () => {
-    const doc = await door.document();
-    saveFile(`${doc.id}.raftide.json`, `${JSON.stringify(toSparse(doc), null, 2)}\n`);
+    const scenario = await engine.document();
+    saveFile(`${scenario.id}.raftide.json`, `${JSON.stringify(toSparse(scenario), null, 2)}\n`);
   };
   return (
     <Part title={say.share.document} words={say.share.documentWords}>
@@ -348,11 +349,11 @@ function DocumentPart() {
 const LINK_SHOWN_MAX = 80;
 
 async function sourceOf(page: Page) {
-  const { doc, title, shownAt } = page.store.getState();
+  const { scenario, title, shownAt } = page.store.getState();
   const made = await page.link();
   const link = made.ok ? made.value : '';
   const parts = [
-    say.app.pageTitle(tellStory(doc?.id, title)),
+    say.app.pageTitle(tellStory(scenario?.id, title)),
     formatMoment(shownAt),
     link.length > LINK_SHOWN_MAX ? '' : link,
   ];

@@ -24,23 +24,23 @@ export const SOURCE_H = 24;
 export const SOURCE_FONT = '11px sans-serif';
 
 /**
- * A view as SVG that other programs than browsers show: they draw no HTML in a `foreignObject`, so boxes become rectangles and each
+ * A pane as SVG that other programs than browsers show: they draw no HTML in a `foreignObject`, so boxes become rectangles and each
  * line of text a `text`. What the page paints on a canvas stays an image. Shadows and gradients are left out.
  */
 export function svgOf(
-  view: HTMLElement,
-  viewHeight: number,
+  pane: HTMLElement,
+  paneHeight: number,
   fonts: string,
   filter: (node: Node) => boolean,
   source: Source,
 ): string {
-  const { x, y, width } = view.getBoundingClientRect();
-  const bottom = y + viewHeight;
-  const height = viewHeight + SOURCE_H;
+  const { x, y, width } = pane.getBoundingClientRect();
+  const bottom = y + paneHeight;
+  const height = paneHeight + SOURCE_H;
   const svg = add(null, 'svg', { width, height, viewBox: `${x} ${y} ${width} ${height}` });
   add(svg, 'style', {}).textContent = fonts;
   add(svg, 'rect', { x, y, width, height, fill: rgba(getComputedStyle(document.body).backgroundColor) });
-  draw(view, svg, filter);
+  draw(pane, svg, filter);
   const link = add(svg, 'a', { href: source.link });
   const fill = rgba(getComputedStyle(document.body).color);
   add(link, 'text', { x: x + 12, y: bottom + 15, fill, style: `font: ${SOURCE_FONT}` }).textContent =
@@ -149,8 +149,8 @@ function painted(element: Element): Element {
 }
 
 /** Writes the paint of each shape in a subject's picture into its attributes, for a copier that loses the style sheet. On the page, the sheet still wins. */
-export function stampPaint(view: HTMLElement): void {
-  for (const shape of view.querySelectorAll('.drawing :is(rect, path, circle, polygon, text)'))
+export function stampPaint(pane: HTMLElement): void {
+  for (const shape of pane.querySelectorAll('.drawing :is(rect, path, circle, polygon, text)'))
     set(shape, valuesOf(['fill', 'stroke', ...STROKE, 'dominant-baseline'], getComputedStyle(shape)));
 }
 

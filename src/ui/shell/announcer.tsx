@@ -13,7 +13,7 @@ export function Announcer() {
   const [urgent, setUrgent] = useState('');
   useEffect(() => {
     let before: Heard | null = null;
-    let run = store.getState().doc;
+    let run = store.getState().scenario;
     let waiting: News[] = [];
     let timer: ReturnType<typeof setTimeout> | null = null;
     const speak = () => {
@@ -23,13 +23,13 @@ export function Announcer() {
       waiting = [];
       timer = setTimeout(speak, BREATH_MS);
     };
-    const stop = store.subscribe(({ shown, marks, doc }) => {
+    const stop = store.subscribe(({ shown, marks, scenario }) => {
       if (shown === null || shown === before?.frame) return;
       const after: Heard = { frame: shown, marks };
       // Another run is not a later picture of this one.
-      const news = before === null || doc !== run ? [] : newsBetween(before, after);
+      const news = before === null || scenario !== run ? [] : newsBetween(before, after);
       before = after;
-      run = doc;
+      run = scenario;
       const now = news.filter((one) => one.urgent);
       if (now.length > 0) setUrgent(inOneBreath(now));
       waiting.push(...news.filter((one) => !one.urgent));

@@ -17,11 +17,11 @@ import { StoryView } from '../story/story-view.tsx';
 const Palette = late(async () => (await import('../actions/palette.tsx')).Palette);
 // A first visit opens a story, which needs none of these.
 const Instruments = late(async () => (await import('../instruments/instruments.tsx')).Instruments);
-const BreakView = late(async () => (await import('../breaking/break-view.tsx')).BreakView);
+const BreakScreen = late(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
 const Chapter = lazy(async () => ({ default: (await import('../course/chapter.tsx')).Chapter }));
-const HuntView = lazy(async () => ({ default: (await import('../hunt/hunt-view.tsx')).HuntView }));
-const BuilderView = lazy(async () => ({
-  default: (await import('../builder/builder-view.tsx')).BuilderView,
+const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
+const BuilderScreen = lazy(async () => ({
+  default: (await import('../builder/builder-screen.tsx')).BuilderScreen,
 }));
 const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
 
@@ -35,7 +35,7 @@ const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
   glossary: onDemand(async () => (await import('../glossary/glossary-dialog.tsx')).GlossaryDialog),
   fidelity: onDemand(async () => (await import('../help/fidelity-dialog.tsx')).FidelityDialog),
   compare: onDemand(async () => (await import('../compare/compare-dialog.tsx')).CompareDialog),
-  inspect: onDemand(async () => (await import('../cluster/paste/inspect-dialog.tsx')).InspectDialog),
+  inspect: onDemand(async () => (await import('../cluster/paste/paste-dialog.tsx')).PasteDialog),
   rules: onDemand(async () => (await import('../help/rules-dialog.tsx')).RulesDialog),
 };
 
@@ -48,14 +48,14 @@ export function AppShell({ page }: { page: Page }) {
   );
 }
 
-/** Built anew when the language changes: no view keeps words of its own. */
+/** Built anew when the language changes: no pane keeps words of its own. */
 function Everything() {
   const page = usePage();
   const { language, embed } = useUi((state) => ({ language: state.language, embed: state.embed }));
   if (embed !== null) {
     return (
       <Suspense key={language} fallback={null}>
-        <Embedded view={embed} />
+        <Embedded pane={embed} />
       </Suspense>
     );
   }
@@ -92,13 +92,13 @@ function CurrentScreen() {
       <Suspense fallback={fallback}>{content}</Suspense>
     </Guard>
   );
-  if (screen.kind === 'hunt') return guarded(<HuntView request={screen.request} />, null);
-  if (screen.kind === 'builder') return guarded(<BuilderView from={screen.from} />, <StoryHeader />);
+  if (screen.kind === 'hunt') return guarded(<HuntScreen request={screen.request} />, null);
+  if (screen.kind === 'builder') return guarded(<BuilderScreen from={screen.from} />, <StoryHeader />);
   // A chapter is told in the story view. It waits while its reader looks at the instruments.
   if (screen.kind === 'chapter' && look === 'story')
     return guarded(<Chapter key={screen.number} number={screen.number} notes={notes} />, <StoryHeader />);
   const rule = brokenRuleOf(screen);
-  if (rule !== null) return guarded(<BreakView key={rule} rule={rule} />, <StoryHeader />);
+  if (rule !== null) return guarded(<BreakScreen key={rule} rule={rule} />, <StoryHeader />);
   if (look === 'instruments') return guarded(<Instruments notes={notes} />, notes);
   return (
     <>

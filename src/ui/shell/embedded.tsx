@@ -1,15 +1,15 @@
 import { usePage, useUi } from '../state/context.ts';
-import type { EmbedView } from '../state/views.ts';
+import type { EmbedPane } from '../state/panes.ts';
 import { say } from '../strings/index.ts';
 import { Guard } from '../widgets/guard.tsx';
 import { Logo } from '../widgets/logo.tsx';
 import { Banner, Crash, LinkNote, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
-import { TimelineView } from '../transport/timeline-view.tsx';
-import { View } from '../instruments/view.tsx';
+import { TimelinePane } from '../transport/timeline-pane.tsx';
+import { Pane } from '../instruments/pane.tsx';
 
-/** One view and its timeline, inside another page. */
-export function Embedded({ view }: { view: EmbedView }) {
+/** One pane and its timeline, inside another page. */
+export function Embedded({ pane }: { pane: EmbedPane }) {
   const page = usePage();
   return (
     <>
@@ -18,14 +18,14 @@ export function Embedded({ view }: { view: EmbedView }) {
         <Banner />
         <LinkNote />
         <Guard page={page}>
-          {view === 'story' ? (
+          {pane === 'story' ? (
             <StoryView />
           ) : (
             <>
               <main className="flex min-h-0 flex-1 flex-col">
-                <View id={view} />
+                <Pane id={pane} />
               </main>
-              <TimelineView />
+              <TimelinePane />
             </>
           )}
         </Guard>

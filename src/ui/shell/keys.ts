@@ -5,8 +5,8 @@ import { horizonOf } from '../transport/layout-timeline.ts';
 import type { Page } from '../state/page.ts';
 import { redo, undo } from '../state/command-edits.ts';
 import { selectMessage } from '../state/messages.ts';
-import { showView } from '../state/show-view.ts';
-import type { PanelId } from '../state/views.ts';
+import { showPane } from '../state/show-pane.ts';
+import type { PanelId } from '../state/panes.ts';
 import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
 
@@ -17,7 +17,7 @@ export function installKeys(page: Page): () => void {
     const { untilUs, newest } = store.getState();
     return controller.seekBy(horizonOf(untilUs, newest) * part);
   };
-  const panel = (id: PanelId) => showView(controller, id);
+  const panel = (id: PanelId) => showPane(controller, id);
   const free = (action: (event: KeyboardEvent) => void) => (event: KeyboardEvent) => {
     if (busy(event) || hidesRun(store.getState().screen)) return;
     event.preventDefault();
@@ -47,10 +47,10 @@ export function installKeys(page: Page): () => void {
     KeyS: free(() => controller.slower()),
     Home: free(() => void controller.seek(0)),
     End: free(() => void controller.seek(store.getState().newest)),
-    Digit1: free(() => focusView(page, 'map')),
-    Digit2: free(() => focusView(page, 'tide')),
-    Digit3: free(() => focusView(page, 'latency')),
-    Digit4: free(() => focusView(page, 'details')),
+    Digit1: free(() => focusPane(page, 'map')),
+    Digit2: free(() => focusPane(page, 'tide')),
+    Digit3: free(() => focusPane(page, 'latency')),
+    Digit4: free(() => focusPane(page, 'details')),
     KeyI: free(() => panel('inspector')),
     KeyL: free(() => panel('log')),
     KeyC: free(() => panel('checks')),
@@ -109,11 +109,11 @@ function showMessage(page: Page, by: 1 | -1): void {
   requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-ref="${ref}"]`)?.focus());
 }
 
-function focusView(page: Page, view: 'map' | 'tide' | 'latency' | 'details'): void {
-  page.store.setState((state) => ({ narrowView: view === 'details' ? state.panel : view }));
+function focusPane(page: Page, pane: 'map' | 'tide' | 'latency' | 'details'): void {
+  page.store.setState((state) => ({ narrowPane: pane === 'details' ? state.panel : pane }));
   requestAnimationFrame(() => {
-    // The large view is the map, or what stands in its place.
-    const shown = view === 'map' ? page.store.getState().stage : view;
+    // The large pane is the map, or what stands in its place.
+    const shown = pane === 'map' ? page.store.getState().stage : pane;
     const section = document.querySelector(`[data-view=${shown}]`);
     const target =
       section?.querySelector<HTMLElement>('[data-spot][tabindex="0"], [data-mark], [data-diagram]') ??

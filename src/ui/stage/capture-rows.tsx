@@ -7,7 +7,7 @@ import type { Rect } from '../base/geometry.ts';
 import { pdNowMs, tsMs } from '../subjects/layout-tide.ts';
 import { curveOf, extentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
-import { showView } from '../state/show-view.ts';
+import { showPane } from '../state/show-pane.ts';
 import { lettersOf, sentenceCase } from '../strings/format.ts';
 import { ddlHolding } from '../narration/situation.ts';
 import { say } from '../strings/index.ts';
@@ -108,7 +108,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
 
 /** The spans of the shown changefeed that a capture has or has just lost, each with what it is doing. */
 function spansOf(props: RowProps, capture: CaptureRow) {
-  const { frame, narrative, isMarked, changefeed, doc, state } = props;
+  const { frame, narrative, isMarked, changefeed, scenario, state } = props;
   const { process, health } = capture;
   const lost = (isMarked ? (narrative.highlights.lostSpans ?? []) : []).filter(
     (span) => span.changefeed === changefeed,
@@ -133,7 +133,8 @@ function spansOf(props: RowProps, capture: CaptureRow) {
   const stateOf = (span: CaptureSpanRow): keyof typeof say.story.stage.span => {
     if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
     if (lost.some((each) => each.span === span.span && each.process !== process)) return 'tookOver';
-    return (nowMs - tsMs(span.resolvedTs)) * 1_000 > WAITS_TURNS * doc.config.cdc.minTsIntervalUs + 100_000
+    return (nowMs - tsMs(span.resolvedTs)) * 1_000 >
+      WAITS_TURNS * scenario.config.cdc.minTsIntervalUs + 100_000
       ? 'waits'
       : 'copies';
   };
@@ -149,10 +150,10 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
   const { layout, frame, state, changefeed } = props;
   const { controller, store } = usePage();
   const words = say.story.stage;
-  const feed = frame.changefeeds.find(({ id }) => id === changefeed);
+  const found = frame.changefeeds.find(({ id }) => id === changefeed);
   const server = frame.targets.find((row) => row.changefeed === changefeed);
-  const name = server?.process ?? (feed?.copiesBack === true ? words.firstCluster : words.secondCluster);
-  const [figure, meaning] = lagWords(props, feed);
+  const name = server?.process ?? (found?.copiesBack === true ? words.firstCluster : words.secondCluster);
+  const [figure, meaning] = lagWords(props, found);
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
   const tabsW = Math.min(
@@ -176,7 +177,7 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
             ? { ...box, x: 0, w: box.x + box.w - tabsW }
             : { ...box, w: box.w - tabsW }
         }
-        onChoose={() => server !== undefined && state.embed === null && showView(controller, 'inspector')}
+        onChoose={() => server !== undefined && state.embed === null && showPane(controller, 'inspector')}
       >
         {layout.isCompact ? (
           <>
@@ -225,7 +226,7 @@ function lagWords(
     return [words.lost(recovery.rpoMs * 1_000), words.lostMeans(recovery.lostTxns, recovery.tornTxns)];
   }
   const figure = words.behind(lagAt(checkpoint, state.cursor));
-  if (row !== undefined && row.state !== 'normal') return [figure, words.feedIs(row.state)];
+  if (row !== undefined && row.state !== 'normal') return [figure, words.changefeedIs(row.state)];
   const held = row === undefined ? null : ddlHolding(frame, row);
   return [figure, held === null ? words.behindMeans : words.heldBy(held)];
 }

@@ -1,5 +1,5 @@
 import { clamp, rect } from '../base/geometry.ts';
-import type { AzRow, Frame, StoreRow } from '../../model/frame.ts';
+import type { ZoneRow, Frame, StoreRow } from '../../model/frame.ts';
 import type { Rect, Size } from '../base/geometry.ts';
 import { storeZones } from '../base/lookup.ts';
 
@@ -29,7 +29,7 @@ export interface Line {
 }
 
 export interface Band {
-  readonly zone: AzRow;
+  readonly zone: ZoneRow;
   readonly box: Rect;
   readonly lines: readonly Line[];
   readonly isFolded: boolean;
@@ -189,7 +189,7 @@ function plotsIn(area: Rect, trackH: number, { hasChangefeed }: Parts, fixedH: n
 }
 
 interface Group {
-  readonly zone: AzRow;
+  readonly zone: ZoneRow;
   readonly lines: readonly (readonly StoreRow[])[];
   readonly isFolded: boolean;
 }

@@ -13,7 +13,7 @@ import type { Verb } from '../narration/verbs.ts';
 export interface RowProps extends Scene {
   readonly state: UiState;
   readonly frame: Frame;
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   readonly lit: ReadonlySet<EntityRef>;
   readonly previewed: Verb | undefined;
 }

@@ -20,7 +20,7 @@ export class Surfaces {
     if (now < this.lastAt) this.last.clear();
     this.lastAt = now;
     const regions = regionsById(frame.regions);
-    const feed = frame.changefeeds.find(({ id }) => id === changefeed);
+    const found = frame.changefeeds.find(({ id }) => id === changefeed);
     const spans = frame.captures
       .flatMap((capture) => (capture.health === 'down' ? [] : capture.spans))
       .filter((span) => span.changefeed === changefeed)
@@ -32,7 +32,7 @@ export class Surfaces {
     const received = (region: RegionRow): Ts =>
       spans.reduce(
         (ts, span) => (rangesOverlap(span, region) ? maxTs(ts, span.resolvedTs) : ts),
-        feed?.resolvedTs ?? TS_ZERO,
+        found?.resolvedTs ?? TS_ZERO,
       );
     return columns.map((column) => {
       let lowest = TS_MAX;

@@ -114,7 +114,7 @@ function Boundary({ before, after, header }: { before: Column | undefined; after
 }
 
 /** Above each Region the writes that wait for it, and where there is room, one write with its timestamp. */
-function Pills({ state, layout, axis, narrative, chosen, doc }: RowProps) {
+function Pills({ state, layout, axis, narrative, chosen, scenario }: RowProps) {
   const { journal, cursor } = state;
   const { client, isCompact, unit } = layout;
   const letter = Math.max(6.4, 7.4 * unit);
@@ -142,7 +142,7 @@ function Pills({ state, layout, axis, narrative, chosen, doc }: RowProps) {
   }
   const { followed } = narrative;
   const isFollowed = followed !== null && followed.write.at <= cursor;
-  const period = NAMED_US * doc.rate;
+  const period = NAMED_US * scenario.rate;
   const stamped = (journal?.writes ?? []).filter(
     ({ ts, at, key }) => ts !== TS_ZERO && key !== '' && at <= Math.floor(cursor / period) * period,
   );

@@ -25,8 +25,8 @@ import type { RowProps } from './spot.tsx';
 
 /** Zones as bands, stores as rows in them, and a cell for each replica: filled where it leads. */
 export function ZoneRows(props: RowProps) {
-  const { layout, frame, axis, doc } = props;
-  const hottest = isHeated(doc) ? Math.max(1, ...upstreamRegions(frame.regions).map(loadOf)) : 0;
+  const { layout, frame, axis, scenario } = props;
+  const hottest = isHeated(scenario) ? Math.max(1, ...upstreamRegions(frame.regions).map(loadOf)) : 0;
   const columns = axis.columns.filter(({ isBin }) => !isBin);
   return layout.bands.map((band, index) => (
     <Fragment key={band.zone.id}>
@@ -72,15 +72,16 @@ export function ZoneRows(props: RowProps) {
 const loadOf = ({ readQps, writeQps }: RegionRow): number => readQps + writeQps;
 
 function Labels({ band, isFirst, ...props }: RowProps & { band: Band; isFirst: boolean }) {
-  const { layout, frame, lit, doc } = props;
+  const { layout, frame, lit, scenario } = props;
   const { store } = usePage();
   const { header } = layout;
   const { zone, box, lines, isFolded } = band;
   const words = say.story.stage;
   const labels = layoutLabels(layout, band, isFirst);
   const cut = cutOf(frame.faults, zone.id);
-  const ref = refTo.az(zone.id);
-  const awayUs = doc.cluster.distances === undefined ? 0 : roundTripUs(doc, doc.cluster.clientAz, zone.id);
+  const ref = refTo.zone(zone.id);
+  const awayUs =
+    scenario.cluster.distances === undefined ? 0 : roundTripUs(scenario, scenario.cluster.clientAz, zone.id);
   return (
     <>
       <Spot
@@ -123,7 +124,7 @@ function Labels({ band, isFirst, ...props }: RowProps & { band: Band; isFirst: b
       })}
       {labels.hint !== null && (lines[0]?.stores[0]?.clockTs ?? TS_ZERO) !== TS_ZERO && (
         <small className="stage-hint" style={place(labels.hint)}>
-          {doc.config.causalTs.generation === 'hlc' ? words.hlcHint : words.timestampHint}
+          {scenario.config.causalTs.generation === 'hlc' ? words.hlcHint : words.timestampHint}
         </small>
       )}
     </>

@@ -9,9 +9,9 @@ import type { Controller } from './controller.ts';
  * One undo brings the script back. An imported cluster keeps its script, which is the operator's plan.
  */
 export async function actAlone(controller: Controller, action: Action): Promise<Result<true, Refused>> {
-  const { look, doc, playing } = controller.store.getState();
+  const { look, scenario, playing } = controller.store.getState();
   if (look !== 'story') return controller.act(action);
-  const acted = controller.act(action, isImported(doc) ? 'added' : 'alone');
+  const acted = controller.act(action, isImported(scenario) ? 'added' : 'alone');
   // Before the engine answers, so that a pause in between counts.
   controller.play();
   const done = await acted;

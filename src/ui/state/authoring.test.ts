@@ -15,7 +15,7 @@ const RECORDS: readonly TraceRecord[] = [2, 3, 2, 3, 2].map((region, n) => ({
 }));
 
 /** Answers as the engine does, from a few records. */
-function door(oldestKept = 0) {
+function engine(oldestKept = 0) {
   return {
     trace: (query: TraceFilter): Promise<TraceWindow> => {
       const found = RECORDS.filter(
@@ -34,18 +34,18 @@ const at = (selection: string | null, cursor: number) => ({ selection, frame: nu
 
 describe('binding a caption to an event', () => {
   it('counts which one it was of those that concern the selection', async () => {
-    expect(await lastEventOf(door(), at('region:2', 3_500))).toEqual({
+    expect(await lastEventOf(engine(), at('region:2', 3_500))).toEqual({
       on: { kind: 'region.split-proposed', nth: 2, region: 2 },
       at: 3_000,
       event: RECORDS[2]?.event,
     });
-    expect(await lastEventOf(door(), at('region:3', 9_000))).toMatchObject({ on: { nth: 2, region: 3 } });
+    expect(await lastEventOf(engine(), at('region:3', 9_000))).toMatchObject({ on: { nth: 2, region: 3 } });
   });
 
   it('is not offered without a selection, before anything happened, or when the beginning was forgotten', async () => {
-    expect(await lastEventOf(door(), at(null, 9_000))).toBeNull();
-    expect(await lastEventOf(door(), at('region:2', 500))).toBeNull();
-    expect(await lastEventOf(door(7), at('region:2', 9_000))).toBeNull();
+    expect(await lastEventOf(engine(), at(null, 9_000))).toBeNull();
+    expect(await lastEventOf(engine(), at('region:2', 500))).toBeNull();
+    expect(await lastEventOf(engine(7), at('region:2', 9_000))).toBeNull();
   });
 });
 

@@ -6,7 +6,7 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseEdited } from '../../scenario/document/parse.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
-import type { EngineDoor } from '../../worker/protocol.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../base/refs.ts';
 import type { UiState } from './store.ts';
 
@@ -25,19 +25,19 @@ const COUNTED_MAX = 5_000;
 
 /** The last thing that happened to the selection at or before the cursor; null when nothing did, or nobody can count it. */
 export async function lastEventOf(
-  door: Pick<EngineDoor, 'trace'>,
+  engine: Pick<EngineCalls, 'trace'>,
   { selection, frame, cursor }: Pick<UiState, 'selection' | 'frame' | 'cursor'>,
 ): Promise<Anchor | null> {
   const region = regionOf(selection);
   const process = processOf(selection, frame);
   if (region === null && process === null) return null;
   const about = { before: cursor, region, process, text: '' };
-  const [record] = (await door.trace({ ...about, limit: 1, kinds: null })).records;
+  const [record] = (await engine.trace({ ...about, limit: 1, kinds: null })).records;
   if (record === undefined) return null;
   const { kind } = record.event;
   const ofProcess = process !== null && isOf(record, { process }) ? { process } : {};
   const narrow = region !== null && isOf(record, { region }) ? { region } : ofProcess;
-  const all = await door.trace({
+  const all = await engine.trace({
     ...about,
     region: null,
     process: null,
@@ -83,8 +83,8 @@ export function withCaption(
 }
 
 /** The document told otherwise; one line when a document cannot carry these words. */
-export function retold(doc: ScenarioDoc, telling: Telling): Result<ScenarioDoc> {
-  const next = { ...doc, ...telling };
+export function retold(scenario: ScenarioDoc, telling: Telling): Result<ScenarioDoc> {
+  const next = { ...scenario, ...telling };
   const read = parseEdited(toSparse(next));
   return read.ok ? ok(next) : fail(read.error);
 }

@@ -13,10 +13,10 @@ export interface TimeWindow {
   readonly to: SimTime;
 }
 
-type Known = Pick<UiState, 'doc' | 'episode' | 'experiment'>;
+type Known = Pick<UiState, 'scenario' | 'episode' | 'experiment'>;
 
-function usualUs({ doc }: Known): number {
-  return clamp(VIEWER_US * (doc?.rate ?? 1), US_PER_S, 30 * US_PER_S);
+function usualUs({ scenario }: Known): number {
+  return clamp(VIEWER_US * (scenario?.rate ?? 1), US_PER_S, 30 * US_PER_S);
 }
 
 /** Until when the stage and the chart mark an episode: for a while after its closing sentence. */

@@ -10,7 +10,7 @@ import { compareRuns } from './comparison.ts';
 import type { SpareEngine } from './page.ts';
 import { NO_SERIES } from './testing.ts';
 
-const doc = must(libraryDoc('first-light'), 'story');
+const scenario = must(libraryDoc('first-light'), 'story');
 
 /** An engine that comes a second further with each answer; its report says whose it is. */
 class FakeEngine implements SpareEngine {
@@ -97,13 +97,15 @@ function starting(...engines: FakeEngine[]): () => SpareEngine {
 it('runs both to the same moment, past any violation, and ends both engines', async () => {
   const engines = [new FakeEngine(), new FakeEngine()] as const;
   const heard: number[] = [];
-  const docs = { a: { ...doc, stopOnViolation: true }, b: { ...doc, id: 'other' } };
+  const docs = { a: { ...scenario, stopOnViolation: true }, b: { ...scenario, id: 'other' } };
   const both = await compareRuns(starting(...engines), docs, 3_500_000, (done) => heard.push(done)).sides;
   if (!both.ok) throw new Error(both.error);
-  expect([both.value.a.report, both.value.b.report].map(({ scenario, simMs }) => [scenario, simMs])).toEqual([
-    ['first-light', 3_500],
-    ['other', 3_500],
-  ]);
+  expect([both.value.a.report, both.value.b.report].map((report) => [report.scenario, report.simMs])).toEqual(
+    [
+      ['first-light', 3_500],
+      ['other', 3_500],
+    ],
+  );
   expect(engines.map((engine) => engine.loaded?.stopOnViolation)).toEqual([false, false]);
   expect(engines.every((engine) => engine.closed > 0)).toBe(true);
   expect(heard.at(-1)).toBe(1);
@@ -112,13 +114,16 @@ it('runs both to the same moment, past any violation, and ends both engines', as
 
 it('fails with the reason when a run cannot be built, or when it is stopped', async () => {
   const engines = [new FakeEngine(), new FakeEngine('broken')] as const;
-  const docs = { a: doc, b: { ...doc, id: 'broken' } };
-  const refused = await compareRuns(starting(...engines), docs, 1e6, () => undefined).sides;
+  const scenarios = { a: scenario, b: { ...scenario, id: 'broken' } };
+  const refused = await compareRuns(starting(...engines), scenarios, 1e6, () => undefined).sides;
   expect(refused).toEqual({ ok: false, error: 'broken cannot be built' });
   expect(engines.every((engine) => engine.closed > 0)).toBe(true);
 
-  const stopped = compareRuns(starting(new FakeEngine(), new FakeEngine()), { a: doc, b: doc }, 9e6, () =>
-    stopped.stop(),
+  const stopped = compareRuns(
+    starting(new FakeEngine(), new FakeEngine()),
+    { a: scenario, b: scenario },
+    9e6,
+    () => stopped.stop(),
   );
   expect(await stopped.sides).toEqual({ ok: false, error: 'closed' });
 });

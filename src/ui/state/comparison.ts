@@ -28,17 +28,17 @@ const POINTS = 240;
  */
 export function compareRuns(
   startEngine: () => SpareEngine,
-  docs: { readonly a: ScenarioDoc; readonly b: ScenarioDoc },
+  scenarios: { readonly a: ScenarioDoc; readonly b: ScenarioDoc },
   to: SimTime,
   progress: (done: number) => void,
 ): { readonly sides: Promise<Result<Sides>>; stop(): void } {
   const engines = [startEngine(), startEngine()] as const;
   const done = [0, 0];
   const stop = () => engines.forEach((engine) => engine.close());
-  const side = async (which: 0 | 1, doc: ScenarioDoc): Promise<Result<Side>> => {
+  const side = async (which: 0 | 1, scenario: ScenarioDoc): Promise<Result<Side>> => {
     const engine = engines[which];
     // A run that ends at its first violation has no figures to set beside those of one that goes on.
-    const loaded = await engine.load({ ...doc, stopOnViolation: false });
+    const loaded = await engine.load({ ...scenario, stopOnViolation: false });
     if (!loaded.ok) return loaded;
     for (;;) {
       const { frame } = await engine.advance(to, BUDGET_MS);
@@ -52,7 +52,7 @@ export function compareRuns(
   };
   const both = async (): Promise<Result<Sides>> => {
     try {
-      const [a, b] = await Promise.all([side(0, docs.a), side(1, docs.b)]);
+      const [a, b] = await Promise.all([side(0, scenarios.a), side(1, scenarios.b)]);
       if (!a.ok) return a;
       return b.ok ? ok({ a: a.value, b: b.value }) : b;
     } catch (error) {

@@ -3,18 +3,18 @@ import { loaded, settle, UNTIL_US } from './testing.ts';
 
 describe('Controller', () => {
   it('a pause while a run is being built takes back the wish to play it', async () => {
-    const { controller, store, doc } = await loaded();
-    const loading = controller.load(doc, { at: null, selection: null, play: true });
+    const { controller, store, scenario } = await loaded();
+    const loading = controller.load(scenario, { at: null, selection: null, play: true });
     controller.pause();
     await loading;
     expect(store.getState().playing).toBe(false);
-    await controller.load(doc, { at: null, selection: null, play: true });
+    await controller.load(scenario, { at: null, selection: null, play: true });
     expect(store.getState().playing).toBe(true);
   });
 
   it('does not keep a script waiting for ever while a run plays that keeps the engine busy', async () => {
-    const { controller, host, door } = await loaded();
-    door.advance = () => new Promise(() => undefined);
+    const { controller, host, engine } = await loaded();
+    engine.advance = () => new Promise(() => undefined);
     controller.play(100);
     await host.frame(20);
     let isIdle = false;
@@ -26,18 +26,18 @@ describe('Controller', () => {
   });
 
   it('says once that the sender of a link saw another run', async () => {
-    const { controller, host, store, door, doc } = await loaded();
+    const { controller, host, store, engine, scenario } = await loaded();
     controller.play(1);
     await host.frame(20);
     expect(store.getState().linkNote).toBeNull();
-    door.differsFrom = 3_200_000;
+    engine.differsFrom = 3_200_000;
     await host.frame(20);
     expect(store.getState().linkNote).toBe(3_200_000);
     store.setState({ linkNote: null });
     await host.frame(20);
     expect(store.getState().linkNote).toBeNull();
-    door.differsFrom = null;
-    await controller.load(doc, { at: null, selection: null }, { print: null, mayDiffer: true });
+    engine.differsFrom = null;
+    await controller.load(scenario, { at: null, selection: null }, { print: null, mayDiffer: true });
     expect(store.getState().linkNote).toBe('may-differ');
   });
 
@@ -51,23 +51,23 @@ describe('Controller', () => {
   });
 
   it('asks the engine for nothing while the frame still holds', async () => {
-    const { controller, host, store, door } = await loaded();
+    const { controller, host, store, engine } = await loaded();
     controller.play(0.01);
-    door.calls = [];
+    engine.calls = [];
     await host.frame(20);
     await host.frame(20);
     expect(store.getState().cursor).toBe(400);
-    expect(door.calls).toEqual([]);
+    expect(engine.calls).toEqual([]);
     await host.frame(80);
-    expect(door.calls).toEqual(['advance 1200']);
+    expect(engine.calls).toEqual(['advance 1200']);
   });
 
   it('never has two advances in flight', async () => {
-    const { controller, host, door } = await loaded();
+    const { controller, host, engine } = await loaded();
     controller.play(1);
     for (let i = 0; i < 20; i++) await host.frame(16);
-    expect(door.advancingMost).toBe(1);
-    expect(door.calls.length).toBeGreaterThan(10);
+    expect(engine.advancingMost).toBe(1);
+    expect(engine.calls.length).toBeGreaterThan(10);
   });
 
   it('requests no frame while paused', async () => {
@@ -90,24 +90,24 @@ describe('Controller', () => {
   });
 
   it('pauses at the end and plays again from the start', async () => {
-    const { controller, host, store, door } = await loaded();
-    door.end = 50_000;
+    const { controller, host, store, engine } = await loaded();
+    engine.end = 50_000;
     controller.play(1);
     for (let i = 0; i < 8; i++) await host.frame(16);
     expect(store.getState().playing).toBe(false);
     expect(controller.atEnd()).toBe(true);
     controller.toggle();
     await settle();
-    expect(door.calls).toContain('seek 0');
+    expect(engine.calls).toContain('seek 0');
     expect(store.getState().playing).toBe(true);
   });
 
   it('keeps only the newest of many wishes to seek', async () => {
-    const { controller, door, store } = await loaded();
-    door.calls = [];
+    const { controller, engine, store } = await loaded();
+    engine.calls = [];
     await Promise.all([1, 2, 3, 4, 5].map((second) => controller.seek(second * 1_000_000)));
-    expect(door.calls.length).toBeLessThan(5);
-    expect(door.calls.at(-1)).toBe('seek 5000000');
+    expect(engine.calls.length).toBeLessThan(5);
+    expect(engine.calls.at(-1)).toBe('seek 5000000');
     expect(store.getState().cursor).toBe(5_000_000);
   });
 
@@ -120,13 +120,13 @@ describe('Controller', () => {
   });
 
   it('says a refusal in one line and changes nothing', async () => {
-    const { controller, door, store } = await loaded();
-    door.refuse = 'Region 6 has no neighbour to its right';
+    const { controller, engine, store } = await loaded();
+    engine.refuse = 'Region 6 has no neighbour to its right';
     const before = store.getState().frame;
     const done = await controller.actText('mergeRegion region=6');
-    expect(done).toEqual({ ok: false, error: door.refuse });
+    expect(done).toEqual({ ok: false, error: engine.refuse });
     expect(store.getState().frame).toBe(before);
-    expect(store.getState().toasts.map((toast) => toast.text)).toEqual([door.refuse]);
+    expect(store.getState().toasts.map((toast) => toast.text)).toEqual([engine.refuse]);
   });
 
   it('is not idle while a typed action waits for its parser', async () => {
@@ -162,8 +162,8 @@ describe('Controller', () => {
   });
 
   it('reports an engine that throws as a crash', async () => {
-    const { controller, door, crashes } = await loaded();
-    door.step = () => Promise.reject(new Error('missing peer'));
+    const { controller, engine, crashes } = await loaded();
+    engine.step = () => Promise.reject(new Error('missing peer'));
     await controller.step('event');
     expect(crashes).toHaveLength(1);
   });
@@ -173,14 +173,14 @@ const S = 1_000_000;
 
 describe('a change of mind', () => {
   it('a pause takes back the wish to play again from the start', async () => {
-    const { controller, door, host, store } = await loaded();
-    door.end = 50_000;
+    const { controller, engine, host, store } = await loaded();
+    engine.end = 50_000;
     controller.play(1);
     for (let i = 0; i < 8; i++) await host.frame(16);
     controller.toggle();
     controller.pause();
     await settle();
-    expect(door.calls).toContain('seek 0');
+    expect(engine.calls).toContain('seek 0');
     expect(store.getState().playing).toBe(false);
     await controller.seek(50_000);
     controller.toggle();
@@ -190,14 +190,14 @@ describe('a change of mind', () => {
   });
 
   it('a link reports its progress with every portion, and draws the run only on arrival', async () => {
-    const { controller, door, store, doc } = await loaded();
-    door.portion = S;
+    const { controller, engine, store, scenario } = await loaded();
+    engine.portion = S;
     const [progress, drawn] = [new Set<number | undefined>(), new Set<number | undefined>()];
     store.subscribe(({ journey, frame }) => {
       progress.add(journey?.at);
       drawn.add(frame?.at);
     });
-    await controller.load(doc, { at: 4 * S, selection: null });
+    await controller.load(scenario, { at: 4 * S, selection: null });
     // The first portion is the worker's head start, while the page mounts.
     expect(progress).toEqual(new Set([undefined, 0, 2 * S, 3 * S]));
     expect(drawn).toEqual(new Set([0, 4 * S]));
@@ -205,11 +205,11 @@ describe('a change of mind', () => {
   });
 
   it('a seek beyond what is computed goes in portions, and a newer wish ends it', async () => {
-    const { controller, door, store } = await loaded();
-    door.portion = S;
+    const { controller, engine, store } = await loaded();
+    engine.portion = S;
     await controller.seek(3 * S);
     expect(store.getState().cursor).toBe(3 * S);
-    expect(door.calls.slice(-3)).toEqual(['seek 3000000', 'advance 3000000', 'advance 3000000']);
+    expect(engine.calls.slice(-3)).toEqual(['seek 3000000', 'advance 3000000', 'advance 3000000']);
     const far = controller.seek(100 * S);
     await Promise.resolve();
     await controller.seek(S);
@@ -224,8 +224,8 @@ describe('a change of mind', () => {
 
 describe('running until something happens', () => {
   it('goes on in portions until it does, and says by what', async () => {
-    const { controller, door, store } = await loaded();
-    door.metAt = 12_000;
+    const { controller, engine, store } = await loaded();
+    engine.metAt = 12_000;
     const met = controller.runUntil({ on: 'violation' });
     expect(store.getState().waiting).toEqual({ on: 'violation' });
     expect(await met).toEqual({ ok: true, value: 'it happened' });
@@ -233,11 +233,11 @@ describe('running until something happens', () => {
   });
 
   it('ends with the run, on a pause, and when something else is wished', async () => {
-    const { controller, door, store } = await loaded();
-    door.end = 20_000;
+    const { controller, engine, store } = await loaded();
+    engine.end = 20_000;
     expect(await controller.runUntil({ on: 'violation' })).toMatchObject({ ok: false });
     expect(store.getState().waiting).toBeNull();
-    door.end = UNTIL_US;
+    engine.end = UNTIL_US;
     for (const other of [
       () => controller.pause(),
       () => controller.toggle(),
@@ -251,20 +251,20 @@ describe('running until something happens', () => {
   });
 
   it('hears what comes with the last moment of a run, though a portion of work ended in it', async () => {
-    const { controller, door } = await loaded();
-    door.end = Infinity;
-    door.at = UNTIL_US;
-    door.metAt = UNTIL_US + 10_000;
+    const { controller, engine } = await loaded();
+    engine.end = Infinity;
+    engine.at = UNTIL_US;
+    engine.metAt = UNTIL_US + 10_000;
     expect(await controller.runUntil({ on: 'violation' })).toEqual({ ok: true, value: 'it happened' });
   });
 
   it('steps to the next thing of the selection, and says when there is none', async () => {
-    const { controller, door, store } = await loaded();
+    const { controller, engine, store } = await loaded();
     await controller.step('selection');
     expect(store.getState().toasts).toHaveLength(1);
     controller.select('region:1');
-    door.metAt = 1;
+    engine.metAt = 1;
     await controller.step('selection');
-    expect(door.calls).toContain('until thing');
+    expect(engine.calls).toContain('until thing');
   });
 });

@@ -6,9 +6,9 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { LinkOrigin } from '../../scenario/link/view.ts';
-import { NO_ORIGIN } from '../../scenario/link/view.ts';
-import type { Changed, EngineDoor, Moved, Refused } from '../../worker/protocol.ts';
+import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
+import { NO_ORIGIN } from '../../scenario/link/viewpoint.ts';
+import type { Changed, EngineCalls, Moved, Refused } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../base/refs.ts';
 import { playOn, rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { say, tell } from '../strings/index.ts';
@@ -20,7 +20,7 @@ import { Picture } from './picture.ts';
 import { EVERYTHING, Questions } from './questions.ts';
 import { RATE_MAX, stepRate } from './rates.ts';
 import type { DiagramState, LogFilter, UiStore } from './store.ts';
-import { StoryFeed } from './story-feed.ts';
+import { StoryTracker } from './story-tracker.ts';
 import { Turns } from './turns.ts';
 import { stepped } from './versions.ts';
 import type { Branch, Commands, Step } from './versions.ts';
@@ -31,9 +31,9 @@ const BUDGET_MS = 10;
 const BUDGET_BEHIND_MS = 30;
 /** Worker time per portion of a long seek. */
 const BUDGET_TRAVEL_MS = 100;
-/** A link's first portion is long, so that the worker does not wait while the page mounts its views. */
+/** A link's first portion is long, so that the worker does not wait while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;
-/** On a long seek the progress bar moves with every portion. The views are drawn less often, because that slows the worker. */
+/** On a long seek the progress bar moves with every portion. The panes are drawn less often, because that slows the worker. */
 const TRAVEL_PICTURE_MS = 2_000;
 /** A page that was hidden must not leap when it comes back. */
 const LONGEST_FRAME_MS = 100;
@@ -70,19 +70,19 @@ export class Controller {
   private travelling: Promise<void> = Promise.resolve();
 
   private readonly questions: Questions;
-  private readonly story: StoryFeed;
+  private readonly story: StoryTracker;
   private readonly picture: Picture;
   /** Operations other than advance; the loop waits for them. */
   private readonly turns: Turns;
 
   constructor(
-    private readonly door: EngineDoor,
+    private readonly engine: EngineCalls,
     readonly store: UiStore,
     private readonly host: Host = PAGE_HOST,
     private readonly crashed: (error: unknown) => void = () => undefined,
   ) {
-    this.questions = new Questions(door, store, () => host.now(), crashed);
-    this.story = new StoryFeed(door, store, () => host.now(), crashed);
+    this.questions = new Questions(engine, store, () => host.now(), crashed);
+    this.story = new StoryTracker(engine, store, () => host.now(), crashed);
     this.picture = new Picture(store, host);
     const over = (): void => {
       this.lastTick = host.now();
@@ -93,26 +93,28 @@ export class Controller {
 
   /** Builds a run and stands at its beginning, or at `at`; then plays it if asked to, unless paused meanwhile. */
   async load(
-    doc: ScenarioDoc,
-    view: { at: SimTime | null; selection: EntityRef | null; play?: boolean },
+    scenario: ScenarioDoc,
+    viewpoint: { at: SimTime | null; selection: EntityRef | null; play?: boolean },
     origin: LinkOrigin = NO_ORIGIN,
   ): Promise<Result<true>> {
     this.pause();
-    this.playOnceThere = view.play ?? false;
+    this.playOnceThere = viewpoint.play ?? false;
     this.session++;
     this.questions.begin();
-    const loaded = await this.turns.take(() => this.door.load(doc, origin.print, kindsToKeep(doc)));
+    const loaded = await this.turns.take(() =>
+      this.engine.load(scenario, origin.print, kindsToKeep(scenario)),
+    );
     if (loaded === null) return fail(say.errors.engineStopped);
     if (!loaded.ok) return loaded;
-    const to = view.at === null ? null : Math.min(view.at, loaded.value.untilUs);
-    // Set before the run is shown, so that no view asks about a moment that is only passed.
+    const to = viewpoint.at === null ? null : Math.min(viewpoint.at, loaded.value.untilUs);
+    // Set before the run is shown, so that no pane asks about a moment that is only passed.
     if (to !== null) {
       this.store.setState({ journey: { from: 0, to, at: 0 } });
-      // The worker gets a head start while the page mounts its views. The seek below reports a crash.
-      this.door.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
+      // The worker gets a head start while the page mounts its panes. The seek below reports a crash.
+      this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
     }
-    this.picture.begin(doc, loaded.value, view.selection, origin);
-    if (to === null) await this.move(() => this.door.advance(0, BUDGET_MS), null);
+    this.picture.begin(scenario, loaded.value, viewpoint.selection, origin);
+    if (to === null) await this.move(() => this.engine.advance(0, BUDGET_MS), null);
     else await this.seek(to);
     this.playIfWished();
     return { ok: true, value: true };
@@ -193,13 +195,13 @@ export class Controller {
       target = this.wantedSeek ?? first;
       this.wantedSeek = null;
       mine = this.newestSeek;
-      return this.door.seek(target, BUDGET_BEHIND_MS);
+      return this.engine.seek(target, BUDGET_BEHIND_MS);
     });
     const from = moved?.frame.at ?? 0;
     let drawnMs = this.host.now();
     while (moved !== null && mine === this.journey && !isThere(moved, target)) {
       // The next portion is requested first, so that the worker computes while the page draws.
-      const next = this.turns.take(() => this.door.advance(target, BUDGET_TRAVEL_MS));
+      const next = this.turns.take(() => this.engine.advance(target, BUDGET_TRAVEL_MS));
       this.store.setState({ journey: { from, to: target, at: moved.frame.at } });
       if (this.host.now() - drawnMs >= TRAVEL_PICTURE_MS) {
         drawnMs = this.host.now();
@@ -251,7 +253,7 @@ export class Controller {
     }
     this.pause();
     this.store.setState({ inspectionBefore: this.store.getState().inspection });
-    await this.move(() => this.door.step(what), null);
+    await this.move(() => this.engine.step(what), null);
   }
 
   /** Plays as fast as the engine can until `condition` is true; says by what, or why it did not come to that. */
@@ -262,7 +264,7 @@ export class Controller {
     this.store.setState({ waiting: condition, inspectionBefore: inspection });
     try {
       for (;;) {
-        const moved = await this.turns.take(() => this.door.runUntil(condition, BUDGET_TRAVEL_MS));
+        const moved = await this.turns.take(() => this.engine.runUntil(condition, BUDGET_TRAVEL_MS));
         if (moved === null) return fail(say.errors.engineStopped);
         this.pass(moved);
         if (moved.met !== null) return { ok: true, value: moved.met };
@@ -296,9 +298,9 @@ export class Controller {
     if (frame === null || frame.at <= 0) return;
     const before = inspection;
     await this.move(async () => {
-      const window = await this.door.trace({ ...EVERYTHING, before: frame.at - 1, limit: 1 });
+      const window = await this.engine.trace({ ...EVERYTHING, before: frame.at - 1, limit: 1 });
       const last = window.records.at(-1);
-      return this.door.seek(last?.at ?? 0, BUDGET_BEHIND_MS);
+      return this.engine.seek(last?.at ?? 0, BUDGET_BEHIND_MS);
     }, null);
     this.store.setState({ inspectionBefore: before });
   }
@@ -310,11 +312,11 @@ export class Controller {
     this.journey++;
     this.store.setState({ inspectionBefore: this.store.getState().inspection });
     return this.change('edit', async () => {
-      const done = await this.door.act(action);
+      const done = await this.engine.act(action);
       if (!done.ok || how === 'added') return done;
       const { commands, frame } = done.value;
       const kept = commands.filter(({ at }) => at <= frame.at);
-      return kept.length === commands.length ? done : this.door.rewrite(kept);
+      return kept.length === commands.length ? done : this.engine.rewrite(kept);
     });
   }
 
@@ -322,7 +324,7 @@ export class Controller {
   async rewrite(step: Step, commands: Commands): Promise<Result<true, Refused>> {
     const { cursor } = this.store.getState();
     this.journey++;
-    const done = await this.change(step, () => this.door.rewrite(commands));
+    const done = await this.change(step, () => this.engine.rewrite(commands));
     const { frame } = this.store.getState();
     if (done.ok && frame !== null && frame.at < Math.floor(cursor) && frame.run === 'running')
       await this.seek(cursor);
@@ -331,10 +333,10 @@ export class Controller {
 
   /** The same run at the same moment, with another title, other words and other captions; commands stay as they are. */
   async retell(telling: Telling): Promise<Result<true>> {
-    const doc = await this.turns.take(() => this.door.document());
-    if (doc === null) return fail(say.errors.engineStopped);
+    const scenario = await this.turns.take(() => this.engine.document());
+    if (scenario === null) return fail(say.errors.engineStopped);
     const { retold } = await import('./authoring.ts');
-    const next = retold(doc, telling);
+    const next = retold(scenario, telling);
     if (!next.ok) return next;
     const { cursor, selection, versions, rate } = this.store.getState();
     const loaded = await this.load(next.value, { at: Math.round(cursor), selection });
@@ -397,7 +399,7 @@ export class Controller {
     this.refresh();
   }
 
-  /** Series, inspection, log and what else open views show, for the present moment. */
+  /** Series, inspection, log and what else open panes show, for the present moment. */
   refresh(): void {
     this.story.refresh();
     this.questions.refresh();
@@ -458,8 +460,8 @@ export class Controller {
       const { watch } = this;
       const budgetMs = this.behind ? BUDGET_BEHIND_MS : BUDGET_MS;
       const moved: Moved & { readonly met?: string | null } = await (watch === null
-        ? this.door.advance(Math.floor(target), budgetMs)
-        : this.door.runUntil(watch.condition, budgetMs, Math.floor(target)));
+        ? this.engine.advance(Math.floor(target), budgetMs)
+        : this.engine.runUntil(watch.condition, budgetMs, Math.floor(target)));
       this.behind = moved.frame.at < Math.floor(target);
       // A seek, a step or a new run that came meanwhile has the last word.
       if (session !== this.session || this.turns.taken || !this.store.getState().playing) return;

@@ -93,11 +93,11 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
     case 'capture':
       return describeProcess(frame, id);
     case 'az': {
-      const az = frame.azs.find((row) => row.id === id);
-      return az === undefined
+      const zone = frame.azs.find((row) => row.id === id);
+      return zone === undefined
         ? null
         : {
-            name: zoneName(az),
+            name: zoneName(zone),
             lines: frame.processes.filter((row) => row.az === id).map((row) => row.id),
           };
     }
@@ -149,7 +149,7 @@ function describeProcess(frame: Frame, id: string): Description | null {
 
 function describeLink(frame: Frame, id: string): Description {
   const [from = '', to = ''] = id.split('/');
-  const nameOf = (az: string) => zoneNameIn(frame, az);
+  const nameOf = (zone: string) => zoneNameIn(frame, zone);
   const rows = frame.links.filter(
     (row) => (row.from === from && row.to === to) || (row.from === to && row.to === from),
   );

@@ -1,5 +1,5 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import type { AzId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, StoreId } from '../../model/ids.ts';
 import type { Point } from '../base/geometry.ts';
 
 /**
@@ -19,7 +19,7 @@ export type Grab =
   /** A stroke across links. */
   | { readonly what: 'stroke'; readonly from: Point; readonly at: Point }
   /** A zone's header, pulled down to take the zone down or up to bring it back. */
-  | { readonly what: 'zone'; readonly az: AzId; readonly pulled: number };
+  | { readonly what: 'zone'; readonly zone: ZoneId; readonly pulled: number };
 
 /** Pulled this far, letting go means it. */
 export const PULL_PX = 36;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_LAYOUT, readLayout, SHARE, withShare } from './layout.ts';
 
-it('keeps every view at a size at which it shows something', () => {
+it('keeps every pane at a size at which it shows something', () => {
   expect(withShare(DEFAULT_LAYOUT, 'stage', 99).stage).toBe(SHARE.stage.max);
   expect(withShare(DEFAULT_LAYOUT, 'tide', -5)).toEqual({ ...DEFAULT_LAYOUT, tide: SHARE.tide.min });
   expect(withShare(DEFAULT_LAYOUT, 'charts', 40.26).charts).toBe(40.3);

@@ -2,9 +2,9 @@ import type { UiStore } from './store.ts';
 
 /** How the wide page is shared out, each in percent of what the two sides of a splitter have together. */
 export interface Layout {
-  /** The large view, of the page. */
+  /** The large pane, of the page. */
   readonly stage: number;
-  /** Both charts, of the column beside the large view. */
+  /** Both charts, of the column beside the large pane. */
   readonly charts: number;
   /** The tide, of both charts. */
   readonly tide: number;
@@ -14,7 +14,7 @@ export type SplitterId = keyof Layout;
 
 export const DEFAULT_LAYOUT: Layout = { stage: 62, charts: 66, tide: 50 };
 
-/** Smaller than this a view shows nothing any more. */
+/** Smaller than this a pane shows nothing any more. */
 export const SHARE: Readonly<Record<SplitterId, { readonly min: number; readonly max: number }>> = {
   stage: { min: 35, max: 75 },
   charts: { min: 25, max: 85 },

@@ -1,5 +1,5 @@
-import { isLook } from '../../scenario/link/view.ts';
-import type { Look } from '../../scenario/link/view.ts';
+import { isLook } from '../../scenario/link/viewpoint.ts';
+import type { Look } from '../../scenario/link/viewpoint.ts';
 
 const KEY = 'raftide.look';
 

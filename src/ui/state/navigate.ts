@@ -13,8 +13,8 @@ export function openHunt(store: UiStore, request: HuntRequest): void {
 }
 
 /** Hunts in the open scenario, with all that has been done to it. */
-export async function huntHere({ store, door }: Pick<Page, 'store' | 'door'>): Promise<void> {
-  openHunt(store, { scenario: await door.document() });
+export async function huntHere({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<void> {
+  openHunt(store, { scenario: await engine.document() });
 }
 
 /** Shows a story without `rule` beside the whole one; null returns to the run. */

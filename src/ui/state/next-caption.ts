@@ -23,7 +23,7 @@ export async function goToCaption(controller: Controller, by: 1 | -1): Promise<v
     await go(since());
     return;
   }
-  const stride = STRIDE_US * (store.getState().doc?.rate ?? 1);
+  const stride = STRIDE_US * (store.getState().scenario?.rate ?? 1);
   for (let i = 0; i < STRIDES_MAX && !controller.atEnd(); i++) {
     const at = store.getState().cursor + stride;
     await go(at);

@@ -5,10 +5,10 @@ import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
  * The run that a document's captions were written for: the story of the library where they are its own, else the document as it
  * was opened.
  */
-export async function originalOf(doc: ScenarioDoc): Promise<ScenarioDoc> {
+export async function originalOf(scenario: ScenarioDoc): Promise<ScenarioDoc> {
   const story =
-    doc.id === aStoreDies.id
+    scenario.id === aStoreDies.id
       ? aStoreDies
-      : (await import('../../scenario/library/index.ts')).libraryDoc(doc.id);
-  return story !== null && JSON.stringify(story.beats) === JSON.stringify(doc.beats) ? story : doc;
+      : (await import('../../scenario/library/index.ts')).libraryDoc(scenario.id);
+  return story !== null && JSON.stringify(story.beats) === JSON.stringify(scenario.beats) ? story : scenario;
 }

@@ -1,10 +1,10 @@
-import type { LinkView } from '../../scenario/link/view.ts';
+import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Result } from '../../base/result.ts';
 import { fail } from '../../base/result.ts';
 import type { Database } from '../../database/client.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { EngineDoor } from '../../worker/protocol.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
 import { say, speak, storeLanguage } from '../strings/index.ts';
 import type { Language } from '../strings/index.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
@@ -12,24 +12,24 @@ import { resolveTheme, storeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
 import type { UiState, UiStore } from './store.ts';
 
-export type SpareEngine = Pick<EngineDoor, 'load' | 'advance' | 'seek' | 'series' | 'report' | 'trace'> & {
+export type SpareEngine = Pick<EngineCalls, 'load' | 'advance' | 'seek' | 'series' | 'report' | 'trace'> & {
   close(): void;
 };
 
-/** What views are given: the state, who moves it, and the actions that need both and the browser. */
+/** What panes are given: the state, who moves it, and the actions that need both and the browser. */
 export interface Page {
   readonly store: UiStore;
   readonly controller: Controller;
-  readonly door: EngineDoor;
+  readonly engine: EngineCalls;
   /** Another engine in a worker of its own, for pictures of other stories and for other runs. Whoever starts it closes it. */
   startSpareEngine(): SpareEngine;
   /** A worker for the jobs of a hunt. Whoever starts it closes it. */
-  startHuntWorker(): Pick<EngineDoor, 'huntJob'> & { close(): void };
+  startHuntWorker(): Pick<EngineCalls, 'huntJob'> & { close(): void };
   /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
   openStory(id: string): void;
-  /** Plays from the start, or stands at the moment of `view` unless `play` is set. */
-  openDocument(doc: ScenarioDoc, view?: LinkView, play?: boolean): Promise<void>;
+  /** Plays from the start, or stands at the moment of `viewpoint` unless `play` is set. */
+  openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
   /** The link to this run at this moment with this selection. */
   link(): Promise<Result<string>>;
   /** Copies the link to this run, or to the one that `fragment` encodes. */
@@ -50,8 +50,8 @@ export interface Page {
   crashed(error: unknown): void;
 }
 
-/** What of the view a link carries. A selected message does not last, so only the link of a crash has it: it may be the cause. */
-export function viewOf(store: UiStore): LinkView {
+/** The viewpoint that a link carries. A selected message does not last, so only the link of a crash has it: it may be the cause. */
+export function viewpointOf(store: UiStore): Viewpoint {
   const { cursor, selection, dialog, compared, look, crash } = store.getState();
   return {
     at: cursor === 0 ? null : Math.round(cursor),
@@ -61,14 +61,14 @@ export function viewOf(store: UiStore): LinkView {
   };
 }
 
-export async function makeLink(door: EngineDoor, store: UiStore, base: string): Promise<Result<string>> {
-  if (store.getState().doc === null) return fail(say.errors.notReady);
-  const view = viewOf(store);
+export async function makeLink(engine: EngineCalls, store: UiStore, base: string): Promise<Result<string>> {
+  if (store.getState().scenario === null) return fail(say.errors.notReady);
+  const viewpoint = viewpointOf(store);
   const { encodeLink } = await import('../../scenario/link/codec.ts');
-  const doc = await door.document();
+  const scenario = await engine.document();
   // A crashed engine has none.
-  const print = await door.print(view.at ?? store.getState().newest).catch(() => null);
-  const encoded = await encodeLink(doc, view, print);
+  const print = await engine.print(viewpoint.at ?? store.getState().newest).catch(() => null);
+  const encoded = await encodeLink(scenario, viewpoint, print);
   return encoded.ok ? { ok: true, value: `${base}${encoded.value}` } : encoded;
 }
 

@@ -2,7 +2,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import type { LinkOrigin } from '../../scenario/link/view.ts';
+import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
 import type { Loaded, Moved } from '../../worker/protocol.ts';
 import { originalOf } from './original.ts';
 import type { Host } from './page-host.ts';
@@ -33,20 +33,20 @@ export class Picture {
 
   /** A run that has just been built: nothing of the one before it stays. */
   begin(
-    doc: ScenarioDoc,
+    scenario: ScenarioDoc,
     { title, untilUs, frame, commands }: Loaded,
     selection: EntityRef | null,
     { mayDiffer }: LinkOrigin,
   ): void {
-    this.store.setState(({ diagram, stage, narrowView }) => ({
-      // Only an imported cluster has these views.
-      stage: stage === 'stores' && !isImported(doc) ? 'map' : stage,
-      narrowView: (isImported(doc) ? ['tide'] : ['stores', 'regions']).includes(narrowView)
+    this.store.setState(({ diagram, stage, narrowPane }) => ({
+      // Only an imported cluster has these panes.
+      stage: stage === 'stores' && !isImported(scenario) ? 'map' : stage,
+      narrowPane: (isImported(scenario) ? ['tide'] : ['stores', 'regions']).includes(narrowPane)
         ? 'map'
-        : narrowView,
+        : narrowPane,
       phase: 'ready',
       crash: null,
-      doc,
+      scenario,
       title,
       untilUs,
       frame,
@@ -63,7 +63,7 @@ export class Picture {
       keyframeAt: 0,
       caption: '',
       tryNext: '',
-      rate: doc.rate,
+      rate: scenario.rate,
       achievedRate: null,
       selection,
       inspection: null,
@@ -81,8 +81,8 @@ export class Picture {
       ...UNTOLD,
       subject: [],
     }));
-    void originalOf(doc).then((original) => {
-      if (this.store.getState().doc === doc) this.store.setState({ original });
+    void originalOf(scenario).then((original) => {
+      if (this.store.getState().scenario === scenario) this.store.setState({ original });
     });
   }
 

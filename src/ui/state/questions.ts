@@ -1,10 +1,10 @@
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
-import type { EngineDoor, TraceFilter } from '../../worker/protocol.ts';
+import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
 import { processOf, regionOf } from '../base/refs.ts';
 import { hasPicture, subjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
 import type { UiStore } from './store.ts';
-import type { ViewId } from './views.ts';
+import type { PaneId } from './panes.ts';
 
 const QUERIES_EVERY_MS = 250;
 const SERIES_POINTS = 200;
@@ -38,7 +38,7 @@ export const EVERYTHING: TraceFilter = {
   text: '',
 };
 
-/** What the views need beside frames, asked of the engine for the present moment: only for views that are open. */
+/** What the panes need beside frames, asked of the engine for the present moment: only for panes that are open. */
 export class Questions {
   private lastMs = -Infinity;
   private asking = false;
@@ -47,7 +47,7 @@ export class Questions {
   private session = 0;
 
   constructor(
-    private readonly door: EngineDoor,
+    private readonly engine: EngineCalls,
     private readonly store: UiStore,
     private readonly now: () => number,
     private readonly crashed: (error: unknown) => void,
@@ -98,11 +98,11 @@ export class Questions {
     const session = this.session;
     const from = Math.max(0, Math.min(cursor - CHART_WINDOW_US / 2, newest - CHART_WINDOW_US));
     const to = Math.max(from + 1, Math.min(newest, from + CHART_WINDOW_US));
-    const series = await this.door.series(from, to, SERIES_POINTS);
+    const series = await this.engine.series(from, to, SERIES_POINTS);
     if (session !== this.session) return;
     this.store.setState({ series });
     if (selection !== null) {
-      const inspection = (await this.door.inspect(selection)) ?? (await this.inspectHere(selection));
+      const inspection = (await this.engine.inspect(selection)) ?? (await this.inspectHere(selection));
       if (this.store.getState().selection === selection) this.store.setState({ inspection });
     }
     await this.querySubject(session);
@@ -111,28 +111,28 @@ export class Questions {
     if (this.isOpen('console')) {
       const before = this.store.getState().frame?.at ?? 0;
       const query = { ...EVERYTHING, before, limit: CONSOLE_LINES, kinds: CONSOLE_KINDS };
-      const answers = await this.door.trace(query);
+      const answers = await this.engine.trace(query);
       if (session === this.session) this.store.setState({ console: answers });
     }
     if (this.isOpen('log')) {
-      const log = await this.door.trace(await this.logQuery());
+      const log = await this.engine.trace(await this.logQuery());
       if (session === this.session) this.store.setState({ log });
     }
   }
 
   /** Whether it can be seen, on a wide page or on a narrow one: only then its data is asked for. */
-  private isOpen(view: ViewId): boolean {
-    const { stage, panel, narrowView } = this.store.getState();
-    return view === stage || view === panel || view === narrowView;
+  private isOpen(pane: PaneId): boolean {
+    const { stage, panel, narrowPane } = this.store.getState();
+    return pane === stage || pane === panel || pane === narrowPane;
   }
 
   /** Records that the subject of the story is drawn from. */
   private async querySubject(session: number): Promise<void> {
-    const { look, doc, shownAt } = this.store.getState();
-    const subject = look === 'story' && doc !== null ? subjectFor(doc) : null;
+    const { look, scenario, shownAt } = this.store.getState();
+    const subject = look === 'story' && scenario !== null ? subjectFor(scenario) : null;
     if (subject === null || !hasPicture(subject)) return;
     const { recordsFor } = await import('../subjects/subject.ts');
-    const records = await recordsFor(subject, Math.ceil(shownAt), (filter) => this.door.trace(filter));
+    const records = await recordsFor(subject, Math.ceil(shownAt), (filter) => this.engine.trace(filter));
     if (session === this.session) this.store.setState({ subject: records });
   }
 
@@ -141,14 +141,14 @@ export class Questions {
     if (!this.isOpen('spacetime')) return;
     const { diagram, cursor } = this.store.getState();
     const from = Math.max(0, Math.floor(cursor - diagram.spanUs * (1 - AHEAD)));
-    const piece = await this.door.spaceTime(from, from + diagram.spanUs);
+    const piece = await this.engine.spaceTime(from, from + diagram.spanUs);
     if (session === this.session) this.store.setState((state) => ({ diagram: { ...state.diagram, piece } }));
   }
 
   private async queryHeat(session: number): Promise<void> {
     if (!this.isOpen('heat')) return;
     const { newest } = this.store.getState();
-    const heat = await this.door.heat(0, newest, HEAT_COLUMNS, HEAT_BANDS);
+    const heat = await this.engine.heat(0, newest, HEAT_COLUMNS, HEAT_BANDS);
     if (session === this.session) this.store.setState({ heat });
   }
 

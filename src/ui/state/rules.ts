@@ -11,9 +11,15 @@ export function ruleOf(story: string): RuleSpec | null {
 }
 
 /** The rule to break in the open run: one that has been switched off in it, as in the find of a hunt, or else its story's. */
-export function ruleFor({ doc, original }: Record<'doc' | 'original', ScenarioDoc | null>): RuleSpec | null {
-  const switched = doc?.rules.off.find((id) => original?.rules.off.includes(id) === false);
-  return ruleById(switched ?? '') ?? ruleOf(doc?.id ?? '');
+export function ruleFor({
+  scenario,
+  original,
+}: {
+  readonly scenario: ScenarioDoc | null;
+  readonly original: ScenarioDoc | null;
+}): RuleSpec | null {
+  const switched = scenario?.rules.off.find((id) => original?.rules.off.includes(id) === false);
+  return ruleById(switched ?? '') ?? ruleOf(scenario?.id ?? '');
 }
 
 export function ruleById(id: string): RuleSpec | null {

@@ -4,7 +4,7 @@ import type { Action } from '../../model/command.ts';
 import type { FlightFamily, Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { MarkRow, LineId, SeriesWindow } from '../../model/series.ts';
-import type { ExperimentView, FollowedWrite } from '../../model/experiment.ts';
+import type { ExperimentState, FollowedWrite } from '../../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
 import type { HeatWindow } from '../../model/heat.ts';
 import type { ProcessId } from '../../model/ids.ts';
@@ -13,7 +13,7 @@ import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { Look } from '../../scenario/link/view.ts';
+import type { Look } from '../../scenario/link/viewpoint.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
 import type { Language } from '../strings/index.ts';
 import type { Theme, ThemeChoice } from '../theme/theme.ts';
@@ -29,7 +29,7 @@ import { RUN } from './screen.ts';
 import type { HuntRequest, Screen } from './screen.ts';
 import { NO_VERSIONS } from './versions.ts';
 import type { Commands, Versions } from './versions.ts';
-import type { EmbedView, PanelId, StageId, ViewId } from './views.ts';
+import type { EmbedPane, PanelId, StageId, PaneId } from './panes.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
@@ -63,7 +63,7 @@ export interface DiagramState {
  */
 export interface UiState {
   readonly phase: 'loading' | 'ready' | 'crashed';
-  readonly doc: ScenarioDoc | null;
+  readonly scenario: ScenarioDoc | null;
   readonly title: string;
   readonly untilUs: SimTime;
   readonly frame: Frame | null;
@@ -99,7 +99,7 @@ export interface UiState {
   readonly hovered: EntityRef | null;
   /** What is being dragged in the cluster map. */
   readonly grab: Grab | null;
-  /** Moment under the pointer in any view with a time axis. */
+  /** Moment under the pointer in any pane with a time axis. */
   readonly hoverAt: SimTime | null;
   readonly inspection: Inspection | null;
   /** The same thing before the last step, for what changed. */
@@ -129,7 +129,7 @@ export interface UiState {
   readonly tracedFrom: SimTime | null;
   /** The commands that the story view's sentence is about, and the run compared with and without them. */
   readonly episode: Episode | null;
-  readonly experiment: ExperimentView | null;
+  readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
   /** A script's caption, shown in place of the page's sentence. */
   readonly ownCaption: string | null;
@@ -154,7 +154,7 @@ export interface UiState {
   readonly density: Density;
   readonly layout: Layout;
   readonly panel: PanelId;
-  readonly narrowView: ViewId;
+  readonly narrowPane: PaneId;
   readonly dialog: DialogId | null;
   /** What the run that this one is compared with does differently: `--off R-SORT`. */
   readonly compared: string;
@@ -164,8 +164,8 @@ export interface UiState {
   /** What the palette starts with: text already typed. */
   readonly paletteText: string;
   readonly language: Language;
-  /** The page stands inside another one and shows only this view and its timeline; null: the whole page. */
-  readonly embed: EmbedView | null;
+  /** The page stands inside another one and shows only this pane and its timeline; null: the whole page. */
+  readonly embed: EmbedPane | null;
   /** A file is being dragged over the page. */
   readonly dropping: boolean;
   readonly themeChoice: ThemeChoice;
@@ -207,7 +207,7 @@ export const UNTOLD = {
 
 export const INITIAL: UiState = {
   phase: 'loading',
-  doc: null,
+  scenario: null,
   title: '',
   untilUs: 0,
   frame: null,
@@ -257,7 +257,7 @@ export const INITIAL: UiState = {
   density: 'all',
   layout: DEFAULT_LAYOUT,
   panel: 'inspector',
-  narrowView: 'map',
+  narrowPane: 'map',
   dialog: null,
   compared: '',
   untilOpen: false,

@@ -5,7 +5,7 @@ import type { Action } from '../../model/command.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SeriesWindow } from '../../model/series.ts';
-import type { Changed, EngineDoor, Moved } from '../../worker/protocol.ts';
+import type { Changed, EngineCalls, Moved } from '../../worker/protocol.ts';
 import { testFrame } from '../base/testing.ts';
 import { Controller } from './controller.ts';
 import type { Host } from './page-host.ts';
@@ -35,7 +35,7 @@ export const NO_SERIES: SeriesWindow = {
 };
 
 /** An engine whose next event is always 1 ms away; it answers when the test lets it. */
-class FakeDoor implements EngineDoor {
+class FakeEngine implements EngineCalls {
   at = 0;
   newest = 0;
   calls: string[] = [];
@@ -76,12 +76,12 @@ class FakeDoor implements EngineDoor {
     return { ...this.moved(), commands: this.commands };
   }
 
-  load(doc: ScenarioDoc) {
+  load(scenario: ScenarioDoc) {
     this.at = 0;
     this.newest = 0;
     return Promise.resolve({
       ok: true as const,
-      value: { title: doc.title, untilUs: UNTIL_US, frame: this.frame(), commands: this.commands },
+      value: { title: scenario.title, untilUs: UNTIL_US, frame: this.frame(), commands: this.commands },
     });
   }
 
@@ -264,14 +264,14 @@ export async function settle(): Promise<void> {
 
 /** A page on which the default story stands, its engine and its time in the hands of the test. */
 export async function loaded() {
-  const door = new FakeDoor();
+  const engine = new FakeEngine();
   const host = new FakeHost();
   const store = createUiStore();
   const crashes: unknown[] = [];
-  const controller = new Controller(door, store, host, (error) => crashes.push(error));
-  const doc = libraryDoc('first-light');
-  if (doc === null) throw new Error('the default story is missing');
-  await controller.load(doc, { at: null, selection: null });
+  const controller = new Controller(engine, store, host, (error) => crashes.push(error));
+  const scenario = libraryDoc('first-light');
+  if (scenario === null) throw new Error('the default story is missing');
+  await controller.load(scenario, { at: null, selection: null });
   await settle();
-  return { door, host, store, controller, crashes, doc };
+  return { engine, host, store, controller, crashes, scenario };
 }

@@ -6,33 +6,37 @@ import type { UiState } from './store.ts';
 const BUDGET_MS = 150;
 
 /** The same run with follower replication if it has none, and without if it has. */
-export function otherReplication(doc: ScenarioDoc): ScenarioDoc {
-  const { replication } = doc.config;
+export function otherReplication(scenario: ScenarioDoc): ScenarioDoc {
+  const { replication } = scenario.config;
   const mode = replication.mode === 'leader' ? 'broadcast' : 'leader';
-  return { ...doc, stopOnViolation: false, config: { ...doc.config, replication: { ...replication, mode } } };
+  return {
+    ...scenario,
+    stopOnViolation: false,
+    config: { ...scenario.config, replication: { ...replication, mode } },
+  };
 }
 
 /** Keeps a variant of the page's run at the moment that the page shows, in a worker of its own. Returns a function that ends it. */
 export function followRun(
   { store, startSpareEngine }: Pick<Page, 'store' | 'startSpareEngine'>,
-  vary: (doc: ScenarioDoc) => ScenarioDoc,
+  vary: (scenario: ScenarioDoc) => ScenarioDoc,
   show: (frame: Frame | null) => void,
 ): () => void {
   const engine = startSpareEngine();
-  let shown: Pick<UiState, 'doc' | 'commands' | 'shownAt'> | null = null;
+  let shown: Pick<UiState, 'scenario' | 'commands' | 'shownAt'> | null = null;
   let isBusy = false;
   const catchUp = async () => {
     for (;;) {
-      const { doc, commands, shownAt, journey } = store.getState();
-      if (doc === null || journey !== null) return;
-      if (shown?.doc !== doc || shown.commands !== commands) {
-        if (shown?.doc !== doc) show(null);
-        shown = { doc, commands, shownAt: -1 };
-        if (!(await engine.load(vary({ ...doc, commands }))).ok) return;
+      const { scenario, commands, shownAt, journey } = store.getState();
+      if (scenario === null || journey !== null) return;
+      if (shown?.scenario !== scenario || shown.commands !== commands) {
+        if (shown?.scenario !== scenario) show(null);
+        shown = { scenario, commands, shownAt: -1 };
+        if (!(await engine.load(vary({ ...scenario, commands }))).ok) return;
       } else if (shown.shownAt === shownAt) return;
       const { frame } = await engine.seek(Math.floor(shownAt), BUDGET_MS);
       if (frame.at < Math.floor(shownAt) && frame.run === 'running') continue;
-      shown = { doc, commands, shownAt };
+      shown = { scenario, commands, shownAt };
       show(frame);
     }
   };

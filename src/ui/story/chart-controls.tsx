@@ -20,7 +20,7 @@ const STALE_US = 250_000;
 /** What is not painted of the chart: its timeline as a slider, the switch of timestamps above it, and figures or a legend below it. */
 export function ChartControls({ painter, ...props }: RowProps & { painter: StagePainter }) {
   const { controller, store } = usePage();
-  const { layout, state, narrative, isMarked, doc } = props;
+  const { layout, state, narrative, isMarked, scenario } = props;
   const { latency, timeline, lag, aboveChart, belowChart } = layout;
   const box = { ...latency, h: latency.h + timeline.h + (lag?.h ?? 0) };
   const { experiment, cursor } = state;
@@ -35,7 +35,7 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
         valueText={say.story.chart.described(formatMoment(cursor), medianUs)}
         at={cursor}
         range={{ from: 0, to: state.untilUs }}
-        stepUs={KEY_STEP_US * doc.rate}
+        stepUs={KEY_STEP_US * scenario.rate}
         leavesFocus
         onGrab={() => {
           controller.pause();

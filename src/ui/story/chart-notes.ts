@@ -50,10 +50,10 @@ export function episodeNotes(picture: Picture, axis: TimeAxis): Shape[] {
   const { colours, layout, state, narrative, unit } = picture;
   const { latency } = layout;
   const { episode } = state;
-  if (episode === null || episode.from < axis.window.from || narrative.deed === '' || layout.isStacked)
+  if (episode === null || episode.from < axis.window.from || narrative.opening === '' || layout.isStacked)
     return [];
   const lettering = { colour: colours.accent, weight: 600, halo: colours.panel };
-  const name = say.story.chart.mark(plainOf(narrative.deed), episode.commands.length);
+  const name = say.story.chart.mark(plainOf(narrative.opening), episode.commands.length);
   const x = xOf(axis, episode.from);
   const [left, right] = [x - latency.x - 12, latency.x + latency.w - x - 12];
   const y = latency.y + Math.max(10, 13 * unit);

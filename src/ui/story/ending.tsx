@@ -9,7 +9,7 @@ import { say, tellStory } from '../strings/index.ts';
 import './ending.css';
 
 /** A story's result, and what to do next. The figures are those of the moment when it appeared, or of the end of the run. */
-export function Ending({ doc }: { doc: ScenarioDoc }) {
+export function Ending({ scenario }: { scenario: ScenarioDoc }) {
   const page = usePage();
   const hasEnded = useUi(({ shown }) => shown?.run !== 'running');
   const [result, setResult] = useState('');
@@ -17,16 +17,16 @@ export function Ending({ doc }: { doc: ScenarioDoc }) {
     const { frame } = page.store.getState();
     let isWanted = true;
     if (frame !== null)
-      void resultOf(doc, frame, (filter) => page.door.trace(filter)).then(
+      void resultOf(scenario, frame, (filter) => page.engine.trace(filter)).then(
         (words) => isWanted && setResult(words),
         page.crashed,
       );
     return () => {
       isWanted = false;
     };
-  }, [page, doc, hasEnded]);
-  const next = libraryDoc(storyAfter(doc.id) ?? '');
-  const isFirstVisit = stagingOf(doc.id).isToldFromTrace;
+  }, [page, scenario, hasEnded]);
+  const next = libraryDoc(storyAfter(scenario.id) ?? '');
+  const isFirstVisit = stagingOf(scenario.id).isToldFromTrace;
   return (
     <aside className="story-ending" aria-label={say.result.title}>
       <p aria-live="polite">{result}</p>

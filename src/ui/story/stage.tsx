@@ -49,12 +49,16 @@ interface StageProps {
 export function Stage(props: StageProps) {
   const area = useRef<HTMLElement>(null);
   const size = useSize(area);
-  const { doc, frame } = props.state;
+  const { scenario, frame } = props.state;
   return (
     <ActionsMenu>
-      <section ref={area} className="stage" aria-label={say.story.map(tellStory(doc?.id, doc?.title ?? ''))}>
-        {size.w > 0 && frame !== null && doc !== null && (
-          <Cluster {...props} size={size} frame={frame} doc={doc} />
+      <section
+        ref={area}
+        className="stage"
+        aria-label={say.story.map(tellStory(scenario?.id, scenario?.title ?? ''))}
+      >
+        {size.w > 0 && frame !== null && scenario !== null && (
+          <Cluster {...props} size={size} frame={frame} scenario={scenario} />
         )}
       </section>
     </ActionsMenu>
@@ -64,24 +68,24 @@ export function Stage(props: StageProps) {
 function Cluster({
   size,
   frame,
-  doc,
+  scenario,
   ...props
-}: StageProps & Pick<RowProps, 'frame' | 'doc'> & { size: Size }) {
+}: StageProps & Pick<RowProps, 'frame' | 'scenario'> & { size: Size }) {
   const { controller } = usePage();
   const { state, narrative, venue, chosen } = props;
-  const subject = useMemo(() => subjectFor(doc), [doc]);
-  const firstKeys = useMemo(() => doc.cluster.splitKeys.map(encodeRawKey).sort(), [doc]);
+  const subject = useMemo(() => subjectFor(scenario), [scenario]);
+  const firstKeys = useMemo(() => scenario.cluster.splitKeys.map(encodeRawKey).sort(), [scenario]);
   const isPdTroubled = frame.processes.some(
     ({ kind, cluster, health }) => kind === 'pd' && cluster === 'upstream' && health !== 'up',
   );
   const layout = layoutStage(frame, size, venue.isPhone, venue.unit, {
     // Over the whole run, so that the stage does not change its shape when a changefeed is created.
     hasChangefeed:
-      doc.cluster.changefeeds.length > 0 ||
+      scenario.cluster.changefeeds.length > 0 ||
       state.commands.some((command) => command.do === 'createChangefeed'),
     // These pictures draw the captures themselves.
     captures: ['spans', 'sink', 'gate'].includes(subject.is) ? 0 : frame.captures.length,
-    hasPd: speaksOfPd(doc) || (isPdTroubled && frame.recovery === null),
+    hasPd: speaksOfPd(scenario) || (isPdTroubled && frame.recovery === null),
     hasSubject: hasPicture(subject),
     openZone: state.openZone,
   });
@@ -93,11 +97,11 @@ function Cluster({
     chosen,
     changefeed:
       (frame.changefeeds.find(({ id }) => id === state.changefeed) ?? frame.changefeeds[0])?.id ??
-      doc.cluster.changefeeds[0]?.id ??
+      scenario.cluster.changefeeds[0]?.id ??
       null,
     isMarked: state.cursor < markedUntil(state),
   };
-  const rows: RowProps = { ...scene, state, frame, doc, lit: props.lit, previewed: props.previewed };
+  const rows: RowProps = { ...scene, state, frame, scenario, lit: props.lit, previewed: props.previewed };
   const { painter, paint, box } = usePainter(scene);
   return (
     <div

@@ -18,7 +18,7 @@ const CLOSE_US = 60_000;
 /** Under the sentence: the protocol's steps with their times, or a dot for each caption so far. Each is a button that seeks. */
 export function Steps({ state, narrative }: { state: UiState; narrative: Narrative }) {
   const { controller } = usePage();
-  const { doc, marks, cursor, tracedFrom } = state;
+  const { scenario, marks, cursor, tracedFrom } = state;
   const { steps, stepsFrom } = narrative;
   const go = (at: number) => {
     controller.pause();
@@ -26,7 +26,9 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
   };
   if (steps.length === 0) {
     const captions =
-      doc === null || state.episode !== null ? [] : writtenCaptions(doc, marks, cursor, tracedFrom ?? -1);
+      scenario === null || state.episode !== null
+        ? []
+        : writtenCaptions(scenario, marks, cursor, tracedFrom ?? -1);
     return (
       <nav aria-label={say.story.captions} className="story-steps" data-dots="">
         {captions.slice(-CAPTIONS_MAX).map(({ at, words }, index, shown) => (

@@ -1,7 +1,7 @@
 import { Maximize } from 'lucide-react';
 import { toggleFullScreen } from '../base/full-screen.ts';
 import { say } from '../strings/index.ts';
-import { InspectButton } from '../widgets/inspect-button.tsx';
+import { PasteButton } from '../widgets/paste-button.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { LookSwitch } from '../widgets/look-switch.tsx';
 
@@ -10,7 +10,7 @@ export function StoryHeader({ title }: { title?: string }) {
   return (
     <HeaderBar title={title} className="story-header">
       <LookSwitch />
-      <InspectButton />
+      <PasteButton />
       <button type="button" className="btn max-md:hidden" title="F" onClick={() => void toggleFullScreen()}>
         <Maximize size={13} aria-hidden="true" />
         {say.story.fullScreen}

@@ -38,11 +38,11 @@ const StreamsBoard = lazy(async () => ({
   default: (await import('../streams/streams-board.tsx')).StreamsBoard,
 }));
 
-const CensusBoard = lazy(async () => ({
-  default: (await import('../cluster/board/census-board.tsx')).CensusBoard,
+const ImportedBoard = lazy(async () => ({
+  default: (await import('../cluster/board/imported-board.tsx')).ImportedBoard,
 }));
-const CensusVerbs = lazy(async () => ({
-  default: (await import('../cluster/board/census-verbs.tsx')).CensusVerbs,
+const ImportedVerbs = lazy(async () => ({
+  default: (await import('../cluster/board/imported-verbs.tsx')).ImportedVerbs,
 }));
 
 /** One sentence with its steps, the stage with its chart, and four verbs: for a first visit, a talk and a phone. */
@@ -52,7 +52,7 @@ export function StoryView() {
   const venue = useVenue();
   const [previewed, preview] = useState<VerbId | null>(null);
   useCaptionKeys();
-  const { frame, doc, selection } = state;
+  const { frame, scenario, selection } = state;
   const chosen = frame === null ? undefined : chosenRegion(frame, selection, state.lastRegion);
   const verbs =
     frame === null
@@ -65,7 +65,7 @@ export function StoryView() {
           isChanging(state.episode, state.cursor),
         );
 
-  const isReal = isImported(doc);
+  const isReal = isImported(scenario);
 
   const caveat = frame?.caveats.find(({ kind }) => kind === 'damage') ?? frame?.caveats[0];
 
@@ -77,20 +77,20 @@ export function StoryView() {
       data-view="story"
       data-talk={venue.isTalk || undefined}
       data-still={venue.isStill || undefined}
-      aria-label={say.story.view}
+      aria-label={say.story.screen}
     >
       <Caption words={narrative.words} isLoading={state.phase === 'loading'} />
       <div className="story-under">
         <BackAndNext />
         {!isReal && <Steps state={state} narrative={narrative} />}
-        {frame !== null && <Faults frame={frame} doc={doc} />}
+        {frame !== null && <Faults frame={frame} scenario={scenario} />}
       </div>
       {caveat !== undefined && (
         <p className="story-caveat">
           <b>{caveatTitle(caveat)}</b> · {tell(caveat.says)}
         </p>
       )}
-      {doc?.cluster.streaming === undefined && !isReal ? (
+      {scenario?.cluster.streaming === undefined && !isReal ? (
         <Stage
           state={state}
           narrative={narrative}
@@ -101,16 +101,16 @@ export function StoryView() {
         />
       ) : (
         <Suspense fallback={<div className="flex-1" />}>
-          {isReal ? <CensusBoard /> : <StreamsBoard />}
+          {isReal ? <ImportedBoard /> : <StreamsBoard />}
         </Suspense>
       )}
       <Suspense fallback={null}>
-        {doc !== null && !isReal && hasEnded(state) && <Ending key={doc.id} doc={doc} />}
+        {scenario !== null && !isReal && hasEnded(state) && <Ending key={scenario.id} scenario={scenario} />}
       </Suspense>
       <footer className="story-foot">
         {isReal ? (
           <Suspense fallback={<div />}>
-            <CensusVerbs />
+            <ImportedVerbs />
           </Suspense>
         ) : (
           <Verbs verbs={verbs} chosen={chosen} onPreview={preview} />
@@ -142,12 +142,12 @@ function Caption({ words, isLoading }: { words: string; isLoading: boolean }) {
 }
 
 /** The faults in force, the newest first: a long list is shortened at its end. */
-function Faults({ frame, doc }: { frame: Frame; doc: ScenarioDoc | null }) {
+function Faults({ frame, scenario }: { frame: Frame; scenario: ScenarioDoc | null }) {
   const named = [...new Set(frame.faults.map(({ says }) => withZoneNames(tell(says), frame)))]
     .reverse()
     .join('; ');
   if (named === '') return null;
-  const faults = doc !== null && isImported(doc) ? withRealIds(named, doc) : named;
+  const faults = scenario !== null && isImported(scenario) ? withRealIds(named, scenario) : named;
   return (
     <em className="story-fault truncate" title={faults}>
       {faults}
@@ -157,16 +157,16 @@ function Faults({ frame, doc }: { frame: Frame; doc: ScenarioDoc | null }) {
 
 /** The story has been told to its end, as it was written. An embed and a chapter have endings of their own. */
 function hasEnded(state: UiState): boolean {
-  const { doc, original, commands, frame, marks, cursor, embed, screen, journey } = state;
-  if (doc === null || original === null || frame === null || doc.beats.length === 0) return false;
+  const { scenario, original, commands, frame, marks, cursor, embed, screen, journey } = state;
+  if (scenario === null || original === null || frame === null || scenario.beats.length === 0) return false;
   if (
     embed !== null ||
     screen.kind === 'chapter' ||
     journey !== null ||
-    holdsUntil(original, doc, commands) < Infinity
+    holdsUntil(original, scenario, commands) < Infinity
   )
     return false;
-  return frame.run !== 'running' || isOver(doc, progressOf(doc, marks, cursor), cursor);
+  return frame.run !== 'running' || isOver(scenario, progressOf(scenario, marks, cursor), cursor);
 }
 
 /** Elsewhere the arrow keys move by hundredths of the run; here they go from sentence to sentence. */

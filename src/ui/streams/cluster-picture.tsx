@@ -6,7 +6,7 @@ import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { ViewCard } from './view-card.tsx';
 
-/** Between cells, px. The feed comes in through a gap of its own on the left. */
+/** Between cells, px. The changefeed comes in through a gap of its own on the left. */
 const GAP_X = 76;
 const GAP_Y = 26;
 const FLAGS_MAX = 5;

@@ -9,12 +9,12 @@ import type { Subject } from './subject.ts';
 const HEATED: ReadonlySet<string> = new Set<StoryId>(['balance', 'hot-region', 'ycsb-a']);
 
 /** What a document is about: what the library says of its story, or else what its contents suggest. */
-export function subjectFor(doc: ScenarioDoc): Subject {
-  const is = rowOf(doc.id)?.subject ?? guessed(doc);
+export function subjectFor(scenario: ScenarioDoc): Subject {
+  const is = rowOf(scenario.id)?.subject ?? guessed(scenario);
   if (is === 'log') return { is, region: 1, line: null };
-  if (is === 'clocks') return { is, key: keyOf(doc) };
+  if (is === 'clocks') return { is, key: keyOf(scenario) };
   // The lock workload's first key.
-  return is === 'key' ? { is, key: keyOf(doc) ?? 'aa-t000k0000' } : { is };
+  return is === 'key' ? { is, key: keyOf(scenario) ?? 'aa-t000k0000' } : { is };
 }
 
 /** The stage draws the cluster and the tide itself, and views have a board of their own. */
@@ -23,21 +23,21 @@ export function hasPicture({ is }: Subject): boolean {
 }
 
 /** The records that the engine must keep from the beginning on. Accounts are too busy for that; recent transactions tell their balances. */
-export function kindsToKeep(doc: ScenarioDoc): readonly TraceKind[] {
-  const subject = subjectFor(doc);
+export function kindsToKeep(scenario: ScenarioDoc): readonly TraceKind[] {
+  const subject = subjectFor(scenario);
   const own = subject.is === 'accounts' ? [] : kindsFor(subject);
   // A counter workload's result compares every read with the last write.
-  return doc.workload.some(({ kind }) => kind === 'counter') ? [...own, ...CLIENT_KINDS] : own;
+  return scenario.workload.some(({ kind }) => kind === 'counter') ? [...own, ...CLIENT_KINDS] : own;
 }
 
-function guessed(doc: ScenarioDoc): SubjectId {
-  const { workload, cluster, config } = doc;
+function guessed(scenario: ScenarioDoc): SubjectId {
+  const { workload, cluster, config } = scenario;
   if (cluster.streaming !== undefined) return 'views';
   if (config.replication.mode !== 'leader') return 'relay';
   if (cluster.tables !== undefined && cluster.changefeeds.length > 0) return 'gate';
   if (cluster.changefeeds.some(({ sink = '' }) => /^(kafka|s3|mysql):/.test(sink))) return 'sink';
   if (workload.length > 0 && workload.every(({ kind }) => kind === 'bank')) return 'accounts';
-  return keyOf(doc) === null ? 'cluster' : 'key';
+  return keyOf(scenario) === null ? 'cluster' : 'key';
 }
 
 /** The key of the script's first put or get. */

@@ -76,7 +76,7 @@ export interface GatePicture {
 /** What the lanes and gates of one frame are made from. */
 interface Known {
   readonly frame: Frame;
-  readonly feed: ChangefeedRow | undefined;
+  readonly changefeed: ChangefeedRow | undefined;
   readonly target: TargetRow | undefined;
   readonly catalogue: Catalogue;
   readonly events: readonly TraceEvent[];
@@ -86,20 +86,20 @@ interface Known {
 
 /** The tables of the first changefeed, and the schema changes on their way through it. */
 export function gateAt(frame: Frame, records: readonly TraceRecord[]): GatePicture {
-  const [feed] = frame.changefeeds;
-  const target = frame.targets.find(({ changefeed }) => feed === undefined || changefeed === feed.id);
+  const [changefeed] = frame.changefeeds;
+  const target = frame.targets.find((row) => changefeed === undefined || row.changefeed === changefeed.id);
   const catalogue = frame.tables?.catalogue ?? ACCOUNTS_ONLY;
   const events = records.flatMap(({ at, event }) =>
-    at <= frame.at && (!('changefeed' in event) || event.changefeed === feed?.id) ? [event] : [],
+    at <= frame.at && (!('changefeed' in event) || event.changefeed === changefeed?.id) ? [event] : [],
   );
   const nowMs = pdNowMs(frame, frame.at);
   const ageOf = (ts: Ts) => Math.max(0, Math.round(nowMs - physicalMs(ts)));
   // A check reports damage with the record of a checkpoint, a moment before the frame has it.
   const checkpoint =
     events.findLast((event) => event.kind === 'changefeed.checkpoint')?.checkpoint ??
-    feed?.checkpointTs ??
+    changefeed?.checkpointTs ??
     TS_ZERO;
-  const known = { frame, feed, target, catalogue, events, checkpoint, ageOf };
+  const known = { frame, changefeed, target, catalogue, events, checkpoint, ageOf };
   const lastChange = ({ jobs }: TableLine) => jobs.at(-1)?.ts ?? 0;
   const present = tableLines(catalogue).filter((line) => !isDropped(line) || lastChange(line) >= checkpoint);
   const busiest = present.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
@@ -112,13 +112,13 @@ export function gateAt(frame: Frame, records: readonly TraceRecord[]): GatePictu
     gates: gates.toSorted((a, b) => b.ageMs - a.ageMs).slice(-GATES_MAX),
     checkpointMs: checkpoint === TS_ZERO ? null : ageOf(checkpoint),
     jobs: {
-      resolvedMs: feed?.ddl === undefined ? null : ageOf(feed.ddl.resolvedTs),
+      resolvedMs: changefeed?.ddl === undefined ? null : ageOf(changefeed.ddl.resolvedTs),
       isLocked: locks.some(({ key, sinceUs }) => isJobKey(key) && sinceUs > LOCK_US),
     },
     target: target === undefined ? null : { process: target.process, kind: target.kind },
     partitions:
       target?.kind === 'broker' ? partitionsOf(target.parts.length, catalogue.jobs, usual, events) : null,
-    isPaused: feed?.state === 'stopped',
+    isPaused: changefeed?.state === 'stopped',
     captures: frame.captures.map(({ process, health, owner }) => ({
       ...{ process, health },
       isOwner: owner && health !== 'down',
@@ -131,11 +131,11 @@ function isViolated(events: readonly TraceEvent[], ...ids: readonly string[]): b
   return events.some((event) => event.kind === 'check.violated' && ids.includes(event.check));
 }
 
-function gateOf(job: DoneJob, lane: number, { feed, events, checkpoint, ageOf }: Known): Gate | null {
+function gateOf(job: DoneJob, lane: number, { changefeed, events, checkpoint, ageOf }: Known): Gate | null {
   const arrivals = events.flatMap((event) =>
     event.kind === 'ddl.applied' && event.version === job.version && event.error === null ? [event] : [],
   ).length;
-  const runningUs = feed?.ddl?.pending.find(({ ts }) => ts === job.ts)?.runningUs ?? null;
+  const runningUs = changefeed?.ddl?.pending.find(({ ts }) => ts === job.ts)?.runningUs ?? null;
   let is: Gate['is'] = runningUs === null ? 'closed' : 'running';
   if (arrivals > 1 && isViolated(events, 'ddl-once')) is = 'twice';
   else if (arrivals > 0) is = 'open';
@@ -164,11 +164,11 @@ function inRecovery(job: DoneJob, events: readonly TraceEvent[]): 'refused' | 'r
 }
 
 function laneOf(line: TableLine, known: Known): Lane {
-  const { frame, feed, target, ageOf } = known;
+  const { frame, changefeed, target, ageOf } = known;
   const { id, name, columns, indexes = [] } = line.table;
   const pulled = frame.captures
     .flatMap(({ health, spans }) => (health === 'down' ? [] : spans))
-    .filter(({ changefeed, startWords }) => changefeed === feed?.id && hasId(line, tableOfKey(startWords)))
+    .filter((row) => row.changefeed === changefeed?.id && hasId(line, tableOfKey(row.startWords)))
     .flatMap(({ resolvedTs, tableState }) => (tableState === 'Replicating' ? [ageOf(resolvedTs)] : []));
   const resolvedMs = pulled.length === 0 ? null : Math.max(...pulled);
   const { pending, early, lost } = changesOf(line, known);

@@ -1,4 +1,4 @@
-import type { Census } from '../../model/census.ts';
+import type { ImportedCounts } from '../../model/imported-counts.ts';
 import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -9,14 +9,14 @@ import { say } from '../strings/index.ts';
 /** What the sentence and the picture of an imported cluster share: the operator's names and numbers. */
 
 /** The steps of the change in all: of the plan, or else what the leaving stores held. 0 where nothing is to change. */
-export function plannedOf(doc: ScenarioDoc, { leaving }: Census): number {
-  const { rehearsal, cluster } = doc;
+export function plannedOf(scenario: ScenarioDoc, { leaving }: ImportedCounts): number {
+  const { rehearsal, cluster } = scenario;
   if (rehearsal === undefined) return leaving.reduce((sum, { had }) => sum + had, 0);
-  return rehearsesRestart(doc) ? cluster.stores.length : rehearsal.replicas + rehearsal.dropped;
+  return rehearsesRestart(scenario) ? cluster.stores.length : rehearsal.replicas + rehearsal.dropped;
 }
 
-export function countOf(doc: ScenarioDoc, regions: Census['stopped']): number {
-  return regions.reduce((sum, { id }) => sum + weightOf(doc, id), 0);
+export function countOf(scenario: ScenarioDoc, regions: ImportedCounts['stopped']): number {
+  return regions.reduce((sum, { id }) => sum + weightOf(scenario, id), 0);
 }
 
 export function upstreamStores({ stores }: Frame): readonly StoreRow[] {
@@ -36,10 +36,10 @@ export function realRegionName({ cluster }: ScenarioDoc, region: RegionId): stri
 }
 
 /** A text of the run, with stores and Regions as the operator knows them. Their names are the same in every language. */
-export function withRealIds(words: string, doc: ScenarioDoc): string {
+export function withRealIds(words: string, scenario: ScenarioDoc): string {
   return words.replaceAll(/\b(store|Store|Region)[ -](\d+)\b/g, (_, kind: string, id: string) => {
-    if (kind === 'Region') return realRegionName(doc, Number(id));
-    const name = realStoreName(doc, Number(id));
+    if (kind === 'Region') return realRegionName(scenario, Number(id));
+    const name = realStoreName(scenario, Number(id));
     return kind === 'store' ? name : sentenceCase(name);
   });
 }

@@ -210,10 +210,10 @@ function linesOf(
   yOf: (ageMs: number) => number,
 ): readonly TideLine[] {
   const lines: TideLine[] = [];
-  for (const feed of changefeeds) {
+  for (const changefeed of changefeeds) {
     for (const kind of ['resolved', 'checkpoint'] as const) {
-      const ts = kind === 'resolved' ? feed.resolvedTs : feed.checkpointTs;
-      if (known(ts)) lines.push({ kind, changefeed: feed.id, ageMs: age(ts), y: yOf(age(ts)) });
+      const ts = kind === 'resolved' ? changefeed.resolvedTs : changefeed.checkpointTs;
+      if (known(ts)) lines.push({ kind, changefeed: changefeed.id, ageMs: age(ts), y: yOf(age(ts)) });
     }
   }
   return lines;

@@ -29,12 +29,12 @@ export function clusterAt(frame: Frame): ClusterPicture {
     stores: frame.stores
       .filter(({ cluster }) => cluster === 'upstream')
       .slice(0, STORES_MAX)
-      .map(({ id, process, az, health, service, evicted }) => {
+      .map(({ id, process, az: zone, health, service, evicted }) => {
         const peers = frame.peers.filter(({ store }) => store === id);
         return {
           id,
           health,
-          isTroubled: named.has(process) || named.has(az) || service !== 'Up' || evicted,
+          isTroubled: named.has(process) || named.has(zone) || service !== 'Up' || evicted,
           cells: regions.map((region) =>
             cellOf(
               region,

@@ -1,4 +1,4 @@
-import type { AzRow, Frame, ProcessHealth, ReplicationRow } from '../../model/frame.ts';
+import type { ZoneRow, Frame, ProcessHealth, ReplicationRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { storeZones, upstreamRegions } from '../base/lookup.ts';
 
@@ -15,7 +15,7 @@ export interface RelayStore {
 export interface RelayPicture {
   readonly region: RegionId;
   /** The leader's zone comes first. */
-  readonly zones: readonly { readonly zone: AzRow; readonly stores: readonly RelayStore[] }[];
+  readonly zones: readonly { readonly zone: ZoneRow; readonly stores: readonly RelayStore[] }[];
   readonly copies: readonly (ReplicationRow['copies'][number] & { readonly isPaid: boolean })[];
   readonly usdPerMonth: number;
 }

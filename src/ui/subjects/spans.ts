@@ -42,25 +42,25 @@ const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], Holding>> = {
 
 /** Which capture has which span of the first changefeed. Captures are asked too, because between two owners nobody else knows. */
 export function spansAt(frame: Frame): SpansPicture {
-  const [feed] = frame.changefeeds;
-  const changefeed = feed?.id ?? '';
+  const [first] = frame.changefeeds;
+  const changefeed = first?.id ?? '';
   const held = frame.captures.map(({ health, spans }) =>
     health === 'down' ? [] : spans.filter((each) => each.changefeed === changefeed),
   );
-  const spans = new Map([...(feed?.spans ?? []), ...held.flat()].map((each) => [each.span, each]));
+  const spans = new Map([...(first?.spans ?? []), ...held.flat()].map((each) => [each.span, each]));
   const catalogue = frame.tables?.catalogue;
   // Without an owner nobody names the tables of a dead capture, but they have not gone away.
   const unheld =
-    catalogue === undefined || feed === undefined || feed.spans.length > 0
+    catalogue === undefined || first === undefined || first.spans.length > 0
       ? []
-      : tablesAt(catalogue, feed.checkpointTs).flatMap(({ id }) =>
+      : tablesAt(catalogue, first.checkpointTs).flatMap(({ id }) =>
           [...spans.values()].some(({ startWords }) => tableOfKey(startWords) === id) ? [] : spanOfTable(id),
         );
   const nowMs = pdNowMs(frame, frame.at);
   const columns = [...spans.values(), ...unheld].map(({ span, startWords, endWords }) => {
-    const known = feed?.spans.find((each) => each.span === span);
+    const known = first?.spans.find((each) => each.span === span);
     const own = held.map((list) => list.find((each) => each.span === span));
-    const checkpointTs = maxTs(known?.checkpointTs ?? TS_ZERO, feed?.checkpointTs ?? TS_ZERO);
+    const checkpointTs = maxTs(known?.checkpointTs ?? TS_ZERO, first?.checkpointTs ?? TS_ZERO);
     const holdings = frame.captures.map(({ process, health }, index) =>
       health === 'down' && known?.primary?.startsWith(`${process}#`) === true
         ? 'orphan'

@@ -35,9 +35,10 @@ export function paintTide(picture: Picture, box: Rect, waters: readonly Water[],
   const own = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
   const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
   const checkpointY = checkpoint?.y ?? null;
-  const { doc } = state;
+  const { scenario } = state;
   // A turn fetches a timestamp and asks a majority, and a write in flight holds it back for as long as that takes.
-  const stuckUs = doc === null ? 0 : STUCK_TURNS * doc.config.cdc.minTsIntervalUs + 2 * waitsUsOf(doc);
+  const stuckUs =
+    scenario === null ? 0 : STUCK_TURNS * scenario.config.cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
   level(picture, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const water of waters)
     paintWater(picture, box, water, yOf(water.ageUs), checkpointY, water.ageUs > stuckUs);
@@ -96,7 +97,7 @@ function paintWater(
     ctx.fillRect(left, box.y + 2, right - left, box.h - 2);
     return;
   }
-  const phase = state.reducedMotion ? 0 : now / 1e6 / (state.doc?.rate ?? 1);
+  const phase = state.reducedMotion ? 0 : now / 1e6 / (state.scenario?.rate ?? 1);
   const height = isStuck || column.isBin ? 0 : 1.7;
   const count = height === 0 ? 1 : Math.ceil((right - left) / 5);
   const surface: Point[] = Array.from({ length: count + 1 }, (_, i) => {

@@ -6,8 +6,8 @@ import { say } from '../strings/index.ts';
 /** For stories about a rule: the same run without it, or a search for another. Once the script is over, this is what to do next. */
 export function BreakOffer() {
   const { store } = usePage();
-  const { rule, isOver } = useUi(({ doc, original, commands, shownAt, shown }) => ({
-    rule: ruleFor({ doc, original })?.id ?? null,
+  const { rule, isOver } = useUi(({ scenario, original, commands, shownAt, shown }) => ({
+    rule: ruleFor({ scenario, original })?.id ?? null,
     isOver: shown?.run !== 'running' || !commands.some(({ at }) => at > shownAt),
   }));
   if (rule === null) return null;

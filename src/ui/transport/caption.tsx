@@ -31,14 +31,18 @@ export function Caption() {
 /** Rendered only when its words change, and not with every frame that is shown. */
 const Told = memo(function Told({ caption, tryNext, at }: ReturnType<typeof toldIn>) {
   const { store } = usePage();
-  const { doc, run, playing, loading, working } = useUi((state) => ({
-    doc: state.doc,
+  const { scenario, run, playing, loading, working } = useUi((state) => ({
+    scenario: state.scenario,
     run: state.shown?.run ?? 'running',
     playing: state.playing,
     loading: state.phase === 'loading',
     working: state.working,
   }));
-  const words = loading ? say.app.loading : caption !== '' ? caption : tellStory(doc?.id, doc?.shows ?? '');
+  const words = loading
+    ? say.app.loading
+    : caption !== ''
+      ? caption
+      : tellStory(scenario?.id, scenario?.shows ?? '');
   return (
     <div className="flex min-h-[44px] items-center gap-x-4 gap-y-1 px-[14px] pt-[7px] pb-[3px] max-sm:flex-wrap max-sm:gap-x-1 sm:min-h-[50px]">
       <p
@@ -53,13 +57,13 @@ const Told = memo(function Told({ caption, tryNext, at }: ReturnType<typeof told
         {!playing && run === 'ended' && <span className="text-ink-3"> {say.timeline.ended}</span>}
         {run === 'violated' && <span className="text-bad"> {say.timeline.violated}</span>}
       </p>
-      {doc !== null && !loading && (
+      {scenario !== null && !loading && (
         <div className="flex shrink-0 items-center gap-1">
           {/* Where the past is changed, seconds of a large run may have to be judged again. */}
           <span aria-live="polite" data-working="" className="text-2xs text-ink-3 not-empty:mr-1">
             {working && say.app.working}
           </span>
-          <PaceBadge config={doc.config} />
+          <PaceBadge config={scenario.config} />
           <button
             type="button"
             className="btn btn-ghost h-6 px-[5px] text-ink-3"
@@ -83,14 +87,14 @@ const Told = memo(function Told({ caption, tryNext, at }: ReturnType<typeof told
 
 /** The story's own caption as long as it holds, else the newest that the trace gives. */
 function toldIn(
-  { caption, tryNext, marks, doc, original, commands, shownAt, ownCaption }: UiState,
+  { caption, tryNext, marks, scenario, original, commands, shownAt, ownCaption }: UiState,
   narrative: Narrative,
 ): { caption: string; tryNext: string; at: SimTime | null } {
   if (ownCaption !== null) return { caption: plainOf(ownCaption), tryNext: '', at: null };
-  if (isImported(doc)) return { caption: plainOf(narrative.words), tryNext: '', at: null };
-  const until = doc === null || original === null ? Infinity : holdsUntil(original, doc, commands);
+  if (isImported(scenario)) return { caption: plainOf(narrative.words), tryNext: '', at: null };
+  const until = scenario === null || original === null ? Infinity : holdsUntil(original, scenario, commands);
   const at = marks.findLast((mark) => mark.kind === 'caption' && mark.says === caption)?.at ?? null;
   if (shownAt < until || (at === 0 && until === 0))
-    return { caption: tellStory(doc?.id, caption), tryNext, at };
+    return { caption: tellStory(scenario?.id, caption), tryNext, at };
   return { caption: plainOf(narrative.words), tryNext: '', at: narrative.at };
 }

@@ -72,7 +72,7 @@ function lanesOf({ versions }: Pick<UiState, 'versions'>, all: boolean): readonl
 /** The run as one line: scrub anywhere, flags of what is done to it, and former futures under it. */
 export function Scrubber() {
   const { controller } = usePage();
-  const view = useRef<HTMLDivElement>(null);
+  const pane = useRef<HTMLDivElement>(null);
 
   const [all, setAll] = useState(false);
   /** The command whose flag is the one stop of the Tab key. */
@@ -84,7 +84,7 @@ export function Scrubber() {
     draft: state.draft,
     versions: state.versions,
   }));
-  const box = useSize(view);
+  const box = useSize(pane);
   const lanes = lanesOf({ versions }, all);
   const hidden = versions.branches.length - lanes.length;
   const height = TRACK_HEIGHT + (lanes.length === 0 ? 0 : (lanes.length + (hidden > 0 ? 1 : 0)) * LANE_H + 2);
@@ -109,9 +109,9 @@ export function Scrubber() {
     [horizonUs, marks, commands, draft, versions, all, size],
   );
   const momentUnder = (clientX: number) =>
-    momentAt(layout, clientX - (view.current?.getBoundingClientRect().left ?? 0));
+    momentAt(layout, clientX - (pane.current?.getBoundingClientRect().left ?? 0));
   return (
-    <div ref={view} className="relative min-w-[240px] flex-1" style={{ height }}>
+    <div ref={pane} className="relative min-w-[240px] flex-1" style={{ height }}>
       <Layer size={size} paint={paintUnder} depends={trackDepends} className="absolute inset-0" />
       <Layer size={size} paint={paint} depends={depends} className="absolute inset-0" />
       <Layer size={size} paint={paintOver} depends={needleDepends} className="absolute inset-0" />

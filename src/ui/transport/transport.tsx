@@ -3,7 +3,7 @@ import { Suspense } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { undoEpisode } from '../state/command-edits.ts';
 import { usePage } from '../state/context.ts';
-import { showView } from '../state/show-view.ts';
+import { showPane } from '../state/show-pane.ts';
 import type { UiState } from '../state/store.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { rateAt } from '../narration/pace.ts';
@@ -51,7 +51,7 @@ export function Transport({ state, narrative }: { state: UiState; narrative: Nar
             store.setState({ skipped: true });
           }}
         >
-          {[...new Set([...SPEEDS, rate, state.doc?.rate ?? rate])]
+          {[...new Set([...SPEEDS, rate, state.scenario?.rate ?? rate])]
             .sort((a, b) => a - b)
             .map((speed) => (
               <option key={speed} value={speed}>
@@ -66,7 +66,7 @@ export function Transport({ state, narrative }: { state: UiState; narrative: Nar
           {hasOpened && embed === null && episode?.isMine !== true && <BreakOffer />}
         </Suspense>
         {(frame?.recovery ?? null) !== null && embed === null && episode?.isMine !== true && (
-          <button type="button" className="btn" onClick={() => showView(controller, 'recovery')}>
+          <button type="button" className="btn" onClick={() => showPane(controller, 'recovery')}>
             {words.compareWays}
           </button>
         )}

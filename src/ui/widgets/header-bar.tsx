@@ -15,13 +15,13 @@ export function HeaderBar({
 }: {
   title?: string | undefined;
   className?: string;
-  /** False where the view shows something other than the open run. */
+  /** False where the pane shows something other than the open run. */
   hasLink?: boolean;
   children: ReactNode;
 }) {
   const page = usePage();
   const { title, ready } = useUi((state) => ({
-    title: given ?? tellStory(state.doc?.id, state.title),
+    title: given ?? tellStory(state.scenario?.id, state.title),
     ready: state.phase === 'ready',
   }));
   const openGallery = () => page.store.setState({ dialog: 'stories' });

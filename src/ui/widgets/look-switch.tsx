@@ -1,4 +1,4 @@
-import { LOOKS } from '../../scenario/link/view.ts';
+import { LOOKS } from '../../scenario/link/viewpoint.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showBroken } from '../state/navigate.ts';
 import { say } from '../strings/index.ts';

@@ -66,11 +66,11 @@ export function Splitter({ id, along }: { id: SplitterId; along: 'x' | 'y' }) {
       ref={line}
       {...FOCUSABLE}
       aria-orientation={along === 'x' ? 'vertical' : 'horizontal'}
-      aria-label={say.views.splitter[id]}
+      aria-label={say.panes.splitter[id]}
       aria-valuenow={Math.round(percent)}
       aria-valuemin={min}
       aria-valuemax={max}
-      title={say.views.splitterHint}
+      title={say.panes.splitterHint}
       data-splitter={id}
       className={`splitter ${along === 'x' ? 'splitter-x' : 'splitter-y'}`}
     />

@@ -8,7 +8,7 @@ import { upstreamStores } from './aim.ts';
 const STORES_MAX = 9;
 
 /** Whether the real system is meant to outlive `action`, once everything is healed. */
-export function isFair(action: Action, frame: Frame, doc: ScenarioDoc): boolean {
+export function isFair(action: Action, frame: Frame, scenario: ScenarioDoc): boolean {
   if (action.do === 'addStore') return upstreamStores(frame).length < STORES_MAX;
   if (action.do === 'loseDisk') return isSpare(action.store, frame);
   // A leader lets one go as long as a lost one might come back: that ends a Region for good, in a real cluster too.
@@ -19,7 +19,7 @@ export function isFair(action: Action, frame: Frame, doc: ScenarioDoc): boolean 
   if (action.do !== 'kill' && action.do !== 'pause') return true;
   const kind = frame.processes.find(({ id }) => id === action.process)?.kind;
   // A writer that wakes up after its lease has run out does harm in the real system too (tiflow#9440).
-  if (action.do === 'pause' && kind === 'capture') return doc.rules.on?.includes('R-FENCE') === true;
+  if (action.do === 'pause' && kind === 'capture') return scenario.rules.on?.includes('R-FENCE') === true;
   return kind !== 'client';
 }
 

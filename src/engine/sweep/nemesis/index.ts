@@ -7,7 +7,7 @@ import { US_PER_MS } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Engine } from '../../api.ts';
-import { deedToAgent } from '../agents.ts';
+import { actionOnAgent } from '../agents.ts';
 import type { Aim } from './aim.ts';
 import { completeAim, isIdle } from './aim.ts';
 import { byWeight, duration, electionUsOf, oneOf } from './chance.ts';
@@ -55,7 +55,7 @@ interface Task {
  */
 export class Nemesis implements Troublemaker {
   /** The document with the load and settings that this seed has drawn. */
-  readonly doc: ScenarioDoc;
+  readonly scenario: ScenarioDoc;
   /** What this seed has drawn: the theme and the other kinds of trouble first, then cues, load and settings. */
   readonly names: readonly string[];
   /** What it has done to stores while they passed entries on. */
@@ -79,7 +79,7 @@ export class Nemesis implements Troublemaker {
     const needs = rng.chance(1, WITHOUT_NEEDS_ONE_IN) ? [] : (theme?.asTheme ?? []);
     const load = asGiven ? null : drawLoad(given, swarm.untilUs, needs, rng.fork('load'));
     const settings = asGiven ? null : drawSettings(given.config, needs, rng.fork('settings'));
-    this.doc = {
+    this.scenario = {
       ...given,
       workload: load?.workload ?? given.workload,
       config: settings?.config ?? given.config,
@@ -245,9 +245,9 @@ export class Nemesis implements Troublemaker {
     const { rng, electionUs } = this;
     const done = move({ frame, aim, electionUs, rng })
       .map((action): Action => (action.do === 'fault' ? { ...action, id: `n${++this.faults}` } : action))
-      .filter((action) => isFair(action, frame, this.doc) && engine.act(action).ok);
+      .filter((action) => isFair(action, frame, this.scenario) && engine.act(action).ok);
     if (done.length === 0) return false;
-    this.toAgents.push(...new Set(done.flatMap((action) => deedToAgent(action, frame) ?? [])));
+    this.toAgents.push(...new Set(done.flatMap((action) => actionOnAgent(action, frame) ?? [])));
     const ends = done.flatMap((action) => undoing(action) ?? []);
     if (ends.length > 0) {
       this.lasting++;

@@ -19,24 +19,24 @@ const [SHARED, READERS] = ['shared-keys', 'readers'];
 
 /** The document's workloads with other threads, keys and pace, for a trial whose load lasts `lengthUs`. */
 export function drawLoad(
-  doc: ScenarioDoc,
+  scenario: ScenarioDoc,
   lengthUs: number,
   needs: readonly Need[],
   rng: Rng,
 ): { workload: readonly WorkloadSpec[]; names: string[] } {
-  const given = doc.workload;
+  const given = scenario.workload;
   // The cost of views grows with every row, and their trouble does not depend on the load.
-  if (doc.cluster.streaming !== undefined || (needs.length === 0 && rng.chance(1, AS_GIVEN_ONE_IN)))
+  if (scenario.cluster.streaming !== undefined || (needs.length === 0 && rng.chance(1, AS_GIVEN_ONE_IN)))
     return { workload: given, names: [] };
   const names: string[] = [];
   const thinkUs = (threads: number, operations: number) =>
     Math.min(
       Math.ceil((threads * lengthUs) / operations / US_PER_MS) * US_PER_MS,
-      THINK_ELECTIONS * electionUsOf(doc),
+      THINK_ELECTIONS * electionUsOf(scenario),
     );
   const banks = given.filter(({ kind }) => kind === 'bank');
   const [needsBank, needsRaw] = [needs.includes('transactions'), needs.includes('raw keys')];
-  const alone = drawOnlyKind(doc, needs, rng);
+  const alone = drawOnlyKind(scenario, needs, rng);
   if (alone !== null) names.push(alone === 'bank' ? 'transactions only' : 'raw keys only');
 
   const workload = given.flatMap((spec): WorkloadSpec[] => {

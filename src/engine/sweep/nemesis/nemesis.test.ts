@@ -12,8 +12,8 @@ import { drawFault } from './faults.ts';
 import { Nemesis } from './index.ts';
 import { troublesOf } from './troubles.ts';
 
-const drawn = (doc: ScenarioDoc, count: number, asGiven = false) =>
-  Array.from({ length: count }, (_, seed) => new Nemesis({ ...doc, seed }, asGiven));
+const drawn = (scenario: ScenarioDoc, count: number, asGiven = false) =>
+  Array.from({ length: count }, (_, seed) => new Nemesis({ ...scenario, seed }, asGiven));
 
 test('the parameters of faults are valid, name Regions that exist, and span what matters', () => {
   const engine = engineOf(storyOf('nemesis-tikv'), false);
@@ -49,9 +49,9 @@ test.each(['nemesis-tikv', 'both-directions', 'fr-trouble'])(
   '%s: seeds differ in load and settings, and each is a valid document',
   (id) => {
     const all = drawn(storyOf(id), 40);
-    for (const { doc } of all) expect(parseScenario(doc)).toEqual({ ok: true, value: doc });
+    for (const { scenario } of all) expect(parseScenario(scenario)).toEqual({ ok: true, value: scenario });
     for (const part of ['workload', 'config'] as const)
-      expect(new Set(all.map(({ doc }) => JSON.stringify(doc[part]))).size).toBeGreaterThan(20);
+      expect(new Set(all.map(({ scenario }) => JSON.stringify(scenario[part]))).size).toBeGreaterThan(20);
   },
 );
 
@@ -61,11 +61,11 @@ test('a setting that the document has chosen stays, and on request everything do
     ...story,
     config: { ...story.config, raft: { ...story.config.raft, logGcCountLimit: 77 } },
   };
-  const limits = (doc: ScenarioDoc) =>
-    new Set(drawn(doc, 40).map((each) => each.doc.config.raft.logGcCountLimit));
+  const limits = (scenario: ScenarioDoc) =>
+    new Set(drawn(scenario, 40).map((each) => each.scenario.config.raft.logGcCountLimit));
   expect(limits(story).size).toBeGreaterThan(2);
   expect(limits(chosen)).toEqual(new Set([77]));
-  for (const { doc } of drawn(story, 10, true)) expect({ ...doc, seed: story.seed }).toEqual(story);
+  for (const { scenario } of drawn(story, 10, true)) expect({ ...scenario, seed: story.seed }).toEqual(story);
 });
 
 test('most trouble is short, and none goes beyond half of the run', () => {
@@ -94,24 +94,24 @@ test('any ten seeds in a row have every theme, and a theme mostly gets the load 
 test('it strikes in the very moment of a transfer, and the document replays that', () => {
   const story = storyOf('nemesis-tikv', { untilUs: 6 * US_PER_S });
   const aimed = drawn(story, 200).filter(({ names }) => names.includes('at transfer'));
-  const hits = ({ doc: { seed } }: Nemesis): boolean => {
-    const trial = runTrial({ ...story, seed }, { nemesis: true, keepDoc: true });
+  const hits = ({ scenario: { seed } }: Nemesis): boolean => {
+    const trial = runTrial({ ...story, seed }, { nemesis: true, keepScenario: true });
     if (!trial.ok) throw new Error(trial.error);
-    const doc = must(trial.value.doc, 'its document');
-    const [engine, moments] = [engineOf(doc, false), new Set<number>()];
+    const scenario = must(trial.value.scenario, 'its document');
+    const [engine, moments] = [engineOf(scenario, false), new Set<number>()];
     engine.onRecord = ({ at, event }) => {
       if (event.kind === 'raft.transfer-started') moments.add(at);
     };
-    engine.advance(doc.untilUs);
+    engine.advance(scenario.untilUs);
     expect(engine.fingerprint).toBe(trial.value.fingerprint);
-    return doc.commands.some(({ at }) => moments.has(at));
+    return scenario.commands.some(({ at }) => moments.has(at));
   };
   expect(aimed.slice(0, 5).some(hits)).toBe(true);
 });
 
 test('no thread of a long, thin load pauses for so long that it could outlast the healing', () => {
-  const pauses = drawn(storyOf('fr-trouble'), 200).flatMap(({ doc }) =>
-    doc.workload.flatMap((spec) => ('thinkUs' in spec ? [spec.thinkUs] : [])),
+  const pauses = drawn(storyOf('fr-trouble'), 200).flatMap(({ scenario }) =>
+    scenario.workload.flatMap((spec) => ('thinkUs' in spec ? [spec.thinkUs] : [])),
   );
   expect(Math.max(...pauses)).toBe(2 * US_PER_S);
 });

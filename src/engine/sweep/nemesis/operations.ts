@@ -91,10 +91,10 @@ export function storeChanges(scene: Scene): readonly Action[] {
 
 /** No second changefeed: it would be a second writer of the same keys. */
 export function changefeedOrders({ frame, rng }: Scene): readonly Action[] {
-  const feed = oneOf(frame.changefeeds, rng);
+  const drawn = oneOf(frame.changefeeds, rng);
   const capture = oneOf(frame.captures, rng)?.process;
-  if (feed === undefined || capture === undefined) return [];
-  const { id: changefeed, spans } = feed;
+  if (drawn === undefined || capture === undefined) return [];
+  const { id: changefeed, spans } = drawn;
   const span = rng.below(Math.max(1, spans.length));
   return [
     { do: 'pauseChangefeed', changefeed },

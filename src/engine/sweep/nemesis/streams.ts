@@ -10,13 +10,13 @@ import type { Frame } from '../../../model/frame.ts';
 const HEALTHY_ROW_US = US_PER_MS;
 
 /** A broker or a capture crashes in one of so many moves. */
-const FEED_CRASH_ONE_IN = 40;
+const CHANGEFEED_CRASH_ONE_IN = 40;
 
-/** A move against each streaming cluster, and now and then their feed. Among so many processes the general draws would seldom hit one. */
+/** A move against each streaming cluster, and now and then their changefeed. Among so many processes the general draws would seldom hit one. */
 export function streamTrouble({ streams, processes }: Frame, rng: Rng): readonly Action[] {
   if (streams.length === 0) return [];
   const crashing = processes.filter(
-    ({ kind }) => (kind === 'broker' || kind === 'capture') && rng.below(FEED_CRASH_ONE_IN) === 0,
+    ({ kind }) => (kind === 'broker' || kind === 'capture') && rng.below(CHANGEFEED_CRASH_ONE_IN) === 0,
   );
   return [
     ...streams.flatMap((row) => clusterTrouble(row, streams.length === 1, rng)),

@@ -39,8 +39,8 @@ export interface Swarm {
 }
 
 /** Trouble stays within the first half of a run; the second is for healing and draining. */
-export function endOfTrouble(doc: ScenarioDoc): SimTime {
-  return Math.max(US_PER_S, Math.floor(doc.untilUs / 2));
+export function endOfTrouble(scenario: ScenarioDoc): SimTime {
+  return Math.max(US_PER_S, Math.floor(scenario.untilUs / 2));
 }
 
 /** Seeds take the themes in turn, so that even a short sweep has them all. One in each turn has none. */
@@ -49,18 +49,18 @@ function themeOf({ seed }: ScenarioDoc, all: readonly Trouble[]): Trouble | unde
   return themes[seed % (themes.length + 1)];
 }
 
-export function drawSwarm(doc: ScenarioDoc, rng: Rng): Swarm {
-  const all = troublesOf(doc);
-  const theme = themeOf(doc, all);
+export function drawSwarm(scenario: ScenarioDoc, rng: Rng): Swarm {
+  const all = troublesOf(scenario);
+  const theme = themeOf(scenario, all);
   const lengthUs = Math.max(
-    theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUsOf(doc) : 0,
-    oneOf(LENGTHS, rng) * electionUsOf(doc),
-    doc.cluster.streaming === undefined ? 0 : STREAMING_US,
-    doc.commands.findLast((command) => LATE_ACTIONS.includes(command.do))?.at ?? 0,
+    theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUsOf(scenario) : 0,
+    oneOf(LENGTHS, rng) * electionUsOf(scenario),
+    scenario.cluster.streaming === undefined ? 0 : STREAMING_US,
+    scenario.commands.findLast((command) => LATE_ACTIONS.includes(command.do))?.at ?? 0,
   );
-  const untilUs = Math.min(endOfTrouble(doc), FROM_US + lengthUs);
+  const untilUs = Math.min(endOfTrouble(scenario), FROM_US + lengthUs);
   const weightOf = ({ weight }: Trouble) => weight;
-  const possible = cuesOf(doc);
+  const possible = cuesOf(scenario);
   const ofTheme = severalOf(
     possible,
     rng.between(0, 1),

@@ -138,9 +138,9 @@ const stallDisks: Move = (scene) =>
     .map((process) => fault('stall-disk', { process }));
 
 const powerCut: Move = (scene) => {
-  const az = aimedStore(scene)?.az ?? '';
+  const zone = aimedStore(scene)?.az ?? '';
   return scene.rng.chance(1, 3)
-    ? [{ do: 'killAz', az }]
+    ? [{ do: 'killAz', az: zone }]
     : replicasOf(scene).map((process) => ({ do: 'kill', process }));
 };
 

@@ -22,7 +22,7 @@ export type StreamViolations = {
 
 export const streamViolations: WordsFor<StreamViolations> = {
   'stream-content.differs': (stream, view, epoch, rows, expected) =>
-    `${stream}: ${view} commits ${rows} rows at epoch ${epoch} that are not the ${expected} rows of its definition at its position in the feed`,
+    `${stream}: ${view} commits ${rows} rows at epoch ${epoch} that are not the ${expected} rows of its definition at its position in the changefeed`,
   'stream-content.two-positions': (stream, view, epoch, table) =>
     `${stream}: ${view} at epoch ${epoch} has read ${table} up to two different positions`,
   'stream-epoch-order.not-next': (stream, view, epoch, last) =>

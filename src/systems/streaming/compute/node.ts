@@ -43,7 +43,7 @@ export class ComputeNode extends StreamServer implements Actor {
         for (const { state } of this.actors.values()) state.storage.onResponse(message);
         break;
       case 'mq.fetch-response':
-        for (const { feed } of this.actors.values()) feed?.onFetched(message);
+        for (const { reader } of this.actors.values()) reader?.onFetched(message);
         break;
       case 'stream.open': {
         const { opening } = message;
@@ -83,7 +83,7 @@ export class ComputeNode extends StreamServer implements Actor {
   timer(fired: Timer, ctx: Context): void {
     const timer = fired as ChunkTimer | StorageTimer | typeof POLL;
     if (timer.kind === 'stream.poll') {
-      for (const { feed } of this.actors.values()) feed?.poll(ctx);
+      for (const { reader } of this.actors.values()) reader?.poll(ctx);
       ctx.setTimer(POLL_US, POLL);
     } else if (timer.kind === 'stream.chunk') {
       this.actors.get(timer.actor)?.endChunk(timer, this.poster(ctx), ctx);

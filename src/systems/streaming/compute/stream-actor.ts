@@ -13,7 +13,7 @@ import { tableIn } from '../storage.ts';
 import type { Cursor } from '../storage.ts';
 import { isTable } from '../version.ts';
 import { Input, Output, takeRows } from './channel.ts';
-import { FeedReader } from './feed-reader.ts';
+import { ChangefeedReader } from './changefeed-reader.ts';
 import { ViewState } from './view-state.ts';
 
 /** An actor looks for barriers after so much work at the latest, unless one row takes longer. */
@@ -35,14 +35,14 @@ export type Post = (to: ProcessId, message: ToActor) => void;
 /**
  * Runs one view. Meta tells every actor of each barrier; the actor passes it when it stands at the head of all inputs.
  *
- *     feed, channel, log or snapshot ──▶ inputs ──▶ operators ──▶ outputs
+ *     changefeed, channel, log or snapshot ──▶ inputs ──▶ operators ──▶ outputs
  *                                                      └── at a checkpoint: upload ──▶ collected
  */
 export class StreamActor {
   readonly state: ViewState;
   readonly inputs: readonly Input[];
   outputs: readonly Output[] = [];
-  feed: FeedReader | null = null;
+  reader: ChangefeedReader | null = null;
   /** Injected and not passed. */
   readonly barriers: Barrier[] = [];
   busy = false;
@@ -68,7 +68,7 @@ export class StreamActor {
   }
 
   get backlog(): number {
-    return this.feed?.ready ?? this.inputs.reduce((sum, { rows }) => sum + rows, 0);
+    return this.reader?.ready ?? this.inputs.reduce((sum, { rows }) => sum + rows, 0);
   }
 
   /** Meta has connected it, and gives it barriers. */
@@ -124,7 +124,7 @@ export class StreamActor {
   endChunk({ input, place, rows }: ChunkTimer, post: Post, ctx: Context): void {
     const { operators } = this.state;
     this.busy = false;
-    const changes = this.feed?.take(rows, operators.rows) ?? this.takeFrom(input, place, rows, post);
+    const changes = this.reader?.take(rows, operators.rows) ?? this.takeFrom(input, place, rows, post);
     ctx.trace({ kind: 'stream.took', ...this.names, input, rows });
     const result = operators.take(input, changes);
     if (result === null) this.failure = 'memory';
@@ -159,7 +159,7 @@ export class StreamActor {
       offsets,
     } = this.cursor;
     if (isTable(this.opening.view))
-      this.feed = new FeedReader(
+      this.reader = new ChangefeedReader(
         this.env,
         this.opening.view.plan,
         typeof ts === 'number' ? ts : TS_ZERO,
@@ -263,9 +263,9 @@ export class StreamActor {
       return (head?.is === 'barrier' ? head.position : null) ?? this.cursor.position[i] ?? null;
     });
     this.cursor =
-      this.feed === null
+      this.reader === null
         ? { position, offsets: [] }
-        : { position: [this.feed.position], offsets: this.feed.offsets };
+        : { position: [this.reader.position], offsets: this.reader.offsets };
   }
 
   private beginChunk(ctx: Context): void {
@@ -278,11 +278,11 @@ export class StreamActor {
   }
 
   private nextChunk(wanted: number): Pick<ChunkTimer, 'input' | 'place' | 'rows'> | null {
-    const { feed } = this;
-    if (feed !== null && !this.held) {
-      const rows = feed.chunk(wanted);
+    const { reader } = this;
+    if (reader !== null && !this.held) {
+      const rows = reader.chunk(wanted);
       // A watermark without rows moves the position too.
-      if (rows > 0 || feed.position < feed.watermark) return { input: 0, place: 0, rows };
+      if (rows > 0 || reader.position < reader.watermark) return { input: 0, place: 0, rows };
     }
     for (const [input, { items }] of this.inputs.entries()) {
       const place = ruleOn(this.env.rules, 'R-STREAM-ALIGN')

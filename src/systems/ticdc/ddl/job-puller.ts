@@ -1,4 +1,4 @@
-import { decodeJob, jobFeedOf, withJob } from '../../../model/catalogue.ts';
+import { decodeJob, jobChangefeedOf, withJob } from '../../../model/catalogue.ts';
 import type { Catalogue } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId } from '../../../model/ids.ts';
@@ -25,7 +25,9 @@ export class JobPuller {
     private known: Catalogue,
   ) {
     // With a stream of its own: rows that wait for a slow sink must not hold up the job that would let them go.
-    this.kv = new KvClient(key, jobFeedOf(changefeed), spanOfTable(JOB_TABLE), 1 as Ts, { ownStream: true });
+    this.kv = new KvClient(key, jobChangefeedOf(changefeed), spanOfTable(JOB_TABLE), 1 as Ts, {
+      ownStream: true,
+    });
   }
 
   get client(): KvClient {

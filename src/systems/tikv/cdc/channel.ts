@@ -3,7 +3,7 @@ import type { ChangefeedId, ProcessId, StoreId } from '../../../model/ids.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CdcEventBatch, CdcResolved } from '../msg.ts';
 
-export type FeedMessage = CdcEventBatch | CdcResolved;
+export type EventFeedMessage = CdcEventBatch | CdcResolved;
 
 /** A scan waits while this many of its connection's messages are waiting (tikv: components/cdc/src/channel.rs). */
 const SCAN_CHANNEL_MAX = 128;
@@ -21,7 +21,7 @@ interface Channel {
   readonly own: ChangefeedId | undefined;
   credit: number;
   bytes: number;
-  messages: FeedMessage[];
+  messages: EventFeedMessage[];
 }
 
 /**
@@ -31,7 +31,7 @@ interface Channel {
  *                                                          ▲                        │ took in half a window
  *                                                          └──── cdc.window-update ─┘
  *
- * A capture that takes nothing in leaves its feed in the channel. What the scans send waits for room; what was applied
+ * A capture that takes nothing in leaves its event feed in the channel. What the scans send waits for room; what was applied
  * cannot be refused, so where the quota is spent the Region is given up with Congested (R-CONGESTION).
  */
 export class Channels {
@@ -64,7 +64,7 @@ export class Channels {
     return this.byStream.get(stream)?.messages.length ?? 0;
   }
 
-  send(stream: StreamId, untold: FeedMessage, ctx: Context): void {
+  send(stream: StreamId, untold: EventFeedMessage, ctx: Context): void {
     let channel = this.byStream.get(stream);
     if (channel === undefined) {
       const [to = '', own] = stream.split('/');

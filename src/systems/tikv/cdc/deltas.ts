@@ -8,9 +8,9 @@ import type { StoredPair } from '../raftstore/command.ts';
 import type { ObservedCommand } from '../raftstore/observers.ts';
 import type { Delegate } from './delegate.ts';
 import { endRegion } from './end.ts';
-import { adminError, rowBytes, sendRows, toCdcError } from './feed.ts';
+import { adminError, rowBytes, sendRows, toCdcError } from './event-feed.ts';
 import type { CdcState } from './state.ts';
-import { broadcastTxns } from './txn-feed.ts';
+import { broadcastTxns } from './txn-event-feed.ts';
 import { rowsOfModifies } from './txn-rows.ts';
 
 /** What was applied, in the order of the log: rows, and the commands that end the subscription. */

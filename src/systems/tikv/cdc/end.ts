@@ -2,7 +2,7 @@ import type { RegionId } from '../../../model/ids.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CdcError } from '../msg.ts';
 import type { Delegate, Downstream } from './delegate.ts';
-import { sendError } from './feed.ts';
+import { sendError } from './event-feed.ts';
 import type { CdcState } from './state.ts';
 
 /** How subscriptions end. */

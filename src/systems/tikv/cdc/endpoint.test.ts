@@ -104,7 +104,7 @@ describe('the event feed', () => {
     c.run(0.3);
     const [left, right] = c
       .store(1)
-      .view(c.world.now)
+      .status(c.world.now)
       .regions.map((r) => r.region.id);
     if (left === undefined || right === undefined) throw new Error('two Regions were expected');
     c.run(0.3);

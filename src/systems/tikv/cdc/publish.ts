@@ -3,7 +3,7 @@ import { minTs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { StreamId } from './channel.ts';
-import { sendResolved } from './feed.ts';
+import { sendResolved } from './event-feed.ts';
 import type { Resolved } from './rounds.ts';
 import type { CdcState } from './state.ts';
 

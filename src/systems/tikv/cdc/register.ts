@@ -9,7 +9,7 @@ import { streamId } from './channel.ts';
 import { Delegate } from './delegate.ts';
 import type { Scan } from './delegate.ts';
 import { endDownstream } from './end.ts';
-import { sendError, toCdcError } from './feed.ts';
+import { sendError, toCdcError } from './event-feed.ts';
 import { releaseThread, startScans, threadOf } from './scanner.ts';
 import type { CdcState } from './state.ts';
 

@@ -3,11 +3,11 @@ import type { RegionId } from '../../../model/ids.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { readIndex } from '../raftstore/reads.ts';
 import type { Scan } from './delegate.ts';
-import { rowBytes, sendRows, sendTxnRows, txnBytes } from './feed.ts';
+import { rowBytes, sendRows, sendTxnRows, txnBytes } from './event-feed.ts';
 import { hasCommits, readChunk } from './scan.ts';
 import type { ScanChunk } from './scan.ts';
 import type { CdcState, Turn } from './state.ts';
-import { wantedBy, sendLocks } from './txn-feed.ts';
+import { wantedBy, sendLocks } from './txn-event-feed.ts';
 import { SCAN_LANE } from './tasks.ts';
 import type { ScanWork } from './tasks.ts';
 

@@ -68,7 +68,7 @@ describe('what an admin command does to the epoch', () => {
     c.run(1);
     const after = c
       .store(1)
-      .view(c.world.now)
+      .status(c.world.now)
       .regions.map(({ region }) => region.epoch);
     expect(after).toEqual([1, 2, 3].map(() => ({ confVer: 1, version: 3 })));
   });

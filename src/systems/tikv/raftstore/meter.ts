@@ -80,7 +80,7 @@ function payloadOf(entries: RaftMessage['entries']): number {
  * What an agent does besides passing on at once what it got: it reads entries from its disk, finds after that that their leader is
  * deposed, sends a snapshot to a neighbour, or cannot.
  */
-export type AgentDeed = 'disk-read' | 'late-read' | 'snapshot' | 'snapshot-refused';
+export type AgentAction = 'disk-read' | 'late-read' | 'snapshot' | 'snapshot-refused';
 
 /** What a store has sent, by receiver. Where those are, and what it costs, is for who makes the bill. */
 export class Meter {
@@ -90,10 +90,10 @@ export class Meter {
   /** Messages within the store that told a peer of zones. */
   zoneNews = 0;
   /** What agents here did, and how often. */
-  readonly deeds = new Map<AgentDeed, number>();
+  readonly actions = new Map<AgentAction, number>();
 
-  countDeed(deed: AgentDeed): void {
-    this.deeds.set(deed, (this.deeds.get(deed) ?? 0) + 1);
+  countAction(action: AgentAction): void {
+    this.actions.set(action, (this.actions.get(action) ?? 0) + 1);
   }
 
   to(store: StoreId): StoreTraffic {
@@ -110,7 +110,7 @@ export class Meter {
     for (const [store, traffic] of this.stores) copy.stores.set(store, traffic.clone());
     copy.entries = this.entries;
     copy.zoneNews = this.zoneNews;
-    for (const [deed, count] of this.deeds) copy.deeds.set(deed, count);
+    for (const [action, count] of this.actions) copy.actions.set(action, count);
     return copy;
   }
 }

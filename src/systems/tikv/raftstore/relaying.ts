@@ -59,7 +59,7 @@ export function onLogRead(s: Store, { region, peer: id, fetch }: LogRead, ctx: C
   if (peer === undefined || peer.id !== id) return;
   const { raft, storage } = peer;
   if (fetch.relay !== undefined) {
-    s.meter.countDeed(fetch.relay.term === raft.term ? 'disk-read' : 'late-read');
+    s.meter.countAction(fetch.relay.term === raft.term ? 'disk-read' : 'late-read');
     if (s.options.config.replication.logReads === 'used') raft.relayFetched(fetch);
   } else {
     const there = fetch.low >= storage.firstIndex() && fetch.high <= storage.lastIndex() + 1;
@@ -88,8 +88,8 @@ export function onPosting(
   if (message.type === 'MsgBroadcast' && head?.type === 'MsgSnap') {
     // Whether or not the neighbour sends it: what does not arrive is tried again.
     peer.noteSnapshot(head.to, { term: head.term, leftUs: ctx.monotonicUs(), delegated: true });
-  } else if (message.type === 'MsgBroadcastResp') s.meter.countDeed('snapshot-refused');
-  else if (message.type === 'MsgSnap' && from !== s.storeId) s.meter.countDeed('snapshot');
+  } else if (message.type === 'MsgBroadcastResp') s.meter.countAction('snapshot-refused');
+  else if (message.type === 'MsgSnap' && from !== s.storeId) s.meter.countAction('snapshot');
   else meterAppend(s, peer, message, from, to);
 }
 

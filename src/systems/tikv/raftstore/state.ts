@@ -5,7 +5,7 @@ import type { Rng } from '../../../base/rng.ts';
 import type { StringPool } from '../../../base/string-pool.ts';
 import type { RuleSet, SystemConfig } from '../../../model/config.ts';
 import { ruleOn } from '../../../model/config.ts';
-import type { AzId, ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
+import type { ZoneId, ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Labels } from '../../../model/placement/labels.ts';
 import type { Region, RegionEpoch } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
@@ -41,7 +41,7 @@ export interface StoreOptions {
   readonly process: ProcessId;
   readonly storeId: StoreId;
   readonly cluster: ClusterName;
-  readonly az: AzId;
+  readonly zone: ZoneId;
   readonly config: SystemConfig;
   readonly rules: RuleSet;
   readonly pd: ProcessId;

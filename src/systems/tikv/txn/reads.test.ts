@@ -33,7 +33,7 @@ class Bench {
 
   constructor() {
     const kind = 'client';
-    const place = { cluster: 'upstream', az: 'az-1', clockOffsetUs: 0 } as const;
+    const place = { cluster: 'upstream', zone: 'az-1', clockOffsetUs: 0 } as const;
     this.cluster.world.addProcess({ id: 'caller', kind, actor: this.caller, ...place });
     this.cluster.run(1);
   }

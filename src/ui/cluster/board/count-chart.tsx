@@ -16,7 +16,7 @@ import type { Palette } from '../../theme/palette.ts';
 import { useSize } from '../../widgets/layer.tsx';
 import type { Curve } from './imported-curves.ts';
 
-/** `census.css` has the same figure. */
+/** `imported.css` has the same figure. */
 const AXIS_H = 20;
 /** The room that the words of a mark need left of it. */
 const MARK_WORDS_PX = 170;
@@ -46,7 +46,7 @@ export function CountChart(props: Props) {
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
   const colours = useColours();
-  const words = say.census;
+  const words = say.board;
   const { at: now, value } = curve.at(-1) ?? { at: 0, value: 0 };
   const box = rect(0, 0, size.w, Math.max(0, size.h - AXIS_H));
   const axis: TimeAxis = {
@@ -62,7 +62,7 @@ export function CountChart(props: Props) {
   };
   return (
     <section
-      className="census-chart"
+      className="imported-chart"
       aria-label={title}
       data-tone={value > 0 ? tone : undefined}
       data-flat={isFlat === true || undefined}

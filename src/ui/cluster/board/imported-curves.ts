@@ -1,4 +1,4 @@
-import type { Census, CensusPoint } from '../../../model/census.ts';
+import type { ImportedCounts, CountPoint } from '../../../model/imported-counts.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
@@ -14,13 +14,13 @@ const GROWTH = 1.5;
 
 /** The two counts up to `now`, and a time axis that has room for the plan and for all that has been computed. */
 export function curvesAt(
-  doc: ScenarioDoc,
-  census: Census,
-  points: readonly CensusPoint[],
+  scenario: ScenarioDoc,
+  counts: ImportedCounts,
+  points: readonly CountPoint[],
   now: SimTime,
   newest: SimTime,
 ): { stopped: Curve; done: Curve; end: SimTime; leastAt: SimTime | null } {
-  const { rehearsal, untilUs } = doc;
+  const { rehearsal, untilUs } = scenario;
   const leastAt = rehearsal === undefined ? null : (rehearsal.leastS * US_PER_S) / rehearsal.speedup;
   let end = Math.max(SPAN_MIN_US, GROWTH * (leastAt ?? 0));
   while (end < Math.max(now, newest)) end *= GROWTH;
@@ -28,9 +28,9 @@ export function curvesAt(
   return {
     stopped: [
       ...past.map(({ at, stopped }) => ({ at, value: stopped })),
-      { at: now, value: countOf(doc, census.stopped) },
+      { at: now, value: countOf(scenario, counts.stopped) },
     ],
-    done: [...past.map(({ at, done }) => ({ at, value: done })), { at: now, value: census.done }],
+    done: [...past.map(({ at, done }) => ({ at, value: done })), { at: now, value: counts.done }],
     end: Math.min(end, untilUs),
     leastAt,
   };

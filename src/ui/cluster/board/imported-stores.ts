@@ -1,5 +1,5 @@
-import type { Census } from '../../../model/census.ts';
-import type { AzRow, Frame, StoreRow } from '../../../model/frame.ts';
+import type { ImportedCounts } from '../../../model/imported-counts.ts';
+import type { ZoneRow, Frame, StoreRow } from '../../../model/frame.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { storesAtStart } from '../../../scenario/document/imported.ts';
 import { storeZones } from '../../base/lookup.ts';
@@ -18,17 +18,17 @@ export interface StoreBar {
 }
 
 export interface StoresPicture {
-  readonly zones: readonly { readonly zone: AzRow; readonly bars: readonly StoreBar[] }[];
+  readonly zones: readonly { readonly zone: ZoneRow; readonly bars: readonly StoreBar[] }[];
   /** The replicas of a bar of full length. */
   readonly scale: number;
 }
 
 /** A bar for each store of an imported cluster, zone by zone. */
-export function storesAt(doc: ScenarioDoc, frame: Frame, census: Census): StoresPicture {
-  const start = storesAtStart(doc);
+export function storesAt(scenario: ScenarioDoc, frame: Frame, counts: ImportedCounts): StoresPicture {
+  const start = storesAtStart(scenario);
   const bars = upstreamStores(frame).map((row): StoreBar => {
-    const realId = doc.cluster.stores[row.id - 1]?.realId ?? null;
-    const { replicas = 0, leaders = 0 } = census.stores.find(({ id }) => id === row.id) ?? {};
+    const realId = scenario.cluster.stores[row.id - 1]?.realId ?? null;
+    const { replicas = 0, leaders = 0 } = counts.stores.find(({ id }) => id === row.id) ?? {};
     const is = standingOf(row, realId);
     return { row, realId, is, began: start[row.id - 1]?.replicas ?? 0, replicas, leaders };
   });
@@ -43,7 +43,7 @@ export function storesAt(doc: ScenarioDoc, frame: Frame, census: Census): Stores
       sum(each.bars) / Math.max(1, each.bars.filter(({ is }) => is === 'stays' || is === 'new').length),
   );
   const most = Math.max(...bars.flatMap(({ began, replicas }) => [began, replicas]));
-  return { zones, scale: Math.max(1, most, ...shares.map((share) => Math.min(share, census.regions))) };
+  return { zones, scale: Math.max(1, most, ...shares.map((share) => Math.min(share, counts.regions))) };
 }
 
 function standingOf({ service }: StoreRow, realId: number | null): StoreBar['is'] {

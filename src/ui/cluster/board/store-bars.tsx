@@ -13,7 +13,7 @@ import type { StoreBar } from './imported-stores.ts';
 import { realStoreName } from '../../subjects/imported.ts';
 import { moveFocus } from '../../stage/spot.tsx';
 import { useSize } from '../../widgets/layer.tsx';
-import { useCensus } from './use-census.ts';
+import { useImported } from './use-imported.ts';
 
 /** In pixels: a row that a finger finds, what a zone needs besides its rows, and the narrowest bar with a name beside it or in it. */
 const ROW_MIN = 25;
@@ -27,11 +27,11 @@ export function StoreBars() {
   const { w, h } = useSize(area);
   const { controller } = usePage();
   const selection = useUi((state) => state.selection);
-  const shown = useCensus();
+  const shown = useImported();
   if (shown === null) return null;
-  const { doc, frame, census } = shown;
-  const { zones, scale } = storesAt(doc, frame, census);
-  const words = say.census;
+  const { scenario, frame, counts } = shown;
+  const { zones, scale } = storesAt(scenario, frame, counts);
+  const words = say.board;
   const rowsOf = (columns: number) => zones.map(({ bars }) => Math.ceil(bars.length / columns));
   const heightOf = (columns: number) =>
     rowsOf(columns).reduce((sum, rows) => sum + rows * ROW_MIN + ZONE_EXTRA, 0);
@@ -47,7 +47,7 @@ export function StoreBars() {
     controller.select(target);
   };
   return (
-    <section className="census-stores" aria-label={words.stores}>
+    <section className="imported-stores" aria-label={words.stores}>
       <header>
         <h2>{words.stores}</h2>
         {(['began', 'gained', 'leaders'] as const).map((key) => (
@@ -71,12 +71,12 @@ export function StoreBars() {
           >
             <button
               type="button"
-              className="census-zone"
-              data-ref={refTo.az(zone.id)}
+              className="imported-zone"
+              data-ref={refTo.zone(zone.id)}
               data-spot=""
               tabIndex={index === 0 ? 0 : -1}
-              aria-pressed={selection === refTo.az(zone.id)}
-              onClick={(event) => choose(refTo.az(zone.id), event)}
+              aria-pressed={selection === refTo.zone(zone.id)}
+              onClick={(event) => choose(refTo.zone(zone.id), event)}
             >
               {zoneName(zone)}
             </button>
@@ -84,7 +84,7 @@ export function StoreBars() {
               {bars.map((bar) => (
                 <Bar
                   key={bar.row.id}
-                  {...{ bar, doc, scale, selection, choose }}
+                  {...{ bar, scenario, scale, selection, choose }}
                   holdsChosen={holders.includes(bar.row.id)}
                 />
               ))}
@@ -98,23 +98,23 @@ export function StoreBars() {
 
 function Bar({
   bar: { row, realId, is, began, replicas, leaders },
-  doc,
+  scenario,
   scale,
   selection,
   holdsChosen,
   choose,
 }: {
   bar: StoreBar;
-  doc: ScenarioDoc;
+  scenario: ScenarioDoc;
   scale: number;
   selection: EntityRef | null;
   /** It has a replica of the selected Region. */
   holdsChosen: boolean;
   choose: (target: EntityRef, event: MouseEvent) => void;
 }) {
-  const words = say.census;
+  const words = say.board;
   const target = refTo.store(row.id);
-  const name = sentenceCase(realStoreName(doc, row.id));
+  const name = sentenceCase(realStoreName(scenario, row.id));
   const states = [
     ...(row.health === 'up' || is === 'gone' ? [] : [words.states[row.health]]),
     ...(is === 'stays' ? [] : [words.states[is]]),
@@ -125,7 +125,7 @@ function Bar({
   return (
     <button
       type="button"
-      className="census-store"
+      className="imported-store"
       data-ref={target}
       data-spot=""
       data-is={is}
@@ -137,18 +137,18 @@ function Bar({
       aria-pressed={selection === target}
       onClick={(event) => choose(target, event)}
     >
-      <span className="census-name">
+      <span className="imported-name">
         <b data-long="">{name}</b>
         <b data-short="">{realId ?? (states[0] === words.states.new ? '' : words.states.new)}</b>
         {states.length > 0 && <em>{states[0]}</em>}
       </span>
-      <span className="census-bar">
+      <span className="imported-bar">
         <i data-part="gained" style={length(replicas)} />
         <i data-part="kept" style={length(Math.min(began, replicas))} />
         {began > 0 && <i data-part="began" style={length(began)} />}
         <i data-part="leaders" style={length(leaders)} />
       </span>
-      <span className="census-figure">
+      <span className="imported-figure">
         <b>{count(replicas)}</b>
         <small>{change === 0 ? '' : `${change > 0 ? '+' : '−'}${count(Math.abs(change))}`}</small>
       </span>

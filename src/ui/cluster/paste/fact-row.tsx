@@ -1,6 +1,6 @@
 import { Check, ChevronDown, CircleHelp, Info, OctagonX, Play, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
-import type { Dump } from '../../../dump/dump.ts';
+import type { ImportedCluster } from '../../../dump/cluster.ts';
 import type { Fact, Outage } from '../../../dump/questions/fact.ts';
 import type { Region } from '../../../dump/read/reading.ts';
 import { num } from '../../../dump/words/figures.ts';
@@ -18,18 +18,18 @@ const LOOKS = {
 
 interface Props {
   readonly fact: Fact;
-  readonly dump: Dump;
+  readonly imported: ImportedCluster;
   readonly regionsById: ReadonlyMap<number, Region>;
   /** Null where the texts are not enough for a simulation. */
   readonly run: ((outage: Outage) => void) | null;
 }
 
 /** One fact, and behind a click the Regions and stores that it is about. */
-export function FactRow({ fact, dump, regionsById, run }: Props) {
+export function FactRow({ fact, imported, regionsById, run }: Props) {
   const [open, setOpen] = useState<'regions' | 'stores' | 'pairs' | null>(null);
   const [Icon, colour] = LOOKS[fact.state];
   const regions = fact.regions.flatMap((id) => regionsById.get(id) ?? []);
-  const stores = fact.stores.flatMap((id) => dump.stores.get(id) ?? []);
+  const stores = fact.stores.flatMap((id) => imported.stores.get(id) ?? []);
   const toggle = (what: typeof open, words: string) => (
     <button
       type="button"
@@ -45,13 +45,13 @@ export function FactRow({ fact, dump, regionsById, run }: Props) {
     run !== null && (
       <button type="button" className="btn" onClick={() => run(outage)}>
         <Play size={11} aria-hidden="true" />
-        {say.inspect.whatIf}
+        {say.paste.whatIf}
       </button>
     );
   return (
     <li className="relative border-t border-hairline py-[6px] pl-6">
       <Icon size={15} aria-hidden="true" className={`absolute top-3 left-0 ${colour}`} />
-      <span className="sr-only">{say.inspect.states[fact.state]}</span>
+      <span className="sr-only">{say.paste.states[fact.state]}</span>
       <div className="flex items-start gap-x-4 max-md:flex-col">
         <div className="min-w-0 flex-1 py-1 wrap-anywhere">
           <p className={`text-sm ${fact.state === 'broken' || fact.state === 'risk' ? 'font-semibold' : ''}`}>
@@ -64,15 +64,15 @@ export function FactRow({ fact, dump, regionsById, run }: Props) {
           )}
         </div>
         <div className="flex flex-wrap gap-1">
-          {regions.length > 0 && toggle('regions', say.inspect.regions(num(regions.length)))}
+          {regions.length > 0 && toggle('regions', say.paste.regions(num(regions.length)))}
           {fact.pairs === undefined
-            ? stores.length > 0 && toggle('stores', say.inspect.stores(num(stores.length)))
-            : toggle('pairs', say.inspect.pairs)}
+            ? stores.length > 0 && toggle('stores', say.paste.stores(num(stores.length)))
+            : toggle('pairs', say.paste.pairs)}
           {fact.outage !== undefined && whatIf(fact.outage)}
         </div>
       </div>
-      {open === 'regions' && <RegionTable regions={regions} dump={dump} />}
-      {open === 'stores' && <StoreTable stores={stores} dump={dump} />}
+      {open === 'regions' && <RegionTable regions={regions} imported={imported} />}
+      {open === 'stores' && <StoreTable stores={stores} imported={imported} />}
       {open === 'pairs' && (
         <Rows
           rows={fact.pairs ?? []}

@@ -5,7 +5,7 @@ import { say } from '../../strings/index.ts';
 
 /** A bar for each store, by zone: what stays, what comes and what goes. All bars have one scale. */
 export function PlanBars({ stores }: { stores: readonly StoreFigures[] }) {
-  const words = say.inspect.plan;
+  const words = say.paste.plan;
   const most = stores.reduce((mib, { before, after }) => Math.max(mib, before.mib, after.mib), 1);
   const width = (mib: number) => ({ width: `${(100 * Math.max(0, mib)) / most}%` });
   return (

@@ -2,7 +2,7 @@ import { Play } from 'lucide-react';
 import { type ComponentProps, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { simulationOf } from '../../../dump/document/index.ts';
-import { type Dump, zoneOf } from '../../../dump/dump.ts';
+import { type ImportedCluster, zoneOf } from '../../../dump/cluster.ts';
 import { planFacts } from '../../../dump/plan/facts.ts';
 import { type Plan, planOf } from '../../../dump/plan/index.ts';
 import { LABEL_TEXT } from '../../../model/placement/labels.ts';
@@ -15,20 +15,20 @@ import { PlanBars } from './plan-bars.tsx';
 import { Sentences, useWords } from './sentences.tsx';
 
 interface Props {
-  readonly dump: Dump;
+  readonly imported: ImportedCluster;
   readonly regionsById: ComponentProps<typeof FactRow>['regionsById'];
   /** Dollars a GB. */
   readonly price: number;
-  readonly watch: (doc: ScenarioDoc) => void;
+  readonly watch: (scenario: ScenarioDoc) => void;
 }
 
 /** A change is typed as for `inspect --plan`, or put together from menus that write the same text. */
 export function PlanSection(props: Props) {
-  const { dump } = props;
+  const { imported } = props;
   const asked = useStore(pasted, (state) => state.plan);
   const [text, setText] = useState(asked);
-  const plan = useMemo(() => (asked === '' ? null : planOf(dump, asked)), [dump, asked]);
-  const words = say.inspect.plan;
+  const plan = useMemo(() => (asked === '' ? null : planOf(imported, asked)), [imported, asked]);
+  const words = say.paste.plan;
   const ask = (next: string) => {
     setText(next);
     pasted.setState({ plan: next.trim() });
@@ -37,7 +37,7 @@ export function PlanSection(props: Props) {
   const append = (step: string) =>
     ask(plan?.ok === true && plan.value.restart === null ? `${asked}; ${step}` : step);
   const removed = plan?.ok === true ? plan.value.change.remove : [];
-  const zones = [...dump.zones.keys()].filter((zone) => LABEL_TEXT.test(zone));
+  const zones = [...imported.zones.keys()].filter((zone) => LABEL_TEXT.test(zone));
   const menu = (name: string, options: readonly (readonly [step: string, label: string])[]) => (
     <select className="field w-36" aria-label={name} value="" onChange={({ target }) => append(target.value)}>
       <option value="" disabled>
@@ -58,9 +58,9 @@ export function PlanSection(props: Props) {
       <div className="flex flex-wrap gap-2">
         {menu(
           words.remove,
-          [...dump.stores.values()]
+          [...imported.stores.values()]
             .filter(({ id, state }) => state !== 'Tombstone' && state !== 'Offline' && !removed.includes(id))
-            .map(({ id }) => [`remove ${id}`, words.store(id, zoneOf(id, dump))]),
+            .map(({ id }) => [`remove ${id}`, words.store(id, zoneOf(id, imported))]),
         )}
         {menu(words.add, [
           ...zones.map((zone) => [`add 1 zone=${zone}`, words.addIn(zone)] as const),
@@ -69,7 +69,7 @@ export function PlanSection(props: Props) {
         {menu(
           words.replicas,
           [1, 3, 5, LIMITS.replicas]
-            .filter((count) => count !== dump.settings.maxReplicas)
+            .filter((count) => count !== imported.settings.maxReplicas)
             .map((count) => [`replicas ${count}`, String(count)]),
         )}
         <button type="button" className="btn" onClick={() => ask('restart')}>
@@ -111,14 +111,14 @@ export function PlanSection(props: Props) {
   );
 }
 
-function Answer({ plan, dump, regionsById, price, watch }: Props & { plan: Plan }) {
+function Answer({ plan, imported, regionsById, price, watch }: Props & { plan: Plan }) {
   const keepNames = useStore(pasted, (state) => state.keepNames);
   const words = useWords();
   const simulation = useMemo(
-    () => simulationOf(dump, { keepNames, words, plan }),
-    [dump, keepNames, words, plan],
+    () => simulationOf(imported, { keepNames, words, plan }),
+    [imported, keepNames, words, plan],
   );
-  const { doc } = simulation;
+  const { scenario } = simulation;
   return (
     <>
       {plan.restart === null && <PlanBars stores={plan.stores} />}
@@ -127,7 +127,7 @@ function Answer({ plan, dump, regionsById, price, watch }: Props & { plan: Plan 
           <FactRow
             key={`${fact.says[0]} ${i}`}
             fact={fact}
-            dump={dump}
+            imported={imported}
             regionsById={regionsById}
             run={null}
           />
@@ -137,16 +137,16 @@ function Answer({ plan, dump, regionsById, price, watch }: Props & { plan: Plan 
         <p className="flex-1 basis-72">
           <Sentences
             of={
-              simulation.doc === null
+              simulation.scenario === null
                 ? [simulation.why]
                 : simulation.notes.filter(([id]) => REHEARSAL_NOTES.includes(id))
             }
           />
         </p>
-        {doc !== null && (
-          <button type="button" className="btn btn-ink" onClick={() => watch(doc)}>
+        {scenario !== null && (
+          <button type="button" className="btn btn-ink" onClick={() => watch(scenario)}>
             <Play size={12} aria-hidden="true" />
-            {say.inspect.whatIf}
+            {say.paste.whatIf}
           </button>
         )}
       </div>

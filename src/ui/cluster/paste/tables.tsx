@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import { zoneOf } from '../../../dump/dump.ts';
-import type { Dump } from '../../../dump/dump.ts';
+import { zoneOf } from '../../../dump/cluster.ts';
+import type { ImportedCluster } from '../../../dump/cluster.ts';
 import { describeKey } from '../../../dump/keys.ts';
 import type { Region, Store } from '../../../dump/read/reading.ts';
 import { bytes, num, size } from '../../../dump/words/figures.ts';
@@ -10,7 +10,7 @@ import { Sideways } from '../../widgets/sideways.tsx';
 
 const ROWS_STEP = 50;
 
-type Columns<T> = Partial<Record<keyof typeof say.inspect.columns, (row: T) => ReactNode>>;
+type Columns<T> = Partial<Record<keyof typeof say.paste.columns, (row: T) => ReactNode>>;
 
 /** A fact may be about a hundred thousand rows: they come in steps. */
 export function Rows<T>({ rows, columns }: { rows: readonly T[]; columns: Columns<T> }) {
@@ -23,7 +23,7 @@ export function Rows<T>({ rows, columns }: { rows: readonly T[]; columns: Column
           <tr>
             {names.map((name) => (
               <th key={name} className="px-3 py-1 font-medium text-ink-2">
-                {say.inspect.columns[name]}
+                {say.paste.columns[name]}
               </th>
             ))}
           </tr>
@@ -42,16 +42,23 @@ export function Rows<T>({ rows, columns }: { rows: readonly T[]; columns: Column
       </table>
       {rows.length > shown && (
         <button type="button" className="btn m-2" onClick={() => setShown(2 * shown)}>
-          {say.inspect.showMore(num(rows.length - shown))}
+          {say.paste.showMore(num(rows.length - shown))}
         </button>
       )}
     </Sideways>
   );
 }
 
-export function RegionTable({ regions, dump }: { regions: readonly Region[]; dump: Dump }) {
+export function RegionTable({
+  regions,
+  imported,
+}: {
+  regions: readonly Region[];
+  imported: ImportedCluster;
+}) {
   const placed = (stores: readonly number[]): string =>
-    stores.map((id) => (zoneOf(id, dump) === '' ? id : `${id} (${zoneOf(id, dump)})`)).join(', ') || '—';
+    stores.map((id) => (zoneOf(id, imported) === '' ? id : `${id} (${zoneOf(id, imported)})`)).join(', ') ||
+    '—';
   return (
     <Rows
       rows={regions}
@@ -68,14 +75,14 @@ export function RegionTable({ regions, dump }: { regions: readonly Region[]; dum
   );
 }
 
-export function StoreTable({ stores, dump }: { stores: readonly Store[]; dump: Dump }) {
+export function StoreTable({ stores, imported }: { stores: readonly Store[]; imported: ImportedCluster }) {
   return (
     <Rows
       rows={stores}
       columns={{
         store: ({ id }) => id,
         address: ({ address }) => address,
-        zone: ({ id }) => zoneOf(id, dump) || '—',
+        zone: ({ id }) => zoneOf(id, imported) || '—',
         state: ({ state, lacks }) => (lacks?.state ? '?' : state),
         leaders: ({ leaders }) => (leaders === null ? '?' : num(leaders)),
         replicas: ({ replicas }) => (replicas === null ? '?' : num(replicas)),

@@ -120,7 +120,7 @@ function TopicButton({ words, on, onClick }: { words: string; on: boolean; onCli
 
 function Card({ story, open }: { story: ScenarioDoc; open: () => void }) {
   const { id, title, shows } = story;
-  const isOpen = useUi((state) => state.doc?.id === id);
+  const isOpen = useUi((state) => state.scenario?.id === id);
   const level = CATALOGUE.find((listing) => listing.id === id)?.level ?? 'beginner';
   return (
     <li>

@@ -18,14 +18,22 @@ import { place } from './card.tsx';
 const USUAL_LAG_US = 2_000_000;
 
 /** Why the changefeed lags, in a sentence. Below it, each step leads to its thing, and the last to the action behind it all. */
-export function Blame({ frame, box, feed }: { frame: Frame; box: Rect; feed: ChangefeedRow | undefined }) {
+export function Blame({
+  frame,
+  box,
+  changefeed,
+}: {
+  frame: Frame;
+  box: Rect;
+  changefeed: ChangefeedRow | undefined;
+}) {
   const { controller, store } = usePage();
   const { commands, original } = useUi((state) => ({ commands: state.commands, original: state.original }));
   if (frame.captures.length === 0) return null;
-  const chain = feed === undefined ? [] : stepsOf(frame, feed);
-  const root = feed === undefined ? null : rootOf(frame, chain);
+  const chain = changefeed === undefined ? [] : stepsOf(frame, changefeed);
+  const root = changefeed === undefined ? null : rootOf(frame, chain);
   // A process of the chain that is down or hindered is named at any lag.
-  const isUsual = root === null && (feed?.checkpointLagUs ?? Infinity) < USUAL_LAG_US;
+  const isUsual = root === null && (changefeed?.checkpointLagUs ?? Infinity) < USUAL_LAG_US;
   const steps = isUsual ? [] : chain;
   const cause =
     root === null
@@ -35,7 +43,7 @@ export function Blame({ frame, box, feed }: { frame: Frame; box: Rect; feed: Cha
           commands.filter(({ at }) => at <= frame.at),
         );
   const isMine = isNotIn(original?.commands ?? []);
-  const sentence = root === null ? sentenceOf(frame, feed, steps) : rootSentence(frame, root);
+  const sentence = root === null ? sentenceOf(frame, changefeed, steps) : rootSentence(frame, root);
   return (
     <div data-blame="" className="absolute flex flex-col justify-center overflow-hidden" style={place(box)}>
       <p
@@ -85,21 +93,21 @@ function Step({ words, onClick }: { words: string; onClick: () => void }) {
   );
 }
 
-function rootSentence({ azs, captures }: Frame, { process, fault }: LagRoot): string {
+function rootSentence({ azs: zones, captures }: Frame, { process, fault }: LagRoot): string {
   const isOwner = captures.some((capture) => capture.owner && capture.process === process.id);
   const who = isOwner ? say.lane.ownerCapture : process.id;
   if (fault === null) return say.lane[process.health === 'down' ? 'waitsForDown' : 'waitsForPaused'](who);
   if (fault.says[0] !== 'fault.zone-cut-off') return say.lane.holds(tell(fault.says));
-  return say.lane.inCutZone(zoneNameIn({ azs }, process.az), who);
+  return say.lane.inCutZone(zoneNameIn({ azs: zones }, process.az), who);
 }
 
-function sentenceOf(frame: Frame, feed: ChangefeedRow | undefined, steps: readonly LagStep[]): string {
-  if (feed === undefined) return say.lane.noCapture;
-  const ddl = steps.length === 0 ? null : ddlHolding(frame, feed);
+function sentenceOf(frame: Frame, changefeed: ChangefeedRow | undefined, steps: readonly LagStep[]): string {
+  if (changefeed === undefined) return say.lane.noCapture;
+  const ddl = steps.length === 0 ? null : ddlHolding(frame, changefeed);
   if (ddl !== null) return say.lane.holds(ddl);
   const cause = steps.at(-1)?.says;
   if (cause !== undefined) return say.lane[steps.length === 1 ? 'alone' : 'holds'](tell(cause));
-  return feed.checkpointLagUs === null
+  return changefeed.checkpointLagUs === null
     ? say.lane.noCheckpoint
-    : say.lane.calm(age(feed.checkpointLagUs / 1_000));
+    : say.lane.calm(age(changefeed.checkpointLagUs / 1_000));
 }

@@ -42,7 +42,7 @@ export function CaptureCard({
           </span>
         )}
         <Health health={row.health} />
-        <Zone frame={frame} az={row.az} />
+        <Zone frame={frame} zone={row.az} />
         <span className="ml-auto flex items-baseline gap-3 overflow-hidden text-2xs whitespace-nowrap text-ink-3">
           <span>
             {say.lane.sorter} <Queue length={row.sorterDepth} colour="var(--s-1)" />{' '}

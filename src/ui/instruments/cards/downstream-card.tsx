@@ -10,16 +10,16 @@ import { Card, Health } from './card.tsx';
 export function DownstreamCard({
   frame,
   box,
-  feed,
+  changefeed,
 }: {
   frame: Frame;
   box: Rect;
-  feed: ChangefeedRow | undefined;
+  changefeed: ChangefeedRow | undefined;
 }) {
   const { downstream } = frame;
   const store = frame.stores.find((row) => row.cluster === 'recovery');
   const stores = frame.stores.filter((row) => row.cluster === 'recovery').length;
-  const ref = store === undefined ? refTo.changefeed(feed?.id ?? '') : refTo.store(store.id);
+  const ref = store === undefined ? refTo.changefeed(changefeed?.id ?? '') : refTo.store(store.id);
   return (
     <Card
       box={box}
@@ -42,7 +42,7 @@ export function DownstreamCard({
       {frame.recovery !== null && <AfterDisaster bill={frame.recovery} />}
       {downstream !== null && frame.recovery === null && (
         <>
-          <Standing downstream={downstream} lagUs={feed?.checkpointLagUs ?? null} />
+          <Standing downstream={downstream} lagUs={changefeed?.checkpointLagUs ?? null} />
           <div className="mt-[7px] grid w-full grid-cols-3 gap-1 text-2xs">
             <Figure name={say.lane.missing} value={downstream.missing} />
             <Figure name={say.lane.stale} value={downstream.stale} />

@@ -22,7 +22,7 @@ export function EtcdCard({ frame, box }: { frame: Frame; box: Rect }) {
     >
       <div className="flex items-baseline justify-between gap-2">
         <span className="text-xs font-semibold">{say.lane.etcdTitle}</span>
-        {health === 'up' ? <Zone frame={frame} az={server?.az} /> : <Health health={health} />}
+        {health === 'up' ? <Zone frame={frame} zone={server?.az} /> : <Health health={health} />}
       </div>
       <div className="mt-[3px] truncate text-2xs text-ink-2">
         {etcd.ownerProcess === null ? (

@@ -17,7 +17,7 @@ export function LaneCards({ frame, layout }: { frame: Frame; layout: MapLayout }
   const at = useUi((state) => state.shownAt);
   if (lane.box.h === 0) return null;
   const nowMs = pdNowMs(frame, at);
-  const feed = slowest(frame.changefeeds);
+  const lagging = slowest(frame.changefeeds);
   const elsewhere = frame.targets.map(({ changefeed }) => changefeed);
   const copying = slowest(
     frame.changefeeds.filter(({ id, copiesBack }) => copiesBack !== true && !elsewhere.includes(id)),
@@ -25,10 +25,10 @@ export function LaneCards({ frame, layout }: { frame: Frame; layout: MapLayout }
   return (
     <>
       <div className="absolute flex items-center justify-between gap-3" style={place(lane.title)}>
-        <h2 className="panel-title">{lane.captures.length === 0 ? say.lane.pdTitle : say.views.captures}</h2>
-        {feed !== undefined && (
+        <h2 className="panel-title">{lane.captures.length === 0 ? say.lane.pdTitle : say.panes.captures}</h2>
+        {lagging !== undefined && (
           <span className="truncate text-2xs text-ink-3">
-            {say.lane.changefeed} <span className="num text-ink-2">{feed.id}</span> · {feed.state}
+            {say.lane.changefeed} <span className="num text-ink-2">{lagging.id}</span> · {lagging.state}
           </span>
         )}
       </div>
@@ -43,14 +43,14 @@ export function LaneCards({ frame, layout }: { frame: Frame; layout: MapLayout }
           <CaptureCard key={process} frame={frame} row={row} box={box} nowMs={nowMs} />
         );
       })}
-      {lane.recovery !== null && <DownstreamCard frame={frame} box={lane.recovery} feed={copying} />}
+      {lane.recovery !== null && <DownstreamCard frame={frame} box={lane.recovery} changefeed={copying} />}
       {lane.targets.map(({ changefeed, box }) => {
         const row = frame.targets.find((target) => target.changefeed === changefeed);
         return row === undefined ? null : (
           <TargetCard key={changefeed} frame={frame} row={row} box={box} nowMs={nowMs} />
         );
       })}
-      <Blame frame={frame} box={lane.blame} feed={feed} />
+      <Blame frame={frame} box={lane.blame} changefeed={lagging} />
     </>
   );
 }
@@ -86,9 +86,10 @@ function Pipes({ layout }: { layout: MapLayout }) {
 }
 
 /** The lane speaks of the changefeed that lags most; one whose lag is unknown comes first. */
-function slowest(feeds: readonly ChangefeedRow[]): ChangefeedRow | undefined {
-  const lag = (feed: ChangefeedRow): number => feed.checkpointLagUs ?? Infinity;
-  let worst = feeds[0];
-  for (const feed of feeds) if (worst === undefined || lag(feed) > lag(worst)) worst = feed;
+function slowest(changefeeds: readonly ChangefeedRow[]): ChangefeedRow | undefined {
+  const lag = (changefeed: ChangefeedRow): number => changefeed.checkpointLagUs ?? Infinity;
+  let worst = changefeeds[0];
+  for (const changefeed of changefeeds)
+    if (worst === undefined || lag(changefeed) > lag(worst)) worst = changefeed;
   return worst;
 }

@@ -29,7 +29,7 @@ export function PdCard({ frame, process, box }: { frame: Frame; process: string;
     >
       <div className="flex items-baseline justify-between gap-2">
         <span className="text-xs font-semibold">{members.length > 1 ? process : say.lane.pdTitle}</span>
-        {health === 'up' ? <Zone frame={frame} az={server?.az} /> : <Health health={health} />}
+        {health === 'up' ? <Zone frame={frame} zone={server?.az} /> : <Health health={health} />}
       </div>
       {follows ? (
         <Follower frame={frame} members={members} />

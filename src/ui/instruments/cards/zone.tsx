@@ -1,12 +1,12 @@
-import type { AzId } from '../../../model/ids.ts';
+import type { ZoneId } from '../../../model/ids.ts';
 import type { Frame } from '../../../model/frame.ts';
 import { isCut } from '../map/paint-zones.ts';
 import { zoneName } from '../../base/zone-name.ts';
 import { say } from '../../strings/index.ts';
 
 /** The zone a server stands in, which the lane draws outside all zones, and whether that zone is cut off. */
-export function Zone({ frame, az }: { frame: Frame; az: AzId | undefined }) {
-  const zone = frame.azs.find(({ id }) => id === az);
+export function Zone({ frame, zone: wanted }: { frame: Frame; zone: ZoneId | undefined }) {
+  const zone = frame.azs.find(({ id }) => id === wanted);
   if (zone === undefined) return null;
   const cut = isCut({ frame }, zone.id);
   return (

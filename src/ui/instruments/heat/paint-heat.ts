@@ -8,7 +8,7 @@ import type { Brush } from '../../base/canvas.ts';
 import { fit, setFont, textWidth } from '../../base/canvas.ts';
 import type { HeatLayout, HeatPlace } from './layout-heat.ts';
 
-export interface HeatView {
+export interface HeatOptions {
   readonly by: HeatBy;
   readonly cursor: SimTime;
   readonly marks: readonly MarkRow[];
@@ -49,30 +49,30 @@ export function paintHeat(
   ctx: Brush,
   heat: HeatWindow,
   layout: HeatLayout,
-  view: HeatView,
+  options: HeatOptions,
   colours: Palette,
 ): void {
   const { plot } = layout;
   ctx.fillStyle = colours.panel;
   ctx.fillRect(plot.x, plot.y, plot.w, plot.h);
-  paintCells(ctx, heat, layout, view, colours);
+  paintCells(ctx, heat, layout, options, colours);
   paintBoundaries(ctx, heat, layout, colours);
   paintKeys(ctx, heat, layout, colours);
   paintTime(ctx, heat, layout, colours);
-  paintMarks(ctx, layout, view, colours);
-  const x = layout.x(view.cursor);
+  paintMarks(ctx, layout, options, colours);
+  const x = layout.x(options.cursor);
   ctx.strokeStyle = colours.accent;
   ctx.lineWidth = 1.5;
   ctx.beginPath();
   ctx.moveTo(x, plot.y - 4);
   ctx.lineTo(x, plot.y + plot.h + 4);
   ctx.stroke();
-  if (view.focus !== null) {
+  if (options.focus !== null) {
     ctx.strokeStyle = colours.ink;
     ctx.lineWidth = 2;
     ctx.strokeRect(
-      plot.x + view.focus.column * layout.columnW - 1,
-      plot.y + view.focus.band * layout.bandH - 1,
+      plot.x + options.focus.column * layout.columnW - 1,
+      plot.y + options.focus.band * layout.bandH - 1,
       Math.max(6, layout.columnW + 2),
       layout.bandH + 2,
     );
@@ -83,7 +83,7 @@ function paintCells(
   ctx: Brush,
   heat: HeatWindow,
   { plot, columnW, bandH, top }: HeatLayout,
-  { by, selectedRegion }: HeatView,
+  { by, selectedRegion }: HeatOptions,
   colours: Palette,
 ): void {
   const colour = heatColour(colours, by, top);
@@ -167,7 +167,7 @@ function paintTime(ctx: Brush, heat: HeatWindow, layout: HeatLayout, colours: Pa
   }
 }
 
-function paintMarks(ctx: Brush, layout: HeatLayout, { marks }: HeatView, colours: Palette): void {
+function paintMarks(ctx: Brush, layout: HeatLayout, { marks }: HeatOptions, colours: Palette): void {
   const { plot } = layout;
   ctx.lineWidth = 1;
   for (const mark of marks) {

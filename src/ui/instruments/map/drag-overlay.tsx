@@ -114,10 +114,10 @@ function Stroke({ grab, frame, layout }: Of<'stroke'>) {
 }
 
 function Zone({ grab, frame, layout }: Of<'zone'>) {
-  const zone = layout.azs.find((az) => az.id === grab.az);
-  const name = zoneInSentence(frame, grab.az);
+  const zone = layout.zones.find(({ id }) => id === grab.zone);
+  const name = zoneInSentence(frame, grab.zone);
   const pulled = pullOf(grab.pulled);
-  const [offer] = pulled === null ? [] : offersTo(frame, refTo.az(grab.az), pulled);
+  const [offer] = pulled === null ? [] : offersTo(frame, refTo.zone(grab.zone), pulled);
   if (zone === undefined) return null;
   const possible = offer !== undefined && offer.impossible === '';
   return (

@@ -29,7 +29,7 @@ export const FamilyDot = memo(function FamilyDot({ family, on }: { family: Fligh
   );
 });
 
-/** What the colours of messages mean, for views that only show them. */
+/** What the colours of messages mean, for panes that only show them. */
 export function FamilyKey() {
   const off = useUi((state) => state.familiesOff);
   return (

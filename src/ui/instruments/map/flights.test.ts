@@ -7,19 +7,19 @@ import { flightRow, testFrame } from '../../base/testing.ts';
 
 const append = flightRow();
 const layout = layoutMap(testFrame(), 880, 700);
-const view = { cursor: 1_250, familiesOff: [], reducedMotion: false };
+const options = { cursor: 1_250, familiesOff: [], reducedMotion: false };
 
 describe('layoutFlights', () => {
   it('sends a raft message from replica to replica, as far as time has come', () => {
-    const [path] = layoutFlights([append], layout, view);
+    const [path] = layoutFlights([append], layout, options);
     const from = layout.peers.find((peer) => peer.row.region === 1 && peer.row.store === 1);
     expect(path?.from).toEqual(from === undefined ? null : centre(from.box));
     expect(path?.progress).toBeCloseTo(0.25);
   });
 
   it('lets a doomed message die half way', () => {
-    const [before] = layoutFlights([{ ...append, doomed: true }], layout, { ...view, cursor: 1_400 });
-    const [after] = layoutFlights([{ ...append, doomed: true }], layout, { ...view, cursor: 1_900 });
+    const [before] = layoutFlights([{ ...append, doomed: true }], layout, { ...options, cursor: 1_400 });
+    const [after] = layoutFlights([{ ...append, doomed: true }], layout, { ...options, cursor: 1_900 });
     expect([before?.progress, before?.burst]).toEqual([0.4, false]);
     expect([after?.progress, after?.burst]).toEqual([0.5, true]);
   });
@@ -28,7 +28,7 @@ describe('layoutFlights', () => {
     const paths = layoutFlights(
       [append, { ...append, id: 8 }, { ...append, id: 9, shape: 'accepted' }],
       layout,
-      { ...view, reducedMotion: true },
+      { ...options, reducedMotion: true },
     );
     expect(paths.map((path) => [path.count, path.progress])).toEqual([
       [2, 0.5],
@@ -37,11 +37,11 @@ describe('layoutFlights', () => {
   });
 
   it('hides the families that are switched off', () => {
-    expect(layoutFlights([append], layout, { ...view, familiesOff: ['raft'] })).toEqual([]);
+    expect(layoutFlights([append], layout, { ...options, familiesOff: ['raft'] })).toEqual([]);
   });
 
   it('finds the message under the pointer', () => {
-    const paths = layoutFlights([append], layout, view);
+    const paths = layoutFlights([append], layout, options);
     const [path] = paths;
     if (path === undefined) throw new Error('a path expected');
     const at = pointAt(path, path.progress);
@@ -56,12 +56,12 @@ describe('the way of a message', () => {
       ['store-1', 'store-3'],
       ['store-3', 'store-1'],
     ] as const) {
-      const [path] = layoutFlights([{ ...append, from, to, region: 0 }], layout, view);
+      const [path] = layoutFlights([{ ...append, from, to, region: 0 }], layout, options);
       if (path === undefined) throw new Error('a path expected');
       const high = Math.min(...[0.25, 0.5, 0.75].map((t) => pointAt(path, t).y));
       expect(high, `${from} to ${to}`).toBeGreaterThanOrEqual(9);
     }
-    const [up] = layoutFlights([{ ...append, from: 'store-1', to: 'store-3', region: 0 }], layout, view);
+    const [up] = layoutFlights([{ ...append, from: 'store-1', to: 'store-3', region: 0 }], layout, options);
     expect(up?.control).not.toEqual(up === undefined ? null : bend(up.from, up.to));
   });
 });

@@ -23,7 +23,7 @@ export interface FlightPath {
 const DIES_AT = 0.5;
 const BEND = 0.16;
 
-export interface FlightView {
+export interface FlightOptions {
   readonly cursor: SimTime;
   readonly familiesOff: readonly FlightFamily[];
   readonly reducedMotion: boolean;
@@ -32,18 +32,18 @@ export interface FlightView {
 export function layoutFlights(
   flights: readonly FlightRow[],
   layout: MapLayout,
-  view: FlightView,
+  options: FlightOptions,
 ): readonly FlightPath[] {
   const paths: FlightPath[] = [];
   const groups = new Map<string, number>();
   for (const row of flights) {
-    if (view.familiesOff.includes(row.family)) continue;
+    if (options.familiesOff.includes(row.family)) continue;
     const from = endpoint(row.from, row, layout);
     const to = endpoint(row.to, row, layout);
     if (from === null || to === null || row.from === row.to) continue;
-    const raw = clamp((view.cursor - row.sentAt) / Math.max(1, row.dueAt - row.sentAt), 0, 1);
-    const progress = view.reducedMotion ? DIES_AT : row.doomed ? Math.min(raw, DIES_AT) : raw;
-    if (view.reducedMotion) {
+    const raw = clamp((options.cursor - row.sentAt) / Math.max(1, row.dueAt - row.sentAt), 0, 1);
+    const progress = options.reducedMotion ? DIES_AT : row.doomed ? Math.min(raw, DIES_AT) : raw;
+    if (options.reducedMotion) {
       const key = `${row.from}>${row.to}>${row.family}>${row.shape}>${row.doomed}`;
       const at = groups.get(key);
       const before = at === undefined ? undefined : paths[at];
@@ -80,9 +80,9 @@ export function layoutStreams(
   flights: readonly FlightRow[],
   layout: MapLayout,
   processes: readonly ProcessRow[],
-  view: FlightView,
+  options: FlightOptions,
 ): readonly StreamMark[] {
-  const azOf = new Map(processes.map((process) => [process.id, process.az]));
+  const zoneOf = new Map(processes.map((process) => [process.id, process.az]));
   const links = new Map<string, { readonly box: Rect; readonly back: boolean }>();
   for (const { a, b, box } of layout.links) {
     links.set(`${a}>${b}`, { box, back: false });
@@ -90,11 +90,11 @@ export function layoutStreams(
   }
   const marks: StreamMark[] = [];
   for (const row of flights) {
-    if (view.familiesOff.includes(row.family)) continue;
-    const link = links.get(`${azOf.get(row.from)}>${azOf.get(row.to)}`);
+    if (options.familiesOff.includes(row.family)) continue;
+    const link = links.get(`${zoneOf.get(row.from)}>${zoneOf.get(row.to)}`);
     if (link === undefined) continue;
-    const raw = clamp((view.cursor - row.sentAt) / Math.max(1, row.dueAt - row.sentAt), 0, 1);
-    const progress = view.reducedMotion ? DIES_AT : row.doomed ? Math.min(raw, DIES_AT) : raw;
+    const raw = clamp((options.cursor - row.sentAt) / Math.max(1, row.dueAt - row.sentAt), 0, 1);
+    const progress = options.reducedMotion ? DIES_AT : row.doomed ? Math.min(raw, DIES_AT) : raw;
     const part = link.back ? 1 - progress : progress;
     const y = link.box.y + link.box.h / 2 + (link.back ? STREAM_OFF : -STREAM_OFF);
     marks.push({ row, at: { x: link.box.x + part * link.box.w, y } });

@@ -23,7 +23,7 @@ export function grabsOn({ store, controller }: Page, layout: MapLayout | null, c
   };
   const begin = (ref: EntityRef | null, at: Point): Grab | null => {
     if (ref === null || ref.startsWith('link:')) return { what: 'stroke', from: at, at };
-    if (ref.startsWith('az:')) return { what: 'zone', az: ref.slice('az:'.length), pulled: 0 };
+    if (ref.startsWith('az:')) return { what: 'zone', zone: ref.slice('az:'.length), pulled: 0 };
     return drops(ref).length > 0 ? { what: 'replica', ref, at, over: null } : null;
   };
   const move = (grab: Grab, at: Point, from: Point): Grab => {
@@ -64,7 +64,7 @@ export function grabsOn({ store, controller }: Page, layout: MapLayout | null, c
       }
       case 'zone': {
         const pulled = pullOf(grab.pulled);
-        if (pulled !== null) carryOut(offersTo(frame, refTo.az(grab.az), pulled));
+        if (pulled !== null) carryOut(offersTo(frame, refTo.zone(grab.zone), pulled));
       }
     }
   };

@@ -1,7 +1,7 @@
 import type { LinkRow } from '../../../model/frame.ts';
 import type { Rect } from '../../base/geometry.ts';
 import { centre, MAP_PAD, rect } from '../../base/geometry.ts';
-import type { AzBox } from './layout-map.ts';
+import type { ZoneBox } from './layout-map.ts';
 
 /** The link between two zones, both directions together. */
 export interface LinkBox {
@@ -56,7 +56,7 @@ export function linkRowCount(zones: number): number {
 
 export function placeLinks(
   rows: readonly LinkRow[],
-  azs: readonly AzBox[],
+  zones: readonly ZoneBox[],
   pairs: readonly (readonly [number, number])[],
   top: number,
   narrow: boolean,
@@ -65,8 +65,8 @@ export function placeLinks(
   const links: LinkBox[] = [];
   let rowBase = 0;
   pairs.forEach(([i, j], index) => {
-    const a = azs[i];
-    const b = azs[j];
+    const a = zones[i];
+    const b = zones[j];
     if (a === undefined || b === undefined) return;
     const span = j - i;
     const row = narrow ? index : rowBase + (i % span);
@@ -87,7 +87,7 @@ export function placeLinks(
       ...trafficOf(rows, a.id, b.id),
     });
     const next = pairs[index + 1];
-    if (next !== undefined && next[1] - next[0] !== span) rowBase += Math.min(span, azs.length - span);
+    if (next !== undefined && next[1] - next[0] !== span) rowBase += Math.min(span, zones.length - span);
   });
   return links;
 }

@@ -26,7 +26,7 @@ describe('gridFor', () => {
 describe('layoutMap', () => {
   it('places three zones side by side with fixed numbers at 880 × 700', () => {
     const layout = layoutMap(testFrame(), 880, 700);
-    expect(layout.azs.map((az) => round(az.box))).toEqual([
+    expect(layout.zones.map((zone) => round(zone.box))).toEqual([
       [14, 0, 275, 402],
       [303, 0, 275, 402],
       [591, 0, 275, 402],
@@ -43,12 +43,12 @@ describe('layoutMap', () => {
   it('gives a longer name of a zone more room, and ends it before the client', () => {
     const [short, long] = ['AZ 1', 'Frankfurt Ost'].map((name) => {
       const frame = testFrame();
-      const { azs, clients } = layoutMap(
-        { ...frame, azs: frame.azs.map((az) => ({ ...az, name })) },
+      const { zones, clients } = layoutMap(
+        { ...frame, azs: frame.azs.map((zone) => ({ ...zone, name })) },
         800,
         700,
       );
-      return { end: (azs[0]?.box.x ?? 0) + 13 + (azs[0]?.nameW ?? 0), client: clients[0]?.box.x ?? 0 };
+      return { end: (zones[0]?.box.x ?? 0) + 13 + (zones[0]?.nameW ?? 0), client: clients[0]?.box.x ?? 0 };
     });
     expect([short, long]).toEqual([
       { end: 93, client: 95 },
@@ -79,7 +79,7 @@ describe('layoutMap', () => {
   it('stands zones under each other on a narrow page and says how tall it became', () => {
     const layout = layoutMap(testFrame(), 390, 600);
     expect(layout.narrow).toBe(true);
-    const [first, second] = layout.azs;
+    const [first, second] = layout.zones;
     expect((second?.box.y ?? 0) > (first?.box.y ?? 0) + (first?.box.h ?? 0)).toBe(true);
     expect(layout.height).toBeGreaterThan(600);
   });

@@ -33,7 +33,7 @@ export interface MapLayout {
   readonly width: number;
   readonly height: number;
   readonly narrow: boolean;
-  readonly azs: readonly AzBox[];
+  readonly zones: readonly ZoneBox[];
   readonly clients: readonly ClientBox[];
   readonly stores: readonly StoreBox[];
   readonly peers: readonly PeerBox[];
@@ -47,7 +47,7 @@ export interface MapLayout {
   readonly sinkAnchors: ReadonlyMap<ProcessId, Point>;
 }
 
-export interface AzBox {
+export interface ZoneBox {
   readonly id: string;
   readonly name: string;
   /** Room for the name: up to the first client. */
@@ -88,11 +88,11 @@ export function peerAt(layout: MapLayout, point: Point, reach = 0): PeerBox | nu
 export const NARROW_WIDTH = 620;
 
 const GAP = 14;
-const AZ_HEAD = 32;
+const ZONE_HEAD = 32;
 const CLIENT_H = 24;
 /** Space that a zone's name keeps beside its clients: at least, and for each letter. */
-const AZ_NAME = 66;
-const AZ_LETTER = 7.5;
+const ZONE_NAME = 66;
+const ZONE_LETTER = 7.5;
 
 export function layoutMap(frame: Frame, width: number, height: number): MapLayout {
   const narrow = width < NARROW_WIDTH;
@@ -101,7 +101,7 @@ export function layoutMap(frame: Frame, width: number, height: number): MapLayou
   const linkRows = zones.length < 2 ? 0 : narrow ? pairs.length : linkRowCount(zones.length);
   const linksH = linkRows === 0 ? 0 : linkRows * LINK_ROW + 8;
 
-  const azs: AzBox[] = [];
+  const zoneBoxes: ZoneBox[] = [];
   const clients: ClientBox[] = [];
   const stores: StoreBox[] = [];
   const peersMax = capacityFor(peersMaxOf(zones.flatMap((zone) => zone.stores)));
@@ -111,7 +111,7 @@ export function layoutMap(frame: Frame, width: number, height: number): MapLayou
     let y = 0;
     const w = width - 2 * MAP_PAD;
     for (const zone of zones) {
-      const h = AZ_HEAD + narrowStoresHeight(w, zone.stores.length, peersMax);
+      const h = ZONE_HEAD + narrowStoresHeight(w, zone.stores.length, peersMax);
       placeZone(zone, rect(MAP_PAD, y, w, h));
       y += h + GAP;
     }
@@ -124,10 +124,15 @@ export function layoutMap(frame: Frame, width: number, height: number): MapLayou
   }
 
   function placeZone(zone: Zone, box: Rect): void {
-    const inner = rect(box.x + 9, box.y + AZ_HEAD, box.w - 18, box.h - AZ_HEAD - 9);
-    const kept = Math.max(AZ_NAME, Math.min(zone.name.length * AZ_LETTER, inner.w / 2));
+    const inner = rect(box.x + 9, box.y + ZONE_HEAD, box.w - 18, box.h - ZONE_HEAD - 9);
+    const kept = Math.max(ZONE_NAME, Math.min(zone.name.length * ZONE_LETTER, inner.w / 2));
     const clientW = Math.min(236, (inner.w - kept) / Math.max(1, zone.clients.length) - 6);
-    azs.push({ id: zone.id, name: zone.name, nameW: inner.w - zone.clients.length * (clientW + 6), box });
+    zoneBoxes.push({
+      id: zone.id,
+      name: zone.name,
+      nameW: inner.w - zone.clients.length * (clientW + 6),
+      box,
+    });
     zone.clients.forEach((process, index) => {
       const right = inner.x + inner.w - index * (clientW + 6);
       clients.push({ process, box: rect(right - clientW, box.y + 5, clientW, CLIENT_H) });
@@ -145,7 +150,7 @@ export function layoutMap(frame: Frame, width: number, height: number): MapLayou
   }
 
   const peers = placePeers(frame, stores, peersMax);
-  const links = placeLinks(frame.links, azs, pairs, mapBottom + 6, narrow, width);
+  const links = placeLinks(frame.links, zoneBoxes, pairs, mapBottom + 6, narrow, width);
   const laneTop = mapBottom + linksH;
   const lane = narrow ? narrowLane(frame, width, laneTop) : wideLane(frame, width, laneTop);
   const total = lane.blame.y + lane.blame.h;
@@ -153,7 +158,7 @@ export function layoutMap(frame: Frame, width: number, height: number): MapLayou
     width,
     height: narrow ? total : Math.max(height, total),
     narrow,
-    azs,
+    zones: zoneBoxes,
     clients,
     stores,
     peers,
@@ -177,11 +182,11 @@ interface Zone {
 /** Zones of the map: those that hold upstream stores or clients. The recovery site is part of the lane. */
 function zonesOf(frame: Frame): readonly Zone[] {
   return frame.azs
-    .map((az) => ({
-      id: az.id,
-      name: zoneName(az),
-      stores: frame.stores.filter((store) => store.cluster === 'upstream' && store.az === az.id),
-      clients: frame.processes.filter((process) => process.kind === 'client' && process.az === az.id),
+    .map((zone) => ({
+      id: zone.id,
+      name: zoneName(zone),
+      stores: frame.stores.filter((store) => store.cluster === 'upstream' && store.az === zone.id),
+      clients: frame.processes.filter((process) => process.kind === 'client' && process.az === zone.id),
     }))
     .filter((zone) => zone.stores.length > 0);
 }

@@ -10,7 +10,7 @@ import { useListeners } from '../../widgets/listeners.ts';
 
 /** A hand that trembles is no drag. */
 const DRAG_MIN_PX = 5;
-/** Near the edge of the view the scene scrolls by this much a movement. */
+/** Near the edge of the pane the scene scrolls by this much a movement. */
 const EDGE_PX = 36;
 const SCROLL_PX = 14;
 
@@ -25,13 +25,13 @@ interface Press {
  * carried by keys too: P picks it up, arrows choose the store, Enter lets go, Escape puts it back.
  */
 export function MapDrag({
-  view,
+  pane,
   scene,
   layout,
   refAt,
   choose,
 }: {
-  view: RefObject<HTMLElement | null>;
+  pane: RefObject<HTMLElement | null>;
   scene: RefObject<HTMLElement | null>;
   layout: MapLayout | null;
   refAt: (event: MouseEvent) => EntityRef | null;
@@ -83,7 +83,7 @@ export function MapDrag({
       }
       event.preventDefault();
       hold(move(grab, at, held.at));
-      scrollAtEdge(view.current, event.clientY);
+      scrollAtEdge(pane.current, event.clientY);
     },
     pointerup: () => {
       press.current = null;
@@ -94,9 +94,9 @@ export function MapDrag({
   });
 
   // A drag ends without the click that would select what it began on; carried by keys, the arrows choose a store. Whatever else
-  // the scene does with either hears them later than the view around it.
+  // the scene does with either hears them later than the pane around it.
   useListeners(
-    view,
+    pane,
     {
       click: (event) => {
         if (!dragged.current) return;
@@ -129,9 +129,9 @@ export function MapDrag({
   return null;
 }
 
-function scrollAtEdge(view: HTMLElement | null, clientY: number): void {
-  if (view === null) return;
-  const box = view.getBoundingClientRect();
-  if (clientY < box.top + EDGE_PX) view.scrollTop -= SCROLL_PX;
-  else if (clientY > box.bottom - EDGE_PX) view.scrollTop += SCROLL_PX;
+function scrollAtEdge(pane: HTMLElement | null, clientY: number): void {
+  if (pane === null) return;
+  const box = pane.getBoundingClientRect();
+  if (clientY < box.top + EDGE_PX) pane.scrollTop -= SCROLL_PX;
+  else if (clientY > box.bottom - EDGE_PX) pane.scrollTop += SCROLL_PX;
 }

@@ -8,7 +8,7 @@ import { LINK_END } from './layout-links.ts';
 import type { MapLayout } from './layout-map.ts';
 import type { PeerBox, StoreBox } from './layout-store.ts';
 import { regionsById } from '../../base/lookup.ts';
-import type { Known, MapView } from './map-scene.ts';
+import type { Known, MapOptions } from './map-scene.ts';
 import { knownOf } from './map-scene.ts';
 import { paintMap, paintPeers } from './paint-map.ts';
 import { clockWords, isLow, paintStore, paintStoreFoot, paintStoreHead } from './paint-store.ts';
@@ -16,7 +16,7 @@ import { isCut, paintClient, paintLink } from './paint-zones.ts';
 
 interface Painted {
   readonly layout: MapLayout;
-  readonly view: MapView;
+  readonly options: MapOptions;
   readonly colours: Palette;
 }
 
@@ -29,12 +29,19 @@ export class MapPainter {
   private last: Painted | null = null;
 
   /** `fresh`: nothing of what was painted last is on the canvas any more. */
-  paint(ctx: Brush, layout: MapLayout, view: MapView, colours: Palette, size: Size, fresh: boolean): void {
+  paint(
+    ctx: Brush,
+    layout: MapLayout,
+    options: MapOptions,
+    colours: Palette,
+    size: Size,
+    fresh: boolean,
+  ): void {
     const { last } = this;
-    this.last = { layout, view, colours };
+    this.last = { layout, options, colours };
     if (last === null || fresh || concernsAll(last, this.last)) {
       ctx.clearRect(0, 0, size.w, size.h);
-      paintMap(ctx, layout, view, colours);
+      paintMap(ctx, layout, options, colours);
     } else {
       ctx.textBaseline = 'middle';
       paintBetween(ctx, last, this.last);
@@ -45,18 +52,18 @@ export class MapPainter {
 
 function concernsAll(a: Painted, b: Painted): boolean {
   return (
-    a.layout.azs !== b.layout.azs ||
+    a.layout.zones !== b.layout.zones ||
     a.colours !== b.colours ||
-    a.view.selection !== b.view.selection ||
-    a.view.hovered !== b.view.hovered ||
-    a.view.real !== b.view.real ||
-    a.view.density !== b.view.density ||
-    b.layout.azs.some((az) => isCut(a.view, az.id) !== isCut(b.view, az.id))
+    a.options.selection !== b.options.selection ||
+    a.options.hovered !== b.options.hovered ||
+    a.options.real !== b.options.real ||
+    a.options.density !== b.options.density ||
+    b.layout.zones.some((zone) => isCut(a.options, zone.id) !== isCut(b.options, zone.id))
   );
 }
 
 /** Links and clients: few, and their figures change all the time. */
-function paintBetween(ctx: Brush, before: Painted, { layout, view, colours }: Painted): void {
+function paintBetween(ctx: Brush, before: Painted, { layout, options, colours }: Painted): void {
   layout.links.forEach((link, index) => {
     const former = before.layout.links[index];
     if (
@@ -67,19 +74,19 @@ function paintBetween(ctx: Brush, before: Painted, { layout, view, colours }: Pa
     ctx.clearRect(link.box.x - LINK_END, link.box.y, link.box.w + 2 * LINK_END, link.box.h);
     paintLink(ctx, link, colours);
   });
-  if (before.view.frame.workloads === view.frame.workloads) return;
+  if (before.options.frame.workloads === options.frame.workloads) return;
   for (const client of layout.clients) {
     wipe(ctx, client.box, colours.sea);
-    paintClient(ctx, client, view, colours);
+    paintClient(ctx, client, options, colours);
   }
 }
 
 function paintStores(ctx: Brush, before: Painted, now: Painted): void {
-  const { layout, view, colours } = now;
-  const known = knownOf(layout, view);
+  const { layout, options, colours } = now;
+  const known = knownOf(layout, options);
   const changed = changedPeers(before, now);
-  const clocks = clocksOf(view);
-  const formerClocks = clocksOf(before.view);
+  const clocks = clocksOf(options);
+  const formerClocks = clocksOf(before.options);
   // Where marks do not stand on whole pixels of the screen, wiping one would touch the next.
   const exact = Number.isInteger(ctx.getTransform().a);
   const own = memoByStore(layout.peers);
@@ -89,14 +96,14 @@ function paintStores(ctx: Brush, before: Painted, now: Painted): void {
     const peers = () => own().get(store.row.id) ?? [];
     if (wantsCard(store, former, cells, peers, known, exact) || barsChanged(store, before, now)) {
       wipe(ctx, store.box, colours.sea);
-      paintStore(ctx, store, view, colours);
+      paintStore(ctx, store, options, colours);
       paintPeers(ctx, peers(), known, colours);
       return;
     }
     const { process } = store.row;
     if (headChanged(store, former) || clocks.get(process) !== formerClocks.get(process)) {
       wipe(ctx, inside(store.head), colours.panel);
-      paintStoreHead(ctx, store, view, colours);
+      paintStoreHead(ctx, store, options, colours);
     }
     if (store.foot !== null && footChanged(former, store.row)) {
       const { x, y, w, h } = store.foot;
@@ -142,15 +149,18 @@ function footChanged(a: StoreRow, b: StoreRow): boolean {
   );
 }
 
-function barsChanged(store: StoreBox, before: Painted, { view }: Painted): boolean {
-  const { peers, regions } = before.view.frame;
-  return store.level === 'bars' && (peers !== view.frame.peers || regions !== view.frame.regions);
+function barsChanged(store: StoreBox, before: Painted, { options }: Painted): boolean {
+  const { peers, regions } = before.options.frame;
+  return store.level === 'bars' && (peers !== options.frame.peers || regions !== options.frame.regions);
 }
 
 /** The replicas that look otherwise than before, per store. */
-function changedPeers(before: Painted, { layout, view }: Painted): ReadonlyMap<StoreId, readonly PeerBox[]> {
+function changedPeers(
+  before: Painted,
+  { layout, options }: Painted,
+): ReadonlyMap<StoreId, readonly PeerBox[]> {
   const former = before.layout.peers;
-  const stirred = stirredRegions(before, { layout, view });
+  const stirred = stirredRegions(before, { layout, options });
   if (former === layout.peers && stirred.size === 0) return new Map();
   return byStore(
     layout.peers.filter((peer, index) => {
@@ -176,7 +186,7 @@ function looksChanged({ detail, row }: PeerBox, then: PeerRow): boolean {
  */
 function stirredRegions(
   before: Painted,
-  { layout, view }: Pick<Painted, 'layout' | 'view'>,
+  { layout, options }: Pick<Painted, 'layout' | 'options'>,
 ): ReadonlySet<RegionId> {
   const stirred = new Set<RegionId>();
   layout.peers.forEach(({ row, detail }, index) => {
@@ -185,9 +195,9 @@ function stirredRegions(
     if (then.last !== row.last || then.commit !== row.commit || then.applied !== row.applied)
       stirred.add(row.region);
   });
-  if (view.frame.regions === before.view.frame.regions) return stirred;
-  const led = regionsById(before.view.frame.regions);
-  for (const region of view.frame.regions) {
+  if (options.frame.regions === before.options.frame.regions) return stirred;
+  const led = regionsById(before.options.frame.regions);
+  for (const region of options.frame.regions) {
     const then = led.get(region.id);
     if (then !== region && (then?.leader === 0) !== (region.leader === 0)) stirred.add(region.id);
   }
@@ -210,9 +220,9 @@ function memoByStore(peers: readonly PeerBox[]): () => ReturnType<typeof byStore
 }
 
 /** What the cards say of their clocks, for each process where that is anything. */
-function clocksOf(view: MapView): ReadonlyMap<ProcessRow['id'], string> {
+function clocksOf(options: MapOptions): ReadonlyMap<ProcessRow['id'], string> {
   const said = new Map<ProcessRow['id'], string>();
-  for (const { id, clockOffsetUs } of view.frame.processes) {
+  for (const { id, clockOffsetUs } of options.frame.processes) {
     const words = clockWords(clockOffsetUs);
     if (words !== '') said.set(id, words);
   }

@@ -10,7 +10,7 @@ import { logWindow } from './log-window.ts';
 import { regionsById, storesById } from '../../base/lookup.ts';
 
 /** What the map shows, beside where it stands. */
-export interface MapView {
+export interface MapOptions {
   readonly frame: Frame;
   readonly density: Density;
   readonly selection: EntityRef | null;
@@ -29,14 +29,14 @@ export interface Known {
   readonly isHovered: (row: PeerRow) => boolean;
 }
 
-export function knownOf(layout: MapLayout, view: MapView): Known {
-  const { frame, selection, hovered } = view;
+export function knownOf(layout: MapLayout, options: MapOptions): Known {
+  const { frame, selection, hovered } = options;
   return {
     stores: storesById(frame.stores),
     regions: regionsById(frame.regions),
     // Only whole cells have bars.
     window: logWindow(layout.peers.filter(({ detail }) => detail === 'full').map(({ row }) => row)),
-    strength: strengthOf(frame, selection, view.density),
+    strength: strengthOf(frame, selection, options.density),
     chosen: regionOf(selection),
     isHovered: hoveredTest(hovered),
   };

@@ -34,7 +34,7 @@ export function familyColour(family: FlightFamily, colours: Palette): string {
   }
 }
 
-export interface FlightsView {
+export interface FlightsOptions {
   readonly selection: EntityRef | null;
   readonly hovered: EntityRef | null;
   readonly playing: boolean;
@@ -44,10 +44,10 @@ export interface FlightsView {
 export function paintFlights(
   ctx: Brush,
   paths: readonly FlightPath[],
-  view: FlightsView,
+  options: FlightsOptions,
   colours: Palette,
 ): void {
-  const region = regionOf(view.selection);
+  const region = regionOf(options.selection);
   const arcs = paths.length <= ARCS_MAX;
   for (const path of paths) {
     const own = region !== null && path.row.region === region;
@@ -58,14 +58,14 @@ export function paintFlights(
         0,
         1,
         own ? colours.accent : familyColour(path.row.family, colours),
-        (own ? 0.5 : 0.16) * view.strength(path.row.region),
+        (own ? 0.5 : 0.16) * options.strength(path.row.region),
         1,
       );
   }
   for (const path of paths) {
-    const strong = view.strength(path.row.region);
+    const strong = options.strength(path.row.region);
     if (strong < 1) ctx.globalAlpha = strong;
-    paintFlight(ctx, path, strong, view, colours);
+    paintFlight(ctx, path, strong, options, colours);
     ctx.globalAlpha = 1;
   }
 }
@@ -121,7 +121,7 @@ function paintFlight(
   ctx: Brush,
   path: FlightPath,
   strong: number,
-  view: FlightsView,
+  options: FlightsOptions,
   colours: Palette,
 ): void {
   const at = pointAt(path, path.progress);
@@ -152,8 +152,8 @@ function paintFlight(
       paintReply(ctx, at.x, at.y, path.row.shape === 'accepted', colour, colours);
       break;
   }
-  const chosen = view.selection === refTo.message(path.row.id);
-  if (chosen || view.hovered === refTo.message(path.row.id)) {
+  const chosen = options.selection === refTo.message(path.row.id);
+  if (chosen || options.hovered === refTo.message(path.row.id)) {
     ctx.strokeStyle = colours.accent;
     ctx.lineWidth = 2;
     disc(ctx, at.x, at.y, 9.5);
@@ -181,7 +181,7 @@ function paintFlight(
     ctx.fillText(String(path.count), x, at.y);
   }
   // In motion the movement itself tells the direction.
-  if (!view.playing && path.progress > 0.02 && path.progress < 0.98) paintArrow(ctx, path, colour);
+  if (!options.playing && path.progress > 0.02 && path.progress < 0.98) paintArrow(ctx, path, colour);
 }
 
 function disc(ctx: Brush, x: number, y: number, r: number): void {

@@ -9,7 +9,7 @@ import { fit, hatch, roundRect, setFont, strokeRound, textWidth } from '../../ba
 import type { Rect } from '../../base/geometry.ts';
 import type { StoreBox } from './layout-store.ts';
 import { peersByStore, regionsById } from '../../base/lookup.ts';
-import type { MapView } from './map-scene.ts';
+import type { MapOptions } from './map-scene.ts';
 
 /** Clocks are never quite right; only an error that matters is said on the card. */
 const CLOCK_SAID_US = 5_000;
@@ -25,24 +25,24 @@ export function clockWords(clockUs: number): string {
 }
 
 /** The card without its replicas. */
-export function paintStore(ctx: Brush, store: StoreBox, view: MapView, colours: Palette): void {
+export function paintStore(ctx: Brush, store: StoreBox, options: MapOptions, colours: Palette): void {
   const { box, row, head, foot } = store;
   const ref = refTo.store(row.id);
-  const chosen = view.selection === ref;
+  const chosen = options.selection === ref;
   const radius = isLow(head) ? 6 : 9;
   ctx.fillStyle = colours.panel;
   roundRect(ctx, box, radius);
   ctx.fill();
   if (row.health !== 'up') hatch(ctx, box, radius, colours.hatch, 7);
-  ctx.strokeStyle = chosen ? colours.accent : view.hovered === ref ? colours.ink3 : colours.line;
+  ctx.strokeStyle = chosen ? colours.accent : options.hovered === ref ? colours.ink3 : colours.line;
   const isLeaving = row.service === 'Offline' && !chosen;
   if (isLeaving) ctx.strokeStyle = colours.accent;
   ctx.setLineDash(isLeaving ? [4, 3] : []);
   strokeRound(ctx, box, radius, chosen ? 2 : 1);
   ctx.setLineDash([]);
-  paintStoreHead(ctx, store, view, colours);
+  paintStoreHead(ctx, store, options, colours);
   if (foot !== null) paintStoreFoot(ctx, store, foot, colours);
-  if (store.level === 'bars') paintSummary(ctx, store, view.frame, colours);
+  if (store.level === 'bars') paintSummary(ctx, store, options.frame, colours);
 }
 
 /** '' for a store that runs and stays. Its states in PD keep PD's names. */
@@ -52,7 +52,7 @@ function stateOf({ health, service }: StoreRow): string {
 }
 
 /** The longest first. An imported store has its real id after the number that the log and the commands use. */
-function namesOf({ id, cluster }: StoreRow, { real }: MapView): readonly string[] {
+function namesOf({ id, cluster }: StoreRow, { real }: MapOptions): readonly string[] {
   const names = [say.map.storeName(id), String(id)];
   const realId = real?.[id - 1]?.realId;
   if (real === undefined || realId === id || cluster !== 'upstream') return names;
@@ -60,7 +60,12 @@ function namesOf({ id, cluster }: StoreRow, { real }: MapView): readonly string[
   return [...names.map((name) => `${name} · ${tag}`), tag, String(id)];
 }
 
-export function paintStoreHead(ctx: Brush, { head, row }: StoreBox, view: MapView, colours: Palette): void {
+export function paintStoreHead(
+  ctx: Brush,
+  { head, row }: StoreBox,
+  options: MapOptions,
+  colours: Palette,
+): void {
   const low = isLow(head);
   const pad = low ? 6 : 11;
   const y = head.y + (low ? 10 : 15);
@@ -72,7 +77,7 @@ export function paintStoreHead(ctx: Brush, { head, row }: StoreBox, view: MapVie
   ctx.textAlign = 'left';
   setFont(ctx, `600 ${low ? 11 : 12.5}px ${colours.sans}`);
   ctx.fillStyle = colours.ink;
-  const name = namesOf(row, view).find((each) => textWidth(ctx, each) <= nameW) ?? '';
+  const name = namesOf(row, options).find((each) => textWidth(ctx, each) <= nameW) ?? '';
   ctx.fillText(name, head.x + pad, y);
   const room = inner - textWidth(ctx, name) - 8;
   const right = head.x + head.w - pad;
@@ -84,7 +89,7 @@ export function paintStoreHead(ctx: Brush, { head, row }: StoreBox, view: MapVie
     ctx.fillText(fit(ctx, state, inner), right, y);
     return;
   }
-  const clockUs = view.frame.processes.find((process) => process.id === row.process)?.clockOffsetUs ?? 0;
+  const clockUs = options.frame.processes.find((process) => process.id === row.process)?.clockOffsetUs ?? 0;
   const fsync = row.fsyncUs === null ? '' : say.map.fsync(formatDuration(row.fsyncUs));
   const clock = clockWords(clockUs);
   const both = [clock, fsync].filter((part) => part !== '').join(' · ');

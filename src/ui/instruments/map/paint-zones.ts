@@ -8,22 +8,22 @@ import { fit, hatch, roundRect, setFont, strokeRound, textWidth } from '../../ba
 import { clamp } from '../../base/geometry.ts';
 import { linkTrouble } from '../../state/describe.ts';
 import type { LinkBox } from './layout-links.ts';
-import type { AzBox, ClientBox } from './layout-map.ts';
-import type { MapView } from './map-scene.ts';
+import type { ZoneBox, ClientBox } from './layout-map.ts';
+import type { MapOptions } from './map-scene.ts';
 
 /** No link to another zone carries anything. */
-export function isCut({ frame }: Pick<MapView, 'frame'>, az: string): boolean {
-  const links = frame.links.filter(({ from, to }) => from !== to && (from === az || to === az));
+export function isCut({ frame }: Pick<MapOptions, 'frame'>, zone: string): boolean {
+  const links = frame.links.filter(({ from, to }) => from !== to && (from === zone || to === zone));
   return links.length > 0 && links.every((link) => link.cut);
 }
 
-export function paintAz(ctx: Brush, az: AzBox, view: MapView, colours: Palette): void {
-  const { box } = az;
+export function paintZone(ctx: Brush, zone: ZoneBox, options: MapOptions, colours: Palette): void {
+  const { box } = zone;
   ctx.fillStyle = colours.sea;
   roundRect(ctx, box, 12);
   ctx.fill();
-  const chosen = view.selection === refTo.az(az.id);
-  const cut = isCut(view, az.id);
+  const chosen = options.selection === refTo.zone(zone.id);
+  const cut = isCut(options, zone.id);
   ctx.strokeStyle = chosen ? colours.accent : cut ? colours.bad : colours.hairline;
   ctx.setLineDash(cut ? [5, 4] : []);
   strokeRound(ctx, box, 12, chosen || cut ? 1.5 : 1);
@@ -32,7 +32,7 @@ export function paintAz(ctx: Brush, az: AzBox, view: MapView, colours: Palette):
   ctx.fillStyle = colours.ink2;
   setFont(ctx, `italic 500 16px ${colours.chart}`);
   // In two lines: a client may stand right beside the name.
-  ctx.fillText(fit(ctx, az.name, az.nameW), box.x + 13, box.y + (cut ? 12 : 17));
+  ctx.fillText(fit(ctx, zone.name, zone.nameW), box.x + 13, box.y + (cut ? 12 : 17));
   if (!cut) return;
   setFont(ctx, `600 11px ${colours.sans}`);
   ctx.fillStyle = colours.bad;
@@ -89,10 +89,10 @@ export function paintLink(ctx: Brush, link: LinkBox, colours: Palette): void {
   ctx.fillText(words, x, y + 0.5);
 }
 
-export function paintClient(ctx: Brush, client: ClientBox, view: MapView, colours: Palette): void {
+export function paintClient(ctx: Brush, client: ClientBox, options: MapOptions, colours: Palette): void {
   const { box, process } = client;
-  const chosen = view.selection === refTo.process(process.id);
-  const work = view.frame.workloads.filter((row) => row.process === process.id);
+  const chosen = options.selection === refTo.process(process.id);
+  const work = options.frame.workloads.filter((row) => row.process === process.id);
   ctx.strokeStyle = chosen ? colours.accent : colours.line;
   ctx.fillStyle = colours.panel;
   roundRect(ctx, box, 12);

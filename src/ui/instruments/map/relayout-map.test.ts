@@ -30,7 +30,7 @@ describe('relayoutMap', () => {
   ])('puts the new row of %s into the same boxes, as a new layout would', (_, next) => {
     const again = relayoutMap(laid, next, W, H).layout;
     expect(again).toEqual(layoutMap(next, W, H));
-    expect(again.azs).toBe(laid.layout.azs);
+    expect(again.zones).toBe(laid.layout.zones);
     again.peers.forEach(({ box }, index) => expect(box).toBe(laid.layout.peers[index]?.box));
   });
 
@@ -43,7 +43,7 @@ describe('relayoutMap', () => {
   ])('lays out anew for %s', (_, next) => {
     const again = relayoutMap(laid, next, W, H).layout;
     expect(again).toEqual(layoutMap(next, W, H));
-    expect(again.azs).not.toBe(laid.layout.azs);
+    expect(again.zones).not.toBe(laid.layout.zones);
   });
 
   it('lays out anew for another size', () => {

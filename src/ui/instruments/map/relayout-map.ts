@@ -25,7 +25,7 @@ export function relayoutMap(before: Laid | null, frame: Frame, w: number, h: num
     before.h !== h ||
     !sameThings(before.frame, frame) ||
     // The names of zones change with the language.
-    before.layout.azs.some(({ id, name }) => name !== zoneNameIn(frame, id))
+    before.layout.zones.some(({ id, name }) => name !== zoneNameIn(frame, id))
   )
     return { frame, w, h, layout: layoutMap(frame, w, h) };
   return before.frame === frame

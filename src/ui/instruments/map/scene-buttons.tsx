@@ -55,13 +55,13 @@ function Spots({
     : layout.peers;
   return (
     <>
-      {layout.azs.map((az, index) => (
+      {layout.zones.map((zone, index) => (
         <Spot
-          key={az.id}
-          refName={refTo.az(az.id)}
-          name={say.aria.az(az.name)}
-          box={{ ...az.box, h: 30 }}
-          chosen={selection === refTo.az(az.id)}
+          key={zone.id}
+          refName={refTo.zone(zone.id)}
+          name={say.aria.az(zone.name)}
+          box={{ ...zone.box, h: 30 }}
+          chosen={selection === refTo.zone(zone.id)}
           stop={index === 0}
         />
       ))}

@@ -12,7 +12,7 @@ import type { Arrow, NoteMark, SpaceTimeLayout } from './layout-spacetime.ts';
 import { familyColour } from '../map/paint-flights.ts';
 import { tellEvent } from '../../strings/index.ts';
 
-export interface SpaceTimeView {
+export interface SpaceTimeOptions {
   readonly cursor: SimTime;
   readonly selection: EntityRef | null;
   readonly selectedProcess: string | null;
@@ -27,26 +27,26 @@ const NOTE_W = 150;
 export function paintSpaceTime(
   ctx: Brush,
   layout: SpaceTimeLayout,
-  view: SpaceTimeView,
+  options: SpaceTimeOptions,
   colours: Palette,
   width: number,
 ): void {
   paintAxis(ctx, layout, colours);
-  paintLanes(ctx, layout, view, colours, width);
+  paintLanes(ctx, layout, options, colours, width);
   ctx.save();
   ctx.beginPath();
   ctx.rect(layout.left - 10, 0, layout.right - layout.left + 24, layout.height);
   ctx.clip();
   const crowd = layout.arrows.length > CROWD ? Math.max(0.28, CROWD / layout.arrows.length) : 1;
   // The chosen ones last, so that nothing covers them.
-  const weights = layout.arrows.map((arrow) => weightOf(arrow, view, crowd));
+  const weights = layout.arrows.map((arrow) => weightOf(arrow, options, crowd));
   for (const strong of [false, true])
     layout.arrows.forEach((arrow, index) => {
       const weight = weights[index];
       if (weight !== undefined && weight.strong === strong) paintArrow(ctx, arrow, weight, colours);
     });
-  paintNotes(ctx, layout, view, colours);
-  paintCursor(ctx, layout, view.cursor, colours);
+  paintNotes(ctx, layout, options, colours);
+  paintCursor(ctx, layout, options.cursor, colours);
   ctx.restore();
 }
 
@@ -57,8 +57,8 @@ interface Weight {
   readonly strong: boolean;
 }
 
-function weightOf({ message }: Arrow, view: SpaceTimeView, crowd: number): Weight {
-  const { causality, hovered } = view;
+function weightOf({ message }: Arrow, options: SpaceTimeOptions, crowd: number): Weight {
+  const { causality, hovered } = options;
   if (message.seq === hovered) return { alpha: 1, width: 2.2, accent: false, strong: true };
   if (causality !== null) {
     if (causality.causes.includes(message.seq) || causality.effects.has(message.seq))
@@ -67,11 +67,11 @@ function weightOf({ message }: Arrow, view: SpaceTimeView, crowd: number): Weigh
       return { alpha: 0.55, width: 1, accent: false, strong: false };
     return { alpha: 0.12, width: 1, accent: false, strong: false };
   }
-  const region = regionOf(view.selection);
+  const region = regionOf(options.selection);
   if (region !== null && message.region === region)
     return { alpha: 1, width: 1.8, accent: true, strong: true };
   if (region !== null) return { alpha: 0.18, width: 1, accent: false, strong: false };
-  const { selectedProcess } = view;
+  const { selectedProcess } = options;
   if (selectedProcess !== null) {
     const own = message.from === selectedProcess || message.to === selectedProcess;
     return { alpha: own ? 0.95 : 0.18, width: own ? 1.4 : 1, accent: false, strong: own };
@@ -158,12 +158,12 @@ function digitsOf({ ticks }: SpaceTimeLayout): number {
 function paintLanes(
   ctx: Brush,
   layout: SpaceTimeLayout,
-  view: SpaceTimeView,
+  options: SpaceTimeOptions,
   colours: Palette,
   width: number,
 ): void {
   for (const { row, y } of layout.lanes) {
-    const chosen = row.id === view.selectedProcess;
+    const chosen = row.id === options.selectedProcess;
     const line = Math.round(y) + 0.5;
     if (chosen) {
       ctx.fillStyle = colours.accentSoft;
@@ -182,12 +182,12 @@ function paintLanes(
   }
 }
 
-function paintNotes(ctx: Brush, layout: SpaceTimeLayout, view: SpaceTimeView, colours: Palette): void {
+function paintNotes(ctx: Brush, layout: SpaceTimeLayout, options: SpaceTimeOptions, colours: Palette): void {
   const taken: Rect[] = [];
   setFont(ctx, `11px ${colours.sans}`);
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
-  for (const mark of layout.notes) paintNote(ctx, mark, view, colours);
+  for (const mark of layout.notes) paintNote(ctx, mark, options, colours);
   for (const mark of layout.notes) {
     if (!mark.major) continue;
     const words = fit(ctx, tellEvent(mark.note.event), NOTE_W);
@@ -204,8 +204,13 @@ function paintNotes(ctx: Brush, layout: SpaceTimeLayout, view: SpaceTimeView, co
   }
 }
 
-function paintNote(ctx: Brush, { note, at, major }: NoteMark, view: SpaceTimeView, colours: Palette): void {
-  const { causality } = view;
+function paintNote(
+  ctx: Brush,
+  { note, at, major }: NoteMark,
+  options: SpaceTimeOptions,
+  colours: Palette,
+): void {
+  const { causality } = options;
   const related =
     causality === null || causality.causes.includes(note.item) || causality.effects.has(note.item);
   ctx.globalAlpha = related ? 1 : 0.3;

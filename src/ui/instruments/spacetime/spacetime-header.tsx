@@ -20,7 +20,7 @@ export function SpaceTimeHeader({ diagram }: { diagram: DiagramState }) {
   };
   return (
     <header className="flex min-h-[38px] shrink-0 flex-wrap items-center gap-x-3 gap-y-1 px-[14px] py-1">
-      <h2 className="sr-only">{say.views.spacetime}</h2>
+      <h2 className="sr-only">{say.panes.spacetime}</h2>
       <StageTabs />
       {diagram.hidden.length > 0 && (
         <span className="flex flex-wrap items-center gap-1 text-2xs text-ink-3">

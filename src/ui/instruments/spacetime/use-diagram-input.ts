@@ -22,7 +22,7 @@ interface Shown {
 
 /** Pointer and keys on the diagram. Returns a function that selects a message and seeks to it. */
 export function useDiagramInput(
-  view: RefObject<HTMLElement | null>,
+  pane: RefObject<HTMLElement | null>,
   { layout, piece, chosen, causality }: Shown,
   setHover: (hover: Hover | null) => void,
 ): (seq: number) => void {
@@ -42,13 +42,13 @@ export function useDiagramInput(
     goTo(seq);
   };
   const pointOf = (event: MouseEvent): Point => {
-    const box = view.current?.getBoundingClientRect();
+    const box = pane.current?.getBoundingClientRect();
     return {
       x: event.clientX - (box?.left ?? 0),
-      y: event.clientY - (box?.top ?? 0) + (view.current?.scrollTop ?? 0),
+      y: event.clientY - (box?.top ?? 0) + (pane.current?.scrollTop ?? 0),
     };
   };
-  useListeners(view, {
+  useListeners(pane, {
     pointermove: (event) =>
       setHover(layout === null || piece === null ? null : under(layout, pointOf(event))),
     pointerleave: () => setHover(null),

@@ -6,7 +6,7 @@ const value = (text: string | null): string => (text === null ? 'nothing' : `“
 export const breaking = {
   breaking: {
     offer: 'Now break it',
-    view: 'With the rule and without it',
+    screen: 'With the rule and without it',
     noRule:
       'This story is not about a single rule. For those that are, look in the gallery under Timestamps, Regions or Capture.',
     damage,

@@ -18,7 +18,7 @@ export const builder = {
     jsonIntro: (file: string) =>
       `It lists only what differs from the defaults. Drop the file on this page, or run it with: raftide run ${file}`,
     sentence: {
-      whole: (cluster: string, load: string, feeds: string) => `${cluster}; ${load}; ${feeds}.`,
+      whole: (cluster: string, load: string, changefeeds: string) => `${cluster}; ${load}; ${changefeeds}.`,
       cluster: (zones: number, farthest: string, regions: number) =>
         `[[zones|${counted(zones, 'zone').replace(/^./, (first) => first.toUpperCase())}]]${farthest === '' ? '' : `, up to ${farthest} apart,`} ${zones === 1 ? 'holds' : 'hold'} [[data|${counted(regions, 'Region')}]]`,
       load: (threads: number, does: string) =>
@@ -31,9 +31,9 @@ export const builder = {
         other: 'run the story’s load',
       },
       idle: 'there is [[load|no load]]',
-      copied: (target: string) => `changes go to [[feeds|${target}]]`,
-      feeds: (count: number) => `[[feeds|${counted(count, 'changefeed')}]] copy the changes`,
-      uncopied: 'there is [[feeds|no changefeed]]',
+      copied: (target: string) => `changes go to [[changefeeds|${target}]]`,
+      changefeeds: (count: number) => `[[changefeeds|${counted(count, 'changefeed')}]] copy the changes`,
+      uncopied: 'there is [[changefeeds|no changefeed]]',
       targets: {
         tikv: 'a second cluster',
         kafka: 'Kafka',
@@ -69,10 +69,10 @@ export const builder = {
     capture: (letter: string) => `capture ${letter}`,
     holds: (replicas: number, leaders: number) =>
       `${replicas} ${replicas === 1 ? 'replica' : 'replicas'}, ${leaders} leading`,
-    feeds: 'Changefeeds',
-    feed: 'changefeed',
-    noFeeds: 'A changefeed copies every change to another system.',
-    feedTo: (feed: string) => `Changefeed ${feed} to`,
+    changefeeds: 'Changefeeds',
+    changefeed: 'changefeed',
+    noChangefeeds: 'A changefeed copies every change to another system.',
+    changefeedTo: (changefeed: string) => `Changefeed ${changefeed} to`,
     targets: { tikv: 'Second cluster', kafka: 'Kafka', s3: 'S3', mysql: 'MySQL' },
     redo: 'redo log',
     syncpoints: 'syncpoints',
@@ -118,7 +118,7 @@ export const builder = {
       'last-pd': 'A cluster needs at least one PD member. Add another one first.',
       'last-capture': 'A changefeed needs at least one capture. Add another one first.',
       'needs-tables': 'This works only with rows of tables. Choose the load “Bank transfers” first.',
-      'feed-needs-tables':
+      'changefeed-needs-tables':
         'S3, MySQL, redo logs and syncpoints take only rows of tables. Change the changefeed first.',
       'views-read-it': 'Materialized views read the bank’s rows from this changefeed’s topic.',
       'second-cluster-taken':

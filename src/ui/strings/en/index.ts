@@ -3,7 +3,7 @@ import { acting } from './acting.ts';
 import { breaking } from './breaking.ts';
 import { builder } from './builder.ts';
 import { captures } from './captures.ts';
-import { census } from './census.ts';
+import { board } from './board.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
@@ -13,7 +13,7 @@ import { fidelity } from './fidelity.ts';
 import { glossary } from './glossary.ts';
 import { hunt } from './hunt.ts';
 import { imported } from './imported.ts';
-import { inspect } from './inspect.ts';
+import { paste } from './paste.ts';
 import { map } from './map.ts';
 import { panels } from './panels.ts';
 import { pictures } from './pictures.ts';
@@ -32,7 +32,7 @@ export const en = {
   ...breaking,
   ...builder,
   ...captures,
-  ...census,
+  ...board,
   ...charts,
   ...compare,
   ...course,
@@ -42,7 +42,7 @@ export const en = {
   ...glossary,
   ...hunt,
   ...imported,
-  ...inspect,
+  ...paste,
   ...map,
   ...panels,
   ...pictures,

@@ -1,4 +1,4 @@
-/** The panels beside the large view. */
+/** The panels beside the large pane. */
 export const panels = {
   inspector: {
     nothing: 'Nothing selected',

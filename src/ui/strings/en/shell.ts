@@ -1,4 +1,4 @@
-/** The frame around the views, and what is said when something went wrong. */
+/** The frame around the panes, and what is said when something went wrong. */
 export const shell = {
   app: {
     name: 'Raftide',
@@ -35,7 +35,7 @@ export const shell = {
     },
     language: 'Language',
   },
-  views: {
+  panes: {
     map: 'Cluster',
     stores: 'Stores',
     spacetime: 'Space-time',
@@ -50,16 +50,16 @@ export const shell = {
     checks: 'Checks',
     console: 'Console',
     splitter: {
-      stage: 'Width of the large view',
+      stage: 'Width of the large pane',
       charts: 'Size of the charts',
       tide: 'Height of the tide',
     },
     splitterHint: 'Drag, or use the arrow keys; a double click or Enter puts it back',
-    resetLayout: 'Put all views back to their sizes',
-    stage: 'Large view',
+    resetLayout: 'Put all panes back to their sizes',
+    stage: 'Large pane',
     captures: 'Captures',
     timeline: 'Timeline',
-    tabs: 'Views',
+    tabs: 'Panes',
     details: 'Details',
   },
   live: {

@@ -11,7 +11,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
 
 /** The labels and controls of the story view. */
 export const stage = {
-  view: 'Story',
+  screen: 'Story',
   look: 'Look of the page',
   looks: { story: 'Story', instruments: 'Instruments' },
   showLook: { story: 'Show the story view', instruments: 'Show all instruments' },
@@ -87,7 +87,7 @@ export const stage = {
     ddlRuns: (verb: string, table: string, us: number) =>
       `${verb} on ${table}, running downstream for ${tenths(us)}`,
     jobLock: (us: number) => `a lock in the job table, ${tenths(us)} old`,
-    feedIs: (state: string) => `; the changefeed’s state is “${state}”`,
+    changefeedIs: (state: string) => `; the changefeed’s state is “${state}”`,
     noCheckpoint: 'no checkpoint yet',
     noChangefeed: 'no changefeed',
     lost: (us: number) => `${brief(us)} lost`,
@@ -105,9 +105,9 @@ export const stage = {
     now: 'now',
     noWrites: 'no writes',
     thisWrite: (us: number) => `this write: ${brief(us)}`,
-    /** The first words of a deed are enough beside its line. */
-    mark: (deed: string, count: number) =>
-      count > 1 ? `${count} actions` : deed.replace(/( in two| of Region .*)?\.$/, ''),
+    /** The first words of an action are enough beside its line. */
+    mark: (opening: string, count: number) =>
+      count > 1 ? `${count} actions` : opening.replace(/( in two| of Region .*)?\.$/, ''),
     ghost: (isMine: boolean, clicks: number, isDeath: boolean) => {
       if (isMine) return `without your ${clicks === 1 ? 'click' : `${clicks} clicks`}`;
       return isDeath ? 'without the crash' : 'without it';

@@ -41,10 +41,11 @@ export const story = {
     forward: 'Next sentence',
     yourTurn: 'Your turn: split a Region, move a leader, kill a capture.',
 
-    did: (isMine: boolean, deeds: readonly string[]) => `${isMine ? 'You' : 'The script'} ${list(deeds)}.`,
+    did: (isMine: boolean, actions: readonly string[]) =>
+      `${isMine ? 'You' : 'The script'} ${list(actions)}.`,
     hasDied: (name: string) => `${leading(name)} has died.`,
     isBack: (name: string) => `${leading(name)} is back.`,
-    deeds: {
+    actions: {
       askedToSplit: (id: number) => `asked to split ${region(id)}`,
       split: (id: number) => `split ${region(id)} in two`,
       askedToMerge: (id: number, into: number | null) =>
@@ -62,10 +63,10 @@ export const story = {
       cutOff: (zone: string) => `cut off ${zone}`,
       beganFault: (what: string) => `began a fault: ${what}`,
       endedFault: (what: string) => `ended the fault “${what}”`,
-      createdFeed: (id: string) => `created ${changefeed(id)}`,
-      pausedFeed: (id: string) => `paused ${changefeed(id)}`,
-      resumedFeed: (id: string) => `resumed ${changefeed(id)}`,
-      removedFeed: (id: string) => `removed ${changefeed(id)}`,
+      createdChangefeed: (id: string) => `created ${changefeed(id)}`,
+      pausedChangefeed: (id: string) => `paused ${changefeed(id)}`,
+      resumedChangefeed: (id: string) => `resumed ${changefeed(id)}`,
+      removedChangefeed: (id: string) => `removed ${changefeed(id)}`,
       ranDdl: (verb: string, table: string) => `ran [[|${verb}]] on ${table}`,
       addedCapture: (zone: string) => `added a capture in ${zone}`,
       slowedView: (view: string, rowUs: number) =>
@@ -105,7 +106,7 @@ export const story = {
       noOwner: 'The checkpoint stands still until another capture is the owner.',
       spansMove: 'Another capture is taking the spans over.',
       targetDown: (name: string) => `While ${name} is down, changes cannot be written to it.`,
-      feedStopped: (id: string) => `While ${id} is paused, its checkpoint stands still.`,
+      changefeedStopped: (id: string) => `While ${id} is paused, its checkpoint stands still.`,
       checkpointHeld: (what: string) => `The checkpoint is held by ${what}.`,
       viewsLate: 'Some views are falling behind.',
     },

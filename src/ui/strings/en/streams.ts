@@ -26,7 +26,7 @@ export const streams = {
       published: 'read by a query',
     },
     together: 'published together',
-    pipes: { feed: 'feed', log: 'log' },
+    pipes: { feed: 'changefeed', log: 'log' },
     rows: (count: number) => (count === 1 ? '1 row' : `${count} rows`),
     old: 's old',
     nothing: 'no data yet',

@@ -12,11 +12,11 @@ export const cataloguesZh: Catalogues = {
   rules: RULES_ZH,
   checks: CHECKS_ZH,
   story(id, text) {
-    const doc = libraryDoc(id);
-    if (doc === null || !isStoryId(id)) return undefined;
+    const scenario = libraryDoc(id);
+    if (scenario === null || !isStoryId(id)) return undefined;
     const zh = STORIES_ZH[id];
-    if (text === doc.title) return zh.title;
-    if (text === doc.shows) return zh.shows;
-    return zh.beats[doc.beats.find(({ caption }) => caption === text)?.id ?? ''];
+    if (text === scenario.title) return zh.title;
+    if (text === scenario.shows) return zh.shows;
+    return zh.beats[scenario.beats.find(({ caption }) => caption === text)?.id ?? ''];
   },
 };

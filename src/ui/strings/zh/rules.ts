@@ -105,7 +105,7 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-CHECK-QUORUM': '听不到多数派的 leader 退位。',
   'R-STREAM-WATERMARK': '只有每个分区的 watermark 都覆盖了某一行，表才从 topic 取走它。',
   'R-STREAM-ALIGN': '某个输入送达 barrier 后，join 不再从它取数据，直到另一个输入也送达。',
-  'R-STREAM-CURSOR': '表把它在 feed 中的位置与行一起提交。',
+  'R-STREAM-CURSOR': '表把它在 changefeed 中的位置与行一起提交。',
   'R-STREAM-DRAIN': 'meta 等正在进行的提交结束，才重新打开其中的视图。',
   'R-STREAM-UPSTREAM-FIRST': '读本数据库日志的视图，要等上游视图提交了某个 epoch 才得到它的 barrier。',
   'R-STREAM-PIN-LOG': 'meta 保留视图的日志，直到同一数据库的每个读者都提交了它。',

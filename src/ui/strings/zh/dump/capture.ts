@@ -15,7 +15,7 @@ export const captureZh: typeof captureWords = {
     '至少有一个 Region 的 resolved ts 不推进，而其他的在推进。含 `slow region` 的日志行会指出它；v7.5 之前请查找 `region not receiving`。',
   'lag.sorter': '变更已到达并在 sorter 中等待：其磁盘慢，或 sink 不取走它们。',
   'lag.sink': '变更已到达但未写出：下游慢、错误在重试，或被 DDL、syncpoint 挡住。',
-  'lag.of': (feed) => `changefeed：\`${feed}\`。`,
+  'lag.of': (changefeed) => `changefeed：\`${changefeed}\`。`,
   'lag.unresolved': (region, ms) => `Region ${region} 的 resolved ts 已落后 ${span(ms)}。`,
   'lag.silent': (region, ms) =>
     `Region ${region} 已 ${span(ms)} 没有任何事件：订阅已失效。锁不会让事件中断。`,

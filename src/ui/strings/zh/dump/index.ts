@@ -10,7 +10,7 @@ import { schedulingZh } from './scheduling.ts';
 import { textsZh } from './texts.ts';
 
 /** Chinese for the facts of a real cluster. It is fetched with their page. */
-export const dumpZh: Words = {
+export const importedZh: Words = {
   ...textsZh,
   ...planZh,
   ...clusterZh,

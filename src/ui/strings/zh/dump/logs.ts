@@ -3,7 +3,7 @@ import { listed, num, some, span } from '../../../../dump/words/figures.ts';
 import type { logWords } from '../../../../dump/words/logs.ts';
 import { regions } from './grammar.ts';
 
-const feed = (id: string): string => (id === '?' ? '某个 changefeed' : `changefeed \`${id}\``);
+const changefeed = (id: string): string => (id === '?' ? '某个 changefeed' : `changefeed \`${id}\``);
 const table = (id: string): string => (id === '' ? '某张表' : `表 ${id} `);
 
 export const logsZh: typeof logWords = {
@@ -68,8 +68,8 @@ export const logsZh: typeof logWords = {
   'gc.round': (atMs, ms) => `日志中最后一轮 GC 在 ${utc(atMs)}，其 safe point 为 ${utc(ms)}。`,
   'gc.old': (ms) =>
     `这是 ${span(ms)} 之前。若 \`tidb_gc_life_time\` 没有这么长，请在 TiDB 日志中查找 \`blocked by a running session\` 和 \`requires an earlier safe point\`。`,
-  'gc.feed-expired': (id) => `${feed(id)} 已失败：落后超过了 \`gc-ttl\`。`,
-  'gc.feed-lost': (id) => `${feed(id)} 无法继续：GC 已越过其 checkpoint。`,
+  'gc.feed-expired': (id) => `${changefeed(id)} 已失败：落后超过了 \`gc-ttl\`。`,
+  'gc.feed-lost': (id) => `${changefeed(id)} 无法继续：GC 已越过其 checkpoint。`,
   'gc.needs': (ms) => `它需要 ${utc(ms)} 之后的版本。`,
   'gc.anew': '若它需要的版本已被回收，就只能从备份恢复下游，再从该位置重新创建 changefeed。',
   'gc.not-yet': (ms) => `目前尚未回收：GC 停在 ${utc(ms)}。`,

@@ -7,7 +7,7 @@ const value = (text: string | null): string => (text === null ? '空' : `“${te
 export const breaking: Said<typeof english> = {
   breaking: {
     offer: '现在打破它',
-    view: '有规则与没有规则',
+    screen: '有规则与没有规则',
     noRule: '这个故事不是关于某一条规则的。故事库的时间戳、Region 与变更捕获部分有这样的故事。',
     damage,
     working: '正在计算两次运行……',

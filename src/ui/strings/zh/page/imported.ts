@@ -1,6 +1,6 @@
 import { size } from '../../../../dump/words/figures.ts';
 import { count, longSpan, tenths } from '../../format.ts';
-import type { census as censusEnglish } from '../../en/census.ts';
+import type { board as countsEnglish } from '../../en/board.ts';
 import type { imported as english } from '../../en/imported.ts';
 import type { Said } from '../../said.ts';
 
@@ -59,8 +59,8 @@ export const imported: Said<typeof english> = {
   },
 };
 
-export const census: Said<typeof censusEnglish> = {
-  census: {
+export const board: Said<typeof countsEnglish> = {
+  board: {
     stores: '各 store 的副本数',
     legend: { began: '开始时', gained: '新增', leaders: 'leader' },
     states: { leaving: '下线中', gone: '已移除', new: '新增', down: '宕机', paused: '暂停' },

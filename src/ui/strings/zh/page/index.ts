@@ -11,8 +11,8 @@ import { explain } from './explain.ts';
 import { fidelity } from './fidelity.ts';
 import { glossary } from './glossary.ts';
 import { hunt } from './hunt.ts';
-import { census, imported } from './imported.ts';
-import { inspect } from './inspect.ts';
+import { board, imported } from './imported.ts';
+import { paste } from './paste.ts';
 import { map } from './map.ts';
 import { panels } from './panels.ts';
 import { pictures } from './pictures.ts';
@@ -39,7 +39,7 @@ export const zh: Strings = {
   ...fidelity,
   ...glossary,
   ...acting,
-  ...inspect,
+  ...paste,
   ...share,
   ...story,
   ...compare,
@@ -50,7 +50,7 @@ export const zh: Strings = {
   ...pictures,
   ...result,
   ...imported,
-  ...census,
+  ...board,
   ...course,
   ...builder,
 };

@@ -21,7 +21,7 @@ export const share: Said<typeof english> = {
     clipboard: '浏览器不允许复制；请选中文字自行复制。',
     picture: '图片',
     pictureWords: '每个视图此刻的样子。',
-    save: (view, format) => `把${view}存为 ${format}`,
+    save: (pane, format) => `把${pane}存为 ${format}`,
     film: '影片',
     filmWords: '左边的视图存为 WebM，按当前速度逐幅画出。',
     from: '从',

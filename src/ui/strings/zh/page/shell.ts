@@ -32,7 +32,7 @@ export const shell: Said<typeof english> = {
     theme: { system: '配色：跟随系统', light: '配色：浅色', dark: '配色：深色', contrast: '配色：高对比度' },
     language: '语言',
   },
-  views: {
+  panes: {
     splitter: { stage: '大视图的宽度', charts: '图表的大小', tide: '潮汐的高度' },
     splitterHint: '拖动，或用方向键；双击或 Enter 复原',
     resetLayout: '让所有视图恢复原来的大小',

@@ -17,7 +17,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
 };
 
 export const stage: Said<typeof english> = {
-  view: '故事',
+  screen: '故事',
   look: '页面外观',
   looks: { story: '故事', instruments: '仪表' },
   showLook: { story: '显示故事视图', instruments: '显示全部仪表' },
@@ -88,7 +88,7 @@ export const stage: Said<typeof english> = {
     heldBy: (what) => `：受阻于 ${what}`,
     ddlRuns: (verb, table, us) => `${table} 上的 ${verb}，已在下游执行 ${tenths(us)}`,
     jobLock: (us) => `DDL job 表中的一把锁，已持续 ${tenths(us)}`,
-    feedIs: (state) => `；changefeed 的状态是“${state}”`,
+    changefeedIs: (state) => `；changefeed 的状态是“${state}”`,
     noCheckpoint: '还没有 checkpoint',
     noChangefeed: '没有 changefeed',
     lost: (us) => `丢失 ${brief(us)}`,
@@ -105,7 +105,7 @@ export const stage: Said<typeof english> = {
     now: '现在',
     noWrites: '没有写入',
     thisWrite: (us) => `这次写入：${brief(us)}`,
-    mark: (deed, count) => (count > 1 ? `${count} 个操作` : deed.replace(/。$/, '')),
+    mark: (opening, count) => (count > 1 ? `${count} 个操作` : opening.replace(/。$/, '')),
     ghost: (isMine, clicks, isDeath) => {
       if (isMine) return `如果没有你的${clicks === 1 ? '' : ` ${clicks} 次`}点击`;
       return isDeath ? '如果它没有崩溃' : '如果没有发生';

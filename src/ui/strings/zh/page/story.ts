@@ -26,10 +26,10 @@ export const story: Said<typeof english> = {
     forward: '下一句',
     yourTurn: '轮到你了：分裂 Region、转移 leader，或杀死 capture。',
 
-    did: (isMine, deeds) => `${isMine ? '你' : '脚本'}${deeds.join('，')}。`,
+    did: (isMine, actions) => `${isMine ? '你' : '脚本'}${actions.join('，')}。`,
     hasDied: (name) => `${name} 崩溃了。`,
     isBack: (name) => `${name} 回来了。`,
-    deeds: {
+    actions: {
       askedToSplit: (id) => `请求分裂 ${region(id)}`,
       split: (id) => `把 ${region(id)} 一分为二`,
       askedToMerge: (id, into) => `请求把 ${region(id)} 并入${into === null ? '相邻的 Region' : ` ${into}`}`,
@@ -46,10 +46,10 @@ export const story: Said<typeof english> = {
       cutOff: (zone) => `隔离了${zone}`,
       beganFault: (what) => `注入了故障：${what}`,
       endedFault: (what) => `结束了故障“${what}”`,
-      createdFeed: (id) => `创建了 ${changefeed(id)}`,
-      pausedFeed: (id) => `暂停了 ${changefeed(id)}`,
-      resumedFeed: (id) => `恢复了 ${changefeed(id)}`,
-      removedFeed: (id) => `删除了 ${changefeed(id)}`,
+      createdChangefeed: (id) => `创建了 ${changefeed(id)}`,
+      pausedChangefeed: (id) => `暂停了 ${changefeed(id)}`,
+      resumedChangefeed: (id) => `恢复了 ${changefeed(id)}`,
+      removedChangefeed: (id) => `删除了 ${changefeed(id)}`,
       ranDdl: (verb, table) => `对 ${table} 执行了 [[|${verb}]]`,
       addedCapture: (zone) => `在${zone}增加了一个 capture`,
       slowedView: (view, rowUs) =>
@@ -87,7 +87,7 @@ export const story: Said<typeof english> = {
       noOwner: '在另一个 capture 成为 owner 之前，checkpoint 停滞不前。',
       spansMove: '另一个 capture 正在接管这些 span。',
       targetDown: (name) => `${name} 宕机期间，变更无法写入。`,
-      feedStopped: (id) => `${id} 暂停期间，它的 checkpoint 停滞不前。`,
+      changefeedStopped: (id) => `${id} 暂停期间，它的 checkpoint 停滞不前。`,
       checkpointHeld: (what) => `checkpoint 受阻于 ${what}。`,
       viewsLate: '有些视图正在落后。',
     },

@@ -30,7 +30,7 @@ export const STREAMING = {
     shows:
       '两个流处理集群读同一个 topic，视图也相同。一个把所有视图一起提交，另一个各自提交。同一个视图在两边都变慢。部分 checkpoint 让其余视图保持新鲜，代价是日志。',
     beats: {
-      start: '两个集群，同一个 feed。第一个把所有视图一起发布，第二个各自发布。',
+      start: '两个集群，同一个 changefeed。第一个把所有视图一起发布，第二个各自发布。',
       slow: '两个集群里的 alike 都变慢了。',
       apart: '全局 checkpoint 下，每个视图都变旧。部分 checkpoint 下，只有 alike 变旧。',
       price: '代价是日志：accounts 和 levels 要保留变更，直到 alike 读完。',
@@ -42,7 +42,7 @@ export const STREAMING = {
     shows:
       '一起提交的就一起重启。先是 levels 的 actor 失败，随后它的计算节点宕机三秒。全局 checkpoint 下所有视图回到上次提交；部分 checkpoint 下只有 levels。两边的查询都照常进行。',
     beats: {
-      start: '两个集群，同一个 feed。一起发布的，也一起重启。',
+      start: '两个集群，同一个 changefeed。一起发布的，也一起重启。',
       actor: 'levels 的 actor 失败了。第一个集群重启全部三个视图，第二个只重启 levels。',
       node: '现在它的计算节点宕机。第二个集群里 accounts 照常运行，total 等待。查询仍能读到上次提交。',
       back: '节点回来了。退避结束后，meta 在已提交的 epoch 打开视图，它们从那里继续读。',
@@ -53,9 +53,9 @@ export const STREAMING = {
     shows:
       '每个数据库有自己的 checkpoint，RisingWave 即是如此。承载 bank 视图的计算节点宕机，audit 照常运行。随后关闭隔离，同样的故障让两者都停下。',
     beats: {
-      start: 'bank 和 audit 两个数据库读同一个 feed，各有自己的 barrier 和 checkpoint。',
+      start: 'bank 和 audit 两个数据库读同一个 changefeed，各有自己的 barrier 和 checkpoint。',
       kill: 'levels 的计算节点宕机。整个 bank 重启；audit 照常运行。',
-      back: '节点回来了。bank 从已提交的 feed 位置继续读。',
+      back: '节点回来了。bank 从已提交的 changefeed 位置继续读。',
       off: '隔离已关闭，同一个节点再次宕机。这次 audit 也停了，尽管它在那里什么都没有。',
       again: '节点回来了，两个数据库都追了上来。',
     },
@@ -65,7 +65,7 @@ export const STREAMING = {
     shows:
       '其他视图运行时创建一个新视图。它在自己的图里先读快照、再读日志，因此不拖累任何人。它慢得永远追不上，并如实相告。变快之后，它并入所在的数据库。',
     beats: {
-      start: '三个视图跟随着 feed。',
+      start: '三个视图跟随着 changefeed。',
       create: '创建一个很慢的 join。它读取 accounts 和 levels 的快照，并独自提交进度。',
       log: '接着它从日志读取此后提交的内容。其他视图和先前一样新鲜。',
       never: '一秒的变更它要花一秒以上。它永远追不上，SHOW JOBS 也这样说。',
@@ -76,12 +76,12 @@ export const STREAMING = {
   'ckpt-upload-fails': {
     title: '上传失败，然后提交失败',
     shows:
-      '只有所有上传和提交都成功，checkpoint 才算数。上传失败会重启该计算节点上的数据库；提交失败则重启全部。feed 中的位置随行一起回退，所以不丢也不重。',
+      '只有所有上传和提交都成功，checkpoint 才算数。上传失败会重启该计算节点上的数据库；提交失败则重启全部。changefeed 中的位置随行一起回退，所以不丢也不重。',
     beats: {
       start: '每到一个 barrier，计算节点就上传变更。然后 meta 用一次写入提交。',
       upload: 'levels 的一次上传失败。accounts 已上传的也不算数：bank 从上次提交重启。',
       commit: '现在一次提交失败。所有数据库共用提交，所以 audit 也重启。',
-      answer: '总额仍是 1000。feed 中的位置和行一起回退了。',
+      answer: '总额仍是 1000。changefeed 中的位置和行一起回退了。',
     },
   },
   'ckpt-query-epoch': {
@@ -125,7 +125,7 @@ export const STREAMING = {
   'nemesis-streaming': {
     title: '四种 checkpoint 范围下的随机故障',
     shows:
-      '同一个 feed 上每种范围各一个流处理集群，为随机的麻烦而设。用 --nemesis 扫种子：每个种子创建、删除、拖慢和查询视图，并让 actor、上传、提交、链路和进程失败。之后每个视图都必须追上，除非它的日志已被截断。',
+      '同一个 changefeed 上每种范围各一个流处理集群，为随机的麻烦而设。用 --nemesis 扫种子：每个种子创建、删除、拖慢和查询视图，并让 actor、上传、提交、链路和进程失败。之后每个视图都必须追上，除非它的日志已被截断。',
     beats: {
       start: '同样的视图，四种范围。一起发布的视图被一条线圈起来。',
       slow: '还没有出错。拖慢一个视图，看看还有谁变旧。',

@@ -21,7 +21,7 @@ export const actionsZh: WordsFor<ActionSentences> = {
 
   'do.delete-store': (store) => `让 store ${store} 下线`,
   'do.cancel-delete-store': (store) => `让 store ${store} 继续服务`,
-  'do.add-store': (az) => `在可用区 ${az} 增加一个 store`,
+  'do.add-store': (zone) => `在可用区 ${zone} 增加一个 store`,
   'do.evict-leaders': (store) => `不让 store ${store} 有 leader`,
   'do.add-store-at': (store) => `在 store ${store} 的地址上增加一个 store`,
   'do.let-lead': (store) => `让 store ${store} 重新领导`,
@@ -33,8 +33,8 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.restart': (process) => `重启 ${process}`,
   'do.pause': (process) => `暂停 ${process}`,
   'do.resume': (process) => `恢复 ${process}`,
-  'do.kill-zone': (az) => `让可用区 ${az} 整个宕机`,
-  'do.restart-zone': (az) => `让可用区 ${az} 重新启动`,
+  'do.kill-zone': (zone) => `让可用区 ${zone} 整个宕机`,
+  'do.restart-zone': (zone) => `让可用区 ${zone} 重新启动`,
 
   'do.disaster': '永久失去上游集群',
   'do.switchover': '切换到第二个集群',
@@ -53,8 +53,8 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.split-spans': (changefeed) => `重新划分 ${changefeed} 的 span`,
   'do.move-span': (changefeed, key, to) =>
     `把 ${changefeed} 中包含 ${JSON.stringify(key)} 的 span 移到 ${to}`,
-  'do.add-capture': (az) => `在可用区 ${az} 增加一个 capture`,
-  'do.add-named-capture': (process, az) => `在可用区 ${az} 增加 ${process}`,
+  'do.add-capture': (zone) => `在可用区 ${zone} 增加一个 capture`,
+  'do.add-named-capture': (process, zone) => `在可用区 ${zone} 增加 ${process}`,
   'do.ddl': (verb, table) => `在 ${table} 上执行 ${verb}`,
   'do.drain-capture': (process) => `把所有 span 从 ${process} 移走`,
 

@@ -4,7 +4,7 @@ import type { WordsFor } from '../../../../model/words/statement.ts';
 
 /** 故障的作用。 */
 export const faultsZh: WordsFor<FaultSentences> = {
-  'fault.zone-cut-off': (az) => `可用区 ${az} 与其他可用区切断`,
+  'fault.zone-cut-off': (zone) => `可用区 ${zone} 与其他可用区切断`,
   'fault.link-cut': (from, to, ways) => `${link(from, to, ways)} 之间什么也过不去`,
   'fault.link-slow': (from, to, ways, addUs) => `${link(from, to, ways)} 慢了 ${formatDuration(addUs)}`,
   'fault.link-lossy': (from, to, ways, lossPpm) => `${link(from, to, ways)} 每百万条消息重置 ${lossPpm} 次`,

@@ -29,10 +29,10 @@ export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
   'sql.type': (column, type, expected) => `列 ${column} 的类型是 ${type}，应为 ${expected}`,
   'sql.not-grouped': (column) => `列 ${column} 必须出现在 GROUP BY 或聚合函数中`,
   'sql.join-sides': 'ON 必须比较两侧各一列',
-  'sql.feed': '只有定义为 SELECT * FROM feed 的视图能读 feed；请查询这样的视图',
+  'sql.feed': '只有定义为 SELECT * FROM changefeed 的视图能读 feed；请查询这样的视图',
   'sql.exists': (view) => `名字 ${view} 已被占用`,
   'sql.views-max': (max) => `一个集群最多有 ${max} 个视图`,
-  'sql.paths-max': (max) => `join 太多：从 feed 到一个视图最多 ${max} 条路径`,
+  'sql.paths-max': (max) => `join 太多：从 changefeed 到一个视图最多 ${max} 条路径`,
   'sql.rows-max': (max, pairs) => `查询产生的行超过 ${max}，或其 join 要考虑的行对超过 ${pairs}`,
   'sql.depended-on': (view, others) => `${others} 依赖 ${view}；请先删除它们，或加上 CASCADE`,
   'sql.not-ready': (view) => `${view} 还不能读：它尚未发布任何内容`,
@@ -79,7 +79,7 @@ export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
   'no.compute-node': (process) => `${process} 不是计算节点`,
   'no.actor': (view) => `${view} 没有运行中的 actor`,
   'stream-content.differs': (stream, view, epoch, rows, expected) =>
-    `${stream}：${view} 在 epoch ${epoch} 提交的 ${rows} 行，不是其定义在该 feed 位置上的 ${expected} 行`,
+    `${stream}：${view} 在 epoch ${epoch} 提交的 ${rows} 行，不是其定义在该 changefeed 位置上的 ${expected} 行`,
   'stream-content.two-positions': (stream, view, epoch, table) =>
     `${stream}：${view} 在 epoch ${epoch} 读到了 ${table} 的两个不同位置`,
   'stream-epoch-order.not-next': (stream, view, epoch, last) =>

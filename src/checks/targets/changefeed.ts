@@ -1,0 +1,83 @@
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { isRowKey } from '../../model/record-key.ts';
+import type { Ts } from '../../model/ts.ts';
+import { keysNamed, someKeys } from '../../model/verdict.ts';
+import type { Cause, Caveat } from '../../model/verdict.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import { scopeHolds } from '../changefeed-scopes.ts';
+import type { ChangefeedScopes } from '../changefeed-scopes.ts';
+import type { Choices } from '../choices.ts';
+
+/** A changefeed for as long as it writes to one target. */
+export interface WatchedChangefeed {
+  readonly id: ChangefeedId;
+  readonly sink: string;
+  readonly server: ProcessId;
+  /** The server and its topic or prefix: the name of its `Holdings`. */
+  readonly place: string;
+  readonly isDatabase: boolean;
+  readonly tablesOnly: boolean;
+  readonly scopes: ChangefeedScopes;
+  checkpoint: Ts;
+  /** Versions up to this one were judged, or are `due`. */
+  seen: number;
+  readonly due: Set<number>;
+  /** How many of its changes lie beyond the checkpoint. */
+  ahead: number;
+  /** Changes of raw keys in its range, which its format cannot carry. */
+  dropped: number;
+  /** What it lost to another changefeed that the document gave the same target. */
+  shared: { readonly count: number; readonly first: ViolationStatement } | null;
+  /** By span, the process that replicates it. */
+  readonly holders: Map<string, ProcessId>;
+  /** Rows that are older than the changefeed, and that nobody had copied into the database. */
+  readonly neverCopied: Set<string>;
+}
+
+export function carries({ id, scopes, tablesOnly }: WatchedChangefeed, key: string, ts: number): boolean {
+  const scope = scopes.get(id);
+  return scope !== null && ts > scope.startTs && (!tablesOnly || isRowKey(key)) && scopeHolds(scope, key);
+}
+
+/** What its target lacks by the user's choice, and what is not judged if the run ends now. */
+export function caveatsOf(changefeed: WatchedChangefeed, check: string, choices: Choices): readonly Caveat[] {
+  const all: Caveat[] = [];
+  const { id, ahead, dropped, neverCopied, shared } = changefeed;
+  const { size } = neverCopied;
+  const keys = keysNamed(neverCopied);
+  const cause = choices.command('updateChangefeed', id) ?? choices.command('createChangefeed', id);
+  const damage = { kind: 'damage', check, cause } as const;
+  if (size > 0)
+    all.push({
+      ...{ ...damage, id: `${check}/never-copied/${id}`, size, unit: 'rows', keys },
+      cause: choices.newest('skip', id)?.cause ?? cause,
+      says: ['damage.never-copied', id, size, someKeys(keys, size)],
+    });
+  if (dropped > 0)
+    all.push({
+      ...{ ...damage, id: `${check}/dropped/${id}`, size: dropped, unit: 'changes', keys: [] },
+      cause: cause ?? newestRawWrite(choices),
+      says: ['damage.not-carried', id, dropped],
+    });
+  if (shared !== null)
+    all.push({
+      ...{ ...damage, id: `${check}/shared/${id}`, size: shared.count, unit: 'findings', keys: [] },
+      says: ['damage.findings', check, shared.count, shared.first],
+    });
+  if (ahead > 0) all.push({ ...unfinished(changefeed, check), atEnd: true });
+  return all;
+}
+
+function newestRawWrite(choices: Choices): Cause | null {
+  const writes = (['put', 'delete', 'cas', 'batchPut', 'batchDelete'] as const).flatMap(
+    (action) => choices.command(action) ?? [],
+  );
+  return writes.toSorted((a, b) => a.command - b.command).at(-1) ?? null;
+}
+
+export function unfinished({ id, place, ahead }: WatchedChangefeed, check: string): Caveat {
+  return {
+    ...{ id: `${check}/unfinished/${id}/${place}`, kind: 'not-judged', check, cause: null },
+    ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },
+  };
+}

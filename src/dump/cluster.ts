@@ -1,0 +1,278 @@
+import { MIB } from '../model/settings/setting.ts';
+import {
+  ascending,
+  bestOfEach,
+  commonest,
+  compareText,
+  groupBy,
+  highest,
+  idsOf,
+  sum,
+  unique,
+} from './lists.ts';
+import { isTiflash, joined, newestStores } from './join.ts';
+import { replicationModeOf, rulesOf, storeLimitsOf } from './placement.ts';
+import type { LogKind } from './read/log-kinds.ts';
+import type { Kind, LogLine, Reading, Region, Store } from './read/reading.ts';
+import { settingsOf } from './settings.ts';
+import { MINUTE } from './time.ts';
+import type { Sentence } from './words/index.ts';
+
+/** What several texts say together. */
+export type ImportedCluster = ReturnType<typeof importCluster>;
+
+/** Labels that usually name a place, the widest first. */
+const ZONE_LABELS = [
+  'zone',
+  'az',
+  'topology.kubernetes.io/zone',
+  'failure-domain.beta.kubernetes.io/zone',
+  'dc',
+  'region',
+];
+const LOCAL_LABELS = ['rack', 'host', 'kubernetes.io/hostname'];
+
+/** How many voters most Regions have, by the list of all Regions or else by the counts of all stores. */
+function usualVoters(regions: readonly Region[], tikv: readonly Store[], whole: ReadonlySet<Kind>) {
+  if (whole.has('region')) return commonest(regions.map(({ voters }) => voters.length));
+  return whole.has('store') ? countedVoters(tikv) : undefined;
+}
+
+/** Adds readings up. Of two reports of one thing the newer counts; where neither tells its age, the later one. */
+export function importCluster(pasted: readonly Reading[], chosenLabel: string | null = null) {
+  const { readings, members, details, isInvented } = joined(pasted);
+  const all = <T>(of: (reading: Reading) => Iterable<T>): T[] => readings.flatMap((each) => [...of(each)]);
+  const reports = all((each) => each.stores);
+  const stores = newestStores(reports, ({ id }) => id).sort((a, b) => a.id - b.id);
+  const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
+  const regions = newestRegions(all((each) => each.regions));
+  const holes = holesIn(regions);
+  const whole = new Set(all((each) => each.whole));
+  // Ranges that join from the first key to the last are all there are, whatever the command was.
+  if (regions.length > 0 && holes.length === 0) whole.add('region');
+  const config = new Map(all((each) => each.config));
+  const versions = [
+    commonest(tikv.map((store) => store.version)),
+    config.get('cluster-version'),
+    ...readings.map((each) => each.version),
+  ];
+  const version = (versions.find((each) => /\d\.\d/.test(each ?? '')) ?? '').replace(/^v/, '');
+  const settings = settingsOf(config, version, usualVoters(regions, tikv, whole) ?? 3);
+  const labels = unique(tikv.flatMap((store) => [...store.labels.keys()])).sort();
+  const placement = rulesOf(readings, settings);
+  const replicationMode = replicationModeOf(readings);
+  const ofRules = placement.rules.flatMap(({ locationLabels = [] }) => locationLabels);
+  const named = [replicationMode?.labelKey ?? '', ...settings.locationLabels];
+  const places = [...named, ...ZONE_LABELS, ...ofRules, ...LOCAL_LABELS].filter((label) =>
+    labels.includes(label),
+  );
+  const zoneLabel =
+    labels.find((label) => label === chosenLabel?.toLowerCase()) ??
+    places.find((label) => zonesBy(label, tikv).size > 1) ??
+    places[0] ??
+    null;
+  const times = [...stores.map((store) => store.heartbeatMs), ...readings.map((each) => each.loggedMs)];
+  const stamps = [
+    ...all((each) => each.changefeeds).flatMap((changefeed) => [
+      changefeed.checkpointMs,
+      changefeed.resolvedMs,
+      changefeed.errorMs,
+    ]),
+    ...all((each) => each.safePoints).map(({ atMs }) => atMs),
+  ];
+  const schedulers =
+    readings.findLast((each) => each.whole.has('scheduler'))?.schedulers ?? all((each) => each.schedulers);
+  const zones = zonesBy(zoneLabel ?? '', tikv);
+  return {
+    ...{ readings: pasted, whole, version, config, settings, labels, zoneLabel, schedulers },
+    ...placement,
+    replicationMode,
+    storeLimits: storeLimitsOf(
+      readings,
+      stores.map((store) => ({ id: store.id, isTiflash: isTiflash(store) })),
+      config,
+    ),
+    kinds: new Set(all((each) => each.kinds)),
+    /** The newest heartbeat or log line: the "now" of all facts. */
+    nowMs: highest(times, (ms) => ms ?? 0) ?? null,
+    /** The newest time of any kind: it is at least so late, even where no text says when it was taken. */
+    latestMs: highest([...times, ...stamps], (ms) => ms ?? 0) ?? null,
+    stores: new Map(stores.map((store) => [store.id, store])),
+    /** Every report of a store: two of them give a rate. */
+    reports,
+    /** All of PD's, or none where no text lists them all. */
+    members,
+    /** By Region: what tables say of it besides its replicas. */
+    details,
+    /** The stores are those of a layout, and the Regions are made up. */
+    isInvented,
+    assumed: all((each) => each.assumed),
+    /** The stores that can hold voters. */
+    tikv,
+    /** By name; '' has the stores without the label. */
+    zones,
+    /** By the name in lower case. */
+    zoneNames: new Map([...zones.keys()].map((name) => [name.toLowerCase(), name])),
+    /** In key order. */
+    regions,
+    holes,
+    checks: all((each) => each.checks),
+    paused: all((each) => each.paused),
+    evicted: ascending(all((each) => each.evicted)),
+    granted: ascending(all((each) => each.granted)),
+    operators: all((each) => each.operators),
+    safePoints: bestOfEach(
+      all((each) => each.safePoints),
+      ({ service }) => service,
+      ({ atMs }) => atMs,
+    ),
+    gcSafePoint: highest(readings.map((each) => each.gcSafePoint).filter(Boolean), Number) ?? '',
+    changefeeds: bestOfEach(
+      all((each) => each.changefeeds),
+      ({ id, checkpointMs }) => (id === '?' ? checkpointMs : id),
+      (changefeed) => 2 * changefeed.checkpointMs + Number(changefeed.resolvedMs !== null),
+    ),
+    heat: bestOfEach(
+      all((each) => each.heat),
+      (each) => `${each.of} ${each.store} ${each.regions === null}`,
+      () => 0,
+    ),
+    logs: all((each) => each.logs).sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)),
+    actors: bestOfEach(
+      all((each) => each.actors),
+      ({ id }) => id,
+      () => 0,
+    ),
+  };
+}
+
+/** PD compares places without case. A zone is spelt as its first store spells it. */
+export function zonesBy(label: string, stores: readonly Store[]): ReadonlyMap<string, readonly Store[]> {
+  const nameOf = (store: Store): string => store.labels.get(label) ?? '';
+  return new Map(
+    [...groupBy(stores, (store) => nameOf(store).toLowerCase()).values()]
+      .map((members) => [nameOf(members[0]), members] as const)
+      .sort(([a], [b]) => compareText(a, b)),
+  );
+}
+
+/** How far the stores' counts may be from a whole number of replicas for each Region. */
+export const COUNT_NOISE = 0.25;
+
+/** Each Region has one leader, so the counts of all stores tell it. Null where they cannot be right. */
+export function replicasPerRegion(stores: readonly Store[]): number | null {
+  const each = sum(stores, ({ replicas }) => replicas ?? NaN) / sum(stores, ({ leaders }) => leaders ?? NaN);
+  return each >= 1 && each <= stores.length ? each : null;
+}
+
+/** An even number is likelier three voters and a learner. */
+function countedVoters(stores: readonly Store[]): number | undefined {
+  const each = replicasPerRegion(stores) ?? 0;
+  return [5, 7].find((voters) => Math.abs(each - voters) <= COUNT_NOISE);
+}
+
+/** Where ranges overlap, a split or merge came between two answers: the higher version holds. */
+function newestRegions(reports: readonly Region[]): Region[] {
+  const sorted = bestOfEach(
+    reports,
+    ({ id }) => id,
+    ({ version, confVer, start }) => (start === null ? -1 : version + confVer),
+  ).sort((a, b) => compareText(a.start ?? '~', b.start ?? '~') || a.id - b.id);
+  const kept: Region[] = [];
+  for (const region of sorted) {
+    const last = kept.at(-1);
+    const end = last?.end ?? null;
+    if (last === undefined || end === null || region.start === null || (end !== '' && end <= region.start))
+      kept.push(region);
+    else if (region.version > last.version) kept[kept.length - 1] = region;
+  }
+  return kept;
+}
+
+/** Regions that do not begin where the one before ends, and a last one that stops short. */
+function holesIn(regions: readonly Region[]): Region[] {
+  return regions.filter(
+    ({ start, end }, i) =>
+      start === null ||
+      start !== (i === 0 ? '' : regions[i - 1]?.end) ||
+      (i === regions.length - 1 && end !== ''),
+  );
+}
+
+export { isTiflash };
+
+/** Whether a store answers no more. PD calls one Offline whether it runs or not, and lists no tombstones unless asked. */
+export function isDead(id: number, imported: ImportedCluster): boolean {
+  const store = imported.stores.get(id);
+  if (store === undefined) return imported.whole.has('store');
+  return store.state === 'Offline' ? store.silentMs > MINUTE : store.state !== 'Up';
+}
+
+export function zoneOf(store: number, imported: ImportedCluster): string {
+  const name = imported.stores.get(store)?.labels.get(imported.zoneLabel ?? '') ?? '';
+  return imported.zoneNames.get(name.toLowerCase()) ?? name;
+}
+
+/** Says which stores have no known zone; false when all have one. */
+export function unplaced({ zoneLabel, zones, labels, tikv, isInvented }: ImportedCluster): Sentence | false {
+  if (zoneLabel === null && !isInvented && tikv.some(({ lacks }) => lacks?.labels)) return ['missing.labels'];
+  if (zoneLabel === null) return ['missing.zones', labels.join(', ')];
+  const stores = zones.get('');
+  return stores !== undefined && ['missing.label', idsOf(stores), zoneLabel];
+}
+
+export const replicasOf = ({ voters, learners }: Region): readonly number[] =>
+  learners.length === 0 ? voters : [...voters, ...learners];
+
+/** More than half of its own voters live, without those that are dead already. In a joint change both sets need that. */
+export function hasMajority(
+  region: Region,
+  imported: ImportedCluster,
+  dies: (store: number) => boolean = () => false,
+): boolean {
+  const holds = (voters: readonly number[]): boolean => {
+    let living = 0;
+    for (const store of voters)
+      if (!dies(store) && !region.down.includes(store) && !isDead(store, imported)) living++;
+    return 2 * living > voters.length;
+  };
+  return holds(region.voters) && (region.outgoing.length === 0 || holds(region.outgoing));
+}
+
+/** The stores on which a replica of it does not answer. */
+export const silentOf = (region: Region, imported: ImportedCluster): number[] =>
+  replicasOf(region).filter((store) => region.down.includes(store) || isDead(store, imported));
+
+const ENOUGH_BYTES = 8 * 1_024 * MIB;
+
+/** By the free share alone: on a small disk, even an empty store has a huge score (pd: pkg/core/store.go, IsLowSpace). */
+export function isFull({ available, capacity, replicas }: Store, { settings }: ImportedCluster): boolean {
+  if ((replicas ?? Infinity) < settings.fewReplicas && available > ENOUGH_BYTES) return false;
+  return available < capacity * (1 - settings.lowSpaceRatio);
+}
+
+/** Without the whole list, PD is taken to run its default schedulers. */
+export function runs(scheduler: string, imported: ImportedCluster): boolean {
+  return (
+    !imported.paused.includes(scheduler) &&
+    (!imported.whole.has('scheduler') || imported.schedulers.includes(scheduler))
+  );
+}
+
+export const linesOf = (kind: LogKind, imported: ImportedCluster): LogLine[] =>
+  imported.logs.filter((line) => line.kind === kind);
+
+/** Of the lines of one kind, the newest for each value of these fields. */
+export const newestLines = (kind: LogKind, names: readonly string[], imported: ImportedCluster): LogLine[] =>
+  bestOfEach(
+    linesOf(kind, imported),
+    ({ fields }) => names.map((name) => fields[name]).join(),
+    ({ atMs }) => atMs ?? 0,
+  );
+
+/** Of the lines of one kind, the newest about each Region. */
+export function linesByRegion(kind: LogKind, imported: ImportedCluster): Map<number, LogLine> {
+  const lines = new Map(linesOf(kind, imported).map((line) => [Number(line.fields['regionid']), line]));
+  lines.delete(Number.NaN);
+  return lines;
+}

@@ -1,0 +1,170 @@
+import { samePlain } from '../../base/same.ts';
+import type { ImportedCounts, CountPoint } from '../../model/imported-counts.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { Peer, Region } from '../../model/region.ts';
+import type { RehearsalProgress } from '../../model/rehearsal.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rehearsesRestart, storesAtStart, weightOf } from '../../scenario/document/imported.ts';
+import type { World } from '../../sim/world.ts';
+import { whyNoPd } from '../actions/refusals.ts';
+import { pdOf } from '../servers/pd.ts';
+import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
+import { isOutdated, regionsOf } from './outages.ts';
+import type { Outage } from './outages.ts';
+
+/** PD is asked for its obstacle after this long without progress, and then once a second: the answer takes a check of every Region. */
+const PATIENCE_US = 2 * US_PER_S;
+
+/** Counts an imported cluster at every sample. */
+export class ImportedCounter {
+  counts: ImportedCounts;
+  /** One for each change of a count. */
+  private points: CountPoint[] = [{ at: 0, stopped: 0, done: 0 }];
+  /** At the last sample. A Region that is without a leader only once is handing its leadership over. */
+  private leaderless: ReadonlySet<RegionId> = new Set();
+
+  constructor(
+    private readonly scenario: ScenarioDoc,
+    from: ImportedCounter | null = null,
+  ) {
+    this.counts = from?.counts ?? firstCounts(scenario);
+    if (from === null) return;
+    this.points = from.points.slice();
+    this.leaderless = from.leaderless;
+  }
+
+  sample(world: World, outages: readonly Outage[], rehearsal: RehearsalProgress | null): void {
+    const { scenario, counts: before } = this;
+    const { now } = world;
+    const { regions, leaders } = survey(world);
+    const stuck = new Set(outages.flatMap(({ region, until }) => (until === null ? region : [])));
+    const up = new Set(storeIds(world).filter((id) => world.process(storeProcess(id)).health === 'up'));
+    const stopped = regions.flatMap(({ id, peers }) => {
+      const hasMajority = canElect(peers, up);
+      const waits = stuck.has(id) || (!leaders.has(id) && this.leaderless.has(id));
+      return hasMajority && !waits ? [] : { id, hasMajority };
+    });
+    this.leaderless = new Set(regions.flatMap(({ id }) => (leaders.has(id) ? [] : id)));
+
+    const stores = countStores(regions, leaders, scenario);
+    const held = (store: StoreId) => stores.find(({ id }) => id === store)?.replicas ?? 0;
+    const pd = pdOf(world).state;
+    const hasPd = whyNoPd(world) === null;
+    const leaving = !hasPd
+      ? before.leaving
+      : storeIds(world)
+          .filter((id) => (pd.storeStanding(id)?.state ?? 'Up') !== 'Up')
+          .map((id) => before.leaving.find((each) => each.id === id) ?? { id, had: held(id) });
+    const done =
+      rehearsal === null
+        ? leaving.reduce((sum, { id, had }) => sum + Math.max(0, had - held(id)), 0)
+        : doneBy(rehearsal, scenario);
+    const doneAt = done === before.done ? before.doneAt : now;
+    const isWaiting =
+      rehearsal === null ? leaving.some(({ id }) => held(id) > 0) : rehearsal.state === 'stalled';
+    const isStuck = isWaiting && hasPd && now - doneAt >= PATIENCE_US;
+    let obstacle = isStuck ? before.obstacle : null;
+    if (isStuck && now % US_PER_S === 0) obstacle = pd.obstacle(now);
+
+    const count = weigh(stopped, scenario);
+    const outage = outageAfter(before.outage, count, now);
+    const counts = {
+      regions: weigh(regions, scenario),
+      stores,
+      stopped,
+      outage,
+      leaving,
+      done,
+      doneAt,
+      obstacle,
+    };
+    // Every sample's census is kept for the past, so equal ones share their memory.
+    if (!samePlain(before, counts))
+      this.counts = samePlain(before.stopped, stopped) ? { ...counts, stopped: before.stopped } : counts;
+    const last = this.points.at(-1);
+    if (last?.stopped !== count || last.done !== done) this.points.push({ at: now, stopped: count, done });
+  }
+
+  /** The whole run in about `max` points. Where some must go, the peaks stay. */
+  curve(max: number): readonly CountPoint[] {
+    const { points } = this;
+    if (points.length <= max) return points.slice();
+    const step = Math.ceil((2 * points.length) / Math.max(2, max));
+    const kept = points.slice(0, 1);
+    for (let i = 1; i < points.length; i += step) {
+      const group = points.slice(i, i + step);
+      const peak = group.reduce((most, point) => (point.stopped >= most.stopped ? point : most));
+      kept.push(...group.filter((point) => point === peak || point === group.at(-1)));
+    }
+    return kept;
+  }
+}
+
+function firstCounts(scenario: ScenarioDoc): ImportedCounts {
+  const stores = storesAtStart(scenario);
+  return {
+    regions: (scenario.cluster.regions ?? []).reduce((sum, { standsFor = 1 }) => sum + standsFor, 0),
+    stores: stores.filter(({ replicas }) => replicas > 0),
+    leaving: stores.flatMap(({ id, replicas }) =>
+      scenario.cluster.stores[id - 1]?.offline === true ? { id, had: replicas } : [],
+    ),
+    ...{ stopped: [], outage: null, done: 0, doneAt: 0, obstacle: null },
+  };
+}
+
+/** Every Region by id, also those that only dead stores hold, and the running stores that lead them. */
+function survey(world: World): { regions: Region[]; leaders: Map<RegionId, StoreId> } {
+  const leaders = new Map<RegionId, StoreId>();
+  for (const id of storeIds(world)) {
+    const process = world.process(storeProcess(id));
+    if (process.health !== 'up') continue;
+    for (const { region, isLeader } of storeActor(process).replicas())
+      if (isLeader) leaders.set(region.id, id);
+  }
+  const all = regionsOf(world);
+  const regions = [...all.values()].filter((region) => leaders.has(region.id) || !isOutdated(region, all));
+  return { regions: regions.sort((a, b) => a.id - b.id), leaders };
+}
+
+/** A joint state needs a majority of both configurations. */
+function canElect(peers: readonly Peer[], up: ReadonlySet<StoreId>): boolean {
+  return (['incoming', 'demoting'] as const).every((half) => {
+    const voters = peers.filter(({ role }) => role === 'voter' || role === half);
+    return 2 * voters.filter(({ storeId }) => up.has(storeId)).length > voters.length;
+  });
+}
+
+function countStores(
+  regions: readonly Region[],
+  leaders: ReadonlyMap<RegionId, StoreId>,
+  scenario: ScenarioDoc,
+): ImportedCounts['stores'] {
+  const stores = new Map<StoreId, { id: StoreId; replicas: number; leaders: number }>();
+  for (const { id, peers } of regions)
+    for (const { storeId } of peers) {
+      const store = stores.get(storeId) ?? { id: storeId, replicas: 0, leaders: 0 };
+      stores.set(storeId, store);
+      store.replicas += weightOf(scenario, id);
+      if (leaders.get(id) === storeId) store.leaders += weightOf(scenario, id);
+    }
+  return [...stores.values()].sort((a, b) => a.id - b.id);
+}
+
+function weigh(regions: readonly { readonly id: RegionId }[], scenario: ScenarioDoc): number {
+  return regions.reduce((sum, { id }) => sum + weightOf(scenario, id), 0);
+}
+
+function outageAfter(
+  before: ImportedCounts['outage'],
+  stopped: number,
+  now: number,
+): ImportedCounts['outage'] {
+  if (before?.until !== null) return stopped === 0 ? before : { since: now, until: null, peak: stopped };
+  return stopped === 0 ? { ...before, until: now } : { ...before, peak: Math.max(before.peak, stopped) };
+}
+
+/** Stores restarted, or replicas moved and dropped. */
+function doneBy(rehearsal: RehearsalProgress, scenario: ScenarioDoc): number {
+  return rehearsesRestart(scenario) ? rehearsal.restarted : rehearsal.moved + rehearsal.dropped;
+}

@@ -1,0 +1,309 @@
+import { progressOf } from '../run/rehearsal.ts';
+import type { Position } from '../run/watch.ts';
+import { targetRows } from '../servers/targets.ts';
+import type {
+  ChangefeedRow,
+  Frame,
+  PeerRow,
+  ProcessRow,
+  RegionRow,
+  StoreRow,
+  TablesRow,
+} from '../../model/frame.ts';
+import { initialTables } from '../../model/catalogue.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import { describeBoundary, encodeRawKey } from '../../model/key.ts';
+import type { KeyRange, Region } from '../../model/region.ts';
+import { rangesOverlap } from '../../model/region.ts';
+import { RegionTable } from '../../model/region-table.ts';
+import { minTs, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { caveatsWhile } from '../../model/verdict.ts';
+import type { World } from '../../sim/world.ts';
+import type { CaptureStatus } from '../../systems/ticdc/index.ts';
+import type { LedRegion, StoreStatus } from '../../systems/tikv/index.ts';
+import { flightRows } from '../servers/flights.ts';
+import type { Run } from '../run/run.ts';
+import { captureActor, captureClusters, captureRows, captures } from '../servers/captures.ts';
+import { clients } from '../servers/clients.ts';
+import { etcdRow } from '../servers/etcd.ts';
+import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
+import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
+import { lagUs } from '../run/watch.ts';
+import { usdPerMonth } from '../analysis/bill.ts';
+import { UNJUDGED } from '../analysis/findings.ts';
+import type { Standing } from '../analysis/findings.ts';
+import { part } from '../parts/index.ts';
+import { zonesOf } from '../servers/zones.ts';
+
+/** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
+export function frameOf(run: Run): Frame {
+  const { world, watch, conductor, scenario } = run;
+  const standing = run.witness?.standing(run) ?? UNJUDGED;
+  const stores = storeStatuses(world);
+  const changefeeds = changefeedRows(run);
+  const sent = watch.rates.replication();
+  return {
+    at: world.now,
+    validUntil: run.state === 'running' ? Math.max(world.now, run.nextAt) : scenario.untilUs,
+    traceLength: world.traceLength,
+    fingerprint: world.fingerprint.hex(),
+    run: run.state,
+    azs: zonesOf(scenario, world),
+    processes: processRows(world),
+    stores: stores.map((shown) => storeRow(shown, world)),
+    peers: stores.flatMap(peerRows),
+    regions: regionRows(stores, changefeeds, run),
+    ...flightRows(world),
+    pd: pdRows(world),
+    etcd: etcdRow(world),
+    captures: captureRows(world),
+    targets: targetRows(run, standing.targets),
+    tables: tablesRow(run, standing),
+    changefeeds,
+    streams: scenario.cluster.streaming === undefined ? [] : part('streaming').streamRows(scenario, world),
+    workloads: clients(world).flatMap((client) => client.status()),
+    downstream:
+      standing.comparison === null ? null : { ...standing.comparison, drained: watch.progress.drained },
+    checks: standing.checks,
+    caveats: caveatsWhile(run.state, standing.caveats),
+    alerts: standing.alerts,
+    alertGauges: standing.alertGauges,
+    recovery: standing.recovery,
+    rehearsal: progressOf(watch.rehearsal),
+    census: standing.counts,
+    faults: conductor.faults,
+    links: watch.rates.links().map((link) => ({
+      ...link,
+      usdPerMonth: link.from === link.to ? 0 : usdPerMonth(link.bytesPerS, scenario),
+      ...world.conditions.link('', link.from, '', link.to),
+    })),
+    replication:
+      sent === null
+        ? null
+        : { copies: sent.copies, usdPerMonth: usdPerMonth(sent.acrossZonesPerS, scenario) },
+  };
+}
+
+/** What is committed comes from the checks, so it is as old as their last sample. */
+export function tablesRow(
+  run: Run,
+  standing: Standing = run.witness?.standing(run) ?? UNJUDGED,
+): TablesRow | null {
+  const { tables } = run.scenario.cluster;
+  if (tables === undefined) return null;
+  return {
+    submitted: run.conductor.schema,
+    ...(standing.tables ?? { catalogue: { initial: initialTables(tables), jobs: [] }, rows: {} }),
+  };
+}
+
+/* ---- stores, peers, Regions ---------------------------------------------------------------------------- */
+
+interface ShownStore {
+  readonly status: StoreStatus;
+  readonly health: ProcessRow['health'];
+  readonly fsyncUs: number | null;
+}
+
+function storeStatuses(world: World): ShownStore[] {
+  const shown: ShownStore[] = [];
+  for (const process of world.allProcesses()) {
+    if (!isStore(process)) continue;
+    shown.push({
+      status: storeActor(process).status(world.now),
+      health: process.health,
+      fsyncUs: process.fsyncUs,
+    });
+  }
+  return shown;
+}
+
+function storeRow({ status, health, fsyncUs }: ShownStore, world: World): StoreRow {
+  const { id, process, cluster } = status.store;
+  const standing = cluster === 'upstream' ? pdOf(world).state.storeStanding(id) : null;
+  const row = {
+    ...status.store,
+    ...{ health, fsyncUs, diskLost: health === 'down' && !hasDisk(world.process(process)) },
+    ...{ service: standing?.state ?? ('Up' as const), evicted: standing?.evicted ?? false },
+  };
+  if (health !== 'down') return row;
+  return {
+    ...row,
+    leaders: 0,
+    raftLogQueue: 0,
+    applyQueue: 0,
+    cdcQueue: 0,
+    tsCached: 0,
+  };
+}
+
+/** What a dead process had in memory is nothing to show: its replicas lie on the disk as followers of nobody. */
+function peerRows({ status, health }: ShownStore): readonly PeerRow[] {
+  if (health !== 'down') return status.peers;
+  return status.peers.map((peer) => ({
+    ...peer,
+    role: 'follower',
+    lead: 0,
+    electionLeft: 1,
+    votesGranted: 0,
+    votesRejected: 0,
+    votesNeeded: 0,
+    note: '',
+  }));
+}
+
+interface Best {
+  readonly region: Region;
+  readonly led: LedRegion;
+  /** 0 when no running store leads it. */
+  readonly leader: StoreId;
+}
+
+function regionRows(
+  stores: readonly ShownStore[],
+  changefeeds: readonly ChangefeedRow[],
+  run: Run,
+): RegionRow[] {
+  const rows: RegionRow[] = [];
+  for (const cluster of ['upstream', 'recovery'] as const) {
+    const mine = stores.filter(({ status }) => status.store.cluster === cluster);
+    const running = mine.filter(({ health }) => health !== 'down');
+    const table = new RegionTable<Best>();
+    for (const best of bestOf(running.length > 0 ? running : mine)) table.upsert(best);
+    for (const best of table.all())
+      rows.push(regionRow(best, cluster, cluster === 'upstream' ? changefeeds : [], run));
+  }
+  return rows;
+}
+
+/** Per Region what its leader says, else who has the newest epoch; older epochs first. */
+function bestOf(stores: readonly ShownStore[]): Best[] {
+  const found = new Map<RegionId, Best>();
+  for (const { status, health } of stores) {
+    for (const led of status.regions) {
+      const leader = led.leader && health !== 'down' ? status.store.id : 0;
+      const known = found.get(led.region.id);
+      if (known === undefined || beats(led, leader, known))
+        found.set(led.region.id, { region: led.region, led, leader });
+    }
+  }
+  return [...found.values()].sort(
+    (a, b) => a.region.epoch.version - b.region.epoch.version || a.region.id - b.region.id,
+  );
+}
+
+function beats(led: LedRegion, leader: StoreId, known: Best): boolean {
+  if ((leader !== 0) !== (known.leader !== 0)) return leader !== 0;
+  if (leader !== 0) return led.term > known.led.term;
+  const { epoch } = led.region;
+  const other = known.region.epoch;
+  return epoch.version > other.version || (epoch.version === other.version && epoch.confVer > other.confVer);
+}
+
+function regionRow(
+  { region, led, leader }: Best,
+  cluster: RegionRow['cluster'],
+  changefeeds: readonly ChangefeedRow[],
+  run: Run,
+): RegionRow {
+  const isLed = leader !== 0;
+  return {
+    id: region.id,
+    cluster,
+    startKey: region.startKey,
+    endKey: region.endKey,
+    startWords: describeBoundary(region.startKey, 'start'),
+    endWords: describeBoundary(region.endKey, 'end'),
+    confVer: region.epoch.confVer,
+    version: region.epoch.version,
+    leader,
+    stores: region.peers.map((peer) => peer.storeId),
+    maxTs: led.maxTs,
+    resolvedTs: isLed ? led.resolvedTs : TS_ZERO,
+    checkpointTs: checkpointOver(region, changefeeds, run),
+    inFlight: isLed ? led.inFlight : [],
+    inFlightTotal: isLed ? led.inFlightTotal : 0,
+    heldBy: isLed ? led.heldBy : ['held.no-leader'],
+    keys: led.keys,
+    bytes: led.bytes,
+    ...run.watch.rates.region(region.id),
+  };
+}
+
+/** The smallest checkpoint of the changefeeds that cover the Region. */
+function checkpointOver(region: Region, changefeeds: readonly ChangefeedRow[], run: Run): Ts {
+  let checkpoint: Ts | null = null;
+  for (const row of changefeeds) {
+    const range = changefeedRange(row.id, run);
+    if (range === null || !rangesOverlap(region, range)) continue;
+    checkpoint = checkpoint === null ? row.checkpointTs : minTs(checkpoint, row.checkpointTs);
+  }
+  return checkpoint ?? TS_ZERO;
+}
+
+function changefeedRange(id: string, { scenario, conductor }: Run): KeyRange | null {
+  for (const spec of scenario.cluster.changefeeds)
+    if (spec.id === id) return encodedRange(spec.startKey, spec.endKey);
+  for (const command of scenario.commands.slice(0, conductor.executed)) {
+    if (command.do === 'createChangefeed' && command.changefeed === id) {
+      return encodedRange(command.startKey ?? '', command.endKey ?? '');
+    }
+  }
+  return null;
+}
+
+function encodedRange(startKey: string, endKey: string): KeyRange {
+  return {
+    startKey: startKey === '' ? '' : encodeRawKey(startKey),
+    endKey: endKey === '' ? '' : encodeRawKey(endKey),
+  };
+}
+
+/* ---- the other servers ------------------------------------------------------------------------------------ */
+
+function processRows(world: World): ProcessRow[] {
+  const rows: ProcessRow[] = [];
+  for (const process of world.allProcesses()) {
+    const { id, kind, cluster, zone, health } = process;
+    rows.push({ id, kind, cluster, az: zone, health, clockOffsetUs: world.wallOffsetUs(process) });
+  }
+  return rows;
+}
+
+/** As the owner has them; without an owner, what it persisted last. Lags are measured now, with PD's clock. */
+export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
+  const pdNowUs = world.now + world.wallOffsetUs(world.process(pdLeader(world)));
+  const lag = (ts: Ts): number | null => {
+    const us = lagUs(pdNowUs, ts);
+    return us < 0 ? null : us;
+  };
+  return captureClusters(world).flatMap((cluster, i): ChangefeedRow[] => {
+    let owned: CaptureStatus['changefeeds'] = null;
+    for (const process of cluster) {
+      if (process.health !== 'down') owned = captureActor(process).status().changefeeds ?? owned;
+    }
+    owned ??= [...watch.changefeedPositions()]
+      .filter(([id]) => captures(world, id)[0] === cluster[0])
+      .map(([id, position]) => ownerless(id, position));
+    return owned.map((row) => ({
+      ...row,
+      ...(i === 0 ? {} : { copiesBack: true }),
+      checkpointLagUs: lag(row.checkpointTs),
+      resolvedLagUs: lag(row.resolvedTs),
+    }));
+  });
+}
+
+function ownerless(id: string, { checkpoint, resolved }: Position): ChangefeedRow {
+  return {
+    id,
+    state: 'no owner',
+    checkpointTs: checkpoint,
+    resolvedTs: resolved,
+    checkpointLagUs: null,
+    resolvedLagUs: null,
+    spans: [],
+    heldBy: [['held.no-owner']],
+  };
+}

@@ -1,0 +1,345 @@
+import type { RegionRow } from '../../model/frame.ts';
+import type {
+  FollowerProgress,
+  Inspection,
+  InspectionFact,
+  LogMatrix,
+  LogMatrixRow,
+  OfferedAction,
+} from '../../model/inspection.ts';
+import type { Phrase, Statement } from '../../model/words/index.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import { formatDuration } from '../../model/time.ts';
+import { formatTs } from '../../model/ts.ts';
+import type { Process } from '../../sim/process.ts';
+import type { PeerDetail } from '../../systems/tikv/index.ts';
+import { frameOf } from './frame.ts';
+import { fact, label, offer, realFacts, verbatim, yesOrNo } from './inspection.ts';
+import { storeIds, storeProcess, storeActor } from '../servers/stores.ts';
+import { mergeTarget } from '../actions/regions.ts';
+import type { Run } from '../run/run.ts';
+import { pdOf } from '../servers/pd.ts';
+
+/** Log columns shown: what a panel is wide enough for. */
+const COLUMNS = 24;
+
+interface Detail {
+  readonly store: StoreId;
+  readonly process: Process;
+  readonly peer: PeerDetail;
+}
+
+export function inspectRegion(id: RegionId, run: Run): Inspection | null {
+  const row = frameOf(run).regions.find((region) => region.id === id);
+  if (row === undefined) return null;
+  const details = detailsOf(row, run);
+  return {
+    ref: `region:${id}`,
+    title: `Region ${id}`,
+    subtitle: ['inspect.region', row.startWords, row.endWords, row.leader],
+    facts: [
+      ...realFacts(run.scenario.cluster.regions?.[id - 1]),
+      ...regionFacts(row),
+      ...(row.cluster === 'upstream' ? idleFacts(id, run) : []),
+      ...raftFacts(row, details, run),
+    ],
+    log: logMatrix(row, details, run),
+    actions: row.cluster === 'upstream' ? regionActions(row, run) : [],
+  };
+}
+
+export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspection | null {
+  const frame = frameOf(run);
+  const shown = frame.peers.find((peer) => peer.region === region && peer.store === store);
+  if (shown === undefined) return null;
+  const row = frame.regions.find((each) => each.id === region);
+  const process = run.world.process(storeProcess(store));
+  const detail = storeActor(process).detail(region, 1, 0, run.world.now);
+  const facts = [
+    fact(
+      'raft',
+      'role',
+      shown.member === 'voter' ? shown.role : ['inspect.role', shown.role, label(shown.member)],
+      'role',
+    ),
+    fact('raft', 'peerId', shown.peer, 'peer'),
+    fact('raft', 'term', shown.term, 'term'),
+    fact('raft', 'follows', shown.lead === 0 ? label('nobody') : `peer ${shown.lead}`, 'leader'),
+    fact('log', 'lastIndex', shown.last),
+    fact('log', 'onDisk', shown.persisted, 'persisted'),
+    fact('log', 'committed', shown.commit, 'committed'),
+    fact('log', 'applied', shown.applied, 'applied'),
+  ];
+  if (shown.role === 'follower')
+    facts.push(
+      fact('raft', 'electionTimeoutLeft', `${Math.round(shown.electionLeft * 100)} %`, 'election timeout'),
+    );
+  if (shown.votesNeeded > 0) {
+    facts.push(
+      fact(
+        'raft',
+        'votes',
+        ['inspect.votes', shown.votesGranted, shown.votesRejected, shown.votesNeeded],
+        'vote',
+      ),
+    );
+  }
+  if (shown.note !== '') facts.push(fact('raft', 'now', shown.note));
+  if (detail !== null) facts.push(...detailFacts(detail), ...relayFacts(detail, run));
+  const actions = [
+    offer(`lead Region ${region} from store ${store}`, { do: 'transferLeader', region, store }, run),
+  ];
+  return {
+    ref: `peer:${region}@${store}`,
+    title: ['inspect.peer', region, store],
+    subtitle: row === undefined ? shown.role : `${shown.role}, ${row.startWords} … ${row.endWords}`,
+    facts,
+    log: row === undefined ? null : logMatrix(row, detailsOf(row, run), run),
+    actions:
+      row?.cluster === 'upstream'
+        ? [...actions, ...regionActions(row, run).filter(({ action }) => action.do !== 'transferLeader')]
+        : [],
+  };
+}
+
+/** Who votes, in words: both halves where two configurations are in force. */
+function memberFacts({ region, status }: PeerDetail): InspectionFact[] {
+  const { config } = status;
+  const names = (ids: readonly number[]): Phrase =>
+    ids.length === 0
+      ? label('nobody')
+      : ids
+          .map((id) => {
+            const store = region.peers.find((peer) => peer.id === id)?.storeId;
+            return store === undefined ? `peer ${id}` : `store ${store}`;
+          })
+          .join(', ');
+  const joint = config.outgoing.length > 0;
+  const facts = [
+    fact('members', joint ? 'votersToCome' : 'voters', names(config.incoming), 'joint consensus'),
+  ];
+  if (joint) {
+    facts.push(
+      fact('members', 'votersUntilThen', names(config.outgoing), 'joint consensus'),
+      fact('members', 'toAgree', label('bothMajorities'), 'joint consensus'),
+    );
+  }
+  if (config.learners.length > 0) facts.push(fact('members', 'learners', names(config.learners), 'learner'));
+  if (config.learnersNext.length > 0)
+    facts.push(fact('members', 'learnersToCome', names(config.learnersNext), 'learner'));
+  return facts;
+}
+
+/** What the leader knows of each follower, one line each. */
+function progressFacts({ region, peer, status }: PeerDetail): InspectionFact[] {
+  return status.progress
+    .filter((pr) => pr.id !== peer)
+    .map((pr) => {
+      const store = region.peers.find((each) => each.id === pr.id)?.storeId ?? 0;
+      const { match, next, state, inflight, paused, pendingSnapshot, recentActive } = pr;
+      const says: Statement = [
+        'inspect.progress',
+        match,
+        next,
+        state,
+        inflight,
+        paused,
+        pendingSnapshot,
+        recentActive,
+      ];
+      return fact('progress', verbatim(`store ${store}`), says, 'Progress');
+    });
+}
+
+/** From whom each replica gets entries, where some pass them on. */
+function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionFact[] {
+  if (run.scenario.config.replication.mode === 'leader') return [];
+  const storeOf = (id: number): number => region.peers.find((each) => each.id === id)?.storeId ?? 0;
+  return status.progress
+    .filter((pr) => pr.id !== peer)
+    .map((pr) => fact('getsEntries', verbatim(`store ${storeOf(pr.id)}`), sourceOf(pr, storeOf(pr.agent))));
+}
+
+/** From whom a follower gets its entries. `agentStore` is the store of its agent, if it has one. */
+function sourceOf(
+  { state, agent, direct }: PeerDetail['status']['progress'][number],
+  agentStore: StoreId,
+): Statement {
+  if (state === 'snapshot' && agent !== 0) return ['inspect.snapshot-from', agentStore];
+  if (direct !== null) return ['inspect.from-leader', direct];
+  return agent === 0 ? label('fromLeaderAsRelay') : ['inspect.from-relay', agentStore];
+}
+
+function voteFacts({ region, status }: PeerDetail): InspectionFact[] {
+  return status.votes.map(({ id, granted }) => {
+    const store = region.peers.find((each) => each.id === id)?.storeId ?? 0;
+    return fact('votes', verbatim(`store ${store}`), label(granted ? 'for' : 'against'), 'vote');
+  });
+}
+
+function detailFacts(detail: PeerDetail): InspectionFact[] {
+  const facts = [
+    fact('epoch', 'confVer', detail.region.epoch.confVer, 'RegionEpoch'),
+    fact('epoch', 'version', detail.region.epoch.version, 'RegionEpoch'),
+    fact('cdc', 'observed', yesOrNo(detail.observed), 'observe id'),
+  ];
+  if (detail.status.role === 'leader') {
+    facts.push(
+      fact(
+        'leader',
+        'leaseLeft',
+        detail.leaseLeftUs === 0 ? label('noLease') : formatDuration(detail.leaseLeftUs),
+        'lease',
+      ),
+      fact('leader', 'mayStampWrites', label(detail.synced ? 'yes' : 'awaitsTimestamps'), 'causal timestamp'),
+    );
+  }
+  facts.push(...memberFacts(detail), ...progressFacts(detail), ...voteFacts(detail));
+  if (detail.merging !== 0) facts.push(fact('merge', 'into', `Region ${detail.merging}`, 'merge'));
+  return facts;
+}
+
+/** Why PD leaves the Region as it is. */
+function idleFacts(id: RegionId, { world }: Run): InspectionFact[] {
+  return pdOf(world)
+    .state.idleAbout(id, world.now)
+    .map(([name, why]) => fact('nothingToDo', verbatim(name), why));
+}
+
+function regionFacts(row: RegionRow): InspectionFact[] {
+  const facts = [
+    fact('range', 'from', row.startWords),
+    fact('range', 'to', row.endWords),
+    fact('epoch', 'confVer', row.confVer, 'RegionEpoch'),
+    fact('epoch', 'version', row.version, 'RegionEpoch'),
+    fact('replicas', 'stores', row.stores.join(', '), 'peer'),
+    fact('replicas', 'leader', row.leader === 0 ? label('none') : `store ${row.leader}`, 'leader'),
+    fact('data', 'keys', row.keys),
+    fact('data', 'bytes', row.bytes),
+    fact('data', 'writesPerSecond', row.writeQps),
+    fact('data', 'readsPerSecond', row.readQps),
+    fact('tide', 'largestAppliedTs', formatTs(row.maxTs), 'Ts'),
+    fact('tide', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
+    fact('tide', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
+    fact('tide', 'locks', row.inFlightTotal, 'memory lock'),
+  ];
+  if (row.heldBy !== null) facts.push(fact('tide', 'heldBy', row.heldBy, 'resolved ts'));
+  for (const { lock, key, ts, sinceUs } of row.inFlight.slice(0, 5)) {
+    const [group, term] = IN_FLIGHT[lock];
+    facts.push(fact(group, verbatim(key), ['inspect.lock', formatTs(ts), formatDuration(sinceUs)], term));
+  }
+  return facts;
+}
+
+/** By the kind of lock: the group of the fact, and its term in the glossary. */
+const IN_FLIGHT = {
+  memory: ['memoryLocks', 'memory lock'],
+  transaction: ['transactionLocks', 'start ts'],
+  none: ['unappliedWrites', 'resolved ts'],
+} as const;
+
+/** The group as its leader has it, and the term and vote of each replica. */
+function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): InspectionFact[] {
+  const facts: InspectionFact[] = [];
+  const leader = details.find(({ store }) => store === row.leader);
+  if (leader !== undefined) {
+    const left = leader.peer.leaseLeftUs;
+    facts.push(
+      fact('raft', 'term', leader.peer.status.term, 'term'),
+      fact('raft', 'leaseLeft', left === 0 ? label('noLease') : formatDuration(left), 'lease'),
+      ...memberFacts(leader.peer),
+      ...progressFacts(leader.peer),
+      ...relayFacts(leader.peer, run),
+    );
+  }
+  for (const { store, peer } of details) {
+    const { term, vote } = peer.status;
+    facts.push(fact('votes', verbatim(`store ${store}`), ['inspect.vote', vote, term], 'vote'));
+  }
+  return facts;
+}
+
+function regionActions(row: RegionRow, run: Run): OfferedAction[] {
+  const { id } = row;
+  const actions = [offer(`split Region ${id} in the middle`, { do: 'splitRegion', region: id }, run)];
+  const rows = pdOf(run.world).state.regions();
+  const at = rows.findIndex(({ region }) => region.id === id);
+  const before = rows[at - 1]?.region;
+  const after = mergeTarget(id, run.world);
+  if (after !== null)
+    actions.push(
+      offer(
+        `merge into Region ${after.id}, the next one`,
+        { do: 'mergeRegion', region: id, target: after.id },
+        run,
+      ),
+    );
+  if (at > 0 && before !== undefined) {
+    actions.push(
+      offer(
+        `merge into Region ${before.id}, the one before`,
+        { do: 'mergeRegion', region: id, target: before.id },
+        run,
+      ),
+    );
+  }
+  for (const store of row.stores) {
+    actions.push(
+      offer(`transfer the leader to store ${store}`, { do: 'transferLeader', region: id, store }, run),
+    );
+  }
+  const stores = storeIds(run.world);
+  for (const to of stores.filter((store) => !row.stores.includes(store))) {
+    actions.push(offer(`add a replica on store ${to}`, { do: 'addPeer', region: id, store: to }, run));
+    for (const from of row.stores) {
+      const words = `move the replica on store ${from} to store ${to}`;
+      actions.push(offer(words, { do: 'movePeer', region: id, from, to }, run));
+    }
+  }
+  for (const store of row.stores)
+    actions.push(
+      offer(`remove the replica from store ${store}`, { do: 'removePeer', region: id, store }, run),
+    );
+  return actions;
+}
+
+/* ---- the raft logs side by side ------------------------------------------------------------------------------ */
+
+function detailsOf(row: RegionRow, run: Run): Detail[] {
+  const found: Detail[] = [];
+  for (const store of row.stores) {
+    const process = run.world.process(storeProcess(store));
+    const peer = storeActor(process).detail(row.id, 1, 0, run.world.now);
+    if (peer !== null) found.push({ store, process, peer });
+  }
+  return found;
+}
+
+function logMatrix(row: RegionRow, details: readonly Detail[], run: Run): LogMatrix | null {
+  if (details.length === 0) return null;
+  const last = Math.max(...details.map(({ peer }) => peer.status.lastIndex));
+  const first = Math.max(1, last - COLUMNS + 1);
+  const leader = details.find(({ store }) => store === row.leader);
+  const rows = details.map(({ store, process, peer }): LogMatrixRow => {
+    const detail = storeActor(process).detail(row.id, first, last - first + 1, run.world.now) ?? peer;
+    const seen =
+      leader === undefined || leader.store === store
+        ? undefined
+        : leader.peer.status.progress.find(({ id }) => id === detail.peer);
+    return {
+      store,
+      leader: leader?.store === store,
+      terms: detail.terms,
+      commit: detail.status.commit,
+      applied: detail.applied,
+      persisted: detail.persisted,
+      progress: seen === undefined ? null : followerProgress(seen),
+    };
+  });
+  return { first, rows };
+}
+
+function followerProgress(seen: PeerDetail['status']['progress'][number]): FollowerProgress {
+  const { match, next, state, inflight, paused, pendingSnapshot, recentActive } = seen;
+  return { match, next, state, inflight, paused, pendingSnapshot, recentActive };
+}

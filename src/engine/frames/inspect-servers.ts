@@ -1,0 +1,113 @@
+import { nameOfSpan } from '../../model/catalogue.ts';
+import type { InspectionFact } from '../../model/inspection.ts';
+import { formatDuration } from '../../model/time.ts';
+import { formatTs } from '../../model/ts.ts';
+import type { Process } from '../../sim/process.ts';
+import type { World } from '../../sim/world.ts';
+import type { Run } from '../run/run.ts';
+import { captureActor } from '../servers/captures.ts';
+import { clientActor } from '../servers/clients.ts';
+import { etcdRow } from '../servers/etcd.ts';
+import { etcdInside, pdOf } from '../servers/pd.ts';
+import { frameOf, tablesRow } from './frame.ts';
+import { fact, label, verbatim, yesOrNo } from './inspection.ts';
+
+const TOTALS = ['issued', 'acked', 'failed', 'unknown', 'inFlight'] as const;
+
+export function clientFacts(process: Process): InspectionFact[] {
+  const client = clientActor(process);
+  const totals = client.totals();
+  return [
+    ...TOTALS.map((name) => fact('operations', name, totals[name])),
+    ...client.status().map(({ id, says }) => fact('workloads', verbatim(id), says)),
+  ];
+}
+
+export function pdFacts(process: Process, { world }: Run): InspectionFact[] {
+  const row = pdOf(world, process.id).status();
+  return [
+    fact('tso', 'leader', yesOrNo(row.leader), 'leader'),
+    fact('tso', 'lastGranted', formatTs(row.tso), 'TSO'),
+    fact('tso', 'durableUpTo', `${row.savedMs} ms`, 'TSO window'),
+    ...embeddedEtcdFacts(process, world),
+    ...row.operators.map((says, i) => fact('operators', verbatim(i + 1), says, 'operator')),
+    ...(row.leader
+      ? pdOf(world, process.id)
+          .state.idle(world.now)
+          .map(([name, why]) => fact('nothingToDo', verbatim(name), why))
+      : []),
+  ];
+}
+
+export function etcdFacts(_: Process, { world }: Run): InspectionFact[] {
+  const row = etcdRow(world);
+  return row === null
+    ? []
+    : [
+        fact('etcd', 'revision', row.revision),
+        fact('etcd', 'leases', row.leases, 'lease'),
+        fact('election', 'owner', row.owner ?? label('nobody'), 'owner'),
+        fact('election', 'leaseLeft', formatDuration(row.ownerLeaseLeftUs), 'lease'),
+      ];
+}
+
+export function consumerFacts({ id }: Process, run: Run): InspectionFact[] {
+  const reader = frameOf(run).targets.find((target) => target.reader?.process === id)?.reader;
+  if (reader === undefined || reader === null) return [];
+  return [
+    fact('data', 'rows', reader.rows),
+    fact('data', 'duplicates', reader.repeated),
+    fact('data', 'outOfOrder', reader.backwards),
+    ...(run.scenario.cluster.tables === undefined ? [] : [fact('data', 'beforeDdl', reader.beforeDdl)]),
+  ];
+}
+
+/** A compute node shows the views that it runs, the coordinator where each view runs, the front end its statement. */
+export function streamFacts({ id, kind }: Process, run: Run): InspectionFact[] {
+  const row = frameOf(run).streams.find(({ processes }) => processes.some((each) => each.id === id));
+  if (row === undefined) return [];
+  if (kind === 'stream-frontend') return [fact('process', 'statement', row.running || label('none'))];
+  if (kind === 'stream-meta')
+    return row.views.map(({ name, process }) => fact('views', verbatim(name), process));
+  return row.views
+    .filter(({ process }) => process === id)
+    .map(({ name, sql }) => fact('views', verbatim(name), sql));
+}
+
+function embeddedEtcdFacts({ id, health }: Process, world: World): InspectionFact[] {
+  const etcd = etcdInside(world, id);
+  if (etcd === null || health === 'down') return [];
+  return [
+    fact('etcd', 'leader', etcd.leader === '' ? label('nobody') : etcd.leader, 'leader'),
+    fact('etcd', 'revision', etcd.revision, 'etcd'),
+  ];
+}
+
+export function captureFacts(process: Process, run: Run): InspectionFact[] {
+  const { capture } = captureActor(process).status();
+  if (process.health === 'down') return [];
+  const facts = [
+    fact('capture', 'identity', capture.capture === '' ? label('notRegistered') : capture.capture, 'capture'),
+    fact('capture', 'owner', yesOrNo(capture.owner), 'owner'),
+    fact('capture', 'sorterRows', capture.sorterDepth, 'sorter'),
+    fact('capture', 'sorterGate', formatTs(capture.gateTs), 'resolved ts'),
+    fact('capture', 'sinkInFlight', capture.sinkInFlight, 'sink'),
+    fact('capture', 'rowsPerSecond', capture.eventsPerS),
+  ];
+  const catalogue = tablesRow(run)?.catalogue;
+  for (const span of capture.spans) {
+    const group = verbatim(`${span.changefeed} ${nameOfSpan(catalogue, span.span) ?? span.span}`);
+    facts.push(
+      fact(group, 'state', span.tableState, 'replication set'),
+      fact(
+        group,
+        'regionsInitialized',
+        ['inspect.part-of', span.regionsInitialized, span.regions],
+        'INITIALIZED',
+      ),
+      fact(group, 'resolvedTs', formatTs(span.resolvedTs), 'resolved ts'),
+      fact(group, 'checkpoint', formatTs(span.checkpointTs), 'checkpointTs'),
+    );
+  }
+  return facts;
+}

@@ -1,0 +1,71 @@
+import type { InspectionFact, OfferedAction } from '../../model/inspection.ts';
+import type { StoreId } from '../../model/ids.ts';
+import { formatDuration } from '../../model/time.ts';
+import type { Ts } from '../../model/ts.ts';
+import { formatTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
+import type { Process } from '../../sim/process.ts';
+import type { Run } from '../run/run.ts';
+import { pdOf } from '../servers/pd.ts';
+import { hasDisk, storeActor } from '../servers/stores.ts';
+import { fact, label, offer, realFacts, verbatim } from './inspection.ts';
+
+/** Regions named at most: the first ones tell why. */
+const REGIONS_MAX = 5;
+
+export function storeFacts(process: Process, run: Run): InspectionFact[] {
+  const { store } = storeActor(process).status(run.world.now);
+  return [
+    ...standingFacts(process, run),
+    fact('disk', 'slowScore', store.slowScore),
+    fact('store', 'peers', store.peers, 'peer'),
+    fact('store', 'leaders', process.health === 'down' ? 0 : store.leaders, 'leader'),
+    fact('store', 'diskQueue', store.raftLogQueue),
+    fact('store', 'applyQueue', store.applyQueue, 'applied'),
+    fact('store', 'cdcQueue', store.cdcQueue, 'endpoint'),
+    fact('timestamps', 'next', formatTs(store.clockTs), 'causal timestamp'),
+    fact('timestamps', 'behindPd', behind(store.clockTs, run), 'causal timestamp'),
+    fact('timestamps', 'leftInTheCache', store.tsCached, 'CausalTsProvider'),
+    fact('writes', 'prePropose', store.preProposeUs === null ? '—' : formatDuration(store.preProposeUs)),
+  ];
+}
+
+/** How far a store's clock or cache stands behind (or ahead of) what PD would grant now, by the physical parts. */
+function behind(clockTs: Ts, run: Run): string {
+  const pdTs = pdOf(run.world).status().tso;
+  if (clockTs === TS_ZERO || pdTs === TS_ZERO) return '—';
+  return `${physicalMs(pdTs) - physicalMs(clockTs)} ms`;
+}
+
+/** How a store stands with PD, and what keeps one that is leaving. */
+function standingFacts(process: Process, { world, scenario }: Run): InspectionFact[] {
+  const { store } = storeActor(process).status(world.now);
+  if (store.cluster !== 'upstream') return [];
+  const pd = pdOf(world).state;
+  const standing = pd.storeStanding(store.id);
+  if (standing === null) return [];
+  const facts = [...realFacts(scenario.cluster.stores[store.id - 1]), fact('pd', 'state', standing.state)];
+  const labels = Object.entries(standing.labels).map(([key, value]) => `${key}=${value}`);
+  if (labels.length > 0) facts.push(fact('pd', 'labels', labels.join(', ')));
+  if (standing.evicted) facts.push(fact('pd', 'mayLead', label('no')));
+  if (!hasDisk(process)) facts.push(fact('disk', 'lost', label('yes')));
+  if (standing.state !== 'Offline') return facts;
+  const left = pd.regions().filter(({ region }) => region.peers.some(({ storeId }) => storeId === store.id));
+  facts.push(fact('pd', 'replicasLeft', left.length));
+  for (const { region } of left.slice(0, REGIONS_MAX))
+    for (const [name, why] of pd.idleAbout(region.id, world.now))
+      if (name === 'rule-checker') facts.push(fact('stillThere', verbatim(`Region ${region.id}`), why));
+  return facts;
+}
+
+export function storeActions(store: StoreId, run: Run): OfferedAction[] {
+  const standing = pdOf(run.world).state.storeStanding(store);
+  return [
+    standing?.state === 'Offline'
+      ? offer(`keep store ${store} in service`, { do: 'cancelDeleteStore', store }, run)
+      : offer(`take store ${store} out of service`, { do: 'deleteStore', store }, run),
+    standing?.evicted === true
+      ? offer(`let store ${store} lead again`, { do: 'evictLeader', store, state: 'off' }, run)
+      : offer(`keep store ${store} free of leaders`, { do: 'evictLeader', store }, run),
+    offer(`lose the disk of store ${store}`, { do: 'loseDisk', store }, run),
+  ];
+}

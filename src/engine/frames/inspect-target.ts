@@ -1,0 +1,87 @@
+import type { SqlTableRow } from '../../model/frame.ts';
+import type { InspectionFact } from '../../model/inspection.ts';
+import type { Statement } from '../../model/words/index.ts';
+import type { Process } from '../../sim/process.ts';
+import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
+import { undoSqlOf } from '../recovery/index.ts';
+import { fact, verbatim } from './inspection.ts';
+
+/** Messages of a partition that are shown: the newest ones. */
+const SHOWN_MAX = 12;
+const LETTERS_MAX = 600;
+/** Rows of a table that are shown. */
+const ROWS_MAX = 50;
+
+/** The newest messages of each partition. */
+export function brokerFacts(process: Process): InspectionFact[] {
+  const facts: InspectionFact[] = [];
+  for (const [topic, logs] of brokerActor(process).status())
+    for (const [partition, log] of logs.entries()) {
+      const from = Math.max(0, log.length - SHOWN_MAX);
+      const group = verbatim(`${topic}, partition ${partition}`);
+      log.slice(from).forEach(({ key, value }, i) => {
+        facts.push(fact(group, verbatim(`offset ${from + i}`), printable(key + value)));
+      });
+    }
+  return facts;
+}
+
+/** Every file, with how it begins. */
+export function objectStoreFacts(process: Process): InspectionFact[] {
+  const store = objectStoreActor(process);
+  return store.paths().map((path) => fact('files', verbatim(path), printable(store.bodyOf(path) ?? '')));
+}
+
+/** The newest transactions as they were written, and the rows that they led to. */
+export function sqlServerFacts(process: Process): InspectionFact[] {
+  const server = sqlServerActor(process);
+  const from = Math.max(0, server.log.length - SHOWN_MAX);
+  const txns = server.log
+    .slice(from)
+    .map(({ statements }, i) =>
+      fact('transactions', verbatim(from + i + 1), printable(statements.join(';\n'))),
+    );
+  const rows = server.status().flatMap((table) => [
+    ...definitionFacts(verbatim(`DESCRIBE ${table.name}`), table),
+    ...server
+      .rows(table.name)
+      .slice(0, ROWS_MAX)
+      .map(({ id, cells }) =>
+        fact(
+          verbatim(table.name),
+          verbatim(id),
+          cells
+            .slice(1)
+            .map((cell) => cell ?? 'NULL')
+            .join(', '),
+        ),
+      ),
+  ]);
+  return [...txns, ...rows];
+}
+
+export function definitionFacts(group: Statement, { columns, indexes, rows }: SqlTableRow): InspectionFact[] {
+  return [
+    fact(group, 'columns', columns.join(', ')),
+    ...(indexes.length === 0 ? [] : [fact(group, 'indexes', indexes.join(', '))]),
+    fact(group, 'rows', rows),
+  ];
+}
+
+/** The first transactions of an undo, as SQL. */
+export function undoFacts(process: Process): InspectionFact[] {
+  const txns = undoSqlOf(process)
+    .split('BEGIN;\n')
+    .slice(1, 1 + SHOWN_MAX);
+  return txns.map((statements, i) => fact('transactions', verbatim(i + 1), printable(statements)));
+}
+
+/** Lengths of frames and the like are no letters; lines stay lines. */
+function printable(bytes: string): string {
+  let out = '';
+  for (const letter of bytes.slice(0, LETTERS_MAX)) {
+    if (letter === '\r') continue;
+    out += letter < ' ' && letter !== '\n' ? '·' : letter;
+  }
+  return bytes.length > LETTERS_MAX ? `${out}…` : out;
+}

@@ -1,0 +1,199 @@
+import type { EntityRef, Inspection, InspectionFact } from '../../model/inspection.ts';
+import type { Phrase } from '../../model/words/index.ts';
+import { formatDuration, formatInstant } from '../../model/time.ts';
+import { formatTs } from '../../model/ts.ts';
+import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
+import { targetRows } from '../servers/targets.ts';
+import { changefeedRows, tablesRow } from './frame.ts';
+import { familyOf, flightSeq, labelOf } from '../servers/flights.ts';
+import { fact, label, offer, verbatim } from './inspection.ts';
+import { storeActions } from './inspect-store.ts';
+import { inspectPeer, inspectRegion } from './inspect-region.ts';
+import { raftBatchOf, raftMessageFacts } from './inspect-message.ts';
+import { rowFacts, rowsOf } from './inspect-rows.ts';
+import { definitionFacts } from './inspect-target.ts';
+import { storeProcess, isStore, storeActor } from '../servers/stores.ts';
+import type { Run } from '../run/run.ts';
+import { captureActor } from '../servers/captures.ts';
+import { SERVER_STATUSES } from './servers.ts';
+import type { Delivery } from '../../sim/item.ts';
+import type { World } from '../../sim/world.ts';
+
+/** Full detail of one thing; null when there is no such thing (any more). */
+export function inspect(ref: EntityRef, run: Run): Inspection | null {
+  const colon = ref.indexOf(':');
+  const kind = ref.slice(0, colon);
+  const name = ref.slice(colon + 1);
+  switch (kind) {
+    case 'region':
+      return inspectRegion(Number(name), run);
+    case 'peer': {
+      const [region, store] = name.split('@');
+      return inspectPeer(Number(region), Number(store), run);
+    }
+    case 'store':
+      return inspectProcess(storeProcess(Number(name)), ref, run);
+    case 'process':
+    case 'capture':
+      return inspectProcess(name, ref, run);
+    case 'changefeed':
+      return inspectChangefeed(name, run);
+    case 'table':
+      return inspectTable(name, run);
+    case 'message':
+      return inspectMessage(Number(name), run);
+    default:
+      return null;
+  }
+}
+
+/* ---- processes ------------------------------------------------------------------------------------------- */
+
+function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null {
+  const { world } = run;
+  if (!world.hasProcess(id)) return null;
+  const process = world.process(id);
+  const { health, zone, incarnation, kind, cluster } = process;
+  const facts: InspectionFact[] = [
+    fact('process', 'health', label(health)),
+    fact('process', 'zone', zone),
+    fact('process', 'starts', incarnation),
+    fact('process', 'wallClock', offset(world.wallOffsetUs(process)), 'clock skew'),
+  ];
+  if (process.fsyncUs !== null)
+    facts.push(fact('disk', 'lastFsync', formatDuration(process.fsyncUs), 'fsync'));
+  if (process.disk.depth > 0) facts.push(fact('disk', 'writesWaiting', process.disk.depth));
+  for (const [lane, { depth, asideDepth }] of process.lanes)
+    facts.push(fact('lanes', verbatim(lane), ['inspect.lane', depth, asideDepth]));
+  if (process.held.length > 0) facts.push(fact('process', 'heldWhilePaused', process.held.length));
+  facts.push(...SERVER_STATUSES[kind].facts(process, run));
+  const store = isStore(process) ? storeActor(process).status(world.now).store.id : null;
+  const name = store === null ? id : `store ${store}`;
+  const actions = [
+    offer(`kill ${name}`, { do: 'kill', process: id }, run),
+    offer(`restart ${name}`, { do: 'restart', process: id }, run),
+    offer(`pause ${name}`, { do: 'pause', process: id }, run),
+    offer(`resume ${name}`, { do: 'resume', process: id }, run),
+    ...(store !== null && cluster === 'upstream' ? storeActions(store, run) : []),
+  ];
+  if (kind === 'pd' && cluster === 'upstream')
+    actions.push(offer('make the leader of PD resign', { do: 'resignPd' }, run));
+  if (kind === 'capture' && captureActor(process).status().capture.owner)
+    actions.push(offer('make the owner resign', { do: 'resignOwner' }, run));
+  return {
+    ref,
+    title: store === null ? id : `Store ${store}`,
+    subtitle: ['inspect.process', kind, cluster, label(health)],
+    facts,
+    log: null,
+    actions,
+  };
+}
+
+/* ---- changefeeds, tables and messages ------------------------------------------------------------------------ */
+
+function inspectChangefeed(id: string, run: Run): Inspection | null {
+  const row = changefeedRows(run).find((each) => each.id === id);
+  if (row === undefined) return null;
+  const catalogue = tablesRow(run)?.catalogue;
+  const lag = (us: number | null): string => (us === null ? '—' : formatDuration(us));
+  const facts = [
+    fact('changefeed', 'state', row.state),
+    fact('changefeed', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
+    fact('changefeed', 'checkpointLag', lag(row.checkpointLagUs), 'checkpoint lag'),
+    fact('changefeed', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
+    fact('changefeed', 'resolvedTsLag', lag(row.resolvedLagUs), 'resolved ts'),
+    ...row.heldBy.map((held, i) => fact('heldBy', verbatim(i + 1), held)),
+    ...row.spans.map(({ span, state, primary, checkpointTs }) =>
+      fact(
+        'spans',
+        verbatim(nameOfSpan(catalogue, span) ?? span),
+        ['inspect.span', state, primary, formatTs(checkpointTs)],
+        'span',
+      ),
+    ),
+  ];
+  return {
+    ref: `changefeed:${id}`,
+    title: `Changefeed ${id}`,
+    // What holds it stands below, cause by cause.
+    subtitle: ['inspect.changefeed', row.state, row.spans.length],
+    facts,
+    log: null,
+    actions: [offer('make the owner resign', { do: 'resignOwner' }, run)],
+  };
+}
+
+function inspectTable(name: string, run: Run): Inspection | null {
+  const tables = tablesRow(run);
+  const table = tables && tablesAt(tables.catalogue, Infinity).find((each) => each.name === name);
+  if (!table) return null;
+  const { id, columns, indexes = [], changedTs } = table;
+  const names = columns.map((column) => column.name);
+  const downstream = targetRows(run, []).flatMap(({ process, tables: held = [] }) =>
+    held.flatMap((each) => (each.name === name ? definitionFacts(verbatim(process), each) : [])),
+  );
+  return {
+    ref: `table:${name}`,
+    title: name,
+    subtitle: ['inspect.schema', name, id, changedTs === undefined ? null : formatTs(changedTs)],
+    facts: [
+      ...definitionFacts(label('upstream'), { name, columns: names, indexes, rows: tables.rows[id] ?? 0 }),
+      ...downstream,
+    ],
+    log: null,
+    actions: [],
+  };
+}
+
+function inspectMessage(id: number, run: Run): Inspection | null {
+  const { world } = run;
+  const seq = flightSeq(id);
+  const flight = world.flight(seq);
+  if (flight === null) return null;
+  const { from, to, message, sentAt, dueAt, cause } = flight;
+  const facts = [
+    fact('message', 'number', seq),
+    fact('message', 'kind', message.kind),
+    fact('message', 'family', familyOf(flight, world)),
+    fact('message', 'size', ['inspect.bytes', message.bytes]),
+    fact('way', 'sent', formatInstant(sentAt)),
+    fact('way', 'due', formatInstant(dueAt)),
+    fact('way', 'left', formatDuration(Math.max(0, dueAt - world.now))),
+    fact('way', 'arrives', arrives(flight, world)),
+    fact('cause', 'sentDuring', ['inspect.item', cause]),
+  ];
+  const batch = raftBatchOf(message);
+  if (batch !== null) facts.push(...raftMessageFacts(batch));
+  const rows = rowsOf(message);
+  if (rows !== null) facts.push(...rowFacts(rows, tablesRow(run)?.catalogue));
+  for (const [name, value] of Object.entries(message)) {
+    if (name === 'kind' || name === 'bytes' || value === undefined || batch !== null) continue;
+    if (rows !== null && (name === 'rows' || name === 'txns')) continue;
+    facts.push(fact('content', verbatim(name), short(value)));
+  }
+  return {
+    ref: `message:${id}`,
+    title: labelOf(message),
+    subtitle: `${from} → ${to}`,
+    facts,
+    log: null,
+    actions: [],
+  };
+}
+
+function arrives(flight: Delivery, world: World): Phrase {
+  if (flight.fate !== 'arrives') return label('getsLost');
+  return world.doomed(flight) ? label('cannotArrive') : label('yes');
+}
+
+const CONTENT_CHARS_MAX = 200;
+
+function short(value: unknown): string {
+  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  return text.length > CONTENT_CHARS_MAX ? `${text.slice(0, CONTENT_CHARS_MAX)}…` : text;
+}
+
+function offset(us: number): Phrase {
+  return us === 0 ? label('clockRight') : ['inspect.clock-offset', formatDuration(Math.abs(us)), us > 0];
+}

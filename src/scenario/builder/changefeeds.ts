@@ -1,0 +1,178 @@
+import { must } from '../../base/assert.ts';
+import { REDO_DEFAULTS } from '../../model/recovery.ts';
+import { DEFAULT_SINK, parseSinkUri, type SinkKind, writesToTikv } from '../../model/sink-uri.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
+import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
+import { LIMITS } from '../document/limits.ts';
+import { runsUpstream, writesRawKeys, writesRows } from '../workloads/traits.ts';
+import { RECOVERY_ZONE } from './distances.ts';
+import { changed, type Edited, type Refusal, withCluster } from './refusal.ts';
+import { withCommands } from './renaming.ts';
+
+export const TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
+export type Target = (typeof TARGETS)[number];
+
+/** Faster than in a real system, as the other clocks of a new scenario are. */
+const REDO_LOG = { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS };
+const SYNCPOINT_EVERY_US = 2 * US_PER_S;
+const NO_SYNCPOINTS = {
+  syncpointIntervalUs: undefined,
+  syncpointAlign: undefined,
+  syncpointRetentionUs: undefined,
+};
+
+export function targetOf({ sink = DEFAULT_SINK }: ChangefeedSpec): SinkKind {
+  const spec = parseSinkUri(sink);
+  return spec.ok ? spec.value.kind : 'blackhole';
+}
+
+/** Into the second cluster if no other changefeed writes there, else into Kafka. It brings a capture if there is none. */
+export function addChangefeed(scenario: ScenarioDoc): Edited {
+  const { changefeeds, captures, clientAz: clientZone } = scenario.cluster;
+  if (changefeeds.length >= LIMITS.changefeeds) return 'limit';
+  let number = changefeeds.length + 1;
+  const isTaken = (id: string): boolean =>
+    changefeeds.some((changefeed) => changefeed.id === id) ||
+    scenario.commands.some((each) => 'changefeed' in each && each.changefeed === id);
+  while (isTaken(`cf-${number}`)) number++;
+  const id = `cf-${number}`;
+  const added = withCluster(scenario, {
+    captures: captures.length === 0 ? [{ az: clientZone }] : captures,
+    changefeeds: [...changefeeds, { id, ...DEFAULT_CHANGEFEED, sink: 'blackhole://' }],
+  });
+  const copied = setTarget(added, id, 'tikv');
+  return typeof copied === 'string' ? setTarget(added, id, 'kafka') : copied;
+}
+
+export function removeChangefeed(scenario: ScenarioDoc, id: string): Edited {
+  if (isReadByViews(scenario, id)) return 'views-read-it';
+  const commands = scenario.commands.map((each) =>
+    'changefeed' in each && each.changefeed === id ? null : each,
+  );
+  const changefeeds = scenario.cluster.changefeeds.filter((changefeed) => changefeed.id !== id);
+  return withSecondCluster(withCluster(withCommands(scenario, commands), { changefeeds }), scenario);
+}
+
+/** The protocol follows the load: Canal-JSON and CSV carry only rows of tables. */
+export function setTarget(scenario: ScenarioDoc, id: string, target: Target): Edited {
+  const { changefeeds, recovery } = scenario.cluster;
+  const next = withChangefeed(scenario, id, (changefeed) => {
+    if (isReadByViews(scenario, id)) return 'views-read-it';
+    const wholeTables = target === 's3' || target === 'mysql';
+    if (wholeTables && !writesOnlyRows(scenario)) return 'needs-tables';
+    const others = changefeeds.filter((other) => other !== changefeed);
+    const hasRedoElsewhere = recovery === null && others.some(({ redo }) => redo !== undefined);
+    if (target === 'tikv' && (hasRedoElsewhere || others.some((other) => targetOf(other) === 'tikv')))
+      return 'second-cluster-taken';
+    return changed(changefeed, {
+      sink: sinkUri(target, id, writesOnlyRows(scenario)),
+      redo: undefined,
+      bdrMode: undefined,
+      ...NO_SYNCPOINTS,
+      ...(wholeTables ? { spans: 1, splitKeys: undefined } : {}),
+    });
+  });
+  return typeof next === 'string' ? next : withSecondCluster(next, scenario);
+}
+
+export function setSpans(scenario: ScenarioDoc, id: string, spans: number): Edited {
+  return withChangefeed(scenario, id, (changefeed) => {
+    if (spans < 1 || spans > LIMITS.spans) return 'limit';
+    const target = targetOf(changefeed);
+    return target === 's3' || target === 'mysql' ? 'whole-tables' : { ...changefeed, spans };
+  });
+}
+
+export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): Edited {
+  return withChangefeed(scenario, id, (changefeed) => {
+    if (!isOn) return changed(changefeed, { redo: undefined });
+    // A run has one downstream to recover.
+    const isRecovered = targetOf(changefeed) === (scenario.cluster.recovery === null ? 'mysql' : 'tikv');
+    if (!isRecovered || changefeed.bdrMode === true) return 'needs-database';
+    return writesOnlyRows(scenario) ? { ...changefeed, redo: REDO_LOG } : 'needs-tables';
+  });
+}
+
+export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean): Edited {
+  return withChangefeed(scenario, id, (changefeed) => {
+    if (!isOn) return changed(changefeed, NO_SYNCPOINTS);
+    if (targetOf(changefeed) !== 'tikv' || changefeed.bdrMode === true) return 'needs-second-cluster';
+    return writesOnlyRows(scenario)
+      ? { ...changefeed, syncpointIntervalUs: SYNCPOINT_EVERY_US }
+      : 'needs-tables';
+  });
+}
+
+/** The changefeeds for the load that `doc` has just been given: all keys, from the start, in a protocol that carries them. */
+export function changefeedsForLoad(scenario: ScenarioDoc): Edited {
+  const isRaw = scenario.workload.some(writesRawKeys);
+  const changefeeds: ChangefeedSpec[] = [];
+  for (const changefeed of scenario.cluster.changefeeds) {
+    const target = targetOf(changefeed);
+    if (isReadByViews(scenario, changefeed.id) && !writesOnlyRows(scenario)) return 'views-read-it';
+    const needsTables =
+      target === 's3' ||
+      target === 'mysql' ||
+      (changefeed.redo ?? changefeed.syncpointIntervalUs) !== undefined;
+    if (isRaw && needsTables) return 'changefeed-needs-tables';
+    const keepsSink = target !== 'kafka' || isReadByViews(scenario, changefeed.id);
+    changefeeds.push(
+      changed(changefeed, {
+        ...{ startKey: '', endKey: '', splitKeys: undefined, after: undefined, bdrMode: undefined },
+        sink: keepsSink ? changefeed.sink : sinkUri(target, changefeed.id, writesOnlyRows(scenario)),
+      }),
+    );
+  }
+  return withCluster(scenario, { changefeeds });
+}
+
+/** Each changefeed has a topic, a prefix or a database of its own. */
+function sinkUri(target: Target, id: string, hasRows: boolean): string | undefined {
+  const name = id.toLowerCase().replaceAll('_', '-');
+  const protocol = hasRows ? 'canal-json&enable-tidb-extension=true' : 'open-protocol';
+  return {
+    tikv: undefined,
+    kafka: `kafka://kafka-1:9092/${name}?protocol=${protocol}`,
+    s3: `s3://changes/${name}?protocol=csv&flush-interval=2s`,
+    mysql: `mysql://root@mysql-${name.replace(/^cf-/, '')}:3306/`,
+  }[target];
+}
+
+/** The second cluster comes with the first changefeed that writes to it, and goes with the last, as does the load that ran there. */
+function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): Edited {
+  const needs = ({ cluster }: ScenarioDoc) =>
+    cluster.changefeeds.some(({ sink }) => writesToTikv(sink ?? DEFAULT_SINK));
+  const { azs: zones, recovery, changefeeds } = scenario.cluster;
+  const isTwoWay = changefeeds.some(({ bdrMode }) => bdrMode === true);
+  const next = { ...scenario, workload: scenario.workload.filter((spec) => isTwoWay || runsUpstream(spec)) };
+  if (!needs(scenario)) return needs(before) ? withCluster(next, { recovery: null }) : next;
+  if (recovery !== null) return next;
+  const hasSite = zones.some(({ id }) => id === RECOVERY_ZONE.id);
+  if (!hasSite && zones.length >= LIMITS.azs) return 'limit';
+  return withCluster(next, {
+    azs: hasSite ? zones : [...zones, RECOVERY_ZONE],
+    recovery: { stores: 1, replicas: 1, az: RECOVERY_ZONE.id },
+  });
+}
+
+function withChangefeed(
+  scenario: ScenarioDoc,
+  id: string,
+  change: (changefeed: ChangefeedSpec) => ChangefeedSpec | Refusal,
+): Edited {
+  const { changefeeds } = scenario.cluster;
+  const index = changefeeds.findIndex((changefeed) => changefeed.id === id);
+  const changefeed = change(must(changefeeds[index], `changefeed ${id}`));
+  return typeof changefeed === 'string'
+    ? changefeed
+    : withCluster(scenario, { changefeeds: changefeeds.with(index, changefeed) });
+}
+
+function writesOnlyRows({ workload }: ScenarioDoc): boolean {
+  return workload.some(writesRows) && !workload.some(writesRawKeys);
+}
+
+function isReadByViews({ cluster }: ScenarioDoc, id: string): boolean {
+  return cluster.streaming?.some(({ changefeed }) => changefeed === id) === true;
+}

@@ -1,0 +1,38 @@
+import type { EntityRef } from '../../model/inspection.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { RunPrint } from './run-print.ts';
+
+/** The page's two looks: the story view, or all instruments. */
+export const LOOKS = ['story', 'instruments'] as const;
+export type Look = (typeof LOOKS)[number];
+
+export function isLook(text: string | null): text is Look {
+  return LOOKS.some((look) => look === text);
+}
+
+/** What of the view a link carries, beside the run. */
+export interface Viewpoint {
+  /** The moment; null: the beginning. */
+  readonly at: SimTime | null;
+  /** What is selected; null: nothing. */
+  readonly selection: EntityRef | null;
+  /** What another run of this does differently that it is compared with (`--off R-SORT`); absent: nothing is compared. */
+  readonly versus?: string;
+  /** The look to open in; absent: the one that the visitor last chose, else the instruments. */
+  readonly look?: Look;
+}
+
+export const NO_VIEWPOINT: Viewpoint = { at: null, selection: null };
+
+/** What a link says of the model that it was made with. */
+export interface LinkOrigin {
+  /** Of the run that its sender saw; null: it has none. */
+  readonly print: RunPrint | null;
+  /** It was made before links had prints; the model has changed for every run since. */
+  readonly mayDiffer: boolean;
+}
+
+export const NO_ORIGIN: LinkOrigin = { print: null, mayDiffer: false };
+
+/** What a link may select: `region:3`, `link:az-1/az-2`. */
+export const SELECTION = /^[a-z][a-z-]*:[A-Za-z0-9@_./-]{1,128}$/;

@@ -1,0 +1,145 @@
+import { ruleOn } from '../../../model/config.ts';
+import type { Plan } from '../../../model/streaming/plan.ts';
+import type { Row } from '../../../model/streaming/spec.ts';
+import { ACCOUNTS } from '../../../model/table-row.ts';
+import { US_PER_S } from '../../../model/time.ts';
+import { maxTs, minTs, TS_ZERO } from '../../../model/ts.ts';
+import type { Ts } from '../../../model/ts.ts';
+import type { Context } from '../../../sim/actor.ts';
+import type { Fetch, FetchResponse, QueueRecord } from '../../broker/msg.ts';
+import type { Change } from '../msg.ts';
+import type { Env } from '../server.ts';
+import type { StateTable } from '../state-table.ts';
+import { requestId } from '../storage.ts';
+
+const FETCH_BYTES = 48;
+const FETCH_TIMEOUT_US = 2 * US_PER_S;
+
+interface Upsert {
+  readonly ts: Ts;
+  readonly id: number;
+  /** Null: deleted. */
+  readonly row: Row | null;
+}
+
+interface CanalEvent {
+  readonly type: string;
+  readonly database: string;
+  readonly table: string;
+  readonly data: readonly [Readonly<Record<string, string | null>>];
+}
+
+/**
+ * Null for a watermark, another protocol, another table, and a schema change: RisingWave cannot parse one, and goes on. Columns go by name,
+ * so a new one is ignored and a missing one is NULL (risingwave: src/connector/src/parser/canal/simd_json_parser.rs).
+ */
+export function upsertIn(
+  { value, changes: [change] }: QueueRecord,
+  { source = ACCOUNTS.name, columns }: Plan,
+): Upsert | null {
+  if (change === undefined || !value.startsWith('{')) return null;
+  const {
+    type,
+    database,
+    table,
+    data: [cells],
+  } = JSON.parse(value) as CanalEvent;
+  if (`${database}.${table}` !== source) return null;
+  const row = columns.map((column) => {
+    const cell = cells[column.name] ?? null;
+    return cell !== null && column.type === 'int' ? Number(cell) : cell;
+  });
+  return { ts: change.ts, id: Number(row[0]), row: type === 'DELETE' ? null : row };
+}
+
+/** Reads a topic in Canal-JSON. Rows wait for a watermark of every partition, then go in by commit ts: whole transactions, once. */
+export class ChangefeedReader {
+  private watermarks: readonly Ts[] = [];
+  /** By commit ts. */
+  private held: readonly (Upsert & { readonly partition: number; readonly offset: number })[] = [];
+  private asked: { readonly id: number; readonly atUs: number } | null = null;
+
+  /** `position`: every change up to here has gone in, and no later one. */
+  constructor(
+    private readonly env: Env,
+    private readonly plan: Plan,
+    public position: Ts,
+    private fetched: readonly number[],
+  ) {}
+
+  /** Where to read on after a restart: at the oldest row that has not gone in. */
+  get offsets(): number[] {
+    return this.fetched.map((end, i) =>
+      this.held.reduce(
+        (least, { partition, offset }) => (partition === i ? Math.min(least, offset) : least),
+        end,
+      ),
+    );
+  }
+
+  get watermark(): Ts {
+    return this.watermarks.reduce(minTs, this.watermarks[0] ?? TS_ZERO);
+  }
+
+  /** Rows that may go in. */
+  get ready(): number {
+    if (!ruleOn(this.env.rules, 'R-STREAM-WATERMARK')) return this.held.length;
+    return this.countUpTo(this.watermark);
+  }
+
+  poll(ctx: Context): void {
+    const atUs = ctx.monotonicUs();
+    if (this.asked !== null && atUs < this.asked.atUs + FETCH_TIMEOUT_US) return;
+    if (this.ready >= this.env.spec.channelRows) return;
+    this.asked = { id: requestId(ctx), atUs };
+    const fetch: Fetch = {
+      kind: 'mq.fetch',
+      bytes: FETCH_BYTES,
+      id: this.asked.id,
+      topic: this.env.topic,
+      offsets: this.fetched,
+    };
+    ctx.send(this.env.broker, fetch);
+  }
+
+  onFetched({ id, partitions }: FetchResponse): void {
+    if (id !== this.asked?.id) return;
+    this.asked = null;
+    if (partitions.every((records) => records.length === 0)) return;
+    const arrived = partitions.flatMap((records, partition) =>
+      records.flatMap((record, i) => {
+        const upsert = upsertIn(record, this.plan);
+        // What a changefeed sends again is dropped.
+        if (upsert === null || upsert.ts <= this.position) return [];
+        return [{ ...upsert, partition, offset: (this.fetched[partition] ?? 0) + i }];
+      }),
+    );
+    this.held = [...this.held, ...arrived].sort((a, b) => a.ts - b.ts);
+    this.watermarks = partitions.map((records, i) =>
+      records.map(({ watermark }) => watermark).reduce(maxTs, this.watermarks[i] ?? TS_ZERO),
+    );
+    this.fetched = partitions.map((records, i) => (this.fetched[i] ?? 0) + records.length);
+  }
+
+  /** About `wanted` rows, up to the end of a transaction. */
+  chunk(wanted: number): number {
+    const last = this.held[Math.min(wanted, this.ready) - 1];
+    return last === undefined ? 0 : this.countUpTo(last.ts);
+  }
+
+  /** The next chunk as changes. Old values come from the table. */
+  take(wanted: number, table: StateTable): Change[] {
+    const taken = this.held.slice(0, this.chunk(wanted));
+    this.held = this.held.slice(taken.length);
+    const reached = this.ready === 0 ? this.watermark : minTs(this.watermark, taken.at(-1)?.ts ?? TS_ZERO);
+    this.position = maxTs(this.position, reached);
+    return [...new Map(taken.map(({ id, row }) => [id, row]))].flatMap(([id, row]) => [
+      ...table.find([id]).map((old) => ({ row: old.row, weight: -1 })),
+      ...(row === null ? [] : [{ row, weight: 1 }]),
+    ]);
+  }
+
+  private countUpTo(limit: Ts): number {
+    return this.held.findLastIndex(({ ts }) => ts <= limit) + 1;
+  }
+}

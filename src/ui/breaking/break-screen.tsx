@@ -1,0 +1,218 @@
+import { Check, X } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { openHunt, showBroken } from '../state/navigate.ts';
+import { ruleAfter, ruleById } from '../state/rules.ts';
+import { GRACE_US, runBoth } from './run-both.ts';
+import type { Both } from './run-both.ts';
+import type { RuleSpec } from '../../scenario/rules/index.ts';
+import type { SimTime } from '../../model/time.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { piecesOf } from '../narration/markup.ts';
+import { say, tell, tellRule, tellStory } from '../strings/index.ts';
+import { StoryHeader } from '../story/story-header.tsx';
+import { unitStyle, useVenue } from '../widgets/use-venue.ts';
+import { SubjectPicture } from '../pictures/subject-picture.tsx';
+import { Fork } from './fork.tsx';
+import { explained, Steps } from './steps-list.tsx';
+import './breaking.css';
+
+/** What a viewer needs to take both runs in, and not longer. */
+const PLAYS_MS = 5_000;
+
+type State = { readonly share: number } | { readonly both: Both | null } | { readonly error: string };
+
+interface BreakProps {
+  readonly rule: string;
+  /** A chapter has its own header, and its own way on in place of the next rule. */
+  readonly header?: ReactNode;
+  readonly onward?: ReactNode;
+}
+
+/** A rule's story with the rule and without it, side by side, stopped at the damage. */
+export function BreakScreen({ rule: id, header, onward }: BreakProps) {
+  const page = usePage();
+  const rule = ruleById(id);
+  const state = useBoth(rule);
+  const both = 'both' in state ? state.both : null;
+  const { at, again } = usePlayed(both);
+  const open = useUi((all) => all.scenario);
+  const venue = useVenue();
+  if (rule === null) return null;
+  const story = isAbout(open, rule) ? open : libraryDoc(rule.story);
+  const leave = () => showBroken(page.store, null);
+  const lookAround = async () => {
+    if (both === null) return;
+    leave();
+    const loaded = await page.controller.load(both.scenario, { at: both.damage.at, selection: null });
+    if (!loaded.ok) page.controller.toast('problem', loaded.error);
+  };
+
+  return (
+    <>
+      {header ?? <StoryHeader title={tellStory(story?.id, story?.title ?? '')} />}
+      <main
+        className="story breaking"
+        style={unitStyle(venue)}
+        data-view="breaking"
+        aria-label={say.breaking.screen}
+      >
+        <p className="story-caption chart-voice" data-caption="" aria-live="polite">
+          <span>
+            {piecesOf(captionOf(state, story)).map((piece, index) =>
+              piece.marked ? <mark key={index}>{piece.words}</mark> : piece.words,
+            )}
+          </span>
+        </p>
+        {'share' in state && (
+          <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
+        )}
+        {both !== null && <BothRuns both={both} at={at} />}
+        <footer className="breaking-foot">
+          <p>
+            <strong>{say.breaking.ruleOff}</strong> {tellRule(rule)} <code>{rule.id}</code>
+          </p>
+          <span className="story-offers">
+            <button type="button" className="btn" onClick={leave} title="Esc">
+              {say.breaking.back}
+            </button>
+            <button type="button" className="btn" disabled={both === null} onClick={again}>
+              {say.breaking.again}
+            </button>
+            {onward ?? (
+              <>
+                <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
+                  {say.hunt.title}
+                </button>
+                <button
+                  type="button"
+                  className="btn"
+                  disabled={both === null}
+                  onClick={() => void lookAround()}
+                >
+                  {say.breaking.lookAround}
+                </button>
+                <button
+                  type="button"
+                  className="btn btn-ink"
+                  onClick={() => showBroken(page.store, ruleAfter(rule).id)}
+                >
+                  {say.breaking.next}
+                </button>
+              </>
+            )}
+          </span>
+        </footer>
+      </main>
+    </>
+  );
+}
+
+function captionOf(state: State, story: ScenarioDoc | null): string {
+  if ('error' in state) return say.breaking.failed(state.error);
+  if ('share' in state) return say.breaking.working;
+  if (state.both === null) return say.breaking.held(((story?.untilUs ?? 0) / 1e6).toFixed(1));
+  return say.breaking.damage(state.both.damage.says);
+}
+
+function BothRuns({ both, at }: { both: Both; at: SimTime }) {
+  const isOver = at >= both.damage.at;
+  return (
+    <>
+      <div className="breaking-sides">
+        <Side side="safe" both={both} at={at} />
+        <Side side="broken" both={both} at={at} />
+      </div>
+      <p className="breaking-why" data-over={isOver || undefined}>
+        <strong>
+          {both.subject === null || both.subject.is === 'copy'
+            ? say.breaking.whatBroke
+            : say.breaking.noOrder}
+        </strong>{' '}
+        {explained(both) ?? tell(both.damage.says)}
+      </p>
+      <Fork both={both} at={at} />
+    </>
+  );
+}
+
+function Side({ side, both, at }: { side: 'safe' | 'broken'; both: Both; at: SimTime }): ReactNode {
+  const isSafe = side === 'safe';
+  const holds = isSafe && both.alsoBroken === null;
+  const safeTitle = holds ? say.breaking.withRule : say.breaking.alsoBroken;
+  const until = isSafe && at >= both.damage.at ? at + GRACE_US : at;
+  const share = (at - both.from) / Math.max(1, both.damage.at - both.from);
+  const picture = both[side][Math.floor(share * (both[side].length - 1))];
+  return (
+    <section
+      className="breaking-side"
+      data-side={side}
+      aria-label={isSafe ? say.breaking.withRule : say.breaking.without}
+    >
+      <h2>
+        <i aria-hidden="true">{holds ? <Check /> : <X />}</i>
+        {isSafe ? safeTitle : say.breaking.without}
+      </h2>
+      {picture !== undefined && <SubjectPicture picture={picture} />}
+      <Steps rows={both.rows} side={side} at={until} />
+    </section>
+  );
+}
+
+/** The rule's story, or a run without the rule. */
+function isAbout(scenario: ScenarioDoc | null, rule: RuleSpec): boolean {
+  return scenario !== null && (scenario.id === rule.story || scenario.rules.off.includes(rule.id));
+}
+
+/** Computes both runs: of what stands on the page where that is about the rule, with all that was done to it. */
+function useBoth(rule: RuleSpec | null): State {
+  const page = usePage();
+  const [state, setState] = useState<State>({ share: 0 });
+  useEffect(() => {
+    if (rule === null) return undefined;
+    let isWanted = true;
+    page.controller.pause();
+    const compute = async () => {
+      const { scenario: open, screen } = page.store.getState();
+      // A chapter's reader has changed the run before, and is still owed the damage.
+      const here = isAbout(open, rule) && screen.kind !== 'chapter' ? await page.engine.document() : null;
+      const scenario = here ?? libraryDoc(rule.story);
+      if (scenario === null || !isWanted) return;
+      const done = await runBoth(page.startSpareEngine, rule, scenario, (share) => {
+        if (isWanted) setState({ share });
+      });
+      if (isWanted) setState(done.ok ? { both: done.value } : { error: tell(done.error) });
+    };
+    void compute();
+    return () => {
+      isWanted = false;
+    };
+  }, [page, rule]);
+  return state;
+}
+
+/** Both runs in step, from a little before they part to the damage; at once where nothing may move. */
+function usePlayed(both: Both | null): { at: SimTime; again: () => void } {
+  const reduced = useUi((state) => state.reducedMotion);
+  const [from, setFrom] = useState(0);
+  const [part, setPart] = useState(0);
+  useEffect(() => {
+    if (both === null || reduced) return undefined;
+    const began = performance.now();
+    const timer = setInterval(() => {
+      const next = Math.min(1, (performance.now() - began) / PLAYS_MS);
+      setPart(next);
+      if (next === 1) clearInterval(timer);
+    }, 50);
+    return () => clearInterval(timer);
+  }, [both, from, reduced]);
+  const again = () => {
+    setPart(0);
+    setFrom((count) => count + 1);
+  };
+  if (both === null) return { at: 0, again };
+  const end = both.damage.at;
+  return { at: reduced || part >= 1 ? end : both.from + (end - both.from) * part, again };
+}

@@ -1,0 +1,250 @@
+import { Braces, Link2, Minus, Plus, Redo2, Undo2 } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { tinykeys } from 'tinykeys';
+import { US_PER_S } from '../../model/time.ts';
+import { presetScenario, PRESETS } from '../../scenario/builder/presets.ts';
+import { CATALOGUE, GROUPS } from '../../scenario/library/catalogue.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { sentenceOf } from './sentence.ts';
+import { BuilderSession } from './session.ts';
+import { beyond, MOMENTS_US } from './steps.ts';
+import { lettersOf, seconds } from '../strings/format.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { huntHere } from '../state/navigate.ts';
+import { RUN } from '../state/screen.ts';
+import type { BuilderStart } from '../state/screen.ts';
+import { verdictOf } from '../state/verdict.ts';
+import { piecesOf, plainOf } from '../narration/markup.ts';
+import { say, tellStory } from '../strings/index.ts';
+import { HeaderBar } from '../widgets/header-bar.tsx';
+import { unitStyle, useVenue } from '../widgets/use-venue.ts';
+import { BuilderContext, useBuilder } from './context.ts';
+import { ChangefeedsCard } from './changefeeds-card.tsx';
+import { LoadCard } from './load-card.tsx';
+import { JsonSheet } from './sheets.tsx';
+import { Timeline } from './timeline.tsx';
+import { Zones } from './zones.tsx';
+import './builder.css';
+
+/** A line may break after a button, so the punctuation that follows one is kept with it. */
+const PUNCTUATION = /^[,;.；。]/;
+
+/** Makes a scenario with controls: a new one, or one from the open run. */
+export function BuilderScreen({ from }: { from: BuilderStart }) {
+  const page = usePage();
+  const [session] = useState(() => {
+    const { scenario, commands } = page.store.getState();
+    return new BuilderSession(
+      page,
+      scenario === null ? presetScenario('empty', say.builder.ownTitle) : { ...scenario, commands },
+    );
+  });
+  useEffect(() => {
+    if (from !== 'new') return;
+    session.startFrom(presetScenario('one-city', say.builder.ownTitle));
+    // The view is built anew when the language changes, and must then go on with what was made.
+    page.store.setState({ screen: { kind: 'builder', from: 'open-run' } });
+  }, [page, session, from]);
+  useEffect(() => session.start(), [session]);
+  useEffect(() => {
+    const outsideFields = (act: () => void) => (event: KeyboardEvent) => {
+      if (event.target instanceof Element && event.target.closest('[role=dialog]') !== null) return;
+      event.preventDefault();
+      act();
+    };
+    return tinykeys(window, {
+      '$mod+KeyZ': outsideFields(() => session.undo()),
+      '$mod+Shift+KeyZ': outsideFields(() => session.redo()),
+    });
+  }, [session]);
+  return (
+    <BuilderContext.Provider value={session}>
+      <Header />
+      <Body />
+    </BuilderContext.Provider>
+  );
+}
+
+function Header() {
+  const page = usePage();
+  const { session, undo, redo } = useBuilder();
+  const [showsJson, setShowsJson] = useState(false);
+  const words = say.builder;
+  const startFrom = (id: string) => {
+    const preset = PRESETS.find((each) => each === id);
+    const scenario = preset === undefined ? libraryDoc(id) : presetScenario(preset, words.ownTitle);
+    if (scenario !== null) session.startFrom(scenario);
+  };
+  return (
+    <HeaderBar className="story-header" hasLink={false}>
+      <select
+        className="field w-[112px] max-sm:w-[104px] max-sm:px-1"
+        aria-label={words.startFrom}
+        value=""
+        onChange={({ target }) => startFrom(target.value)}
+      >
+        <option value="" disabled>
+          {words.startFrom}
+        </option>
+        {PRESETS.map((preset) => (
+          <option key={preset} value={preset}>
+            {words.presets[preset]}
+          </option>
+        ))}
+        {GROUPS.map((group) => (
+          <optgroup key={group} label={say.stories.groups[group]}>
+            {CATALOGUE.filter((listing) => listing.group === group).map(({ id }) => (
+              <option key={id} value={id}>
+                {tellStory(id, libraryDoc(id)?.title ?? id)}
+              </option>
+            ))}
+          </optgroup>
+        ))}
+      </select>
+      <button
+        type="button"
+        className="btn px-2"
+        aria-label={words.undo}
+        title={`${words.undo} (Ctrl Z)`}
+        aria-disabled={undo.length === 0}
+        onClick={() => session.undo()}
+      >
+        <Undo2 size={14} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="btn px-2"
+        aria-label={words.redoEdit}
+        title={`${words.redoEdit} (Ctrl Shift Z)`}
+        aria-disabled={redo.length === 0}
+        onClick={() => session.redo()}
+      >
+        <Redo2 size={14} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="btn max-sm:px-2"
+        aria-haspopup="dialog"
+        onClick={() => setShowsJson(true)}
+      >
+        <Braces size={14} aria-hidden="true" />
+        <span className="max-md:sr-only">{words.showJson}</span>
+      </button>
+      <button
+        type="button"
+        className="btn btn-ink"
+        onClick={() => void session.settled().then(() => page.copyLink())}
+      >
+        <Link2 size={14} aria-hidden="true" />
+        <span className="max-sm:sr-only">{say.header.copyLink}</span>
+      </button>
+      {showsJson && <JsonSheet onClose={() => setShowsJson(false)} />}
+    </HeaderBar>
+  );
+}
+
+function Body() {
+  const { scenario, isRunning } = useBuilder();
+  const sentence = sentenceOf(scenario);
+  const pieces = piecesOf(sentence);
+  return (
+    <main
+      className="story builder"
+      style={unitStyle(useVenue())}
+      data-view="builder"
+      data-running={isRunning}
+      aria-label={say.header.newScenario}
+    >
+      <p
+        className="story-caption chart-voice"
+        data-caption=""
+        data-length={lettersOf(plainOf(sentence)) > 84 ? 'middling' : 'short'}
+      >
+        <span>
+          {pieces.map(({ words, refs: [card] }, i) =>
+            card === undefined ? (
+              words.replace(PUNCTUATION, '')
+            ) : (
+              <span key={card} className="whitespace-nowrap">
+                <button
+                  type="button"
+                  onClick={() => document.querySelector<HTMLElement>(`[data-card="${card}"]`)?.focus()}
+                >
+                  {words}
+                </button>
+                {PUNCTUATION.exec(pieces[i + 1]?.words ?? '')?.[0]}
+              </span>
+            ),
+          )}
+        </span>
+      </p>
+      <div className="builder-stage">
+        <LoadCard />
+        <Zones />
+        <ChangefeedsCard />
+      </div>
+      <Timeline />
+      <Footer />
+    </main>
+  );
+}
+
+function Footer() {
+  const page = usePage();
+  const { scenario, moment, session } = useBuilder();
+  const frame = useUi((state) => state.shown);
+  const words = say.builder;
+  const verdict = frame === null || frame.checks.length === 0 ? null : verdictOf(frame);
+  const whenRun = (act: () => Promise<void> | void) => () => void session.settled().then(act);
+  const watch = async () => {
+    page.store.setState({ screen: RUN });
+    await page.controller.seek(Math.max(0, (scenario.commands[0]?.at ?? 0) - US_PER_S));
+    page.controller.play();
+  };
+  const step = (way: 1 | -1) => {
+    const next = beyond(MOMENTS_US, moment, way);
+    return (
+      <button
+        type="button"
+        aria-label={way === 1 ? words.runLonger : words.runShorter}
+        aria-disabled={next === undefined}
+        onClick={() => next === undefined || session.runTo(next)}
+      >
+        {way === 1 ? <Plus aria-hidden="true" /> : <Minus aria-hidden="true" />}
+      </button>
+    );
+  };
+  return (
+    <footer className="builder-foot">
+      <span className="builder-row">
+        {words.runsTo}
+        <span className="builder-stepper">
+          {step(-1)}
+          <output className="num" aria-label={words.runsTo}>
+            {seconds(moment)}
+          </output>
+          {step(1)}
+        </span>
+      </span>
+      <span className="builder-note" data-tone={verdict?.tone}>
+        {verdict?.words}
+      </span>
+      <span className="story-offers">
+        <button type="button" className="btn" onClick={whenRun(() => huntHere(page))}>
+          {say.hunt.title}
+        </button>
+        <button
+          type="button"
+          className="btn"
+          aria-haspopup="dialog"
+          onClick={whenRun(() => page.store.setState({ dialog: 'author' }))}
+        >
+          {words.addCaption}
+        </button>
+        <button type="button" className="btn btn-ink" onClick={whenRun(watch)}>
+          {words.watch}
+        </button>
+      </span>
+    </footer>
+  );
+}

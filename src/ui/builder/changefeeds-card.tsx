@@ -1,0 +1,74 @@
+import { targetOf, TARGETS } from '../../scenario/builder/changefeeds.ts';
+import type { ChangefeedSpec } from '../../scenario/document/document.ts';
+import { DISTANCES_US } from './steps.ts';
+import { distanceWords } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { useBuilder } from './context.ts';
+import { EditButton, RemoveButton, Slider, Stepper, Toggle } from './controls.tsx';
+
+export function ChangefeedsCard() {
+  const { scenario } = useBuilder();
+  const { changefeeds } = scenario.cluster;
+  const words = say.builder;
+  return (
+    <section className="builder-card" data-card="feeds" aria-label={words.changefeeds} tabIndex={-1}>
+      {changefeeds.length === 0 ? (
+        <div>
+          <h2>{words.changefeeds}</h2>
+          <p className="builder-note">{words.noChangefeeds}</p>
+        </div>
+      ) : (
+        <>
+          {changefeeds.map((changefeed) => (
+            <Changefeed key={changefeed.id} changefeed={changefeed} />
+          ))}
+          <div>
+            <Slider
+              name={words.toTarget}
+              steps={DISTANCES_US}
+              value={2 * scenario.config.net.crossClusterUs}
+              words={distanceWords}
+              edit={(us) => ({ do: 'targetDistance', us })}
+            />
+          </div>
+        </>
+      )}
+      <EditButton edit={{ do: 'addChangefeed' }} className="builder-add builder-add-feed">
+        + {words.changefeed}
+      </EditButton>
+    </section>
+  );
+}
+
+function Changefeed({ changefeed: spec }: { changefeed: ChangefeedSpec }) {
+  const { id: changefeed, spans } = spec;
+  const words = say.builder;
+  const hasRedo = spec.redo !== undefined;
+  const hasSyncpoints = spec.syncpointIntervalUs !== undefined;
+  return (
+    <fieldset aria-label={words.changefeedTo(changefeed)}>
+      <h2>
+        {words.changefeedTo(changefeed)}
+        <RemoveButton edit={{ do: 'removeChangefeed', changefeed }} name={changefeed} />
+      </h2>
+      <div className="builder-choices builder-targets">
+        {TARGETS.map((target) => (
+          <EditButton
+            key={target}
+            edit={{ do: 'target', changefeed, target }}
+            aria-pressed={target === targetOf(spec)}
+          >
+            {words.targets[target]}
+          </EditButton>
+        ))}
+      </div>
+      <Toggle name={words.redo} isOn={hasRedo} edit={{ do: 'redo', changefeed, isOn: !hasRedo }} />
+      <Toggle
+        name={words.syncpoints}
+        isOn={hasSyncpoints}
+        edit={{ do: 'syncpoints', changefeed, isOn: !hasSyncpoints }}
+      />
+      <Stepper name={words.spans} value={spans} edit={(value) => ({ do: 'spans', changefeed, value })} />
+    </fieldset>
+  );
+}

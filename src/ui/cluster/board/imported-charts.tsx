@@ -1,0 +1,134 @@
+import { useState } from 'react';
+import type { ImportedCounts } from '../../../model/imported-counts.ts';
+import { US_PER_S } from '../../../model/time.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { rehearsesRestart, weightOf } from '../../../scenario/document/imported.ts';
+import { count } from '../../strings/format.ts';
+import { refTo } from '../../base/refs.ts';
+import { usePage, useUi } from '../../state/context.ts';
+import { showPane } from '../../state/show-pane.ts';
+import { say } from '../../strings/index.ts';
+import { curvesAt } from './imported-curves.ts';
+import { countOf, plannedOf, realRegionName } from '../../subjects/imported.ts';
+import { CountChart } from './count-chart.tsx';
+import { useImported } from './use-imported.ts';
+
+/** So many stopped Regions are listed before a click asks for all. */
+const LISTED = 24;
+
+/** The progress of the change and the Regions that stand still, on one time axis. */
+export function ImportedCharts() {
+  const shown = useImported();
+  const { points, at, newest } = useUi((state) => ({
+    points: state.series?.census,
+    at: state.shownAt,
+    newest: state.shownNewest,
+  }));
+  if (shown === null) return null;
+  const { scenario, frame, counts } = shown;
+  const words = say.board;
+  const { stopped, done, end, leastAt } = curvesAt(scenario, counts, points ?? [], at, newest);
+  const { rehearsal } = scenario;
+  const planned = plannedOf(scenario, counts);
+  const state = frame.rehearsal?.state ?? progressOf(counts, planned);
+  const peak = Math.max(...stopped.map(({ value }) => value));
+  const now = countOf(scenario, counts.stopped);
+  return (
+    <div className="imported-charts" data-both={planned > 0 || undefined}>
+      {planned > 0 && (
+        <CountChart
+          title={titleOf(scenario)}
+          tone="water"
+          curve={done}
+          of={planned}
+          top={Math.max(planned, ...done.map(({ value }) => value))}
+          goal={planned}
+          note={state === 'moving' ? '' : words[state]}
+          end={end}
+          speedup={rehearsal?.speedup ?? null}
+          mark={
+            leastAt === null ? null : { at: leastAt, words: words.least((rehearsal?.leastS ?? 0) * US_PER_S) }
+          }
+        />
+      )}
+      <CountChart
+        title={words.stopped}
+        tone="accent"
+        curve={stopped}
+        of={counts.regions}
+        top={peak}
+        note={peakWords(peak, now)}
+        end={end}
+        isFlat={peak === 0 && planned > 0}
+      />
+      <StoppedRegions scenario={scenario} stopped={counts.stopped} />
+    </div>
+  );
+}
+
+function titleOf(scenario: ScenarioDoc): string {
+  const { replicas = 1, dropped = 0 } = scenario.rehearsal ?? {};
+  const words = say.board;
+  if (rehearsesRestart(scenario)) return words.restarted;
+  if (dropped === 0) return words.moved;
+  return replicas === 0 ? words.removed : words.changed;
+}
+
+function progressOf({ obstacle, done }: ImportedCounts, planned: number): 'stalled' | 'moving' | 'done' {
+  if (obstacle !== null) return 'stalled';
+  return done < planned ? 'moving' : 'done';
+}
+
+function peakWords(peak: number, now: number): string {
+  if (peak === 0) return say.board.none;
+  return peak > now ? say.board.peak(peak) : '';
+}
+
+/** By their real ids, those without a majority first. A click shows one in the inspector, and marks its stores. */
+function StoppedRegions({
+  scenario,
+  stopped,
+}: {
+  scenario: ScenarioDoc;
+  stopped: ImportedCounts['stopped'];
+}) {
+  const { controller } = usePage();
+  const selection = useUi((state) => state.selection);
+  const [isOpen, setOpen] = useState(false);
+  const words = say.board;
+  const sorted = stopped.toSorted((a, b) => Number(a.hasMajority) - Number(b.hasMajority));
+  const listed = isOpen ? sorted : sorted.slice(0, LISTED);
+  return (
+    <fieldset className="imported-regions" aria-label={words.which}>
+      {listed.map(({ id, hasMajority }) => {
+        const others = weightOf(scenario, id) - 1;
+        const label = words.region(realRegionName(scenario, id), others, hasMajority);
+        return (
+          <button
+            key={id}
+            type="button"
+            data-ref={refTo.region(id)}
+            data-lost={!hasMajority || undefined}
+            title={label}
+            aria-label={label}
+            aria-pressed={selection === refTo.region(id)}
+            onClick={() => {
+              controller.select(refTo.region(id));
+              showPane(controller, 'inspector');
+            }}
+          >
+            {stopped.length > 4
+              ? (scenario.cluster.regions?.[id - 1]?.realId ?? realRegionName(scenario, id))
+              : realRegionName(scenario, id)}
+            {others > 0 && <small>+{count(others)}</small>}
+          </button>
+        );
+      })}
+      {listed.length < sorted.length && (
+        <button type="button" data-more="" onClick={() => setOpen(true)}>
+          {words.more(countOf(scenario, sorted.slice(LISTED)))}
+        </button>
+      )}
+    </fieldset>
+  );
+}

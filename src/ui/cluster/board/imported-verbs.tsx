@@ -1,0 +1,57 @@
+import type { Action } from '../../../model/command.ts';
+import { refTo, storeOf } from '../../base/refs.ts';
+import { zoneInSentence } from '../../base/zone-name.ts';
+import { actAlone } from '../../state/act-alone.ts';
+import { usePage, useUi } from '../../state/context.ts';
+import { say } from '../../strings/index.ts';
+import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
+import { MoreVerbs } from '../../actions/verbs.tsx';
+import { useImported } from './use-imported.ts';
+
+type Verb = readonly [action: Action & { do: keyof typeof say.board.verbs }, target: string];
+
+const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const;
+
+/** What an operator tries on a real cluster, in place of the four verbs: on the selected store, and on its zone. */
+export function ImportedVerbs() {
+  const { controller } = usePage();
+  const selection = useUi((state) => state.selection);
+  const shown = useImported();
+  if (shown === null) return <div />;
+  const { scenario, frame } = shown;
+  const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
+  // Without a selection the choice follows from the document, so that a verb and its opposite meet the same store.
+  const store =
+    stores.find(({ id }) => id === storeOf(selection)) ??
+    stores.find(({ az: zone }) => refTo.zone(zone) === selection) ??
+    stores.find(({ id }) => scenario.cluster.stores[id - 1]?.offline === true) ??
+    stores[0];
+  if (store === undefined) return <div />;
+  const { id, process, az: zone, health, service } = store;
+  const name = realStoreName(scenario, id);
+  const isDark = stores.every((each) => each.az !== zone || each.health === 'down');
+  const verbs: readonly Verb[] = [
+    [{ do: PROCESS_VERBS[health], process }, name],
+    [{ do: service === 'Up' ? 'deleteStore' : 'cancelDeleteStore', store: id }, name],
+    [{ do: isDark ? 'restartAz' : 'killAz', az: zone }, zoneInSentence(frame, zone)],
+  ];
+  const hasEnded = frame.run !== 'running';
+  return (
+    <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
+      {verbs.map(([action, target], place) => (
+        <button
+          key={['process', 'service', 'zone'][place]}
+          type="button"
+          className="story-verb"
+          data-action={JSON.stringify(action)}
+          aria-disabled={hasEnded}
+          title={hasEnded ? say.story.verbs.why.ended : undefined}
+          onClick={() => void (hasEnded || actAlone(controller, action))}
+        >
+          <b>{say.board.verbs[action.do]}</b> <small className="truncate">{target}</small>
+        </button>
+      ))}
+      <MoreVerbs target={selection ?? refTo.store(id)} />
+    </fieldset>
+  );
+}

@@ -1,0 +1,184 @@
+import { Play } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { must } from '../../../base/assert.ts';
+import { simulationOf } from '../../../dump/document/index.ts';
+import { importCluster } from '../../../dump/cluster.ts';
+import type { ImportedCluster } from '../../../dump/cluster.ts';
+import { holding } from '../../../dump/questions/fact.ts';
+import type { Outage } from '../../../dump/questions/fact.ts';
+import { findingsOf } from '../../../dump/questions/index.ts';
+import { traffic, USD_PER_GB } from '../../../dump/questions/traffic.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { usePage } from '../../state/context.ts';
+import { pasted } from '../../state/pasted.ts';
+import { say } from '../../strings/index.ts';
+import { Sheet } from '../../widgets/dialog.tsx';
+import { FactRow } from './fact-row.tsx';
+import { PasteBox } from './paste-box.tsx';
+import { PlanSection } from './plan-section.tsx';
+import { Sentences, useWords } from './sentences.tsx';
+import { StoryLinks, SymptomShelf } from './symptoms.tsx';
+
+/** What a real cluster says of itself goes in; facts come out, and a simulation if one asks for it. */
+export function PasteDialog() {
+  const { store, controller } = usePage();
+  const { readings, zoneLabel } = useStore(pasted);
+  const imported = useMemo(() => importCluster(readings, zoneLabel), [readings, zoneLabel]);
+  // Nobody watches the run behind the sheet, and a large text needs the processor.
+  useEffect(() => controller.pause(), [controller]);
+  return (
+    <Sheet
+      title={say.header.inspect}
+      intro={say.paste.intro}
+      wide
+      onClose={() => store.setState({ dialog: null })}
+    >
+      <PasteBox />
+      {readings.length > 0 && <Facts imported={imported} />}
+      {imported.kinds.size === 0 && <SymptomShelf />}
+    </Sheet>
+  );
+}
+
+function Facts({ imported }: { imported: ImportedCluster }) {
+  const page = usePage();
+  const keepNames = useStore(pasted, (state) => state.keepNames);
+  const [price, setPrice] = useState(USD_PER_GB);
+  const { summary, problems, sections } = useMemo(() => findingsOf(imported), [imported]);
+  const priced = useMemo(() => holding(traffic(imported, price)), [imported, price]);
+  const regionsById = useMemo(
+    () => new Map(imported.regions.map((region) => [region.id, region])),
+    [imported],
+  );
+  const words = useWords();
+  const simulation = useMemo(
+    () => simulationOf(imported, { keepNames, words }),
+    [imported, keepNames, words],
+  );
+  const watch = (scenario: ScenarioDoc) => {
+    page.store.setState({ look: 'story' });
+    void page.openDocument(scenario);
+  };
+  const run = (outage?: Outage) => {
+    const { scenario } =
+      outage === undefined ? simulation : simulationOf(imported, { keepNames, words, outage });
+    watch(must(scenario, 'the scenario of a cluster that can run'));
+  };
+  return (
+    <>
+      <div className="mt-4 flex flex-wrap items-center gap-x-4 gap-y-2 text-xs text-ink-2">
+        <p className="flex-1 basis-72">
+          <Sentences of={summary} between=" · " />
+        </p>
+        {imported.labels.some((label) => label !== imported.zoneLabel) && (
+          <ZoneLabelChoice imported={imported} />
+        )}
+        {simulation.scenario !== null && (
+          <button type="button" className="btn btn-ink" onClick={() => run()}>
+            <Play size={12} aria-hidden="true" />
+            {say.paste.run}
+          </button>
+        )}
+      </div>
+      {problems.map((problem, i) => (
+        <p key={i} role="alert" className="mt-2 rounded-lg bg-warn-soft px-3 py-2 text-xs wrap-anywhere">
+          <Sentences of={[problem]} />
+        </p>
+      ))}
+      {imported.whole.has('store') && imported.whole.has('region') && (
+        <PlanSection imported={imported} regionsById={regionsById} price={price} watch={watch} />
+      )}
+      {sections.map(({ topic, facts }) => (
+        <section key={topic} aria-labelledby={`topic-${topic}`} className="mt-4">
+          <div className="mb-1 flex flex-wrap items-center justify-between gap-x-4">
+            <h3 id={`topic-${topic}`} className="chart-voice text-[19px]">
+              <Sentences of={[[`topic.${topic}`]]} />
+            </h3>
+            {facts[0]?.says[0] === 'all.traffic' && (
+              <label className="flex items-center gap-2 text-xs text-ink-2">
+                {say.paste.price}
+                <input
+                  type="number"
+                  min={0}
+                  step={0.005}
+                  defaultValue={price}
+                  className="field w-20"
+                  onChange={({ target }) => setPrice(Math.max(0, target.valueAsNumber || 0))}
+                />
+              </label>
+            )}
+          </div>
+          <ul>
+            {(topic === 'traffic' ? priced : facts).map((fact, i) => (
+              <FactRow
+                key={`${fact.says[0]} ${i}`}
+                fact={fact}
+                imported={imported}
+                regionsById={regionsById}
+                run={simulation.scenario === null ? null : run}
+              />
+            ))}
+          </ul>
+          <div className="pl-6">
+            <StoryLinks symptoms={facts.flatMap(({ symptom }) => symptom ?? [])} />
+          </div>
+        </section>
+      ))}
+      {imported.stores.size + imported.regions.length > 0 && (
+        <SimulationNotes simulation={simulation} keepNames={keepNames} />
+      )}
+    </>
+  );
+}
+
+/** Which of the stores' labels names their zone. */
+function ZoneLabelChoice({ imported }: { imported: ImportedCluster }) {
+  return (
+    <label className="flex items-center gap-2">
+      {say.paste.zoneLabel}
+      <select
+        className="field max-w-40"
+        value={imported.zoneLabel ?? ''}
+        onChange={({ target }) => pasted.setState({ zoneLabel: target.value })}
+      >
+        {imported.zoneLabel === null && <option value="">—</option>}
+        {imported.labels.map((label) => (
+          <option key={label}>{label}</option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** Where the simulation differs from the real cluster, or why there is none. */
+function SimulationNotes({
+  simulation,
+  keepNames,
+}: {
+  simulation: ReturnType<typeof simulationOf>;
+  keepNames: boolean;
+}) {
+  return (
+    <section className="mt-5 rounded-xl border border-line px-4 py-3 text-xs leading-[18px] text-ink-2">
+      <h3 className="chart-voice mb-1 text-[19px] text-ink">{say.paste.simulation}</h3>
+      <ul className="list-disc pl-4 wrap-anywhere">
+        {(simulation.scenario === null ? [simulation.why] : simulation.notes).map((note) => (
+          <li key={note[0]}>
+            <Sentences of={[note]} />
+          </li>
+        ))}
+      </ul>
+      {simulation.scenario !== null && (
+        <label className="mt-2 flex min-h-6 items-center gap-2 text-ink">
+          <input
+            type="checkbox"
+            checked={keepNames}
+            onChange={({ target }) => pasted.setState({ keepNames: target.checked })}
+          />
+          {say.paste.keepNames}
+        </label>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,176 @@
+import { useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { FUTURES_PER_MOMENT } from '../../hunt/index.ts';
+import type { Failing } from '../../hunt/index.ts';
+import { formatMoment, US_PER_S } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { encodeLink } from '../../scenario/link/codec.ts';
+import { ruleById } from '../state/rules.ts';
+import { RUN, withBrokenRule, withoutHunt } from '../state/screen.ts';
+import { sessionFor } from './session.ts';
+import type { HuntSession, Session } from './session.ts';
+import { usePage } from '../state/context.ts';
+import type { HuntRequest } from '../state/screen.ts';
+import { piecesOf } from '../narration/markup.ts';
+import { say, tellRule, tellStory } from '../strings/index.ts';
+import { HeaderBar } from '../widgets/header-bar.tsx';
+import { unitStyle, useVenue } from '../widgets/use-venue.ts';
+import { DamageCard, DotsCard, ShrinkCard } from './cards.tsx';
+import { FuturesChart } from './futures-chart.tsx';
+import { GoalForm } from './goal-form.tsx';
+import './hunt.css';
+
+/** A run is watched from so long before what it is opened for. */
+const LEAD_US = US_PER_S;
+
+/** The search for a failing run, its shrinking, its damage, and the moment from which it was inevitable. */
+export function HuntScreen({ request }: { request: HuntRequest }) {
+  const page = usePage();
+  const venue = useVenue();
+  const session = useMemo(() => sessionFor(page, request), [page, request]);
+  const shown = useStore(session.store);
+  const { plan, state, error } = shown;
+  const isWorking = state.phase !== 'done' && error === null;
+  const leave = () => page.store.setState(({ screen }) => ({ screen: withoutHunt(screen) }));
+  useWhileVisible(session);
+  useEscape(isWorking ? () => session.stop() : leave);
+
+  const rule = ruleById(plan.off[0] ?? '');
+  const watch = async (scenario: ScenarioDoc, at: SimTime, breaking: string | null = null) => {
+    const viewpoint = { at: Math.max(0, at - LEAD_US), selection: null };
+    await page.openDocument(scenario, viewpoint, breaking === null);
+    page.store.setState({ huntLeft: request, screen: withBrokenRule(RUN, breaking) });
+  };
+  const watchFailure = ({ scenario, finding }: Failing) => {
+    const isRules = state.find?.control === 'clean' && finding.says !== null;
+    return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? (rule?.id ?? null) : null);
+  };
+  const failing: Failing | null = state.shrunk ?? state.unrelated[0] ?? null;
+  const copyLink = async ({ scenario, finding, print }: Failing) =>
+    page.copyLink(await encodeLink(scenario, { at: finding.at, selection: null, look: 'story' }, print));
+  const title =
+    plan.scenario === null
+      ? say.hunt.title
+      : say.hunt.titleIn(tellStory(plan.scenario.id, plan.scenario.title));
+  return (
+    <>
+      <HeaderBar title={title} className="story-header" hasLink={false}>
+        <button
+          type="button"
+          className="btn btn-ink disabled:opacity-45"
+          disabled={failing === null}
+          onClick={() => failing !== null && void copyLink(failing)}
+        >
+          {say.header.copyLink}
+        </button>
+      </HeaderBar>
+      <main
+        className="story hunt"
+        style={unitStyle(venue)}
+        data-view="hunt"
+        data-phase={state.phase}
+        aria-label={say.hunt.title}
+      >
+        <p className="story-caption chart-voice" data-caption="" aria-live="polite">
+          <span>
+            {piecesOf(sentenceOf(shown)).map(({ words, marked }) =>
+              marked ? <mark key={words}>{words}</mark> : words,
+            )}
+          </span>
+        </p>
+        <div className="hunt-cards">
+          <DotsCard
+            shown={shown}
+            onOpen={({ scenario, finding }) => void watch(scenario, finding?.at ?? 0)}
+          />
+          <ShrinkCard state={state} />
+          <DamageCard shown={shown} />
+        </div>
+        <FuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
+        <footer className="hunt-foot">
+          {plan.scenario !== null && (
+            <GoalForm goal={plan.goal} scenario={plan.scenario} onChange={(goal) => session.setGoal(goal)} />
+          )}
+          <p>
+            {rule !== null && (
+              <>
+                <strong>{say.breaking.ruleOff}</strong> {tellRule(rule)} <code>{plan.off.join(', ')}</code>
+              </>
+            )}
+          </p>
+          <span className="story-offers">
+            <button type="button" className="btn" onClick={leave}>
+              {say.breaking.back}
+            </button>
+            <button
+              type="button"
+              className="btn"
+              onClick={() => (isWorking ? session.stop() : session.huntOn())}
+            >
+              {isWorking ? say.hunt.stop : say.hunt.huntOn}
+            </button>
+            <button
+              type="button"
+              className="btn btn-ink"
+              disabled={failing === null}
+              onClick={() => failing !== null && void watchFailure(failing)}
+            >
+              {say.hunt.watch}
+            </button>
+          </span>
+        </footer>
+      </main>
+    </>
+  );
+}
+
+function sentenceOf({ plan, state, earlier, error }: Session): string {
+  const { phase, stopped, find, shrunk, futures, dots } = state;
+  const words = say.hunt.sentence;
+  if (error !== null) return words.broken(error);
+  if (find === null || shrunk === null) {
+    if (phase !== 'done') return plan.off.length > 0 ? words.huntingWithout : words.hunting;
+    if (dots.length === 0) return words.stoppedAtOnce;
+    return earlier.some(({ outcome }) => outcome === 'failed')
+      ? words.nothingMore(dots.length)
+      : words.nothing(earlier.length + dots.length);
+  }
+  const steps = shrunk.scenario.commands.length;
+  if (phase === 'shrinking') return words.shrinking(find.trial + 1, find.scenario.commands.length);
+  const enough = words.enough(steps);
+  const from = futures?.inevitable?.at;
+  if (from === undefined) return words.both(enough, phase === 'futures' || stopped ? '' : words.chance);
+  return words.both(
+    enough,
+    from === 0 ? words.always(FUTURES_PER_MOMENT) : words.inevitable(formatMoment(from), FUTURES_PER_MOMENT),
+  );
+}
+
+/** A hunt works only while somebody can see it. The run behind it stands still. */
+function useWhileVisible(session: HuntSession): void {
+  const { controller } = usePage();
+  useEffect(() => {
+    controller.pause();
+    const follow = () => (document.hidden ? session.pause() : session.resume());
+    follow();
+    document.addEventListener('visibilitychange', follow);
+    return () => {
+      document.removeEventListener('visibilitychange', follow);
+      session.pause();
+    };
+  }, [controller, session]);
+}
+
+function useEscape(act: () => void): void {
+  const { store } = usePage();
+  useEffect(() => {
+    const onKey = ({ key }: KeyboardEvent) => {
+      const { dialog, paletteOpen } = store.getState();
+      if (key === 'Escape' && dialog === null && !paletteOpen) act();
+    };
+    // Before a dialog closes on the same key.
+    window.addEventListener('keydown', onKey, { capture: true });
+    return () => window.removeEventListener('keydown', onKey, { capture: true });
+  }, [store, act]);
+}

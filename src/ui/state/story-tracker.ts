@@ -1,0 +1,220 @@
+import { lagAt } from '../../model/journal.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
+import { pastShownUs } from './chart-window.ts';
+import { HISTORY_LIVES, lifeOf } from './exchanges.ts';
+import { episodeAt, episodesOf, hasExperiment } from '../narration/episode.ts';
+import type { Episode } from '../narration/episode.ts';
+import { narrate } from '../narration/narrate.ts';
+import { slowMotionOf, STEP_US } from '../narration/pace.ts';
+import type { Stretch } from '../narration/pace.ts';
+import { progressOf, quietStretchOf } from '../narration/quiet.ts';
+import { tracedFrom } from '../narration/script.ts';
+import { stagingOf } from '../narration/staging.ts';
+import { chosenRegion } from '../narration/verbs.ts';
+import { brokenRuleOf } from './screen.ts';
+import type { UiState, UiStore } from './store.ts';
+
+/** Dots and arrows start at most this late. The instruments show only the sentence. */
+const EVERY_MS = { story: 50, instruments: 250 } as const;
+/** Worker time for an experiment in one call: little while the run itself plays. */
+const BUDGET_PLAYING_MS = 8;
+const BUDGET_PAUSED_MS = 60;
+/** An experiment runs this many steps' time ahead of the playhead, so that slow motion can begin before a step. */
+const AHEAD_STEPS = 2.5;
+const AHEAD_MIN_US = 400_000;
+/** The tide shows no write that is older. */
+const TIDE_MAX_US = 30_000_000;
+
+const PACED = ['look', 'rate', 'skipped', 'holdAt'] as const satisfies readonly (keyof UiState)[];
+
+/** Keeps what the story view tells and draws in step with the playhead: the episode, its experiment, the journal, and the pace. */
+export class StoryTracker {
+  private asking = false;
+  private again = false;
+  private lastMs = -Infinity;
+  private episodes: readonly Episode[] = [];
+  /** What `episodes` were made from. */
+  private madeFrom: Pick<UiState, 'original' | 'scenario' | 'commands'> | null = null;
+  /** The moments of clicks that came before the answer to the click before them. */
+  private joined = new Set<SimTime>();
+  private hasFollowed = false;
+
+  constructor(
+    private readonly engine: EngineCalls,
+    private readonly store: UiStore,
+    private readonly now: () => number,
+    private readonly crashed: (error: unknown) => void,
+  ) {
+    // At once, not with the next answer: the playhead must wait at a click until its steps are known.
+    store.subscribe((state, before) => {
+      if (state.original !== before.original || state.commands !== before.commands) this.refresh();
+      else if (state.cursor !== before.cursor) this.track();
+      else if (PACED.some((field) => state[field] !== before[field])) this.setPace();
+    });
+  }
+
+  get open(): boolean {
+    return this.asking;
+  }
+
+  refreshSometimes(): void {
+    if (this.now() - this.lastMs >= EVERY_MS[this.store.getState().look]) this.refresh();
+  }
+
+  refresh(): void {
+    this.lastMs = this.now();
+    this.track();
+    this.again = true;
+    if (!this.asking) void this.askWhileWanted();
+  }
+
+  private async askWhileWanted(): Promise<void> {
+    this.asking = true;
+    try {
+      while (this.again && this.store.getState().phase === 'ready') {
+        this.again = false;
+        // A long seek passes many episodes, and needs the worker for itself.
+        if (this.store.getState().journey !== null) return;
+        await Promise.all([this.askExperiment(), this.askStage()]);
+        await this.askFollowed();
+      }
+    } catch (error) {
+      this.crashed(error);
+    } finally {
+      this.asking = false;
+    }
+  }
+
+  /** Groups the commands into episodes anew. A click that came before the answer to the last one joins it. */
+  private regroup(original: ScenarioDoc, scenario: ScenarioDoc): void {
+    const { commands, cursor, episode: known, experiment } = this.store.getState();
+    if (this.madeFrom?.scenario !== scenario) this.joined = new Set();
+    const newest = commands.findLast(({ at }) => at <= cursor)?.at ?? -1;
+    if (known?.isMine === true && newest > known.lastAt && newest < (experiment?.closedAt ?? Infinity))
+      this.joined.add(newest);
+    this.episodes = episodesOf(original, scenario, commands, this.joined);
+    this.madeFrom = { original, scenario, commands };
+    this.hasFollowed = false;
+  }
+
+  /** Finds the episode at the playhead. */
+  private track(): void {
+    const { original, scenario, commands, cursor, episode: known } = this.store.getState();
+    if (original === null || scenario === null) return;
+    const isNew =
+      this.madeFrom?.original !== original ||
+      this.madeFrom.scenario !== scenario ||
+      this.madeFrom.commands !== commands;
+    if (isNew) this.regroup(original, scenario);
+    const episode = episodeAt(this.episodes, cursor);
+    if (!isNew && episode?.spec.commands.join() === known?.spec.commands.join()) {
+      // Each caption and each command of a script ends a quiet stretch.
+      if (this.store.getState().tracedFrom === Infinity) this.setPace();
+      return;
+    }
+    this.store.setState({
+      tracedFrom: tracedFrom(original, scenario, commands),
+      episode,
+      experiment: null,
+      skipped: false,
+    });
+    this.setPace();
+    this.again = true;
+    if (!this.asking) void this.askWhileWanted();
+  }
+
+  private async askExperiment(): Promise<void> {
+    const { scenario, episode, experiment: known, cursor, rate, playing } = this.store.getState();
+    if (episode === null || !hasExperiment(scenario, episode)) return;
+    const now = Math.floor(cursor);
+    if (
+      known !== null &&
+      known.without.to === Math.min(now, known.closedAt ?? Infinity) &&
+      known.closedAt !== null
+    )
+      return;
+
+    const until = now + Math.max(AHEAD_MIN_US, AHEAD_STEPS * STEP_US * rate);
+    const experiment = await this.engine.experiment(
+      episode.spec,
+      now,
+      until,
+      playing ? BUDGET_PLAYING_MS : BUDGET_PAUSED_MS,
+    );
+    if (experiment === null || this.store.getState().episode !== episode) return;
+    this.store.setState({ experiment });
+    this.setPace();
+    if (experiment.closedAt === null && experiment.reached < until) this.again = true;
+  }
+
+  private async askStage(): Promise<void> {
+    const state = this.store.getState();
+    const { look, scenario, frame, cursor, rate, reducedMotion, selection, lastRegion } = state;
+    if (look !== 'story' || scenario === null || frame === null || isImported(scenario)) return;
+    const now = Math.floor(cursor);
+    const lags = (state.journal?.lags ?? []).map(({ checkpoint }) =>
+      checkpoint === null ? 0 : lagAt(checkpoint, now),
+    );
+    const from = now - Math.max(pastShownUs(state, now) * 1.5, Math.min(TIDE_MAX_US, Math.max(0, ...lags)));
+    const region = chosenRegion(frame, selection, lastRegion)?.id ?? 0;
+    const [journal, delivered] = await Promise.all([
+      this.engine.journal(from, now),
+      this.engine.delivered(now - HISTORY_LIVES * lifeOf(rate, reducedMotion), region),
+    ]);
+    if (this.store.getState().scenario === scenario) this.store.setState({ journal, delivered });
+  }
+
+  private async askFollowed(): Promise<void> {
+    const { look, scenario, frame, commands, episode, playing } = this.store.getState();
+    const from = stagingOf(scenario?.id ?? '').followsWriteFrom;
+    if (this.hasFollowed || from === null || look !== 'story' || frame === null || episode !== null) return;
+    const region = chosenRegion(frame, null, null)?.id ?? 0;
+    const followed = await this.engine.followWrite(
+      from,
+      region,
+      playing ? BUDGET_PLAYING_MS : BUDGET_PAUSED_MS,
+    );
+    if (this.store.getState().scenario !== scenario || this.store.getState().commands !== commands) return;
+    if (followed === 'pending') {
+      this.again = true;
+      return;
+    }
+    this.hasFollowed = true;
+    this.store.setState({ followed });
+    this.setPace();
+  }
+
+  private setPace(): void {
+    const { holdAt } = this.store.getState();
+    const hold = holdAt === null ? [] : [{ from: holdAt, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+    const pace = [...hold, ...this.paceOf(this.store.getState())];
+    if (JSON.stringify(pace) !== JSON.stringify(this.store.getState().pace)) this.store.setState({ pace });
+  }
+
+  private paceOf(state: UiState): readonly Stretch[] {
+    const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
+    if (scenario === null || !isPaced(state, scenario)) return [];
+    if (state.tracedFrom === Infinity)
+      return skipped ? [] : quietStretchOf(scenario, progressOf(scenario, state.marks, cursor));
+    // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
+    const next = this.episodes.find(({ from }) => from > cursor)?.from;
+    const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
+    if (skipped || (episode?.commands.length ?? 1) > 1) return stop;
+    const { steps, stepsFrom } = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
+    const slow = slowMotionOf(stepsFrom, steps, rate);
+    if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
+    const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);
+    return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+  }
+}
+
+function isPaced({ look, rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {
+  // A visitor who speeds the run up wants no slow motion.
+  if (look !== 'story' || rate > scenario.rate || reducedMotion || brokenRuleOf(screen) !== null)
+    return false;
+  // An imported cluster has no steps, and its sentence promises one speed.
+  return !isImported(scenario);
+}

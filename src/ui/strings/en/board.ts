@@ -1,0 +1,40 @@
+import { count, longSpan } from '../format.ts';
+
+/** The picture of an imported cluster's run. */
+export const board = {
+  board: {
+    stores: 'Replicas on each store',
+    legend: { began: 'at the start', gained: 'gained', leaders: 'leaders' },
+    states: { leaving: 'leaving', gone: 'removed', new: 'new', down: 'down', paused: 'paused' },
+    store: (name: string, states: readonly string[], replicas: number, began: number) =>
+      `${[name, ...states].join(', ')}: ${count(replicas)} replicas, ${count(began)} at the start`,
+    inRun: (id: number) => `store ${id} in the run`,
+    stopped: 'Regions that stand still',
+    moved: 'Replicas moved',
+    removed: 'Replicas removed',
+    changed: 'Replicas moved or removed',
+    restarted: 'Stores restarted',
+    of: (all: number) => `of ${count(all)}`,
+    peak: (most: number) => `at most ${count(most)}`,
+    stalled: 'stalled',
+    done: 'done',
+    none: 'none so far',
+    least: (us: number) => `plan: at least ${longSpan(us)}`,
+    yourClock: 'your clock',
+    runClock: 'the run',
+    seek: 'Moment of the run',
+    which: 'Which Regions stand still',
+    region: (name: string, others: number, hasMajority: boolean) =>
+      `${name}${others === 0 ? '' : ` and ${count(others)} joined with it`}: ${hasMajority ? 'waits for a leader' : 'no majority'}`,
+    more: (regions: number) => `${count(regions)} more`,
+    verbs: {
+      kill: 'Kill',
+      restart: 'Restart',
+      resume: 'Resume',
+      deleteStore: 'Take out',
+      cancelDeleteStore: 'Keep',
+      killAz: 'Cut power',
+      restartAz: 'Restore',
+    },
+  },
+} as const;
