@@ -323,7 +323,7 @@ test('damage anywhere in a text gets words', () => {
         const at = where % text.length;
         const damaged = text.slice(0, at) + inserted + text.slice(at + length);
         expect(answerTo(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
-        expect(simulationOf(importedFrom(damaged))).toHaveProperty('doc');
+        expect(simulationOf(importedFrom(damaged))).toHaveProperty('scenario');
       },
     ),
     { numRuns: 1_000 },

@@ -396,7 +396,7 @@ test('damage anywhere in these texts gets words', () => {
         const at = where % text.length;
         const damaged = text.slice(0, at) + put + text.slice(at + length);
         expect(answerTo(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
-        expect(simulationOf(importedFrom(damaged))).toHaveProperty('doc');
+        expect(simulationOf(importedFrom(damaged))).toHaveProperty('scenario');
       },
     ),
     { numRuns: 150 },
