@@ -105,7 +105,7 @@ describe('a visitor who leaves the script', () => {
     )(16);
     expect(plain).toMatch(/^You moved the leader of Region 4 to store 3\./);
     expect(plain).not.toContain('behind');
-    expect(experiment?.impact.without.worstLagUs).toBeGreaterThan(3 * S);
+    expect(experiment?.pair.without.lags[0]?.worstUs).toBeGreaterThan(3 * S);
   });
 
   it('is told of a store that led nothing', () => {

@@ -100,7 +100,9 @@ function playingCalls(page: Page, ready: Promise<true>) {
       const read = readGoal(goal);
       if (!read.ok) return read;
       const met = await (await import('./presenting.ts')).playUntil(page, read.value);
-      return met.ok ? ok({ ...momentOf(page), met: met.value }) : met;
+      if (!met.ok) return met;
+      const effects = read.value === 'outcome' ? { effects: store.getState().experiment?.effects ?? [] } : {};
+      return ok({ ...momentOf(page), met: met.value, ...effects });
     },
     async seek(at) {
       await ready;

@@ -12,6 +12,7 @@ const INFO = {
   words:
     'Moving money between accounts changes none of it: whoever adds all accounts up, as of any moment, gets the same sum.',
   source: 'jepsen: jepsen/src/jepsen/tests/bank.clj',
+  noticeable: true,
   only: 'transactions of the bank',
   kinds: ['txn.read'],
 } as const satisfies CheckInfo;

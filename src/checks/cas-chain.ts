@@ -13,6 +13,7 @@ const INFO = {
   words:
     'Of a key that is written by compare-and-swap alone, each swap expected the value that the one before it wrote, in the order of effects and of timestamps alike.',
   source: 'tikv: src/storage/txn/commands/compare_and_swap.rs; tikv#13550',
+  noticeable: true,
   only: 'compare-and-swap',
   kinds: ['client.invoked', 'client.acked', 'client.failed'],
 } as const satisfies CheckInfo;

@@ -14,6 +14,7 @@ const INFO = {
   words:
     'A write of a key that began after another write of that key was acknowledged gets a larger timestamp.',
   source: 'rfcs: text/0069-api-v2.md',
+  noticeable: true,
   kinds: ['client.invoked', 'client.acked', 'client.failed'],
 } as const satisfies CheckInfo;
 

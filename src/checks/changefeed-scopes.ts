@@ -2,12 +2,11 @@ import { isJobChangefeed } from '../model/catalogue.ts';
 import type { ChangefeedId, ClusterName } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { KeyRange } from '../model/region.ts';
-import { rangeContains, rangeCovers } from '../model/region.ts';
+import { hullOf, rangeContains, rangeCovers } from '../model/region.ts';
 import { writesToTikv } from '../model/sink-uri.ts';
 import type { EventOf, TraceEvent } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import { maxTs, minTs, TS_ZERO } from '../model/ts.ts';
-import { hullOf } from './key-ranges.ts';
 
 /** What a changefeed has promised to carry: the changes of these keys after `startTs`. */
 export interface Scope extends KeyRange {
@@ -56,6 +55,10 @@ export class ChangefeedScopes {
   /** In the order they appeared. */
   all(): Scope[] {
     return [...this.scopes.values()];
+  }
+
+  entries(): [ChangefeedId, Scope][] {
+    return [...this.scopes];
   }
 
   /** True when this event shows a changefeed for the first time. */

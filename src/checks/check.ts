@@ -40,6 +40,15 @@ export interface TargetComparison extends Comparison {
   readonly changefeed: ChangefeedId;
 }
 
+/** How far a changefeed's target is from upstream, in keys. */
+export interface Arrival {
+  readonly changefeed: ChangefeedId;
+  /** Their newest change has not arrived. */
+  readonly lacking?: number;
+  /** They differ although the checkpoint has passed them. */
+  readonly wrong?: number;
+}
+
 /** What a person is told about a check before any run. */
 export interface CheckInfo {
   /** Fixed: scenarios, reports and links use it. */
@@ -49,6 +58,8 @@ export interface CheckInfo {
   readonly words: string;
   /** Where the promise comes from. */
   readonly source: string;
+  /** A client, or the reader of a target, can see a violation. Otherwise only an internal invariant has broken. */
+  readonly noticeable: boolean;
   /**
    * What a run must have for the check to judge anything, in words (`transactions`). Absent: every run has it, so a report in
    * which the check judged nothing is a report of something gone wrong.
@@ -83,7 +94,11 @@ export interface Check extends CheckInfo {
   caveats?(now: SimTime): readonly Caveat[];
   /** Of the one check that knows what queues, files and databases have. */
   targets?(): readonly TargetComparison[];
-  /** Of the same check: how many rows each table has upstream, by its id. */
+  /** Of the checks that compare targets: what each of them knows. It is asked at every sample. */
+  arrivals?(now: SimTime): readonly Arrival[];
+  /** With this record the writes have ended and the changefeed has passed them, though the run has not drained. It may come again. */
+  onComplete?(changefeed: ChangefeedId, record: TraceRecord, report: Report): void;
+  /** Of the check that knows the targets: how many rows each table has upstream, by its id. */
   rowsByTable?(): Readonly<Record<number, number>>;
   /**
    * An independent copy that judges the rest of the trace as this one would, on a copy of what this one shares with
@@ -104,6 +119,7 @@ export abstract class CheckBase implements Check {
   readonly title: string;
   readonly words: string;
   readonly source: string;
+  readonly noticeable: boolean;
   readonly only?: string;
   readonly kinds: readonly TraceKind[];
   readonly follows: Check['follows'];
@@ -115,6 +131,7 @@ export abstract class CheckBase implements Check {
     this.title = info.title;
     this.words = info.words;
     this.source = info.source;
+    this.noticeable = info.noticeable;
     this.kinds = info.kinds;
     if (info.only !== undefined) this.only = info.only;
   }

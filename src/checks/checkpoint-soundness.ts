@@ -19,6 +19,7 @@ const INFO = {
   words:
     'When a changefeed publishes a checkpoint, the second cluster shows every upstream change up to it, or a later one of the same key. A change that an incremental scan skipped, because a newer one had replaced it, is owed no more; the newer one is.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv: components/cdc/src/initializer.rs',
+  noticeable: true,
   kinds: [...ChangefeedScopes.kinds, 'cdc.sent'],
 } as const satisfies CheckInfo;
 

@@ -1,14 +1,13 @@
 import { isJobChangefeed } from '../model/catalogue.ts';
 import type { ActionKind } from '../model/command.ts';
 import type { ChangefeedId, StoreId } from '../model/ids.ts';
-import { rangesOverlap } from '../model/region.ts';
+import { hullOf, rangesOverlap } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
-import { DEFAULT_SINK, parseSinkUri } from '../model/sink-uri.ts';
+import { DEFAULT_SINK, parseSinkUri, suitsViews } from '../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import { TS_ZERO } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
 import type { Cause } from '../model/verdict.ts';
-import { hullOf } from './key-ranges.ts';
 
 /**
  * Something an operator did that the real system allows and that forfeits a guarantee.
@@ -16,9 +15,10 @@ import { hullOf } from './key-ranges.ts';
  * - `skip`: a changefeed leaves changes out. Its checkpoint was moved forward, or it starts later than its predecessor ended.
  * - `second-writer`: a changefeed writes keys to a target to which another one writes them too.
  * - `foreign-feed`: a changefeed is pointed at the target of one of the document's. In a topic its watermarks speak for keys that it may not carry.
+ * - `other-format`: a changefeed that views can read is updated to a protocol that they cannot.
  */
 export interface Choice {
-  readonly kind: 'skip' | 'second-writer' | 'foreign-feed';
+  readonly kind: 'skip' | 'second-writer' | 'foreign-feed' | 'other-format';
   readonly changefeed: ChangefeedId;
   /** See {@link targetOf}. */
   readonly target: string;
@@ -30,6 +30,7 @@ const FORFEITS: readonly { kind: Choice['kind']; target: string; checks: readonl
   { kind: 'skip', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'second-writer', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'foreign-feed', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
+  { kind: 'other-format', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   // The one that lags writes old versions over new ones.
   {
     kind: 'second-writer',
@@ -82,6 +83,7 @@ const OUTLIVE_LOST_HISTORY: readonly string[] = [
 interface Writer {
   readonly changefeed: ChangefeedId;
   readonly target: string;
+  readonly suitsViews?: boolean;
   /** The command that pointed it there; null if the document did. */
   readonly cause: Cause | null;
   /** The hull of its subscriptions. */
@@ -209,10 +211,16 @@ export class Choices {
   private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
     const target = targetOf(sink);
     const known = this.writers.get(changefeed);
-    if (known?.target === target) return;
+    const parsed = parseSinkUri(sink);
+    const suits = parsed.ok && suitsViews(parsed.value);
+    if (known?.target === target) {
+      if (known.suitsViews === true && !suits)
+        this.add('other-format', known, this.command('updateChangefeed', changefeed));
+      return;
+    }
     this.end(changefeed);
     const cause = this.command(known === undefined ? 'createChangefeed' : 'updateChangefeed', changefeed);
-    this.set({ changefeed, target, cause, range: null, checkpoint: TS_ZERO });
+    this.set({ changefeed, target, suitsViews: suits, cause, range: null, checkpoint: TS_ZERO });
     if (this.planned.some((each) => targetOf(each) === target))
       this.add('foreign-feed', this.writerOf(changefeed), cause);
   }

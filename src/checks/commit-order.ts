@@ -12,6 +12,7 @@ const INFO = {
   words:
     'On each peer the commit index never falls, and an entry is applied once, in order, after it was committed. A follower has it on disk by then; a leader may apply what a majority has on disk.',
   source: 'Raft paper, figure 2',
+  noticeable: false,
   kinds: [
     'raft.role-changed',
     'raft.committed',

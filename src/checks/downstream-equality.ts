@@ -1,4 +1,5 @@
 import { hash32 } from '../base/hash.ts';
+import type { ChangefeedId } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import { rangeContains } from '../model/region.ts';
 import type { SimTime } from '../model/time.ts';
@@ -10,7 +11,7 @@ import { keysNamed, someKeys } from '../model/verdict.ts';
 import type { Difference } from '../model/words/violations/capture.ts';
 import { ChangefeedScopes, scopeHolds, wholeSpace } from './changefeed-scopes.ts';
 import type { Basis } from './basis.ts';
-import type { CheckInfo, CheckSpec, Comparison, RecordFor, Report } from './check.ts';
+import type { Arrival, CheckInfo, CheckSpec, Comparison, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import type { Choices } from './choices.ts';
 import { NumberChunks } from './chunks.ts';
@@ -25,6 +26,7 @@ const INFO = {
   words:
     'Once writes have stopped and the checkpoint has passed them, the second cluster holds the same keys and values as upstream. Keys whose changes an operator skipped are reported as damage.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
+  noticeable: true,
   kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained', 'backup.began', 'backup.restored'],
 } as const satisfies CheckInfo;
 
@@ -123,9 +125,17 @@ export class DownstreamEquality extends CheckBase {
   /** The earliest start of any changefeed so far. */
   private firstStartTs = Infinity;
   private cached: Survey | null = null;
+  /** The keys that the two clusters do not have alike; null until there is something to compare. */
+  private differing: Set<number> | null = null;
+  private checkpoints = new Map<ChangefeedId, Ts>();
+  /** `changes` at the last comparison at rest. */
+  private comparedAt = -1;
+  /** Both clusters are written to, so a difference may be on its way in either direction. */
+  private readonly isTwoWay: boolean;
 
-  constructor({ keys, writes, choices }: Basis) {
+  constructor({ keys, writes, choices, bdrMode }: Basis) {
     super(INFO, writes);
+    this.isTwoWay = bdrMode;
     this.keys = keys;
     this.writes = writes;
     this.choices = choices;
@@ -142,7 +152,31 @@ export class DownstreamEquality extends CheckBase {
     if (kind === 'recovery.reversed') this.onReversed();
     if (kind === 'backup.began') this.onBackup(event.backupTs);
     if (kind === 'backup.restored') this.onRestored(event, record, report);
-    if (kind === 'run.drained') this.onDrained(record, report);
+    if (kind === 'changefeed.checkpoint') this.checkpoints.set(event.changefeed, event.checkpoint);
+    if (kind === 'run.drained') this.compareAtRest(record, report);
+  }
+
+  onComplete(changefeed: ChangefeedId, record: TraceRecord, report: Report): void {
+    if (this.scopes.get(changefeed) !== null) this.compareAtRest(record, report);
+  }
+
+  arrivals(now: SimTime): readonly Arrival[] {
+    if (this.scopes.size === 0) return [];
+    const nowS = Math.floor(now / US_PER_S);
+    this.differing ??= new Set(
+      Array.from({ length: this.keys.size }, (_, key) => key).filter((key) => this.differs(key)),
+    );
+    const owed = [...this.differing].filter(
+      (key) =>
+        this.inScope(key) && !(this.upstream.isAbsent(key, nowS) && this.downstream.isAbsent(key, nowS)),
+    );
+    return this.scopes.entries().map(([changefeed, scope]) => {
+      const own = owed.filter((key) => scopeHolds(scope, this.keys.keyOf(key)));
+      const checkpoint = this.checkpoints.get(changefeed) ?? 0;
+      const isPassed = (key: number) => this.upstream.ts.get(key) <= checkpoint && !this.early.has(key);
+      const wrong = this.isTwoWay ? 0 : own.filter(isPassed).length;
+      return { changefeed, lacking: own.length, wrong };
+    });
   }
 
   /** What readers of the two clusters get, skipped keys included; null while there is no changefeed to compare for. */
@@ -185,6 +219,9 @@ export class DownstreamEquality extends CheckBase {
     copy.hasExpiries = this.hasExpiries;
     copy.firstStartTs = this.firstStartTs;
     copy.cached = this.cached;
+    copy.differing = this.differing === null ? null : new Set(this.differing);
+    copy.checkpoints = new Map(this.checkpoints);
+    copy.comparedAt = this.comparedAt;
     return copy;
   }
 
@@ -216,9 +253,19 @@ export class DownstreamEquality extends CheckBase {
         else this.early.set(key, { ts: write.ts, ...mortal });
       }
     }
+    this.recount(key, before);
+  }
+
+  private recount(key: number, before: Status): void {
     this.counts[before]--;
     this.counts[this.status(key)]++;
     this.changes++;
+    if (this.differs(key)) this.differing?.add(key);
+    else this.differing?.delete(key);
+  }
+
+  private differs(key: number): boolean {
+    return this.upstream.code.get(key) !== this.downstream.code.get(key);
   }
 
   /** What was deleted too early is what it should be from the end of its time on. */
@@ -228,9 +275,7 @@ export class DownstreamEquality extends CheckBase {
       this.early.delete(key);
       const before = this.status(key);
       this.downstream.write(key, deleted.ts, deleted.value, deleted.expireS);
-      this.counts[before]--;
-      this.counts[this.status(key)]++;
-      this.changes++;
+      this.recount(key, before);
     }
   }
 
@@ -266,11 +311,12 @@ export class DownstreamEquality extends CheckBase {
     }
   }
 
-  private onDrained(record: TraceRecord, report: Report): void {
+  private compareAtRest(record: TraceRecord, report: Report): void {
     // A restore alone promises nothing of later changes.
     if (this.restored && this.scopes.size === 0) return;
     this.forgive(record.at);
-    if (!this.hasSomethingToCompare()) return;
+    if (!this.hasSomethingToCompare() || this.comparedAt === this.changes) return;
+    this.comparedAt = this.changes;
     const owed = new Counts();
     for (let key = 0; key < this.keys.size; key++) if (this.inScope(key)) owed[this.status(key)]++;
     const { keys, missing, stale, extra } = owed.comparison();

@@ -8,6 +8,7 @@ const INFO = {
   title: 'Election safety',
   words: 'A Region has at most one leader in a term, and every peer of that term follows that one.',
   source: 'Raft paper, 5.2',
+  noticeable: false,
   kinds: ['raft.role-changed', 'raft.forced'],
 } as const satisfies CheckInfo;
 

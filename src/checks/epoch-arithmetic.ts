@@ -11,6 +11,7 @@ const INFO = {
   words:
     'A split raises the version by the number of new Regions, a change of peers the confVer, a merge both as it must; and one log entry gives one epoch on every store.',
   source: 'tikv: components/raftstore/src/store/fsm/apply.rs',
+  noticeable: false,
   kinds: ['region.merge-committed', 'region.updated', 'region.destroyed', 'raft.forced'],
 } as const satisfies CheckInfo;
 

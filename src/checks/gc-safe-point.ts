@@ -11,6 +11,7 @@ const INFO = {
   words:
     'No changefeed subscribes from a checkpoint below the safe point of garbage collection: versions that its incremental scan must find may be gone.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tiflow: pkg/txnutil/gc/gc_manager.go',
+  noticeable: false,
   only: 'garbage collection',
   kinds: ['cdc.subscribed', 'pd.gc-safe-point'],
 } as const satisfies CheckInfo;

@@ -8,6 +8,7 @@ export { Basis } from './basis.ts';
 export type { ByRegion, RegionRows } from './region-rows.ts';
 export type { KeyTable } from './key-table.ts';
 export type {
+  Arrival,
   Check,
   CheckInfo,
   CheckSpec,

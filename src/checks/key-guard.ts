@@ -11,6 +11,7 @@ const INFO = {
   words:
     'When a write gets its timestamp, its store holds a memory lock for it with a smaller one, and keeps it until the write was applied or refused. On a lock-free store the write enters the log in the same step instead.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
+  noticeable: false,
   kinds: [
     'raw.locked',
     'raw.stamped',

@@ -12,6 +12,7 @@ const INFO = {
   words:
     'A peer that nobody answers does not run its term up, and a leader that was replaced does not go on for longer than it took to replace it.',
   source: 'Raft thesis, 6.2 and 9.6',
+  noticeable: false,
   kinds: [
     'raft.role-changed',
     'raft.voted',

@@ -13,6 +13,7 @@ const INFO = {
   words:
     'What was committed in a term is in the log of every leader of a later term, and no two peers commit different entries at one index.',
   source: 'Raft paper, 5.4',
+  noticeable: false,
   kinds: [...PeerLogs.kinds, 'raft.role-changed', 'raft.committed', 'raft.forced'],
 } as const satisfies CheckInfo;
 

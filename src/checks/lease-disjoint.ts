@@ -11,6 +11,7 @@ const INFO = {
   words:
     'No leader answers a read by its lease once any store has applied an entry of a later term of the Region, or has merged the Region into its neighbour.',
   source: 'Raft thesis, 6.4.1; tikv#8056',
+  noticeable: false,
   kinds: [
     'raft.applied',
     'raft.snapshot-applied',

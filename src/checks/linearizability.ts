@@ -21,6 +21,7 @@ const INFO = {
     'An attempt without an answer may have happened at any later time, or never, so a put that the client sent again may take effect twice, or more often. ' +
     'A key with more than 14 open operations, or too many possible orders, is reported as not judged.',
   source: 'Herlihy and Wing, “Linearizability”, 1990; Raft thesis, 6.3 and 6.4',
+  noticeable: true,
   kinds: [
     'raw.proposed',
     'raw.expired',

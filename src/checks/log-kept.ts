@@ -7,6 +7,7 @@ const INFO = {
   words:
     'No process finds that its own log lacks or contradicts what is committed. A real one panics then, and again at each start, while the others go on.',
   source: 'raft-rs: src/raft_log.rs (commit_to)',
+  noticeable: false,
   kinds: ['raft.committed', 'process.crashed'],
 } as const satisfies CheckInfo;
 

@@ -14,6 +14,7 @@ const INFO = {
   words:
     'Two logs of a Region that hold an entry with the same index and term hold the same command there, and are the same before it. No log on disk has a gap.',
   source: 'Raft paper, 5.3',
+  noticeable: false,
   kinds: [...PeerLogs.kinds, 'raft.forced'],
 } as const satisfies CheckInfo;
 

@@ -12,6 +12,7 @@ const INFO = {
   words:
     'When a Region absorbs its neighbour, the neighbour’s peer on that store has applied all that was written before its PrepareMerge, and nothing is written to it afterwards.',
   source: 'tikv#6460',
+  noticeable: false,
   only: 'merges',
   kinds: [
     'raft.applied',

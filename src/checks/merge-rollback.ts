@@ -9,6 +9,7 @@ const INFO = {
   words:
     'No store takes a merge back that another has carried out, and none carries out one that was taken back.',
   source: 'tikv#6584',
+  noticeable: false,
   only: 'merges',
   kinds: ['region.merge-prepared', 'region.merge-committed', 'region.merge-rolled-back', 'raft.forced'],
 } as const satisfies CheckInfo;

@@ -9,6 +9,7 @@ const INFO = {
   words:
     'Where two clusters copy to each other, what a changefeed has written is never carried back to where it came from.',
   source: 'tiflow#7630; tiflow#10925',
+  noticeable: true,
   only: 'changefeeds in both directions',
   kinds: [],
 } as const satisfies CheckInfo;

@@ -11,6 +11,7 @@ const INFO = {
   words:
     'Once a newly elected owner has written the status of a changefeed to etcd, nothing that an earlier owner wrote takes effect there any more; and the checkpoint that etcd holds never goes back.',
   source: 'tiflow: pkg/orchestrator/etcd_worker.go',
+  noticeable: false,
   only: 'changefeeds',
   kinds: ['owner.elected', 'changefeed.persisted', 'changefeed.overwritten'],
 } as const satisfies CheckInfo;

@@ -22,6 +22,7 @@ const INFO = {
   words:
     'At each syncpoint, and after a recovery, the tables of the downstream cluster are exactly what they were upstream at the moment that is named: every transaction up to it, and nothing later. No later write changes that.',
   source: 'tiflow: cdc/syncpointstore/mysql_syncpoint_store.go',
+  noticeable: true,
   only: 'syncpoints or a recovery',
   kinds: [
     'syncpoint.written',

@@ -12,6 +12,7 @@ const INFO = {
   words:
     'A store hands out timestamps in ascending order, after a flush only from the batch the flush fetched, and after a failed flush none that it had cached before.',
   source: 'tikv: components/causal_ts/src/tso.rs',
+  noticeable: false,
   kinds: ['process.started', 'tso.granted', 'ts.flushed', 'ts.flush-failed', 'raw.locked', 'raw.stamped'],
 } as const satisfies CheckInfo;
 

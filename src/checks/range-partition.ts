@@ -1,13 +1,12 @@
 import { compareStrings } from '../base/compare.ts';
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../model/ids.ts';
 import type { KeyRange } from '../model/region.ts';
-import { rangesOverlap } from '../model/region.ts';
+import { endsBefore, rangesOverlap } from '../model/region.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
 import { keysOf } from '../model/words/formats.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
-import { endsBefore } from './key-ranges.ts';
 
 const INFO = {
   id: 'range-partition',
@@ -15,6 +14,7 @@ const INFO = {
   words:
     'The newest epochs of a cluster’s Regions cover every key exactly once, one epoch means one range everywhere, and the peers of a store do not overlap.',
   source: 'kvproto: proto/metapb.proto',
+  noticeable: false,
   kinds: [
     'region.updated',
     'region.merge-committed',

@@ -16,6 +16,7 @@ const INFO = {
   words:
     'A read that began after a write of its key was acknowledged returns that write or one with a larger timestamp; nothing, if the time of the version it met is over.',
   source: 'Raft thesis, 6.4; tikv#12573',
+  noticeable: true,
   kinds: [...AckedVersions.kinds, 'raw.proposed', 'raw.expired'],
 } as const satisfies CheckInfo;
 

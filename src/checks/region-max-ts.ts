@@ -16,6 +16,7 @@ const INFO = {
   words:
     'Where stores have clocks of their own, whoever comes to lead a Region has its clock above every write that took effect in it.',
   source: 'rfcs#86, first draft',
+  noticeable: false,
   only: 'stores with hybrid clocks',
   kinds: ['region.updated', 'ts.led'],
 } as const satisfies CheckInfo;

@@ -19,6 +19,7 @@ const INFO = {
   words:
     'While a Region’s leader stays, commits writes and gets timestamps, no write is in flight for long, no lock of a transaction stands in it and no fault is active, the resolved ts of every subscription rises at least every 4.5 seconds; a lock whose time is over does not stand for longer than captures need to notice it, if the Region of its primary has a leader; and a subscription of a Region that is gone is ended.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#15567',
+  noticeable: false,
   kinds: [
     'raft.applied',
     'region.updated',

@@ -11,6 +11,7 @@ const INFO = {
   words:
     'A store publishes a resolved ts only if, after PD had granted that timestamp, a majority of the Region’s stores still saw it as the leader, in the same term and at the same epoch.',
   source: 'tikv: components/resolved_ts/src/advance.rs; tikv#7390',
+  noticeable: false,
   kinds: [
     'tso.granted',
     'raft.role-changed',

@@ -2,6 +2,7 @@ import type { RegionId, StoreId } from '../model/ids.ts';
 import { clusterOf } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import type { KeyRange } from '../model/region.ts';
+import { intersection } from '../model/region.ts';
 import type { SimTime } from '../model/time.ts';
 import type { Ts } from '../model/ts.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
@@ -10,7 +11,6 @@ import type { Basis } from './basis.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
 import { CheckBase } from './check.ts';
 import type { Applied, EffectiveWrites, Proposal } from './effective-writes.ts';
-import { intersection } from './key-ranges.ts';
 import { RangeMap } from './range-map.ts';
 
 const INFO = {
@@ -19,6 +19,7 @@ const INFO = {
   words:
     'After a store published a resolved ts for a range, no write with that or a smaller timestamp takes effect there or is sent for the first time. Each subscription’s resolved ts only grows, and begins after its scan.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#12156',
+  noticeable: false,
   kinds: [
     'region.updated',
     'raft.applied',

@@ -16,6 +16,7 @@ const INFO = {
   words:
     'A scan returns keys of its range in order and each once, with a value that the key held at some moment of the scan, and leaves out none that was there all the time.',
   source: 'client-go: rawkv/rawkv.go (each Region answers for its own moment)',
+  noticeable: true,
   only: 'scans',
   kinds: [
     ...AckedVersions.kinds,

@@ -11,6 +11,7 @@ const INFO = {
   words:
     'Once a write of the capture that took a span over has taken effect on the second cluster, no write of a former holder does any more.',
   source: 'tiflow#6550; tiflow#9440',
+  noticeable: false,
   kinds: ['sink.sent', 'span.table-state'],
 } as const satisfies CheckInfo;
 

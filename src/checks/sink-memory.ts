@@ -8,6 +8,7 @@ const INFO = {
     'What a store keeps for slow captures, and a capture for a slow target, stays within its memory quota, but for one message or transaction and the small ones that end subscriptions.',
   source:
     'tikv: components/cdc/src/channel.rs; tikv#10135; tiflow: pkg/config/server_config.go (DefaultChangefeedMemoryQuota)',
+  noticeable: false,
   only: 'captures or targets that are slow',
   kinds: ['cdc.sink-memory', 'sink.memory'],
 } as const satisfies CheckInfo;

@@ -9,6 +9,7 @@ const INFO = {
   words:
     'A capture writes the changes of a key in the order of their timestamps, and none before the resolved ts of its span has passed it.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; migration#147',
+  noticeable: true,
   kinds: ['span.table-state', 'puller.resolved', 'sink.wrote'],
 } as const satisfies CheckInfo;
 

@@ -18,6 +18,7 @@ const INFO = {
   words:
     'What a subscription gets from the stream is exactly what was applied behind its snapshot: each change once, in the order of the log, none of an earlier observation, and all up to a resolved ts before that is published.',
   source: 'tikv: components/cdc/src/initializer.rs',
+  noticeable: false,
   kinds: [
     'cdc.subscribed',
     'cdc.snapshot-taken',

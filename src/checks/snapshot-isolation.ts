@@ -15,6 +15,7 @@ const INFO = {
   words:
     'A transaction reads, of every key, exactly the newest version committed at or below its start ts. Of two transactions that wrote the same key, the later one began after the earlier one had committed: no update is lost.',
   source: 'Percolator paper, 2.2',
+  noticeable: true,
   only: 'transactions',
   kinds: ['txn.read'],
 } as const satisfies CheckInfo;

@@ -7,6 +7,7 @@ const INFO = {
   title: 'A key is never cut in two',
   words: 'Regions meet at whole user keys: all versions of a key are in one Region.',
   source: 'tikv: components/raftstore/src/coprocessor/split_observer.rs',
+  noticeable: false,
   only: 'splits',
   kinds: ['region.updated'],
 } as const satisfies CheckInfo;

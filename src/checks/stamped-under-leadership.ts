@@ -14,6 +14,7 @@ const INFO = {
   words:
     'A write enters the log only if the store that stamped it led the Region then with timestamps synced for that term, and has led it ever since.',
   source: 'tikv#13520',
+  noticeable: false,
   kinds: [
     'raft.role-changed',
     'ts.synced',

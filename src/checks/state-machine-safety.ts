@@ -13,6 +13,7 @@ const INFO = {
   words:
     'All stores apply the same command at the same index of a Region, in order and without gaps; only a snapshot jumps ahead.',
   source: 'Raft paper, 5.4.3',
+  noticeable: false,
   kinds: ['raft.applied', 'raft.snapshot-applied', 'raft.recovered', 'region.destroyed', 'raft.forced'],
 } as const satisfies CheckInfo;
 

@@ -8,6 +8,7 @@ const INFO = {
   title: 'Captures forget a store that is gone',
   words: 'A capture that finds another store at an address stops asking for the former one within a second.',
   source: 'tiflow#12162',
+  noticeable: false,
   only: 'a new store at an old address',
   kinds: ['region.store-not-match'],
 } as const satisfies CheckInfo;

@@ -1,7 +1,7 @@
 import type { ChangefeedId } from '../model/ids.ts';
 import { encodeRawKey } from '../model/key.ts';
 import { isRowKey, tableOfKey } from '../model/record-key.ts';
-import { rangeContains } from '../model/region.ts';
+import { hullOf, rangeContains } from '../model/region.ts';
 import type { KeyRange } from '../model/region.ts';
 import { parseSinkUri, takesRawKeys } from '../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../model/trace.ts';
@@ -12,9 +12,16 @@ import type { Basis } from './basis.ts';
 import type { Choices } from './choices.ts';
 import { targetOf } from './choices.ts';
 import { NumberChunks } from './chunks.ts';
-import { hullOf } from './key-ranges.ts';
 import type { KeyTable } from './key-table.ts';
-import type { CheckInfo, CheckSpec, Comparison, RecordFor, Report, TargetComparison } from './check.ts';
+import type {
+  Arrival,
+  CheckInfo,
+  CheckSpec,
+  Comparison,
+  RecordFor,
+  Report,
+  TargetComparison,
+} from './check.ts';
 import { CheckBase } from './check.ts';
 import type { EffectiveWrites, Proposal } from './effective-writes.ts';
 
@@ -24,6 +31,7 @@ const INFO = {
   words:
     'When a changefeed that writes to a queue, to object storage or to an SQL database publishes a checkpoint, every change up to it has arrived there, or a later one of the same key that an incremental scan sent in its place.',
   source: 'tiflow: cdc/owner/ddl_sink.go (EmitCheckpointTs)',
+  noticeable: true,
   only: 'changefeeds that write to a queue, to object storage or to an SQL database',
   kinds: [
     'changefeed.writes-to',
@@ -98,6 +106,13 @@ class TargetCompleteness extends CheckBase {
 
   targets(): readonly TargetComparison[] {
     return [...this.debts].map(([changefeed, debt]) => ({ changefeed, ...this.compare(debt) }));
+  }
+
+  /** Nothing is known of one that has not subscribed yet. */
+  arrivals(): readonly Arrival[] {
+    return this.targets()
+      .filter(({ changefeed }) => this.debts.get(changefeed)?.range !== null)
+      .map(({ changefeed, missing, stale, extra }) => ({ changefeed, lacking: missing + stale + extra }));
   }
 
   rowsByTable(): Readonly<Record<number, number>> {

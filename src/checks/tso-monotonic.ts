@@ -11,6 +11,7 @@ const INFO = {
   words:
     'PD grants no timestamp twice, and none that is smaller than one it granted before, whichever member answers.',
   source: 'Percolator paper, 2.3; pd: pkg/tso/tso.go',
+  noticeable: true,
   kinds: ['tso.granted'],
 } as const satisfies CheckInfo;
 

@@ -9,6 +9,7 @@ const INFO = {
   words:
     'Once a newly elected PD member has granted timestamps, no member elected before it grants any more.',
   source: 'pd: pkg/tso/tso.go',
+  noticeable: false,
   kinds: ['pd.elected', 'tso.granted'],
 } as const satisfies CheckInfo;
 

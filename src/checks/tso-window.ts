@@ -10,6 +10,7 @@ const INFO = {
   words:
     'Every timestamp granted lies below the bound that is durable at that moment, and the bound never goes down.',
   source: 'pd: pkg/tso/tso.go; pd#9171',
+  noticeable: false,
   kinds: ['tso.window-saved', 'tso.granted'],
 } as const satisfies CheckInfo;
 

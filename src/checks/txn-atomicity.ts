@@ -17,6 +17,7 @@ const INFO = {
   words:
     'All keys of a transaction are committed at one commit ts, or none is. A transaction that its client was told is committed stays so. On the second cluster each commit carries upstream transactions whole.',
   source: 'Percolator paper, 2.2; tiflow: pkg/config/sink.go (transaction-atomicity)',
+  noticeable: true,
   only: 'transactions',
   kinds: ['run.drained', 'txn.committed', 'recovery.began', 'recovery.ended', 'span.table-state'],
 } as const satisfies CheckInfo;

@@ -12,6 +12,7 @@ const INFO = {
   words:
     'No two proposals that took effect write the same key at the same timestamp. Looked at are the last eight versions of each key.',
   source: 'rfcs: text/0069-api-v2.md',
+  noticeable: false,
   kinds: [],
 } as const satisfies CheckInfo;
 

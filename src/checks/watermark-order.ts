@@ -11,6 +11,7 @@ const INFO = {
   words:
     'No checkpoint is ahead of its resolved ts. The resolved ts, the redo log and the syncpoints of a changefeed never go back, also when its owner changes.',
   source: 'tiflow#7884; tiflow#8601',
+  noticeable: true,
   only: 'syncpoints or a redo log',
   kinds: [
     'puller.resolved',

@@ -10,6 +10,7 @@ const INFO = {
   words:
     'In the first quarter of a second without PD, while nothing else fails and leaders stay, no store that stamped writes before refuses one for lack of timestamps.',
   source: 'tikv#12970',
+  noticeable: true,
   only: 'PD away',
   kinds: [
     'fault.began',

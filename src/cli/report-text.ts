@@ -1,5 +1,6 @@
 import { span } from '../dump/words/figures.ts';
-import type { Quantiles, Report } from '../model/report.ts';
+import type { Quantiles } from '../model/quantiles.ts';
+import type { Report } from '../model/report.ts';
 import { grouped, table } from './table.ts';
 import type { StreamReport } from '../model/streaming/rows.ts';
 

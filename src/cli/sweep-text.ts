@@ -1,7 +1,7 @@
 import type { FailedSeed, Findings, Seeded, SweepReport } from '../headless/sweep-report.ts';
 import { seedCount } from '../headless/sweep-report.ts';
 import { formatMoment, US_PER_MS } from '../model/time.ts';
-import { caveatLines } from '../model/verdict.ts';
+import { caveatLines } from '../model/report.ts';
 
 /** `withSteps`: after shrinking they are few. */
 export function failureText(failed: FailedSeed, withSteps: boolean): string {

@@ -4,7 +4,7 @@ import { CHECKS } from '../checks/index.ts';
 import type { Refusal } from '../engine/api.ts';
 import { createEngine } from '../engine/index.ts';
 import type { Report } from '../model/report.ts';
-import { NO_REPLICATION } from '../model/testing.ts';
+import { NO_REPLICATION, outcomeWith } from '../model/testing.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -99,6 +99,7 @@ class FakeEngine implements HeadlessEngine {
       damage: [],
       notJudged: [],
       stoppedBy: null,
+      outcome: outcomeWith(),
       scenario: this.scenario.id,
       seed: this.scenario.seed,
       simMs: this.at / 1_000,

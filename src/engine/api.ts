@@ -106,10 +106,13 @@ export interface Engine {
   readonly ended: boolean;
   /** An upper estimate of the run's memory, which is held against the budget. */
   readonly memoryBytes: number;
+  /** Its workloads have ended, and it has come to rest with no command left. */
   readonly drained: boolean;
+  /** It has been at rest but for the commands that were left or expected. */
+  readonly hasBeenQuiet: boolean;
   /**
-   * No workload is running, every operation has ended and every changefeed has caught up. A run needs no workload for this.
-   * After a disaster, which ends all of those, it means that no recovery is under way.
+   * No command is left, no workload is running, no request is open, no write is on its way, and every changefeed and view has caught
+   * up. A run needs no workload for this. After a disaster it means that no command is left and no recovery is under way.
    */
   readonly atRest: boolean;
   /** Upstream Regions whose replicas do not all hold the same log and data at the cursor; none after a disaster. */
@@ -153,6 +156,11 @@ export interface Engine {
   rewrite(commands: readonly ScenarioCommand[]): Result<null, RefusalStatement>;
   /** Carries `action` out at the cursor, or says why that is impossible. Acting in the past discards everything after the cursor. */
   act(action: Action): Result<null, RefusalStatement>;
+  /**
+   * While commands are expected, the run does not drain. An action after it has drained makes the engine compute it again from
+   * there, and without history from the start, so a caller who acts often says so first.
+   */
+  expectCommands(expects: boolean): void;
   /** Why `action` is impossible now, null when it is possible. */
   impossible(action: Action): RefusalStatement | null;
 

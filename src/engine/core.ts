@@ -1,4 +1,4 @@
-import { AssertionError, must } from '../base/assert.ts';
+import { assert, AssertionError, must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Violation } from '../checks/index.ts';
@@ -37,6 +37,7 @@ import { impossible } from './actions/index.ts';
 import { withRolesFilled } from './actions/roles.ts';
 import { ReplaySelfTest } from './history/replay-self-test.ts';
 import type { Analysis } from './analysis/analysis.ts';
+import { RESTLESS } from './outcome/rest.ts';
 import type { Run } from './run/run.ts';
 import { spaceTimeOf } from './frames/spacetime.ts';
 import { unequalRegions } from './servers/replicas.ts';
@@ -74,7 +75,9 @@ export class EngineCore implements Omit<
   private readonly history: History | null;
   private newestAt: SimTime = 0;
   private newestHandled = 0;
-  private readonly analysisHistory: AnalysisHistory;
+  private analysisHistory: AnalysisHistory;
+  /** As of the newest moment. */
+  private rest = RESTLESS;
   private readonly prints = new PrintLog();
   /** As the document was given. */
   private readonly givenCommands: readonly ScenarioCommand[];
@@ -82,7 +85,10 @@ export class EngineCore implements Omit<
   private waiting: Waiting | null = null;
   onRecord: ((record: TraceRecord) => void) | null = null;
 
-  constructor(run: Run, options: EngineOptions) {
+  constructor(
+    run: Run,
+    private readonly options: EngineOptions,
+  ) {
     this.document = run.scenario;
     this.givenCommands = run.scenario.commands;
     this.run = run;
@@ -131,7 +137,11 @@ export class EngineCore implements Omit<
   }
 
   get drained(): boolean {
-    return this.run.watch.progress.drained;
+    return this.run.watch.rest.drained;
+  }
+
+  get hasBeenQuiet(): boolean {
+    return this.run.watch.rest.firstQuietAt !== null;
   }
 
   get atRest(): boolean {
@@ -247,9 +257,20 @@ export class EngineCore implements Omit<
       commands: [...commands.slice(0, executed), command, ...commands.slice(executed)],
     };
     run.scenario = this.document;
-    run.performCommand();
+    const { drained, lastQuietAt } = run.watch.rest;
+    // The document now has a command left at the moment when the run drained, so its replay will not drain there.
+    if (drained) this.redo(lastQuietAt ?? 0, executed + 1);
+    else run.performCommand();
     this.note();
     return ok(null);
+  }
+
+  expectCommands(expects: boolean): void {
+    const { run } = this;
+    const { lastQuietAt, firstQuietAt } = run.watch.rest;
+    const wouldHaveDrained = run.expectsCommands && (lastQuietAt ?? -1) >= lastCommandAt(this.document);
+    run.expectsCommands = expects;
+    if (!expects && wouldHaveDrained) this.redo(firstQuietAt ?? 0, run.conductor.executed);
   }
 
   rewrite(commands: readonly ScenarioCommand[]): Result<null, RefusalStatement> {
@@ -260,16 +281,23 @@ export class EngineCore implements Omit<
       if (!Number.isInteger(at) || at < 0 || at > document.untilUs)
         return fail(['no.moment', what, at, document.untilUs]);
     const sorted = inOrder(commands);
-    const from = firstDifference(document.commands, sorted);
+    const differsAt = firstDifference(document.commands, sorted);
     const { at } = this;
     this.document = { ...document, commands: sorted };
     this.run.scenario = this.document;
+    // The last command decides when the run drains.
+    const [lastBefore, last] = [lastCommandAt(document), lastCommandAt(this.document)];
+    const drainsAt =
+      lastBefore === last
+        ? Infinity
+        : Math.max(this.rest.firstQuietAt ?? Infinity, Math.min(lastBefore, last));
+    const from = Math.min(differsAt, drainsAt);
     if (from > this.newestAt) return ok(null);
     // Nothing before the first difference changes; all of its own moment is done anew.
     this.restore(from - 1);
     if (from > 0) this.advance(from - 1);
     this.cut();
-    if (at < from) this.seek(at);
+    if (at < from || from < differsAt) this.seek(Math.min(at, differsAt - 1));
     return ok(null);
   }
 
@@ -331,7 +359,12 @@ export class EngineCore implements Omit<
 
   experiment(spec: ExperimentSpec): Experiment {
     const first = must(this.document.commands[spec.commands[0] ?? -1], 'first command of an experiment');
-    return new Experiment(this.copyAt(first.at - 1), this.past.journal, spec);
+    const origin = {
+      copy: () => this.copyAt(first.at - 1),
+      journal: this.past.journal,
+      harmAt: (at: SimTime) => this.analysisHistory.harmAt(at),
+    };
+    return new Experiment(origin, spec);
   }
 
   followWrite(from: SimTime, region: RegionId): WriteFollower {
@@ -400,6 +433,31 @@ export class EngineCore implements Omit<
     this.listen();
   }
 
+  /** Computes the run again from before `from` up to the cursor, where `executed` commands are done. The servers do the same as before. */
+  private redo(from: SimTime, executed: number): void {
+    const { at, onRecord, options } = this;
+    const { expectsCommands, world } = this.run;
+    const heard = world.traceLength;
+    if (this.history === null) {
+      const started = startRun(this.document, false, options.memoryBytes);
+      assert(started.ok, 'a cluster that was built before cannot be built again');
+      this.run = started.value;
+      this.analysisHistory = new AnalysisHistory(this.document, false, options.checks);
+      this.listen();
+    } else {
+      this.restore(from - 1);
+      if (from > 0) this.advance(from - 1);
+    }
+    this.cut();
+    this.run.expectsCommands = expectsCommands;
+    this.onRecord = (record) => {
+      const isNew = record.at === at && this.run.conductor.executed === executed && record.n >= heard - 1;
+      if (isNew || record.event.kind === 'run.drained') onRecord?.(record);
+    };
+    this.advance(at);
+    this.onRecord = onRecord;
+  }
+
   /** A copy of the run that goes over known ground once more and is given up. */
   private givenUp(copy: Run): Run {
     copy.witness = this.analysisHistory.memory;
@@ -417,6 +475,7 @@ export class EngineCore implements Omit<
     if (world.handled < this.newestHandled || world.now < this.newestAt) return;
     this.newestAt = world.now;
     this.newestHandled = world.handled;
+    this.rest = this.run.watch.rest;
     if (this.history === null) return;
     const { keyframes, replayCheck, selfTest } = this.history;
     if (keyframes.maybeKeep(this.run, spacing))
@@ -438,14 +497,15 @@ export class EngineCore implements Omit<
   private cut(): void {
     const { history, run } = this;
     this.prints.truncate(run.sampledAt);
+    this.newestAt = run.world.now;
+    this.newestHandled = run.world.handled;
+    this.rest = run.watch.rest;
     if (history === null) return;
     history.replayCheck.truncate(run.world.traceLength);
     history.trace.truncate(run.world.traceLength);
-    history.journal.truncate(run.world.traceLength);
+    history.journal.truncate(run);
     history.keyframes.truncate(run);
     this.analysisHistory.cut(run, history.keyframes);
-    this.newestAt = run.world.now;
-    this.newestHandled = run.world.handled;
   }
 
   private listen(): void {
@@ -458,11 +518,18 @@ export class EngineCore implements Omit<
       if (isNew) this.onRecord?.(record);
       if (this.waiting?.onRecord(record) === true) run.halt();
     };
-    if (history !== null)
+    if (history !== null) {
       run.world.onDelivered = (batch, isDropped) => history.delivered.note(batch, isDropped);
+      run.onWrite = (event) => history.journal.writes.noteWrite(event);
+    }
     run.onSampled = () => {
       this.prints.note(run.world.now, run.world.fingerprint);
       if (this.waiting?.onSample(run.watch.lags, run.world.now) === true) run.halt();
     };
   }
+}
+
+/** Of the commands that are due within the run; −1 without any. */
+function lastCommandAt({ commands, untilUs }: ScenarioDoc): SimTime {
+  return commands.findLast(({ at }) => at <= untilUs)?.at ?? -1;
 }

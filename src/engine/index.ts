@@ -6,3 +6,4 @@ export { shrink, type Shrunk } from './hunt/shrink.ts';
 export { violatedIn } from './sweep/exhibit.ts';
 export { runTrial, type Failure, type Trial, type TrialOptions } from './sweep/trial.ts';
 export { atOnce, Drill } from './drill/drill.ts';
+export { effectsBetween } from './outcome/comparison.ts';

@@ -19,11 +19,12 @@ export interface FaultEntry {
 
 /** What `checks --json` prints. */
 export function checkList(): readonly CheckEntry[] {
-  return CHECKS.map(({ id, title, words, source, only }) => ({
+  return CHECKS.map(({ id, title, words, source, noticeable, only }) => ({
     id,
     title,
     words,
     source,
+    noticeable,
     ...(only === undefined ? {} : { only }),
   }));
 }

@@ -1,4 +1,4 @@
-import type { CaveatReport, DamageReport } from '../model/report.ts';
+import type { NotJudgedReport, DamageReport } from '../model/report.ts';
 
 /** A range of seeds, both ends in it. */
 export interface Seeds {
@@ -54,7 +54,7 @@ export interface Findings {
   readonly events: number;
   readonly failures: readonly FailedSeed[];
   readonly damage: readonly Seeded<DamageReport>[];
-  readonly notJudged: readonly Seeded<CaveatReport>[];
+  readonly notJudged: readonly Seeded<NotJudgedReport>[];
   /** Steps of the script that a seed could not carry out. */
   readonly refused: readonly Seeded<{ readonly command: string }>[];
   readonly deeds: Counts;
@@ -87,7 +87,7 @@ export class Totals {
   readonly failures: FailedSeed[] = [];
   private events = 0;
   private readonly damage: Seeded<DamageReport>[] = [];
-  private readonly notJudged: Seeded<CaveatReport>[] = [];
+  private readonly notJudged: Seeded<NotJudgedReport>[] = [];
   private readonly refused: Findings['refused'][number][] = [];
   private readonly counts = {
     deeds: new Map<string, number>(),

@@ -1,6 +1,7 @@
 import type { CaptureSpanRow } from './frame.ts';
-import type { ChangefeedId, ProcessId, RegionId, StoreId } from './ids.ts';
+import type { ProcessId, RegionId, StoreId } from './ids.ts';
 import type { JournalWindow, WriteRow } from './journal.ts';
+import type { Effect } from './outcome.ts';
 import type { SimTime } from './time.ts';
 import type { TraceRecord } from './trace.ts';
 import type { Ts } from './ts.ts';
@@ -16,24 +17,22 @@ export interface ExperimentSpec {
   readonly horizonUs: number;
 }
 
-/** What one of the two runs did since the first command. */
+/** What one of two runs did from their first difference up to `at`. */
 export interface Figures {
+  readonly at: SimTime;
+  readonly withoutServiceUs: number;
+  /** The mean of the writes that did not wait; null with too few of them. */
+  readonly latencyUs: number | null;
+  /** Of each changefeed and view, by its id in the outcome: the present lag and the worst. */
+  readonly lags: readonly { readonly id: string; readonly us: number; readonly worstUs: number }[];
   readonly writes: number;
-  /** Writes that took longer than the journal's `waitsUs`; of these, the ones still under way, and the ones that ended without success. */
+  /** Writes that took longer than distance explains, and those of them that are still under way. */
   readonly waited: number;
   readonly waiting: number;
-  readonly unanswered: number;
-  /** The time that these writes spent waiting since the first command, added up. */
-  readonly waitedUs: number;
+  readonly failed: number;
   /** When the last write that waited ended; null if none has. */
   readonly waitEndedAt: SimTime | null;
   readonly slowestUs: number | null;
-  readonly retried: number;
-  /** The worst lag and the present one of `Impact.changefeed`; null without it. */
-  readonly worstLagUs: number | null;
-  readonly lagUs: number | null;
-  /** The greatest age of `Impact.view`; null without it. */
-  readonly worstAgeUs: number | null;
 }
 
 /** The same write, by key and start, in both runs. */
@@ -43,19 +42,15 @@ export interface Twins {
   readonly withoutUs: number;
 }
 
-/** The two runs compared, up to a moment. */
-export interface Impact {
+/** The first pair of runs, which is the one on the screen, up to a moment. */
+export interface Pair {
   readonly with: Figures;
   readonly without: Figures;
-  /** The changefeed and the materialized view that differ most between the runs. */
-  readonly changefeed: ChangefeedId | null;
-  readonly view: string | null;
-  /** How many views grew clearly older than without the commands. */
-  readonly viewsLate: number;
-  /** The slowest write that was retried only with the commands. */
-  readonly retry: Twins | null;
-  /** Writes to the Regions that the commands name, retried in neither run. */
+  /** Writes to the Regions that the commands name: those retried only with the commands, the slowest first, and those retried in neither run. */
+  readonly retries: readonly Twins[];
   readonly twins: readonly Twins[];
+  /** What differs in this pair alone, which may be chance. */
+  readonly differences: readonly Effect[];
 }
 
 /** How things stood just before the last command. */
@@ -78,7 +73,9 @@ export interface ExperimentState {
   /** Protocol events of the run with the commands, from the first of them up to `reached`. */
   readonly records: readonly TraceRecord[];
   /** Up to the moment that was asked for, at most to the close. */
-  readonly impact: Impact;
+  readonly pair: Pair;
+  /** What the commands caused, the gravest first; `a` is the run without them. Null until it has closed and other pairs of runs agree. */
+  readonly effects: readonly Effect[] | null;
   readonly without: JournalWindow;
 }
 

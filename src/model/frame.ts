@@ -10,6 +10,7 @@ import type {
   RegionId,
   StoreId,
 } from './ids.ts';
+import type { Outcome } from './outcome.ts';
 import type { PeerRole } from './region.ts';
 import type { RehearsalProgress } from './rehearsal.ts';
 import type { RecoveryReport } from './report.ts';
@@ -57,6 +58,8 @@ export interface Frame {
   readonly streams: readonly StreamRow[];
   readonly workloads: readonly WorkloadRow[];
   readonly downstream: DownstreamRow | null;
+  /** How the run has gone so far. What the checks know is as of their latest sample. */
+  readonly outcome: Outcome;
   readonly checks: readonly CheckRow[];
   /** Damage that the user chose, and what was not judged. */
   readonly caveats: readonly Caveat[];
@@ -397,6 +400,8 @@ export interface DownstreamRow {
 export interface CheckRow {
   readonly id: string;
   readonly title: string;
+  /** A client, or the reader of a target, can see a violation. */
+  readonly noticeable: boolean;
   readonly evaluations: number;
   readonly violations: number;
 }

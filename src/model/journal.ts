@@ -10,7 +10,7 @@ export interface WriteRow {
   readonly request: number;
   readonly at: SimTime;
   readonly op: 'put' | 'delete' | 'cas' | 'txn';
-  /** Of a transaction, its primary key; '' until that is known. */
+  /** Of a batch or a transaction, its first key. */
   readonly key: string;
   /** TS_ZERO until it is stamped. */
   readonly ts: Ts;

@@ -2,6 +2,7 @@ import type { Result } from '../base/result.ts';
 import type { Condition } from './condition.ts';
 import type { ChangefeedRow, FaultRow, Frame, PdRow, RegionRow, WorkloadRow } from './frame.ts';
 import type { EntityRef, Inspection, OfferedAction } from './inspection.ts';
+import type { Effect } from './outcome.ts';
 import type { Report } from './report.ts';
 import type { SqlAnswer, StreamRow, ViewRow } from './streaming/rows.ts';
 
@@ -28,9 +29,12 @@ export interface RaftideApi {
   runUntil(condition: Condition): Promise<Result<Moment & { readonly met: string }>>;
   /**
    * Plays at the run's speed, and stops exactly at a condition, at a moment such as `12.5s`, or at `outcome`: where the page has
-   * measured what the last action cost. Answers with what made the condition true, else with the page's sentence.
+   * measured what the last action cost. Answers with what made the condition true, else with the page's sentence. At `outcome` it
+   * also has the `effects`, where `a` is the run without the action; they are empty when it made no difference beyond chance.
    */
-  playUntil(goal: Condition | number): Promise<Result<Moment & { readonly met: string }>>;
+  playUntil(
+    goal: Condition | number,
+  ): Promise<Result<Moment & { readonly met: string; readonly effects?: readonly Effect[] }>>;
   /** Changes how the run is shown, for this visit only. */
   show(wanted: Showing): Promise<Result<true>>;
   /** Where the playhead is. */

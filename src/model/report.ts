@@ -1,8 +1,10 @@
+import type { Outcome } from './outcome.ts';
+import type { Quantiles } from './quantiles.ts';
 import type { ClaimingWay } from './recovery.ts';
 import type { RehearsalProgress, RehearsalSpec } from './rehearsal.ts';
 import type { Ts } from './ts.ts';
 import type { StreamReport } from './streaming/rows.ts';
-import type { Caveat } from './verdict.ts';
+import type { Caveat, WhyNotJudged } from './verdict.ts';
 
 /** What `run --json` prints. A figure that a run has no data for is null, never 0. */
 export interface Report {
@@ -17,9 +19,11 @@ export interface Report {
   readonly fingerprint: string;
   /** No promise was broken. `damage` and `notJudged` do not change it. */
   readonly ok: boolean;
+  /** How the run went: safety, service and delivery. Its `result` also counts what did not happen. */
+  readonly outcome: Outcome;
   /** Damage that the user chose. */
   readonly damage: readonly DamageReport[];
-  readonly notJudged: readonly CaveatReport[];
+  readonly notJudged: readonly NotJudgedReport[];
   /** Why the run stopped before its end: it reached its memory budget, or `stopOnViolation` is set. Null otherwise. */
   readonly stoppedBy: 'memory' | 'violation' | null;
   readonly checks: readonly CheckReport[];
@@ -31,6 +35,7 @@ export interface Report {
   };
   readonly latency: {
     readonly write: Quantiles | null;
+    /** Gets, and the reads of transactions from their start ts on. */
     readonly read: Quantiles | null;
     /** Of upstream writes, from their arrival at the storage layer to their proposal: guard, timestamps, encoding, waiting. */
     readonly prePropose: Quantiles | null;
@@ -85,6 +90,10 @@ export interface Report {
 
 export interface CaveatReport extends Pick<Caveat, 'check' | 'size' | 'unit' | 'keys'> {
   readonly words: string;
+}
+
+export interface NotJudgedReport extends CaveatReport {
+  readonly why: WhyNotJudged;
 }
 
 export interface DamageReport extends CaveatReport {
@@ -157,10 +166,10 @@ export interface CheckReport {
   readonly first: { readonly atMs: number; readonly words: string } | null;
 }
 
-export interface Quantiles {
-  readonly count: number;
-  readonly p50Ms: number;
-  readonly p95Ms: number;
-  readonly p99Ms: number;
-  readonly maxMs: number;
+/** The caveats of a report, one line each. */
+export function caveatLines({ damage, notJudged }: Pick<Report, 'damage' | 'notJudged'>): string[] {
+  return [
+    ...damage.map(({ cause, words }) => `damage${cause === null ? '' : ` from "${cause}"`}: ${words}`),
+    ...notJudged.map(({ words }) => `not judged: ${words}`),
+  ];
 }

@@ -5,6 +5,7 @@ import type { MarkStatement } from './words/marks.ts';
 export type SeriesId =
   | 'write-p50'
   | 'write-p99'
+  | 'oldest-waiting'
   | 'pre-propose-p99'
   | 'cdc-p50'
   | 'cdc-p99'

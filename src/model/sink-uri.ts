@@ -258,3 +258,8 @@ export function takesRawKeys(target: SinkSpec): boolean {
       return false;
   }
 }
+
+/** A streaming cluster reads canal-json, and needs the watermarks of TiDB's extension. */
+export function suitsViews(target: SinkSpec): target is QueueTarget {
+  return target.kind === 'kafka' && target.protocol === 'canal-json' && target.extension;
+}

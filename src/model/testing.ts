@@ -1,3 +1,4 @@
+import type { Outcome } from './outcome.ts';
 import type { ReplicationReport } from './report.ts';
 
 /** Of a run in which nothing was replicated. Tests only. */
@@ -16,3 +17,30 @@ export const NO_REPLICATION: ReplicationReport = {
   links: [],
   costUsd: 0,
 };
+
+/** The outcome of a run in which all went well, with the given parts replaced. */
+export function outcomeWith(
+  parts: Partial<Omit<Outcome, 'service'>> = {},
+  service: Partial<Outcome['service']> = {},
+): Outcome {
+  return {
+    result: 'ok',
+    atMs: 1_000,
+    safety: { judged: 1, violated: [], noticed: [] },
+    service: {
+      ...{ offered: 0, answered: 0, failed: 0, waiting: 0, oldestWaitingMs: null, latency: null },
+      ...{
+        withoutServiceMs: 0,
+        gaps: [],
+        stalled: false,
+        lost: 0,
+        threads: 1,
+        blockedThreads: 0,
+        failedReads: 0,
+      },
+      ...service,
+    },
+    ...{ delivery: [], lost: 0, damage: [], notJudged: [], atRest: false },
+    ...parts,
+  };
+}

@@ -1,6 +1,5 @@
 import type { ActionStatement } from './actions/index.ts';
-import type { RunState } from './frame.ts';
-import type { Report } from './report.ts';
+import type { ChangefeedId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { CaveatStatement } from './words/caveats.ts';
 
@@ -18,18 +17,27 @@ export interface Caveat {
   readonly cause: Cause | null;
   readonly size: number;
   /** `findings`: how often the check would have been violated. */
-  readonly unit: 'keys' | 'rows' | 'changes' | 'writes' | 'transactions' | 'answers' | 'findings';
+  readonly unit:
+    'keys' | 'rows' | 'changes' | 'writes' | 'transactions' | 'answers' | 'findings' | 'commands' | 'runs';
   /** The first {@link KEYS_NAMED_MAX} keys that it concerns, in key order. */
   readonly keys: readonly string[];
   readonly says: CaveatStatement;
-  /** It is about work under way, and so counts only once the run has ended. */
-  readonly atEnd?: true;
+  /** Of what was not judged; absent means `check`. */
+  readonly why?: WhyNotJudged;
+  /** It is about the work that this changefeed has under way, and so counts only if the run ends with the changefeed stuck. */
+  readonly unfinishedBy?: ChangefeedId;
 }
 
-/** Those that count in a run that goes on, or has ended. */
-export function caveatsWhile(state: RunState, caveats: readonly Caveat[]): readonly Caveat[] {
-  return state === 'running' ? caveats.filter(({ atEnd }) => atEnd !== true) : caveats;
-}
+/**
+ * - `memory`: the memory budget stopped the run.
+ * - `script`: the run stopped before a command that was due within its length.
+ * - `recovery`: a recovery, switchover, restore or rehearsal did not end.
+ * - `idle`: no check has judged anything.
+ * - `rest`: the run should have come to rest, and did not.
+ * - `check`: a check gave up, or could not compare the target of a changefeed that is stuck.
+ */
+export const WHY_NOT_JUDGED = ['memory', 'script', 'recovery', 'idle', 'rest', 'check'] as const;
+export type WhyNotJudged = (typeof WHY_NOT_JUDGED)[number];
 
 /** A command that was carried out. */
 export interface Cause {
@@ -50,12 +58,4 @@ export function keysNamed(keys: Iterable<string>): readonly string[] {
 export function someKeys(named: readonly string[], count: number): string {
   const shown = named.slice(0, 5);
   return (count > shown.length ? [...shown, '…'] : shown).join(', ');
-}
-
-/** The caveats of a report, one line each. */
-export function caveatLines({ damage, notJudged }: Pick<Report, 'damage' | 'notJudged'>): string[] {
-  return [
-    ...damage.map(({ cause, words }) => `damage${cause === null ? '' : ` from "${cause}"`}: ${words}`),
-    ...notJudged.map(({ words }) => `not judged: ${words}`),
-  ];
 }

@@ -10,6 +10,7 @@ export type { Condition, RunCondition } from '../model/condition.ts';
 export type { CompareReport, Figure } from '../model/figures.ts';
 export type { Frame } from '../model/frame.ts';
 export type { EntityRef, Inspection } from '../model/inspection.ts';
+export type { Delivery, Effect, Gap, Outcome, RunResult, Safety, Service } from '../model/outcome.ts';
 export type {
   BranchInfo,
   Moment,
@@ -19,6 +20,7 @@ export type {
   WordedFrame,
   WrittenInspection,
 } from '../model/page-api.ts';
+export type { Quantiles } from '../model/quantiles.ts';
 export type * from '../model/report.ts';
 export type { StreamReport } from '../model/streaming/rows.ts';
 export type { TraceEvent, TraceRecord } from '../model/trace.ts';

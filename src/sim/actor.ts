@@ -1,5 +1,6 @@
 import type { Rng } from '../base/rng.ts';
 import type { ProcessId } from '../model/ids.ts';
+import type { RequestEvent } from '../model/request.ts';
 import type { TraceEvent } from '../model/trace.ts';
 
 /** A message between processes. A frozen plain object; `bytes` is its size on the wire. */
@@ -74,4 +75,6 @@ export interface Context {
    */
   enqueue(lane: string, work: Work, costUs: number, tag?: string): void;
   trace(event: TraceEvent): void;
+  /** Tells whoever measures the service. Unlike `trace`, it leaves no record. */
+  report(event: RequestEvent): void;
 }

@@ -1,5 +1,6 @@
 import type { Rng } from '../base/rng.ts';
 import type { ProcessId } from '../model/ids.ts';
+import type { RequestEvent } from '../model/request.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { Context, Message, Timer, Work } from './actor.ts';
 
@@ -45,5 +46,9 @@ export class PassingContext implements Context {
 
   trace(event: TraceEvent): void {
     this.ctx.trace(event);
+  }
+
+  report(event: RequestEvent): void {
+    this.ctx.report(event);
   }
 }

@@ -1,6 +1,7 @@
 import { must } from '../base/assert.ts';
 import type { Rng } from '../base/rng.ts';
 import type { ProcessId } from '../model/ids.ts';
+import type { RequestEvent } from '../model/request.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { Context, Message, Timer, Work } from './actor.ts';
 import type { Process } from './process.ts';
@@ -58,5 +59,9 @@ export class WorldContext implements Context {
 
   trace(event: TraceEvent): void {
     this.world.trace(this.mine.id, event);
+  }
+
+  report(event: RequestEvent): void {
+    this.world.onRequest?.(event);
   }
 }

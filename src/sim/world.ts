@@ -6,6 +6,7 @@ import { SETTLE } from '../base/settle.ts';
 import type { DiskConfig, NetConfig } from '../model/config.ts';
 import type { Effect } from '../model/effect.ts';
 import type { ProcessId } from '../model/ids.ts';
+import type { RequestEvent } from '../model/request.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../model/trace.ts';
 import type { Message, Timer, Work } from './actor.ts';
@@ -42,6 +43,8 @@ export class World {
   stopRequested = false;
   /** Where trace records go. Not part of the state. */
   onRecord: ((record: TraceRecord) => void) | null = null;
+  /** Told what clients report of their requests. Not part of the state. */
+  onRequest: ((event: RequestEvent) => void) | null = null;
   /** Told after each item. Not part of the state. */
   onHandled: (() => void) | null = null;
   /** Told of each message at the end of its way. Not part of the state. */

@@ -91,6 +91,7 @@ class Client implements EngineClient {
   delivered: Calls['delivered'] = (...args) => this.call(async () => this.remote.delivered(...args));
   experiment: Calls['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));
   followWrite: Calls['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));
+  compare: Calls['compare'] = (...args) => this.call(async () => this.remote.compare(...args));
   heat: Calls['heat'] = (...args) => this.call(async () => this.remote.heat(...args));
   spaceTime: Calls['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));
   prospects: Calls['prospects'] = (...args) => this.call(async () => this.remote.prospects(...args));

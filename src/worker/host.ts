@@ -3,10 +3,13 @@ import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
 import { createCore } from '../engine/core.ts';
 import type { EngineCore } from '../engine/core.ts';
+import { Comparison } from '../engine/outcome/comparison.ts';
+import type { ComparedRun } from '../engine/outcome/comparison.ts';
 import { fetchPartsFor, fetchPartsOf } from '../engine/parts/fetch.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame } from '../model/frame.ts';
+import type { Effect } from '../model/outcome.ts';
 import type { MarkRow } from '../model/series.ts';
 import type { ExperimentSpec, ExperimentState, FollowedWrite } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
@@ -38,6 +41,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   private readonly drills = new Latest<Drills>();
   private readonly experiments = new Latest<ReturnType<EngineCore['experiment']>>();
   private readonly followers = new Latest<ReturnType<EngineCore['followWrite']>>();
+  private readonly comparisons = new Latest<Result<Comparison>>();
   /** The fingerprints that came with a link, to which this run is compared. */
   private compared: RunPrint | null = null;
 
@@ -120,6 +124,18 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const experiment = this.experiments.get(engine.doc, spec, () => engine.experiment(spec));
     within(budgetMs, () => experiment.advance(until, SLICE_ITEMS));
     return experiment.view(now);
+  }
+
+  async compare(
+    a: ComparedRun,
+    b: ComparedRun,
+    budgetMs: number,
+  ): Promise<Result<readonly Effect[]> | 'pending'> {
+    await Promise.all([fetchPartsOf(a.scenario), fetchPartsOf(b.scenario)]);
+    const made = this.comparisons.get(null, [a, b], () => Comparison.of(a, b));
+    if (!made.ok) return made;
+    within(budgetMs, () => made.value.advance(SLICE_ITEMS));
+    return made.value.effects === null ? 'pending' : ok(made.value.effects);
   }
 
   async followWrite(

@@ -1,5 +1,6 @@
 import type { Result } from '../base/result.ts';
 import type { TraceFilter, TraceWindow, WrittenFile } from '../engine/index.ts';
+import type { ComparedRun } from '../engine/outcome/comparison.ts';
 import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
 import type { Action } from '../model/command.ts';
 import type { Committed, Followed } from '../model/committed.ts';
@@ -7,6 +8,7 @@ import type { RunCondition } from '../model/condition.ts';
 import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
 import type { Frame } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
+import type { Effect } from '../model/outcome.ts';
 import type { MarkRow, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ExperimentSpec, ExperimentState, FollowedWrite } from '../model/experiment.ts';
@@ -85,6 +87,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   ): Promise<ExperimentState | null>;
   /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
+  /** What differs between two runs beyond chance, whatever is loaded. It works for about `budgetMs`: ask again while the answer is `pending`. */
+  compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Result<readonly Effect[]> | 'pending'>;
   /** Key space × time between two moments, in at most so many cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
   /** A piece of the run as a space-time diagram; not beyond what has been computed. */

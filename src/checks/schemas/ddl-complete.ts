@@ -13,6 +13,7 @@ const INFO = {
   words:
     'A checkpoint beyond a schema change means that the target has it. Only for an index in TiDB does a changefeed not wait, and that is a warning until it is built.',
   source: 'tiflow#1260; tiflow: cdc/sink/ddlsink/mysql/async_ddl.go',
+  noticeable: true,
   only: ONLY,
   kinds: [...CHANGEFEED_KINDS, 'ddl.applied', 'ddl.finished'],
 } as const satisfies CheckInfo;

@@ -13,6 +13,7 @@ const INFO = {
   words:
     'A schema change may reach the target twice, but not after a later row of its table was written there.',
   source: 'tiflow#6927',
+  noticeable: true,
   only: ONLY,
   kinds: [...CHANGEFEED_KINDS, 'sink.wrote', 'ddl.applied', 'recovery.began'],
 } as const satisfies CheckInfo;

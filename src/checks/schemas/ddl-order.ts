@@ -13,6 +13,7 @@ const INFO = {
   words:
     'A schema change reaches the target after all rows of its table up to its commit ts, and before the first later one.',
   source: 'tiflow: cdc/owner/ddl_manager.go',
+  noticeable: true,
   only: ONLY,
   kinds: [...CHANGEFEED_KINDS, 'sink.wrote', 'ddl.applied', 'ddl.finished'],
 } as const satisfies CheckInfo;

@@ -12,6 +12,7 @@ const INFO = {
   words:
     'Neither the checkpoint nor the redo log passes a moment at which a table existed that no span had pulled up to there.',
   source: 'tiflow#7682; tiflow#6277',
+  noticeable: false,
   only: ONLY,
   kinds: [...CHANGEFEED_KINDS, 'sink.flushed', 'puller.resolved', 'redo.durable'],
 } as const satisfies CheckInfo;

@@ -36,5 +36,6 @@ export const streamAlignment = streamCheck(KINDS, Alignment, {
   words:
     'A join passes a barrier only when both inputs have delivered it, and until then takes no row that stands behind it.',
   source: CHECKPOINTS,
+  noticeable: false,
   only: 'a materialized view with a join',
 });

@@ -75,5 +75,6 @@ export const streamAnswer = streamCheck(KINDS, Answers, {
   words:
     'A query answers what its views held at the epoch that it names. That is one epoch unless the session asks for the latest of each view, and a monotone session never goes back.',
   source: CHECKPOINTS,
+  noticeable: true,
   only: 'a query of a streaming cluster',
 });

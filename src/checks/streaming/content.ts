@@ -51,4 +51,5 @@ export const streamContent = streamCheck(CATALOGUE, Content, {
   words:
     'What a view commits is its definition over the tables of TiKV, as of the position in the changefeed that it commits with it. A restart neither loses nor repeats a change.',
   source: CHECKPOINTS,
+  noticeable: true,
 });

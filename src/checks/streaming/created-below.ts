@@ -30,5 +30,6 @@ export const streamCreatedBelow = streamCheck(KINDS, CreatedBelow, {
   words:
     'Until it joins its graph, a view being created works only on epochs that its upstream views have committed.',
   source: PARTIAL,
+  noticeable: false,
   only: 'a materialized view that is created during the run',
 });

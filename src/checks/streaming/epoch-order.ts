@@ -41,4 +41,5 @@ export const streamEpochOrder = streamCheck(KINDS, EpochOrder, {
   words:
     'A view commits the checkpoints of its present actor in the order of their injection. Each has a higher epoch than the one before, and builds on it.',
   source: CHECKPOINTS,
+  noticeable: false,
 });

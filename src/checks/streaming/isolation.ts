@@ -155,5 +155,6 @@ export const streamIsolation = streamCheck(KINDS, Isolation, {
   words:
     'With isolation on, a failure restarts only the views in its scope. Meanwhile meta goes on to inject and to commit the barriers of the other tables.',
   source: 'risingwave#19173',
+  noticeable: false,
   only: 'a restart of some materialized views',
 });

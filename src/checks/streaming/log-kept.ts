@@ -26,4 +26,5 @@ export const streamLogKept = streamCheck(KINDS, LogKept, {
   title: 'A log outlasts its readers',
   words: 'The log of a view keeps every epoch that a reader in the same database has not committed.',
   source: PARTIAL,
+  noticeable: false,
 });

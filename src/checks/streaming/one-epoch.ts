@@ -31,4 +31,5 @@ export const streamOneEpoch = streamCheck(KINDS, OneEpoch, {
   words:
     'An actor finds all its state tables, and its position in the changefeed, at the committed epoch of its view.',
   source: CHECKPOINTS,
+  noticeable: false,
 });

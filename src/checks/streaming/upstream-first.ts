@@ -27,4 +27,5 @@ export const streamUpstreamFirst = streamCheck(CATALOGUE, UpstreamFirst, {
   title: 'Upstream commits first',
   words: 'No view has committed a higher epoch than a view of its database that it reads.',
   source: PARTIAL,
+  noticeable: false,
 });

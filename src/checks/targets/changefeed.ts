@@ -32,6 +32,10 @@ export interface WatchedChangefeed {
   readonly holders: Map<string, ProcessId>;
   /** Rows that are older than the changefeed, and that nobody had copied into the database. */
   readonly neverCopied: Set<string>;
+  /** The keys that differed when they were last judged, or when their judgement was put off. */
+  readonly wrong: Set<number>;
+  /** The writes have ended, and it has passed them. */
+  isComplete: boolean;
 }
 
 export function carries({ id, scopes, tablesOnly }: WatchedChangefeed, key: string, ts: number): boolean {
@@ -64,7 +68,7 @@ export function caveatsOf(changefeed: WatchedChangefeed, check: string, choices:
       ...{ ...damage, id: `${check}/shared/${id}`, size: shared.count, unit: 'findings', keys: [] },
       says: ['damage.findings', check, shared.count, shared.first],
     });
-  if (ahead > 0) all.push({ ...unfinished(changefeed, check), atEnd: true });
+  if (ahead > 0) all.push({ ...unfinished(changefeed, check), unfinishedBy: id });
   return all;
 }
 

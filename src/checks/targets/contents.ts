@@ -10,7 +10,7 @@ import type { Culprit, Mistake } from '../../model/words/violations/targets.ts';
 import type { Basis } from '../basis.ts';
 import { ChangefeedScopes, scopeHolds } from '../changefeed-scopes.ts';
 import type { Scope } from '../changefeed-scopes.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { Arrival, CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { tablesOfChanges } from './as-mounted.ts';
 import { carries, caveatsOf, unfinished } from './changefeed.ts';
@@ -28,6 +28,7 @@ const INFO = {
   words:
     'Read back from their bytes, messages and files hold every change up to the checkpoint, each with the type, value and old value that it had upstream, under the schema of its commit ts. A database that executes the statements has upstream’s rows once the checkpoint has passed them.',
   source: 'tiflow: cmd/kafka-consumer, cmd/storage-consumer; ticdc#1882',
+  noticeable: true,
   only: 'changefeeds that write to a queue, to object storage or to an SQL database',
   kinds: [
     'changefeed.writes-to',
@@ -61,6 +62,8 @@ interface Wrong {
   readonly key: string;
   readonly last: LastWrite | undefined;
 }
+
+type LastRow = LastWrite & { readonly value: string | null };
 
 type Say = (says: ViolationStatement, cause?: Cause | null) => void;
 
@@ -130,6 +133,19 @@ class TargetContents extends CheckBase {
     }
   }
 
+  onComplete(id: ChangefeedId, record: TraceRecord, report: Report): void {
+    const changefeed = this.changefeeds.get(id);
+    if (changefeed === undefined) return;
+    changefeed.isComplete = true;
+    this.judge(changefeed, false, (says, cause = null) =>
+      report({ ...this.violation(record, 0, 0, says), cause }),
+    );
+  }
+
+  arrivals(): readonly Arrival[] {
+    return [...this.changefeeds.values()].map(({ id, wrong }) => ({ changefeed: id, wrong: wrong.size }));
+  }
+
   caveats(): readonly Caveat[] {
     const ofChangefeeds = [...this.changefeeds.values()].flatMap((changefeed) =>
       caveatsOf(changefeed, this.id, this.basis.choices),
@@ -145,6 +161,7 @@ class TargetContents extends CheckBase {
       copy.changefeeds.set(id, {
         ...{ ...changefeed, scopes: changefeed.scopes.clone(), due: new Set(changefeed.due) },
         ...{ holders: new Map(changefeed.holders), neverCopied: new Set(changefeed.neverCopied) },
+        wrong: new Set(changefeed.wrong),
       });
     copy.places = cloned(this.places);
     copy.lyingDisks = new Map(this.lyingDisks);
@@ -164,7 +181,7 @@ class TargetContents extends CheckBase {
     this.changefeeds.set(id, {
       ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
       ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0, shared: null },
-      ...{ due: new Set(), holders: new Map(), neverCopied: new Set() },
+      ...{ due: new Set(), holders: new Map(), neverCopied: new Set(), wrong: new Set(), isComplete: false },
     });
   }
 
@@ -302,6 +319,7 @@ class TargetContents extends CheckBase {
       const key = this.basis.keys.keyOf(keyId);
       if (this.basis.writes.isLate(key, changefeed.isDatabase ? Math.max(ts, checkpoint) : ts)) {
         due.delete(version);
+        changefeed.wrong.delete(keyId);
         continue;
       }
       if (ts > checkpoint) {
@@ -310,7 +328,7 @@ class TargetContents extends CheckBase {
       }
       const isRow = isRowKey(key);
       const row = rows.get(keyId);
-      if (row !== undefined && !finished && this.mayStillChange(row, changefeed, ts)) continue;
+      if (row !== undefined && !finished && this.isPutOff(row, changefeed, version)) continue;
       due.delete(version);
       if (!carries(changefeed, key, ts)) {
         if (ts > scope.startTs && scopeHolds(scope, key)) changefeed.dropped++;
@@ -320,9 +338,12 @@ class TargetContents extends CheckBase {
       const newest = finished ? history.asOf(keyId, checkpoint) : history.newest(keyId);
       if ((changefeed.isDatabase || !isRow) && version !== newest) continue;
       this.evaluations++;
-      if (!changefeed.isDatabase) {
-        if (copies.get(version) === 0) wrong.push({ key, last: overwritten.get(version) });
-      } else if (this.isRowWrong(changefeed, version, scope)) wrong.push({ key, last: row });
+      const isWrong = changefeed.isDatabase
+        ? this.isRowWrong(changefeed, version, scope)
+        : copies.get(version) === 0;
+      if (isWrong) wrong.push({ key, last: changefeed.isDatabase ? row : overwritten.get(version) });
+      // In a topic or a folder a later version does not replace one that is missing.
+      if (isWrong || changefeed.isDatabase) mark(changefeed.wrong, keyId, isWrong);
     }
     return wrong;
   }
@@ -342,16 +363,23 @@ class TargetContents extends CheckBase {
     return !neverCopied;
   }
 
-  /** Another changefeed has yet to catch up on the row. What a former writer left counts at rest: a later update mends it. */
-  private mayStillChange(
-    { changefeed, culprit }: LastWrite,
-    { place }: WatchedChangefeed,
-    ts: number,
+  /**
+   * Another changefeed has yet to catch up on the row, or a former writer left it. That is a violation only once the writes have
+   * ended, since a later update mends it. Until then it counts as wrong.
+   */
+  private isPutOff(
+    { changefeed: by, culprit, value }: LastRow,
+    changefeed: WatchedChangefeed,
+    version: number,
   ): boolean {
-    const writer = this.changefeeds.get(changefeed);
-    return (
-      (writer?.place === place && writer.checkpoint < ts) || (culprit[0] !== 'culprit.none' && !this.drained)
-    );
+    const { history } = this;
+    const writer = this.changefeeds.get(by);
+    if (writer?.place === changefeed.place && writer.checkpoint < history.get(version, 'ts')) return true;
+    if (culprit[0] === 'culprit.none' || this.drained || changefeed.isComplete) return false;
+    const key = history.get(version, 'key');
+    if (version === history.newest(key))
+      mark(changefeed.wrong, key, digestOf(value) !== history.digest(version));
+    return true;
   }
 
   /** Of the rows that the changefeed has settled: how many differ, how many there are, and their balances there and upstream. */
@@ -407,6 +435,11 @@ class TargetContents extends CheckBase {
     this.places.set(place, holdings);
     return holdings;
   }
+}
+
+function mark(keys: Set<number>, key: number, isIn: boolean): void {
+  if (isIn) keys.add(key);
+  else keys.delete(key);
 }
 
 /** Empty for a database. */

@@ -1,7 +1,11 @@
 import { assert } from '../../base/assert.ts';
 import type { Violation } from '../../checks/index.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { lostOf } from '../outcome/delivery.ts';
+import type { Harm } from '../outcome/effects.ts';
 import { Analysis } from './analysis.ts';
 import type { Standing } from './findings.ts';
 import { Findings } from './findings.ts';
@@ -47,7 +51,7 @@ export class AnalysisHistory implements Witness {
     const { splitKeys, replicas, recovery } = scenario.cluster;
     this.peers = (splitKeys.length + 1) * (replicas + (recovery?.replicas ?? 0));
     if (history) this.copies.push(this.now.clone());
-    this.noteStanding();
+    this.noteStanding(0);
   }
 
   /** Up to the newest record, wherever the cursor is. */
@@ -55,11 +59,11 @@ export class AnalysisHistory implements Witness {
     return this.now;
   }
 
-  observe(record: TraceRecord): readonly TraceEvent[] {
+  observe(record: TraceRecord, complete: ChangefeedId | null): readonly TraceEvent[] {
     if (record.n === this.now.length) {
-      const violations = this.now.observe(record);
+      const violations = this.now.observe(record, complete);
       if (violations.length > 0) this.findings.noteViolations(record.n, violations);
-      if (violations.length > 0 || record.event.kind === 'run.drained') this.noteStanding();
+      if (violations.length > 0 || record.event.kind === 'run.drained') this.noteStanding(record.at);
     }
     return this.findings.newsOf(record.n);
   }
@@ -67,12 +71,22 @@ export class AnalysisHistory implements Witness {
   sample({ world, watch }: Run): void {
     if (world.now <= this.now.sampledAt) return;
     this.now.sample(world, watch);
-    this.noteStanding();
+    this.noteStanding(world.now);
+  }
+
+  /** A run may end between two samples. */
+  end({ world }: Run): void {
+    if (world.traceLength === this.now.length) this.noteStanding(world.now);
   }
 
   /** How the checks stood at the run's place, as last sampled. */
   standing({ world }: Run): Standing {
     return this.findings.standing(world.traceLength);
+  }
+
+  harmAt(at: SimTime): Harm {
+    const { checks, caveats } = this.findings.standingAt(at);
+    return { checks, lost: lostOf(caveats) };
   }
 
   violations({ world }: Run): readonly Violation[] {
@@ -121,8 +135,8 @@ export class AnalysisHistory implements Witness {
       run.scenario,
     );
     replay.witness = {
-      observe: (record) => {
-        if (record.n === analysis.length && record.n < length) analysis.observe(record);
+      observe: (record, complete) => {
+        if (record.n === analysis.length && record.n < length) analysis.observe(record, complete);
         return findings.newsOf(record.n);
       },
       sample: ({ world, watch }) => {
@@ -143,17 +157,8 @@ export class AnalysisHistory implements Witness {
       this.copies.pop();
   }
 
-  private noteStanding(): void {
-    const { alerts, counter, judges, length, losses, sampledAt } = this.now;
-    const standing = {
-      ...{ comparison: judges.comparison(sampledAt), targets: judges.targets(), tables: judges.tables() },
-      caveats: judges.caveats(sampledAt),
-      counts: counter?.counts ?? null,
-      alerts: alerts.firing,
-      alertGauges: alerts.gauges,
-      recovery: losses.report(sampledAt, judges.holds('point-in-time')),
-    };
-    this.findings.noteStanding(length, judges.rows(), standing);
+  private noteStanding(at: SimTime): void {
+    this.findings.noteStanding(this.now.length, at, this.now.standing(at));
     if (!this.history) this.findings.forgetStandings();
   }
 }

@@ -16,11 +16,11 @@ import { paceOf } from '../../scenario/document/pace.ts';
 import { Alerts } from '../metrics/alerts.ts';
 import { Collector } from '../metrics/collector.ts';
 import { AckedWrites, changefeedIntoDatabase, changefeedWithPoints, Losses } from '../recovery/index.ts';
+import type { Standing } from './findings.ts';
 import { ImportedCounter } from './imported-counter.ts';
 import { Heat } from './heat.ts';
 import { Judges } from './judges.ts';
 import { Freshness } from './freshness.ts';
-import { Outages } from './outages.ts';
 import { Series } from './series.ts';
 import { Totals } from './totals.ts';
 import type { Watch } from '../run/watch.ts';
@@ -30,7 +30,7 @@ import { WriteTracker } from './write-tracker.ts';
 import { part } from '../parts/index.ts';
 import type { StreamStats } from '../streaming/index.ts';
 
-/** Marks and incidents kept: more do not fit on any timeline; what comes after is in the trace. */
+/** Marks and incidents kept: more do not fit on any timeline; what comes after is in the trace. Commands are always incidents. */
 const MARKS_MAX = 2_000;
 const INCIDENTS_MAX = 500;
 
@@ -46,7 +46,8 @@ export class Analysis {
   readonly collector: Collector;
   readonly alerts: Alerts;
   readonly streams: StreamStats | null;
-  readonly outages: Outages;
+  /** When each open transaction got its start ts, until it has read. */
+  private readonly reading: Map<number, SimTime>;
   /** Only of an imported cluster, and only for the page. */
   readonly counter: ImportedCounter | null;
   marks: readonly MarkRow[] = [];
@@ -89,6 +90,7 @@ export class Analysis {
     );
     this.uncarried = new Map(from?.uncarried);
     this.checkpoints = new Map(from?.checkpoints);
+    this.reading = new Map(from?.reading);
     if (from === null) {
       this.streams =
         scenario.cluster.streaming === undefined ? null : new (part('streaming').StreamStats)(scenario);
@@ -96,7 +98,7 @@ export class Analysis {
       this.series = new Series();
       this.heat = new Heat();
       this.totals = new Totals();
-      this.outages = new Outages(scenario.config.raft);
+
       this.collector = new Collector(hasRawKeys(scenario));
       this.alerts = new Alerts(paceOf(scenario.config).factor);
       this.losses = new Losses(
@@ -111,7 +113,7 @@ export class Analysis {
     this.series = from.series.clone();
     this.heat = from.heat.clone();
     this.totals = from.totals.clone();
-    this.outages = from.outages.clone();
+
     this.collector = from.collector.clone();
     this.alerts = from.alerts.clone();
     this.losses = from.losses.clone(basis);
@@ -127,11 +129,12 @@ export class Analysis {
     return new Analysis(this.scenario, this.forPage, this.checks, this);
   }
 
-  /** The next record; returns what the checks have against it. */
-  observe(record: TraceRecord): readonly Violation[] {
+  /** The next record; returns what the checks have against it. `complete`: with it, this changefeed's target has every write. */
+  observe(record: TraceRecord, complete: ChangefeedId | null = null): readonly Violation[] {
     const { at, event } = record;
     this.length = record.n + 1;
     this.judges.observe(record);
+    if (complete !== null) this.judges.onComplete(complete, record);
     this.collector.observe(event);
     this.streams?.observe(at, event);
     if (this.forPage) this.heat.observe(event);
@@ -145,15 +148,37 @@ export class Analysis {
     return this.judges.takeNews();
   }
 
+  standing(now: SimTime): Standing {
+    const { alerts, counter, judges, losses } = this;
+    const { choices } = judges.basis;
+    return {
+      checks: judges.rows(),
+      caveats: [...judges.caveats(now), ...losses.caveats(choices.command('disaster'))],
+      comparison: judges.comparison(now),
+      targets: judges.targets(),
+      arrivals: judges.arrivals(now),
+      tables: judges.tables(),
+      alerts: alerts.firing,
+      alertGauges: alerts.gauges,
+      recovery: losses.report(now, judges.holds('point-in-time')),
+      gaveUp: losses.gaveUp,
+      isRecoveringUnsafely: choices.isRecovering,
+      counts: counter?.counts ?? null,
+    };
+  }
+
   /** Called on a rhythm of simulated time. */
-  sample(world: World, { lags, rehearsal }: Watch): void {
+  sample(world: World, { lags, rehearsal, service }: Watch): void {
     const { resolvedUs, checkpointUs } = lags;
     const { now } = world;
     this.sampledAt = now;
     this.streams?.sample(world, this.series);
-    const [outage, ...more] = this.outages.sample(world).filter(({ hasMajority }) => hasMajority);
+    const [outage, ...more] = service.outages.all.filter(
+      ({ hasMajority, noticedAt }) => hasMajority && noticedAt === now,
+    );
     if (outage !== undefined) this.mark(now, 'outage', ['mark.outage', outage.region, more.length]);
-    this.counter?.sample(world, this.outages.all, rehearsal);
+    this.counter?.sample(world, service.outages.gaps, rehearsal);
+    this.series.onWaiting(now, service.oldestWaitingUs(now));
     if (this.scenario.cluster.captures.length > 0) {
       this.collector.sample(world);
       this.alerts.sample(world, this.collector);
@@ -191,6 +216,14 @@ export class Analysis {
       case 'txn.begun':
       case 'client.invoked':
         if (this.totals.beganAt < 0) this.totals.beganAt = at;
+        if (event.kind === 'txn.begun') this.reading.set(event.request, at);
+        return;
+      case 'txn.read':
+        if (event.keys.length > 0) this.totals.read.add(at - (this.reading.get(event.request) ?? at));
+        this.reading.delete(event.request);
+        return;
+      case 'txn.aborted':
+        this.reading.delete(event.request);
         return;
       case 'raw.proposed':
         if (event.cluster === 'upstream') this.onProposed(event, at);
@@ -206,6 +239,7 @@ export class Analysis {
 
   private onReadAcked(event: EventOf<'client.acked'>, at: SimTime): void {
     this.series.onReadAcked(at);
+    this.totals.gets++;
     this.totals.read.add(event.latencyUs);
   }
 
@@ -250,6 +284,7 @@ export class Analysis {
         // Faults are marked when they begin and end, in words that say what they do.
         if (event.action !== 'fault' && event.action !== 'heal')
           this.mark(at, MARK_OF[event.action] ?? 'command', event.says, this.command);
+        if (!TOLD_BY_EFFECT.includes(event.action)) this.incident(at, event);
         return;
       case 'command.refused':
         this.mark(at, 'refused', event.reason, placeOf(event.id));
@@ -306,10 +341,13 @@ export class Analysis {
   }
 
   private incident(at: SimTime, event: TraceEvent): void {
-    if (this.incidents.length >= INCIDENTS_MAX) return;
+    if (this.incidents.length >= INCIDENTS_MAX && !/^(command|fault)\./.test(event.kind)) return;
     this.incidents = [...this.incidents, { at, event }];
   }
 }
+
+/** The record of what these do is an incident, and says as much as the command. */
+const TOLD_BY_EFFECT: readonly string[] = ['fault', 'heal', 'kill', 'restart', 'pause', 'resume'];
 
 /** Actions that break a process or mend it; every other one is an operator's command. */
 const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {

@@ -1,9 +1,11 @@
-import type { Comparison, TargetComparison, Violation } from '../../checks/index.ts';
+import type { Arrival, Comparison, TargetComparison, Violation } from '../../checks/index.ts';
 import type { ImportedCounts } from '../../model/imported-counts.ts';
 import type { AlertGauge, AlertRow, CheckRow, TablesRow } from '../../model/frame.ts';
 import type { RecoveryReport } from '../../model/report.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Caveat } from '../../model/verdict.ts';
+import type { ToolError } from '../../model/words/tools.ts';
 import { violationEvent } from './judges.ts';
 import { DeltaLists } from './delta-lists.ts';
 
@@ -15,11 +17,15 @@ export interface Standing {
   readonly comparison: Comparison | null;
   /** The same for what changefeeds write to other systems. */
   readonly targets: readonly TargetComparison[];
+  readonly arrivals: readonly Arrival[];
   readonly tables: Omit<TablesRow, 'submitted'> | null;
   readonly alerts: readonly AlertRow[];
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster cost so far, null without one. */
   readonly recovery: RecoveryReport | null;
+  /** Why the newest tool of a recovery gave up; null unless one did. */
+  readonly gaveUp: ToolError | null;
+  readonly isRecoveringUnsafely: boolean;
   readonly counts: ImportedCounts | null;
 }
 
@@ -27,6 +33,9 @@ const NOTHING: Omit<Standing, 'checks'> = {
   caveats: [],
   comparison: null,
   targets: [],
+  arrivals: [],
+  gaveUp: null,
+  isRecoveringUnsafely: false,
   tables: null,
   alerts: [],
   alertGauges: [],
@@ -46,6 +55,7 @@ interface Found {
 interface Stood {
   /** Records judged until then. */
   readonly length: number;
+  readonly at: SimTime;
   readonly standing: Omit<Standing, 'checks'>;
 }
 
@@ -58,16 +68,17 @@ export class Findings {
   private stood: Stood[] = [];
   /** At the same places, counts of all checks: evaluations, then violations. */
   private counts = new DeltaLists();
-  private titles: readonly Pick<CheckRow, 'id' | 'title'>[] = [];
+  private titles: readonly Pick<CheckRow, 'id' | 'title' | 'noticeable'>[] = [];
 
   noteViolations(n: number, violations: readonly Violation[]): void {
     this.found.push({ n, violations });
   }
 
-  noteStanding(length: number, rows: readonly CheckRow[], standing: Omit<Standing, 'checks'>): void {
-    if (this.titles.length === 0) this.titles = rows.map(({ id, title }) => ({ id, title }));
+  noteStanding(length: number, at: SimTime, { checks: rows, ...standing }: Standing): void {
+    if (this.titles.length === 0)
+      this.titles = rows.map(({ id, title, noticeable }) => ({ id, title, noticeable }));
     if (this.stood[this.stood.length - 1]?.length === length) this.keep(this.stood.length - 1);
-    this.stood.push({ length, standing });
+    this.stood.push({ length, at, standing });
     const evaluations = rows.map((row) => row.evaluations);
     this.counts.push([...evaluations, ...rows.map((row) => row.violations)]);
   }
@@ -95,6 +106,11 @@ export class Findings {
       violations: counts[titles.length + i] ?? 0,
     }));
     return { checks, ...(this.stood[place]?.standing ?? NOTHING) };
+  }
+
+  /** As noted last by a moment. */
+  standingAt(at: SimTime): Standing {
+    return this.standing(this.stood[placeBefore(this.stood, (each) => each.at <= at)]?.length ?? 0);
   }
 
   /** Forgets what records from `length` on showed. */

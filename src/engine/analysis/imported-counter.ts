@@ -1,17 +1,17 @@
 import { samePlain } from '../../base/same.ts';
 import type { ImportedCounts, CountPoint } from '../../model/imported-counts.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
-import type { Peer, Region } from '../../model/region.ts';
+import type { Region } from '../../model/region.ts';
 import type { RehearsalProgress } from '../../model/rehearsal.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rehearsesRestart, storesAtStart, weightOf } from '../../scenario/document/imported.ts';
 import type { World } from '../../sim/world.ts';
 import { whyNoPd } from '../actions/refusals.ts';
+import type { Interval } from '../outcome/gaps.ts';
 import { pdOf } from '../servers/pd.ts';
+import { currentAmong, regionsOf } from '../servers/regions.ts';
 import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
-import { isOutdated, regionsOf } from './outages.ts';
-import type { Outage } from './outages.ts';
 
 /** PD is asked for its obstacle after this long without progress, and then once a second: the answer takes a check of every Region. */
 const PATIENCE_US = 2 * US_PER_S;
@@ -21,8 +21,6 @@ export class ImportedCounter {
   counts: ImportedCounts;
   /** One for each change of a count. */
   private points: CountPoint[] = [{ at: 0, stopped: 0, done: 0 }];
-  /** At the last sample. A Region that is without a leader only once is handing its leadership over. */
-  private leaderless: ReadonlySet<RegionId> = new Set();
 
   constructor(
     private readonly scenario: ScenarioDoc,
@@ -31,21 +29,15 @@ export class ImportedCounter {
     this.counts = from?.counts ?? firstCounts(scenario);
     if (from === null) return;
     this.points = from.points.slice();
-    this.leaderless = from.leaderless;
   }
 
-  sample(world: World, outages: readonly Outage[], rehearsal: RehearsalProgress | null): void {
+  sample(world: World, gaps: readonly Interval[], rehearsal: RehearsalProgress | null): void {
     const { scenario, counts: before } = this;
     const { now } = world;
     const { regions, leaders } = survey(world);
-    const stuck = new Set(outages.flatMap(({ region, until }) => (until === null ? region : [])));
-    const up = new Set(storeIds(world).filter((id) => world.process(storeProcess(id)).health === 'up'));
-    const stopped = regions.flatMap(({ id, peers }) => {
-      const hasMajority = canElect(peers, up);
-      const waits = stuck.has(id) || (!leaders.has(id) && this.leaderless.has(id));
-      return hasMajority && !waits ? [] : { id, hasMajority };
-    });
-    this.leaderless = new Set(regions.flatMap(({ id }) => (leaders.has(id) ? [] : id)));
+    const stopped = gaps
+      .flatMap((gap) => gap.regions.map((id) => ({ id, hasMajority: gap.cause !== 'no-majority' })))
+      .sort((a, b) => a.id - b.id);
 
     const stores = countStores(regions, leaders, scenario);
     const held = (store: StoreId) => stores.find(({ id }) => id === store)?.replicas ?? 0;
@@ -79,7 +71,7 @@ export class ImportedCounter {
       doneAt,
       obstacle,
     };
-    // Every sample's census is kept for the past, so equal ones share their memory.
+    // Every sample's counts are kept for the past, so equal ones share their memory.
     if (!samePlain(before, counts))
       this.counts = samePlain(before.stopped, stopped) ? { ...counts, stopped: before.stopped } : counts;
     const last = this.points.at(-1);
@@ -123,16 +115,9 @@ function survey(world: World): { regions: Region[]; leaders: Map<RegionId, Store
       if (isLeader) leaders.set(region.id, id);
   }
   const all = regionsOf(world);
-  const regions = [...all.values()].filter((region) => leaders.has(region.id) || !isOutdated(region, all));
+  const isCurrent = currentAmong(all);
+  const regions = [...all.values()].filter((region) => leaders.has(region.id) || isCurrent(region));
   return { regions: regions.sort((a, b) => a.id - b.id), leaders };
-}
-
-/** A joint state needs a majority of both configurations. */
-function canElect(peers: readonly Peer[], up: ReadonlySet<StoreId>): boolean {
-  return (['incoming', 'demoting'] as const).every((half) => {
-    const voters = peers.filter(({ role }) => role === 'voter' || role === half);
-    return 2 * voters.filter(({ storeId }) => up.has(storeId)).length > voters.length;
-  });
 }
 
 function countStores(

@@ -1,6 +1,15 @@
-import type { Basis, Check, CheckSpec, Comparison, TargetComparison, Violation } from '../../checks/index.ts';
+import type {
+  Arrival,
+  Basis,
+  Check,
+  CheckSpec,
+  Comparison,
+  TargetComparison,
+  Violation,
+} from '../../checks/index.ts';
 import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
 import type { CheckRow, TablesRow } from '../../model/frame.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
 import type { CheckReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -63,6 +72,11 @@ export class Judges {
     for (const check of shown) check.observe(record, this.report);
   }
 
+  /** With this record, the writes have ended and a changefeed has passed them. */
+  onComplete(changefeed: ChangefeedId, record: TraceRecord): void {
+    for (const check of this.checks) check.onComplete?.(changefeed, record, this.report);
+  }
+
   /** Violations found since the last call. */
   takeNews(): readonly Violation[] {
     if (this.news.length === 0) return NONE;
@@ -103,6 +117,14 @@ export class Judges {
     return [];
   }
 
+  /** One for each changefeed of which any check knows something. */
+  arrivals(now: SimTime): readonly Arrival[] {
+    const merged = new Map<ChangefeedId, Arrival>();
+    for (const arrival of this.checks.flatMap((check) => check.arrivals?.(now) ?? []))
+      merged.set(arrival.changefeed, { ...merged.get(arrival.changefeed), ...arrival });
+    return [...merged.values()];
+  }
+
   /** The tables upstream; null in a document without `cluster.tables`. */
   tables(): Omit<TablesRow, 'submitted'> | null {
     const { catalogue } = this.basis.writes;
@@ -114,9 +136,10 @@ export class Judges {
   }
 
   rows(): CheckRow[] {
-    return this.checks.map(({ id, title, evaluations }, i) => ({
+    return this.checks.map(({ id, title, noticeable, evaluations }, i) => ({
       id,
       title,
+      noticeable,
       evaluations,
       violations: this.counts[i] ?? 0,
     }));

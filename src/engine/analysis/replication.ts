@@ -1,5 +1,6 @@
 import type { ZoneId, StoreId } from '../../model/ids.ts';
-import type { Quantiles, ReplicationReport } from '../../model/report.ts';
+import type { Quantiles } from '../../model/quantiles.ts';
+import type { ReplicationReport } from '../../model/report.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { usdOf } from './bill.ts';

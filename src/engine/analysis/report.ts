@@ -1,35 +1,30 @@
-import type { Sketch } from '../../base/sketch.ts';
 import { describe } from '../../model/describe.ts';
-import type { Quantiles, Report } from '../../model/report.ts';
-import { caveatLines, caveatsWhile } from '../../model/verdict.ts';
+import { quantilesOf } from '../../model/quantiles.ts';
+import type { Report } from '../../model/report.ts';
+import { caveatLines } from '../../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import type { World } from '../../sim/world.ts';
+import { outcomeOf } from '../outcome/outcome.ts';
 import { progressOf } from '../run/rehearsal.ts';
 import type { Analysis } from './analysis.ts';
 import type { Run } from '../run/run.ts';
 import { clients, unansweredIn } from '../servers/clients.ts';
 import { replicationOf } from './replication.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
-import { caveatsOf, warningsOf } from './warnings.ts';
+import { reportedCaveats, warningsOf } from './warnings.ts';
 
 const STOPPED_BY = { running: null, ended: null, violated: 'violation', full: 'memory' } as const;
 
 /** What `run --json` prints, from a run and the analysis up to its place; `wallMs` is the caller's to fill in. */
-export function reportOf(
-  run: Run,
-  { judges, totals, incidents, losses, outages, streams }: Analysis,
-): Report {
+export function reportOf(run: Run, analysis: Analysis): Report {
+  const { judges, totals, incidents, streams } = analysis;
   const { scenario, world, watch } = run;
   const { progress } = watch;
-  const comparison = judges.comparison(world.now);
-  const { damage, notJudged } = caveatsOf(
-    [
-      ...caveatsWhile(run.state, judges.caveats(world.now)),
-      ...losses.caveats(judges.basis.choices.command('disaster')),
-    ],
-    scenario,
-  );
+  const standing = analysis.standing(world.now);
+  const { comparison } = standing;
+  const { outcome, caveats } = outcomeOf(run, standing);
+  const { damage, notJudged } = reportedCaveats(caveats, scenario);
   const equal = comparison !== null && comparison.missing + comparison.extra + comparison.stale === 0;
   return {
     v: 1,
@@ -40,20 +35,21 @@ export function reportOf(
     wallMs: null,
     fingerprint: world.fingerprint.hex(),
     ok: judges.total === 0,
+    outcome,
     damage,
     notJudged,
     stoppedBy: STOPPED_BY[run.state],
     checks: judges.reports(english),
     workload: workloadOf(world),
     latency: {
-      write: quantiles(totals.write),
-      read: quantiles(totals.read),
-      prePropose: quantiles(totals.prePropose),
-      cdc: quantiles(totals.cdc),
-      resolvedTsLag: quantiles(totals.resolvedLag),
-      checkpointLag: quantiles(totals.checkpointLag),
+      write: quantilesOf(totals.write),
+      read: quantilesOf(totals.read),
+      prePropose: quantilesOf(totals.prePropose),
+      cdc: quantilesOf(totals.cdc),
+      resolvedTsLag: quantilesOf(totals.resolvedLag),
+      checkpointLag: quantilesOf(totals.checkpointLag),
     },
-    unanswered: quantiles(unansweredIn(world)),
+    unanswered: quantilesOf(unansweredIn(world)),
     changefeeds: lagsOf(run),
     throughput: totals.throughput(),
     downstream:
@@ -67,17 +63,14 @@ export function reportOf(
             equal,
           },
     traffic: traffic(world),
-    replication: replicationOf(scenario, world, quantiles(totals.targetLag)),
+    replication: replicationOf(scenario, world, quantilesOf(totals.targetLag)),
     operations: progress.operations,
-    recovery: losses.report(world.now, judges.holds('point-in-time')),
+    recovery: standing.recovery,
     rehearsal: rehearsalOf(run),
     streaming: streams?.report(world, english) ?? null,
-    drained: progress.drained,
+    drained: watch.rest.drained,
     incidents: incidents.map(({ at, event }) => ({ atMs: at / US_PER_MS, words: describe(event) })),
-    warnings: [
-      ...warningsOf(run, outages.all, judges.basis.choices.isRecovering),
-      ...caveatLines({ damage, notJudged }),
-    ],
+    warnings: [...warningsOf(run, outcome), ...caveatLines({ damage, notJudged })],
   };
 }
 
@@ -90,7 +83,7 @@ function rehearsalOf({ scenario: { rehearsal: plan }, watch }: Run): Report['reh
 
 function lagsOf({ world, watch, conductor }: Run): Report['changefeeds'] {
   return [...conductor.changefeeds].map((id) => {
-    const position = watch.changefeedPositions().get(id);
+    const position = watch.positions.changefeeds.get(id);
     const us = position === undefined ? -1 : lagUs(pdTimeUs(world), position.checkpoint);
     return { id, checkpointLagMs: us < 0 ? null : us / US_PER_MS };
   });
@@ -106,12 +99,6 @@ function workloadOf(world: World): Report['workload'] {
     sum.unknown += unknown;
   }
   return sum;
-}
-
-function quantiles(sketch: Sketch): Quantiles | null {
-  const ms = (percent: number): number => (sketch.quantile(percent) ?? 0) / US_PER_MS;
-  if (sketch.count === 0) return null;
-  return { count: sketch.count, p50Ms: ms(50), p95Ms: ms(95), p99Ms: ms(99), maxMs: sketch.max / US_PER_MS };
 }
 
 function traffic(world: World): Report['traffic'] {

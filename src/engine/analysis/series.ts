@@ -16,6 +16,8 @@ class Bucket {
   /** Largest lag sampled, µs; −1: none. */
   resolvedLagUs = -1;
   checkpointLagUs = -1;
+  /** Age of the oldest write that waited at a sample, µs; −1: none did. */
+  waitingUs = -1;
   /** Largest age of each materialized view, µs. */
   ages: Map<AgeId, number> | null = null;
 
@@ -31,6 +33,7 @@ class Bucket {
     this.prePropose.merge(other.prePropose);
     this.cdc.merge(other.cdc);
     other.ages?.forEach((us, id) => this.onAge(id, us));
+    this.waitingUs = Math.max(this.waitingUs, other.waitingUs);
     this.resolvedLagUs = Math.max(this.resolvedLagUs, other.resolvedLagUs);
     this.checkpointLagUs = Math.max(this.checkpointLagUs, other.checkpointLagUs);
   }
@@ -43,6 +46,7 @@ class Bucket {
     copy.prePropose = this.prePropose.clone();
     copy.cdc = this.cdc.clone();
     copy.ages = this.ages && new Map(this.ages);
+    copy.waitingUs = this.waitingUs;
     copy.resolvedLagUs = this.resolvedLagUs;
     copy.checkpointLagUs = this.checkpointLagUs;
     return copy;
@@ -80,6 +84,12 @@ export class Series {
     const bucket = this.at(at);
     if (resolvedUs > bucket.resolvedLagUs) bucket.resolvedLagUs = resolvedUs;
     if (checkpointUs > bucket.checkpointLagUs) bucket.checkpointLagUs = checkpointUs;
+  }
+
+  /** Also makes the bucket exist, so that a run in which nothing is answered has a time axis. */
+  onWaiting(at: SimTime, us: number | null): void {
+    const bucket = this.at(at);
+    bucket.waitingUs = Math.max(bucket.waitingUs, us ?? -1);
   }
 
   onAge(at: SimTime, id: AgeId, us: number): void {
@@ -144,6 +154,7 @@ export class Series {
 const IDS: readonly SeriesId[] = [
   'write-p50',
   'write-p99',
+  'oldest-waiting',
   'pre-propose-p99',
   'cdc-p50',
   'cdc-p99',
@@ -162,6 +173,7 @@ function emptyColumns(length: number): Record<SeriesId, Float64Array> {
 function fill(columns: Record<SeriesId, Float64Array>, i: number, bucket: Bucket, bucketUs: number): void {
   columns['write-p50'][i] = ms(bucket.write.quantile(50));
   columns['write-p99'][i] = ms(bucket.write.quantile(99));
+  columns['oldest-waiting'][i] = ms(bucket.waitingUs < 0 ? null : bucket.waitingUs);
   columns['pre-propose-p99'][i] = ms(bucket.prePropose.quantile(99));
   columns['cdc-p50'][i] = ms(bucket.cdc.quantile(50));
   columns['cdc-p99'][i] = ms(bucket.cdc.quantile(99));

@@ -5,7 +5,9 @@ import { US_PER_S } from '../../model/time.ts';
 /** What was measured over a whole run, µs. */
 export class Totals {
   write = new Sketch();
+  /** Gets, and the reads of transactions. */
   read = new Sketch();
+  gets = 0;
   prePropose = new Sketch();
   /** When clients began, −1: not yet, and when they last had an answer. */
   beganAt = -1;
@@ -20,6 +22,7 @@ export class Totals {
     const copy = new Totals();
     copy.write = this.write.clone();
     copy.read = this.read.clone();
+    copy.gets = this.gets;
     copy.prePropose = this.prePropose.clone();
     copy.beganAt = this.beganAt;
     copy.endedAt = this.endedAt;
@@ -37,8 +40,8 @@ export class Totals {
     const perS = (count: number): number => (count * US_PER_S) / us;
     return {
       seconds: us / US_PER_S,
-      opsPerS: perS(this.read.count + this.write.count),
-      readsPerS: perS(this.read.count),
+      opsPerS: perS(this.gets + this.write.count),
+      readsPerS: perS(this.gets),
       writesPerS: perS(this.write.count),
     };
   }

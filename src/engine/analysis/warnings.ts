@@ -1,7 +1,10 @@
+import { isStuck } from '../../model/outcome.ts';
+import type { Delivery, Outcome } from '../../model/outcome.ts';
 import type { CaveatReport, Report } from '../../model/report.ts';
-import { formatDuration, formatMoment } from '../../model/time.ts';
+import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
+import { counted, span } from '../../model/words/amounts.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
@@ -11,14 +14,14 @@ import { futile } from '../actions/futile.ts';
 import { withRolesFilled } from '../actions/roles.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
-import type { Outage } from './outages.ts';
+import type { Outage } from '../outcome/outages.ts';
 
-/** What breaks no promise, and what the reader of "every check held" would yet want to know. */
-export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: boolean): string[] {
+/** What breaks no promise, and what the reader of a report would yet want to know. */
+export function warningsOf(run: Run, { delivery }: Outcome): string[] {
   const { scenario, world, watch, conductor } = run;
   const warnings = [true, false].flatMap((hasMajority) =>
     outageWarning(
-      outages.filter((outage) => outage.hasMajority === hasMajority && !conductor.lost),
+      watch.service.outages.all.filter((outage) => outage.hasMajority === hasMajority && !conductor.lost),
       world.now,
     ),
   );
@@ -35,14 +38,13 @@ export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: b
     warnings.push(
       `store ${store} is Offline and has made no progress since ${formatMoment(sinceUs)}, with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} left${reason === null ? '' : `: ${put(reason, english)}`}`,
     );
-  if (isRecovering)
-    warnings.push('the unsafe recovery has not finished: some keys may have no Region with a majority');
+  for (const each of delivery)
+    if (each.kind === 'changefeed' && isStuck(each)) warnings.push(stuckWarning(each));
   warnings.push(...sinkWarnings(scenario, conductor.executed));
   for (const { id, changefeed } of scenario.cluster.streaming ?? [])
     if (!conductor.changefeeds.has(changefeed))
       warnings.push(`changefeed ${changefeed} was removed, and the views of ${id} get nothing more from it`);
-  if (run.state === 'ended' && scenario.stopWhenDrained && !run.atRest)
-    warnings.push('the run did not come to rest before its end');
+
   if (run.state === 'full')
     warnings.push(
       `stopped at ${formatMoment(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with fewer threads, shorter values or pauses between operations`,
@@ -51,7 +53,7 @@ export function warningsOf(run: Run, outages: readonly Outage[], isRecovering: b
 }
 
 /** The caveats of a run as its report has them. */
-export function caveatsOf(
+export function reportedCaveats(
   caveats: readonly Caveat[],
   scenario: ScenarioDoc,
 ): Pick<Report, 'damage' | 'notJudged'> {
@@ -67,8 +69,19 @@ export function caveatsOf(
     damage: caveats
       .filter(({ kind }) => kind === 'damage')
       .map((each) => ({ cause: typed(each), ...worded(each) })),
-    notJudged: caveats.filter(({ kind }) => kind === 'not-judged').map(worded),
+    notJudged: caveats
+      .filter(({ kind }) => kind === 'not-judged')
+      .map((each) => ({ why: each.why ?? 'check', ...worded(each) })),
   };
+}
+
+function stuckWarning({ id, state, lagMs, sinceMs, why, restarts }: Delivery): string {
+  const lag = `${span(lagMs ?? 0)} behind`;
+  const since = `since ${formatMoment(Math.round((sinceMs ?? 0) * US_PER_MS))}`;
+  const reason = why === null ? '' : `: ${put(why, english)}`;
+  if (sinceMs === null) return `changefeed ${id} is ${lag}${reason}`;
+  if (state !== 'behind') return `changefeed ${id} is ${state} ${since}, and ${lag}${reason}`;
+  return `changefeed ${id} has been in error ${since}, with ${counted(restarts, 'restart')}, and is ${lag}${reason}`;
 }
 
 /** One line for all of them: the longest stands for the rest. */

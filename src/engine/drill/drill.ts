@@ -75,7 +75,7 @@ export class Drill {
   /** Of each sample, until the run has drained. */
   *survey(): Sliced<readonly Prospect[]> {
     const { run, analysis } = this.calm;
-    while (run.world.now < this.untilUs && !run.watch.progress.drained) {
+    while (run.world.now < this.untilUs && !run.watch.rest.drained) {
       run.advance(Math.min(this.untilUs, run.world.now + SAMPLE_US), Infinity);
       this.prospects.push(this.watermarks.at(run.world.now, analysis.losses.acked));
       if (run.world.now >= (this.copies.length * this.untilUs) / COPIES) this.copies.push(copyOf(this.calm));
@@ -149,7 +149,7 @@ function isCalm(command: ScenarioCommand): boolean {
 
 function judged(run: Run, analysis: Analysis): Judged {
   run.witness = {
-    observe: (record) => analysis.observe(record).map(violationEvent),
+    observe: (record, complete) => analysis.observe(record, complete).map(violationEvent),
     sample: () => {},
     standing: () => {
       throw new AssertionError('nobody draws a drill');

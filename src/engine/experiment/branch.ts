@@ -1,19 +1,15 @@
+import type { Figures } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Journal } from '../journal/journal.ts';
+import { Meter } from '../outcome/meter.ts';
 import type { Run } from '../run/run.ts';
-import { part } from '../parts/index.ts';
 
-/** The age of every materialized view at one moment, by its name. */
-export interface Ages {
-  readonly at: SimTime;
-  readonly us: ReadonlyMap<string, number>;
-}
-
-/** A copy of a run that goes its own way. Nobody judges it; only its journal is kept. */
+/** A copy of a run that goes its own way. Nobody judges it; only its journal and its figures are kept. */
 export class Branch {
   readonly journal: Journal;
-  readonly ages: Ages[] = [];
+  private readonly meter: Meter;
+  private readonly samples: [Figures, ...Figures[]];
 
   /** `journal` is the one of the run that was copied. */
   constructor(
@@ -21,7 +17,13 @@ export class Branch {
     journal: Journal,
     onRecord: (record: TraceRecord) => void = () => undefined,
   ) {
-    this.journal = journal.branch(run.world.traceLength);
+    this.journal = journal.branch(run);
+    this.meter = new Meter(run);
+    this.samples = [this.meter.sample()];
+    run.onWrite = (event) => {
+      this.journal.writes.noteWrite(event);
+      this.meter.note(event);
+    };
     run.listener = (record) => {
       this.journal.note(record);
       onRecord(record);
@@ -33,14 +35,12 @@ export class Branch {
     return this.run.advance(until, itemsMax) < itemsMax;
   }
 
-  sampleAges(): void {
-    const { scenario, world } = this.run;
-    if (scenario.cluster.streaming === undefined) return;
-    const clusters = part('streaming').streamRows(scenario, world);
-    const us = new Map<string, number>();
-    for (const { id, views } of clusters)
-      for (const { name, ageUs } of views)
-        if (ageUs !== null) us.set(clusters.length > 1 ? `${id}/${name}` : name, ageUs);
-    this.ages.push({ at: world.now, us });
+  sample(): void {
+    this.samples.push(this.meter.sample());
+  }
+
+  /** As last sampled by a moment. */
+  figuresAt(at: SimTime): Figures {
+    return this.samples.findLast((figures) => figures.at <= at) ?? this.samples[0];
   }
 }

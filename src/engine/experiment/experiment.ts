@@ -1,15 +1,19 @@
 import { must } from '../../base/assert.ts';
 import { OBSERVED_US } from '../../model/experiment.ts';
-import type { Before, ExperimentSpec, ExperimentState } from '../../model/experiment.ts';
-import type { KeyRange } from '../../model/region.ts';
+import type { Before, ExperimentSpec, ExperimentState, Twins } from '../../model/experiment.ts';
+import type { RegionRow } from '../../model/frame.ts';
+import { PAIRS } from '../../model/outcome.ts';
+import type { Effect } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { Journal } from '../journal/journal.ts';
+import { isCheckpointOverdue } from '../outcome/delivery.ts';
+import { harmOf, LAG_MIN_US, repeatedIn, shiftOf } from '../outcome/effects.ts';
+import type { Harm } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 import { frameOf } from '../frames/frame.ts';
-import { Branch } from './branch.ts';
-import { impactOf, OLDER_US, presentLag } from './impact.ts';
+import { RunPair } from './run-pair.ts';
 
 /** Both runs stop this often to be compared. */
 const SAMPLE_US = 100_000;
@@ -20,8 +24,7 @@ const VIEWS_US = 6_000_000;
 const SAME_LAG_US = 250_000;
 /** A lag that has come down must stay down for this long. */
 const CONFIRMED_US = 300_000;
-/** A checkpoint that is so much later than usual has stalled. */
-const OVERDUE_US = 500_000;
+
 /** The steps of a protocol are among the first records of each kind, also where a thousand Regions elect at once. */
 const RECORDS_PER_KIND = 120;
 const RECORDS_MAX = 2_000;
@@ -66,12 +69,21 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'ts.synced',
 ]);
 
+/** What an experiment needs of the run that it is about. */
+export interface Origin {
+  /** A new copy that stands just before the first command's moment. */
+  copy(): Run;
+  readonly journal: Journal;
+  /** What the checks had found in the run itself by a moment, or by the newest one that it has reached. */
+  harmAt(at: SimTime): Harm;
+}
+
 /**
- * What some commands did to a run. Two copies start from the moment before the first of them, one with the commands and one without,
- * and advance in step until the first has settled. Chance is drawn from streams by name, so they differ only by what the commands cause.
+ * What some commands did to a run. A pair of copies starts from the moment before the first of them, one with the commands and one
+ * without, and advances until the first has settled. Further pairs, with other random draws, then show which differences are effects.
  */
 export class Experiment {
-  private readonly runs: { readonly with: Branch; readonly without: Branch };
+  private readonly runs: RunPair;
   private readonly commands: readonly ScenarioCommand[];
   private readonly from: SimTime;
   private readonly lastAt: SimTime;
@@ -81,63 +93,58 @@ export class Experiment {
   private readonly operators = new Set<number>();
   /** The versions of the commands' schema changes that no changefeed is done with. */
   private readonly jobs = new Set<number>();
-  private readonly ranges: KeyRange[] = [];
+  private readonly ranges: RegionRow[] = [];
   private before: Before | null = null;
   private readonly observedUs: number;
-  private reached: SimTime;
+
   private closedAt: SimTime | null = null;
   private wasBehind = false;
   private caughtUpAt: SimTime | null = null;
+  /** From the close on: the pairs that have reached it, their twins, and the differences that all of them have. */
+  private agreed: {
+    readonly pairs: number;
+    readonly twins: readonly Twins[];
+    readonly differences: readonly Effect[];
+  } | null = null;
+  private repeat: RunPair | null = null;
 
-  /** `run` is a copy that stands just before the first command's moment, and `journal` the one of the run it was copied from. */
   constructor(
-    run: Run,
-    journal: Journal,
+    private readonly origin: Origin,
     private readonly spec: ExperimentSpec,
   ) {
+    const run = origin.copy();
     const { scenario } = run;
     this.commands = spec.commands.map((index) => must(scenario.commands[index], 'command of an experiment'));
     this.from = must(this.commands[0], 'first command').at;
     this.lastAt = must(this.commands.at(-1), 'last command').at;
-    this.reached = this.from - 1;
+
     const lasts = this.commands.some((command) => command.do === 'fault' || command.do === 'pause');
     const withoutViewsUs = lasts ? LASTING_US : OBSERVED_US;
     this.observedUs = scenario.cluster.streaming === undefined ? withoutViewsUs : VIEWS_US;
-    const ghost = run.clone();
-    ghost.scenario = {
-      ...scenario,
-      commands: scenario.commands.filter((_, index) => !spec.commands.includes(index)),
-    };
-    this.runs = {
-      with: new Branch(run, journal, (record) => this.note(record)),
-      without: new Branch(ghost, journal),
-    };
+    this.runs = new RunPair(run, origin.journal, spec.commands, this.from, (record) => this.note(record));
   }
 
-  /** Runs at most about `itemsMax` items in each copy towards `until`; true once both are there, or the experiment is closed. */
+  /** Runs at most about `itemsMax` items in each copy towards `until`; true once both are there, or the effects are known. */
   advance(until: SimTime, itemsMax: number): boolean {
-    if (this.closedAt !== null || this.reached >= until) return true;
-    if (this.before === null && this.reached === this.lastAt - 1) this.lookBefore();
-    // Samples count from the last command, and one of them falls just before it.
-    const next =
-      this.before === null
-        ? Math.min(this.reached + SAMPLE_US, this.lastAt - 1)
-        : Math.max(this.reached, this.lastAt) + SAMPLE_US;
-    const { with: a, without: b } = this.runs;
-    if (!a.advance(next, itemsMax) || !b.advance(next, itemsMax)) return false;
-    a.sampleAges();
-    b.sampleAges();
-    const hasEnded = a.run.state !== 'running';
-    this.reached = hasEnded ? a.run.world.now : next;
-    const age = this.reached - this.lastAt;
-    const isCalm = this.compare() && this.reached - (this.caughtUpAt ?? -Infinity) >= CONFIRMED_US;
-    const isSettled = isCalm && age >= this.observedUs;
-    if (isSettled || hasEnded || age >= this.spec.horizonUs) this.closedAt = this.reached;
-    return this.closedAt !== null || this.reached >= until;
+    const { runs, lastAt } = this;
+    if (this.closedAt !== null) return this.confirm(this.closedAt, itemsMax);
+    if (runs.reached >= until) return true;
+    if (this.before === null && runs.reached === lastAt - 1) this.lookBefore();
+    if (!runs.advance(this.nextSampleAfter(runs.reached), itemsMax)) return false;
+
+    const { reached } = runs;
+    const isCalm = this.compare() && reached - (this.caughtUpAt ?? -Infinity) >= CONFIRMED_US;
+    const isSettled = isCalm && reached - lastAt >= this.observedUs;
+    if (!isSettled && !runs.hasEnded && reached - lastAt < this.spec.horizonUs) return reached >= until;
+    const { twins, differences } = runs.upTo(reached, this.ranges);
+    this.closedAt = reached;
+    this.agreed = { pairs: 1, twins, differences };
+    return this.isDecided;
   }
 
   view(now: SimTime): ExperimentState {
-    const { reached, closedAt, caughtUpAt, before, records, runs, from, ranges } = this;
+    const { closedAt, caughtUpAt, before, records, runs, from, ranges } = this;
+    const { reached } = runs;
     const to = Math.max(from, Math.min(now, reached));
     return {
       reached,
@@ -146,9 +153,58 @@ export class Experiment {
       caughtUpAt,
       before,
       records: [...records],
-      impact: impactOf(runs, from, to, ranges),
+      pair: runs.upTo(to, ranges),
+      effects: this.effectsUpTo(to),
       without: runs.without.journal.window(from, to),
     };
+  }
+
+  /** Samples count from the last command, and one of them falls just before it. */
+  private nextSampleAfter(reached: SimTime): SimTime {
+    const { lastAt } = this;
+    return reached < lastAt - 1
+      ? Math.min(reached + SAMPLE_US, lastAt - 1)
+      : Math.max(reached, lastAt) + SAMPLE_US;
+  }
+
+  /** The latency of a Region that is named needs the twins of all pairs. */
+  private get isDecided(): boolean {
+    const { agreed } = this;
+    if (agreed === null) return false;
+    return agreed.pairs === PAIRS || (agreed.differences.length === 0 && this.ranges.length === 0);
+  }
+
+  /** Takes the next pair a step towards the close; true once no further one is needed. */
+  private confirm(closedAt: SimTime, itemsMax: number): boolean {
+    if (this.isDecided) return true;
+    const { pairs, twins, differences } = must(this.agreed, 'the first pair of a closed experiment');
+    if (this.repeat === null) {
+      const run = this.origin.copy();
+      run.world.reroll(pairs);
+      run.scenario = { ...this.runs.with.run.scenario, stopWhenDrained: false };
+      this.repeat = new RunPair(run, this.origin.journal, this.spec.commands, this.from);
+    }
+    const { repeat } = this;
+    const isThere = repeat.advance(Math.min(closedAt, this.nextSampleAfter(repeat.reached)), itemsMax);
+    if (!isThere || (repeat.reached < closedAt && !repeat.hasEnded)) return false;
+    const again = repeat.upTo(closedAt, this.ranges);
+    this.agreed = {
+      pairs: pairs + 1,
+      twins: [...twins, ...again.twins],
+      differences: repeatedIn(differences, again.differences),
+    };
+    this.repeat = null;
+    return this.isDecided;
+  }
+
+  private effectsUpTo(to: SimTime): Effect[] | null {
+    const { agreed, origin, ranges } = this;
+    if (agreed === null || !this.isDecided) return null;
+    const [region, other] = ranges;
+    const subject = region === undefined || other !== undefined ? 'regions' : `region:${region.id}`;
+    const shift = shiftOf(subject, agreed.twins);
+    const differences = agreed.differences.filter(({ figure }) => figure !== 'latency' || shift.length === 0);
+    return [...harmOf(origin.harmAt(this.from - 1), origin.harmAt(to)), ...differences, ...shift];
   }
 
   private get isPending(): boolean {
@@ -190,23 +246,20 @@ export class Experiment {
 
   /** Looks at both runs at the moment reached; true when nothing is pending, waiting or behind in the one with the commands. */
   private compare(): boolean {
-    const { reached: now, runs } = this;
-    const lags = runs.with.journal.checkpoints.between(now, now);
-    const others = runs.without.journal.checkpoints.between(now, now);
-    const isBehind = lags.some((curve) => {
-      const other = others.find(({ changefeed }) => changefeed === curve.changefeed);
-      return (presentLag(curve, now) ?? 0) > (presentLag(other, now) ?? Infinity) + SAME_LAG_US;
-    });
+    const { runs } = this;
+    const { reached: now } = runs;
+    const { conductor, watch } = runs.with.run;
+    const others = runs.without.figuresAt(now).lags;
+    const ahead = runs.with.figuresAt(now).lags.map(({ id, us }) => ({
+      isChangefeed: conductor.askedAt.has(id),
+      us: us - (others.find((other) => other.id === id)?.us ?? Infinity),
+    }));
+    const isBehind = ahead.some(({ isChangefeed, us }) => isChangefeed && us > SAME_LAG_US);
     if (isBehind || this.wasBehind) this.caughtUpAt = isBehind ? null : now;
     this.wasBehind = isBehind;
-    const hasStalled = lags.some(
-      ({ checkpoint }) => checkpoint !== null && now - checkpoint.at > checkpoint.periodUs + OVERDUE_US,
-    );
-    const otherAges = runs.without.ages.at(-1)?.us;
-    const isOlder = [...(runs.with.ages.at(-1)?.us ?? [])].some(
-      ([view, us]) => us > (otherAges?.get(view) ?? Infinity) + OLDER_US,
-    );
-    const waits = now - (runs.with.journal.writes.oldestOpenAt ?? now) > runs.with.journal.waitsUs;
-    return !(isBehind || hasStalled || isOlder || waits || this.isPending);
+
+    const isOlder = ahead.some(({ us }) => us > LAG_MIN_US);
+    const hasStalled = [...conductor.askedAt.keys()].some((id) => isCheckpointOverdue(runs.with.run, id));
+    return !(isBehind || hasStalled || isOlder || watch.service.hasOpenGap(now) || this.isPending);
   }
 }

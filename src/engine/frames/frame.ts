@@ -1,5 +1,6 @@
+import { outcomeOf } from '../outcome/outcome.ts';
+import type { Position } from '../outcome/positions.ts';
 import { progressOf } from '../run/rehearsal.ts';
-import type { Position } from '../run/watch.ts';
 import { targetRows } from '../servers/targets.ts';
 import type {
   ChangefeedRow,
@@ -18,7 +19,6 @@ import { rangesOverlap } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import { minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { caveatsWhile } from '../../model/verdict.ts';
 import type { World } from '../../sim/world.ts';
 import type { CaptureStatus } from '../../systems/ticdc/index.ts';
 import type { LedRegion, StoreStatus } from '../../systems/tikv/index.ts';
@@ -43,6 +43,7 @@ export function frameOf(run: Run): Frame {
   const stores = storeStatuses(world);
   const changefeeds = changefeedRows(run);
   const sent = watch.rates.replication();
+  const { outcome, caveats } = outcomeOf(run, standing);
   return {
     at: world.now,
     validUntil: run.state === 'running' ? Math.max(world.now, run.nextAt) : scenario.untilUs,
@@ -63,10 +64,11 @@ export function frameOf(run: Run): Frame {
     changefeeds,
     streams: scenario.cluster.streaming === undefined ? [] : part('streaming').streamRows(scenario, world),
     workloads: clients(world).flatMap((client) => client.status()),
-    downstream:
-      standing.comparison === null ? null : { ...standing.comparison, drained: watch.progress.drained },
+    downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
+    outcome,
     checks: standing.checks,
-    caveats: caveatsWhile(run.state, standing.caveats),
+    // Every run begins with nothing judged, which the outcome says.
+    caveats: caveats.filter(({ why }) => why !== 'idle'),
     alerts: standing.alerts,
     alertGauges: standing.alertGauges,
     recovery: standing.recovery,
@@ -283,7 +285,7 @@ export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
     for (const process of cluster) {
       if (process.health !== 'down') owned = captureActor(process).status().changefeeds ?? owned;
     }
-    owned ??= [...watch.changefeedPositions()]
+    owned ??= [...watch.positions.changefeeds]
       .filter(([id]) => captures(world, id)[0] === cluster[0])
       .map(([id, position]) => ownerless(id, position));
     return owned.map((row) => ({

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
+import { UNJUDGED } from '../analysis/findings.ts';
 import { Keyframes } from './keyframes.ts';
 import { ReplayCheck } from './replay-check.ts';
 import { ReplaySelfTest } from './replay-self-test.ts';
@@ -11,17 +12,7 @@ const KEYFRAMES = 6;
 const SILENT: Witness = {
   observe: () => [],
   sample: () => {},
-  standing: () => ({
-    checks: [],
-    caveats: [],
-    comparison: null,
-    targets: [],
-    tables: null,
-    alerts: [],
-    alertGauges: [],
-    recovery: null,
-    counts: null,
-  }),
+  standing: () => UNJUDGED,
 };
 
 function started(): Run {

@@ -2,8 +2,10 @@ import { latencyOf } from '../../model/journal.ts';
 import type { CopyRow, JournalWindow, LagPoint, WriteRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
+import type { Run } from '../run/run.ts';
 import { CheckpointLog } from './checkpoint-log.ts';
 import { WriteLog } from './write-log.ts';
+import type { Place } from './write-log.ts';
 
 /** More dots than this merge into a band anyway. */
 const WRITES_SHOWN = 500;
@@ -39,17 +41,22 @@ export class Journal {
     if (this.copies.length > 2 * COPIES_KEPT) this.copies = this.copies.slice(-COPIES_KEPT);
   }
 
-  /** Forgets everything from record `length` on. */
-  truncate(length: number): void {
-    this.writes.truncate(length);
+  /** Forgets everything beyond the place of a run. */
+  truncate(run: Run): void {
+    const length = run.world.traceLength;
+    this.writes.truncate(placeOf(run));
     this.checkpoints.truncate(length);
     this.copies = this.copies.filter(({ n }) => n < length);
     this.splits = this.splits.filter(({ n }) => n < length);
   }
 
-  /** The journal for a copy of the run that stands before record `length`: it knows what was under way then. */
-  branch(length: number): Journal {
-    return new Journal(this.waitsUs, this.writes.branch(length), this.checkpoints.branch(length));
+  /** The journal for a copy of the run at an earlier place: it knows what was under way then. */
+  branch(run: Run): Journal {
+    return new Journal(
+      this.waitsUs,
+      this.writes.branch(placeOf(run)),
+      this.checkpoints.branch(run.world.traceLength),
+    );
   }
 
   window(from: SimTime, to: SimTime): JournalWindow {
@@ -67,6 +74,10 @@ export class Journal {
       splitKeys: this.splits.flatMap(({ at, key }) => (at <= to ? [key] : [])),
     };
   }
+}
+
+function placeOf({ world, watch }: Run): Place {
+  return { records: world.traceLength, writes: watch.service.events };
 }
 
 function sampleOf(

@@ -1,27 +1,26 @@
-import type { ProcessId } from '../../model/ids.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
+import type { WriteEvent } from '../outcome/service.ts';
 
 /** About 3 MB. The chart shows older writes as a band, from the series. */
 const KEPT_MAX = 20_000;
 
-/** Transactions that may end without a commit. After a switchover the accounts are open already. */
-const READ_ONLY: ReadonlySet<string> = new Set(['bank.add-up', 'bank.open', 'ddl.reload']);
-
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** Each change remembers its record, so that a new future can take it back. */
+/** Each change remembers its record or its write event, so that a new future can take it back. */
 interface Entry extends Mutable<Omit<WriteRow, 'retries'>> {
-  readonly client: ProcessId;
-  readonly first: TraceRecord['n'];
+  readonly first: WriteEvent['n'];
+  last: WriteEvent['n'];
   stamp: Mark | null;
-  last: TraceRecord['n'];
   retries: readonly Mark[];
-  /** What a bank transfer moves. One that finds less ends there and is no write. */
-  readonly amount: number;
-  isVoid: boolean;
+}
+
+/** A place in a run: so many records and write events lie before it. */
+export interface Place {
+  readonly records: number;
+  readonly writes: number;
 }
 
 interface Mark {
@@ -31,22 +30,25 @@ interface Mark {
 
 const NO_RETRIES: readonly Mark[] = [];
 
-/** The newest writes of all clients, folded from the trace. */
+/** The newest writes of all clients: their beginnings and ends as the service has them, and their steps from the trace. */
 export class WriteLog {
   /** Writes that were requested before this moment have been dropped. */
   keptFrom: SimTime = 0;
+  /** How many write events it has had. */
+  private events = 0;
   private entries: Entry[] = [];
   private readonly open = new Map<number, Entry>();
 
+  /** A replay tells events again. */
+  noteWrite(event: WriteEvent): void {
+    if (event.n < this.events) return;
+    this.events = event.n + 1;
+    if (event.is === 'began') this.begin(event);
+    else this.end(event);
+  }
+
   note({ n, at, event }: TraceRecord): void {
     switch (event.kind) {
-      case 'client.invoked':
-        if (event.op !== 'get') this.begin(n, at, event, event.op, event.key, 0);
-        return;
-      case 'txn.begun':
-        if (!READ_ONLY.has(event.says[0]))
-          this.begin(n, at, event, 'txn', '', event.says[0] === 'bank.move' ? event.says[1] : 0);
-        return;
       case 'raw.stamped':
       case 'txn.commit-proposed': {
         const entry = this.open.get(event.request);
@@ -55,73 +57,44 @@ export class WriteLog {
         entry.stamp = { n, at };
         return;
       }
-      case 'txn.read': {
-        const entry = this.open.get(event.request);
-        if (entry === undefined) return;
-        entry.key ||= event.keys[0] ?? '';
-        if (entry.amount === 0 || Number(/\d+/.exec(event.values[0] ?? '') ?? 0) >= entry.amount) return;
-        entry.isVoid = true;
-        this.end(event.request, n, at, 'failed');
-        return;
-      }
       case 'client.retried': {
         const entry = this.open.get(event.request);
         if (entry !== undefined) entry.retries = [...entry.retries, { n, at }];
         return;
       }
-      case 'client.acked':
-      case 'txn.committed':
-        this.end(event.request, n, at, 'acked');
-        return;
-      case 'client.failed':
-      case 'txn.aborted':
-        this.end(event.request, n, at, 'failed');
-        return;
-      case 'client.unknown':
-      case 'txn.unknown':
-        this.end(event.request, n, at, 'unknown');
-        return;
-      case 'process.crashed':
-        // A client that dies waits for nothing any more.
-        for (const { client, request } of this.open.values())
-          if (client === event.process) this.end(request, n, at, 'unknown');
-        return;
-      case 'recovery.ended':
-        // The application starts anew in the second cluster, and gives up what it had sent upstream.
-        for (const request of this.open.keys()) this.end(request, n, at, 'unknown');
-        return;
       default:
     }
   }
 
-  /** Forgets everything from record `length` on. */
-  truncate(length: number): void {
-    while ((this.entries.at(-1)?.first ?? -1) >= length) this.entries.pop();
+  /** Forgets everything from a place on. */
+  truncate({ records, writes }: Place): void {
+    this.events = writes;
+    while ((this.entries.at(-1)?.first ?? -1) >= writes) this.entries.pop();
     this.open.clear();
     for (const entry of this.entries) {
-      if (entry.last >= length) Object.assign(entry, { until: null, outcome: null, last: -1, isVoid: false });
-      if (entry.stamp !== null && entry.stamp.n >= length) entry.stamp = null;
-      if (entry.retries.length > 0) entry.retries = entry.retries.filter(({ n }) => n < length);
+      if (entry.last >= writes) Object.assign(entry, { until: null, outcome: null, last: -1 });
+      if (entry.stamp !== null && entry.stamp.n >= records) entry.stamp = null;
+      if (entry.retries.length > 0) entry.retries = entry.retries.filter(({ n }) => n < records);
       if (entry.until === null) this.open.set(entry.request, entry);
     }
   }
 
-  /** A log of its own that holds the writes which were under way before record `length`. */
-  branch(length: number): WriteLog {
+  /** A log of its own that holds the writes which were under way at a place. */
+  branch(place: Place): WriteLog {
     const log = new WriteLog();
     log.entries = this.entries
-      .filter(({ first, until, last }) => first < length && (until === null || last >= length))
+      .filter(({ first, until, last }) => first < place.writes && (until === null || last >= place.writes))
       .map((entry) => ({ ...entry }));
-    log.truncate(length);
+    log.truncate(place);
     return log;
   }
 
   /** The writes that were under way at some moment from `from` to `to`, as they stood at `to`. */
   between(from: SimTime, to: SimTime): WriteRow[] {
     const rows: WriteRow[] = [];
-    for (const { request, at, op, key, ts, stamp, until, outcome, retries, isVoid } of this.entries) {
+    for (const { request, at, op, key, ts, stamp, until, outcome, retries } of this.entries) {
       if (at > to) break;
-      if (isVoid || (until !== null && until < from)) continue;
+      if (until !== null && until < from) continue;
       const isOver = until !== null && until <= to;
       rows.push({
         request,
@@ -137,19 +110,7 @@ export class WriteLog {
     return rows;
   }
 
-  /** When the oldest write that is still under way was requested; null if there is none. */
-  get oldestOpenAt(): SimTime | null {
-    return this.open.values().next().value?.at ?? null;
-  }
-
-  private begin(
-    n: number,
-    at: SimTime,
-    { client, request }: { readonly client: ProcessId; readonly request: number },
-    op: WriteRow['op'],
-    key: string,
-    amount: number,
-  ): void {
+  private begin({ n, at, request, op, key }: WriteEvent & { is: 'began' }): void {
     const entry: Entry = {
       request,
       at,
@@ -158,13 +119,10 @@ export class WriteLog {
       ts: TS_ZERO,
       until: null,
       outcome: null,
-      client,
       first: n,
       stamp: null,
       last: -1,
       retries: NO_RETRIES,
-      amount,
-      isVoid: false,
     };
     this.entries.push(entry);
     this.open.set(request, entry);
@@ -174,11 +132,11 @@ export class WriteLog {
     this.keptFrom = keptFrom;
   }
 
-  private end(request: number, n: number, at: SimTime, outcome: WriteRow['outcome']): void {
+  private end({ n, at, request, how }: WriteEvent & { is: 'ended' }): void {
     const entry = this.open.get(request);
     if (entry === undefined) return;
     entry.until = at;
-    entry.outcome = outcome;
+    entry.outcome = how === 'aborted' ? 'failed' : how;
     entry.last = n;
     this.open.delete(request);
   }

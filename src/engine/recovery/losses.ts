@@ -29,7 +29,7 @@ export class Losses {
   private ended = false;
   private servedAt: SimTime | null = null;
   /** Why the newest tool gave up, unless the downstream has been recovered. */
-  private gaveUp: ToolError | null = null;
+  gaveUp: ToolError | null = null;
 
   /** `rewindable`: the changefeed with syncpoints, if there is one. */
   constructor(

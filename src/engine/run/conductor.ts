@@ -44,6 +44,8 @@ export class Conductor implements Standing {
   faults: readonly ActiveFault[] = [];
   refusals: readonly Refusal[] = [];
   changefeeds: ReadonlySet<ChangefeedId>;
+  /** When each changefeed was asked for, also those that have been removed since. One that is not due yet is absent. */
+  askedAt: ReadonlyMap<ChangefeedId, SimTime>;
   paused: ReadonlySet<ChangefeedId> = new Set();
   generations: ReadonlyMap<ChangefeedId, number> = new Map();
   schema: Schema;
@@ -61,6 +63,7 @@ export class Conductor implements Standing {
       this.faults = from.faults;
       this.refusals = from.refusals;
       this.changefeeds = from.changefeeds;
+      this.askedAt = from.askedAt;
       this.paused = from.paused;
       this.generations = from.generations;
       this.removals = from.removals;
@@ -73,6 +76,7 @@ export class Conductor implements Standing {
     }
     const { changefeeds } = scenario.cluster;
     this.changefeeds = changefeedIds(changefeeds);
+    this.askedAt = new Map([...changefeedIds(changefeeds.filter(fromTheStart))].map((id) => [id, 0]));
     this.awaited = changefeeds
       .filter((spec) => !fromTheStart(spec))
       .map((spec) => ({ spec, dueAt: spec.after === undefined ? spec.atUs : Infinity }));
@@ -114,6 +118,16 @@ export class Conductor implements Standing {
 
   /** Does the one thing that is due first at `world.now`. */
   performNext(scenario: ScenarioDoc, world: World, progress: Progress): void {
+    const before = this.changefeeds;
+    this.performDue(scenario, world, progress);
+    for (const id of this.changefeeds) if (!before.has(id)) this.noteAsked(id, world.now);
+  }
+
+  private noteAsked(id: ChangefeedId, at: SimTime): void {
+    this.askedAt = new Map(this.askedAt).set(id, at);
+  }
+
+  private performDue(scenario: ScenarioDoc, world: World, progress: Progress): void {
     const { now } = world;
     const due = this.awaited.find((entry) => entry.dueAt <= now);
     if (due !== undefined) {
@@ -155,6 +169,7 @@ export class Conductor implements Standing {
   }
 
   private create(due: Awaited, world: World): void {
+    if (!this.askedAt.has(due.spec.id)) this.noteAsked(due.spec.id, world.now);
     if (liveCapture(world) === null) {
       const later = { spec: due.spec, dueAt: world.now + CREATE_RETRY_US };
       this.awaited = this.awaited.map((entry) => (entry === due ? later : entry));

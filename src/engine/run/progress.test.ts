@@ -43,53 +43,46 @@ function leads(region: number, store: number): TraceEvent {
   return { kind: 'raft.role-changed', region, store, peer: 1, term: 7, role: 'leader', lead: 1 };
 }
 
-test('a run is drained once, when the workload has ended and every changefeed has passed that moment', () => {
+test('the writes are delivered when the workload has ended and every changefeed has passed that moment', () => {
   const progress = new Progress(CASE);
-  expect(progress.observe(checkpoint('cf-1', 90))).toBe(false);
-  expect(progress.observe(finished(100))).toBe(false);
-  expect(progress.workloadsFinished).toBe(true);
-  expect(progress.observe(checkpoint('cf-1', 99))).toBe(false);
-  expect(progress.clone(CASE).observe(checkpoint('cf-1', 100))).toBe(true);
-  expect(progress.drained).toBe(false);
-  expect(progress.observe(checkpoint('cf-1', 100))).toBe(true);
-  expect(progress.observe(checkpoint('cf-1', 101))).toBe(false);
-  expect(progress.drained).toBe(true);
+  progress.observe(checkpoint('cf-1', 90));
+  expect(progress.haveWritesEnded).toBe(false);
+  progress.observe(finished(100));
+  progress.observe(checkpoint('cf-1', 99));
+  expect([progress.haveWritesEnded, progress.isDelivered]).toEqual([true, false]);
+  const copy = progress.clone(CASE);
+  copy.observe(checkpoint('cf-1', 100));
+  expect([copy.isDelivered, progress.isDelivered]).toEqual([true, false]);
 });
 
-test('a write that is not answered, a later write, and a changefeed of a command must be waited for too', () => {
+test('a later write, and a changefeed of a command, must be waited for too', () => {
   const progress = new Progress(CASE);
   progress.expectChangefeed('cf-2');
-  progress.observe(finished(100));
-  progress.observe(invoked(1));
-  expect(progress.observe(checkpoint('cf-1', 200))).toBe(false);
-  expect(progress.observe(checkpoint('cf-2', 100))).toBe(false);
-  expect(progress.observe(acked(1, 150))).toBe(false);
-  expect(progress.observe(checkpoint('cf-2', 149))).toBe(false);
-  expect(progress.observe(checkpoint('cf-2', 150))).toBe(true);
+  const events = [finished(100), invoked(1), checkpoint('cf-1', 200), acked(1, 150), checkpoint('cf-2', 149)];
+  for (const event of events) progress.observe(event);
+  expect([progress.hasCaughtUp('cf-1'), progress.hasCaughtUp('cf-2'), progress.isDelivered]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+  progress.observe(checkpoint('cf-2', 150));
+  expect(progress.isDelivered).toBe(true);
 });
 
-test('a run whose workload never ends never drains; nor does one that does nothing', () => {
+test('a workload without an end never finishes; nor does a run without any', () => {
   const endless: ScenarioDoc = {
     ...CASE,
     workload: [
       {
-        kind: 'mixed',
-        id: 'm',
-        threads: 1,
-        keys: 1,
-        startAtUs: 0,
-        endAtUs: 0,
-        thinkUs: 1,
-        readPercent: 0,
-        deletePercent: 0,
-        valueBytes: 8,
+        ...({ kind: 'mixed', id: 'm', threads: 1, keys: 1, startAtUs: 0, endAtUs: 0 } as const),
+        ...{ thinkUs: 1, readPercent: 0, deletePercent: 0, valueBytes: 8 },
       },
     ],
   };
   for (const scenario of [endless, { ...CASE, workload: [] }]) {
     const progress = new Progress(scenario);
     progress.observe(finished(1));
-    expect(progress.observe(checkpoint('cf-1', 1_000))).toBe(false);
+    expect(progress.workloadsFinished).toBe(false);
   }
 });
 

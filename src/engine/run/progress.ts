@@ -1,4 +1,5 @@
 import type { ChangefeedId, RegionId, StoreId } from '../../model/ids.ts';
+import { isSyncpointKey } from '../../model/record-key.ts';
 import { changefeedIds } from '../../model/recovery.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -16,7 +17,7 @@ export interface Operations {
 }
 
 /**
- * How far the run is, read from the trace: which workloads have finished, what is still unanswered, which
+ * How far the run is, read from the trace: which workloads have finished, which
  * changefeed has caught up, and what was done to Regions meanwhile.
  */
 export class Progress {
@@ -25,14 +26,15 @@ export class Progress {
   private finished = new Map<string, Ts>();
   private changefeeds: ReadonlySet<ChangefeedId>;
   private checkpoints = new Map<ChangefeedId, Ts>();
-  /** The latest timestamp that the second cluster must have. */
-  private newestWrite: Ts = TS_ZERO;
+  /** The latest timestamp that every target must have: of any write that was proposed, whether or not its client heard of it. */
+  newestWrite: Ts = TS_ZERO;
+  /** The latest timestamp that a client was told. */
+  private newestAcked: Ts = TS_ZERO;
   private writesOutstanding = 0;
-  private opsOutstanding = 0;
+
   private jobsOutstanding = 0;
   /** Keys of the first round of puts without an answer; null when nobody waits for that. */
   private firstRound: Set<string> | null;
-  private drainedAlready = false;
 
   private splitVersions = new Map<RegionId, number>();
   private merged = new Set<RegionId>();
@@ -68,24 +70,27 @@ export class Progress {
     this.changefeeds = new Set([...this.changefeeds, id]);
   }
 
-  /** True with the one event that makes the run drained. */
+  /** True where the event may have brought the run to rest. */
   observe(event: TraceEvent): boolean {
     switch (event.kind) {
       case 'client.invoked':
-        this.opsOutstanding++;
         if (event.op !== 'get') this.writesOutstanding++;
         return false;
       case 'client.acked':
-        this.newestWrite = maxTs(this.newestWrite, event.op === 'get' ? TS_ZERO : event.ts);
+        if (event.op !== 'get') this.onAcked(event.ts);
         this.onEnded(event);
-        return this.drainsNow();
+        return true;
       case 'client.failed':
       case 'client.unknown':
         this.onEnded(event);
-        return this.drainsNow();
+        return true;
+      case 'raw.proposed':
+      case 'txn.commit-proposed':
+        if (event.cluster === 'upstream' && event.sourceTs === TS_ZERO && !isSyncpointKey(event.key))
+          this.newestWrite = maxTs(this.newestWrite, event.ts);
+        return false;
       case 'process.crashed':
         if (event.process === CLIENT) {
-          this.opsOutstanding = 0;
           this.writesOutstanding = 0;
           this.finished = new Map();
         }
@@ -100,17 +105,17 @@ export class Progress {
       case 'ddl.done':
         this.jobsOutstanding--;
         // A checkpoint that equals it has not passed it.
-        this.newestWrite = maxTs(this.newestWrite, (event.ts + 1) as Ts);
-        return this.drainsNow();
+        this.onAcked((event.ts + 1) as Ts);
+        return true;
       case 'workload.finished':
         this.finished.set(event.workload, event.ts);
-        return this.drainsNow();
+        return true;
       case 'changefeed.checkpoint':
         this.checkpoints.set(event.changefeed, event.checkpoint);
-        return this.drainsNow();
+        return true;
       case 'stream.published':
         this.checkpoints.set(`stream/${event.stream}`, event.upToTs);
-        return this.drainsNow();
+        return true;
       case 'changefeed.state-changed':
         // What comes later is no concern of one that has reached its end.
         if (event.state === 'removed') {
@@ -118,7 +123,7 @@ export class Progress {
           this.forgetChangefeed(`removal/${event.changefeed}`);
         } else if (event.state !== 'finished') return false;
         this.forgetChangefeed(event.changefeed);
-        return this.drainsNow();
+        return true;
       case 'region.updated':
       case 'region.merge-committed':
       case 'raft.transfer-started':
@@ -138,24 +143,25 @@ export class Progress {
   endOfWrites(scenario: ScenarioDoc): Ts | null {
     return this.finished.size < scenario.workload.length
       ? null
-      : [...this.finished.values()].reduce(maxTs, this.newestWrite);
+      : [...this.finished.values()].reduce(maxTs, this.newestAcked);
   }
 
-  get drained(): boolean {
-    return this.drainedAlready;
+  /** No workload runs and no schema change is open. A run needs no workload for this. */
+  get haveWritesEnded(): boolean {
+    return this.finite !== null && this.finished.size >= this.finite.length && this.jobsOutstanding === 0;
   }
 
-  get atRest(): boolean {
-    if (
-      this.finite === null ||
-      this.finished.size < this.finite.length ||
-      this.opsOutstanding + this.jobsOutstanding > 0
-    )
-      return false;
-    let target = this.newestWrite;
-    for (const ts of this.finished.values()) target = maxTs(target, ts);
-    for (const id of this.changefeeds) if ((this.checkpoints.get(id) ?? TS_ZERO) < target) return false;
-    return true;
+  /** Every changefeed and streaming cluster has passed the end of the writes. */
+  get isDelivered(): boolean {
+    return [...this.changefeeds].every((id) => this.hasCaughtUp(id));
+  }
+
+  /** It has passed the end of the writes, or owes nothing more. */
+  hasCaughtUp(id: ChangefeedId): boolean {
+    return (
+      !this.changefeeds.has(id) ||
+      this.checkpointOf(id) >= [...this.finished.values()].reduce(maxTs, this.newestWrite)
+    );
   }
 
   get workloadsFinished(): boolean {
@@ -165,10 +171,6 @@ export class Progress {
   /** Every key of every counter workload has its first answer. */
   get firstPutsDone(): boolean {
     return this.firstRound !== null && this.firstRound.size === 0;
-  }
-
-  get unanswered(): number {
-    return this.opsOutstanding;
   }
 
   get operations(): Operations {
@@ -182,10 +184,10 @@ export class Progress {
     copy.checkpoints = new Map(this.checkpoints);
     copy.newestWrite = this.newestWrite;
     copy.writesOutstanding = this.writesOutstanding;
-    copy.opsOutstanding = this.opsOutstanding;
+    copy.newestAcked = this.newestAcked;
     copy.jobsOutstanding = this.jobsOutstanding;
     copy.firstRound = this.firstRound === null ? null : new Set(this.firstRound);
-    copy.drainedAlready = this.drainedAlready;
+
     copy.splitVersions = new Map(this.splitVersions);
     copy.merged = new Set(this.merged);
     copy.transfersTo = new Map(this.transfersTo);
@@ -194,16 +196,14 @@ export class Progress {
   }
 
   private onEnded(event: EventOf<'client.acked' | 'client.failed' | 'client.unknown'>): void {
-    this.opsOutstanding--;
     if (event.op === 'get') return;
     this.writesOutstanding--;
     if (this.firstRound !== null && this.firstRound.size > 0) this.firstRound.delete(event.key);
   }
 
-  private drainsNow(): boolean {
-    if (this.drainedAlready || !this.workloadsFinished || !this.atRest) return false;
-    this.drainedAlready = true;
-    return true;
+  private onAcked(ts: Ts): void {
+    this.newestAcked = maxTs(this.newestAcked, ts);
+    this.newestWrite = maxTs(this.newestWrite, ts);
   }
 
   private onRegionEvent(

@@ -1,10 +1,12 @@
 import { assert } from '../../base/assert.ts';
 import type { RunState } from '../../model/frame.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
-import { isRecovering } from '../recovery/index.ts';
+import { isAtRest, isTargetComplete, restAfter } from '../outcome/rest.ts';
+import type { WriteListener } from '../outcome/service.ts';
 import { Conductor } from './conductor.ts';
 import type { Standing } from '../analysis/findings.ts';
 import { SAMPLE_US } from './rates.ts';
@@ -13,10 +15,12 @@ import type { Watch } from './watch.ts';
 
 /** Judges what a run does; not part of its state. */
 export interface Witness {
-  /** Called with each record in order; returns events to append after it. */
-  observe(record: TraceRecord): readonly TraceEvent[];
+  /** Called with each record in order; returns events to append after it. `complete`: with it, this changefeed's target has every write. */
+  observe(record: TraceRecord, complete: ChangefeedId | null): readonly TraceEvent[];
   /** Told after each sample. */
   sample(run: Run): void;
+  /** Told when the run has ended. */
+  end?(run: Run): void;
   /** How the checks stand at the run's place. */
   standing(run: Run): Standing;
 }
@@ -48,6 +52,10 @@ export class Run {
   listener: ((record: TraceRecord) => void) | null = null;
   /** Told after each sample; not part of the state. */
   onSampled: (() => void) | null = null;
+  /** Told when a write begins or ends; not part of the state. */
+  onWrite: WriteListener | null = null;
+  /** Its caller will add commands, so it does not drain yet. Not part of the state. */
+  expectsCommands = false;
   private halted = false;
   private nextSampleAt: SimTime = SAMPLE_US;
 
@@ -62,6 +70,7 @@ export class Run {
     this.watch = watch;
     this.conductor = conductor;
     world.onRecord = (record) => this.onRecord(record);
+    world.onRequest = (event) => watch.service.onRequest(event, world, this.tell);
     world.onHandled = () => this.mindMemory();
   }
 
@@ -92,6 +101,7 @@ export class Run {
       else if (world.now >= this.scenario.untilUs) this.state = 'ended';
       else if (world.now >= goal) break;
     }
+    if (this.state !== 'running') this.witness?.end?.(this);
     return handled;
   }
 
@@ -131,10 +141,8 @@ export class Run {
     this.nextSampleAt = nextSampleAt;
   }
 
-  /** After a disaster only the recovery has to end. */
   get atRest(): boolean {
-    const { conductor, watch, world } = this;
-    return conductor.lost ? !isRecovering(conductor.failover, world) : watch.progress.atRest;
+    return isAtRest(this);
   }
 
   /** A run of copies of these parts. */
@@ -157,6 +165,8 @@ export class Run {
       if (watch.rehearsal.state === 'done' && conductor.executed === scenario.commands.length)
         this.state = 'ended';
     }
+    // No record tells that the last command is done, or that a write which nobody waits for has been dropped.
+    if (this.drainsNow()) this.drain();
     this.nextSampleAt += SAMPLE_US;
     this.witness?.sample(this);
     this.onSampled?.();
@@ -164,17 +174,35 @@ export class Run {
 
   private onRecord(record: TraceRecord): void {
     const { watch, world, scenario } = this;
-    const drained = watch.observe(record);
+    watch.service.observe(record.event, world, this.tell);
+    const drained = watch.observe(record) && this.drainsNow();
     this.listener?.(record);
-    for (const event of this.witness?.observe(record) ?? NONE) {
+    for (const event of this.witness?.observe(record, drained ? null : this.completedBy(record)) ?? NONE) {
       world.trace('', event);
       if (scenario.stopOnViolation) this.end('violated');
     }
-    if (drained) {
-      world.trace('', { kind: 'run.drained' });
-      if (scenario.stopWhenDrained) this.end('ended');
-    }
+    if (drained) this.drain();
     if (this.conductor.follow(watch.progress, record)) world.stopRequested = true;
+  }
+
+  private readonly tell: WriteListener = (event) => this.onWrite?.(event);
+
+  private drainsNow(): boolean {
+    const { watch } = this;
+    const before = watch.rest;
+    watch.rest = restAfter(before, this, this.expectsCommands);
+    return watch.rest.drained && !before.drained;
+  }
+
+  private drain(): void {
+    this.world.trace('', { kind: 'run.drained' });
+    if (this.scenario.stopWhenDrained) this.end('ended');
+  }
+
+  /** Once the run has drained, every target has been compared. */
+  private completedBy({ event }: TraceRecord): ChangefeedId | null {
+    if (event.kind !== 'changefeed.checkpoint' || this.watch.rest.drained) return null;
+    return isTargetComplete(this, event.changefeed) ? event.changefeed : null;
   }
 
   private mindMemory(): void {

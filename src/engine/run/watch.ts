@@ -7,6 +7,13 @@ import { physicalMs } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
+import { patienceOf } from '../outcome/patience.ts';
+import type { Patience } from '../outcome/patience.ts';
+import { Positions } from '../outcome/positions.ts';
+import { RESTLESS } from '../outcome/rest.ts';
+import type { Rest } from '../outcome/rest.ts';
+import { ServiceMeter } from '../outcome/service.ts';
+import { changefeedIntoDatabase } from '../recovery/tools.ts';
 import { Beats } from './beats.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { Memory } from './memory.ts';
@@ -20,11 +27,6 @@ export interface Lags {
   readonly checkpointUs: number;
 }
 
-export interface Position {
-  readonly checkpoint: Ts;
-  readonly resolved: Ts;
-}
-
 /**
  * What follows a run from outside and belongs to its moment: what the run needs to go on, and what a picture of the moment
  * shows. It is small, because every keyframe holds it and every replay follows the run with it; what judges and measures
@@ -32,6 +34,10 @@ export interface Position {
  */
 export class Watch {
   readonly progress: Progress;
+  readonly patience: Patience;
+  readonly service: ServiceMeter;
+  readonly positions: Positions;
+  rest: Rest;
   readonly beats: Beats;
   readonly rates: Rates;
   readonly memory: Memory;
@@ -39,7 +45,7 @@ export class Watch {
   rehearsal: Rehearsal | null;
   private readonly scenario: ScenarioDoc;
   private readonly forPage: boolean;
-  private readonly positions: Map<ChangefeedId, Position>;
+
   /** Sink URIs of changefeeds that do not write to a TiKV cluster: those of the document, and what was changed since. */
   readonly sinks: Map<ChangefeedId, string>;
   /** As last sampled. */
@@ -58,7 +64,11 @@ export class Watch {
     this.rates = from?.rates.clone() ?? new Rates();
     this.memory = from?.memory.clone() ?? new Memory(scenario, memoryBytes);
     this.rehearsal = from?.rehearsal ?? (scenario.rehearsal === undefined ? null : REHEARSAL_START);
-    this.positions = new Map(from?.positions);
+    this.patience = from?.patience ?? patienceOf(scenario);
+    this.service =
+      from?.service.clone() ?? new ServiceMeter(this.patience, changefeedIntoDatabase(scenario) !== null);
+    this.positions = new Positions(from?.positions);
+    this.rest = from?.rest ?? RESTLESS;
     this.sinks = new Map(from?.sinks ?? scenario.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
     if (from !== null) this.sampled = from.sampled;
   }
@@ -67,21 +77,16 @@ export class Watch {
     return new Watch(this.scenario, this.forPage, this.memory.budget, this);
   }
 
-  /** True with the one record that makes the run drained. */
+  /** True where the record may have brought the run to rest. */
   observe(record: TraceRecord): boolean {
     const { event } = record;
     const { kind } = event;
     this.beats.observe(record);
     this.memory.observe(event);
     if (this.rehearsal !== null) this.rehearsal = followRehearsal(this.rehearsal, record, this.scenario);
-    if (kind === 'changefeed.checkpoint')
-      this.positions.set(event.changefeed, { checkpoint: event.checkpoint, resolved: event.resolved });
-    if (kind === 'recovery.reversed') this.positions.clear();
+    this.positions.observe(record);
     if (kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
-    if (kind === 'changefeed.state-changed' && event.state === 'removed') {
-      this.positions.delete(event.changefeed);
-      this.sinks.delete(event.changefeed);
-    }
+    if (kind === 'changefeed.state-changed' && event.state === 'removed') this.sinks.delete(event.changefeed);
     return this.progress.observe(event);
   }
 
@@ -90,18 +95,14 @@ export class Watch {
     return this.sampled;
   }
 
-  /** Last persisted checkpoint and resolved ts of each changefeed. */
-  changefeedPositions(): ReadonlyMap<ChangefeedId, Position> {
-    return this.positions;
-  }
-
   /** Called on a rhythm of simulated time. */
   sample(world: World): void {
     if (this.forPage) this.rates.sample(world);
+    this.service.sample(world);
     const pdNowUs = pdTimeUs(world);
     let resolvedUs = -1;
     let checkpointUs = -1;
-    for (const { resolved, checkpoint } of this.positions.values()) {
+    for (const { resolved, checkpoint } of this.positions.changefeeds.values()) {
       resolvedUs = Math.max(resolvedUs, lagUs(pdNowUs, resolved));
       checkpointUs = Math.max(checkpointUs, lagUs(pdNowUs, checkpoint));
     }

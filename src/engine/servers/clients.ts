@@ -33,8 +33,12 @@ export function addClients(builder: Builder): void {
   }
 }
 
+export function clientProcesses(world: World): Process[] {
+  return [...world.allProcesses()].filter((process) => process.kind === 'client');
+}
+
 export function clients(world: World): ClientActor[] {
-  return [...world.allProcesses()].filter((process) => process.kind === 'client').map(clientActor);
+  return clientProcesses(world).map(clientActor);
 }
 
 export function clientActor(process: Process): ClientActor {

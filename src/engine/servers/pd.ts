@@ -1,7 +1,7 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import type { PdRow } from '../../model/frame.ts';
-import type { ZoneId, ClusterName, ProcessId, StoreId } from '../../model/ids.ts';
+import type { ClusterName, ProcessId, StoreId, ZoneId } from '../../model/ids.ts';
 import type { RuleList } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
 import type { ClusterSpec } from '../../scenario/document/document.ts';
@@ -83,6 +83,11 @@ export function pdOf(world: World, process: ProcessId = pdLeader(world)): PdActo
   if (actor instanceof PdActor) return actor;
   if (actor instanceof PdServer) return actor.pd;
   throw new AssertionError(`${process} is no PD`);
+}
+
+/** The Region of an encoded key, as the PD of a cluster knows it. */
+export function regionAt(key: string, cluster: ClusterName, world: World): Region | null {
+  return pdOf(world, cluster === 'upstream' ? pdLeader(world) : RECOVERY_PD).state.regionByKey(key);
 }
 
 /** The etcd inside a member of PD; null where etcd is a process of its own. */

@@ -1,3 +1,6 @@
+import { US_PER_MS } from '../time.ts';
+import { counted, span } from './amounts.ts';
+import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 import type { ToolError } from './tools.ts';
 import type { ViolationStatement } from './violations/index.ts';
@@ -14,12 +17,19 @@ export type CaveatSentences = {
   'damage.not-carried': [changefeed: string, changes: number];
   'damage.index-missing': [changefeed: string, table: string];
   'unjudged.unfinished': [changefeed: string, changes: number];
+  'unjudged.memory': [atUs: number, untilUs: number];
+  'unjudged.script': [commands: number, firstUs: number];
+  'unjudged.gave-up': [why: ToolError];
+  'unjudged.refused': [action: string, why: RefusalStatement];
+  'unjudged.recovering': [];
+  'unjudged.unsafe-recovery': [];
+  'unjudged.rehearsal': [];
+  'unjudged.idle': [];
+  'unjudged.rest': [];
   'unjudged.keys': [answers: number, count: number, keys: string];
 };
 
 export type CaveatStatement = StatementOf<CaveatSentences>;
-
-const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 const lacking = (lost: number, torn: number) =>
   `downstream lacks ${counted(lost, 'acknowledged transaction')}${torn > 0 ? `, and parts of ${torn} more` : ''}`;
@@ -43,6 +53,18 @@ export const caveatWords: WordsFor<CaveatSentences> = {
     `changefeed ${changefeed} went on without waiting for an index on ${table}, and TiDB does not have it`,
   'unjudged.unfinished': (changefeed, changes) =>
     `changefeed ${changefeed} did not get to the last ${counted(changes, 'change')}, so its target was compared only up to its checkpoint`,
+  'unjudged.memory': (atUs, untilUs) =>
+    `the memory budget stopped the run at ${span(atUs / US_PER_MS)} of ${span(untilUs / US_PER_MS)}`,
+  'unjudged.script': (commands, firstUs) =>
+    `the run stopped before ${counted(commands, 'command')} of its script, due from ${span(firstUs / US_PER_MS)} on`,
+  'unjudged.gave-up': (why) => `the recovery gave up: ${why}`,
+  'unjudged.refused': (action, why) => `the command ${action} was refused: ${why}`,
+  'unjudged.recovering': 'the recovery did not end',
+  'unjudged.unsafe-recovery':
+    'the unsafe recovery has not finished: some keys may have no Region with a majority',
+  'unjudged.rehearsal': 'the rehearsal did not come to its end',
+  'unjudged.idle': 'no check has judged anything yet',
+  'unjudged.rest': 'the run did not come to rest before its end',
   'unjudged.keys': (answers, count, keys) =>
     `linearizability gave up on ${counted(count, 'key')} with too many open operations (${keys}), and left ${counted(answers, 'answer')} unchecked`,
 };

@@ -14,6 +14,8 @@ import { markWords } from './marks.ts';
 import type { MarkSentences } from './marks.ts';
 import { cancelWords, operatorWords, recoveryWords } from './operators.ts';
 import type { CancelSentences, OperatorSentences, RecoverySentences } from './operators.ts';
+import { outcomeWords } from './outcome.ts';
+import type { OutcomeSentences } from './outcome.ts';
 import { refusalWords } from './refusals.ts';
 import type { ExpectationSentences, RefusalSentences } from './refusals.ts';
 import { restWords } from './rests.ts';
@@ -45,6 +47,7 @@ export type Sentences = HeldSentences &
   ServerSentences &
   ToolSentences &
   CaveatSentences &
+  OutcomeSentences &
   ClientSentences &
   StreamSentences &
   WorkloadSentences &
@@ -66,6 +69,7 @@ export const english: WordsFor<Sentences> = {
   ...serverWords,
   ...toolWords,
   ...caveatWords,
+  ...outcomeWords,
   ...clientWords,
   ...streamWords,
   ...workloadWords,

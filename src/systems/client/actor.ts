@@ -3,6 +3,7 @@ import { Sketch } from '../../base/sketch.ts';
 import type { ClientConfig, RuleSet } from '../../model/config.ts';
 import type { WorkloadRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -118,6 +119,23 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   busyThreads(): { readonly slot: Slot; readonly workload: string | null }[] {
     return this.slots.busy().map((slot) => ({ slot, workload: this.workloads[slot.owner]?.id ?? null }));
+  }
+
+  /** The encoded key that a busy thread waits for; null while it waits for a timestamp. */
+  awaitedKey(slot: Slot): string | null {
+    const operation = operationOf(slot.spec);
+    if (operation.awaitedKey === undefined) return this.tikv.keyOfCall(slot);
+    const key = operation.awaitedKey(slot);
+    return key === null ? null : encodeRawKey(key);
+  }
+
+  /** Some thread of a workload has not made its last move. */
+  get hasWorkLeft(): boolean {
+    return this.workloads.some(({ active }) => active > 0);
+  }
+
+  get threads(): number {
+    return this.workloads.reduce((sum, { threads }) => sum + threads, 0);
   }
 
   /** How long those waited that were given up, and those that still wait. */
@@ -261,7 +279,17 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       workload.inFlight++;
     }
     this.keepSweeping(ctx);
-    operationOf(spec).begin(slot, this, ctx);
+    const operation = operationOf(spec);
+    const write = operation.writeOf(slot);
+    if (write !== null)
+      ctx.report({
+        is: 'write-began',
+        client: this.process,
+        request: slot.request,
+        op: write.op,
+        key: write.key,
+      });
+    operation.begin(slot, this, ctx);
   }
 
   call(slot: Slot, spec: CallSpec, ctx: Context): void {
@@ -292,6 +320,10 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.tikv.forget(slot);
     slot.busy = false;
     this.busy--;
+    if (operationOf(slot.spec).writeOf(slot) !== null)
+      ctx.report({ is: 'write-ended', request: slot.request, how });
+    else if (how !== 'acked' && slot.owner !== ONE_OFF)
+      ctx.report({ is: 'read-failed', client: this.process });
     if (slot.owner === ONE_OFF) {
       this.oneOff[how]++;
       this.slots.giveBack(slot);

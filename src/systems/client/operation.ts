@@ -1,6 +1,7 @@
 import type { ClientConfig, RuleSet } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { KeyRange } from '../../model/region.ts';
+import type { WriteOp } from '../../model/request.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Answer as Answered, Failure } from '../../model/words/clients.ts';
 import type { Context } from '../../sim/actor.ts';
@@ -39,6 +40,10 @@ export interface OperationHost {
  * is `slot.work`. It traces how it began and ended, in its own words.
  */
 export interface OperationKind {
+  /** What it writes; null for a read. */
+  writeOf(slot: Slot): { readonly op: WriteOp; readonly key: string } | null;
+  /** The user key that it waits for, null for a timestamp. Absent: the key of its oldest call. */
+  awaitedKey?(slot: Slot): string | null;
   begin(slot: Slot, host: OperationHost, ctx: Context): void;
   onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: Context): void;
   /**

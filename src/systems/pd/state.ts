@@ -124,6 +124,10 @@ export class PdState {
     return this.patrol.picture.writtenKeysOf(region);
   }
 
+  regionByKey(key: string): Region | null {
+    return this.regionService.table.find(key)?.region ?? null;
+  }
+
   regionById(id: RegionId): RegionRoute | null {
     const row = this.regionService.table.byId(id);
     return row === null ? null : { region: row.region, leaderStore: row.leaderStore };

@@ -1,5 +1,6 @@
 import { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import type { RequestEvent } from '../../model/request.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
 import type { Context, Message, Timer, Work } from '../../sim/actor.ts';
 
@@ -22,6 +23,7 @@ export class FakeContext implements Context {
     readonly tag: string;
   }[] = [];
   readonly traced: TraceEvent[] = [];
+  readonly reported: RequestEvent[] = [];
   private readonly root: Rng;
   private readonly streams = new Map<string, Rng>();
 
@@ -61,6 +63,10 @@ export class FakeContext implements Context {
 
   enqueue(lane: string, work: Work, costUs: number, tag = ''): void {
     this.queued.push({ lane, work, costUs, tag });
+  }
+
+  report(event: RequestEvent): void {
+    this.reported.push(event);
   }
 
   trace(event: TraceEvent): void {

@@ -36,6 +36,10 @@ export class Calls {
     return this.open.size;
   }
 
+  keyOf(call: number): string | null {
+    return this.open.get(call)?.spec.encodedKey ?? null;
+  }
+
   begin(caller: Caller, spec: CallSpec, host: ClientHost, ctx: Context): void {
     const call = new Call(host.nextId(), caller.index, spec);
     this.open.set(call.id, call);

@@ -43,6 +43,11 @@ export class TikvClient {
     return this.pdLink.idle && !this.tsQueue.waits;
   }
 
+  /** The encoded key of the oldest call of a caller; null without one. */
+  keyOfCall(caller: Caller): string | null {
+    return this.calls.keyOf(caller.calls[0] ?? 0);
+  }
+
   call(caller: Caller, spec: CallSpec, host: ClientHost, ctx: Context): void {
     this.calls.begin(caller, spec, host, ctx);
     this.askPd(host, ctx);

@@ -2,3 +2,6 @@
 export { StoreActor } from './store.ts';
 export type { StoreOptions } from './raftstore/state.ts';
 export type { LedRegion, PeerDetail, StoreStatus } from './status.ts';
+export { STORAGE_LANE } from './rawkv/service.ts';
+export { termsOfWritesAfter } from './replicas.ts';
+export type { Replica } from './replicas.ts';

@@ -1,6 +1,6 @@
 import type { KeyRange, Region } from '../../model/region.ts';
-import { digestOf } from './raftstore/command.ts';
-import type { Peer } from './raftstore/peer.ts';
+import { commandOf, digestOf } from './raftstore/command.ts';
+import type { Peer, PendingRead } from './raftstore/peer.ts';
 import type { Store } from './raftstore/state.ts';
 import type { ColumnFamily } from './txn-records.ts';
 
@@ -8,7 +8,25 @@ import type { ColumnFamily } from './txn-records.ts';
 export interface Replica extends Readonly<
   Pick<Peer, 'region' | 'initialized' | 'isLeader' | 'appliedIndex'>
 > {
-  readonly raft: { readonly lastIndex: number };
+  readonly raft: Pick<Peer['raft'], 'firstIndex' | 'lastIndex' | 'entryAt' | 'termAt'>;
+}
+
+/** The terms of the writes in a replica's log after `index`. */
+export function termsOfWritesAfter({ raft }: Replica, index: number): number[] {
+  const terms: number[] = [];
+  for (let at = Math.max(index + 1, raft.firstIndex); at <= raft.lastIndex; at++) {
+    const entry = raft.entryAt(at);
+    const type = entry === null ? null : commandOf(entry)?.type;
+    if (entry !== null && (type === 'write' || type === 'txn')) terms.push(entry.term);
+  }
+  return terms;
+}
+
+/** A write has arrived and waits for its turn: for a read index, for timestamps, or for the next poll. */
+export function holdsUnloggedWrite(s: Store): boolean {
+  if (s.timestamps.hasWaitingWrite) return true;
+  const isForWrite = ({ then }: PendingRead) => ['write', 'atomic', 'txn'].includes(then.type);
+  return [...s.peers.values()].some(({ writes, reads }) => writes.length > 0 || reads.some(isForWrite));
 }
 
 const FAMILIES: readonly ColumnFamily[] = ['default', 'lock', 'write'];

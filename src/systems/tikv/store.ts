@@ -55,7 +55,7 @@ import type { AtomicState, ScheduledTimer } from './rawkv/atomic.ts';
 import { RawService, STORAGE_LANE } from './rawkv/service.ts';
 import { Readers } from './readers.ts';
 import type { Replica } from './replicas.ts';
-import { sameReplica } from './replicas.ts';
+import { holdsUnloggedWrite, sameReplica } from './replicas.ts';
 import { TxnService } from './txn/service.ts';
 import type { TsTimeout } from './timestamps.ts';
 import { peerDetail, storeStatus } from './status.ts';
@@ -431,6 +431,11 @@ export class StoreActor implements Actor {
   /** Where its replicas stand: cheap enough to ask of thousands. */
   replicas(): Iterable<Replica> {
     return this.s.peers.values();
+  }
+
+  /** It has accepted a write that is in no log yet. Those in the storage lane are the kernel's to count. */
+  get holdsUnloggedWrite(): boolean {
+    return holdsUnloggedWrite(this.s);
   }
 
   afterCrash(): StoreActor {

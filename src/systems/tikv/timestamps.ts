@@ -80,6 +80,10 @@ export class StoreTimestamps {
     this.call({ id: ++this.lastRefresh, count: 1 }, ctx);
   }
 
+  get hasWaitingWrite(): boolean {
+    return [...this.waiters.values()].some(({ type }) => type !== 'flush');
+  }
+
   getTs(): Ts | null {
     return this.clock === null ? this.provider.getTs() : this.clock.next();
   }

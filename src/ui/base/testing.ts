@@ -1,5 +1,6 @@
 import type { FlightRow, Frame, PeerRow, RegionRow, StoreRow } from '../../model/frame.ts';
 import { encodeRawKey } from '../../model/key.ts';
+import { outcomeWith } from '../../model/testing.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
 
 /** A small frame for tests: `zones` zones with a store each, one Region per gap between `keys`. */
@@ -131,6 +132,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
     alerts: [],
     recovery: null,
     census: null,
+    outcome: outcomeWith(),
     faults: [],
     replication: null,
     tables: null,

@@ -29,6 +29,8 @@ export function seriesColour(id: LineId, colours: Palette, all: readonly LineId[
     case 'write-p50':
     case 'write-qps':
       return colours.s1;
+    case 'oldest-waiting':
+      return colours.accent;
     case 'write-p99':
     case 'read-qps':
       return colours.s2;

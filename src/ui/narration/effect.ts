@@ -1,44 +1,33 @@
-import type { ExperimentState, Impact, Twins } from '../../model/experiment.ts';
+import type { ExperimentState, Figures, Pair } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
-import { WAITS_US } from '../../model/journal.ts';
-import { say } from '../strings/index.ts';
+import type { Effect } from '../../model/outcome.ts';
+import { SECOND_CLUSTER } from '../../model/outcome.ts';
+import { tellOpenGaps } from '../../model/tell-outcome.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { say, tell } from '../strings/index.ts';
 
-/** Two healthy lags differ by up to one step of the checkpoint. */
-const MORE_LAG_US = 400_000;
-/** Twins differ by up to 2 ms through jitter alone, so a shift needs this many that all move one way. */
-const TWINS_MIN = 6;
-const SHIFT_MIN_US = 100;
+/** Puts what the engine found a click to have caused into words. */
 
-/** What the commands did, by the first of these that applies. */
-export type Effect = 'waited' | 'relieved' | 'lagged' | 'caught-up' | 'aged' | 'retried' | 'shifted' | 'none';
+/** An experiment whose effects are known. */
+export type Decided = ExperimentState & { readonly effects: readonly Effect[] };
 
-export function effectOf(impact: Impact): Effect {
-  const { with: a, without: b } = impact;
-  // A client that waits sends nothing more, so the number of writes that waited can mislead. Their time cannot.
-  if (a.waited > 0 && a.waitedUs > b.waitedUs * 1.25) return 'waited';
-  if (b.waiting > 0 && a.waiting === 0 && a.waitedUs + WAITS_US < b.waitedUs) return 'relieved';
-  if (hasMoreLag(impact)) return 'lagged';
-  if (a.lagUs !== null && b.lagUs !== null && b.lagUs > a.lagUs + MORE_LAG_US) return 'caught-up';
-  if (impact.viewsLate > 0) return 'aged';
-  if (impact.retry !== null) return 'retried';
-  return shiftOf(impact.twins) === null ? 'none' : 'shifted';
+export function isDecided(experiment: ExperimentState | null): experiment is Decided {
+  return experiment !== null && experiment.effects !== null;
 }
 
-export function hasMoreLag({ with: a, without: b }: Impact): boolean {
-  return a.worstLagUs !== null && b.worstLagUs !== null && a.worstLagUs > b.worstLagUs + MORE_LAG_US;
+/** The effect on one figure, if there is one. The lags of views and of changefeeds are both `lag`. */
+export function effectOn(
+  { effects }: ExperimentState,
+  figure: Effect['figure'],
+  subject?: string | null,
+): Effect | undefined {
+  return effects?.find(
+    (effect) => effect.figure === figure && (subject === undefined || effect.subject === subject),
+  );
 }
 
-export function meanOf(twins: readonly Twins[], side: 'withUs' | 'withoutUs'): number {
-  return twins.reduce((sum, twin) => sum + twin[side], 0) / twins.length;
-}
-
-/** How much longer the twins took on average, if they all moved one way. */
-export function shiftOf(twins: readonly Twins[]): number | null {
-  const longer = twins.filter(({ withUs, withoutUs }) => withUs > withoutUs).length;
-  const shorter = twins.filter(({ withUs, withoutUs }) => withUs < withoutUs).length;
-  if (twins.length < TWINS_MIN || Math.max(longer, shorter) < twins.length) return null;
-  const us = meanOf(twins, 'withUs') - meanOf(twins, 'withoutUs');
-  return Math.abs(us) < SHIFT_MIN_US ? null : us;
+export function isWorse(effect: Effect | undefined): effect is Effect {
+  return effect !== undefined && effect.b > effect.a;
 }
 
 /** What the closing sentence may add to the figures. */
@@ -47,55 +36,114 @@ export interface Circumstances {
   readonly tookUs: number | null;
   /** The client's zone, if the leader has moved into it or out of it. */
   readonly clientZone: string | null;
+  readonly isMine: boolean;
 }
 
-/** The closing sentence's second half, computed from the two runs. */
-export function effectWords(
-  { impact }: ExperimentState,
-  frame: Frame,
-  { tookUs, clientZone }: Circumstances,
-): string {
-  const { with: a, without: b, retry } = impact;
+/** The closing sentence's second half: the gravest effect, and a retry only after anything that lasts. */
+export function effectWords(experiment: Decided, frame: Frame, circumstances: Circumstances): string {
   const words = say.story.effects;
-  const target = targetOf(frame, impact.changefeed);
-  switch (effectOf(impact)) {
-    case 'waited':
-      return waitedWords(impact);
-    case 'relieved':
-      return words.relieved(b.waiting);
-    case 'lagged':
-      return words.lagged(
-        target,
-        a.worstLagUs ?? 0,
-        a.writes > 0 && retry === null,
-        (a.lagUs ?? 0) >= (a.worstLagUs ?? 0),
-      );
-    case 'caught-up':
-      return words.caughtUp(a.lagUs ?? 0, b.lagUs ?? 0);
-    case 'aged':
-      return words.aged(impact.viewsLate, impact.view ?? '', a.worstAgeUs ?? 0, b.worstAgeUs ?? 0);
-    case 'retried':
-      return words.retried(Math.max(1, a.retried - b.retried), retry?.withUs ?? 0, retry?.withoutUs ?? 0);
-    case 'shifted':
-      return words.shifted(shiftOf(impact.twins) ?? 0, clientZone);
-    case 'none':
-      if (a.waiting > 0) return words.noDifference(a.waiting);
-      if (impact.view !== null) return words.viewsUnharmed;
-      return a.writes === 0 ? words.noWrites(tookUs) : words.unnoticed(tookUs);
-  }
+  const { pair } = experiment;
+  const lost = effectOn(experiment, 'lost');
+  const lasting =
+    serviceWords(experiment, frame, circumstances) ??
+    lagWords(experiment, frame) ??
+    latencyWords(experiment, circumstances);
+  const sentences = [isWorse(lost) ? words.lost(lost.b - lost.a) : null, lasting].filter(
+    (each) => each !== null,
+  );
+  if (sentences.length > 0) return sentences.join(say.story.space);
+  const [retry] = pair.retries;
+  if (retry !== undefined) return words.retried(pair.retries.length, retry.withUs, retry.withoutUs);
+  return harmlessWords(pair, frame, circumstances);
+}
+
+function serviceWords(experiment: Decided, frame: Frame, { isMine }: Circumstances): string | null {
+  const effect = effectOn(experiment, 'withoutService');
+  if (effect === undefined) return null;
+  const words = say.story.effects;
+  const { with: a, without: b } = experiment.pair;
+  if (!isWorse(effect))
+    return b.waiting > 0 && a.waiting === 0
+      ? words.relieved(b.waiting)
+      : words.withoutService(a.withoutServiceUs, b.withoutServiceUs);
+
+  const isOver =
+    a.waiting === 0 && (a.waited > 0 || frame.outcome.service.gaps.every(({ untilMs }) => untilMs !== null));
+  const [lasting] = isOver ? [] : tellOpenGaps(frame.outcome);
+  if (lasting !== undefined)
+    return [tell(lasting), words.otherwise(isMine, b.withoutServiceUs)].join(say.story.space);
+  if (a.waited === 0) return words.withoutService(a.withoutServiceUs, b.withoutServiceUs);
+
+  const lag = experiment.effects.find(
+    (each) => each.figure === 'lag' && isWorse(each) && !isView(frame, each),
+  );
+  const sentences = [words.waited(a.waited, a.slowestUs ?? 0, b.waited)];
+  if (lag !== undefined) sentences.push(words.lagReached(lag.b * US_PER_MS));
+  if (a.waiting > 0) sentences.push(words.stillWaiting(a.waiting));
+  else if (a.failed > 0) sentences.push(words.unanswered(a.failed));
+  else if (effectOn(experiment, 'lost') === undefined) sentences.push(words.noneLost);
+  return sentences.join(say.story.space);
+}
+
+/** A changefeed comes before the views that it feeds. */
+function lagWords({ effects, pair }: Decided, frame: Frame): string | null {
+  const words = say.story.effects;
+  const lags = effects.filter(({ figure }) => figure === 'lag');
+  const aged = lags.filter((each) => isView(frame, each) && isWorse(each));
+  const effect = lags.find((each) => !isView(frame, each)) ?? aged[0] ?? lags[0];
+  if (effect === undefined) return null;
+  const presentUs = (figures: Figures) => figures.lags.find(({ id }) => id === effect.subject)?.us ?? 0;
+  const [worstUs, withoutUs] = [effect.b * US_PER_MS, effect.a * US_PER_MS];
+  if (!isWorse(effect)) return words.caughtUp(presentUs(pair.with), presentUs(pair.without));
+  if (isView(frame, effect)) return words.aged(aged.length, effect.subject ?? '', worstUs, withoutUs);
+  const { writes, waited } = pair.with;
+  const isUnnoticed =
+    writes > 0 &&
+    waited === 0 &&
+    pair.retries.length === 0 &&
+    !effects.some(({ figure }) => figure === 'latency');
+  return words.lagged(
+    targetOf(frame, effect.subject),
+    worstUs,
+    isUnnoticed,
+    presentUs(pair.with) >= worstUs - 1,
+  );
+}
+
+function latencyWords(experiment: Decided, { clientZone }: Circumstances): string | null {
+  const effect = effectOn(experiment, 'latency');
+  if (effect === undefined) return null;
+  const words = say.story.effects;
+  const { subject, a, b } = effect;
+  const { length } = experiment.pair.retries;
+  const region = /^region:(\d+)$/.exec(subject ?? '')?.[1] ?? null;
+  const first =
+    subject === null
+      ? words.averaged(b * US_PER_MS, a * US_PER_MS)
+      : words.shifted(region, (b - a) * US_PER_MS, clientZone);
+  return length === 0 ? first : [first, words.redirected(length)].join(say.story.space);
+}
+
+function harmlessWords(
+  { with: a, without: b, differences }: Pair,
+  frame: Frame,
+  { tookUs }: Circumstances,
+): string {
+  const words = say.story.effects;
+  if (a.waiting > 0 && b.waiting > 0) return words.noDifference(a.waiting);
+  if (a.withoutServiceUs + b.withoutServiceUs > 0)
+    return words.chance(a.withoutServiceUs, b.withoutServiceUs);
+  if (differences.length > 0) return words.onlyChance;
+  if (frame.outcome.delivery.some(({ kind }) => kind === 'view')) return words.viewsUnharmed;
+  return a.writes === 0 ? words.noWrites(tookUs) : words.unnoticed(tookUs);
+}
+
+export function isView({ outcome }: Frame, { subject }: Effect): boolean {
+  return outcome.delivery.some(({ id, kind }) => id === subject && kind === 'view');
 }
 
 /** What a changefeed writes to, for a sentence; null for the second cluster. */
-export function targetOf({ targets }: Frame, changefeed: string | null): string | null {
-  return targets.find((row) => row.changefeed === changefeed)?.process ?? null;
-}
-
-function waitedWords(impact: ExperimentState['impact']): string {
-  const { with: a, without: b } = impact;
-  const words = say.story.effects;
-  const sentences = [words.waited(a.waited, a.slowestUs ?? 0, b.waited)];
-  if (hasMoreLag(impact)) sentences.push(words.lagReached(a.worstLagUs ?? 0));
-  if (a.waiting > 0) sentences.push(words.stillWaiting(a.waiting));
-  else sentences.push(a.unanswered > 0 ? words.unanswered(a.unanswered) : words.noneLost);
-  return sentences.join(say.story.space);
+export function targetOf({ outcome }: Frame, changefeed: string | null): string | null {
+  const target = outcome.delivery.find(({ id }) => id === changefeed)?.target;
+  return target === SECOND_CLUSTER ? null : (target ?? changefeed);
 }

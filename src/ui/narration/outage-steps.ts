@@ -59,7 +59,7 @@ function electionSteps(evidence: Evidence, isExpected: boolean): Step[] {
   const election = electionOf(evidence);
   if (election === null && !isExpected) return [];
   const { steps } = say.story;
-  const figures = evidence.experiment?.impact.with;
+  const figures = evidence.experiment?.pair.with;
   const hasWaited = figures !== undefined && figures.waited > 0;
   return [
     expected(

@@ -8,7 +8,8 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { regionsById } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import { effectOf, effectWords } from './effect.ts';
+import type { Decided } from './effect.ts';
+import { effectWords, isDecided, isView, isWorse } from './effect.ts';
 import type { Episode } from './episode.ts';
 import { hasHappened } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
@@ -58,7 +59,7 @@ export function tellEpisode(
   const last = must(told.at(-1), 'a command of an episode');
   const closedAt = experiment?.closedAt ?? Infinity;
   // The figures are those of the close only once they were asked for at or after it.
-  const isClosed = moment.now >= closedAt && experiment?.without.to === closedAt;
+  const isClosed = moment.now >= closedAt && isDecided(experiment) && experiment.without.to === closedAt;
   const opening = openingOf(episode, told);
   const { at, words } = sentenceOf(episode, told, opening, moment, isClosed);
   return {
@@ -131,10 +132,11 @@ function sentenceOf(
   const cancelled = cancellationOf(evidence);
   if (hasHappened(cancelled, evidence)) return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason)));
   const lasting = recovery === null ? lastingTrouble(frame) : null;
-  const closed = isClosed ? evidence.experiment : null;
-  const effect = closed === null ? 'none' : effectOf(closed.impact);
-  if (hasHappened(reply, evidence) && effect !== 'waited' && effect !== 'aged')
-    return then(reply.at, reply.words);
+  const closed = isClosed && isDecided(evidence.experiment) ? evidence.experiment : null;
+  const isCostly = closed?.effects.some(
+    (each) => isWorse(each) && (each.figure === 'withoutService' || isView(frame, each)),
+  );
+  if (hasHappened(reply, evidence) && isCostly !== true) return then(reply.at, reply.words);
   if (closed !== null) return then(closed.closedAt ?? now, closingWords(told, closed, lasting));
   if (lasting !== null) return then(evidence.at, lasting);
   const { at, words } = meanwhile(last, recovery !== null);
@@ -154,19 +156,15 @@ function isOfDisaster({ isMine, commands }: Episode): boolean {
 }
 
 /** What the commands caused, once their experiment has closed. `lasting` is trouble that has outlived it. */
-function closingWords(
-  told: readonly ToldCommand[],
-  experiment: ExperimentState,
-  lasting: string | null,
-): string {
+function closingWords(told: readonly ToldCommand[], experiment: Decided, lasting: string | null): string {
   const last = must(told.at(-1), 'a command of an episode');
-  const { at, frame, now } = last.evidence;
-  if (experiment.isPending && effectOf(experiment.impact) === 'none')
+  const { at, frame, now, isMine } = last.evidence;
+  if (experiment.isPending && experiment.effects.length + experiment.pair.retries.length === 0)
     return mergeObstacle(last) ?? say.story.unfinished((experiment.closedAt ?? now) - at);
-  if (lasting !== null && experiment.impact.with.waiting > 0) return lasting;
+  if (lasting !== null && experiment.pair.with.waiting > 0) return lasting;
   const alone = told.length === 1;
   const tookUs = alone && last.doneAt !== undefined ? last.doneAt - at : null;
-  return effectWords(experiment, frame, { tookUs, clientZone: alone ? clientZoneOf(last) : null });
+  return effectWords(experiment, frame, { tookUs, isMine, clientZone: alone ? clientZoneOf(last) : null });
 }
 
 /** What is happening while the experiment is still open. */

@@ -2,9 +2,10 @@ import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { LagCurve } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
 import type { Pen } from '../base/pen.ts';
 import type { UiState } from '../state/store.ts';
-import { hasMoreLag } from '../narration/effect.ts';
+import { effectOn, isWorse } from '../narration/effect.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { StageLayout } from './layout.ts';
@@ -38,8 +39,12 @@ export function curveOf(
 
 /** The worst lag of the shown changefeed, while the episode that caused it is marked; else null. */
 export function worstLagOf({ state, narrative, isMarked, changefeed }: Picture): number | null {
-  const impact = isMarked && narrative.compares ? state.experiment?.impact : undefined;
-  return impact?.changefeed === changefeed && hasMoreLag(impact) ? impact.with.worstLagUs : null;
+  const { experiment } = state;
+  const effect =
+    isMarked && narrative.compares && experiment !== null
+      ? effectOn(experiment, 'lag', changefeed)
+      : undefined;
+  return isWorse(effect) ? effect.b * US_PER_MS : null;
 }
 
 export function xOfWrite({ key }: { readonly key: string }, axis: KeyAxis): number {

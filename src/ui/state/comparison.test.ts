@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import type { Report } from '../../model/report.ts';
-import { NO_REPLICATION } from '../../model/testing.ts';
+import { NO_REPLICATION, outcomeWith } from '../../model/testing.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { testFrame } from '../base/testing.ts';
@@ -56,6 +56,7 @@ class FakeEngine implements SpareEngine {
       damage: [],
       notJudged: [],
       stoppedBy: null,
+      outcome: outcomeWith(),
       scenario: this.loaded?.id ?? '',
       seed: 1,
       simMs: this.at / 1_000,

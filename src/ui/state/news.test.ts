@@ -39,7 +39,7 @@ describe('news', () => {
   });
 
   it('tells a violation once, at once', () => {
-    const check = { id: 'c', title: 'Leaders are single', evaluations: 1, violations: 0 };
+    const check = { id: 'c', title: 'Leaders are single', noticeable: true, evaluations: 1, violations: 0 };
     const held: Frame = { ...START, checks: [check] };
     const broken: Frame = { ...LATER, checks: [{ ...check, violations: 1 }], run: 'violated' };
     const news = newsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });

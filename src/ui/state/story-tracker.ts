@@ -133,7 +133,7 @@ export class StoryTracker {
     if (
       known !== null &&
       known.without.to === Math.min(now, known.closedAt ?? Infinity) &&
-      known.closedAt !== null
+      known.effects !== null
     )
       return;
 
@@ -147,7 +147,8 @@ export class StoryTracker {
     if (experiment === null || this.store.getState().episode !== episode) return;
     this.store.setState({ experiment });
     this.setPace();
-    if (experiment.closedAt === null && experiment.reached < until) this.again = true;
+    const isBusy = experiment.closedAt === null ? experiment.reached < until : experiment.effects === null;
+    if (isBusy) this.again = true;
   }
 
   private async askStage(): Promise<void> {

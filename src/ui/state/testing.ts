@@ -1,3 +1,4 @@
+import { ok } from '../../base/result.ts';
 import { firstDifference, inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -24,6 +25,7 @@ export const NO_SERIES: SeriesWindow = {
     'write-p50': none,
     'write-p99': none,
     'pre-propose-p99': none,
+    'oldest-waiting': none,
     'cdc-p50': none,
     'cdc-p99': none,
     'resolved-ts-lag': none,
@@ -171,6 +173,10 @@ class FakeEngine implements EngineCalls {
 
   followWrite() {
     return Promise.resolve(null);
+  }
+
+  compare() {
+    return Promise.resolve(ok([]));
   }
 
   heat() {

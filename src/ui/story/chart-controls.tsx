@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import type { Impact } from '../../model/experiment.ts';
+import type { ExperimentState, Figures } from '../../model/experiment.ts';
 import { formatMoment } from '../../model/time.ts';
 import { brief, tenths } from '../strings/format.ts';
 import { latenciesIn } from './latency-plot.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
-import { effectOf, hasMoreLag, meanOf } from '../narration/effect.ts';
+import { effectOn } from '../narration/effect.ts';
 import { say } from '../strings/index.ts';
 import { ClockSwitch } from '../chart/clock-switch.tsx';
 import { Seeker } from '../chart/seeker.tsx';
@@ -25,7 +25,7 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
   const box = { ...latency, h: latency.h + timeline.h + (lag?.h ?? 0) };
   const { experiment, cursor } = state;
   const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
-  const impact = narrative.compares && isMarked && !isStale ? experiment?.impact : undefined;
+  const compared = narrative.compares && isMarked && !isStale ? experiment : null;
   const { medianUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
   return (
     <>
@@ -52,7 +52,7 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
       )}
       {belowChart !== null && (
         <div className="stage-below" style={place(belowChart)}>
-          {impact === undefined ? <Legend /> : <Comparison impact={impact} {...props} />}
+          {compared === null ? <Legend /> : <Comparison experiment={compared} {...props} />}
         </div>
       )}
     </>
@@ -61,33 +61,36 @@ export function ChartControls({ painter, ...props }: RowProps & { painter: Stage
 
 type Row = readonly [name: string, withIt: string, withoutIt: string, differs: boolean];
 
-/** Three figures of both runs, since the click. */
-function Comparison({ impact, state: { episode } }: RowProps & { impact: Impact }) {
+/** Three figures of both runs, since the click. One is lit only once its difference has been confirmed. */
+function Comparison({
+  experiment,
+  changefeed,
+  state: { episode },
+}: RowProps & { experiment: ExperimentState }) {
   const words = say.story.table;
-  const { with: a, without: b, twins } = impact;
-  const effect = effectOf(impact);
-  const time = (us: number | null, format = brief) => (us === null ? '–' : format(us));
-  const mean = (side: 'withUs' | 'withoutUs') => `${(meanOf(twins, side) / 1_000).toFixed(2)} ms`;
+  const { with: a, without: b, retries } = experiment.pair;
+  const time = (us: number | null | undefined, format = brief) => (typeof us === 'number' ? format(us) : '–');
   const many = (count: number) => (count === 0 ? words.none : String(count));
   const hasWaits = a.waited + b.waited > 0;
-  const rows: readonly Row[] = [
-    twins.length > 0 && !hasWaits && effect !== 'retried'
-      ? [words.mean(twins.length), mean('withUs'), mean('withoutUs'), effect === 'shifted']
-      : [words.slowest, time(a.slowestUs), time(b.slowestUs), effect === 'waited' || effect === 'retried'],
+  const costsService = effectOn(experiment, 'withoutService') !== undefined;
+  const latency = effectOn(experiment, 'latency');
+  const rows: Row[] = [
+    latency === undefined || hasWaits
+      ? [
+          words.slowest,
+          time(a.slowestUs),
+          time(b.slowestUs),
+          costsService || (!hasWaits && retries.length > 0),
+        ]
+      : [words.mean, `${latency.b.toFixed(2)} ms`, `${latency.a.toFixed(2)} ms`, true],
     hasWaits
-      ? [words.waited, many(a.waited), many(b.waited), effect === 'waited']
-      : [words.retried, many(a.retried), many(b.retried), a.retried > b.retried],
-    ...(a.worstLagUs === null
-      ? []
-      : [
-          [
-            words.worstLag,
-            time(a.worstLagUs, tenths),
-            time(b.worstLagUs, tenths),
-            hasMoreLag(impact),
-          ] as const,
-        ]),
+      ? [words.waited, many(a.waited), many(b.waited), costsService]
+      : [words.retried, many(retries.length), words.none, retries.length > 0],
   ];
+  const lag = effectOn(experiment, 'lag', changefeed) ?? effectOn(experiment, 'lag');
+  const worstOf = ({ lags }: Figures) => lags.find(({ id }) => id === (lag?.subject ?? changefeed))?.worstUs;
+  if (worstOf(a) !== undefined)
+    rows.push([words.worstLag, time(worstOf(a), tenths), time(worstOf(b), tenths), lag !== undefined]);
   const heads = words.heads(episode?.isMine ?? true, episode?.commands.length ?? 1);
   return (
     <table className="stage-table">

@@ -11,7 +11,7 @@ import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { xOf } from '../chart/time-scale.ts';
-import { hasMoreLag } from '../narration/effect.ts';
+import { effectOn, isWorse } from '../narration/effect.ts';
 import { curveOf, worstLagOf } from '../stage/scene.ts';
 import type { Picture } from '../stage/scene.ts';
 import { brief, seconds, tenths } from '../strings/format.ts';
@@ -79,7 +79,7 @@ function twinLayers(picture: Picture, axis: TimeAxis, own: readonly Sample[]): P
   const { state, narrative, colours, changefeed } = picture;
   const { experiment, episode } = state;
   if (!narrative.compares || experiment === null || episode === null) return [];
-  const { without, impact } = experiment;
+  const { without } = experiment;
   const curve = curveOf(without.lags, changefeed);
   if (curve === undefined) return [];
   const samples = lagsUntil(curve, without.to).map(({ at, value }) => ({
@@ -87,7 +87,7 @@ function twinLayers(picture: Picture, axis: TimeAxis, own: readonly Sample[]): P
     value,
   }));
   const dashed: PlotLayer = { is: 'curve', samples, ...twinStyle(colours), opacity: 0.55 };
-  if (!hasMoreLag(impact)) return [dashed];
+  if (!isWorse(effectOn(experiment, 'lag', changefeed))) return [dashed];
   // The other run may end up to a pixel before the playhead.
   const right = xOf(axis, without.to) + 1;
   const base = own.filter(({ at }) => at >= episode.from && xOf(axis, at) <= right);

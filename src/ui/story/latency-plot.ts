@@ -12,7 +12,6 @@ import { yOf } from '../chart/plot.ts';
 import { measuredIn } from '../chart/series.ts';
 import { horizontal, text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { effectOf } from '../narration/effect.ts';
 import type { Picture } from '../stage/scene.ts';
 import { brief, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -54,10 +53,10 @@ function writeLayers(picture: Picture, medianUs: number | null): PlotLayer[] {
   const { journal } = state;
   if (journal === null) return [];
   const experiment = narrative.compares ? state.experiment : null;
-  const impact = isMarked ? experiment?.impact : undefined;
-  const retry = impact !== undefined && effectOf(impact) === 'retried' ? impact.retry : null;
-  const retries = retry === null ? [] : [retry];
-  const pairs = [...(impact?.twins.slice(0, TWINS_MAX) ?? []), ...retries];
+  const pair = isMarked ? experiment?.pair : undefined;
+  // Beside a write that waited, a retry is no news.
+  const retries = pair === undefined || pair.with.waited > 0 ? [] : pair.retries.slice(0, 1);
+  const pairs = [...(pair?.twins.slice(0, TWINS_MAX) ?? []), ...retries];
   const twin = experiment === null ? null : { journal: experiment.without, pairs };
   return [
     ...bandLayers(picture, journal.keptFrom),

@@ -52,6 +52,12 @@ const TOLD_MAX = 12;
  *            └──────── those inside, and the rest ◀───────────┘   (also after a Region error)
  */
 export const batch: OperationKind = {
+  writeOf(slot: Slot) {
+    const { op, items } = specOf(slot);
+    if (op === 'batchGet') return null;
+    return { op: op === 'batchPut' ? 'put' : 'delete', key: items[0]?.key ?? '' };
+  },
+
   begin(slot: Slot, host: OperationHost, ctx: Context): void {
     const { op, items } = specOf(slot);
     const last = new Map<string, number>();

@@ -32,6 +32,8 @@ const REQUEST_BYTES = 72;
  * `slot.work` is a {@link CasResult} once it was answered.
  */
 export const cas: OperationKind = {
+  writeOf: (slot) => ({ op: 'cas', key: (slot.spec as CasSpec).key }),
+
   onceOnly: true,
 
   begin(slot: Slot, host: OperationHost, ctx: Context): void {

@@ -30,6 +30,8 @@ interface ScanWork {
  * moment, and a key may have changed by the time the next one is asked.
  */
 export const scan: OperationKind = {
+  writeOf: () => null,
+
   begin(slot: Slot, host: OperationHost, ctx: Context): void {
     const { from, to, limit, reverse, keyOnly } = specOf(slot);
     const { request } = slot;

@@ -31,6 +31,11 @@ const REQUEST_BYTES = 64;
 
 /** One call to one Region. */
 export const single: OperationKind = {
+  writeOf(slot: Slot) {
+    const { op, key } = specOf(slot);
+    return op === 'get' ? null : { op, key };
+  },
+
   begin(slot: Slot, host: OperationHost, ctx: Context): void {
     const { op, key, value, store = 0 } = specOf(slot);
     ctx.trace({ kind: 'client.invoked', client: host.process, request: slot.request, op, key, value });

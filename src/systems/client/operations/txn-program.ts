@@ -38,6 +38,11 @@ export function elementOf(request: number, step: number): number {
   return request * 10 + step;
 }
 
+/** It is meant as a write, even if what it reads leaves it nothing to do. */
+export function mayWrite({ program }: TxnSpec): boolean {
+  return program.type === 'append' ? program.steps.some(({ appends }) => appends) : program.type !== 'read';
+}
+
 /** What to write, given what was read; nothing when there is nothing to do. */
 export function mutationsOf(
   spec: TxnSpec,

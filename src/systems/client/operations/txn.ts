@@ -5,14 +5,21 @@ import { readableValue } from '../../../model/table-row.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CallSpec } from '../../tikv-client/call.ts';
 import type { Ending, TxnHost, TxnNews, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
+import { workOf } from '../../tikv-client/txn/send.ts';
 import { transaction } from '../../tikv-client/txn/transaction.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
 import type { Slot } from '../slot.ts';
-import { mutationsOf } from './txn-program.ts';
+import { mayWrite, mutationsOf } from './txn-program.ts';
 import type { TxnSpec } from './txn-program.ts';
 
 /** A transaction of a workload: the client carries it out, this says what it is about and traces it. */
 export const txn: OperationKind = {
+  writeOf: (slot) => (mayWrite(specOf(slot)) ? { op: 'txn', key: specOf(slot).reads[0] ?? '' } : null),
+  awaitedKey: (slot) => {
+    const { phase, items } = workOf(slot);
+    if (phase === 'start-ts' || phase === 'commit-ts') return null;
+    return items.find(({ state }) => state !== 'done')?.key ?? null;
+  },
   begin: (slot, host, ctx) => transaction.begin(slot, new WorkloadTxn(host), ctx),
   onTs: (slot, ts, host, ctx) => transaction.onTs(slot, ts, new WorkloadTxn(host), ctx),
   onAnswer: (slot, call, answer, host, ctx) =>
@@ -82,6 +89,15 @@ class WorkloadTxn implements TxnHost {
         const { startTs, commitTs, keys } = news;
         const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
         ctx.trace({ kind: 'txn.committed', client, request, startTs, commitTs, keys, latencyUs });
+        ctx.report({ is: 'write-ended', request, how: 'acked' });
+        return;
+      }
+      case 'conflict': {
+        const { startTs, error, isRetried } = news;
+        ctx.trace({ kind: 'txn.aborted', client, request, startTs, error });
+        ctx.report({ is: 'write-ended', request, how: 'aborted' });
+        const next = isRetried ? txn.writeOf(slot) : null;
+        if (next !== null) ctx.report({ is: 'write-began', client, request, ...next });
         return;
       }
       case 'aborted':

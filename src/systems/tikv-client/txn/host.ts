@@ -40,6 +40,9 @@ export type TxnNews =
       readonly commitTs: Ts;
       readonly keys: readonly string[];
     }
+  /** It was rolled back because of another transaction. */
+  | { readonly type: 'conflict'; readonly startTs: Ts; readonly error: Failure; readonly isRetried: boolean }
+  /** It was given up. */
   | { readonly type: 'aborted' | 'unknown'; readonly startTs: Ts; readonly error: Failure }
   | { readonly type: 'blocked'; readonly key: string; readonly lockTs: Ts }
   | { readonly type: 'resolved'; readonly key: string; readonly lockTs: Ts; readonly commitTs: Ts };

@@ -265,8 +265,9 @@ function onRolledBack(caller: TxnCaller, index: number, host: TxnHost, ctx: Cont
 
 function abort(caller: TxnCaller, host: TxnHost, ctx: Context): void {
   const { startTs, error, again } = workOf(caller);
-  host.tell(caller, { type: 'aborted', startTs, error: ['failure.error', error] }, ctx);
-  if (!again || ctx.monotonicUs() >= caller.deadlineUs) {
+  const isRetried = again && ctx.monotonicUs() < caller.deadlineUs;
+  host.tell(caller, { type: 'conflict', startTs, error: ['failure.error', error], isRetried }, ctx);
+  if (!isRetried) {
     host.end(caller, 'failed', ctx);
     return;
   }

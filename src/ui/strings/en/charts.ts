@@ -11,6 +11,7 @@ export const charts = {
   series: {
     'write-p50': 'write p50',
     'write-p99': 'write p99',
+    'oldest-waiting': 'oldest waiting',
     'pre-propose-p99': 'before propose p99',
     'cdc-p50': 'CDC p50',
     'cdc-p99': 'CDC p99',
@@ -22,6 +23,7 @@ export const charts = {
   seriesLong: {
     'write-p50': 'Write duration, median',
     'write-p99': 'Write duration, 99th percentile',
+    'oldest-waiting': 'The age of the oldest write that has had no answer yet',
     'pre-propose-p99': 'Time before a write is proposed: lock, timestamps, encoding; 99th percentile',
     'cdc-p50': 'Upstream write to downstream write, median',
     'cdc-p99': 'Upstream write to downstream write, 99th percentile',

@@ -121,7 +121,7 @@ export const stage = {
       isMine ? `Since your ${clicks === 1 ? 'click' : `${clicks} clicks`}` : 'Since it happened',
     with: 'with',
     without: 'without',
-    mean: (count: number) => `Mean of its ${count === 1 ? 'one write' : `${count} writes`}`,
+    mean: 'Mean write',
     slowest: 'Slowest write',
     waited: 'Writes that waited',
     retried: 'Writes retried',

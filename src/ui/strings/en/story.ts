@@ -130,6 +130,22 @@ export const story = {
       stillWaiting: (count: number) => `${sentenceCase(number(count))} had no answer yet.`,
       unanswered: (count: number) => `${sentenceCase(number(count))} failed or timed out.`,
       noneLost: 'None was lost.',
+      lost: (count: number) => `${Some(count, 'acknowledged change')} ${count === 1 ? 'is' : 'are'} lost.`,
+      otherwise: (isMine: boolean, us: number) =>
+        `${isMine ? 'Without your click' : 'Otherwise'}, ${us === 0 ? 'none would have waited' : `service would have been away for ${brief(us)}`}.`,
+      withoutService: (us: number, withoutUs: number) =>
+        withoutUs === 0
+          ? `There was no service for ${brief(us)}.`
+          : `There was no service for ${brief(us)}, not ${brief(withoutUs)}.`,
+      averaged: (us: number, withoutUs: number) =>
+        `Writes took ${brief(us)} on average, not ${brief(withoutUs)}.`,
+      redirected: (count: number) =>
+        `${sentenceCase(number(count))} ${count === 1 ? 'was' : 'were'} redirected.`,
+      chance: (us: number, withoutUs: number) =>
+        tenths(us) === tenths(withoutUs)
+          ? `It made no difference beyond chance: writes waited about ${brief(us)} either way.`
+          : `It made no difference beyond chance: writes waited ${brief(us)} with it and ${brief(withoutUs)} without.`,
+      onlyChance: 'It made no difference beyond chance.',
       relieved: (without: number) =>
         `Writes were answered again; otherwise ${number(without)} would have waited on.`,
       lagged: (target: string | null, us: number, isUnnoticed: boolean, isGrowing: boolean) => {
@@ -143,8 +159,8 @@ export const story = {
         `${Some(count, 'view')} fell behind: ${view} grew ${tenths(us)} old, not ${tenths(withoutUs)}.`,
       retried: (count: number, us: number, withoutUs: number) =>
         `${Some(count, 'write')} tried again${count === 1 ? ':' : ', the slowest in'} ${brief(us)}, not ${brief(withoutUs)}.`,
-      shifted: (us: number, zone: string | null) =>
-        `Its writes took ${brief(Math.abs(us))} ${us > 0 ? 'longer' : 'less'}${zone === null ? '' : `: the client is in ${zone}`}.`,
+      shifted: (region: string | null, us: number, zone: string | null) =>
+        `${region === null ? 'Their' : `Region ${region}’s`} writes now take ${brief(Math.abs(us))} ${us > 0 ? 'longer' : 'less'}${zone === null ? '' : `: the client is in ${zone}`}.`,
       viewsUnharmed: 'No write waited for it, and no view fell behind.',
       noDifference: (waiting: number) =>
         `It made no difference: ${some(waiting, 'write')} waited either way.`,

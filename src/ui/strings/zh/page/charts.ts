@@ -11,6 +11,7 @@ export const charts: Said<typeof english> = {
   series: {
     'write-p50': '写 p50',
     'write-p99': '写 p99',
+    'oldest-waiting': '最久的等待',
     'pre-propose-p99': '提议前 p99',
     'cdc-p50': 'CDC p50',
     'cdc-p99': 'CDC p99',
@@ -22,6 +23,7 @@ export const charts: Said<typeof english> = {
   seriesLong: {
     'write-p50': '写耗时，中位数',
     'write-p99': '写耗时，第 99 百分位',
+    'oldest-waiting': '最久没有得到答复的写入已等待的时间',
     'pre-propose-p99': '写在提议前的耗时：加锁、取时间戳、编码；第 99 百分位',
     'cdc-p50': '上游写到下游写，中位数',
     'cdc-p99': '上游写到下游写，第 99 百分位',

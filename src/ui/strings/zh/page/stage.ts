@@ -119,7 +119,7 @@ export const stage: Said<typeof english> = {
       isMine ? `自你${clicks === 1 ? '' : `的 ${clicks} 次`}点击以来` : '自发生以来',
     with: '有',
     without: '没有',
-    mean: (count) => `其 ${count} 次写入的平均值`,
+    mean: '写入平均用时',
     slowest: '最慢的写入',
     waited: '等待过的写入',
     retried: '重试过的写入',

@@ -110,6 +110,16 @@ export const story: Said<typeof english> = {
       stillWaiting: (count) => `其中 ${count} 个当时还没有答复。`,
       unanswered: (count) => `其中 ${count} 个失败或超时。`,
       noneLost: '没有一个丢失。',
+      lost: (count) => `丢失了 ${count} 个已确认的变更。`,
+      otherwise: (isMine, us) =>
+        `${isMine ? '如果没有你的点击' : '否则'}，${us === 0 ? '不会有写入等待' : `服务会中断 ${brief(us)}`}。`,
+      withoutService: (us, withoutUs) =>
+        `服务中断了 ${brief(us)}${withoutUs === 0 ? '' : `，而不是 ${brief(withoutUs)}`}。`,
+      averaged: (us, withoutUs) => `写入平均用时 ${brief(us)}，而不是 ${brief(withoutUs)}。`,
+      redirected: (count) => `有 ${count} 个被重定向。`,
+      chance: (us, withoutUs) =>
+        `区别不超出偶然：有它时写入等了 ${brief(us)}，没有它时等了 ${brief(withoutUs)}。`,
+      onlyChance: '区别不超出偶然。',
       relieved: (without) => `写入重新得到答复；否则有 ${without} 个会继续等待。`,
       lagged: (target, us, isUnnoticed, isGrowing) =>
         `${isUnnoticed ? '写入不受影响，但' : ''}${target === null ? '第二个集群' : ` ${target} `}落后了 ${tenths(us)}${isGrowing ? '，而且还在增加' : ''}。`,
@@ -118,8 +128,8 @@ export const story: Said<typeof english> = {
         `${count} 个视图落后了：${view} 落后 ${tenths(us)}，而不是 ${tenths(withoutUs)}。`,
       retried: (count, us, withoutUs) =>
         `${count} 个写入重试了：最慢 ${brief(us)}，而不是 ${brief(withoutUs)}。`,
-      shifted: (us, zone) =>
-        `它的写入${us > 0 ? '慢' : '快'}了 ${brief(Math.abs(us))}${zone === null ? '' : `：客户端在${zone}`}。`,
+      shifted: (region, us, zone) =>
+        `${region === null ? '它们' : `Region ${region} `}的写入现在${us > 0 ? '慢' : '快'}了 ${brief(Math.abs(us))}${zone === null ? '' : `：客户端在${zone}`}。`,
       viewsUnharmed: '没有写入因此等待，也没有视图落后。',
       noDifference: (waiting) => `没有区别：无论如何都有 ${waiting} 个写入在等待。`,
       noWrites: (tookUs) => `${tookUs === null ? '' : `用时 ${brief(tookUs)}；`}当时没有写入。`,

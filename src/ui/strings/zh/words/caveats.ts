@@ -1,3 +1,5 @@
+import { US_PER_MS } from '../../../../model/time.ts';
+import { span } from '../../../../model/words/amounts.ts';
 import type { CaveatSentences } from '../../../../model/words/caveats.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
@@ -19,6 +21,17 @@ export const caveatsZh: WordsFor<CaveatSentences> = {
     `changefeed ${changefeed} 没有等 ${table} 上的索引建完就继续了，TiDB 还没有这个索引`,
   'unjudged.unfinished': (changefeed, changes) =>
     `changefeed ${changefeed} 没有完成最后 ${changes} 个变更，它的目标只比较到 checkpoint 为止`,
+  'unjudged.memory': (atUs, untilUs) =>
+    `内存预算在 ${span(atUs / US_PER_MS)} 时停止了运行（共 ${span(untilUs / US_PER_MS)}）`,
+  'unjudged.script': (commands, firstUs) =>
+    `运行已停止，脚本中从 ${span(firstUs / US_PER_MS)} 起的 ${commands} 条命令没有执行`,
+  'unjudged.gave-up': (why) => `恢复已放弃：${why}`,
+  'unjudged.refused': (action, why) => `命令 ${action} 被拒绝：${why}`,
+  'unjudged.recovering': '恢复没有结束',
+  'unjudged.unsafe-recovery': '有损恢复没有完成：有些键可能没有拥有多数派的 Region',
+  'unjudged.rehearsal': '演练没有结束',
+  'unjudged.idle': '还没有任何检查作出判断',
+  'unjudged.rest': '运行在结束前没有静止下来',
   'unjudged.keys': (answers, count, keys) =>
     `${count} 个键（${keys}）上未决的操作太多，linearizability 放弃了它们，${answers} 个应答未经检查`,
 };

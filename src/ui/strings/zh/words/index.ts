@@ -8,6 +8,7 @@ import { heldZh } from './held.ts';
 import { inspectionZh } from './inspection.ts';
 import { marksZh } from './marks.ts';
 import { operatorsZh } from './operators.ts';
+import { outcomeZh } from './outcome.ts';
 import { refusalsZh } from './refusals.ts';
 import { restsZh } from './rests.ts';
 import { serversZh } from './servers.ts';
@@ -33,6 +34,7 @@ export const engineZh: WordsFor<Sentences> = {
   ...serversZh,
   ...toolsZh,
   ...caveatsZh,
+  ...outcomeZh,
   ...clientsZh,
   ...workloadsZh,
   ...marksZh,

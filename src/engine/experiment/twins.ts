@@ -1,0 +1,27 @@
+import type { Pair, Twins } from '../../model/experiment.ts';
+import type { WriteRow } from '../../model/journal.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import type { KeyRange } from '../../model/region.ts';
+import { rangeContains } from '../../model/region.ts';
+
+const TWINS_MAX = 400;
+
+/** Matches the writes to some ranges of keys in the run with the commands and in the other, by key and start. */
+export function twinsOf(
+  writes: readonly WriteRow[],
+  others: readonly WriteRow[],
+  ranges: readonly KeyRange[],
+): Pick<Pair, 'retries' | 'twins'> {
+  const nameOf = ({ at, key }: WriteRow): string => `${at} ${key}`;
+  const isNamed = ({ key }: WriteRow) => ranges.some((range) => rangeContains(range, encodeRawKey(key)));
+  const byName = new Map(others.filter(isNamed).map((write) => [nameOf(write), write]));
+  const retries: Twins[] = [];
+  const twins: Twins[] = [];
+  for (const write of writes) {
+    const twin = byName.get(nameOf(write));
+    if (write.until === null || twin === undefined || twin.until === null || twin.retries > 0) continue;
+    const both = { at: write.until, withUs: write.until - write.at, withoutUs: twin.until - twin.at };
+    (write.retries > 0 ? retries : twins).push(both);
+  }
+  return { retries: retries.sort((a, b) => b.withUs - a.withUs), twins: twins.slice(0, TWINS_MAX) };
+}

@@ -1,0 +1,185 @@
+import type { Arrival } from '../../checks/index.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { Delivery } from '../../model/outcome.ts';
+import { SECOND_CLUSTER } from '../../model/outcome.ts';
+import { DEFAULT_SINK, parseSinkUri, serverOf } from '../../model/sink-uri.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { Ts } from '../../model/ts.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Caveat } from '../../model/verdict.ts';
+import type { DeliveryReason } from '../../model/words/outcome.ts';
+import { part } from '../parts/index.ts';
+import type { Run } from '../run/run.ts';
+import { lagUs, pdTimeUs } from '../run/watch.ts';
+import { ownerRow } from '../servers/changefeeds.ts';
+import type { ViewPosition } from '../streaming/delivery.ts';
+import { isInError, usualStepUs } from './positions.ts';
+
+/** A new owner or leader takes about this many election timeouts to get a changefeed going again. */
+const ELECTIONS = 3;
+const OVERDUE_US = 500_000;
+
+/** What the checks know of targets. */
+export interface Compared {
+  readonly arrivals: readonly Arrival[];
+  readonly caveats: readonly Caveat[];
+}
+
+const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
+
+/** Every changefeed that has been asked for by now, then every view. */
+export function deliveryOf(run: Run, { arrivals, caveats }: Compared): Delivery[] {
+  const changefeeds = [...run.conductor.askedAt.keys()].map((id): Delivery => {
+    const lag = changefeedLagUs(run, id);
+    const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
+    const arrival = arrivals.find(({ changefeed }) => changefeed === id);
+    return {
+      ...{ id, kind: 'changefeed', ...conditionOf(run, id, lag), lagMs: inMs(lag), starting },
+      lacking: arrival?.lacking ?? null,
+      wrong: run.conductor.lost ? 0 : (arrival?.wrong ?? 0),
+      ...{ lost: lostBy(id, targetOf(run, id), caveats), target: targetOf(run, id) },
+    };
+  });
+  return [...changefeeds, ...viewsOf(run).map((view) => viewDelivery(run, view))];
+}
+
+/** The lag of everything that has one, in µs, by its id. It needs no checks, so copies of a run have it too. */
+export function lagsOf(run: Run): Map<string, number> {
+  const lags = new Map<string, number>();
+  for (const id of run.conductor.askedAt.keys()) {
+    const us = changefeedLagUs(run, id);
+    if (us !== null) lags.set(id, us);
+  }
+  for (const view of viewsOf(run)) lags.set(view.id, viewLagUs(run, view));
+  return lags;
+}
+
+/** Null once it has ended. Where PD's clock cannot tell, the time for which its checkpoint has stood is the least that it can be. */
+export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
+  if (endOf(run, id) !== null) return null;
+  const { world, watch, conductor } = run;
+  const position = watch.positions.changefeeds.get(id);
+  if (position === undefined || position.checkpoint === TS_ZERO)
+    return world.now - (conductor.askedAt.get(id) ?? 0);
+  const us = lagUs(pdTimeUs(world), position.checkpoint);
+  return us < 0 ? world.now - position.movedAt : us;
+}
+
+/** It has no checkpoint yet, or that has stood for clearly longer than usual. */
+export function isCheckpointOverdue(run: Run, id: ChangefeedId): boolean {
+  if (endOf(run, id) !== null) return false;
+  const position = run.watch.positions.changefeeds.get(id);
+  if (position === undefined || position.checkpoint === TS_ZERO) return true;
+  return run.world.now - position.movedAt > usualStepUs(position) + OVERDUE_US;
+}
+
+function endOf({ conductor, watch }: Run, id: ChangefeedId): 'finished' | 'removed' | 'lost' | null {
+  if (!conductor.changefeeds.has(id)) return 'removed';
+  if (watch.positions.conditions.get(id)?.state === 'finished') return 'finished';
+  return conductor.lost ? 'lost' : null;
+}
+
+function conditionOf(
+  run: Run,
+  id: ChangefeedId,
+  lag: number | null,
+): Pick<Delivery, 'state' | keyof typeof UNTROUBLED> {
+  const end = endOf(run, id);
+  if (end !== null) return { state: end, ...UNTROUBLED };
+  const { changefeeds, conditions } = run.watch.positions;
+  const position = changefeeds.get(id);
+  const isLate = isOverdue(run, lag ?? 0, position === undefined ? 0 : usualStepUs(position));
+  const condition = conditions.get(id);
+  if (condition !== undefined && condition.state !== 'normal' && condition.state !== 'removed') {
+    const { state, reason, error, since, restarts } = condition;
+    const trouble = { sinceMs: since / US_PER_MS, restarts };
+    if (isInError(state)) return { state: isLate ? 'behind' : 'following', ...trouble, why: error ?? reason };
+    if (state !== 'failed') return { state: 'stopped', ...trouble, why: reason };
+    return { state, ...trouble, why: error === null ? reason : ['delivery.gave-up', reason, error] };
+  }
+  if (!isLate || !lacksSomething(run, position?.checkpoint ?? TS_ZERO))
+    return { state: 'following', ...UNTROUBLED };
+  return { state: 'behind', ...UNTROUBLED, why: heldBy(run, id) };
+}
+
+function isOverdue({ watch }: Run, lag: number, stepUs: number): boolean {
+  return lag > ELECTIONS * watch.patience.electionUs + 2 * stepUs;
+}
+
+function lacksSomething({ watch }: Run, upTo: Ts): boolean {
+  return upTo < watch.progress.newestWrite;
+}
+
+/** The innermost cause. */
+function heldBy({ world, watch }: Run, id: ChangefeedId): DeliveryReason | null {
+  const row = ownerRow(id, world);
+  if (row !== undefined) return row.heldBy.at(-1) ?? null;
+  return watch.positions.changefeeds.has(id) ? ['held.no-owner'] : ['delivery.not-created'];
+}
+
+function targetOf({ watch }: Run, id: ChangefeedId): Delivery['target'] {
+  const sink = parseSinkUri(watch.sinks.get(id) || DEFAULT_SINK);
+  if (!sink.ok) return null;
+  return sink.value.kind === 'tikv' ? SECOND_CLUSTER : (serverOf(sink.value)?.id ?? null);
+}
+
+function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly Caveat[]): number {
+  const concerns = ({ says }: Caveat): boolean => {
+    if (says[0] === 'damage.left-behind') return target === SECOND_CLUSTER;
+    if (says[0] === 'damage.skipped' || says[0] === 'damage.never-copied' || says[0] === 'damage.not-carried')
+      return says[1] === id;
+    return target !== null && isLostUpstream(says);
+  };
+  return sizeOf(caveats.filter(concerns));
+}
+
+/** Acknowledged writes that the cluster which now serves the application does not have. */
+export function lostWrites(caveats: readonly Caveat[]): number {
+  return sizeOf(caveats.filter(({ says }) => isLostUpstream(says)));
+}
+
+/** Acknowledged writes and changes that are missing anywhere for good. */
+export function lostOf(caveats: readonly Caveat[]): number {
+  return sizeOf(caveats.filter(({ kind, unit }) => kind === 'damage' && unit !== 'findings'));
+}
+
+function isLostUpstream([id]: Caveat['says']): boolean {
+  return id === 'damage.disaster' || id === 'damage.unrecovered' || id === 'damage.writes-lost';
+}
+
+function sizeOf(caveats: readonly Caveat[]): number {
+  return caveats.reduce((sum, { size }) => sum + size, 0);
+}
+
+function viewsOf({ scenario, world, watch }: Run): readonly ViewPosition[] {
+  return scenario.cluster.streaming === undefined
+    ? []
+    : part('streaming').viewPositions(scenario, world, watch.sinks);
+}
+
+function viewLagUs({ world, watch }: Run, { path, ageUs }: ViewPosition): number {
+  return ageUs ?? world.now - (watch.positions.viewsDefinedAt.get(path) ?? 0);
+}
+
+function viewDelivery(run: Run, view: ViewPosition): Delivery {
+  const { id, ageUs, visibleTs, stepUs, changefeed } = view;
+  const lag = viewLagUs(run, view);
+  const entry: Delivery = {
+    id,
+    kind: 'view',
+    state: 'following',
+    ...{ ...UNTROUBLED, lagMs: inMs(lag), starting: ageUs === null },
+    ...{ lacking: null, wrong: 0, lost: 0, target: null },
+  };
+  if (view.isTruncated) return { ...entry, state: 'failed', why: view.heldBy() };
+  if (endOf(run, changefeed) === 'removed')
+    return { ...entry, state: 'stopped', why: ['delivery.source-removed', changefeed] };
+  if (!view.canReadSource)
+    return { ...entry, state: 'stopped', why: ['delivery.source-unreadable', changefeed] };
+  const isBehind = isOverdue(run, lag, stepUs) && lacksSomething(run, visibleTs);
+  return isBehind ? { ...entry, state: 'behind', why: view.heldBy() } : entry;
+}
+
+function inMs(us: number | null): number | null {
+  return us === null ? null : us / US_PER_MS;
+}

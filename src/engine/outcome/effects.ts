@@ -1,0 +1,90 @@
+import type { Figures, Twins } from '../../model/experiment.ts';
+import type { Effect } from '../../model/outcome.ts';
+import { US_PER_MS } from '../../model/time.ts';
+
+/**
+ * The one comparison of two runs. Two runs of one seed part after any action, so their figures differ by chance too. A difference is
+ * an effect only if it comes again, in the same direction, in further pairs of runs with other random draws.
+ */
+
+/** An election more or less is worth several times the usual wait. */
+const WAITS_MIN = 4;
+const SERVICE_SHARE = 0.25;
+const LATENCY_MIN_US = 300;
+const LATENCY_SHARE = 0.1;
+/** Two healthy lags differ by up to one step of the checkpoint, or one barrier. */
+export const LAG_MIN_US = 500_000;
+/** Twins differ by up to 2 ms through jitter alone, so a shift needs this many, of which most move one way. */
+const TWINS_MIN = 6;
+const TWINS_SHARE = 0.8;
+
+/** What differs by more than its threshold, the gravest first. */
+export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[] {
+  const found: Effect[] = [];
+  const note = (
+    figure: Effect['figure'],
+    subject: string | null,
+    x: number,
+    y: number,
+    leastUs: number,
+    share = 0,
+  ) => {
+    if (Math.abs(y - x) > Math.max(leastUs, share * Math.min(x, y)))
+      found.push({ figure, subject, a: x / US_PER_MS, b: y / US_PER_MS });
+  };
+  note('withoutService', null, a.withoutServiceUs, b.withoutServiceUs, WAITS_MIN * waitsUs, SERVICE_SHARE);
+  const lags = b.lags.flatMap(({ id, worstUs }) => {
+    const other = a.lags.find((each) => each.id === id);
+    return other === undefined ? [] : [{ id, x: other.worstUs, y: worstUs }];
+  });
+  for (const { id, x, y } of lags.sort((one, next) => Math.abs(next.y - next.x) - Math.abs(one.y - one.x)))
+    note('lag', id, x, y, LAG_MIN_US);
+  if (a.latencyUs !== null && b.latencyUs !== null)
+    note('latency', null, a.latencyUs, b.latencyUs, LATENCY_MIN_US, LATENCY_SHARE);
+  return found;
+}
+
+/** Those of `differences` that another pair of runs has too. */
+export function repeatedIn(differences: readonly Effect[], others: readonly Effect[]): Effect[] {
+  return differences.filter(({ figure, subject, a, b }) =>
+    others.some(
+      (other) => other.figure === figure && other.subject === subject && other.b > other.a === b > a,
+    ),
+  );
+}
+
+/** A shift in the latency of one Region, from the twins of all pairs. It is too small to show in the mean of all writes. */
+export function shiftOf(subject: string, twins: readonly Twins[]): Effect[] {
+  const mean = (side: 'withUs' | 'withoutUs') =>
+    twins.reduce((sum, twin) => sum + twin[side], 0) / twins.length;
+  const [a, b] = [mean('withoutUs'), mean('withUs')];
+  const agreeing = twins.filter(
+    ({ withUs, withoutUs }) => Math.sign(withUs - withoutUs) === Math.sign(b - a),
+  );
+  const isShift =
+    twins.length >= TWINS_MIN &&
+    Math.abs(b - a) >= LATENCY_MIN_US &&
+    agreeing.length >= TWINS_SHARE * twins.length;
+  return isShift ? [{ figure: 'latency', subject, a: a / US_PER_MS, b: b / US_PER_MS }] : [];
+}
+
+/** What the checks found in a run. */
+export interface Harm {
+  readonly checks: readonly { readonly id: string; readonly violations: number }[];
+  readonly lost: number;
+}
+
+/** Violations and lost data are always told: they need no second pair. */
+export function harmOf(a: Harm, b: Harm): Effect[] {
+  const violationsIn = ({ checks }: Harm, check: string) =>
+    checks.find(({ id }) => id === check)?.violations ?? 0;
+  const ids = new Set([...a.checks, ...b.checks].map(({ id }) => id));
+  const all = [...ids].map((id): Effect => ({
+    figure: 'violation',
+    subject: id,
+    a: violationsIn(a, id),
+    b: violationsIn(b, id),
+  }));
+  all.push({ figure: 'lost', subject: null, a: a.lost, b: b.lost });
+  return all.filter((effect) => effect.a !== effect.b);
+}

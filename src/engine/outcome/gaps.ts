@@ -1,0 +1,123 @@
+import type { RegionId, ZoneId } from '../../model/ids.ts';
+import { describeBoundary } from '../../model/key.ts';
+import type { Gap, GapCause } from '../../model/outcome.ts';
+import type { KeyRange } from '../../model/region.ts';
+import { hullOf, rangesOverlap } from '../../model/region.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
+
+/** A {@link Gap} with encoded keys and microseconds. */
+export interface Interval extends Keys {
+  readonly zone: ZoneId | null;
+  readonly from: SimTime;
+  readonly until: SimTime | null;
+  readonly cause: GapCause;
+}
+
+export interface Keys extends KeyRange {
+  readonly regions: readonly RegionId[];
+}
+
+export const ALL_KEYS: Keys = { startKey: '', endKey: '', regions: [] };
+
+/** Older ones are dropped from the list. Their time still counts. */
+const CLOSED_MAX = 200;
+const SPANS_MAX = 256;
+
+/** The gaps that are over, and the length of the union of all gaps. */
+export class Gaps {
+  /** By their ends. */
+  private closed: Interval[] = [];
+  /** Disjoint and ascending. */
+  private spans: (readonly [from: SimTime, until: SimTime])[] = [];
+  /** The length of the spans that were dropped. */
+  private droppedUs = 0;
+
+  close(gap: Interval, now: SimTime): void {
+    this.cover(gap.from, now);
+    mergeInto(this.closed, { ...gap, until: now });
+    if (this.closed.length > CLOSED_MAX) this.closed.shift();
+  }
+
+  /** Counts the time from `from` to `now`, which is never earlier than before. */
+  cover(from: SimTime, now: SimTime): void {
+    const { spans } = this;
+    let start = from;
+    for (let last = spans.at(-1); last !== undefined && last[1] >= start; last = spans.at(-1)) {
+      start = Math.min(start, last[0]);
+      spans.pop();
+    }
+    spans.push([start, now]);
+    const [oldestFrom = 0, oldestUntil = 0] = spans.length > SPANS_MAX ? (spans.shift() ?? []) : [];
+    this.droppedUs += oldestUntil - oldestFrom;
+  }
+
+  /** `openSince`: when the oldest open gap began; `now` without one. */
+  totalUs(openSince: SimTime, now: SimTime): number {
+    const before = this.spans.reduce(
+      (sum, [from, until]) => sum + Math.max(0, Math.min(until, openSince) - from),
+      0,
+    );
+    return this.droppedUs + before + now - openSince;
+  }
+
+  /** The closed ones together with those that are open, by their beginnings. */
+  list(open: readonly Interval[]): Gap[] {
+    const all = this.closed.slice();
+    for (const gap of open) mergeInto(all, gap);
+    return all.sort((a, b) => a.from - b.from).map(gapOf);
+  }
+
+  clone(): Gaps {
+    const copy = new Gaps();
+    copy.closed = this.closed.slice();
+    copy.spans = this.spans.slice();
+    copy.droppedUs = this.droppedUs;
+    return copy;
+  }
+}
+
+/** `gap` ends last, and absorbs those that overlap it. */
+function mergeInto(gaps: Interval[], gap: Interval): void {
+  let merged = gap;
+  for (let i = gaps.length - 1; i >= 0; i--) {
+    const other = gaps[i] as Interval;
+    if ((other.until ?? Infinity) < merged.from) break;
+    if (!areAlike(other, merged)) continue;
+    gaps.splice(i, 1);
+    merged = {
+      ...merged,
+      ...hullOf(other, merged),
+      regions: [...new Set([...other.regions, ...merged.regions])].sort((a, b) => a - b),
+      from: Math.min(other.from, merged.from),
+      cause: other.cause === 'wait' ? 'wait' : merged.cause,
+    };
+  }
+  gaps.push(merged);
+}
+
+/** A wait for all keys would otherwise stretch the gap of one Region over the whole key space. */
+function areAlike(a: Interval, b: Interval): boolean {
+  return (
+    a.zone === b.zone &&
+    (a.cause === b.cause || (isOfWrite(a) && isOfWrite(b))) &&
+    (a.regions.length === 0) === (b.regions.length === 0) &&
+    rangesOverlap(a, b)
+  );
+}
+
+function isOfWrite({ cause }: Interval): boolean {
+  return cause === 'silence' || cause === 'wait';
+}
+
+function gapOf({ startKey, endKey, regions, zone, from, until, cause }: Interval): Gap {
+  return {
+    startKey: startKey === '' ? '' : describeBoundary(startKey, 'start'),
+    endKey: endKey === '' ? '' : describeBoundary(endKey, 'end'),
+    regions,
+    zone,
+    fromMs: from / US_PER_MS,
+    untilMs: until === null ? null : until / US_PER_MS,
+    cause,
+  };
+}

@@ -1,0 +1,64 @@
+import type { Figures } from '../../model/experiment.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Run } from '../run/run.ts';
+import { lagsOf } from './delivery.ts';
+import type { WriteEvent } from './service.ts';
+
+/** A mean of fewer writes says more about jitter than about the run. */
+const QUICK_WRITES_MIN = 6;
+
+/** Measures a run from one moment on, with the code of its outcome. */
+export class Meter {
+  private readonly withoutServiceBefore: number;
+  private readonly ended = { count: 0, waited: 0, failed: 0, quickUs: 0, slowestUs: -1 };
+  private waitEndedAt: SimTime | null = null;
+  private readonly worstLags = new Map<string, number>();
+
+  constructor(private readonly run: Run) {
+    this.withoutServiceBefore = run.watch.service.withoutServiceUs(run.world.now);
+  }
+
+  /** Call with each of the run's write events. */
+  note(event: WriteEvent): void {
+    if (event.is !== 'ended') return;
+    const { ended } = this;
+    const { at, how, tookUs } = event;
+    ended.count++;
+    ended.slowestUs = Math.max(ended.slowestUs, tookUs);
+    if (how === 'failed' || how === 'unknown') ended.failed++;
+    if (tookUs <= this.run.watch.patience.waitsUs) ended.quickUs += tookUs;
+    else {
+      ended.waited++;
+      this.waitEndedAt = at;
+    }
+  }
+
+  /** The figures up to now. The worst lag is the worst at any of these calls. */
+  sample(): Figures {
+    const { run, ended, worstLags } = this;
+    const { now } = run.world;
+    const { service, patience } = run.watch;
+    const lags = [...lagsOf(run)].map(([id, us]) => ({
+      id,
+      us,
+      worstUs: Math.max(us, worstLags.get(id) ?? 0),
+    }));
+    for (const { id, worstUs } of lags) worstLags.set(id, worstUs);
+    const ages = service.ages(now);
+    const waiting = ages.filter((us) => us > patience.waitsUs).length;
+    const quick = ended.count - ended.waited;
+    const slowestUs = Math.max(ended.slowestUs, ages[0] ?? -1);
+    return {
+      at: now,
+      withoutServiceUs: service.withoutServiceUs(now) - this.withoutServiceBefore,
+      latencyUs: quick < QUICK_WRITES_MIN ? null : ended.quickUs / quick,
+      lags,
+      writes: ended.count + ages.length,
+      waited: ended.waited + waiting,
+      waiting,
+      failed: ended.failed,
+      waitEndedAt: this.waitEndedAt,
+      slowestUs: slowestUs < 0 ? null : slowestUs,
+    };
+  }
+}

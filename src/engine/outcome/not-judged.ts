@@ -1,0 +1,92 @@
+import type { Delivery } from '../../model/outcome.ts';
+import { isStuck, SECOND_CLUSTER } from '../../model/outcome.ts';
+import type { Caveat, WhyNotJudged } from '../../model/verdict.ts';
+import type { CaveatStatement } from '../../model/words/caveats.ts';
+import type { Standing } from '../analysis/findings.ts';
+import { isRecovering } from '../recovery/failover.ts';
+import type { Run } from '../run/run.ts';
+
+const RECOVERIES: readonly string[] = ['recover', 'switchover', 'restore'];
+
+/** All damage, and everything that was not judged: by the checks, and because of how far the run got. */
+export function caveatsOf(run: Run, standing: Standing, delivery: readonly Delivery[]): Caveat[] {
+  const hasEnded = run.state !== 'running';
+  // Under load a changefeed is always a little behind, which is no warning.
+  const stuck = hasEnded ? delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)) : [];
+  const ofChecks = standing.caveats.filter(
+    ({ unfinishedBy }) => unfinishedBy === undefined || stuck.some(({ id }) => id === unfinishedBy),
+  );
+  const isIdle = standing.checks.every(({ evaluations }) => evaluations === 0);
+  return [
+    ...stoppedEarly(run),
+    ...unfinishedRecovery(run, standing),
+    ...(isIdle ? [ofRun('idle', ['unjudged.idle'])] : []),
+    ...ofChecks,
+    ...stuck.flatMap(uncompared),
+    ...(run.state === 'ended' && run.scenario.stopWhenDrained && !run.atRest
+      ? [ofRun('rest', ['unjudged.rest'])]
+      : []),
+  ];
+}
+
+/** A run that a violation stopped has been judged. */
+function stoppedEarly({ state, scenario, world, conductor }: Run): Caveat[] {
+  if (state !== 'full') return [];
+  const memory = ofRun('memory', ['unjudged.memory', world.now, scenario.untilUs]);
+  const left = scenario.commands.slice(conductor.executed).filter(({ at }) => at <= scenario.untilUs);
+  if (left[0] === undefined) return [memory];
+  return [
+    memory,
+    { ...ofRun('script', ['unjudged.script', left.length, left[0].at]), size: left.length, unit: 'commands' },
+  ];
+}
+
+function unfinishedRecovery(run: Run, standing: Standing): Caveat[] {
+  const says = whyNotRecovered(run, standing);
+  return says === null ? [] : [ofRun('recovery', says)];
+}
+
+function whyNotRecovered(
+  { state, world, conductor, watch }: Run,
+  standing: Standing,
+): CaveatStatement | null {
+  const isAtWork = isRecovering(conductor.failover, world);
+  if (standing.gaveUp !== null && !isAtWork) return ['unjudged.gave-up', standing.gaveUp];
+  const refused = conductor.refusals.findLast(({ action }) => RECOVERIES.includes(action.do));
+  const hasRecovered = (standing.recovery?.rtoMs ?? null) !== null;
+  if (refused !== undefined && !hasRecovered && !isAtWork)
+    return ['unjudged.refused', refused.action.do, refused.reason];
+  if (state === 'running' || state === 'violated') return null;
+  if (isAtWork) return ['unjudged.recovering'];
+  if (standing.isRecoveringUnsafely) return ['unjudged.unsafe-recovery'];
+  return watch.rehearsal === null || watch.rehearsal.state === 'done' ? null : ['unjudged.rehearsal'];
+}
+
+/** The check of other targets says this itself. */
+function uncompared({ id, target, lacking }: Delivery): Caveat[] {
+  if (target !== SECOND_CLUSTER || lacking === null || lacking === 0) return [];
+  const caveat = ofRun('check', ['unjudged.unfinished', id, lacking]);
+  return [
+    {
+      ...caveat,
+      id: `downstream-equality/unfinished/${id}`,
+      check: 'downstream-equality',
+      size: lacking,
+      unit: 'keys',
+    },
+  ];
+}
+
+function ofRun(why: WhyNotJudged, says: CaveatStatement): Caveat {
+  return {
+    id: why,
+    kind: 'not-judged',
+    why,
+    check: null,
+    cause: null,
+    size: 1,
+    unit: 'runs',
+    keys: [],
+    says,
+  };
+}

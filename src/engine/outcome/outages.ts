@@ -1,0 +1,182 @@
+import { IdArray } from '../../base/id-map.ts';
+import type { RegionId } from '../../model/ids.ts';
+import type { Peer, Region } from '../../model/region.ts';
+import { hasQuorum, hullOf, isVoter } from '../../model/region.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { World } from '../../sim/world.ts';
+import { currentAmong, regionsOf, upstreamStores } from '../servers/regions.ts';
+import { storeProcess } from '../servers/stores.ts';
+import type { Interval } from './gaps.ts';
+
+/** A Region was stopped for longer than an election explains. */
+export interface Outage {
+  readonly region: RegionId;
+  readonly since: SimTime;
+  /** Null while it lasts. */
+  readonly until: SimTime | null;
+  /** More than half of its voters were running when it was noticed. */
+  readonly hasMajority: boolean;
+  readonly noticedAt: SimTime;
+}
+
+/** A Region that did not work at the last look. */
+interface Stop {
+  readonly region: Region;
+  readonly since: SimTime;
+  readonly hasLeader: boolean;
+  /** Null while it may only be handing its leadership over, or be between two writes. */
+  readonly cause: 'no-majority' | 'no-leader' | null;
+  readonly isOutage: boolean;
+}
+
+/** Looks in one election timeout while all is well. A Region without a leader is looked at with every sample. */
+const LOOKS = 5;
+const OUTAGES_MAX = 2_000;
+/** More Regions than this that stop and go on together share one gap, even where other Regions lie between them. */
+const APART_MAX = 8;
+
+/** Finds upstream Regions that could serve no write, so that a sparse load hides nothing. Its lists are replaced, never changed. */
+export class Outages {
+  all: readonly Outage[] = [];
+  /** The Regions that are stopped now. */
+  gaps: readonly Interval[] = [];
+  private stops: ReadonlyMap<RegionId, Stop> = new Map();
+  private nextLookAt: SimTime = 0;
+  /** How far each Region's leader had applied at the last look. */
+  private applied = new IdArray<number>();
+
+  constructor(private readonly electionUs: number) {}
+
+  /** A store has stopped. */
+  lookSoon(): void {
+    this.nextLookAt = 0;
+  }
+
+  /** Returns the gaps that have ended. */
+  sample(world: World): readonly Interval[] {
+    const { now } = world;
+    if (now < this.nextLookAt) return [];
+    const before = this.stops;
+    const stops = this.look(world);
+    const isUrgent = [...stops.values()].some(({ hasLeader }) => !hasLeader);
+    this.nextLookAt = isUrgent ? now : now + Math.floor(this.electionUs / LOOKS);
+    if (stops.size + before.size === 0) return [];
+    this.stops = stops;
+    this.gaps = gapsOf([...stops.values()]);
+    this.noteOutages(before, now);
+    return gapsOf([...before.values()].filter(({ region }) => !stops.has(region.id)));
+  }
+
+  /** Nobody uses these Regions any more. Returns the gaps that end with that. */
+  abandon(): readonly Interval[] {
+    const { gaps } = this;
+    this.gaps = [];
+    this.stops = new Map();
+    return gaps;
+  }
+
+  clone(): Outages {
+    return Object.assign(new Outages(this.electionUs), this);
+  }
+
+  private look(world: World): Map<RegionId, Stop> {
+    const working = this.working(world);
+    const stops = new Map<RegionId, Stop>();
+    let isCurrent: ((region: Region) => boolean) | undefined;
+    for (const region of regionsOf(world, working).values()) {
+      const hasLeader = this.applied.get(region.id) !== undefined;
+      const known = this.stops.get(region.id);
+      if (!hasLeader && known === undefined) {
+        isCurrent ??= currentAmong(regionsOf(world));
+        if (!isCurrent(region)) continue;
+      }
+      stops.set(region.id, this.stopOf(region, hasLeader, known, world));
+    }
+    return stops;
+  }
+
+  /** The Regions whose leader has applied all that it has, or more than at the last look. */
+  private working(world: World): IdArray<true> {
+    const working = new IdArray<true>();
+    const before = this.applied;
+    this.applied = new IdArray();
+    for (const { store, isUp } of upstreamStores(world)) {
+      if (!isUp) continue;
+      for (const { isLeader, region, appliedIndex, raft } of store.replicas()) {
+        if (!isLeader) continue;
+        this.applied.set(region.id, Math.max(appliedIndex, this.applied.get(region.id) ?? 0));
+        if (appliedIndex > (before.get(region.id) ?? 0) || appliedIndex === raft.lastIndex)
+          working.set(region.id, true);
+      }
+    }
+    // A leader that has just lost its majority still looks well.
+    if (upstreamStores(world).every(({ isUp }) => isUp)) return working;
+    const checked = new IdArray<true>();
+    for (const region of regionsOf(world).values())
+      if (working.get(region.id) === true && hasQuorum(region, (peer) => runs(peer, world)))
+        checked.set(region.id, true);
+    return checked;
+  }
+
+  private stopOf(region: Region, hasLeader: boolean, known: Stop | undefined, world: World): Stop {
+    const { now } = world;
+    const { electionUs } = this;
+    const since = known?.since ?? now;
+    const isWhole = region.peers.filter(isVoter).every((peer) => runs(peer, world));
+    // Followers miss a dead leader within two election timeouts.
+    const isOutage = known?.isOutage === true || now - since >= (isWhole ? electionUs : 2 * electionUs);
+    const stop = { region, since, hasLeader, isOutage };
+    if (!hasQuorum(region, (peer) => runs(peer, world))) return { ...stop, cause: 'no-majority' };
+    const isFirstElection = isWhole && now <= electionUs;
+    const isLeaderless = !hasLeader && known?.hasLeader === false && !isFirstElection;
+    const isCertain = isLeaderless || isOutage || (known?.cause ?? null) !== null;
+    return { ...stop, cause: isCertain ? 'no-leader' : null };
+  }
+
+  private noteOutages(before: ReadonlyMap<RegionId, Stop>, now: SimTime): void {
+    const isOver = ({ region, until }: Outage) => until === null && !this.stops.has(region);
+    if (this.all.some(isOver))
+      this.all = this.all.map((each) => (isOver(each) ? { ...each, until: now } : each));
+    const news = [...this.stops.values()]
+      .filter(({ region, isOutage }) => isOutage && before.get(region.id)?.isOutage !== true)
+      .slice(0, OUTAGES_MAX - this.all.length)
+      .map(({ region, since, cause }) => ({
+        ...{ region: region.id, since, until: null },
+        ...{ hasMajority: cause !== 'no-majority', noticedAt: now },
+      }));
+    if (news.length > 0) this.all = [...this.all, ...news];
+  }
+}
+
+function runs({ storeId }: Peer, world: World): boolean {
+  return world.process(storeProcess(storeId)).health === 'up';
+}
+
+/** Neighbours that stopped at the same look for the same cause share a gap. */
+function gapsOf(stops: readonly Stop[]): Interval[] {
+  const groups = new Map<string, Interval[]>();
+  for (const { region, since, cause } of stops.toSorted((a, b) =>
+    a.region.startKey < b.region.startKey ? -1 : 1,
+  )) {
+    if (cause === null) continue;
+    const { id, startKey, endKey } = region;
+    const group = groups.get(`${since} ${cause}`) ?? [];
+    group.push({ startKey, endKey, regions: [id], zone: null, from: since, until: null, cause });
+    groups.set(`${since} ${cause}`, group);
+  }
+  return [...groups.values()].flatMap((group) => {
+    const rows: Interval[][] = [];
+    for (const gap of group) {
+      const row = rows.at(-1);
+      if (row !== undefined && (group.length > APART_MAX || row.at(-1)?.endKey === gap.startKey))
+        row.push(gap);
+      else rows.push([gap]);
+    }
+    return rows.map(joined);
+  });
+}
+
+function joined(gaps: readonly Interval[]): Interval {
+  const hull = gaps.reduce((all, gap) => ({ ...all, ...hullOf(all, gap) }));
+  return { ...hull, regions: gaps.flatMap(({ regions }) => regions).sort((a, b) => a - b) };
+}

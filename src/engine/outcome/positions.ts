@@ -1,0 +1,101 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { ChangefeedStateReason } from '../../model/words/servers.ts';
+
+/** What a changefeed persisted last. */
+export interface Position {
+  readonly checkpoint: Ts;
+  readonly resolved: Ts;
+  /** When the checkpoint last moved, and how long it had stood before that and before the move before. */
+  readonly movedAt: SimTime;
+  readonly stoodUs: readonly [last: number, before: number];
+}
+
+/** The state that a changefeed's owner last gave it. */
+export interface Condition {
+  readonly state: string;
+  readonly reason: ChangefeedStateReason;
+  /** While it goes back and forth between `pending` and `warning`, when that began. */
+  readonly since: SimTime;
+  /** Since it was last normal: the newest error, and how often it has started over. */
+  readonly error: ChangefeedStateReason | null;
+  readonly restarts: number;
+}
+
+/** Where each changefeed stands, and since when each view exists, folded from the trace. */
+export class Positions {
+  readonly changefeeds: Map<ChangefeedId, Position>;
+  readonly conditions: Map<ChangefeedId, Condition>;
+  /** By `cluster/view`. */
+  readonly viewsDefinedAt: Map<string, SimTime>;
+
+  constructor(from: Positions | null = null) {
+    this.changefeeds = new Map(from?.changefeeds);
+    this.conditions = new Map(from?.conditions);
+    this.viewsDefinedAt = new Map(from?.viewsDefinedAt);
+  }
+
+  observe({ at, event }: TraceRecord): void {
+    switch (event.kind) {
+      case 'changefeed.checkpoint':
+        this.onCheckpoint(event, at);
+        return;
+      case 'changefeed.state-changed':
+        this.onState(event, at);
+        return;
+      case 'recovery.reversed':
+        this.changefeeds.clear();
+        return;
+      case 'stream.defined':
+        this.viewsDefinedAt.set(`${event.stream}/${event.view}`, at);
+        return;
+      default:
+    }
+  }
+
+  checkpointOf(changefeed: ChangefeedId): Ts {
+    return this.changefeeds.get(changefeed)?.checkpoint ?? TS_ZERO;
+  }
+
+  private onCheckpoint(
+    { changefeed, checkpoint, resolved }: EventOf<'changefeed.checkpoint'>,
+    at: SimTime,
+  ): void {
+    const known = this.changefeeds.get(changefeed);
+    if (known?.checkpoint === checkpoint) {
+      this.changefeeds.set(changefeed, { ...known, resolved });
+      return;
+    }
+    const stoodUs =
+      known === undefined ? ([0, 0] as const) : ([at - known.movedAt, known.stoodUs[0]] as const);
+    this.changefeeds.set(changefeed, { checkpoint, resolved, movedAt: at, stoodUs });
+  }
+
+  private onState({ changefeed, state, reason }: EventOf<'changefeed.state-changed'>, at: SimTime): void {
+    if (state === 'removed') this.changefeeds.delete(changefeed);
+    const known = this.conditions.get(changefeed);
+    const before = known !== undefined && isInError(known.state) ? known : null;
+    const isStartOver = reason[0] === 'feed.starts-over';
+    const goesOn = isInError(state) || state === 'failed';
+    const error = isInError(state) && !isStartOver ? reason : (before?.error ?? null);
+    this.conditions.set(changefeed, {
+      state,
+      reason,
+      since: isInError(state) ? (before?.since ?? at) : at,
+      error: goesOn ? error : null,
+      restarts: goesOn ? (before?.restarts ?? 0) + (isStartOver ? 1 : 0) : 0,
+    });
+  }
+}
+
+export function isInError(state: string): boolean {
+  return state === 'pending' || state === 'warning';
+}
+
+/** The shorter of its last two steps, because a stall says nothing about the usual rhythm. */
+export function usualStepUs({ stoodUs }: Position): number {
+  return Math.min(...stoodUs);
+}

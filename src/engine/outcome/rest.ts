@@ -1,0 +1,67 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
+import type { SimTime } from '../../model/time.ts';
+import { isRecovering } from '../recovery/failover.ts';
+import type { Run } from '../run/run.ts';
+import { isAnythingUnderWay } from './under-way.ts';
+
+/**
+ * When a run has been quiet, which is at rest but for the commands that are left. It drains the first time that it is quiet with
+ * none left. So a command that is added or removed changes the trace before its own moment, but never before `firstQuietAt`.
+ */
+export interface Rest {
+  readonly firstQuietAt: SimTime | null;
+  readonly lastQuietAt: SimTime | null;
+  readonly drained: boolean;
+}
+
+export const RESTLESS: Rest = { firstQuietAt: null, lastQuietAt: null, drained: false };
+
+/** After a disaster only the recovery has to end. */
+export function isAtRest(run: Run): boolean {
+  const { conductor, world } = run;
+  if (hasCommandsLeft(run)) return false;
+  return conductor.lost ? !isRecovering(conductor.failover, world) : isQuiet(run);
+}
+
+/** `expectsCommands`: the caller will add some, so the run must not drain yet. */
+export function restAfter(before: Rest, run: Run, expectsCommands: boolean): Rest {
+  if (before.drained || run.conductor.lost || !run.watch.progress.workloadsFinished || !isQuiet(run))
+    return before;
+  const { now } = run.world;
+  return {
+    firstQuietAt: before.firstQuietAt ?? now,
+    lastQuietAt: now,
+    drained: !expectsCommands && !hasCommandsLeft(run),
+  };
+}
+
+/** Whether the writes have ended and the target of this changefeed has them all, whatever other targets lack. */
+export function isTargetComplete(run: Run, changefeed: ChangefeedId): boolean {
+  const { watch, conductor, world } = run;
+  const { progress, sinks, patience } = watch;
+  if (conductor.lost || !progress.workloadsFinished || !progress.haveWritesEnded) return false;
+  const isIntoCluster = (id: ChangefeedId) => writesToTikv(sinks.get(id) || DEFAULT_SINK);
+  const writers = isIntoCluster(changefeed) ? [...conductor.changefeeds].filter(isIntoCluster) : [changefeed];
+  return (
+    writers.includes(changefeed) &&
+    writers.every((id) => progress.hasCaughtUp(id)) &&
+    conductor.removals.length === 0 &&
+    !isRecovering(conductor.failover, world) &&
+    !isAnythingUnderWay(world, patience.waitsUs)
+  );
+}
+
+function isQuiet({ watch: { progress, patience }, conductor, world }: Run): boolean {
+  return (
+    progress.haveWritesEnded &&
+    progress.isDelivered &&
+    conductor.rolling === null &&
+    !isRecovering(conductor.failover, world) &&
+    !isAnythingUnderWay(world, patience.waitsUs)
+  );
+}
+
+function hasCommandsLeft({ scenario, conductor }: Run): boolean {
+  return (scenario.commands[conductor.executed]?.at ?? Infinity) <= scenario.untilUs;
+}

@@ -1,0 +1,299 @@
+import { Sketch } from '../../base/sketch.ts';
+import type { ProcessId, ZoneId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import type { Service } from '../../model/outcome.ts';
+import { quantilesOf } from '../../model/quantiles.ts';
+import { rangeContains } from '../../model/region.ts';
+import type { RequestEvent, WriteEnding, WriteOp } from '../../model/request.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+import type { Process } from '../../sim/process.ts';
+import type { World } from '../../sim/world.ts';
+import { clientActor, clientProcesses } from '../servers/clients.ts';
+import { regionAt } from '../servers/pd.ts';
+import type { Interval, Keys } from './gaps.ts';
+import { ALL_KEYS, Gaps } from './gaps.ts';
+import type { Patience } from './patience.ts';
+import { Outages } from './outages.ts';
+
+/** A write has begun or ended. `n` numbers these events, as the trace does its records. */
+export type WriteEvent = { readonly n: number; readonly at: SimTime; readonly request: number } & (
+  | { readonly is: 'began'; readonly op: WriteOp; readonly key: string }
+  | { readonly is: 'ended'; readonly how: WriteEnding; readonly tookUs: number }
+);
+
+export type WriteListener = (event: WriteEvent) => void;
+
+interface OpenWrite {
+  readonly client: ProcessId;
+  readonly at: SimTime;
+  readonly key: string;
+  /** What it was waiting for at the last sample; null until it is slow. */
+  readonly awaited: (Keys & { readonly zone: ZoneId }) | null;
+  /** Another write to those keys has been answered meanwhile. */
+  readonly isOvertaken: boolean;
+}
+
+/** Only the oldest writes decide what is said, and an overloaded run has thousands. */
+const WATCHED_MAX = 16;
+
+/** Counts every write that clients offer, and the times in which they had no service. */
+export class ServiceMeter {
+  readonly outages: Outages;
+  /** How many {@link WriteEvent}s there have been. */
+  events = 0;
+  private answered = 0;
+  private failed = 0;
+  private failedReads = 0;
+  /** By request, oldest first. */
+  private open = new Map<number, OpenWrite>();
+  private ended = new Sketch();
+  private gaps = new Gaps();
+  /** Gaps of all keys, by the client that is stopped, or '' for a disaster or switchover. */
+  private standstills = new Map<ProcessId, Interval>();
+  /** `lost`: a disaster has struck. `left`: the application has moved downstream, so upstream clients no longer count. */
+  private upstream: 'serving' | 'lost' | 'left' = 'serving';
+
+  /** `isServedByDatabase`: the downstream is an SQL database, on which no application is simulated. */
+  constructor(
+    private readonly patience: Patience,
+    private readonly isServedByDatabase: boolean,
+    outages = new Outages(patience.electionUs),
+  ) {
+    this.outages = outages;
+  }
+
+  onRequest(event: RequestEvent, world: World, tell: WriteListener): void {
+    if (event.is === 'write-ended') {
+      this.end(event.request, event.how, world, tell);
+      return;
+    }
+    if (this.upstream === 'left' && !this.counts(world.process(event.client))) return;
+    if (event.is === 'read-failed') {
+      this.failedReads++;
+      return;
+    }
+    const { client, request, op, key } = event;
+    this.open.set(request, { client, at: world.now, key, awaited: null, isOvertaken: false });
+    tell({ is: 'began', n: this.events++, at: world.now, request, op, key });
+  }
+
+  observe(event: TraceEvent, world: World, tell: WriteListener): void {
+    switch (event.kind) {
+      case 'process.crashed':
+      case 'process.paused':
+        this.onStopped(world.process(event.process), world, tell);
+        return;
+      case 'process.started':
+      case 'process.resumed':
+        this.endStandstill(event.process, world.now);
+        return;
+      case 'command.applied':
+        if (event.action === 'disaster' || event.action === 'switchover')
+          this.onMoving(event.action, world.now);
+        return;
+      case 'recovery.ended':
+        if (!this.standstills.has('')) return;
+        this.leaveUpstream(world, tell);
+        if (this.isServedByDatabase) this.endStandstill('', world.now);
+        return;
+      case 'backup.restored':
+      case 'recovery.served':
+        if (this.standstills.has('')) this.leaveUpstream(world, tell);
+        this.endStandstill('', world.now);
+        return;
+      default:
+    }
+  }
+
+  /** Called on a rhythm of simulated time. */
+  sample(world: World): void {
+    const { now } = world;
+    if (this.upstream === 'serving') for (const gap of this.outages.sample(world)) this.gaps.close(gap, now);
+    if (this.hasSlowWrite(now)) this.locateSlowWrites(world);
+    const since = this.openSince(now);
+    if (since < now) this.gaps.cover(since, now);
+  }
+
+  /** A write has been open for longer than distance explains. */
+  private hasSlowWrite(now: SimTime): boolean {
+    return now - (this.oldestAt ?? now) > this.patience.waitsUs;
+  }
+
+  hasOpenGap(now: SimTime): boolean {
+    return this.openSince(now) < now;
+  }
+
+  /** How long the oldest write has waited, if that is longer than distance explains. */
+  oldestWaitingUs(now: SimTime): number | null {
+    return this.hasSlowWrite(now) ? now - (this.oldestAt ?? now) : null;
+  }
+
+  /** How long each open write has waited, oldest first. */
+  ages(now: SimTime): number[] {
+    return [...this.open.values()].map(({ at }) => now - at);
+  }
+
+  withoutServiceUs(now: SimTime): number {
+    return this.gaps.totalUs(this.openSince(now), now);
+  }
+
+  /** What was lost is known only to the checks. */
+  report(world: World): Omit<Service, 'lost'> {
+    const { now } = world;
+    const { answered, failed, failedReads } = this;
+    const ages = this.ages(now);
+    const latency = this.ended.clone();
+    for (const us of ages) latency.add(us);
+    const slow = [...this.open.values()].filter(({ at }) => now - at > this.patience.waitsUs);
+    const open = [
+      ...this.standstills.values(),
+      ...this.outages.gaps,
+      ...slow.map((write) => gapOf(write, world)),
+    ];
+    const clients = clientProcesses(world).filter((process) => this.counts(process));
+    return {
+      ...{ offered: answered + failed + ages.length, answered, failed, waiting: ages.length },
+      oldestWaitingMs: ages[0] === undefined ? null : ages[0] / US_PER_MS,
+      latency: quantilesOf(latency),
+      withoutServiceMs: this.withoutServiceUs(now) / US_PER_MS,
+      gaps: this.gaps.list(open),
+      stalled: now - this.openSince(now) > this.patience.electionUs,
+      threads: clients.reduce((sum, process) => sum + clientActor(process).threads, 0),
+      blockedThreads: clients.reduce((sum, process) => sum + this.blockedIn(process, now), 0),
+      failedReads,
+    };
+  }
+
+  clone(): ServiceMeter {
+    const copy = new ServiceMeter(this.patience, this.isServedByDatabase, this.outages.clone());
+    copy.events = this.events;
+    copy.answered = this.answered;
+    copy.failed = this.failed;
+    copy.failedReads = this.failedReads;
+    copy.open = new Map(this.open);
+    copy.ended = this.ended.clone();
+    copy.gaps = this.gaps.clone();
+    copy.standstills = new Map(this.standstills);
+    copy.upstream = this.upstream;
+    return copy;
+  }
+
+  private get oldestAt(): SimTime | null {
+    return this.open.values().next().value?.at ?? null;
+  }
+
+  /** When the oldest open gap began; `now` without one. */
+  private openSince(now: SimTime): SimTime {
+    let since = this.hasSlowWrite(now) ? (this.oldestAt ?? now) : now;
+    for (const { from } of [...this.standstills.values(), ...this.outages.gaps])
+      since = Math.min(since, from);
+    return since;
+  }
+
+  private counts({ cluster }: Process): boolean {
+    return this.upstream !== 'left' || cluster !== 'upstream';
+  }
+
+  private blockedIn(process: Process, now: SimTime): number {
+    if (process.health === 'down') return 0;
+    return clientActor(process)
+      .busyThreads()
+      .filter(({ slot }) => !this.open.has(slot.request) && now - slot.invokedAtUs > this.patience.electionUs)
+      .length;
+  }
+
+  private end(request: number, how: WriteEnding, world: World, tell: WriteListener): void {
+    const write = this.open.get(request);
+    if (write === undefined) return;
+    const { now } = world;
+    const tookUs = now - write.at;
+    const isAnswered = how === 'acked' || how === 'aborted';
+    this.open.delete(request);
+    this.ended.add(tookUs);
+    if (isAnswered) this.answered++;
+    else this.failed++;
+    if (tookUs > this.patience.waitsUs)
+      this.gaps.close(gapOf({ ...write, isOvertaken: write.isOvertaken || isAnswered }, world), now);
+    if (isAnswered && this.hasSlowWrite(now)) this.noteOvertaken(write, world);
+    tell({ is: 'ended', n: this.events++, at: now, request, how, tookUs });
+  }
+
+  private noteOvertaken(answered: OpenWrite, world: World): void {
+    const { zone } = world.process(answered.client);
+    const key = encodeRawKey(answered.key);
+    let watched = 0;
+    for (const [request, write] of this.open) {
+      const { awaited } = write;
+      if (awaited === null || ++watched > WATCHED_MAX) return;
+      if (!write.isOvertaken && awaited.zone === zone && rangeContains(awaited, key))
+        this.open.set(request, { ...write, isOvertaken: true });
+    }
+  }
+
+  private locateSlowWrites(world: World): void {
+    for (const process of clientProcesses(world)) {
+      const client = clientActor(process);
+      for (const { slot } of client.busyThreads()) {
+        const write = this.open.get(slot.request);
+        if (write === undefined || world.now - write.at <= this.patience.waitsUs) continue;
+        const awaited = { ...keysAt(client.awaitedKey(slot), process, world), zone: process.zone };
+        this.open.set(slot.request, { ...write, awaited });
+      }
+    }
+  }
+
+  private onStopped(process: Process, world: World, tell: WriteListener): void {
+    const { id, kind, zone, health } = process;
+    if (kind === 'store') this.outages.lookSoon();
+    if (kind !== 'client' || !this.counts(process)) return;
+    if (health === 'down') this.giveUp(({ client }) => client === id, world, tell);
+    if (clientActor(process).hasWorkLeft && !this.standstills.has(id))
+      this.standstills.set(id, { ...ALL_KEYS, zone, from: world.now, until: null, cause: 'client' });
+  }
+
+  private onMoving(cause: 'disaster' | 'switchover', now: SimTime): void {
+    if (cause === 'disaster' && this.upstream === 'left') return;
+    const from = this.standstills.get('')?.from ?? now;
+    this.standstills.set('', { ...ALL_KEYS, zone: null, from, until: null, cause });
+    if (cause === 'switchover') return;
+    this.upstream = 'lost';
+    for (const gap of this.outages.abandon()) this.gaps.close(gap, now);
+  }
+
+  /** The application starts anew downstream, and gives up what it had sent upstream. */
+  private leaveUpstream(world: World, tell: WriteListener): void {
+    this.upstream = 'left';
+    this.giveUp(({ client }) => !this.counts(world.process(client)), world, tell);
+    for (const gap of this.outages.abandon()) this.gaps.close(gap, world.now);
+    for (const process of clientProcesses(world))
+      if (!this.counts(process)) this.endStandstill(process.id, world.now);
+  }
+
+  private giveUp(isLost: (write: OpenWrite) => boolean, world: World, tell: WriteListener): void {
+    for (const [request, write] of [...this.open])
+      if (isLost(write)) this.end(request, 'unknown', world, tell);
+  }
+
+  private endStandstill(id: ProcessId, now: SimTime): void {
+    const gap = this.standstills.get(id);
+    if (gap === undefined) return;
+    this.standstills.delete(id);
+    this.gaps.close(gap, now);
+  }
+}
+
+function gapOf({ client, at, key, awaited, isOvertaken }: OpenWrite, world: World): Interval {
+  const process = world.process(client);
+  const keys = awaited ?? keysAt(encodeRawKey(key), process, world);
+  return { ...keys, zone: process.zone, from: at, until: null, cause: isOvertaken ? 'wait' : 'silence' };
+}
+
+/** The Region of an encoded key; all keys for a write that waits for a timestamp. */
+function keysAt(key: string | null, { cluster }: Process, world: World): Keys {
+  const region = key === null ? null : regionAt(key, cluster, world);
+  return region === null
+    ? ALL_KEYS
+    : { startKey: region.startKey, endKey: region.endKey, regions: [region.id] };
+}

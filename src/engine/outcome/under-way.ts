@@ -1,0 +1,63 @@
+import type { ClusterName, RegionId } from '../../model/ids.ts';
+import type { Item } from '../../sim/item.ts';
+import type { Process } from '../../sim/process.ts';
+import type { World } from '../../sim/world.ts';
+import type { Replica } from '../../systems/tikv/index.ts';
+import { STORAGE_LANE, termsOfWritesAfter } from '../../systems/tikv/index.ts';
+import { clientActor, clientProcesses } from '../servers/clients.ts';
+import { isStore, storeActor } from '../servers/stores.ts';
+
+const WRITES: readonly string[] = [
+  'raw.write',
+  'raw.cas',
+  'kv.prewrite',
+  'kv.commit',
+  'kv.resolve-lock',
+  'sql.execute',
+];
+
+/**
+ * Whether a request is open, or a write may still take effect although nobody waits for it: its client may have given up or died.
+ * This walks the whole world, so it is asked only once everything else is at rest.
+ */
+export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
+  const clients = clientProcesses(world);
+  if (clients.some((client) => client.health !== 'down' && clientActor(client).totals().inFlight > 0))
+    return true;
+
+  const running = [...world.allProcesses()].filter(({ health }) => health !== 'down');
+  const items = [...world.flights(), ...running.flatMap(({ held }) => held)];
+  if (items.some((item) => isWriteOnLink(item, world, waitsUs))) return true;
+
+  // A cluster without clients gets only what sinks write, and their checkpoints tell when that is done.
+  const clusters = new Set<ClusterName>(clients.map(({ cluster }) => cluster));
+  return [...clusters].some((cluster) => {
+    const stores = running.filter((process) => isStore(process) && process.cluster === cluster);
+    return (
+      stores.some(holdsWrite) ||
+      hasUnappliedWrite(stores.flatMap((store) => [...storeActor(store).replicas()]))
+    );
+  });
+}
+
+/** Sinks write syncpoints for ever, so one of their writes counts only when it is late. */
+function isWriteOnLink(item: Item, world: World, waitsUs: number): boolean {
+  if (item.type !== 'deliver' || item.fate !== 'arrives' || !WRITES.includes(item.message.kind)) return false;
+  return world.process(item.from).kind === 'client' || world.now - item.sentAt > waitsUs;
+}
+
+function holdsWrite(store: Process): boolean {
+  return (store.lanes.get(STORAGE_LANE)?.depth ?? 0) > 0 || storeActor(store).holdsUnloggedWrite;
+}
+
+/** An entry of an older term than the newest applied one can no longer be committed. */
+function hasUnappliedWrite(replicas: readonly Replica[]): boolean {
+  const furthest = new Map<RegionId, Replica>();
+  for (const replica of replicas)
+    if (replica.appliedIndex >= (furthest.get(replica.region.id)?.appliedIndex ?? 0))
+      furthest.set(replica.region.id, replica);
+  return replicas.some((replica) => {
+    const { appliedIndex, raft } = furthest.get(replica.region.id) ?? replica;
+    return termsOfWritesAfter(replica, appliedIndex).some((term) => term >= raft.termAt(appliedIndex));
+  });
+}

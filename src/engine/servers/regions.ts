@@ -1,0 +1,44 @@
+import { IdArray } from '../../base/id-map.ts';
+import type { RegionId } from '../../model/ids.ts';
+import { RegionTable } from '../../model/region-table.ts';
+import type { Region } from '../../model/region.ts';
+import type { World } from '../../sim/world.ts';
+import { StoreActor } from '../../systems/tikv/index.ts';
+import { pdOf } from './pd.ts';
+import { hasDisk, storeProcess } from './stores.ts';
+
+/** The upstream Regions as the stores have them, whatever PD has heard. */
+
+export function upstreamStores(world: World): { readonly store: StoreActor; readonly isUp: boolean }[] {
+  return [...world.allProcesses()].flatMap(({ actor, cluster, health }) =>
+    actor instanceof StoreActor && cluster === 'upstream' ? [{ store: actor, isUp: health === 'up' }] : [],
+  );
+}
+
+/** All but those left out, each as the replica with the newest epoch has it. */
+export function regionsOf(world: World, leftOut = new IdArray<true>()): Map<RegionId, Region> {
+  const regions = new Map<RegionId, Region>();
+  const changesOf = ({ epoch }: Region) => epoch.confVer + epoch.version;
+  for (const { store } of upstreamStores(world)) {
+    for (const replica of store.replicas()) {
+      const { region } = replica;
+      if (leftOut.get(region.id) === true || !replica.initialized) continue;
+      const known = regions.get(region.id);
+      if (known === undefined || changesOf(region) > changesOf(known)) regions.set(region.id, region);
+    }
+  }
+  if (!upstreamStores(world).some(({ store }) => store.diskLost)) return regions;
+  // Only PD remembers a Region that has lost every replica.
+  for (const { region } of pdOf(world).state.regions())
+    if (region.peers.every(({ storeId }) => !hasDisk(world.process(storeProcess(storeId)))))
+      regions.set(region.id, region);
+  return regions;
+}
+
+/** Whether a Region still exists: a store that was away may hold one that has been merged into another. */
+export function currentAmong(regions: ReadonlyMap<RegionId, Region>): (region: Region) => boolean {
+  const table = new RegionTable<{ readonly region: Region }>();
+  for (const region of [...regions.values()].sort((a, b) => (a.startKey < b.startKey ? -1 : 1)))
+    table.upsert({ region });
+  return ({ id }) => table.byId(id) !== null;
+}

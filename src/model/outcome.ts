@@ -1,0 +1,153 @@
+import type { ProcessId, RegionId, ZoneId } from './ids.ts';
+import type { Quantiles } from './quantiles.ts';
+import type { WhyNotJudged } from './verdict.ts';
+import type { CaveatStatement } from './words/caveats.ts';
+import type { DeliveryReason } from './words/outcome.ts';
+
+/**
+ * How a run has gone up to a moment. The engine computes it, and everything else only prints it. What is missing counts with its
+ * age, or is named as not judged.
+ */
+export interface Outcome {
+  readonly result: RunResult;
+  /** The moment that it describes. */
+  readonly atMs: number;
+  readonly safety: Safety;
+  readonly service: Service;
+  readonly delivery: readonly Delivery[];
+  /** Acknowledged writes and changes that are missing for good, upstream or in any target. */
+  readonly lost: number;
+  /** Data that is wrong or lost by the user's choice. */
+  readonly damage: readonly CaveatStatement[];
+  readonly notJudged: readonly { readonly why: WhyNotJudged; readonly says: CaveatStatement }[];
+  /** No command is left, no request is open, no write is on its way, and every changefeed and view has passed the last one. */
+  readonly atRest: boolean;
+}
+
+/**
+ * The first that applies. `broken`: a check is violated. `degraded`: a request has failed, service has stalled, a changefeed or view
+ * does not follow, or data is wrong or lost. `unjudged`: something was not judged. A gap that is over does not change the result.
+ */
+export type RunResult = 'broken' | 'degraded' | 'unjudged' | 'ok';
+
+export interface Safety {
+  /** Checks that have made at least one evaluation. */
+  readonly judged: number;
+  readonly violated: readonly string[];
+  /** The violated checks that a client, or the reader of a target, can see. */
+  readonly noticed: readonly string[];
+}
+
+/** Writes, each from the moment its thread began it. A transaction is one write, and so is each of its attempts after a conflict. */
+export interface Service {
+  /** `answered + failed + waiting`. */
+  readonly offered: number;
+  /** An abort by a conflict is an answer too. */
+  readonly answered: number;
+  /** Given up, or with an unknown result. */
+  readonly failed: number;
+  readonly waiting: number;
+  /** Null while no write waits. */
+  readonly oldestWaitingMs: number | null;
+  /** Of all that were offered. A write that waits counts with its age. */
+  readonly latency: Quantiles | null;
+  /** The length of the union of all gaps. */
+  readonly withoutServiceMs: number;
+  /** The open ones and the newest closed ones, by their beginnings. */
+  readonly gaps: readonly Gap[];
+  /** A gap has been open for longer than an election timeout. */
+  readonly stalled: boolean;
+  /** Acknowledged writes that a disaster or an unsafe recovery has lost. */
+  readonly lost: number;
+  /** The threads of all workloads. */
+  readonly threads: number;
+  /**
+   * Threads that have waited longer than an election timeout for something else: a read, or the rest of a committed transaction.
+   * Such a thread offers no writes, so the counts above cannot show it.
+   */
+  readonly blockedThreads: number;
+  /** Reads of workloads that were given up. */
+  readonly failedReads: number;
+}
+
+/** A time in which some keys had no service. */
+export interface Gap {
+  /** User keys, half-open; '' at either end means no bound. */
+  readonly startKey: string;
+  readonly endKey: string;
+  /** Empty where it concerns all keys, such as a wait for a timestamp. */
+  readonly regions: readonly RegionId[];
+  /** The zone of the clients that had no service; null for everybody. */
+  readonly zone: ZoneId | null;
+  readonly fromMs: number;
+  /** Null while it lasts. */
+  readonly untilMs: number | null;
+  readonly cause: GapCause;
+}
+
+/**
+ * - `silence`: a write waited, and no other one to these keys was answered meanwhile.
+ * - `wait`: a write waited while others were answered, or it was answered in the end.
+ * - `no-majority`, `no-leader`: the Regions were stopped, whether or not anybody wrote to them.
+ * - `client`: a client with work to do was down or paused.
+ * - `disaster`, `switchover`: until the application was served downstream.
+ */
+export type GapCause =
+  'silence' | 'wait' | 'no-majority' | 'no-leader' | 'client' | 'disaster' | 'switchover';
+
+/** What a changefeed or a materialized view has delivered. */
+export interface Delivery {
+  /** With several streaming clusters, a view is `cluster/view`. */
+  readonly id: string;
+  readonly kind: 'changefeed' | 'view';
+  /** `behind`: something has not arrived, and the lag exceeds three election timeouts plus two of its usual steps. */
+  readonly state: 'following' | 'behind' | 'stopped' | 'failed' | 'finished' | 'removed' | 'lost';
+  /** PD's time minus the checkpoint, or a view's age. Before the first, the time since its creation. Null once it has ended. */
+  readonly lagMs: number | null;
+  /** It has no checkpoint yet, or no query can read the view yet. */
+  readonly starting: boolean;
+  /** Keys whose newest change has not arrived. Null for a view, and where no target can be compared. */
+  readonly lacking: number | null;
+  /** Keys that differ although the checkpoint has passed them. */
+  readonly wrong: number;
+  /** Acknowledged changes that will never come. */
+  readonly lost: number;
+  /** The server that a changefeed writes to; null for a view and for a blackhole. */
+  readonly target: ProcessId | typeof SECOND_CLUSTER | null;
+  /** Since when it has been stopped, failed or in error, and the reason for that or for being behind. Otherwise null. */
+  readonly sinceMs: number | null;
+  readonly why: DeliveryReason | null;
+  /** How often it has started over since it was last normal. */
+  readonly restarts: number;
+}
+
+export const SECOND_CLUSTER = 'second-cluster';
+
+/** It should be delivering, and is not. */
+export function isStuck({ state }: Pick<Delivery, 'state'>): boolean {
+  return state === 'behind' || state === 'stopped' || state === 'failed';
+}
+
+/** The changefeed or view with the greatest lag, null if none has one. */
+export function furthestBehind(delivery: readonly Delivery[], kind: Delivery['kind']): Delivery | null {
+  const lagging = delivery.filter((each) => each.kind === kind && each.lagMs !== null);
+  return lagging.toSorted((a, b) => (b.lagMs ?? 0) - (a.lagMs ?? 0))[0] ?? null;
+}
+
+/** How long a gap lasted, or has lasted by `atMs`. */
+export function lengthMs({ fromMs, untilMs }: Gap, atMs: number): number {
+  return (untilMs ?? atMs) - fromMs;
+}
+
+/** A difference between two runs that is not chance. Times are in ms. */
+export interface Effect {
+  readonly figure: 'withoutService' | 'latency' | 'lag' | 'lost' | 'violation';
+  /** The changefeed or view of a lag, the check of a violation, or for the latency of the Regions that were named `region:6` or `regions`. Otherwise null. */
+  readonly subject: string | null;
+  /** Without the action, or in variant a. */
+  readonly a: number;
+  readonly b: number;
+}
+
+/** A difference is an effect only if it comes in so many pairs of runs, always in the same direction. */
+export const PAIRS = 3;

@@ -1,0 +1,17 @@
+import type { Sketch } from '../base/sketch.ts';
+import { US_PER_MS } from './time.ts';
+
+export interface Quantiles {
+  readonly count: number;
+  readonly p50Ms: number;
+  readonly p95Ms: number;
+  readonly p99Ms: number;
+  readonly maxMs: number;
+}
+
+/** Of a sketch of microseconds; null while it is empty. */
+export function quantilesOf(sketch: Sketch): Quantiles | null {
+  const ms = (percent: number): number => (sketch.quantile(percent) ?? 0) / US_PER_MS;
+  if (sketch.count === 0) return null;
+  return { count: sketch.count, p50Ms: ms(50), p95Ms: ms(95), p99Ms: ms(99), maxMs: sketch.max / US_PER_MS };
+}

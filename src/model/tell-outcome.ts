@@ -1,0 +1,157 @@
+import type { Delivery, Gap, Outcome } from './outcome.ts';
+import { furthestBehind, isStuck, lengthMs, SECOND_CLUSTER } from './outcome.ts';
+import type { DeliveryName, OutcomeStatement } from './words/outcome.ts';
+
+/** Chooses the sentences for an outcome. They lead with time: a stuck thread sends nothing more, so percentiles hardly move. */
+
+/** Service, then delivery, then what was damaged or not judged. Violations have their own words. */
+export function tellOutcome(outcome: Outcome): OutcomeStatement[] {
+  if (outcome.atMs === 0) return [['outcome.nothing-yet']];
+  const service = tellService(outcome);
+  const isCalm = service.length === 1 && service[0]?.[0] === 'outcome.all-answered';
+  const [first, ...rest] = tellDelivery(outcome);
+  const told: OutcomeStatement[] =
+    isCalm && first?.[0] === 'outcome.behind'
+      ? [['outcome.behind', first[1], first[2], first[3], true], ...rest]
+      : [...service, ...(first === undefined ? [] : [first]), ...rest];
+  return [...told, ...tellCaveats(outcome)];
+}
+
+export function tellService(outcome: Outcome): OutcomeStatement[] {
+  const { offered, answered, failed, latency, gaps, lost, blockedThreads, failedReads } = outcome.service;
+  const present = tellOpenGaps(outcome);
+  const told = present.length > 0 ? present : tellClosedGaps(outcome);
+  const hasHadGap = told.length > 0;
+  const isDisaster = gaps.some(({ cause }) => cause === 'disaster');
+
+  if (lost > 0) told.push(['outcome.lost', lost, isDisaster]);
+  if (failed > 0 && !isDisaster) told.push(['outcome.failed', failed, offered]);
+  if (blockedThreads > 0) told.push(['outcome.blocked', blockedThreads]);
+  if (failedReads > 0) told.push(['outcome.reads-failed', failedReads]);
+  if (present.length > 0 || failed + lost + blockedThreads > 0) return told;
+  if (answered === 0) return [...told, offered === 0 ? ['outcome.no-writes'] : waitingOf(outcome)];
+  if (hasHadGap) return [...told, ['outcome.answered-in-the-end', answered]];
+  return [['outcome.all-answered', answered, latency?.maxMs ?? 0], ...told];
+}
+
+/** What has no service right now; empty if everything has. */
+export function tellOpenGaps(outcome: Outcome): OutcomeStatement[] {
+  const { service, atMs } = outcome;
+  const open = service.gaps.filter(({ untilMs }) => untilMs === null);
+  const withCause = (...causes: Gap['cause'][]) => open.filter(({ cause }) => causes.includes(cause));
+  const [down] = withCause('disaster', 'switchover');
+  if (down !== undefined) return [['outcome.down', lengthMs(down, atMs)]];
+  const [client] = withCause('client');
+  if (client !== undefined) return [['outcome.client-stopped', lengthMs(client, atMs)]];
+  if (open.length === 0) return [];
+
+  const stopped = withCause('silence', 'no-majority', 'no-leader');
+  const allWait = service.threads > 0 && service.waiting + service.blockedThreads >= service.threads;
+  if (stopped.length === 0) return [waitingOf(outcome)];
+  const where = tellStopped(stopped, atMs);
+  if (withCause('silence', 'wait').length === 0) return [where];
+  return [where, allWait ? ['outcome.all-threads-wait', service.threads] : waitingOf(outcome)];
+}
+
+function tellStopped(gaps: readonly Gap[], atMs: number): OutcomeStatement {
+  const [first, second] = gaps;
+  const everywhere = gaps.find(({ regions }) => regions.length === 0);
+  if (everywhere !== undefined && gaps.every(({ zone }) => zone !== null))
+    return ['outcome.silent', [], lengthMs(everywhere, atMs)];
+  const areFew = gaps.length <= 2 && gaps.every(({ cause }) => cause === 'silence');
+  if (!areFew || first === undefined)
+    return ['outcome.gap-open', regionsOf(gaps.filter((gap) => gap !== everywhere)), longestMs(gaps, atMs)];
+  if (second === undefined) return ['outcome.silent', first.regions, lengthMs(first, atMs)];
+  return [
+    'outcome.silent-twice',
+    first.regions,
+    lengthMs(first, atMs),
+    second.regions,
+    lengthMs(second, atMs),
+  ];
+}
+
+function waitingOf({ service }: Outcome): OutcomeStatement {
+  return ['outcome.waiting', service.waiting, service.oldestWaitingMs ?? 0];
+}
+
+function tellClosedGaps({ service: { gaps }, atMs }: Outcome): OutcomeStatement[] {
+  const moved = gaps.findLast(({ cause }) => cause === 'disaster' || cause === 'switchover');
+  if (moved !== undefined) return [['outcome.back', lengthMs(moved, atMs)]];
+  if (gaps.length === 0) return [];
+  // A short wait elsewhere must not be told with the length of the longest.
+  const longest = longestMs(gaps, atMs);
+  return [['outcome.gap-over', regionsOf(gaps.filter((gap) => 2 * lengthMs(gap, atMs) >= longest)), longest]];
+}
+
+/** Empty if any of the gaps has all keys. */
+function regionsOf(gaps: readonly Gap[]): readonly number[] {
+  if (gaps.some(({ regions }) => regions.length === 0)) return [];
+  return [...new Set(gaps.flatMap(({ regions }) => regions))].sort((a, b) => a - b);
+}
+
+function longestMs(gaps: readonly Gap[], atMs: number): number {
+  return Math.max(...gaps.map((gap) => lengthMs(gap, atMs)));
+}
+
+/** The changefeeds, then the views. Of several that are stuck the worst stands for the rest. */
+export function tellDelivery({ delivery, atRest }: Outcome): OutcomeStatement[] {
+  const changefeeds = delivery.filter(({ kind }) => kind === 'changefeed');
+  const views = delivery.filter(({ kind }) => kind === 'view');
+  const stuck = changefeeds.filter(isStuck);
+  const worst = stuck.find(({ state }) => state === 'failed') ?? furthestBehind(stuck, 'changefeed');
+  const nameOf = (each: Delivery): DeliveryName =>
+    each.target === SECOND_CLUSTER && changefeeds.length === 1
+      ? ['name.second-cluster']
+      : ['name.changefeed', each.id];
+
+  const told = changefeeds.flatMap((each): OutcomeStatement[] =>
+    each.wrong > 0 ? [['outcome.wrong', nameOf(each), each.wrong]] : [],
+  );
+  if (worst !== null) told.push(...tellStuck(worst, nameOf(worst)));
+  if (stuck.length > 1) told.push(['outcome.more-stuck', stuck.length - 1]);
+  if (views.length > 0) return [...told, ...tellViews(views, stuck.length === 0)];
+
+  const last = furthestBehind(changefeeds, 'changefeed');
+  if (told.length > 0 || last === null) return told;
+  if (last.starting) return [['outcome.starting', nameOf(last)]];
+  const hasAll = atRest && changefeeds.every(({ lacking, lost }) => (lacking ?? 0) + lost === 0);
+  return [hasAll ? ['outcome.has-all', nameOf(last)] : ['outcome.follows', nameOf(last), last.lagMs ?? 0]];
+}
+
+/** What a changefeed that does not follow is doing, since when, and why. */
+export function tellStuck(
+  { id, state, lagMs, lacking, sinceMs, why, restarts }: Delivery,
+  name: DeliveryName = ['name.changefeed', id],
+): OutcomeStatement[] {
+  const behind: OutcomeStatement = ['outcome.behind', name, lagMs ?? 0, lacking ?? 0, false];
+  if (sinceMs === null || why === null) return [behind];
+  if (state === 'stopped') return [['outcome.stopped', id, sinceMs, lagMs ?? 0]];
+  if (state === 'failed') return [['outcome.has-failed', id, sinceMs, why]];
+  return [behind, ['outcome.in-error', id, sinceMs, restarts, why]];
+}
+
+function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): OutcomeStatement[] {
+  const oldestMs = (some: readonly Delivery[]) => furthestBehind(some, 'view')?.lagMs ?? 0;
+  const stopped = views.filter(({ state }) => state === 'stopped' || state === 'failed');
+  const behind = views.filter(({ state }) => state === 'behind');
+  const why = stopped[0]?.why ?? null;
+  const told: OutcomeStatement[] = [];
+  if (why !== null) told.push(['outcome.views-stopped', stopped.length, why]);
+  if (behind.length > 0) told.push(['outcome.views-old', behind.length, oldestMs(behind), changefeedsFollow]);
+  const readable = views.filter(({ starting, lagMs }) => !starting && lagMs !== null);
+  if (told.length > 0 || readable.length === 0) return told;
+  return [['outcome.views-follow', readable.length, oldestMs(readable)]];
+}
+
+/** The first of each kind that the sentences before have not told. */
+function tellCaveats({ damage, notJudged }: Outcome): OutcomeStatement[] {
+  const damaged = damage.find(
+    ([id]) => id !== 'damage.disaster' && id !== 'damage.unrecovered' && id !== 'damage.writes-lost',
+  );
+  const unjudged = notJudged.find(({ says }) => says[0] !== 'unjudged.unfinished');
+  const told: OutcomeStatement[] = [];
+  if (damaged !== undefined) told.push(['outcome.damage', damaged]);
+  if (unjudged !== undefined) told.push(['outcome.not-judged', unjudged.says]);
+  return told;
+}

@@ -1,0 +1,25 @@
+/** Counts and durations as a sentence has them. */
+
+export function grouped(count: number): string {
+  return String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',');
+}
+
+export function counted(count: number, noun: string): string {
+  return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+const SMALL = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+/** Small numbers are words. */
+export function spelled(count: number): string {
+  return SMALL[count] ?? grouped(count);
+}
+
+/** `4.3 ms`, `86 ms`, `0.5 s`, `9.9 s`, `60 s`, `59 min`. */
+export function span(ms: number): string {
+  if (ms === 0) return '0 s';
+  if (ms < 10) return `${ms.toFixed(1)} ms`;
+  if (ms < 400) return `${Math.round(ms)} ms`;
+  if (ms >= 600_000) return `${Math.round(ms / 60_000)} min`;
+  return `${(ms / 1_000).toFixed(1).replace(/(?<=\d\d)\.0$/, '')} s`;
+}

@@ -1,0 +1,148 @@
+import type { RegionId } from '../ids.ts';
+import { counted, grouped, span, spelled } from './amounts.ts';
+import type { CaveatStatement } from './caveats.ts';
+import type { Held } from './held.ts';
+import type { ChangefeedStateReason } from './servers.ts';
+import type { StatementOf, WordsFor } from './statement.ts';
+import type { ViewHeld } from './streaming.ts';
+
+type ReasonSentences = {
+  'delivery.gave-up': [why: ChangefeedStateReason, error: ChangefeedStateReason];
+  'delivery.not-created': [];
+  'delivery.source-removed': [changefeed: string];
+  'delivery.source-unreadable': [changefeed: string];
+};
+
+/** Why a changefeed or a view does not follow. */
+export type DeliveryReason = StatementOf<ReasonSentences> | ChangefeedStateReason | Held | ViewHeld;
+
+type NameSentences = {
+  'name.second-cluster': [];
+  'name.changefeed': [id: string];
+};
+export type DeliveryName = StatementOf<NameSentences>;
+
+/** Whole sentences about an outcome; `tell-outcome.ts` chooses them. Times are in ms, and no Regions means all keys. */
+type SummarySentences = {
+  'outcome.nothing-yet': [];
+  'outcome.no-writes': [];
+  'outcome.all-answered': [count: number, slowestMs: number];
+  'outcome.answered-in-the-end': [count: number];
+  'outcome.failed': [failed: number, offered: number];
+  'outcome.silent': [regions: readonly RegionId[], ms: number];
+  'outcome.silent-twice': [
+    first: readonly RegionId[],
+    ms: number,
+    second: readonly RegionId[],
+    otherMs: number,
+  ];
+  'outcome.gap-open': [regions: readonly RegionId[], ms: number];
+  'outcome.gap-over': [regions: readonly RegionId[], ms: number];
+  'outcome.client-stopped': [ms: number];
+  'outcome.down': [ms: number];
+  'outcome.back': [ms: number];
+  'outcome.waiting': [count: number, oldestMs: number];
+  'outcome.all-threads-wait': [threads: number];
+  'outcome.blocked': [threads: number];
+  'outcome.reads-failed': [count: number];
+  'outcome.lost': [count: number, isTransactions: boolean];
+  'outcome.starting': [name: DeliveryName];
+  'outcome.follows': [name: DeliveryName, lagMs: number];
+  'outcome.has-all': [name: DeliveryName];
+  'outcome.behind': [name: DeliveryName, lagMs: number, lacking: number, isOnlyTrouble: boolean];
+  'outcome.in-error': [id: string, sinceMs: number, restarts: number, why: DeliveryReason];
+  'outcome.stopped': [id: string, sinceMs: number, lagMs: number];
+  'outcome.has-failed': [id: string, sinceMs: number, why: DeliveryReason];
+  'outcome.more-stuck': [count: number];
+  'outcome.wrong': [name: DeliveryName, keys: number];
+  'outcome.views-follow': [count: number, oldestMs: number];
+  'outcome.views-old': [count: number, oldestMs: number, changefeedsFollow: boolean];
+  'outcome.views-stopped': [count: number, why: DeliveryReason];
+  'outcome.damage': [says: CaveatStatement];
+  'outcome.not-judged': [says: CaveatStatement];
+};
+export type OutcomeStatement = StatementOf<SummarySentences>;
+export type OutcomeSentences = ReasonSentences & NameSentences & SummarySentences;
+
+const REGIONS_NAMED_MAX = 4;
+
+const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+const some = (count: number, noun: string) => `${capital(spelled(count))} ${noun}${count === 1 ? '' : 's'}`;
+const verb = (count: number, one: string, many: string) => (count === 1 ? one : many);
+
+/** `Region 2`, `Regions 1 and 4`, `12 Regions`. */
+export function regionsNamed(regions: readonly RegionId[]): string {
+  if (regions.length > REGIONS_NAMED_MAX) return counted(regions.length, 'Region');
+  if (regions.length === 1) return `Region ${regions.join()}`;
+  return `Regions ${regions.slice(0, -1).join(', ')} and ${regions.at(-1)}`;
+}
+
+export const outcomeWords: WordsFor<OutcomeSentences> = {
+  'delivery.gave-up': (why, error) => `${why}; the last one: ${error}`,
+  'delivery.not-created': 'no owner has created it',
+  'delivery.source-removed': (changefeed) => `changefeed ${changefeed} was removed`,
+  'delivery.source-unreadable': (changefeed) =>
+    `changefeed ${changefeed} was updated to a sink that the views cannot read`,
+  'name.second-cluster': 'the second cluster',
+  'name.changefeed': (id) => `changefeed ${id}`,
+
+  'outcome.nothing-yet': 'Nothing has run yet.',
+  'outcome.no-writes': 'No write was made.',
+  'outcome.all-answered': (count, slowestMs) =>
+    count === 1
+      ? `The only write was answered in ${span(slowestMs)}.`
+      : `All ${grouped(count)} writes were answered, the slowest in ${span(slowestMs)}.`,
+  'outcome.answered-in-the-end': (count) =>
+    `${count === 1 ? 'The only write was' : `All ${grouped(count)} writes were`} answered in the end.`,
+  'outcome.failed': (failed, offered) =>
+    `${grouped(failed)} of ${counted(offered, 'write')} failed or timed out.`,
+  'outcome.silent': (regions, ms) =>
+    `No write ${regions.length === 0 ? '' : `to ${regionsNamed(regions)} `}has been answered for ${span(ms)}.`,
+  'outcome.silent-twice': (first, ms, second, otherMs) =>
+    `No write to ${regionsNamed(first)} has been answered for ${span(ms)}, and none to ${regionsNamed(second)} for ${span(otherMs)}.`,
+  'outcome.gap-open': (regions, ms) =>
+    regions.length === 0
+      ? `Writes have had no service for ${span(ms)}.`
+      : `${regionsNamed(regions)} ${verb(regions.length, 'has had no service for', 'have had no service for up to')} ${span(ms)}.`,
+  'outcome.gap-over': (regions, ms) =>
+    regions.length === 0
+      ? `Writes had no service for up to ${span(ms)}.`
+      : `${regionsNamed(regions)} had no service for up to ${span(ms)}.`,
+  'outcome.client-stopped': (ms) => `A client has been stopped for ${span(ms)}, and sends nothing.`,
+  'outcome.down': (ms) => `There has been no service for ${span(ms)}.`,
+  'outcome.back': (ms) => `Service was back after ${span(ms)}.`,
+  'outcome.waiting': (count, oldestMs) =>
+    count === 1
+      ? `One write has waited for ${span(oldestMs)}.`
+      : `${some(count, 'write')} wait, the oldest for ${span(oldestMs)}.`,
+  'outcome.all-threads-wait': (threads) =>
+    threads === 1 ? 'The only thread waits.' : `All ${spelled(threads)} threads wait.`,
+  'outcome.blocked': (threads) =>
+    `${some(threads, 'thread')} ${verb(threads, 'is', 'are')} stuck in a read or the end of a transaction.`,
+  'outcome.reads-failed': (count) => `${some(count, 'read')} failed.`,
+  'outcome.lost': (count, isTransactions) =>
+    `${counted(count, `acknowledged ${isTransactions ? 'transaction' : 'write'}`)} ${verb(count, 'is', 'are')} lost.`,
+
+  'outcome.starting': (name) => `${capital(name)} has received nothing yet.`,
+  'outcome.follows': (name, lagMs) => `${capital(name)} is ${span(lagMs)} behind.`,
+  'outcome.has-all': (name) => `${capital(name)} has every change.`,
+  'outcome.behind': (name, lagMs, lacking, isOnlyTrouble) =>
+    `${isOnlyTrouble ? `Every write was answered, but ${name}` : capital(name)} is ${span(lagMs)} behind${lacking > 0 ? ` and lacks changes of ${counted(lacking, 'key')}` : ''}.`,
+  'outcome.in-error': (id, sinceMs, restarts, why) =>
+    `Changefeed ${id} has been in error since ${span(sinceMs)}${restarts > 0 ? `, with ${counted(restarts, 'restart')}` : ''}: ${why}.`,
+  'outcome.stopped': (id, sinceMs, lagMs) =>
+    `Changefeed ${id} has been paused since ${span(sinceMs)}, and is ${span(lagMs)} behind.`,
+  'outcome.has-failed': (id, sinceMs, why) => `Changefeed ${id} failed at ${span(sinceMs)}: ${why}.`,
+  'outcome.more-stuck': (count) =>
+    `${some(count, 'other changefeed')} ${verb(count, 'does', 'do')} not follow either.`,
+  'outcome.wrong': (name, keys) =>
+    `${some(keys, 'key')} that ${name} should have by now ${verb(keys, 'is', 'are')} wrong.`,
+  'outcome.views-follow': (count, oldestMs) =>
+    `${some(count, 'view')} ${verb(count, 'is', 'are at most')} ${span(oldestMs)} old.`,
+  'outcome.views-old': (count, oldestMs, changefeedsFollow) =>
+    `${some(count, 'view')} ${verb(count, 'is', 'are')} ${span(oldestMs)} old${changefeedsFollow ? `, although ${verb(count, 'its', 'their')} changefeed follows` : ''}.`,
+  'outcome.views-stopped': (count, why) =>
+    `${some(count, 'view')} ${verb(count, 'has', 'have')} stopped: ${why}.`,
+  'outcome.damage': (says) => `Damage: ${says}.`,
+  'outcome.not-judged': (says) => `Not judged: ${says}.`,
+};

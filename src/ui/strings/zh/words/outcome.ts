@@ -1,0 +1,59 @@
+import type { RegionId } from '../../../../model/ids.ts';
+import { grouped, span } from '../../../../model/words/amounts.ts';
+import type { OutcomeSentences } from '../../../../model/words/outcome.ts';
+import type { WordsFor } from '../../../../model/words/statement.ts';
+
+const named = (regions: readonly RegionId[]) =>
+  regions.length > 4 ? `${grouped(regions.length)} 个 Region` : `Region ${regions.join('、')}`;
+
+export const outcomeZh: WordsFor<OutcomeSentences> = {
+  'delivery.gave-up': (why, error) => `${why}；最后一个错误：${error}`,
+  'delivery.not-created': '还没有 owner 创建它',
+  'delivery.source-removed': (changefeed) => `changefeed ${changefeed} 已被删除`,
+  'delivery.source-unreadable': (changefeed) => `changefeed ${changefeed} 被改成了视图无法读取的 sink`,
+  'name.second-cluster': '第二个集群',
+  'name.changefeed': (id) => `changefeed ${id} `,
+
+  'outcome.nothing-yet': '还没有开始运行。',
+  'outcome.no-writes': '没有发生写入。',
+  'outcome.all-answered': (count, slowestMs) =>
+    `${grouped(count)} 次写全部得到答复，最慢的用了 ${span(slowestMs)}。`,
+  'outcome.answered-in-the-end': (count) => `${grouped(count)} 次写最终都得到了答复。`,
+  'outcome.failed': (failed, offered) => `${grouped(offered)} 次写中有 ${grouped(failed)} 次失败或超时。`,
+  'outcome.silent': (regions, ms) =>
+    `${regions.length === 0 ? '' : `${named(regions)} `}已有 ${span(ms)} 没有任何写得到答复。`,
+  'outcome.silent-twice': (first, ms, second, otherMs) =>
+    `${named(first)} 已有 ${span(ms)} 没有任何写得到答复，${named(second)} 已有 ${span(otherMs)}。`,
+  'outcome.gap-open': (regions, ms) =>
+    `${regions.length === 0 ? '写入' : `${named(regions)} `}已中断最长 ${span(ms)}。`,
+  'outcome.gap-over': (regions, ms) =>
+    `${regions.length === 0 ? '写入' : `${named(regions)} `}曾中断最长 ${span(ms)}。`,
+  'outcome.client-stopped': (ms) => `一个客户端已停止 ${span(ms)}，不再发送请求。`,
+  'outcome.down': (ms) => `服务已中断 ${span(ms)}。`,
+  'outcome.back': (ms) => `服务在 ${span(ms)} 后恢复。`,
+  'outcome.waiting': (count, oldestMs) => `${grouped(count)} 次写在等待，最久的已等了 ${span(oldestMs)}。`,
+  'outcome.all-threads-wait': (threads) => `全部 ${threads} 个线程都在等待。`,
+  'outcome.blocked': (threads) => `${threads} 个线程卡在读取或事务的收尾中。`,
+  'outcome.reads-failed': (count) => `${grouped(count)} 次读失败。`,
+  'outcome.lost': (count, isTransactions) =>
+    `丢失了 ${grouped(count)} ${isTransactions ? '个已确认的事务' : '次已确认的写'}。`,
+
+  'outcome.starting': (name) => `${name}还没有收到任何变更。`,
+  'outcome.follows': (name, lagMs) => `${name}落后 ${span(lagMs)}。`,
+  'outcome.has-all': (name) => `${name}已有全部变更。`,
+  'outcome.behind': (name, lagMs, lacking, isOnlyTrouble) =>
+    `${isOnlyTrouble ? '每次写都得到了答复，但' : ''}${name}落后 ${span(lagMs)}${lacking > 0 ? `，缺少 ${grouped(lacking)} 个键的变更` : ''}。`,
+  'outcome.in-error': (id, sinceMs, restarts, why) =>
+    `changefeed ${id} 从 ${span(sinceMs)} 起一直出错${restarts > 0 ? `，已重启 ${restarts} 次` : ''}：${why}。`,
+  'outcome.stopped': (id, sinceMs, lagMs) =>
+    `changefeed ${id} 从 ${span(sinceMs)} 起暂停，落后 ${span(lagMs)}。`,
+  'outcome.has-failed': (id, sinceMs, why) => `changefeed ${id} 在 ${span(sinceMs)} 失败：${why}。`,
+  'outcome.more-stuck': (count) => `另有 ${count} 个 changefeed 也没有跟上。`,
+  'outcome.wrong': (name, keys) => `${name}此时应当已有的键中，有 ${grouped(keys)} 个是错的。`,
+  'outcome.views-follow': (count, oldestMs) => `${count} 个视图最多落后 ${span(oldestMs)}。`,
+  'outcome.views-old': (count, oldestMs, changefeedsFollow) =>
+    `${changefeedsFollow ? 'changefeed 跟得上，但 ' : ''}${count} 个视图已落后 ${span(oldestMs)}。`,
+  'outcome.views-stopped': (count, why) => `${count} 个视图已停止：${why}。`,
+  'outcome.damage': (says) => `损坏：${says}。`,
+  'outcome.not-judged': (says) => `未判断：${says}。`,
+};
