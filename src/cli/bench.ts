@@ -4,6 +4,7 @@ import type { Report } from '../model/report.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { Args, Flag, HelpText } from './args.ts';
+import { benchBlame } from './bench-blame.ts';
 import type { Command } from './command.ts';
 import { benchPlans } from './bench-plans.ts';
 import { RAFT_BENCHES } from './bench-raft.ts';
@@ -51,6 +52,7 @@ type Study = (json: boolean, io: Io, parts: Parts, runs: number) => Promise<Resu
 const STUDIES: Readonly<Record<string, Study>> = {
   overhead: (json, io, parts, runs) => benchOverhead(runs, json, io, parts),
   failover: benchFailover,
+  blame: benchBlame,
   replication: benchReplication,
   zones: benchZones,
   checkpoint: benchCheckpoint,
@@ -85,6 +87,7 @@ const ABOUT: Readonly<Record<string, HelpText>> = {
   [SEEK]: 'What going back in time costs (takes minutes).',
   [INSPECT]: 'How long it takes to read and simulate a large imported cluster.',
   [PLANS]: 'How well the figures of `inspect --plan` agree with their rehearsals.',
+  blame: 'How often a comparison of two runs blames a harmless action, or misses a costly one.',
   [HUNT]: 'Which rules a hunt finds, and how soon (takes an hour).',
 };
 const BENCH_NAMES = Object.keys(ABOUT);

@@ -1,5 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import type { ComparedRun } from '../engine/index.ts';
 import type { CompareReport, Variant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
 import type { Report } from '../model/report.ts';
@@ -7,18 +8,19 @@ import { splitWords } from '../scenario/document/variant.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { readArgs } from './args.ts';
 import type { Command } from './command.ts';
-import { JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
+import { JSON_FLAG, PROGRESS_FLAG, STRICT_FLAG } from './flags.ts';
 import { drive } from './drive.ts';
 import type { Io } from './io.ts';
+import { effectsText, exitCodeOf, resultLine } from './outcome-text.ts';
 import type { Parts } from './parts.ts';
 import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from './source.ts';
 import { table } from './table.ts';
 
 export const COMPARE: Command = {
   name: 'compare',
-  summary: 'Run two variants of a scenario and print every figure side by side.',
+  summary: 'Run two variants of a scenario and say what differs beyond chance.',
   details:
-    'Both have the same seed and length, so they see the same arrivals. Flags outside --a and --b apply to both.',
+    'Both have the same seed and length, so they see the same arrivals. Flags outside --a and --b apply to both. A difference counts only if it comes in three pairs of runs with different random draws.',
   ...ONE_SCENARIO,
   usage: ['<scenario> --a FLAGS --b FLAGS'],
   flags: {
@@ -30,6 +32,7 @@ export const COMPARE: Command = {
     },
     '--b': { value: 'FLAGS', about: 'The second variant, written like the first.' },
     '--json': JSON_FLAG,
+    '--strict': STRICT_FLAG,
     '--progress': PROGRESS_FLAG,
   },
   example: "compare ycsb-a --until 2s --a '' --b '--set workload.threads=8'",
@@ -46,7 +49,7 @@ const VARIANT_FLAGS: FlagSpec = {
 
 /** One scenario and seed, two variants, every figure of their reports side by side. */
 async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
-  const sides: Variant[] = [];
+  const sides: (Variant & { readonly run: ComparedRun })[] = [];
   for (const side of ['a', 'b'] as const) {
     const flags = args.value(`--${side}`);
     if (flags === null) return fail(`compare: --${side} is missing; expected flags such as '--off R-SORT'`);
@@ -58,13 +61,15 @@ async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>
       progress: io.errIsTerminal || args.has('--progress'),
     });
     if (!report.ok) return fail(`--${side}: ${report.error}`);
-    sides.push({ flags, report: report.value });
+    sides.push({ flags, report: report.value, run: { ...report.value, scenario: source.value.scenario } });
   }
   const [a, b] = sides;
   if (a === undefined || b === undefined) return fail('compare: two variants are needed');
-  const report = compareReport(a, b);
+  const effects = parts.effectsBetween(a.run, b.run);
+  if (!effects.ok) return effects;
+  const report = compareReport(a, b, effects.value);
   await io.out(args.has('--json') ? `${JSON.stringify(report)}\n` : text(report));
-  return ok(a.report.ok && b.report.ok ? 0 : 1);
+  return ok(exitCodeOf([a.report.outcome, b.report.outcome], args.has('--strict')));
 }
 
 /** The flags of both with those of the variant behind them. */
@@ -83,11 +88,11 @@ function variantArgs(args: Args, flags: string): Result<Args> {
   });
 }
 
-function text({ a, b, figures }: CompareReport): string {
+function text({ a, b, effects, figures }: CompareReport): string {
   const head = [
     `${a.report.scenario}, seed ${a.report.seed}`,
-    `a: ${a.flags === '' ? 'as it is' : a.flags}${verdict(a.report)}`,
-    `b: ${b.flags === '' ? 'as it is' : b.flags}${verdict(b.report)}`,
+    `a: ${a.flags === '' ? 'as it is' : a.flags}${violations(a.report)}`,
+    `b: ${b.flags === '' ? 'as it is' : b.flags}${violations(b.report)}`,
   ];
   const rows = figures.map(({ name, a: x, b: y, ratio }) => [
     name,
@@ -95,11 +100,16 @@ function text({ a, b, figures }: CompareReport): string {
     number(y),
     ratio === null ? '—' : ratio.toFixed(3),
   ]);
-  return `${head.join('\n')}\n\n${table([['figure', 'a', 'b', 'b / a'], ...rows], [1, 2, 3])}\n`;
+  const last = [
+    `a: ${resultLine(a.report.outcome)}`,
+    `b: ${resultLine(b.report.outcome)}`,
+    effectsText(effects, a.report.outcome, b.report.outcome),
+  ];
+  return `${head.join('\n')}\n\n${table([['figure', 'a', 'b', 'b / a'], ...rows], [1, 2, 3])}\n\n${last.join('\n')}\n`;
 }
 
-function verdict(report: Report): string {
-  const broken = report.checks.filter((check) => check.violations > 0).map((check) => check.id);
+function violations({ outcome }: Report): string {
+  const broken = outcome.safety.violated;
   return broken.length === 0 ? '' : `  (violates ${broken.join(', ')})`;
 }
 

@@ -96,7 +96,9 @@ function withTrialFailure(report: Report, trial: Source['trial']): Report {
   if (failure === null || !report.ok) return report;
   const first = { atMs: failure.at / US_PER_MS, words: failure.words };
   const unsettled = { id: failure.id, evaluations: 1, violations: 1, first };
-  return { ...report, ok: false, checks: [...report.checks, unsettled] };
+  const safety = { ...report.outcome.safety, violated: [failure.id] };
+  const outcome = { ...report.outcome, result: 'broken', safety } as const;
+  return { ...report, ok: false, outcome, checks: [...report.checks, unsettled] };
 }
 
 function progressText(atUs: number, untilUs: number, seconds: number): string {

@@ -1,5 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import type { Shown } from '../engine/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { didYouMean } from '../scenario/nearest.ts';
@@ -50,7 +51,11 @@ interface Exhibit {
   readonly on: { runs: number; readonly violated: { readonly seed: number; readonly checks: string }[] };
   /** Runs without the rule, the seeds among them on which no guard caught it, and what each check caught. */
   readonly off: { runs: number; readonly missed: number[]; readonly by: Record<string, number> };
+  /** Of the missed seeds, those whose run was degraded all the same, with what happened. */
+  readonly degraded: { readonly seed: number; readonly words: string }[];
 }
+
+type Listener = (seed: number, shown: Shown) => void;
 
 /** Each protocol rule with its story, on and off, on many seeds: what the rule is for, and that it is enough. */
 async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
@@ -63,7 +68,7 @@ async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>
 
   const exhibits: Exhibit[] = [];
   const tasks: ExhibitTask[] = [];
-  const hear: ((seed: number, checks: readonly string[]) => void)[] = [];
+  const hear: Listener[] = [];
   /** Several rules share a story: with all of them on, it runs once for each seed. */
   const shared = new Map<string, Exhibit['on']>();
   for (const rule of rules.value) {
@@ -75,11 +80,12 @@ async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>
     const on = known ?? { runs: 0, violated: [] };
     shared.set(key, on);
     const off: Exhibit['off'] = { runs: 0, missed: [], by: {} };
-    exhibits.push({ rule: rule.id, story: rule.story, guards: rule.guards, on, off });
+    const degraded: Exhibit['degraded'] = [];
+    exhibits.push({ rule: rule.id, story: rule.story, guards: rule.guards, on, off, degraded });
     for (let seed = seeds.value.from; seed <= seeds.value.to; seed++) {
       if (known === undefined) {
         tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.on, seed }, wanted: [] });
-        hear.push((at, checks) => {
+        hear.push((at, { violated: checks }) => {
           on.runs++;
           // With a fault of its own a system breaks more than what the rule guards.
           const bad = given.length === 0 ? checks : checks.filter((check) => rule.guards.includes(check));
@@ -87,7 +93,8 @@ async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>
         });
       }
       tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.off, seed }, wanted: rule.guards });
-      hear.push((at, checks) => {
+      hear.push((at, { violated: checks, trouble }) => {
+        if (trouble !== null) degraded.push({ seed: at, words: trouble });
         off.runs++;
         if (!rule.guards.some((guard) => checks.includes(guard))) off.missed.push(at);
         for (const check of checks) off.by[check] = (off.by[check] ?? 0) + 1;
@@ -121,7 +128,7 @@ async function runAll(
   tasks: readonly ExhibitTask[],
   jobs: number,
   parts: Parts,
-  hear: readonly ((seed: number, checks: readonly string[]) => void)[],
+  hear: readonly Listener[],
   note: (done: number) => void,
 ): Promise<string | null> {
   let problem: string | null = null;
@@ -168,8 +175,14 @@ function textOf(exhibits: readonly Exhibit[], seeds: Seeds): string {
       .map(([check, count]) => `${check} ${count}`)
       .join(', '),
   ]);
-  const exceptions = exhibits.flatMap(({ rule, story, on, off }) => [
+  const exceptions = exhibits.flatMap(({ rule, story, on, off, degraded }) => [
     ...(off.missed.length > 0 ? [`${rule}: no guard caught it on seed ${off.missed.join(', ')}`] : []),
+    ...degraded
+      .slice(0, 1)
+      .map(
+        ({ seed, words }) =>
+          `${rule}: ${degraded.length} of those runs were degraded, such as seed ${seed}: ${words}`,
+      ),
     ...on.violated.map(({ seed, checks }) => `${story} with ${rule}, seed ${seed}: ${checks}`),
   ]);
   return [

@@ -5,6 +5,7 @@ import type { Flag } from './args.ts';
 
 export const JSON_FLAG: Flag = { about: 'Print the report as JSON.' };
 
+export const STRICT_FLAG: Flag = { about: 'Exit with 1 also when a run is degraded or not judged.' };
 export const PROGRESS_FLAG: Flag = { about: 'Show progress on stderr even when it is not a terminal.' };
 
 export const JOBS_FLAG: Flag = { value: 'N', about: 'Use this many threads (default: one per CPU).' };

@@ -1,6 +1,8 @@
+import { CHECKS } from '../checks/index.ts';
 import type { Branching, Counts, Failing, Find, Futures, HuntPlan, HuntState } from '../hunt/index.ts';
 import { FUTURES_PER_MOMENT, GOAL_MET } from '../hunt/index.ts';
 import { formatMoment, US_PER_MS } from '../model/time.ts';
+import { counted } from '../model/words/amounts.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
@@ -13,6 +15,8 @@ interface Found extends Pick<Find, 'trial' | 'base' | 'control'> {
   readonly atMs: number;
   readonly commands: readonly string[];
   readonly commandsBeforeShrinking: number;
+  /** The checks that the run violates by its end and that a client or a target's reader can see. Null if the hunt was stopped first. */
+  readonly noticed: readonly string[] | null;
 }
 
 interface Curves {
@@ -59,7 +63,11 @@ export async function huntReport(plan: HuntPlan, state: HuntState, address: stri
   };
 }
 
-async function foundOf(find: Find, { scenario, finding, print }: Failing, address: string): Promise<Found> {
+async function foundOf(
+  find: Find,
+  { scenario, finding, print, noticed }: Failing,
+  address: string,
+): Promise<Found> {
   const link = await encodeLink(scenario, { at: finding.seenAt, selection: null }, print);
   return {
     link: link.ok ? `${address}${link.value}` : link.error,
@@ -68,6 +76,7 @@ async function foundOf(find: Find, { scenario, finding, print }: Failing, addres
     atMs: finding.at / US_PER_MS,
     commands: scenario.commands.map(textOf),
     commandsBeforeShrinking: find.scenario.commands.length,
+    noticed: noticed ?? null,
     trial: find.trial,
     base: find.base,
     control: find.control,
@@ -113,11 +122,20 @@ export function huntText(report: HuntReport): string {
     ...commands.map((command) => `    ${command}`),
     ...(futures === null ? [] : inevitableLines(futures)),
     `At ${moment(found.atMs)}, ${found.check === GOAL_MET ? 'the goal is met' : `${found.check} fails`}: ${found.words}`,
+    ...noticedLines(found),
     ...(found.control === 'clean' ? [`With ${rules}, the same run is clean.`] : []),
     ...(stopped ? ['Stopped early: the run may not be the smallest.'] : []),
     found.link,
     ...(futures === null ? [] : ['', curvesText(futures)]),
   ].join('\n');
+}
+
+/** Only of a check: a goal that is met, or a run that hangs, is no invariant. */
+function noticedLines({ check, noticed }: Found): readonly string[] {
+  if (noticed === null || !CHECKS.some(({ id }) => id === check)) return [];
+  return noticed.length === 0
+    ? ['No client or target noticed: only an internal invariant broke.']
+    : [`A client or target could notice: ${noticed.join(', ')}.`];
 }
 
 function inevitableLines({ inevitable, each }: Curves): readonly string[] {
@@ -163,8 +181,4 @@ function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
 
 function moment(atMs: number): string {
   return formatMoment(Math.round(atMs * US_PER_MS));
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -3,7 +3,7 @@ import process, { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { getHeapStatistics } from 'node:v8';
 import { CHECKS } from '../checks/index.ts';
-import { createEngine } from '../engine/index.ts';
+import { createEngine, effectsBetween } from '../engine/index.ts';
 import { formatDifference, runScriptText } from '../raft/script/index.ts';
 import { runCli } from './app.ts';
 import { benchSeek } from './bench-seek.ts';
@@ -17,6 +17,7 @@ import type { Parts } from './parts.ts';
 /** The composition root of the headless runner: the real engine, checks, files and clock. */
 const PARTS: Parts = {
   // Whoever gives Node more memory wants a larger run.
+  effectsBetween,
   createEngine: (scenario, options) =>
     createEngine(scenario, { ...options, memoryBytes: 0.75 * getHeapStatistics().heap_size_limit }),
   checks: CHECKS,

@@ -1,6 +1,8 @@
 import type { Result } from '../base/result.ts';
 import type { Engine } from '../engine/api.ts';
+import type { ComparedRun } from '../engine/index.ts';
 import type { CheckEntry } from '../headless/lists.ts';
+import type { Effect } from '../model/outcome.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Thread } from './pool.ts';
@@ -33,12 +35,13 @@ export interface BenchFigure {
   readonly raftRs?: null;
 }
 
-/** The rooms that the runner puts together; `main.ts` names the real ones. */
+/** The parts that the runner puts together; `main.ts` names the real ones. */
 export interface Parts {
   createEngine(
     scenario: ScenarioDoc,
     options: { readonly history: boolean; readonly checks?: readonly string[] | undefined },
   ): Result<HeadlessEngine>;
+  effectsBetween(a: ComparedRun, b: ComparedRun): Result<readonly Effect[]>;
   readonly checks: readonly CheckEntry[];
   runScriptText(
     name: string,

@@ -1,6 +1,7 @@
 import { span } from '../dump/words/figures.ts';
 import type { Quantiles } from '../model/quantiles.ts';
 import type { Report } from '../model/report.ts';
+import { outcomeText } from './outcome-text.ts';
 import { grouped, table } from './table.ts';
 import type { StreamReport } from '../model/streaming/rows.ts';
 
@@ -30,7 +31,7 @@ export function reportText(report: Report): string {
           `${grouped(operations.whileWriting)} of them while writes were in flight`,
       ],
       ['downstream', downstreamText(downstream, report.drained)],
-      ...(report.changefeeds.length < 2 ? [] : [['lag at the end', lagsText(report.changefeeds)]]),
+
       [
         'traffic',
         `${bytesText(traffic.intraAzBytes)} within zones, ${bytesText(traffic.crossAzBytes)} between zones`,
@@ -75,7 +76,9 @@ export function reportText(report: Report): string {
       ),
     );
   }
-  sections.push([...report.warnings.map((warning) => `warning: ${warning}`), verdict(report)].join('\n'));
+  if (report.warnings.length > 0)
+    sections.push(report.warnings.map((warning) => `warning: ${warning}`).join('\n'));
+  sections.push(outcomeText(report.outcome));
   return `${sections.join('\n\n')}\n`;
 }
 
@@ -101,31 +104,6 @@ function streamText(stream: StreamReport): string {
         `restart at ${seconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${seconds(tookMs)}`}: ${affected.join(', ')}`,
     ),
   ].join('\n');
-}
-
-function verdict(report: Report): string {
-  const until =
-    report.stoppedBy === 'memory'
-      ? ` until the memory budget stopped the run at ${seconds(report.simMs)}`
-      : '';
-  const caveats = [
-    ...(report.damage.length > 0 ? ['data was damaged by choice'] : []),
-    ...(report.notJudged.length > 0 ? ['not everything was judged'] : []),
-  ];
-  if (report.ok && caveats.length > 0)
-    return `ok with warnings: the protocol broke no promise${until}, but ${caveats.join(' and ')} (see above)`;
-  if (report.ok) return `ok: every check held${until}`;
-  const broken = report.checks.filter((check) => check.violations > 0).map((check) => check.id);
-  if (broken.length > 0) return `NOT ok: ${broken.join(', ')} violated`;
-  return report.downstream !== null && !report.downstream.equal
-    ? 'NOT ok: the recovery cluster differs'
-    : 'NOT ok';
-}
-
-function lagsText(changefeeds: Report['changefeeds']): string {
-  return changefeeds
-    .map(({ id, checkpointLagMs: ms }) => `${id} ${ms === null ? 'unknown' : seconds(ms)}`)
-    .join(', ');
 }
 
 function downstreamText(downstream: Report['downstream'], drained: boolean): string {

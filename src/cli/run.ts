@@ -4,12 +4,12 @@ import { DEFAULT_BASE } from '../headless/release.ts';
 import { fragmentOf } from '../scenario/link/pasted.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Command } from './command.ts';
-import { EXIT_FAILED, EXIT_OK } from './command.ts';
 import { drive } from './drive.ts';
-import { CHECKS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
+import { CHECKS_FLAG, JSON_FLAG, PROGRESS_FLAG, STRICT_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import { readChecks } from './judged-by.ts';
 import { MetricsOut } from './metrics-out.ts';
+import { exitCodeOf } from './outcome-text.ts';
 import type { Parts } from './parts.ts';
 import { reportText } from './report-text.ts';
 import { prepareOut, writeOut } from './sink-out.ts';
@@ -18,6 +18,7 @@ import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO } from './source.ts';
 const RUN_FLAGS: FlagSpec = {
   ...ONE_RUN_FLAGS,
   '--json': JSON_FLAG,
+  '--strict': STRICT_FLAG,
   '--checks': CHECKS_FLAG,
   '--sink-out': {
     value: 'DIR',
@@ -84,7 +85,7 @@ async function run(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   // The report is printed even when a file could not be written: the run may have taken long.
   const problems = unwritten.filter((problem) => problem !== null);
   if (problems.length > 0) return fail(problems.join('; '));
-  return ok(report.value.ok ? EXIT_OK : EXIT_FAILED);
+  return ok(exitCodeOf([report.value.outcome], args.has('--strict')));
 }
 
 function open(args: Args, io: Io, parts: Parts): Promise<Result<number>> | Result<number> {

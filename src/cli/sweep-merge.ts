@@ -1,10 +1,11 @@
 import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import type { Args } from './args.ts';
 import type { Io } from './io.ts';
 import type { SweepReport } from '../headless/sweep-report.ts';
 import { firstSeed, seedCount, Totals, WHOLE } from '../headless/sweep-report.ts';
-import { failureText, summaryText } from './sweep-text.ts';
+import { exitCodeOf, failureText, summaryText } from './sweep-text.ts';
 
 /** A failure with its steps and link has a few kilobytes, and a string holds twice as much as this. */
 const FILE_BYTES = 256 * 1_048_576;
@@ -16,7 +17,7 @@ interface Piece {
 }
 
 /** `sweep merge`: prints what the whole sweep would, from the reports of its shards. */
-export async function merge(paths: readonly string[], json: boolean, io: Io): Promise<Result<number>> {
+export async function merge(paths: readonly string[], args: Args, io: Io): Promise<Result<number>> {
   if (paths.length === 0) return fail('sweep merge: expected the files that `sweep --json` wrote');
   const pieces: Piece[] = [];
   for (const path of paths) {
@@ -35,8 +36,10 @@ export async function merge(paths: readonly string[], json: boolean, io: Io): Pr
   const coverage = { ...first.coverage, from, shard: WHOLE, empty: false, complete: true, next: null };
   const report = totals.report({ ...first, coverage });
   const failures = report.failures.map((failed) => failureText(failed, coverage.options.shrink));
-  await io.out(json ? `${JSON.stringify(report)}\n` : `${failures.join('')}${summaryText(report)}`);
-  return ok(report.ok ? 0 : 1);
+  await io.out(
+    args.has('--json') ? `${JSON.stringify(report)}\n` : `${failures.join('')}${summaryText(report)}`,
+  );
+  return ok(exitCodeOf(report, args.has('--strict')));
 }
 
 /** One report in any layout, or one on each line. */
@@ -149,7 +152,12 @@ const COVERAGE = fields({
 
 const REPORT = fields({
   ...{ scenario: text, seeds: whole, events: whole, nemesis: flag, mix: flag },
-  ...{ deeds: counts, agents: counts, paths: counts },
+  ...{
+    deeds: counts,
+    agents: counts,
+    paths: counts,
+    results: (value) => value === undefined || counts(value),
+  },
   failures: listOf(
     fields({
       seed: whole,

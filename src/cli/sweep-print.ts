@@ -61,7 +61,7 @@ export async function printJob(plan: SweepPlan, args: Args, io: Io): Promise<Res
   if (!scenario.ok) return scenario;
   const words = [
     ...['sweep', ...scenario.value, '--seeds', `${plan.from}..${plan.to}`],
-    ...flagWords(args, ['--nemesis', '--mix', '--shrink', '--base', '--progress']),
+    ...flagWords(args, ['--nemesis', '--mix', '--shrink', '--strict', '--base', '--progress']),
     ...(plan.options.checks === null ? [] : ['--checks', plan.options.checks.join(',')]),
     ...['--jobs', String(plan.jobs), '--json'],
   ];

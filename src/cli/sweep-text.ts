@@ -1,7 +1,9 @@
 import type { FailedSeed, Findings, Seeded, SweepReport } from '../headless/sweep-report.ts';
-import { seedCount } from '../headless/sweep-report.ts';
+import { provesNothing, seedCount } from '../headless/sweep-report.ts';
 import { formatMoment, US_PER_MS } from '../model/time.ts';
 import { caveatLines } from '../model/report.ts';
+import type { WhyNotJudged } from '../model/verdict.ts';
+import { EXIT_FAILED, EXIT_OK } from './command.ts';
 
 /** `withSteps`: after shrinking they are few. */
 export function failureText(failed: FailedSeed, withSteps: boolean): string {
@@ -15,18 +17,50 @@ const WARNED_SHOWN_MAX = 10;
 
 /** What follows the failures. */
 export function summaryText(report: SweepReport): string {
-  const { seeds, failures, damage, notJudged, coverage } = report;
+  const { seeds, judged, failures, damage, coverage } = report;
   const actions = Object.entries(report.deeds).sort(([, x], [, y]) => y - x);
   const paths = Object.entries(report.paths);
   const counts = report.nemesis || report.mix ? [actions, paths, Object.entries(report.agents)] : [paths];
-  const last = [
-    `${seeds} ${seeds === 1 ? 'seed' : 'seeds'}`,
+  const found = [
+    ...(judged < seeds ? [`${judged} judged`] : []),
     `${failures.length} ${failures.length === 1 ? 'failure' : 'failures'}`,
     ...(damage.length > 0 ? [`${seedsIn(damage).length} with damage`] : []),
-    ...(notJudged.length > 0 ? [`${seedsIn(notJudged).length} not fully judged`] : []),
     ...(coverage.complete ? [] : [`${seedCount(coverage, coverage.shard) - seeds} not run`]),
   ];
-  return `${warningLines(report)}${refusedLines(report)}${counts.map(countsLine).join('')}${last.join(', ')}\n`;
+  const all = `${seeds} ${seeds === 1 ? 'seed' : 'seeds'}`;
+  const last =
+    judged < seeds ? `${all}: ${found.join(', ')}; ${unjudgedText(report)}` : `${all}, ${found.join(', ')}`;
+  const degraded = report.results?.['degraded'] ?? 0;
+  const lines = [
+    ...counts.map(countsLine),
+    degraded === 0 ? '' : `${degraded} of the seeds ended degraded\n`,
+  ];
+  return `${warningLines(report)}${refusedLines(report)}${lines.join('')}${last}\n`;
+}
+
+const WHY: Readonly<Record<Exclude<WhyNotJudged, 'recovery'>, string>> = {
+  memory: 'the memory budget stopped the run',
+  script: 'commands were left',
+
+  idle: 'no check judged anything',
+  rest: 'the run did not come to rest',
+  check: 'a check could not finish',
+};
+
+/** With the first reason of each seed. */
+function unjudgedText({ seeds, judged, notJudged }: SweepReport): string {
+  const firsts = notJudged.filter(({ seed }, i) => notJudged[i - 1]?.seed !== seed);
+  // Reports of earlier versions give no reason.
+  const reasons = new Set(
+    firsts.map(({ why, words }) => (why === 'recovery' ? words.split(':')[0] : (WHY[why] ?? WHY.check))),
+  );
+  return `${seeds - judged} not judged (${[...reasons].join('; ')})`;
+}
+
+/** 1 for a failure, or where nothing was judged. With `--strict`, also for a seed that is degraded or not judged. */
+export function exitCodeOf(report: SweepReport, isStrict: boolean): number {
+  const isAllOk = report.judged === report.seeds && (report.results?.['degraded'] ?? 0) === 0;
+  return report.ok && !provesNothing(report) && (isAllOk || !isStrict) ? EXIT_OK : EXIT_FAILED;
 }
 
 function seedsIn(list: readonly Seeded<object>[]): number[] {

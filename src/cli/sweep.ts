@@ -10,7 +10,7 @@ import { baseOf, RELEASE } from '../headless/release.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { flagWords } from './args.ts';
 import type { Command } from './command.ts';
-import { BASE_FLAG, CHECKS_FLAG, PROGRESS_FLAG } from './flags.ts';
+import { BASE_FLAG, CHECKS_FLAG, PROGRESS_FLAG, STRICT_FLAG } from './flags.ts';
 import { Counter } from './counter.ts';
 import type { Io } from './io.ts';
 import { readChecks } from './judged-by.ts';
@@ -20,7 +20,7 @@ import { shellLine } from './shell.ts';
 import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from './source.ts';
 import { merge } from './sweep-merge.ts';
 import { printJob } from './sweep-print.ts';
-import { failureText, summaryText } from './sweep-text.ts';
+import { exitCodeOf, failureText, summaryText } from './sweep-text.ts';
 import { version } from './version.ts';
 
 const SWEEP_FLAGS: FlagSpec = {
@@ -41,6 +41,7 @@ const SWEEP_FLAGS: FlagSpec = {
   '--shrink': { about: 'Reduce each failure to a few commands that still cause it.' },
   '--base': BASE_FLAG,
   '--json': { about: 'Print the report as JSON. Failures are also printed on stderr as they are found.' },
+  '--strict': STRICT_FLAG,
   '--progress': PROGRESS_FLAG,
   '--shards': { value: 'N', about: 'With --print: split the job into this many shards.' },
   '--print': {
@@ -56,7 +57,7 @@ const SWEEP_FLAGS: FlagSpec = {
 export const SWEEP: Command = {
   name: 'sweep',
   summary: 'Run a scenario with many seeds and print each failure as a link.',
-  details: '`sweep merge` adds up the reports of all shards, and takes no flag but --json.',
+  details: '`sweep merge` adds up the reports of all shards, and takes no flags but --json and --strict.',
   usage: ['<scenario> --seeds 0..999', 'merge <file>…'],
   arguments: { ...ONE_SCENARIO.arguments, '<file>': 'The --json report of a shard; - is standard input.' },
   words: [1, Infinity],
@@ -74,9 +75,12 @@ export interface SweepPlan extends Sweep {
 async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const [first, ...rest] = args.positional;
   if (first === 'merge') {
-    const flag = Object.keys(SWEEP_FLAGS).find((each) => each !== '--json' && args.has(each));
-    if (flag !== undefined) return fail(`sweep merge: no flag ${flag} here; there is only --json`);
-    return merge(rest, args.has('--json'), io);
+    const flag = Object.keys(SWEEP_FLAGS).find(
+      (each) => each !== '--json' && each !== '--strict' && args.has(each),
+    );
+    if (flag !== undefined)
+      return fail(`sweep merge: no flag ${flag} here; there are only --json and --strict`);
+    return merge(rest, args, io);
   }
   if (rest.length > 0) return fail(`sweep: too much: ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
   const printing = ['--print', '--shards', '--image'].some((flag) => args.has(flag));
@@ -156,7 +160,7 @@ async function runSweep(
   const report = sweepReport(plan, totals, build);
   const { complete, next } = report.coverage;
   await io.out(json ? `${JSON.stringify(report)}\n` : summaryText(report));
-  if (complete || stop?.aborted !== true) return ok(report.ok ? 0 : 1);
+  if (complete || stop?.aborted !== true) return ok(exitCodeOf(report, args.has('--strict')));
   const flags = Object.keys(SWEEP_FLAGS).filter((flag) => flag !== '--seeds');
   const words = ['sweep', ...args.positional, '--seeds', `${next}..${to}`, ...flagWords(args, flags)];
   const again = shellLine([...(io.program ?? ['raftide']), ...words.map(withoutSecretsInText)]);

@@ -1,7 +1,7 @@
 import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
-import type { Trial } from '../engine/index.ts';
-import { doHuntJob, violatedIn } from '../engine/index.ts';
+import type { Shown, Trial } from '../engine/index.ts';
+import { doHuntJob, exhibitRun } from '../engine/index.ts';
 import type { SweepTask } from '../headless/sweep.ts';
 import { doSweep } from '../headless/sweep.ts';
 import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
@@ -43,7 +43,7 @@ export interface RaftBenchTask {
 export type SweepAnswer = Result<Trial>;
 
 /** Ids of the checks that were violated. */
-export type ExhibitAnswer = Result<readonly string[]>;
+export type ExhibitAnswer = Result<Shown>;
 
 /** A piece of long work that another thread can do: plain data there and back. */
 export type Task = FuzzTask | SweepTask | ExhibitTask | HuntTask | RaftBenchTask;
@@ -66,7 +66,7 @@ export function doTask(task: Task): AnswerOf<Task> {
     case 'raft-bench':
       return benchRaft(task.row, task.runs, cpuMs);
     case 'exhibit':
-      return violatedIn(task.scenario, task.wanted);
+      return exhibitRun(task.scenario, task.wanted);
     case 'hunt':
       return doHuntJob(task.job);
     case 'sweep':

@@ -1,4 +1,5 @@
 import type { NotJudgedReport, DamageReport } from '../model/report.ts';
+import type { WhyNotJudged } from '../model/verdict.ts';
 
 /** A range of seeds, both ends in it. */
 export interface Seeds {
@@ -60,6 +61,8 @@ export interface Findings {
   readonly deeds: Counts;
   readonly agents: Counts;
   readonly paths: Counts;
+  /** How many seeds had each result. Reports of earlier versions lack it. */
+  readonly results?: Counts;
 }
 
 /** What `sweep --json` prints. */
@@ -69,7 +72,18 @@ export interface SweepReport extends Findings {
   readonly mix: boolean;
   /** No seed that was run has failed. */
   readonly ok: boolean;
+  /** The seeds with nothing in `notJudged`. */
+  readonly judged: number;
   readonly coverage: Coverage;
+}
+
+/** Why a run proves nothing. One that was only short, or a check that gave up on a key, still proves something. */
+const VOID: readonly WhyNotJudged[] = ['memory', 'recovery', 'idle'];
+
+/** No seed of a whole sweep has shown anything. A shard says nothing of the others. */
+export function provesNothing({ seeds, notJudged, coverage }: SweepReport): boolean {
+  const voided = new Set(notJudged.filter(({ why }) => VOID.includes(why)).map(({ seed }) => seed));
+  return coverage.shard.of === 1 && seeds > 0 && voided.size === seeds;
 }
 
 /** The first seed from `from` on that belongs to the shard. */
@@ -93,6 +107,7 @@ export class Totals {
     deeds: new Map<string, number>(),
     agents: new Map<string, number>(),
     paths: new Map<string, number>(),
+    results: new Map<string, number>(),
   };
 
   add(more: Findings): void {
@@ -102,17 +117,25 @@ export class Totals {
     for (const each of more.damage) this.damage.push(each);
     for (const each of more.notJudged) this.notJudged.push(each);
     for (const each of more.refused) this.refused.push(each);
-    for (const field of ['deeds', 'agents', 'paths'] as const) {
+    for (const field of ['deeds', 'agents', 'paths', 'results'] as const) {
       const sums = this.counts[field];
-      for (const [name, count] of Object.entries(more[field])) sums.set(name, (sums.get(name) ?? 0) + count);
+      for (const [name, count] of Object.entries(more[field] ?? {}))
+        sums.set(name, (sums.get(name) ?? 0) + count);
     }
   }
 
-  report({ scenario, nemesis, mix, coverage }: Omit<SweepReport, keyof Findings | 'ok'>): SweepReport {
-    const { deeds: actions, agents, paths } = this.counts;
+  report({
+    scenario,
+    nemesis,
+    mix,
+    coverage,
+  }: Omit<SweepReport, keyof Findings | 'ok' | 'judged'>): SweepReport {
+    const { deeds: actions, agents, paths, results } = this.counts;
     return {
       ...{ scenario, seeds: this.seeds, events: this.events, nemesis, mix },
       ok: this.failures.length === 0,
+      judged: this.seeds - new Set(this.notJudged.map(({ seed }) => seed)).size,
+      results: byName(results),
       failures: bySeed(this.failures),
       damage: bySeed(this.damage),
       notJudged: bySeed(this.notJudged),

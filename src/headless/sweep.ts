@@ -53,6 +53,7 @@ export async function findingsOf(trial: Trial, base: string): Promise<Findings> 
   const { seed, events, actions, agents, paths } = trial;
   return {
     ...{ seeds: 1, events, deeds: actions, agents, paths },
+    results: { [trial.result]: 1 },
     failures: trial.failure === null ? [] : [await failedSeed(trial, base)],
     damage: trial.damage.map((caveat) => ({ seed, ...caveat })),
     notJudged: trial.notJudged.map((caveat) => ({ seed, ...caveat })),

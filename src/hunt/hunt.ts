@@ -5,7 +5,7 @@ import type { Counts, Played, RunJobs, StopFlag } from './job.ts';
 import { NOT_AT_REST } from './job.ts';
 import { Runner } from './runner.ts';
 import { Shrinker } from './shrink.ts';
-import type { Dot, Find, HuntPlan, HuntState } from './state.ts';
+import type { Dot, Failing, Find, HuntPlan, HuntState } from './state.ts';
 import type { PlannedTrial } from './trials.ts';
 import { Trials } from './trials.ts';
 
@@ -59,14 +59,30 @@ export async function hunt(
       });
       if (runner.halted) break;
     }
+    update({ shrunk: await withNoticed(shrinker.best, plan, runner) });
     if (plan.futures && !runner.halted)
       await exploreFutures(shrinker.best, { goal, checks }, runner, (futures) =>
         update({ phase: 'futures', futures }),
       );
   }
+  const unrelated: Find[] = [];
+  for (const each of state.unrelated) unrelated.push(await withNoticed(each, plan, runner));
   if (runner.problem !== null) return fail(runner.problem);
-  update({ phase: 'done', stopped: runner.halted });
+  update({ phase: 'done', unrelated, stopped: runner.halted });
   return ok(state);
+}
+
+async function withNoticed<F extends Failing>(failing: F, { goal }: HuntPlan, runner: Runner): Promise<F> {
+  let noticed: Failing['noticed'];
+  if (runner.halted) return failing;
+  await runner.each(
+    [{ scenario: failing.scenario, goal, nemesis: false, control: null, toEnd: true }],
+    (played) => {
+      noticed = played.noticed;
+      return true;
+    },
+  );
+  return { ...failing, noticed };
 }
 
 /** The state before the first trial. */

@@ -18,6 +18,8 @@ export interface HuntJob {
   readonly hold?: { readonly percent: number; readonly us: SimTime } | undefined;
   /** Ids of the checks that judge; all when absent. */
   readonly checks?: readonly string[] | undefined;
+  /** Looks for nothing: the run goes on to its end, and the answer has `noticed`. */
+  readonly toEnd?: boolean;
   /** A run that fails is repeated with these rules. */
   readonly control: RuleSet | null;
 }
@@ -63,6 +65,8 @@ export interface Played {
   readonly actions: Counts;
   /** How often each rare event happened, such as a merge or a snapshot. */
   readonly paths: Counts;
+  /** Of a job `toEnd`: the violated checks that a client, or the reader of a target, can see. */
+  readonly noticed?: readonly string[];
 }
 
 /** A failure means that the cluster cannot be built. */

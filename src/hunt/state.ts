@@ -50,6 +50,8 @@ export interface Failing {
   readonly scenario: ScenarioDoc;
   readonly finding: Finding;
   readonly print: RunPrint;
+  /** The checks that it violates by its end and that a client or a target's reader can see; absent until that is known. */
+  readonly noticed?: readonly string[] | undefined;
 }
 
 export interface Find extends Failing {
@@ -71,7 +73,7 @@ export interface Shrunk extends Failing {
 /** Whether the futures of a moment have the commands that come after it. */
 export type Later = 'dropped' | 'kept';
 
-/** The futures that branch from one moment. `futureDoc` gives the document of each. */
+/** The futures that branch from one moment. `futureScenario` gives the document of each. */
 export interface Branching {
   readonly at: SimTime;
   /** Whether each future fails. */

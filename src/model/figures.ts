@@ -1,3 +1,4 @@
+import type { Effect } from './outcome.ts';
 import type { Report } from './report.ts';
 
 /** A number that two reports have, or one of them. */
@@ -19,12 +20,23 @@ export interface Variant {
 export interface CompareReport extends Pick<Report, 'scenario' | 'seed'> {
   readonly a: Variant;
   readonly b: Variant;
+  /** What differs beyond chance; empty when nothing does. */
+  readonly effects: readonly Effect[];
+  /** Every number of both reports, judged by nobody. */
   readonly figures: readonly Figure[];
 }
 
-export function compareReport(a: Variant, b: Variant): CompareReport {
+export function compareReport(a: Variant, b: Variant, effects: readonly Effect[]): CompareReport {
   const { scenario, seed } = a.report;
-  return { scenario, seed, a, b, figures: figuresOf(a.report, b.report) };
+  const variantOf = ({ flags, report }: Variant) => ({ flags, report });
+  return {
+    scenario,
+    seed,
+    a: variantOf(a),
+    b: variantOf(b),
+    effects,
+    figures: figuresOf(a.report, b.report),
+  };
 }
 
 /** Said of the run as a whole or of this machine: nothing to compare. */

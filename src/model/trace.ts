@@ -22,7 +22,7 @@ export type { RegionChange } from './events/region.ts';
 /**
  * Everything observable, as one discriminated union: the truth from which checks, the log, charts and the
  * fingerprint are derived. Fields are flat (numbers, strings, booleans, null and arrays of these), so that a
- * record can be hashed, printed and sent as it is. Names are `room.what-happened`; each room's are in `events/`.
+ * record can be hashed, printed and sent as it is. Names are `area.what-happened`; each area's are in `events/`.
  *
  * `digest` is a 32-bit hash of a command, made once where the command is proposed.
  */

@@ -2,6 +2,8 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { readText } from '../dump/read/text.ts';
 import { createEngine } from '../engine/engine.ts';
+import { effectsBetween } from '../engine/index.ts';
+import type { ComparedRun } from '../engine/index.ts';
 import { askedFor, checkFaults, refusalLine } from '../headless/commands.ts';
 import type { InspectReport } from '../headless/inspect.ts';
 import { importByLabel, inspectReport, planBy } from '../headless/inspect.ts';
@@ -64,7 +66,7 @@ export interface InspectOptions {
   readonly price?: number;
 }
 
-/** Runs two variants of a scenario with the same seed, and puts every figure of their reports side by side. */
+/** Runs two variants of a scenario with the same seed, says what differs beyond chance, and puts every figure of their reports side by side. */
 export function compare(scenario: Scenario, options: CompareOptions): Result<CompareReport> {
   const given = read('options', shape.compareOptions, defined(options));
   if (!given.ok) return given;
@@ -74,7 +76,9 @@ export function compare(scenario: Scenario, options: CompareOptions): Result<Com
   const a = runVariant(start, given.value, given.value.a);
   if (!a.ok) return fail(`a: ${a.error}`);
   const b = runVariant(start, given.value, given.value.b);
-  return b.ok ? ok(compareReport(a.value, b.value)) : fail(`b: ${b.error}`);
+  if (!b.ok) return fail(`b: ${b.error}`);
+  const effects = effectsBetween(a.value.run, b.value.run);
+  return effects.ok ? ok(compareReport(a.value, b.value, effects.value)) : effects;
 }
 
 /** Runs a scenario with many seeds. Each failure comes with a link that replays it. */
@@ -145,7 +149,11 @@ function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<Scenar
     : fail(faulty);
 }
 
-function runVariant(start: ScenarioDoc, common: ReadOverrides, variant: Changes | string): Result<Variant> {
+function runVariant(
+  start: ScenarioDoc,
+  common: ReadOverrides,
+  variant: Changes | string,
+): Result<Variant & { readonly run: ComparedRun }> {
   const own = typeof variant === 'string' ? parseChanges(variant) : ok(variant);
   if (!own.ok) return own;
   const both = (kind: keyof Changes) => [...common[kind], ...own.value[kind]];
@@ -164,8 +172,10 @@ function runVariant(start: ScenarioDoc, common: ReadOverrides, variant: Changes 
   const asked = askedFor(scenario.value);
   const refused = engine.refusals.find((refusal) => asked.has(formatTimed(refusal)));
   if (refused !== undefined) return fail(refusalLine(refused));
+  const report = engine.report();
   return ok({
     flags: typeof variant === 'string' ? variant : formatChanges(variant),
-    report: engine.report(),
+    report,
+    run: { ...report, scenario: scenario.value },
   });
 }

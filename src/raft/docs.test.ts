@@ -1,11 +1,11 @@
-/** Everything that this room offers says what it is: its units, its errors, its source. */
+/** Everything that this folder offers says what it is: its units, its errors, its source. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 const here = import.meta.dirname;
 
-/** Names that `index.ts` passes on: what other rooms see. */
+/** Names that `index.ts` passes on: what other folders see. */
 const offered = new Set(
   [...readFileSync(join(here, 'index.ts'), 'utf8').matchAll(/export (?:type )?\{([^}]*)\}/g)].flatMap(
     ([, list]) => (list as string).split(',').map((name) => name.trim()),
@@ -14,7 +14,7 @@ const offered = new Set(
 
 /**
  * What lacks a docstring: exported declarations, methods and getters of exported classes, and the fields of interfaces
- * that other rooms see. Relies on the formatter for indentation.
+ * that other folders see. Relies on the formatter for indentation.
  */
 function undocumented(source: string): string[] {
   const lines = source.split('\n').filter((line) => !/^\s*\/\/ prettier-ignore/.test(line));

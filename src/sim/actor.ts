@@ -5,7 +5,7 @@ import type { TraceEvent } from '../model/trace.ts';
 
 /** A message between processes. A frozen plain object; `bytes` is its size on the wire. */
 export interface Message {
-  /** `room.verb`, e.g. `raft.batch`, `raw.put`, `pd.tso-request`. */
+  /** `area.verb`, e.g. `raft.batch`, `raw.put`, `pd.tso-request`. */
   readonly kind: string;
   readonly bytes: number;
 }

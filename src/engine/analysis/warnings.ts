@@ -80,7 +80,8 @@ function stuckWarning({ id, state, lagMs, sinceMs, why, restarts }: Delivery): s
   const since = `since ${formatMoment(Math.round((sinceMs ?? 0) * US_PER_MS))}`;
   const reason = why === null ? '' : `: ${put(why, english)}`;
   if (sinceMs === null) return `changefeed ${id} is ${lag}${reason}`;
-  if (state !== 'behind') return `changefeed ${id} is ${state} ${since}, and ${lag}${reason}`;
+  if (state !== 'behind')
+    return `changefeed ${id} has been in the state ${state} ${since}, and is ${lag}${reason}`;
   return `changefeed ${id} has been in error ${since}, with ${counted(restarts, 'restart')}, and is ${lag}${reason}`;
 }
 

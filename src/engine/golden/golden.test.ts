@@ -27,7 +27,7 @@ interface Golden {
 /** Long enough for elections, the first captured changes and, in the matrix, the whole run. */
 const UNTIL_MS = 10_000;
 
-/** Stories that together use every room: these are also taken apart and copied in the middle. */
+/** Stories that together use every subsystem: these are also taken apart and copied in the middle. */
 const THOROUGH: ReadonlySet<string> = new Set([
   'first-light',
   'rawkv-case-2-between',

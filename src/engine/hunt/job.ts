@@ -1,7 +1,7 @@
 import { AssertionError, must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import type { Finding, HuntAnswer, HuntJob } from '../../hunt/job.ts';
-import { GOAL_MET, kindOf } from '../../hunt/job.ts';
+import { GOAL_MET } from '../../hunt/job.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
@@ -10,7 +10,7 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import { RarePaths } from '../sweep/rare-paths.ts';
-import { runTrial } from '../sweep/trial.ts';
+import { actionCounts, runTrial } from '../sweep/trial.ts';
 
 /** A failing run goes on for so long: enough to watch the damage, and for a smaller run to fail a little later. */
 const AFTER_FAILURE_US = 2 * US_PER_S;
@@ -18,6 +18,7 @@ const ROUND_END_US = 100 * US_PER_MS;
 
 /** Does one job of a hunt: the run, and its control if it fails. */
 export function doHuntJob(job: HuntJob): HuntAnswer {
+  if (job.toEnd === true) return playToEnd(job);
   const answer = play(job);
   if (!answer.ok || job.control === null) return answer;
   const { scenario, finding, events } = answer.value;
@@ -25,6 +26,23 @@ export function doHuntJob(job: HuntJob): HuntAnswer {
   const control = play({ ...job, scenario: { ...scenario, rules: job.control }, nemesis: false });
   if (!control.ok) return control;
   return ok({ ...answer.value, control: control.value.finding, events: events + control.value.events });
+}
+
+/** With every check, and on past the first violation: only that shows whether anybody would have noticed. */
+function playToEnd({ scenario }: HuntJob): HuntAnswer {
+  const built = createEngine({ ...scenario, stopOnViolation: false }, { history: false });
+  if (!built.ok) return built;
+  const engine = built.value;
+  try {
+    engine.advance(scenario.untilUs);
+  } catch (error) {
+    if (!(error instanceof AssertionError)) throw error;
+  }
+  const { safety } = engine.report().outcome;
+  return ok({
+    ...{ scenario, finding: null, control: null, print: engine.print(0), events: engine.events },
+    ...{ refused: [], actions: {}, paths: {}, noticed: safety.noticed },
+  });
 }
 
 /** The nemesis, and the wait for a run to come to rest, are a trial's work. What it finds is replayed, as a link would. */
@@ -71,11 +89,7 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntAnswer {
   engine.onRecord = ({ event }) => paths.observe(event);
   const finding = findingOf(engine, job);
   const refused = engine.refusals.map(({ id }) => Number(id.slice(1)) - 1);
-  const actions: Record<string, number> = {};
-  for (const [i, command] of scenario.commands.entries()) {
-    const name = kindOf(command);
-    if (command.at <= engine.at && !refused.includes(i)) actions[name] = (actions[name] ?? 0) + 1;
-  }
+
   return ok({
     scenario: finding === null ? scenario : cut(scenario, finding),
     finding,
@@ -83,7 +97,7 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntAnswer {
     print: engine.print(finding?.at ?? 0),
     events: engine.events,
     refused,
-    actions,
+    actions: actionCounts(engine),
     paths: paths.tally,
   });
 }

@@ -1,6 +1,9 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
+import { tellOutcome } from '../../model/tell-outcome.ts';
+import { english } from '../../model/words/index.ts';
+import { put } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { createEngine } from '../engine.ts';
 
@@ -10,11 +13,16 @@ const LOOK_EVERY_US = 100_000;
 /** What is said in place of a check when a rule that is off breaks the simulator itself. */
 const BROKEN = 'assertion';
 
-/**
- * Ids of the checks that a run of `scenario` violates, each once, in the order of time. The run ends soon after one of
- * `wanted`, else with the document. Error: the cluster cannot be built.
- */
-export function violatedIn(scenario: ScenarioDoc, wanted: readonly string[] = []): Result<readonly string[]> {
+/** What a run came to. */
+export interface Shown {
+  /** Ids of the checks that it violated, each once, in the order of time. */
+  readonly violated: readonly string[];
+  /** Its outcome in English, if that is `degraded`. */
+  readonly trouble: string | null;
+}
+
+/** The run ends soon after one of `wanted` is violated, else with the document. Fails when the cluster cannot be built. */
+export function exhibitRun(scenario: ScenarioDoc, wanted: readonly string[] = []): Result<Shown> {
   const built = createEngine(scenario, { history: false });
   if (!built.ok) return built;
   const engine = built.value;
@@ -31,7 +39,16 @@ export function violatedIn(scenario: ScenarioDoc, wanted: readonly string[] = []
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error;
     look();
-    found.add(BROKEN);
+    return ok({ violated: [...found, BROKEN], trouble: null });
   }
-  return ok([...found]);
+  const { outcome } = engine.report();
+  const sentences =
+    outcome.result === 'degraded' ? tellOutcome(outcome).map((each) => put(each, english)) : null;
+  return ok({ violated: [...found], trouble: sentences?.join(' ') ?? null });
+}
+
+/** The same, for whoever wants only the checks. */
+export function violatedIn(scenario: ScenarioDoc, wanted: readonly string[] = []): Result<readonly string[]> {
+  const shown = exhibitRun(scenario, wanted);
+  return shown.ok ? ok(shown.value.violated) : shown;
 }

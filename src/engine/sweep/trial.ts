@@ -1,6 +1,7 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
+import type { RunResult } from '../../model/outcome.ts';
 import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
@@ -35,7 +36,8 @@ const UNSETTLED: readonly string[] = ['not-drained', 'replicas-differ'];
 export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
   readonly seed: number;
   readonly failure: Failure | null;
-  /** With every command, load and setting that chance has drawn; replays the trial. Null when nothing failed, unless `keepDoc` asks for it. */
+  readonly result: RunResult;
+  /** With every command, load and setting that chance has drawn; replays the trial. Null when nothing failed, unless `keepScenario` asks for it. */
   readonly scenario: ScenarioDoc | null;
   /** For the link to the failure. */
   readonly print: RunPrint;
@@ -88,16 +90,21 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
     nemesis?.observe(record);
   };
   const failure = catchingAssertions(engine, () => {
-    if (chance !== null) trouble(engine, chance);
+    if (chance !== null) {
+      engine.expectCommands(true);
+      trouble(engine, chance);
+      engine.expectCommands(false);
+    }
     if (mustRest || mix !== null) settle(engine, { ...scenario, commands: judged.commands }, chance);
     else engine.advance(judged.untilUs);
     return verdict(engine, mustRest);
   });
   const { doc: played } = engine;
-  const { damage, notJudged, replication } = engine.report();
+  const { outcome, damage, notJudged, replication } = engine.report();
   return ok({
     seed: scenario.seed,
     failure,
+    result: failure === null ? outcome.result : 'broken',
     damage,
     notJudged,
     scenario:
@@ -108,7 +115,7 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
     events: engine.events,
     commands: played.commands.length,
     swarm: nemesis?.names ?? [],
-    actions: actionCounts(played.commands),
+    actions: actionCounts(engine),
     agents:
       nemesis === null || scenario.config.replication.mode === 'leader'
         ? {}
@@ -121,8 +128,16 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
 
 /** The scenario as a trial plays it: it stops at a violation, and its load ends with the trouble. */
 function scenarioToJudge(scenario: ScenarioDoc, mix: Mix | null, nemesis: Nemesis | null): ScenarioDoc {
+  // Healing may make the run longer, but not its script.
+  const commands = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
   // Replicas still have to hear what is committed, so it goes on when drained.
-  const judged: ScenarioDoc = { ...scenario, stopOnViolation: true, stopWhenDrained: false, beats: [] };
+  const judged: ScenarioDoc = {
+    ...scenario,
+    stopOnViolation: true,
+    stopWhenDrained: false,
+    beats: [],
+    commands,
+  };
   if (mix !== null) {
     const workload = scenario.workload.map((spec) => endingBy(lightened(spec), mix.untilUs));
     return { ...judged, untilUs: mix.healedByUs, commands: [], workload };
@@ -158,9 +173,11 @@ function catchingAssertions(engine: Engine, play: () => Failure | null): Failure
   }
 }
 
-function actionCounts(commands: ScenarioDoc['commands']): Readonly<Record<string, number>> {
+/** Of the commands that were carried out. */
+export function actionCounts({ doc: { commands }, at, refusals }: Engine): Readonly<Record<string, number>> {
   const actions: Record<string, number> = {};
-  for (const command of commands) {
+  for (const [i, command] of commands.entries()) {
+    if (command.at > at || refusals.some(({ id }) => id === `c${i + 1}`)) continue;
     const name = command.do === 'fault' ? command.fault : command.do;
     actions[name] = (actions[name] ?? 0) + 1;
   }
@@ -221,7 +238,7 @@ function trouble(engine: Engine, nemesis: Troublemaker): void {
     if (nemesis.nextAt >= endUs) break;
     if (engine.doc.commands.length >= LIMITS.commands - COMMANDS_FOR_HEALING) return nemesis.heal(engine);
     nemesis.strike(engine);
-    if (engine.drained) endUs = Math.min(endUs, engine.at + IDLE_TROUBLE_US);
+    if (engine.hasBeenQuiet) endUs = Math.min(endUs, engine.at + IDLE_TROUBLE_US);
   }
   nemesis.heal(engine);
 }
@@ -230,6 +247,8 @@ function verdict(engine: Engine, mustRest: boolean): Failure | null {
   const violation = engine.violations[0];
   if (violation !== undefined)
     return { id: violation.check, words: put(violation.says, english), at: violation.at };
+  // The report names it as not judged.
+  if (engine.state === 'full') return null;
   if (mustRest && !engine.atRest) {
     return {
       id: 'not-drained',

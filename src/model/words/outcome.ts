@@ -78,7 +78,7 @@ export function regionsNamed(regions: readonly RegionId[]): string {
 }
 
 export const outcomeWords: WordsFor<OutcomeSentences> = {
-  'delivery.gave-up': (why, error) => `${why}; the last one: ${error}`,
+  'delivery.gave-up': (why, error) => `${why}; the last error: ${error}`,
   'delivery.not-created': 'no owner has created it',
   'delivery.source-removed': (changefeed) => `changefeed ${changefeed} was removed`,
   'delivery.source-unreadable': (changefeed) =>

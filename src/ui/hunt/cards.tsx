@@ -150,6 +150,7 @@ function Tried({ actions }: { actions: Counts }) {
 export function DamageCard({ shown: { state, harm, plan } }: { shown: Session }) {
   const words = say.hunt.damage;
   const finding = state.shrunk?.finding;
+  const noticed = state.shrunk?.noticed;
   const says = harm?.says ?? finding?.says ?? null;
   const { goal } = plan;
   const found =
@@ -168,6 +169,9 @@ export function DamageCard({ shown: { state, harm, plan } }: { shown: Session })
         <p className="hunt-harm" title={what}>
           {what}
         </p>
+      )}
+      {(finding?.says ?? null) !== null && noticed !== undefined && (
+        <p>{noticed.length === 0 ? words.unnoticed : words.noticed}</p>
       )}
       {state.find?.control === 'clean' && (
         <p>

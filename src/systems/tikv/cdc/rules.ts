@@ -1,7 +1,7 @@
 import { extraRuleOn, ruleOn } from '../../../model/config.ts';
 import type { RuleSet } from '../../../model/config.ts';
 
-/** The rules this room knows, read once. */
+/** The rules this folder knows, read once. */
 export interface CdcRules {
   readonly fifoEndpoint: boolean;
   readonly checkLeader: boolean;

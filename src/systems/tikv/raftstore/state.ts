@@ -71,7 +71,7 @@ export interface StoreOptions {
   readonly rng: Rng;
 }
 
-/** The rules this room knows, read once. */
+/** The rules this folder knows, read once. */
 export interface StoreRules {
   readonly flushLeader: boolean;
   readonly flushMerge: boolean;

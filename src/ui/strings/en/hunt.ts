@@ -59,6 +59,8 @@ export const hunt = {
       waiting: 'none yet',
       at: (moment: string) => `first at ${moment}`,
       above: (lag: string, seconds: number) => `${lag} above ${seconds} s`,
+      noticed: 'A client or target could notice.',
+      unnoticed: 'No client or target noticed: only an internal invariant broke.',
       control: 'With the rule on, the same steps do no harm.',
     },
     futures: {

@@ -52,6 +52,8 @@ export const hunt: Said<typeof english> = {
       waiting: '暂无',
       at: (moment) => `最早出现在 ${moment}`,
       above: (lag, seconds) => `${lag}超过 ${seconds} s`,
+      noticed: '客户端或目标系统能够察觉。',
+      unnoticed: '客户端和目标系统都没有察觉：只是内部的不变式被破坏了。',
       control: '开启规则后，同样的步骤不会造成损害。',
     },
     futures: {

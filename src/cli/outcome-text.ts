@@ -1,0 +1,188 @@
+import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
+import { isStuck, lengthMs, PAIRS } from '../model/outcome.ts';
+import { counted, grouped, span } from '../model/words/amounts.ts';
+import { english } from '../model/words/index.ts';
+import { regionsNamed } from '../model/words/outcome.ts';
+import { put } from '../model/words/statement.ts';
+import { EXIT_FAILED, EXIT_OK } from './command.ts';
+import { table } from './table.ts';
+
+/** Prints the engine's outcome and its effects. Nothing here judges a run. */
+
+const GAPS_SHOWN = 4;
+const FOLLOWERS_NAMED = 2;
+
+export function exitCodeOf(outcomes: readonly Outcome[], isStrict: boolean): number {
+  const fails = ({ result }: Outcome) => result === 'broken' || (isStrict && result !== 'ok');
+  return outcomes.some(fails) ? EXIT_FAILED : EXIT_OK;
+}
+
+/** How `run` ends: safety, service, delivery, and the result in one line. */
+export function outcomeText(outcome: Outcome): string {
+  const { safety, delivery } = outcome;
+  const held = safety.violated.length === 0 ? 'and held' : `${safety.violated.length} violated`;
+  const titled = (title: string, lines: readonly string[]) =>
+    lines.map((line, i) => [i === 0 ? title : '', line]);
+  const rows = [
+    [
+      'safety',
+      safety.judged === 0
+        ? 'no check judged this run'
+        : `${counted(safety.judged, 'check')} judged this run, ${held}`,
+    ],
+    ...titled('service', serviceLines(outcome)),
+    ...titled('delivery', delivery.map(deliveryLine)),
+  ];
+  return `${table(rows)}\n${resultLine(outcome)}`;
+}
+
+function serviceLines({ service, atMs }: Outcome): string[] {
+  const { offered, answered, failed, waiting, oldestWaitingMs, withoutServiceMs, gaps } = service;
+  const oldest = oldestWaitingMs === null ? '' : ` (the oldest ${span(oldestWaitingMs)})`;
+  const counts = `${counted(offered, 'write')}: ${grouped(answered)} answered, ${grouped(failed)} failed, ${grouped(waiting)} still waiting${oldest}`;
+  if (gaps.length === 0) return [counts];
+  const isOpen = (gap: Gap) => (gap.untilMs === null ? 1 : 0);
+  const shown = gaps
+    .toSorted((a, b) => isOpen(b) - isOpen(a) || lengthMs(b, atMs) - lengthMs(a, atMs))
+    .slice(0, GAPS_SHOWN)
+    .sort((a, b) => a.fromMs - b.fromMs);
+  const [zone = null, otherZone] = new Set(shown.map((gap) => gap.zone));
+  const from = (each: Gap['zone']) => (each === null ? '' : ` from ${each}`);
+  const list = shown.map((gap) => gapText(gap, otherZone === undefined ? '' : from(gap.zone)));
+  if (gaps.length > shown.length) list.push(`and ${gaps.length - shown.length} shorter`);
+  const whose = otherZone === undefined && zone !== null ? `,${from(zone)}` : '';
+  return [counts, `no service for ${span(withoutServiceMs)} of ${span(atMs)}${whose}: ${list.join(', ')}`];
+}
+
+function gapText({ regions, fromMs, untilMs, cause }: Gap, whose: string): string {
+  const keys = regions.length === 0 ? 'all keys' : regionsNamed(regions);
+  const when =
+    untilMs === null ? `since ${moment(fromMs)}` : `at ${moment(fromMs)} for ${span(untilMs - fromMs)}`;
+  return `${cause === 'client' ? 'a stopped client' : keys}${whose} ${when}`;
+}
+
+function deliveryLine(each: Delivery): string {
+  const { id, kind, state, lagMs, starting, lacking, wrong, lost, sinceMs, restarts, why } = each;
+  const hasError = sinceMs !== null && (state === 'following' || state === 'behind');
+  const since = sinceMs === null ? '' : ` since ${moment(sinceMs)}`;
+  const lack = lacking === 0 ? 'lacks nothing' : `lacks changes of ${counted(lacking ?? 0, 'key')}`;
+  const parts = [
+    `${kind === 'view' ? 'view ' : ''}${id} ${starting && state === 'following' ? 'starting' : state}${hasError ? '' : since}`,
+    ...(lagMs === null ? [] : [`${span(lagMs)} ${kind === 'view' ? 'old' : 'behind'}`]),
+    // One that is stuck may owe a schema change or a watermark, which are no keys.
+    ...(lacking === null || (lacking === 0 && isStuck(each)) ? [] : [lack]),
+    ...(wrong > 0 ? [`${counted(wrong, 'key')} wrong`] : []),
+    ...(lost > 0 ? [`${grouped(lost)} lost`] : []),
+    ...(hasError ? [`in error${since}`] : []),
+    ...(restarts > 0 ? [counted(restarts, 'restart')] : []),
+  ];
+  return `${parts.join(', ')}${why === null ? '' : `: ${put(why, english)}`}`;
+}
+
+export function resultLine(outcome: Outcome): string {
+  const { result, safety, notJudged } = outcome;
+  switch (result) {
+    case 'broken':
+      return `NOT ok: ${safety.violated.join(', ')} violated`;
+    case 'degraded':
+      return `degraded: no promise was broken, but ${troublesOf(outcome).join(', and ')}`;
+    case 'unjudged':
+      return `not judged: ${notJudged.map(({ says }) => put(says, english)).join('; ')}`;
+    case 'ok':
+      return `ok: ${[`${counted(safety.judged, 'check')} held`, ...wellOf(outcome)].join(', ')}`;
+  }
+}
+
+function troublesOf({ service, delivery, damage, lost, atMs }: Outcome): string[] {
+  const { failed, waiting, stalled, blockedThreads, failedReads, gaps } = service;
+  const open = gaps.filter(({ untilMs }) => untilMs === null);
+  const isWaiting = open.some(({ cause }) => cause === 'silence' || cause === 'wait');
+  const longestMs = Math.max(0, ...open.map((gap) => lengthMs(gap, atMs)));
+  const stall = isWaiting
+    ? `${counted(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`
+    : `service has been away for ${span(longestMs)}`;
+  const views = delivery.filter((each) => each.kind === 'view' && isStuck(each));
+  const troubles = [
+    stalled && stall,
+    failed > 0 && `${counted(failed, 'write')} failed`,
+    failedReads > 0 && `${counted(failedReads, 'read')} failed`,
+    blockedThreads > 0 && `${counted(blockedThreads, 'thread')} ${blockedThreads === 1 ? 'is' : 'are'} stuck`,
+    ...delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)).map(stuckText),
+    views.length > 0 && `${counted(views.length, 'view')} ${views.length === 1 ? 'does' : 'do'} not follow`,
+    ...delivery.map(({ id, wrong }) => wrong > 0 && `the target of ${id} has ${counted(wrong, 'wrong key')}`),
+    damage.length > 0 && `data was ${lost > 0 ? 'lost' : 'damaged'} by choice (see above)`,
+  ];
+  return troubles.filter((trouble) => trouble !== false);
+}
+
+function stuckText({ id, state, lagMs }: Delivery): string {
+  if (state === 'behind') return `${id} is ${span(lagMs ?? 0)} behind`;
+  return `${id} ${state === 'failed' ? 'has failed' : 'is stopped'}`;
+}
+
+function wellOf({ service: { offered, waiting }, delivery }: Outcome): string[] {
+  const answered =
+    waiting === 0
+      ? 'every write was answered'
+      : `every write was answered but ${grouped(waiting)} still under way`;
+  const following = delivery.filter(({ state }) => state === 'following');
+  const starting = following.filter((each) => each.starting);
+  const listed = (some: readonly Delivery[], one: string, many: string): string[] => {
+    if (some.length === 0) return [];
+    const names = some.length > FOLLOWERS_NAMED ? namesOfKinds(some) : some.map(({ id }) => id);
+    return [`${names.join(' and ')} ${some.length === 1 ? one : many}`];
+  };
+  return [
+    offered === 0 ? 'no write was made' : answered,
+    ...listed(
+      following.filter((each) => !each.starting),
+      'follows',
+      'follow',
+    ),
+    ...listed(starting, 'is starting', 'are starting'),
+  ];
+}
+
+function namesOfKinds(some: readonly Delivery[]): string[] {
+  return (['changefeed', 'view'] as const).flatMap((kind) => {
+    const { length } = some.filter((each) => each.kind === kind);
+    return length === 0 ? [] : [counted(length, kind)];
+  });
+}
+
+/** How `compare` ends: a line for what is better in b, and then one for what is worse. */
+export function effectsText(effects: readonly Effect[], a: Outcome, b: Outcome): string {
+  const isCertain = ({ figure }: Effect) => figure === 'violation' || figure === 'lost';
+  const lines = (['better', 'worse'] as const).flatMap((way) =>
+    [false, true].flatMap((certain) => {
+      const some = effects.filter(
+        (each) => each.b > each.a === (way === 'worse') && isCertain(each) === certain,
+      );
+      const pairs = certain ? '' : ` in ${PAIRS} of ${PAIRS} pairs of runs`;
+      return some.length === 0 ? [] : [`b is ${way}${pairs}: ${some.map(effectText).join('; ')}`];
+    }),
+  );
+  if (lines.length > 0) return lines.join('\n');
+  if (a.result !== b.result)
+    return `no difference beyond chance in writes or lag, but a is ${a.result} and b is ${b.result}`;
+  return `no difference beyond chance${a.result === 'ok' ? '' : `: both are ${a.result}`}`;
+}
+
+function effectText({ figure, subject, a, b }: Effect): string {
+  switch (figure) {
+    case 'withoutService':
+      return `${span(b)} without service, not ${span(a)}`;
+    case 'latency':
+      return `writes take ${span(b)} on average, not ${span(a)}`;
+    case 'lag':
+      return `${subject} up to ${span(b)} behind, not ${span(a)}`;
+    case 'lost':
+      return `${counted(b, 'acknowledged change')} lost, not ${grouped(a)}`;
+    case 'violation':
+      return `${counted(b, 'violation')} of ${subject}, not ${grouped(a)}`;
+  }
+}
+
+function moment(ms: number): string {
+  return `${(ms / 1_000).toFixed(3)} s`;
+}
