@@ -1,6 +1,6 @@
 import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
-import { ok } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
 import { createEngine, effectsBetween } from '../engine/index.ts';
 import type { Effect } from '../model/outcome.ts';
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
@@ -18,7 +18,7 @@ const HORIZON_US = 8 * US_PER_S;
 const FALSE_BLAME_MAX = 0.05;
 const MISSED_MAX = 0.1;
 
-export interface BlameCase {
+interface BlameCase {
   readonly story: string;
   readonly do: string;
   readonly costs: Cost;
@@ -26,7 +26,7 @@ export interface BlameCase {
   readonly windowS: number | null;
 }
 
-export const BLAME_CASES: readonly BlameCase[] = [
+const BLAME_CASES: readonly BlameCase[] = [
   ...listOf(CLICKS, null),
   ...WINDOWS.flatMap(([seconds, cases]) => listOf(cases, seconds)),
 ];
@@ -76,7 +76,7 @@ interface Judged extends BlameCase {
   readonly isMissed: boolean;
 }
 
-export function judge(each: BlameCase): Result<Judged> {
+function judge(each: BlameCase): Result<Judged> {
   const found = effectsOf(each);
   if (!found.ok) return found;
   const effects = found.value;
@@ -98,14 +98,16 @@ function effectsOf({ story, do: command, windowS }: BlameCase): Result<readonly 
   const { commands } = changed.value;
   const index = commands.findIndex((each, i) => JSON.stringify(each) !== JSON.stringify(without.commands[i]));
   const { at } = must(commands[index], 'the command of a case');
+  const built = createEngine(changed.value, { history: true, checks: [] });
+  if (!built.ok) return built;
+  built.value.advance(at);
+  if (built.value.refusals.some(({ id }) => id === `c${index + 1}`))
+    return fail(`${story}: ${command} was refused`);
   if (windowS !== null) {
     const outcome = { atMs: (at + windowS * US_PER_S) / US_PER_MS, lost: 0 };
     const runOf = (scenario: ScenarioDoc) => ({ scenario, checks: [], outcome });
     return effectsBetween(runOf(without), runOf(changed.value));
   }
-  const built = createEngine(changed.value, { history: true, checks: [] });
-  if (!built.ok) return built;
-  built.value.advance(at);
   const experiment = built.value.experiment({ commands: [index], horizonUs: HORIZON_US });
   while (!experiment.advance(Infinity, Infinity));
   return ok(must(experiment.view(Infinity).effects, 'the effects of an experiment that is done'));

@@ -154,7 +154,7 @@ export const WINDOWS: readonly (readonly [seconds: number, cases: BlameCases])[]
       delivery: {
         'first-light': ['at=3s pause process=r-store-101'],
         'ckpt-whole-way': ['at=3s pause process=mv-meta'],
-        'a-store-dies': ['at=6s kill process=etcd-1'],
+        'a-store-dies': ['at=6s fault id=z fault=cut-link from=capture-a to=r-store-101'],
       },
       writes: {
         'first-light': [
@@ -181,7 +181,7 @@ export const WINDOWS: readonly (readonly [seconds: number, cases: BlameCases])[]
         'a-store-dies': ['at=2s reroll salt=8', 'at=3.2s pdConfig name=max-store-down-time value=31m'],
       },
       delivery: {
-        'first-light': ['at=8s pauseChangefeed changefeed=cf-1', 'at=30s kill process=etcd-1'],
+        'first-light': ['at=8s pauseChangefeed changefeed=cf-1', 'at=30s pause process=r-store-101'],
         'a-store-dies': ['at=10s fault id=z fault=stall-disk process=r-store-101'],
       },
       writes: {

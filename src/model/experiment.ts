@@ -23,7 +23,7 @@ export interface Figures {
   readonly withoutServiceUs: number;
   /** The mean of the writes that did not wait; null with too few of them. */
   readonly latencyUs: number | null;
-  /** Of each changefeed and view, by its id in the outcome: the present lag and the worst. */
+  /** Of each changefeed and view, by its id in the outcome: the present lag, which is 0 once it has ended, and the worst. */
   readonly lags: readonly { readonly id: string; readonly us: number; readonly worstUs: number }[];
   readonly writes: number;
   /** Writes that took longer than distance explains, and those of them that are still under way. */

@@ -86,7 +86,7 @@ export interface Gap {
 }
 
 /**
- * - `silence`: a write waited, and no other one to these keys was answered meanwhile.
+ * - `silence`: a write waited, and no other one to these keys was answered after the first tenth of that time.
  * - `wait`: a write waited while others were answered, or it was answered in the end.
  * - `no-majority`, `no-leader`: the Regions were stopped, whether or not anybody wrote to them.
  * - `client`: a client with work to do was down or paused.

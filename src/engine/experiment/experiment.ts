@@ -134,7 +134,7 @@ export class Experiment {
 
     const { reached } = runs;
     const isCalm = this.compare() && reached - (this.caughtUpAt ?? -Infinity) >= CONFIRMED_US;
-    const isSettled = isCalm && reached - lastAt >= this.observedUs;
+    const isSettled = isCalm && reached - lastAt >= this.observedUs && !this.isReliefPending;
     if (!isSettled && !runs.hasEnded && reached - lastAt < this.spec.horizonUs) return reached >= until;
     const { twins, differences } = runs.upTo(reached, this.ranges);
     this.closedAt = reached;
@@ -202,13 +202,27 @@ export class Experiment {
     if (agreed === null || !this.isDecided) return null;
     const [region, other] = ranges;
     const subject = region === undefined || other !== undefined ? 'regions' : `region:${region.id}`;
-    const shift = shiftOf(subject, agreed.twins);
+    const shift = shiftOf(subject, agreed.twins, this.runs.upTo(this.runs.reached, ranges).twins);
     const differences = agreed.differences.filter(({ figure }) => figure !== 'latency' || shift.length === 0);
     return [...harmOf(origin.harmAt(this.from - 1), origin.harmAt(to)), ...differences, ...shift];
   }
 
   private get isPending(): boolean {
     return this.operators.size + this.jobs.size > 0 || this.runs.with.run.conductor.rolling !== null;
+  }
+
+  /** The run without the commands is still worse off, but not yet by enough to tell. */
+  private get isReliefPending(): boolean {
+    const { runs } = this;
+    const { with: own, without, differences } = runs.upTo(runs.reached, []);
+    const differs = (figure: Effect['figure'], subject: string | null) =>
+      differences.some((each) => each.figure === figure && each.subject === subject);
+    if (runs.without.run.watch.service.hasOpenGap(runs.reached) && !differs('withoutService', null))
+      return true;
+    return without.lags.some(
+      ({ id, us }) =>
+        us > (own.lags.find((lag) => lag.id === id)?.us || Infinity) + LAG_MIN_US && !differs('lag', id),
+    );
   }
 
   private lookBefore(): void {
@@ -219,6 +233,7 @@ export class Experiment {
       spans: frame.captures.flatMap(({ process, spans }) => spans.map((span) => ({ ...span, process }))),
     };
     const named = this.commands.flatMap((command) => ('region' in command ? [command.region] : []));
+    for (const command of this.commands) if (command.do === 'mergeRegion') named.push(command.target);
     this.ranges.push(...regions.filter(({ id }) => named.includes(id)));
   }
 

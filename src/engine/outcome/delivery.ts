@@ -12,11 +12,10 @@ import { part } from '../parts/index.ts';
 import type { Run } from '../run/run.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { ownerRow } from '../servers/changefeeds.ts';
-import type { ViewPosition } from '../streaming/delivery.ts';
+import type { ViewPosition } from '../streaming/index.ts';
 import { isInError, usualStepUs } from './positions.ts';
 
-/** A new owner or leader takes about this many election timeouts to get a changefeed going again. */
-const ELECTIONS = 3;
+/** A checkpoint that is so much later than usual has stalled. */
 const OVERDUE_US = 500_000;
 
 /** What the checks know of targets. */
@@ -103,7 +102,7 @@ function conditionOf(
 }
 
 function isOverdue({ watch }: Run, lag: number, stepUs: number): boolean {
-  return lag > ELECTIONS * watch.patience.electionUs + 2 * stepUs;
+  return lag > watch.patience.lagUs + 2 * stepUs;
 }
 
 function lacksSomething({ watch }: Run, upTo: Ts): boolean {

@@ -23,6 +23,7 @@ export const ALL_KEYS: Keys = { startKey: '', endKey: '', regions: [] };
 /** Older ones are dropped from the list. Their time still counts. */
 const CLOSED_MAX = 200;
 const SPANS_MAX = 256;
+const SILENCE_MARGIN = 0.1;
 
 /** The gaps that are over, and the length of the union of all gaps. */
 export class Gaps {
@@ -35,7 +36,7 @@ export class Gaps {
 
   close(gap: Interval, now: SimTime): void {
     this.cover(gap.from, now);
-    mergeInto(this.closed, { ...gap, until: now });
+    mergeInto(this.closed, { ...gap, until: now }, now);
     if (this.closed.length > CLOSED_MAX) this.closed.shift();
   }
 
@@ -62,9 +63,9 @@ export class Gaps {
   }
 
   /** The closed ones together with those that are open, by their beginnings. */
-  list(open: readonly Interval[]): Gap[] {
+  list(open: readonly Interval[], now: SimTime): Gap[] {
     const all = this.closed.slice();
-    for (const gap of open) mergeInto(all, gap);
+    for (const gap of open) mergeInto(all, gap, now);
     return all.sort((a, b) => a.from - b.from).map(gapOf);
   }
 
@@ -78,7 +79,7 @@ export class Gaps {
 }
 
 /** `gap` ends last, and absorbs those that overlap it. */
-function mergeInto(gaps: Interval[], gap: Interval): void {
+function mergeInto(gaps: Interval[], gap: Interval, now: SimTime): void {
   let merged = gap;
   for (let i = gaps.length - 1; i >= 0; i--) {
     const other = gaps[i] as Interval;
@@ -90,10 +91,21 @@ function mergeInto(gaps: Interval[], gap: Interval): void {
       ...hullOf(other, merged),
       regions: [...new Set([...other.regions, ...merged.regions])].sort((a, b) => a - b),
       from: Math.min(other.from, merged.from),
-      cause: other.cause === 'wait' ? 'wait' : merged.cause,
+      cause:
+        other.cause === 'wait' ? causeOf(other.from, other.until ?? now, now, merged.cause) : merged.cause,
     };
   }
   gaps.push(merged);
+}
+
+/** The last answer came at `answeredAt`. Those that were on their way when a gap began do not break its silence. */
+export function causeOf(
+  from: SimTime,
+  answeredAt: SimTime,
+  now: SimTime,
+  otherwise: GapCause = 'silence',
+): GapCause {
+  return answeredAt - from > SILENCE_MARGIN * (now - from) ? 'wait' : otherwise;
 }
 
 /** A wait for all keys would otherwise stretch the gap of one Region over the whole key space. */

@@ -38,12 +38,9 @@ export class Meter {
     const { run, ended, worstLags } = this;
     const { now } = run.world;
     const { service, patience } = run.watch;
-    const lags = [...lagsOf(run)].map(([id, us]) => ({
-      id,
-      us,
-      worstUs: Math.max(us, worstLags.get(id) ?? 0),
-    }));
-    for (const { id, worstUs } of lags) worstLags.set(id, worstUs);
+    const present = lagsOf(run);
+    for (const [id, us] of present) worstLags.set(id, Math.max(us, worstLags.get(id) ?? 0));
+    const lags = [...worstLags].map(([id, worstUs]) => ({ id, us: present.get(id) ?? 0, worstUs }));
     const ages = service.ages(now);
     const waiting = ages.filter((us) => us > patience.waitsUs).length;
     const quick = ended.count - ended.waited;

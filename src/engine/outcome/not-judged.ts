@@ -3,7 +3,7 @@ import { isStuck, SECOND_CLUSTER } from '../../model/outcome.ts';
 import type { Caveat, WhyNotJudged } from '../../model/verdict.ts';
 import type { CaveatStatement } from '../../model/words/caveats.ts';
 import type { Standing } from '../analysis/findings.ts';
-import { isRecovering } from '../recovery/failover.ts';
+import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 
 const RECOVERIES: readonly string[] = ['recover', 'switchover', 'restore'];
@@ -16,7 +16,7 @@ export function caveatsOf(run: Run, standing: Standing, delivery: readonly Deliv
   const ofChecks = standing.caveats.filter(
     ({ unfinishedBy }) => unfinishedBy === undefined || stuck.some(({ id }) => id === unfinishedBy),
   );
-  const isIdle = standing.checks.every(({ evaluations }) => evaluations === 0);
+  const isIdle = run.world.now === 0 || standing.checks.every(({ evaluations }) => evaluations === 0);
   return [
     ...stoppedEarly(run),
     ...unfinishedRecovery(run, standing),

@@ -1,15 +1,27 @@
 import { waitsUsOf } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 
-/** The two times by which a run is judged. They follow from its distances and its timers. */
+/** A new owner or leader takes about this many election timeouts to get a changefeed going again. */
+const ELECTIONS = 3;
+
+/** The times by which a run is judged. They follow from its distances and its timers. */
 export interface Patience {
   /** A write that takes longer has waited for something other than distance. */
   readonly waitsUs: number;
   /** The shortest election timeout. Service that is away for longer has stalled. */
   readonly electionUs: number;
+  /** With a greater lag than this and two of its usual steps, a changefeed or view is behind. */
+  readonly lagUs: number;
 }
 
 export function patienceOf(scenario: ScenarioDoc): Patience {
-  const { electionTicks, tickUs } = scenario.config.raft;
-  return { waitsUs: waitsUsOf(scenario), electionUs: electionTicks * tickUs };
+  const { raft, ticdc, causalTs } = scenario.config;
+  const electionUs = raft.electionTicks * raft.tickUs;
+  // These two hold a healthy changefeed back. They decide only where they are long and Raft's timers are short.
+  const heldBackUs = ticdc.safeIntervalUs + causalTs.allocAheadUs;
+  return {
+    waitsUs: waitsUsOf(scenario),
+    electionUs,
+    lagUs: Math.max(ELECTIONS * electionUs, 2 * heldBackUs),
+  };
 }

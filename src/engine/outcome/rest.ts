@@ -1,7 +1,7 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
 import type { SimTime } from '../../model/time.ts';
-import { isRecovering } from '../recovery/failover.ts';
+import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 import { isAnythingUnderWay } from './under-way.ts';
 

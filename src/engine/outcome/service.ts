@@ -13,7 +13,7 @@ import type { World } from '../../sim/world.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { regionAt } from '../servers/pd.ts';
 import type { Interval, Keys } from './gaps.ts';
-import { ALL_KEYS, Gaps } from './gaps.ts';
+import { ALL_KEYS, causeOf, Gaps } from './gaps.ts';
 import type { Patience } from './patience.ts';
 import { Outages } from './outages.ts';
 
@@ -31,8 +31,8 @@ interface OpenWrite {
   readonly key: string;
   /** What it was waiting for at the last sample; null until it is slow. */
   readonly awaited: (Keys & { readonly zone: ZoneId }) | null;
-  /** Another write to those keys has been answered meanwhile. */
-  readonly isOvertaken: boolean;
+  /** When another write to those keys was last answered; `at` if none was. */
+  readonly overtakenAt: SimTime;
 }
 
 /** Only the oldest writes decide what is said, and an overloaded run has thousands. */
@@ -75,7 +75,7 @@ export class ServiceMeter {
       return;
     }
     const { client, request, op, key } = event;
-    this.open.set(request, { client, at: world.now, key, awaited: null, isOvertaken: false });
+    this.open.set(request, { client, at: world.now, key, awaited: null, overtakenAt: world.now });
     tell({ is: 'began', n: this.events++, at: world.now, request, op, key });
   }
 
@@ -158,7 +158,7 @@ export class ServiceMeter {
       oldestWaitingMs: ages[0] === undefined ? null : ages[0] / US_PER_MS,
       latency: quantilesOf(latency),
       withoutServiceMs: this.withoutServiceUs(now) / US_PER_MS,
-      gaps: this.gaps.list(open),
+      gaps: this.gaps.list(open, now),
       stalled: now - this.openSince(now) > this.patience.electionUs,
       threads: clients.reduce((sum, process) => sum + clientActor(process).threads, 0),
       blockedThreads: clients.reduce((sum, process) => sum + this.blockedIn(process, now), 0),
@@ -215,7 +215,7 @@ export class ServiceMeter {
     if (isAnswered) this.answered++;
     else this.failed++;
     if (tookUs > this.patience.waitsUs)
-      this.gaps.close(gapOf({ ...write, isOvertaken: write.isOvertaken || isAnswered }, world), now);
+      this.gaps.close(gapOf(isAnswered ? { ...write, overtakenAt: now } : write, world), now);
     if (isAnswered && this.hasSlowWrite(now)) this.noteOvertaken(write, world);
     tell({ is: 'ended', n: this.events++, at: now, request, how, tookUs });
   }
@@ -227,8 +227,8 @@ export class ServiceMeter {
     for (const [request, write] of this.open) {
       const { awaited } = write;
       if (awaited === null || ++watched > WATCHED_MAX) return;
-      if (!write.isOvertaken && awaited.zone === zone && rangeContains(awaited, key))
-        this.open.set(request, { ...write, isOvertaken: true });
+      if (awaited.zone === zone && rangeContains(awaited, key))
+        this.open.set(request, { ...write, overtakenAt: world.now });
     }
   }
 
@@ -284,10 +284,10 @@ export class ServiceMeter {
   }
 }
 
-function gapOf({ client, at, key, awaited, isOvertaken }: OpenWrite, world: World): Interval {
+function gapOf({ client, at, key, awaited, overtakenAt }: OpenWrite, world: World): Interval {
   const process = world.process(client);
   const keys = awaited ?? keysAt(encodeRawKey(key), process, world);
-  return { ...keys, zone: process.zone, from: at, until: null, cause: isOvertaken ? 'wait' : 'silence' };
+  return { ...keys, zone: process.zone, from: at, until: null, cause: causeOf(at, overtakenAt, world.now) };
 }
 
 /** The Region of an encoded key; all keys for a write that waits for a timestamp. */

@@ -13,7 +13,7 @@ import { Positions } from '../outcome/positions.ts';
 import { RESTLESS } from '../outcome/rest.ts';
 import type { Rest } from '../outcome/rest.ts';
 import { ServiceMeter } from '../outcome/service.ts';
-import { changefeedIntoDatabase } from '../recovery/tools.ts';
+import { changefeedIntoDatabase } from '../recovery/index.ts';
 import { Beats } from './beats.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { Memory } from './memory.ts';

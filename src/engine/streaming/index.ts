@@ -3,4 +3,4 @@ export { STREAM_HANDLERS } from './actions.ts';
 export { addStreams } from './cluster.ts';
 export { streamRows } from './rows.ts';
 export { StreamStats } from './stats.ts';
-export { viewPositions } from './delivery.ts';
+export { viewPositions, type ViewPosition } from './delivery.ts';

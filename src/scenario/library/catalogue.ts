@@ -61,6 +61,8 @@ export interface StoryRow {
   /** Search terms beyond those of its topic, the most specific first. */
   readonly keywords?: readonly string[];
   readonly staging?: Staging;
+  /** Why its run ends `degraded` on purpose. Every other story ends `ok`. */
+  readonly degradedBy?: string;
 }
 
 /** In the order of watching: by topic, then by level. */
@@ -128,7 +130,12 @@ const ROWS = {
   },
   'merge-meets-transfer': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
   'merge-restart': { topic: 'regions', level: 'intermediate', subject: 'cluster' },
-  'old-term-entry': { topic: 'regions', level: 'advanced', subject: 'log' },
+  'old-term-entry': {
+    topic: 'regions',
+    level: 'advanced',
+    subject: 'log',
+    degradedBy: 'The puts of the old term time out.',
+  },
   'joint-halves': {
     topic: 'regions',
     level: 'advanced',
@@ -147,6 +154,7 @@ const ROWS = {
     level: 'advanced',
     subject: 'key',
     keywords: ['split brain', 'linearizability'],
+    degradedBy: 'A put is sent to a store that does not lead, and is refused.',
   },
   'lease-in-merge': { topic: 'regions', level: 'advanced', subject: 'key', keywords: ['linearizability'] },
   'merge-generations': { topic: 'regions', level: 'advanced', subject: 'cluster' },
@@ -174,8 +182,18 @@ const ROWS = {
   'h8-lock-after-ts': { topic: 'timestamps', level: 'intermediate', subject: 'tide' },
   'h2-flush-too-late': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h3-flush-too-early': { topic: 'timestamps', level: 'advanced', subject: 'tide' },
-  'h4a-stamped-before-elected': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
-  'h4b-stamped-then-deposed': { topic: 'timestamps', level: 'advanced', subject: 'tide' },
+  'h4a-stamped-before-elected': {
+    topic: 'timestamps',
+    level: 'advanced',
+    subject: 'clocks',
+    degradedBy: 'A put is sent to a store that does not lead yet, and is refused.',
+  },
+  'h4b-stamped-then-deposed': {
+    topic: 'timestamps',
+    level: 'advanced',
+    subject: 'tide',
+    degradedBy: 'The put at the deposed leader times out.',
+  },
   'h6-merge-on-one-store': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'h7-snapshot-without-max-ts': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
   'hlc-unapplied': { topic: 'timestamps', level: 'advanced', subject: 'clocks' },
@@ -186,10 +204,25 @@ const ROWS = {
   'pd-late-save': { topic: 'timestamps', level: 'advanced', subject: 'clocks', keywords: ['fencing'] },
 
   'txn-bank': { topic: 'txn', level: 'beginner', subject: 'accounts' },
-  'half-committed': { topic: 'txn', level: 'intermediate', subject: 'accounts' },
+  'half-committed': {
+    topic: 'txn',
+    level: 'intermediate',
+    subject: 'accounts',
+    degradedBy: 'The client dies in the middle of a commit.',
+  },
   'async-commit': { topic: 'txn', level: 'intermediate', subject: 'accounts' },
-  'txn-lock-holds-resolved-ts': { topic: 'txn', level: 'intermediate', subject: 'tide' },
-  'stuck-lock': { topic: 'txn', level: 'intermediate', subject: 'tide' },
+  'txn-lock-holds-resolved-ts': {
+    topic: 'txn',
+    level: 'intermediate',
+    subject: 'tide',
+    degradedBy: 'The client dies with transactions open.',
+  },
+  'stuck-lock': {
+    topic: 'txn',
+    level: 'intermediate',
+    subject: 'tide',
+    degradedBy: 'A client dies with transactions open.',
+  },
   'late-lock': { topic: 'txn', level: 'advanced', subject: 'accounts' },
   'locks-before-feed': { topic: 'txn', level: 'advanced', subject: 'tide' },
   'old-observation': { topic: 'txn', level: 'advanced', subject: 'copies' },
@@ -206,7 +239,12 @@ const ROWS = {
     keywords: ['split brain', 'fencing'],
   },
   'span-hot-key': { topic: 'capture', level: 'intermediate', subject: 'spans' },
-  'two-feeds': { topic: 'capture', level: 'intermediate', subject: 'tide' },
+  'two-feeds': {
+    topic: 'capture',
+    level: 'intermediate',
+    subject: 'tide',
+    degradedBy: 'One changefeed stays paused.',
+  },
   'one-lock-holds-all': { topic: 'capture', level: 'intermediate', subject: 'tide', keywords: ['watermark'] },
   'stuck-quorum': { topic: 'capture', level: 'intermediate', subject: 'tide', keywords: ['watermark'] },
   'slow-capture': { topic: 'capture', level: 'intermediate', subject: 'tide', keywords: ['backpressure'] },
@@ -248,16 +286,47 @@ const ROWS = {
   'ddl-every-kind': { topic: 'schemas', level: 'beginner', subject: 'gate' },
   'ddl-job-lock': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
   'ddl-column-first': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
-  'ddl-no-way-back': { topic: 'schemas', level: 'intermediate', subject: 'gate' },
+  'ddl-no-way-back': {
+    topic: 'schemas',
+    level: 'intermediate',
+    subject: 'gate',
+    degradedBy: 'The disaster loses the newest transactions.',
+  },
   'ddl-lost-alter': { topic: 'schemas', level: 'advanced', subject: 'gate' },
   'ddl-truncated-twice': { topic: 'schemas', level: 'advanced', subject: 'gate' },
   'ddl-paused-midway': { topic: 'schemas', level: 'advanced', subject: 'gate' },
 
-  'dr-nothing': { topic: 'disaster', level: 'beginner', subject: 'accounts' },
-  'dr-syncpoint': { topic: 'disaster', level: 'beginner', subject: 'accounts' },
-  'dr-undo': { topic: 'disaster', level: 'beginner', subject: 'accounts' },
-  'dr-redo': { topic: 'disaster', level: 'beginner', subject: 'accounts' },
-  'dr-flashback': { topic: 'disaster', level: 'intermediate', subject: 'accounts', keywords: ['PITR'] },
+  'dr-nothing': {
+    topic: 'disaster',
+    level: 'beginner',
+    subject: 'accounts',
+    degradedBy: 'Nobody recovers from the disaster.',
+  },
+  'dr-syncpoint': {
+    topic: 'disaster',
+    level: 'beginner',
+    subject: 'accounts',
+    degradedBy: 'Nobody recovers from the disaster.',
+  },
+  'dr-undo': {
+    topic: 'disaster',
+    level: 'beginner',
+    subject: 'accounts',
+    degradedBy: 'The disaster loses the newest transactions.',
+  },
+  'dr-redo': {
+    topic: 'disaster',
+    level: 'beginner',
+    subject: 'accounts',
+    degradedBy: 'The disaster loses the newest transactions.',
+  },
+  'dr-flashback': {
+    topic: 'disaster',
+    level: 'intermediate',
+    subject: 'accounts',
+    keywords: ['PITR'],
+    degradedBy: 'The disaster loses the newest transactions.',
+  },
   'dr-switchover': { topic: 'disaster', level: 'intermediate', subject: 'accounts' },
   'br-restore-then-follow': {
     topic: 'disaster',
@@ -265,7 +334,13 @@ const ROWS = {
     subject: 'copies',
     keywords: ['PITR'],
   },
-  'dr-gc-too-short': { topic: 'disaster', level: 'intermediate', subject: 'accounts', keywords: ['GC'] },
+  'dr-gc-too-short': {
+    topic: 'disaster',
+    level: 'intermediate',
+    subject: 'accounts',
+    keywords: ['GC'],
+    degradedBy: 'The recovery gives up, since its snapshot has been collected.',
+  },
   'dr-store-outage': { topic: 'disaster', level: 'advanced', subject: 'tide' },
   'dr-syncpoint-race': { topic: 'disaster', level: 'advanced', subject: 'spans' },
 

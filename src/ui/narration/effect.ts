@@ -47,7 +47,7 @@ export function effectWords(experiment: Decided, frame: Frame, circumstances: Ci
   const lasting =
     serviceWords(experiment, frame, circumstances) ??
     lagWords(experiment, frame) ??
-    latencyWords(experiment, circumstances);
+    latencyWords(experiment, frame, circumstances);
   const sentences = [isWorse(lost) ? words.lost(lost.b - lost.a) : null, lasting].filter(
     (each) => each !== null,
   );
@@ -110,13 +110,14 @@ function lagWords({ effects, pair }: Decided, frame: Frame): string | null {
   );
 }
 
-function latencyWords(experiment: Decided, { clientZone }: Circumstances): string | null {
+function latencyWords(experiment: Decided, frame: Frame, { clientZone }: Circumstances): string | null {
   const effect = effectOn(experiment, 'latency');
   if (effect === undefined) return null;
   const words = say.story.effects;
   const { subject, a, b } = effect;
   const { length } = experiment.pair.retries;
-  const region = /^region:(\d+)$/.exec(subject ?? '')?.[1] ?? null;
+  // A Region that was merged away has no name any more.
+  const region = frame.regions.find(({ id }) => subject === `region:${id}`)?.id ?? null;
   const first =
     subject === null
       ? words.averaged(b * US_PER_MS, a * US_PER_MS)

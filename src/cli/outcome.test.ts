@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest';
+import type { CompareReport } from '../model/figures.ts';
+import type { SweepReport } from '../headless/sweep-report.ts';
+import type { HuntReport } from './hunt-report.ts';
+import { cli } from './testing.ts';
+
+const BARE = ['first-light', '--set', 'commands=[]', '--until', '15s'];
+const CUT = 'at=5s fault id=f fault=cut-link from=client-1 to=store-2';
+const real = (...argv: string[]) => cli(argv, { real: true });
+const lastLines = (text: string, count = 1) => text.trimEnd().split('\n').slice(-count).join('\n');
+
+describe('run', () => {
+  test('ends with safety, service, delivery and the result', async () => {
+    const { code, out } = await real('run', ...BARE, '--do', CUT);
+    expect([code, lastLines(out, 5)]).toEqual([
+      0,
+      [
+        'safety    28 checks judged this run, and held',
+        'service   135 writes: 131 answered, 0 failed, 4 still waiting (the oldest 9.9 s)',
+        '          no service for 9.9 s of 15 s, from az-1: Region 2 since 5.081 s, Region 5 since 5.560 s',
+        'delivery  cf-1 following, 1.2 s behind, lacks nothing',
+        'degraded: no promise was broken, but 4 writes still wait',
+      ].join('\n'),
+    ]);
+  });
+
+  test.each([
+    [BARE, 0, 'ok: 28 checks held, every write was answered, cf-1 follows'],
+    [[...BARE, '--do', CUT], 1, 'degraded: no promise was broken, but 4 writes still wait'],
+    [['rawkv-case-1', '--until', '1s'], 1, 'not judged: the run did not come to rest before its end'],
+  ])('--strict %j exits with %i', async (words, code, last) => {
+    const strict = await real('run', ...words, '--strict');
+    expect([strict.code, lastLines(strict.out), (await real('run', ...words)).code]).toEqual([code, last, 0]);
+  });
+});
+
+describe('compare', () => {
+  test('calls an outage worse', async () => {
+    const words = ['compare', ...BARE, '--a', '', '--b', `--do '${CUT}'`];
+    const { code, out } = await real(...words, '--strict');
+    expect([code, lastLines(out)]).toEqual([
+      1,
+      'b is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s',
+    ]);
+    const report = JSON.parse((await real(...words, '--json')).out) as CompareReport;
+    expect([Object.keys(report.a), report.effects.map(({ figure }) => figure)]).toEqual([
+      ['flags', 'report'],
+      ['withoutService'],
+    ]);
+  });
+
+  test('does not call chance a difference, nor two outages well', async () => {
+    const reroll = ['--a', '', '--b', "--do 'at=8s reroll salt=1'"];
+    expect(lastLines((await real('compare', ...BARE, ...reroll)).out)).toBe('no difference beyond chance');
+    expect(lastLines((await real('compare', ...BARE, '--do', CUT, ...reroll)).out)).toBe(
+      'no difference beyond chance: both are degraded',
+    );
+  });
+});
+
+describe('sweep', () => {
+  test('says how many seeds it judged', async () => {
+    const { code, out } = await real('sweep', 'dr-undo', '--seeds', '0..7', '--nemesis');
+    expect([code, lastLines(out)]).toEqual([
+      0,
+      '8 seeds: 3 judged, 0 failures, 8 with damage; 5 not judged (the recovery gave up)',
+    ]);
+  });
+
+  test('fails when memory stopped every seed; a shard does not, and their merge does', async () => {
+    const load = {
+      kind: 'mixed',
+      id: 'load',
+      threads: 4,
+      keys: 8,
+      thinkUs: '20ms',
+      readPercent: 0,
+      valueBytes: 1_000_000,
+    };
+    const cluster = { captures: [{ az: 'az-1' }], changefeeds: [{ id: 'cf-1', sink: 'blackhole://' }] };
+    const commands = [{ at: '20s', do: 'kill', process: 'store-1' }];
+    const files = {
+      'large.json': JSON.stringify({
+        v: 1,
+        id: 'large',
+        cluster,
+        workload: [load],
+        commands,
+        untilUs: '60s',
+      }),
+    };
+    const words = ['sweep', 'large.json', '--seeds', '0..1', '--json'];
+    const shards = await Promise.all(
+      ['0/2', '1/2'].map((shard) => cli([...words, '--shard', shard], { files })),
+    );
+    const merged = await cli(['sweep', 'merge', 'all', '--json'], {
+      files: { all: shards.map(({ out }) => out).join('') },
+    });
+    expect([...shards, merged].map(({ code }) => code)).toEqual([0, 0, 1]);
+    expect(JSON.parse(merged.out) as SweepReport).toMatchObject({
+      ok: true,
+      seeds: 2,
+      judged: 0,
+      failures: [],
+    });
+    expect((JSON.parse(merged.out) as SweepReport).deeds).toEqual({});
+  });
+
+  test('a run that was only short fails nothing; --strict fails on a degraded seed', async () => {
+    const words = ['sweep', ...BARE, '--seeds', '0', '--do', CUT];
+    expect([(await real(...words)).code, (await real(...words, '--strict')).code]).toEqual([0, 1]);
+    expect((await real('sweep', 'first-light', '--until', '0.5s', '--seeds', '0..1')).code).toBe(0);
+  });
+});
+
+test('a hunt says whether anybody could notice its find', async () => {
+  const words = ['--budget', '200000', '--jobs', '1'];
+  const { out } = await real('hunt', '--off', 'R-FLUSH-LEADER', ...words);
+  expect(out).toContain('No client or target noticed: only an internal invariant broke.');
+  const seen = JSON.parse((await real('hunt', '--off', 'R-SORT', ...words, '--json')).out) as HuntReport;
+  expect(seen.found?.noticed).toContain('sink-order');
+});

@@ -1,0 +1,124 @@
+import { describe, expect, test } from 'vitest';
+import { withRule } from '../../scenario/rules/index.ts';
+import { storyOf } from '../testing.ts';
+import { bare, deliveryOf, played, sentencesOf } from './testing.ts';
+
+test('ordinary lag under load is no warning', () => {
+  const report = played(bare('ckpt-whole-way', 12)).report();
+  expect(report).toMatchObject({ outcome: { result: 'ok' }, warnings: [], notJudged: [] });
+  expect(report.outcome.delivery.map(({ state }) => state)).toEqual(Array(5).fill('following'));
+});
+
+test('a changefeed without captures is behind, and has the lag of the report', () => {
+  const report = played(bare('first-light', 15), [
+    '3s kill process=capture-a',
+    '3s kill process=capture-b',
+  ]).report();
+  expect(report.outcome.result).toBe('degraded');
+  expect(deliveryOf(report.outcome, 'cf-1')).toMatchObject({
+    lagMs: report.changefeeds[0]?.checkpointLagMs,
+    wrong: 0,
+  });
+  expect(sentencesOf(report.outcome)).toBe(
+    'Every write was answered, but the second cluster is 13.2 s behind and lacks changes of 89 keys.',
+  );
+  expect(report.notJudged).toMatchObject([{ why: 'check', check: 'downstream-equality' }]);
+});
+
+test('before its first checkpoint a changefeed lags by its age', () => {
+  const { outcome } = played(bare('txn-bank', 8), ['0.1s kill process=capture-a']).report();
+  expect(deliveryOf(outcome, 'cf-1')).toMatchObject({ state: 'behind', starting: true, lacking: null });
+  expect(deliveryOf(outcome, 'cf-1').lagMs).toBeGreaterThan(5_000);
+});
+
+test('one that has failed says since when and why', () => {
+  const create = '12s createChangefeed changefeed=cf-2 startTs=1s sink=blackhole://';
+  const { outcome, warnings } = played(
+    bare('collected-too-early', 25),
+    [create],
+    ['stopWhenDrained=false'],
+  ).report();
+  expect(outcome.delivery.map(({ state }) => state)).toEqual(['following', 'failed']);
+  expect(sentencesOf(outcome)).toContain('Changefeed cf-2 failed at 12 s: ErrStartTsBeforeGC');
+  expect(warnings).toEqual([
+    expect.stringMatching(/^changefeed cf-2 has been in the state failed since 12\.0\d+ s/),
+  ]);
+});
+
+test('one that restarts for ever says since when and why', () => {
+  const story = storyOf('ddl-lost-alter', { seed: 9 });
+  const { outcome } = played({ ...story, rules: withRule(story.rules, 'R-DDL-RESUME', false) }).report();
+  expect(outcome.result).toBe('degraded');
+  expect(sentencesOf(outcome)).toMatch(/has been in error since 9\.1 s, with \d restarts: .*unknown column/);
+});
+
+test('views are behind when their own cluster stops', () => {
+  const { outcome } = played(bare('ckpt-whole-way', 12), ['3s kill process=mv-meta']).report();
+  expect(outcome.result).toBe('degraded');
+  expect(sentencesOf(outcome)).toContain('Four views are 10.6 s old, although their changefeed follows.');
+});
+
+test('views are not blamed for a protocol that they cannot read', () => {
+  const report = played(bare('ckpt-view-fails', 9), [
+    '2s pauseChangefeed changefeed=cf-1',
+    '2.5s updateChangefeed changefeed=cf-1 sink=kafka://kafka-1:9092/bank?protocol=open-protocol',
+    '3s resumeChangefeed changefeed=cf-1',
+  ]).report();
+  expect([report.ok, report.outcome.result]).toEqual([true, 'degraded']);
+  expect(report.damage[0]?.cause).toContain('updateChangefeed');
+  expect(sentencesOf(report.outcome)).toContain('Six views have stopped: changefeed cf-1 was updated');
+});
+
+test('skipped changes are lost', () => {
+  const script = [
+    '2s pauseChangefeed changefeed=cf-1',
+    '3s resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=now',
+  ];
+  const { outcome } = played(bare('sql-sink', 10), script).report();
+  expect(outcome.result).toBe('degraded');
+  expect(deliveryOf(outcome, 'cf-1').lost).toBeGreaterThan(0);
+});
+
+describe('a former writer leaves wrong rows in a database', () => {
+  const settings = (endAt: string) => [
+    'cluster.captures=[{"az":"az-1"},{"az":"az-2"}]',
+    'cluster.changefeeds=[{"id":"cf-1","sink":"mysql://root@mysql-1:3306/?safe-mode=true"}]',
+    `workload=[{"kind":"bank","id":"bank","accounts":40,"endAtUs":${endAt},"thinkUs":200000,"lockTtlMs":500}]`,
+    'stopWhenDrained=false',
+  ];
+  const faults = [
+    '3s fault id=f fault=slow-link from=capture-a to=mysql-1 addUs=7s',
+    '3.5s fault id=g fault=cut-link from=capture-a to=etcd-1',
+  ];
+
+  test('they are found although another changefeed keeps the run from draining', () => {
+    const other = [
+      '1s createChangefeed changefeed=cf-2 sink=blackhole://',
+      '2s pauseChangefeed changefeed=cf-2',
+    ];
+    const report = played(bare('sql-sink', 16), [...faults, ...other], settings('5500000')).report();
+    expect(report).toMatchObject({
+      ok: false,
+      drained: false,
+      outcome: { safety: { noticed: ['target-contents'] } },
+    });
+    expect(deliveryOf(report.outcome, 'cf-1').wrong).toBeGreaterThan(0);
+  });
+
+  test('under endless load they count as wrong', () => {
+    const { outcome } = played(bare('sql-sink', 11.5), faults, settings('0')).report();
+    expect(outcome.result).toBe('degraded');
+    expect(deliveryOf(outcome, 'cf-1').wrong).toBeGreaterThan(0);
+  });
+});
+
+test('the second cluster is compared once its own changefeed has caught up', () => {
+  const story = storyOf('rawkv-case-1', { stopWhenDrained: false, untilUs: 8_000_000 });
+  const other = [
+    '0.2s createChangefeed changefeed=cf-2 sink=blackhole://',
+    '0.4s pauseChangefeed changefeed=cf-2',
+  ];
+  const { drained, checks } = played(story, other).report();
+  expect(drained).toBe(false);
+  expect(checks.find(({ id }) => id === 'downstream-equality')?.evaluations).toBeGreaterThan(0);
+});

@@ -1,0 +1,89 @@
+import { describe, expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { effectsBetween } from '../index.ts';
+import { engineAt, storyOf } from '../testing.ts';
+import { bare, changed, played } from './testing.ts';
+
+/** What the page finds for a click. */
+function click(story: string, line: string) {
+  const without = storyOf(story);
+  const scenario = changed(without, [line]);
+  const index = scenario.commands.findIndex(
+    (command, i) => JSON.stringify(command) !== JSON.stringify(without.commands[i]),
+  );
+  const experiment = engineAt(scenario, must(scenario.commands[index], 'the click').at).experiment({
+    commands: [index],
+    horizonUs: 8_000_000,
+  });
+  while (!experiment.advance(Infinity, 5_000)) expect(experiment.view(Infinity).effects).toBeNull();
+  return experiment.view(Infinity);
+}
+
+describe('a click', () => {
+  test('is not blamed for chance during an election', () => {
+    const salts = [1, 2, 3, 4].map((salt) => click('first-light', `55.9s reroll salt=${salt}`));
+    expect(salts.map(({ effects }) => effects)).toEqual([[], [], [], []]);
+    expect(salts.some(({ pair }) => pair.with.waited !== pair.without.waited)).toBe(true);
+  });
+
+  test('costs latency although no write waits', () => {
+    const { effects } = click(
+      'first-light',
+      '3s fault id=z fault=slow-link from=client-1 to=store-2 addUs=10ms',
+    );
+    expect(effects).toEqual([
+      { figure: 'latency', subject: null, a: expect.closeTo(3.2, 0), b: expect.closeTo(7.6, -0.5) },
+    ]);
+  });
+
+  test('shifts the latency of the Region that it names, beside a retry', () => {
+    const { effects, pair } = click('first-light', '2.3s transferLeader region=6 store=1');
+    expect(effects).toMatchObject([{ figure: 'latency', subject: 'region:6' }]);
+    expect(effects?.every(({ a, b }) => b < a)).toBe(true);
+    expect(pair.retries).toHaveLength(1);
+  });
+
+  test('costs lag before the first checkpoint', () => {
+    const { effects } = click('txn-bank', '1.2s kill process=capture-a');
+    expect(effects?.map(({ figure, a, b }) => [figure, b > a])).toEqual([['lag', true]]);
+  });
+
+  test('that pauses PD stops the writes, and does not bring the lag down', () => {
+    const { effects } = click('dr-redo', '1.5s pause process=pd-1');
+    expect(effects?.[0]?.figure).toBe('withoutService');
+    expect(effects?.filter(({ a, b }) => b < a)).toEqual([]);
+  });
+});
+
+describe('two variants', () => {
+  const between = (a: ScenarioDoc, b: ScenarioDoc) => {
+    const runOf = (scenario: ScenarioDoc) => ({ ...played(scenario).report(), scenario });
+    const effects = effectsBetween(runOf(a), runOf(b));
+    if (!effects.ok) throw new Error(effects.error);
+    return effects.value;
+  };
+  const calm = bare('first-light', 15);
+
+  test('a cut link is worse, although its percentiles are better', () => {
+    const cut = changed(calm, ['5s fault id=f fault=cut-link from=client-1 to=store-2']);
+    expect(between(calm, cut)).toEqual([
+      { figure: 'withoutService', subject: null, a: 0, b: expect.closeTo(9_919, -1) },
+    ]);
+    expect(between(cut, calm)).toMatchObject([{ figure: 'withoutService', b: 0 }]);
+  });
+
+  test('the same scenario, and another seed, make no difference', () => {
+    expect([between(calm, calm), between(calm, { ...calm, seed: 99 })]).toEqual([[], []]);
+  });
+
+  test('lost data is always told', () => {
+    const undo = storyOf('dr-undo');
+    expect(between({ ...undo, commands: [] }, undo)).toContainEqual({
+      figure: 'lost',
+      subject: null,
+      a: 0,
+      b: 22,
+    });
+  });
+});

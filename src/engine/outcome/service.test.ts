@@ -1,0 +1,155 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { engineOf, storyOf } from '../testing.ts';
+import { ALL_KEYS, Gaps } from './gaps.ts';
+import { bare, changed, played, sentencesOf } from './testing.ts';
+
+const outcomeOf = (...args: Parameters<typeof played>) => played(...args).report().outcome;
+
+test('before anything has run, nothing holds', () => {
+  const { outcome } = engineOf(storyOf('first-light')).frame();
+  expect(outcome).toMatchObject({ result: 'unjudged', safety: { judged: 0 }, notJudged: [{ why: 'idle' }] });
+  expect(outcome.delivery).toMatchObject([{ id: 'cf-1', starting: true, lacking: null }]);
+  expect(sentencesOf(outcome)).toBe('Nothing has run yet.');
+});
+
+test('a calm run is ok, and only checks that judged are counted', () => {
+  const report = played(bare('first-light', 15)).report();
+  expect(report.outcome).toMatchObject({ result: 'ok', service: { withoutServiceMs: 0, gaps: [] } });
+  expect(report.outcome.safety.judged).toBe(
+    report.checks.filter(({ evaluations }) => evaluations > 0).length,
+  );
+  expect(sentencesOf(report.outcome)).toBe(
+    'All 347 writes were answered, the slowest in 4.3 ms. The second cluster is 1.2 s behind.',
+  );
+});
+
+test('writes that get no answer count with their age', () => {
+  const report = played(bare('first-light', 15), [
+    '5s fault id=f fault=cut-link from=client-1 to=store-2',
+  ]).report();
+  const { result, service } = report.outcome;
+  expect([report.ok, result]).toEqual([true, 'degraded']);
+  expect(service).toMatchObject({ offered: 135, answered: 131, failed: 0, waiting: 4 });
+  expect(service.withoutServiceMs).toBeCloseTo(9_919, -1);
+  expect(service.latency?.maxMs).toBe(service.withoutServiceMs);
+  expect(service.gaps).toMatchObject([
+    { regions: [2], zone: 'az-1', untilMs: null },
+    { regions: [5], zone: 'az-1', untilMs: null },
+  ]);
+  expect(sentencesOf(report.outcome)).toContain(
+    'No write to Region 2 has been answered for 9.9 s, and none to Region 5 for 9.4 s. All four threads wait.',
+  );
+});
+
+test('a gap that is over is told, and leaves the result ok', () => {
+  const outcome = outcomeOf(bare('first-light', 15), ['3s kill process=store-1']);
+  expect(outcome.result).toBe('ok');
+  expect(sentencesOf(outcome)).toMatch(
+    /^Regions 1 and 4 had no service for up to 1\.\d s\. All \d+ writes were answered in the end/,
+  );
+});
+
+test('a transaction that waits for its start ts waits for all keys, in the journal too', () => {
+  const engine = engineOf(changed(bare('mq-consumer', 4.2), ['1.2s pause process=pd-1']));
+  engine.advance(4_200_000);
+  const { outcome } = engine.report();
+  expect(outcome).toMatchObject({
+    result: 'degraded',
+    service: { gaps: [{ startKey: '', endKey: '', untilMs: null }] },
+  });
+  expect(sentencesOf(outcome)).toMatch(/^No write has been answered for 3\.0 s/);
+  const waiting = engine.journal(0, engine.at).writes.filter(({ until }) => until === null);
+  expect(waiting.length).toBeGreaterThan(0);
+  expect(waiting).toHaveLength(outcome.service.waiting);
+});
+
+test('an abort by a conflict is an answer, and transactions have reads', () => {
+  const engine = engineOf(
+    changed(bare('txn-bank', 4), [], ['workload.accounts=2', 'workload.thinkUs=1ms']),
+    false,
+  );
+  let aborted = 0;
+  engine.onRecord = ({ event }) => (aborted += event.kind === 'txn.aborted' ? 1 : 0);
+  engine.advance(4_000_000);
+  const { outcome, latency } = engine.report();
+  expect(aborted).toBeGreaterThan(10);
+  expect(outcome.service.failed).toBe(0);
+  expect(outcome.service.answered).toBeGreaterThanOrEqual(aborted + (latency.write?.count ?? Infinity));
+  expect(latency.read?.count).toBeGreaterThan(aborted);
+});
+
+test('Regions without a majority are a gap although nobody writes', () => {
+  const outcome = outcomeOf({ ...bare('first-light', 8), workload: [] }, [
+    '3s kill process=store-1',
+    '3s kill process=store-2',
+  ]);
+  expect(outcome).toMatchObject({ result: 'degraded', service: { offered: 0 } });
+  expect(outcome.service.gaps).toMatchObject([
+    { regions: [1, 2, 3, 4, 5, 6], zone: null, cause: 'no-majority' },
+  ]);
+});
+
+test('a disaster is a gap until the application is served downstream', () => {
+  const outcome = outcomeOf(storyOf('dr-undo'));
+  expect(sentencesOf(outcome)).toBe('Service was back after 2.5 s. 22 acknowledged transactions are lost.');
+  expect(outcome.service).toMatchObject({ waiting: 0, stalled: false });
+  expect(outcome.delivery).toMatchObject([{ state: 'lost', lost: 22 }]);
+});
+
+describe('no way of stopping the system reads as ok', () => {
+  test.each([
+    ['first-light', ['3s kill process=client-1'], 'A client has been stopped for 9.0 s'],
+    ['first-light', ['3s pause process=client-1'], 'A client has been stopped for 9.0 s'],
+    ['txn-bank', ['1s kill process=pd-1'], 'No write has been answered'],
+    ['txn-bank', ['1s fault id=f fault=cut-link from=client-1 to=pd-1'], 'No write has been answered'],
+    ['first-light', ['3s fault id=f fault=stall-lane process=store-1 lane=apply'], 'no service'],
+    ['first-light', ['3s fault id=f fault=stall-lane process=store-2 lane=storage'], 'No write to Region'],
+    [
+      'first-light',
+      ['3s fault id=f fault=stall-disk process=store-1', '3s fault id=g fault=stall-disk process=store-2'],
+      'no service',
+    ],
+    ['sql-sink', ['1.5s kill process=etcd-1'], 'behind and lacks changes'],
+    ['first-light', ['3s fault id=f fault=stall-disk process=r-store-101'], 'behind and lacks changes'],
+    ['sql-sink', ['1s pause process=mysql-1'], 'behind and lacks changes'],
+    ['mq-consumer', ['1s kill process=kafka-1'], 'has been in error since'],
+    ['ckpt-whole-way', ['3s pause process=mv-compute-1'], 'although their changefeed follows'],
+    ['ckpt-whole-way', ['3s removeChangefeed changefeed=cf-1'], 'views have stopped'],
+  ])('%s, %j', (story, script, words) => {
+    const outcome = outcomeOf(bare(story, 12), script);
+    expect([outcome.result, sentencesOf(outcome)]).toEqual(['degraded', expect.stringContaining(words)]);
+  });
+
+  test('threads that only read', () => {
+    const outcome = outcomeOf(
+      bare('first-light', 12),
+      ['3s fault id=f fault=cut-link from=client-1 to=store-2'],
+      ['workload.deletePercent=0', 'workload.readPercent=100'],
+    );
+    expect(outcome).toMatchObject({ result: 'degraded', service: { offered: 0, blockedThreads: 4 } });
+  });
+});
+
+test('the time without service is the length of the union of the gaps', () => {
+  const gaps = fc.array(fc.record({ after: fc.nat(20), length: fc.integer({ min: 1, max: 30 }) }), {
+    maxLength: 600,
+    size: 'max',
+  });
+  fc.assert(
+    fc.property(gaps, fc.nat(40), (closed, openFor) => {
+      const real = new Gaps();
+      const covered = new Set<number>();
+      const cover = (from: number, until: number) =>
+        Array.from({ length: until - from }, (_, i) => covered.add(from + i));
+      let now = 50;
+      for (const { after, length } of closed) {
+        now += after;
+        real.close({ ...ALL_KEYS, zone: null, from: now - length, until: null, cause: 'wait' }, now);
+        cover(now - length, now);
+      }
+      cover(now - openFor, now);
+      expect(real.totalUs(now - openFor, now)).toBe(covered.size);
+    }),
+  );
+});

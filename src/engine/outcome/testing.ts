@@ -1,0 +1,51 @@
+import { must } from '../../base/assert.ts';
+import type { Delivery, Outcome } from '../../model/outcome.ts';
+import { tellOutcome } from '../../model/tell-outcome.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { english } from '../../model/words/index.ts';
+import { put } from '../../model/words/statement.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { NO_CHANGES, withChanges } from '../../scenario/document/variant.ts';
+import type { Engine } from '../index.ts';
+import { engineOf, storyOf } from '../testing.ts';
+
+/** A story without its script, of so many seconds. Tests only. */
+export function bare(id: string, seconds: number): ScenarioDoc {
+  return storyOf(id, { commands: [], untilUs: seconds * US_PER_S });
+}
+
+/** With more commands, as for `--do` without `at=`, and settings as for `--set`. Tests only. */
+export function changed(
+  scenario: ScenarioDoc,
+  script: readonly string[],
+  set: readonly string[] = [],
+): ScenarioDoc {
+  const next = withChanges(scenario, { ...NO_CHANGES, do: script.map((line) => `at=${line}`), set });
+  if (!next.ok) throw new Error(next.error);
+  return next.value;
+}
+
+/** Played to its end. Tests only. */
+export function played(
+  scenario: ScenarioDoc,
+  script: readonly string[] = [],
+  set: readonly string[] = [],
+): Engine {
+  const engine = engineOf(changed(scenario, script, set), false);
+  engine.advance(scenario.untilUs);
+  if (engine.refusals.length > 0) throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
+  return engine;
+}
+
+export function sentencesOf(outcome: Outcome): string {
+  return tellOutcome(outcome)
+    .map((sentence) => put(sentence, english))
+    .join(' ');
+}
+
+export function deliveryOf({ delivery }: Outcome, id: string): Delivery {
+  return must(
+    delivery.find((each) => each.id === id),
+    `the delivery of ${id}`,
+  );
+}
