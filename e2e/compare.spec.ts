@@ -14,13 +14,18 @@ test('a run is compared with itself without a rule: verdicts, one time axis, dif
   await expect(dialog.getByRole('listitem')).toContainText('config.net.crossAzUs=9000');
   await dialog.getByLabel('Up to').fill('1s');
   await dialog.getByRole('button', { name: 'Compare', exact: true }).press('Enter');
-  const figures = dialog.getByRole('region', { name: 'Figures that differ' });
+  const figures = dialog.getByRole('region', { name: 'Figures of one pair of runs' });
   await expect(figures).toBeVisible({ timeout: 60_000 });
   // Three times the latency between zones: writes take longer, and that is said before what stayed the same.
   const write = figures.getByRole('row', { name: /^write · p50, ms/ });
   await expect(write).toBeVisible();
-  await expect(write.getByRole('cell').last()).toContainText(/^[×+]/);
-  await expect(dialog.getByRole('definition')).toHaveText(['all checks hold', 'all checks hold']);
+  await expect(dialog.locator('[data-effects]')).toContainText(
+    /^The variant is worse in 3 of 3 pairs of runs: .*writes take/,
+  );
+  await expect(dialog.locator('[data-result]')).toHaveText([
+    /^OK · \d+ checks held$/,
+    /^OK · \d+ checks held$/,
+  ]);
   const cursor = dialog.getByRole('slider', { name: 'Moment to compare' });
   await cursor.focus();
   await page.keyboard.press('Home');
@@ -36,7 +41,9 @@ test('a run is compared with itself without a rule: verdicts, one time axis, dif
   await expect(page.getByRole('dialog', { name: 'Compare' }).getByRole('listitem')).toContainText(
     'config.net.crossAzUs=9000',
   );
-  await expect(page.getByRole('region', { name: 'Figures that differ' })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('region', { name: 'Figures of one pair of runs' })).toBeVisible({
+    timeout: 60_000,
+  });
 });
 
 test('what cannot be is said at once, and closing ends the work', async ({ page }) => {

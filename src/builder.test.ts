@@ -129,7 +129,7 @@ test(
 describe('distances', () => {
   const city = presetScenario('one-city', '');
   const medianMs = (scenario: ScenarioDoc) =>
-    must(engineAt(scenario, 4 * US_PER_S).journal(0, 4 * US_PER_S).medianUs, 'a write') / MS;
+    must(engineAt(scenario, 4 * US_PER_S).frame().outcome.service.latency, 'a write').p50Ms;
 
   test('a write waits for the nearest majority, and for the way to its leader', () => {
     const far = edited(city, { do: 'moveZone', zone: 'az-3', us: 60 * MS });

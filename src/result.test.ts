@@ -34,6 +34,13 @@ test('a result tells of the keys that a broken rule has cost', async () => {
   expect(result).toMatch(/violated\.$/);
 });
 
+test.each(['first-light', 'txn-bank'])('the end of %s does not hide that writes wait', async (id) => {
+  const kill = (process: string) => ({ at: US_PER_S, do: 'kill', process }) as const;
+  const commands = [kill('store-1'), kill('store-2')];
+  const result = await resultAtEnd({ ...must(libraryDoc(id), 'a story'), untilUs: 5 * US_PER_S, commands });
+  expect(result).toMatch(/no service for.* No promise was broken, but the run is degraded\.$/);
+});
+
 function resultAtEnd(scenario: ScenarioDoc): Promise<string> {
   const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);

@@ -50,7 +50,7 @@ export interface Checkpoint {
   readonly periodUs: number;
 }
 
-/** The lag at `now`. It holds the sawtooth's peak, and grows only once the next checkpoint is overdue. */
+/** Where the curve stands at `now`; a printed lag is the outcome's. It holds the sawtooth's peak, and grows only once the next checkpoint is overdue. */
 export function lagAt({ at, ageUs, periodUs }: Checkpoint, now: SimTime): number {
   return ageUs + Math.max(periodUs, now - at);
 }
@@ -75,8 +75,6 @@ export interface JournalWindow {
   readonly keptFrom: SimTime;
   /** The slowest write that ended in each quarter of a second, sampled or not. */
   readonly slowest: readonly LagPoint[];
-  /** The median of all acknowledged writes, which a sample would overstate; null without any. */
-  readonly medianUs: number | null;
   readonly lags: readonly LagCurve[];
   readonly copies: readonly CopyRow[];
   /** The encoded key of every split so far, in the order in which they were proposed. */

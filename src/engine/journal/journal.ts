@@ -68,7 +68,6 @@ export class Journal {
       ...sampleOf(writes, to, this.waitsUs),
       keptFrom: this.writes.keptFrom,
       slowest: slowestOf(writes),
-      medianUs: medianOf(writes),
       lags: this.checkpoints.between(from, to),
       copies: this.copies.slice(Math.max(0, copied - COPIES_SHOWN), copied),
       splitKeys: this.splits.flatMap(({ at, key }) => (at <= to ? [key] : [])),
@@ -113,9 +112,4 @@ function slowestOf(writes: readonly WriteRow[]): LagPoint[] {
     if (until - at > (slowest.get(bucket)?.us ?? -1)) slowest.set(bucket, { at: until, us: until - at });
   }
   return [...slowest.values()].sort((a, b) => a.at - b.at);
-}
-
-function medianOf(writes: readonly WriteRow[]): number | null {
-  const acked = writes.filter(({ outcome }) => outcome === 'acked');
-  return Float64Array.from(acked, (write) => latencyOf(write, Infinity)).sort()[acked.length >> 1] ?? null;
 }

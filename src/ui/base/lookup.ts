@@ -1,5 +1,7 @@
 import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { Delivery } from '../../model/outcome.ts';
+import { US_PER_MS } from '../../model/time.ts';
 
 /** Rows by what names them, made once per table: a table that has not changed between two frames is the same list. */
 function memo<T extends object, R>(make: (table: T) => R): (table: T) => R {
@@ -45,3 +47,22 @@ export const peersByStore: (rows: Frame['peers']) => ReadonlyMap<StoreId, readon
     return found;
   },
 );
+
+export function deliveryOf({ outcome }: Frame, changefeed: string | null | undefined): Delivery | undefined {
+  return outcome.delivery.find(({ id, kind }) => kind === 'changefeed' && id === changefeed);
+}
+
+/** The one lag that the page prints for a changefeed; null if it has ended or does not exist. */
+export function lagUsOf(frame: Frame, changefeed: string | null | undefined): number | null {
+  const lagMs = deliveryOf(frame, changefeed)?.lagMs ?? null;
+  return lagMs === null ? null : Math.round(lagMs * US_PER_MS);
+}
+
+/** The Regions that serve no write now, whether or not anybody writes to them. */
+export function stoppedRegions({ outcome }: Frame): { id: RegionId; hasMajority: boolean }[] {
+  return outcome.service.gaps.flatMap(({ untilMs, cause, regions }) =>
+    untilMs === null && (cause === 'no-majority' || cause === 'no-leader')
+      ? regions.map((id) => ({ id, hasMajority: cause === 'no-leader' }))
+      : [],
+  );
+}

@@ -9,14 +9,14 @@ import { sentenceOf } from './sentence.ts';
 import { BuilderSession } from './session.ts';
 import { beyond, MOMENTS_US } from './steps.ts';
 import { lettersOf, seconds } from '../strings/format.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { usePage } from '../state/context.ts';
 import { huntHere } from '../state/navigate.ts';
 import { RUN } from '../state/screen.ts';
 import type { BuilderStart } from '../state/screen.ts';
-import { verdictOf } from '../state/verdict.ts';
 import { piecesOf, plainOf } from '../narration/markup.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
+import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import { BuilderContext, useBuilder } from './context.ts';
 import { ChangefeedsCard } from './changefeeds-card.tsx';
@@ -192,9 +192,7 @@ function Body() {
 function Footer() {
   const page = usePage();
   const { scenario, moment, session } = useBuilder();
-  const frame = useUi((state) => state.shown);
   const words = say.builder;
-  const verdict = frame === null || frame.checks.length === 0 ? null : verdictOf(frame);
   const whenRun = (act: () => Promise<void> | void) => () => void session.settled().then(act);
   const watch = async () => {
     page.store.setState({ screen: RUN });
@@ -226,9 +224,7 @@ function Footer() {
           {step(1)}
         </span>
       </span>
-      <span className="builder-note" data-tone={verdict?.tone}>
-        {verdict?.words}
-      </span>
+      <RunBadge />
       <span className="story-offers">
         <button type="button" className="btn" onClick={whenRun(() => huntHere(page))}>
           {say.hunt.title}

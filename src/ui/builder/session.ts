@@ -1,9 +1,12 @@
 import { createStore } from 'zustand/vanilla';
 import type { JournalWindow } from '../../model/journal.ts';
+import type { Effect, Outcome } from '../../model/outcome.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import { applyEdit, type Edit } from '../../scenario/builder/edits.ts';
 import { ownCopy } from '../../scenario/builder/presets.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { effectsBetween } from '../state/effects.ts';
+import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
 import { UNDO_MAX } from '../state/versions.ts';
 import { say } from '../strings/index.ts';
@@ -11,29 +14,37 @@ import { say } from '../strings/index.ts';
 /** A run is shown at least this far: sooner, there is little to compare. */
 const FIRST_MOMENT_US = 10 * US_PER_S;
 
+/** A finished run of a document. */
+export interface DrawnRun extends ComparedRun {
+  readonly outcome: Outcome;
+  readonly journal: JournalWindow;
+  /** The moment that it was run to, unless it ended before. */
+  readonly moment: SimTime;
+}
+
 export interface Building {
   readonly scenario: ScenarioDoc;
   /** Every edit runs again to this moment. */
   readonly moment: SimTime;
   readonly undo: readonly ScenarioDoc[];
   readonly redo: readonly ScenarioDoc[];
-  /** What clients and changefeeds experienced in the newest finished run, and in that of the document before it. */
-  readonly curve: JournalWindow | null;
-  readonly former: JournalWindow | null;
+  /** The newest finished run, and that of the document before it if that was as long. */
+  readonly drawn: DrawnRun | null;
+  readonly former: DrawnRun | null;
+  /** What the last edit changed beyond chance; null if there is nothing to compare. */
+  readonly effects: readonly Effect[] | 'pending' | null;
   readonly isRunning: boolean;
 }
 
 /** The document that is being edited, with its history. It runs in the page's own engine, so links, hunts and captions work as for any run. */
 export class BuilderSession {
   readonly store;
-  /** The document that `curve` is of. */
-  private drawn: ScenarioDoc | null = null;
   private isClosed = false;
   /** The moment that was asked for, which a short story may not reach. */
   private wanted: SimTime;
 
   constructor(
-    private readonly page: Pick<Page, 'store' | 'controller' | 'engine' | 'rememberRun'>,
+    private readonly page: Pick<Page, 'store' | 'controller' | 'engine' | 'rememberRun' | 'crashed'>,
     scenario: ScenarioDoc,
   ) {
     this.wanted = Math.max(FIRST_MOMENT_US, Math.floor(page.store.getState().cursor));
@@ -43,8 +54,9 @@ export class BuilderSession {
       moment,
       undo: [],
       redo: [],
-      curve: null,
+      drawn: null,
       former: null,
+      effects: null,
       isRunning: false,
     };
     this.store = createStore<Building>(() => start);
@@ -138,6 +150,20 @@ export class BuilderSession {
     } finally {
       this.store.setState({ isRunning: false });
     }
+    this.compare().catch(this.page.crashed);
+  }
+
+  /** Nothing waits for it, and the next edit abandons it. */
+  private async compare(): Promise<void> {
+    const { drawn, former } = this.store.getState();
+    if (drawn === null || former === null) return;
+    const isWanted = () => {
+      const now = this.store.getState();
+      return !this.isClosed && !now.isRunning && now.drawn === drawn;
+    };
+    const sideOf = ({ scenario, checks, outcome }: DrawnRun) => ({ scenario, checks, outcome });
+    const effects = await effectsBetween(this.page.engine, [sideOf(former), sideOf(drawn)], isWanted);
+    if (effects !== null) this.store.setState({ effects: effects.ok ? effects.value : null });
   }
 
   /** False if there was another edit meanwhile. */
@@ -145,13 +171,20 @@ export class BuilderSession {
     const { controller, engine } = this.page;
     const { scenario, moment } = this.store.getState();
     const loaded = await controller.load(scenario, { at: moment, selection: null });
-    const curve = loaded.ok ? await engine.journal(0, Math.floor(this.page.store.getState().cursor)) : null;
+    const { frame, cursor } = this.page.store.getState();
+    const journal = loaded.ok ? await engine.journal(0, Math.floor(cursor)) : null;
     if (!loaded.ok) controller.toast('problem', loaded.error);
-    else if (this.drawn !== null) await this.page.rememberRun();
+    else if (this.store.getState().drawn !== null) await this.page.rememberRun();
     const now = this.store.getState();
     if (now.scenario !== scenario || now.moment !== moment) return false;
-    this.store.setState({ curve, former: scenario === this.drawn ? now.former : now.curve });
-    this.drawn = scenario;
+    const drawn =
+      journal === null || frame === null
+        ? null
+        : { scenario, moment, journal, checks: frame.checks, outcome: frame.outcome };
+    const before = scenario === now.drawn?.scenario ? now.former : now.drawn;
+    // A shorter run has had less time to go wrong.
+    const former = before?.moment === moment ? before : null;
+    this.store.setState({ drawn, former, effects: drawn === null || former === null ? null : 'pending' });
     return true;
   }
 }

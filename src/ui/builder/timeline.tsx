@@ -3,8 +3,7 @@ import { clamp } from '../base/geometry.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { type Chip, CHIP_IDS, offersOf } from './faults.ts';
-import { type Figures, figuresOf } from './figures.ts';
-import { brief, seconds, sentenceCase } from '../strings/format.ts';
+import { seconds, sentenceCase } from '../strings/format.ts';
 import type { ReadyOffer } from '../offers/offer.ts';
 import { momentAt, xOf } from '../chart/time-scale.ts';
 import { usePage } from '../state/context.ts';
@@ -14,6 +13,7 @@ import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { axisOf, RunChart } from './chart.tsx';
 import { useBuilder } from './context.ts';
 import { Flag, FlagItems, GRID_US } from './flag.tsx';
+import { Change, Legend } from './legend.tsx';
 import { useTimeDrag } from './use-time-drag.ts';
 
 const OFFERS_SHOWN = 80;
@@ -113,6 +113,7 @@ export function Timeline() {
           </Menu>
         )}
       </div>
+      <Change />
     </section>
   );
 }
@@ -167,36 +168,5 @@ function Offers({ at, offers }: { at: SimTime; offers: readonly ReadyOffer[] }) 
         </MenuItem>
       )}
     </>
-  );
-}
-
-/** What the curves are, with their figures now and before the last edit. */
-function Legend() {
-  const { curve, former } = useBuilder();
-  const words = say.builder;
-  const [now, before] = [curve, former].map((journal) => (journal === null ? null : figuresOf(journal)));
-  const figure = (name: keyof Figures) => {
-    const [value = null, was = null] = [now?.[name], before?.[name]];
-    return (
-      <>
-        <b className="num">{value === null ? '–' : brief(value)}</b>
-        {was !== null && <small>{words.was(brief(was))}</small>}
-      </>
-    );
-  };
-  return (
-    <p className="builder-legend" aria-live="polite">
-      <span data-figure="write">
-        {words.medianWrite} {figure('medianUs')}
-      </span>
-      <span data-figure="slowest">
-        {words.slowestWrite} {figure('slowestUs')}
-      </span>
-      {(now?.lagUs ?? null) !== null && (
-        <span data-figure="lag">
-          {words.lag} {figure('lagUs')}
-        </span>
-      )}
-    </p>
   );
 }

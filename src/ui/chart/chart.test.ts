@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
+import { outcomeWith } from '../../model/testing.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { rect } from '../base/geometry.ts';
 import type { Palette } from '../theme/palette.ts';
@@ -162,7 +163,6 @@ describe('the layers of latency', () => {
     waitsUs: 50_000,
     isSample: false,
     keptFrom: 0,
-    medianUs: 3_000,
     slowest: [],
     lags: [],
     copies: [],
@@ -171,7 +171,7 @@ describe('the layers of latency', () => {
   };
   const dotsOf = (showsOutcomes: boolean) =>
     latencyLayers(
-      { journal, now: S, medianUs: 3_000, dotRadius: 2, showsOutcomes, twin: null },
+      { journal, outcome: outcomeWith(), now: S, medianUs: 3_000, dotRadius: 2, showsOutcomes, twin: null },
       COLOURS,
     ).flatMap((layer) =>
       layer.is === 'dots' ? layer.samples.map(({ at, value }) => [layer.colour, at, value]) : [],

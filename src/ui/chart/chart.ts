@@ -53,7 +53,7 @@ export interface Sample {
   readonly value: number;
 }
 
-export type PlotLayer = Line | Curve | Area | Dots | Mark | Level | Label;
+export type PlotLayer = Line | Curve | Area | Band | Dots | Mark | Level | Label;
 
 /** Joins measurements, and breaks where there were none for long. */
 interface Line extends Common, Stroke {
@@ -74,6 +74,13 @@ interface Area extends Common {
   readonly is: 'area';
   readonly samples: readonly Sample[];
   readonly base: number | readonly Sample[];
+}
+
+/** Shades a stretch of time, over the whole height of the plot. */
+interface Band extends Common {
+  readonly is: 'band';
+  readonly from: SimTime;
+  readonly to: SimTime;
 }
 
 interface Dots extends Common {

@@ -1,5 +1,7 @@
 import { useCallback, useMemo, useRef } from 'react';
-import type { SeriesWindow } from '../../model/series.ts';
+import type { Outcome } from '../../model/outcome.ts';
+import { furthestBehind } from '../../model/outcome.ts';
+import type { LineId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatMoment } from '../../model/time.ts';
 import { ms, tickMs } from '../strings/format.ts';
@@ -15,6 +17,7 @@ import type { Paint } from '../widgets/layer.tsx';
 import { coloursFor, Layer, useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 import { measureLabel } from '../widgets/measure.ts';
+import { GAP_OPACITY, silencesOf, waitingSince } from './silence.ts';
 
 /** Shortest span of the time axis, so that the first seconds do not stretch across the whole chart. */
 const SPAN_MIN_US = 10_000_000;
@@ -73,7 +76,8 @@ export function LatencyPane() {
   const { store, controller } = usePage();
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
-  const { series, seriesOff, newest, at, hoverAt, playing, theme } = useUi((state) => ({
+  const { series, seriesOff, newest, at, hoverAt, playing, theme, outcome } = useUi((state) => ({
+    outcome: state.shown?.outcome,
     series: state.series,
     seriesOff: state.seriesOff,
     newest: state.shownNewest,
@@ -117,7 +121,6 @@ export function LatencyPane() {
     },
   });
   const colours = coloursFor(theme);
-  const moment = hoverAt ?? at;
   return (
     <section
       aria-label={say.latency.label}
@@ -137,6 +140,7 @@ export function LatencyPane() {
         </span>
       </header>
       <div ref={pane} className="relative min-h-0 flex-1 touch-pan-y">
+        {layout !== null && outcome !== undefined && <Gaps layout={layout} outcome={outcome} now={at} />}
         <Layer size={size} paint={paint} depends={depends} className="absolute inset-0" />
         <Layer size={size} paint={paintNeedles} depends={needleDepends} className="absolute inset-0" />
         {layout !== null && <Axes layout={layout} />}
@@ -157,7 +161,9 @@ export function LatencyPane() {
       <div className="flex max-h-[102px] shrink-0 flex-wrap items-center gap-x-1 overflow-y-auto px-[9px] pb-[6px]">
         {linesOf(series).map((id, _, all) => {
           const on = !seriesOff.includes(id);
-          const value = series === null ? Number.NaN : valueAt(series, id, moment);
+          const measured = series === null ? Number.NaN : valueAt(series, id, hoverAt ?? at);
+          const value =
+            hoverAt === null && outcome !== undefined ? presentValue(outcome, id, measured) : measured;
           return (
             <button
               key={id}
@@ -192,6 +198,49 @@ export function LatencyPane() {
         })}
       </div>
     </section>
+  );
+}
+
+/** At the playhead a lag and a wait are the outcome's, as everywhere else. A series has the worst of each bucket. */
+function presentValue(outcome: Outcome, id: LineId, measured: number): number {
+  if (id === 'checkpoint-lag') return furthestBehind(outcome.delivery, 'changefeed')?.lagMs ?? Number.NaN;
+  if (id !== 'oldest-waiting') return measured;
+  return waitingSince(outcome) === null ? Number.NaN : (outcome.service.oldestWaitingMs ?? Number.NaN);
+}
+
+function Gaps({
+  layout: { plot, x },
+  outcome,
+  now,
+}: {
+  layout: ChartLayout;
+  outcome: Outcome;
+  now: SimTime;
+}) {
+  return (
+    <svg
+      aria-hidden="true"
+      className="pointer-events-none absolute inset-0 size-full text-warn"
+      fill="currentColor"
+    >
+      {silencesOf(outcome.service.gaps, now).map(({ from, to, state }) => {
+        const left = Math.max(plot.x, x(from));
+        const width = Math.min(plot.x + plot.w, x(to)) - left;
+        return (
+          width > 0 && (
+            <rect
+              key={from}
+              data-gap={state}
+              x={left}
+              y={plot.y}
+              width={width}
+              height={plot.h}
+              opacity={GAP_OPACITY}
+            />
+          )
+        );
+      })}
+    </svg>
   );
 }
 

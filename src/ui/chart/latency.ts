@@ -1,10 +1,12 @@
 import type { Twins } from '../../model/experiment.ts';
 import { latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
+import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { PlotLayer, Sample } from './chart.ts';
 import { samplesOf } from './samples.ts';
+import { gapLayers, waitingSince } from './silence.ts';
 
 const CLIMBS_MAX = 40;
 const CLIMB_STEPS = 16;
@@ -12,8 +14,9 @@ const OUTCOMES = ['acked', 'failed', 'unknown', null] as const;
 
 export interface Latencies {
   readonly journal: JournalWindow;
+  readonly outcome: Outcome;
   readonly now: SimTime;
-  /** Of the writes that are shown; null without any. */
+  /** The usual latency, from which a waiting write climbs; null without any write. */
   readonly medianUs: number | null;
   readonly dotRadius: number;
   /** Writes that were not acknowledged stand out. */
@@ -27,15 +30,20 @@ export function twinStyle(colours: Palette) {
   return { colour: colours.ink3, width: 4, dashes: [6, 4], opacity: 0.5, data: { 'data-curve': 'former' } };
 }
 
-/** What every chart of a journal's writes shows, in µs: a dot for each write where it ended, and a line through the slowest. */
+/**
+ * What every chart of a journal's writes shows, in µs: a dot for each write where it ended, a line through the slowest, and what
+ * has not ended: a shade for each gap in service, and a rising line for each write that waits.
+ */
 export function latencyLayers(latencies: Latencies, colours: Palette): PlotLayer[] {
-  const { journal, twin } = latencies;
+  const { journal, outcome, now, twin } = latencies;
   const slowest = samplesOf(journal.slowest);
   return [
+    ...gapLayers(outcome, now, colours.warn),
     ...dotLayers(latencies, colours),
     ...(twin === null ? [] : twinLayers(twin.journal, twin.pairs, colours)),
     { is: 'line', samples: slowest, colour: colours.ink, width: 1.5, data: { 'data-curve': 'now' } },
     ...climbLayers(latencies, colours),
+    ...oldestLayers(latencies, colours),
   ];
 }
 
@@ -77,16 +85,29 @@ function climbLayers({ journal, now, medianUs }: Latencies, colours: Palette): P
   const waited = journal.writes.filter((write) => latencyOf(write, journal.to) > longUs);
   return waited.slice(0, CLIMBS_MAX).flatMap((write): PlotLayer[] => {
     const end = endOf(write, now);
-    const lowest = Math.min(end.value, medianUs ?? 1_000);
-    // Equal steps on a logarithmic scale, which is the one in use while a write waits.
-    const samples = Array.from({ length: CLIMB_STEPS + 1 }, (_, i) => {
-      const age = lowest * (end.value / lowest) ** (i / CLIMB_STEPS);
-      return { at: write.at + age, value: age };
-    });
     return [
-      { is: 'curve', samples, colour: colours.accent, width: 1.3, opacity: 0.7 },
+      { is: 'curve', samples: climbTo(end, medianUs), colour: colours.accent, width: 1.3, opacity: 0.7 },
       { is: 'dots', samples: [end], radius: 3, colour: colours.accent },
     ];
+  });
+}
+
+/** The journal's sample may lack the oldest write that waits, and the outcome never does. */
+function oldestLayers({ outcome, now, medianUs }: Latencies, colours: Palette): PlotLayer[] {
+  const since = waitingSince(outcome);
+  if (since === null || since >= now) return [];
+  const samples = climbTo({ at: now, value: now - since }, medianUs);
+  return [
+    { is: 'curve', samples, colour: colours.accent, width: 2, data: { 'data-curve': 'oldest-waiting' } },
+  ];
+}
+
+/** In equal steps on a logarithmic scale, which is the one in use while a write waits. */
+function climbTo(end: Sample, medianUs: number | null): Sample[] {
+  const lowest = Math.max(1, Math.min(end.value, medianUs ?? 1_000));
+  return Array.from({ length: CLIMB_STEPS + 1 }, (_, i) => {
+    const age = lowest * (end.value / lowest) ** (i / CLIMB_STEPS);
+    return { at: end.at - end.value + age, value: age };
   });
 }
 

@@ -23,7 +23,9 @@ export function linesOf(series: SeriesWindow | null): readonly LineId[] {
   const ages = Object.keys(series?.values ?? {})
     .filter(isAge)
     .sort();
-  return ages.length === 0 ? CHART_SERIES : ['checkpoint-lag', ...ages];
+  if (ages.length === 0) return CHART_SERIES;
+  const hasWaited = series?.values['oldest-waiting'].some((value) => value > 0) === true;
+  return [...(hasWaited ? (['oldest-waiting'] as const) : []), 'checkpoint-lag', ...ages];
 }
 
 export interface ChartLayout {

@@ -30,7 +30,7 @@ export function seriesColour(id: LineId, colours: Palette, all: readonly LineId[
     case 'write-qps':
       return colours.s1;
     case 'oldest-waiting':
-      return colours.accent;
+      return colours.warn;
     case 'write-p99':
     case 'read-qps':
       return colours.s2;
@@ -86,7 +86,7 @@ export function paintChart(ctx: Brush, layout: ChartLayout, colours: Palette): v
     .context(ctx);
   for (const { id, points } of layout.lines) {
     ctx.strokeStyle = seriesColour(id, colours, layout.ids);
-    ctx.lineWidth = id === 'checkpoint-lag' || id === 'write-p50' ? 2 : 1.6;
+    ctx.lineWidth = id === 'checkpoint-lag' || id === 'write-p50' || id === 'oldest-waiting' ? 2 : 1.6;
     ctx.setLineDash(seriesDash(id, layout.ids));
     ctx.lineJoin = 'round';
     ctx.beginPath();

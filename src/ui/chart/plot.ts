@@ -46,6 +46,13 @@ function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shap
     }
     case 'area':
       return { ...layer, is: 'polygon', points: outlineOf(layer.samples, layer.base).map(pointOf) };
+    case 'band': {
+      const [from, to] = [Math.max(layer.from, axis.window.from), Math.min(layer.to, axis.window.to)];
+      if (to <= from) return [];
+      const [left, right, bottom] = [xOf(axis, from), xOf(axis, to), box.y + box.h];
+      const side = (x: number) => [box.y, bottom].map((y) => ({ x, y }));
+      return { ...layer, is: 'polygon', points: [...side(left), ...side(right).toReversed()] };
+    }
     case 'dots':
       return { ...layer, is: 'circles', points: layer.samples.map(pointOf) };
     case 'mark':

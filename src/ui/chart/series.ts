@@ -6,6 +6,7 @@ import type { Sample } from './chart.ts';
 export const CHART_SERIES: readonly SeriesId[] = [
   'write-p50',
   'write-p99',
+  'oldest-waiting',
   'pre-propose-p99',
   'cdc-p50',
   'cdc-p99',
@@ -32,7 +33,9 @@ export function valueAt(series: SeriesWindow, id: LineId, at: SimTime): number {
   const index = bucketAt(series, at) ?? (at > 0 ? series.t.length - 1 : null);
   if (index === null) return Number.NaN;
   const values = series.values[id] ?? [];
-  for (let i = index; i >= 0 && i > index - 8; i--) {
+  // A wait that has ended must not linger.
+  const buckets = id === 'oldest-waiting' ? 1 : 8;
+  for (let i = index; i >= 0 && i > index - buckets; i--) {
     const value = values[i];
     if (value !== undefined && !Number.isNaN(value)) return value;
   }

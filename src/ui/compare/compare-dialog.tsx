@@ -1,23 +1,27 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Report } from '../../model/report.ts';
+import { tellOutcome } from '../../model/tell-outcome.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Changes } from '../../scenario/document/variant.ts';
 import { formatChanges, NO_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
+import { tellDifference } from '../narration/tell-difference.ts';
 import { seconds } from '../strings/format.ts';
-import type { Sides } from '../state/comparison.ts';
+import type { Side, Sides } from '../state/comparison.ts';
 import { usePage } from '../state/context.ts';
-import { say } from '../strings/index.ts';
+import { say, tell } from '../strings/index.ts';
+import { withRealRegions } from '../subjects/imported.ts';
 import { CompareCharts } from './compare-charts.tsx';
 import { CompareFigures } from './compare-figures.tsx';
 import { CompareForm } from './compare-form.tsx';
 import { useComparison } from './use-comparison.ts';
 import { Sheet } from '../widgets/dialog.tsx';
+import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
+import { SIDES } from './layout-compare.ts';
 
 /** A run that has hardly begun says little: then both are run at least this far. */
 const LEAST_US = 10_000_000;
 
-/** Two variants of one run on the same arrivals: one time axis, differences first. */
+/** Two variants of one run on the same arrivals: what differs beyond chance, then both on one time axis. */
 export function CompareDialog() {
   const { store, controller, engine } = usePage();
   const close = () => store.setState({ dialog: null });
@@ -42,7 +46,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const [until, setUntil] = useState(() =>
     seconds(Math.min(scenario.untilUs, Math.max(store.getState().newest, LEAST_US))),
   );
-  const { outcome, run, stop } = useComparison(scenario, start.ok ? null : start.error);
+  const { progress, run, stop } = useComparison(scenario, start.ok ? null : start.error);
   const isEmpty = formatChanges(changes) === '';
 
   const change = (next: Changes) => {
@@ -56,7 +60,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   });
   useEffect(() => begin.current(), []);
 
-  const running = outcome.stage === 'running';
+  const running = progress.stage === 'running';
   return (
     <div className="flex flex-col gap-4">
       <CompareForm scenario={scenario} changes={changes} onChange={change} />
@@ -80,28 +84,33 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
         >
           {running ? say.compare.stop : say.compare.run}
         </button>
-        {outcome.stage === 'done' && (
+        {progress.stage === 'done' && (
           <button type="button" className="btn" onClick={() => void page.copyLink()}>
             {say.compare.link}
           </button>
         )}
         <output className="text-xs text-ink-2">
-          {running && say.compare.working(Math.round(outcome.done * 100))}
+          {running &&
+            (progress.done < 1
+              ? say.compare.working(Math.round(progress.done * 100))
+              : say.difference.pending)}
           {!running && isEmpty && say.compare.nothing}
         </output>
       </div>
-      {running && <progress className="w-full" value={outcome.done} max={1} />}
-      {outcome.stage === 'failed' && (
+      {running && (
+        <progress className="w-full" value={progress.done < 1 ? progress.done : undefined} max={1} />
+      )}
+      {progress.stage === 'failed' && (
         <p role="alert" className="text-sm text-warn">
-          {outcome.error}
+          {progress.error}
         </p>
       )}
-      {outcome.stage === 'done' && (
+      {progress.stage === 'done' && (
         <>
-          <Verdicts sides={outcome.sides} />
+          <Findings sides={progress.sides} />
           <div className="grid grid-cols-1 gap-6 lg:grid-cols-[1.35fr_1fr]">
-            <CompareCharts sides={outcome.sides} to={outcome.to} />
-            <CompareFigures sides={outcome.sides} />
+            <CompareCharts sides={progress.sides} to={progress.to} />
+            <CompareFigures sides={progress.sides} />
           </div>
         </>
       )}
@@ -109,42 +118,42 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   );
 }
 
-/** What a reader wants to know first: does either break a promise? */
-function Verdicts({ sides }: { sides: Sides }) {
+/** What a reader wants to know first: what differs beyond chance, and how each run went. */
+function Findings({ sides }: { sides: Sides }) {
   return (
-    <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-1 text-sm">
-      {(['a', 'b'] as const).map((side) => (
-        <div key={side} className="contents">
-          <dt className="font-semibold">{say.compare.sides[side]}</dt>
-          <dd>
-            <Verdict report={sides[side].report} />
-          </dd>
-        </div>
-      ))}
-    </dl>
+    <>
+      <p className="chart-voice text-[20px] leading-[26px]" data-effects={sides.effects.length}>
+        {tellDifference(sides.effects, 'variant')}
+      </p>
+      <dl className="grid grid-cols-[auto_1fr] items-baseline gap-x-4 gap-y-2 text-sm">
+        {SIDES.map((side) => (
+          <div key={side} className="contents">
+            <dt className="font-semibold">{say.compare.sides[side]}</dt>
+            <dd className="flex flex-wrap items-center gap-x-3 gap-y-1">
+              <SideOutcome side={sides[side]} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </>
   );
 }
 
-function Verdict({ report }: { report: Report }) {
-  const broken = report.checks.filter((check) => check.violations > 0);
-  const first = broken
-    .flatMap((check) => (check.first === null ? [] : [check.first]))
-    .toSorted((a, b) => a.atMs - b.atMs)[0];
-  if (broken.length === 0 && report.damage.length + report.notJudged.length > 0)
-    return (
-      <span className="text-warn">{report.damage.length > 0 ? say.header.damage : say.header.notJudged}</span>
-    );
-  if (broken.length === 0) return <span className="text-ok">{say.compare.holds}</span>;
+function SideOutcome({ side: { scenario, report } }: { side: Side }) {
+  const { checks, outcome } = report;
+  const { violated } = outcome.safety;
+  const first = checks.flatMap((check) => check.first ?? []).toSorted((a, b) => a.atMs - b.atMs)[0];
   return (
     <>
-      <span className="font-semibold text-bad">
-        {say.compare.violates(broken.map((check) => check.id).join(', '))}
-      </span>
-      {first !== undefined && (
-        <span className="block text-xs text-ink-2">
-          {say.compare.firstAt(formatMoment(first.atMs * US_PER_MS), first.words)}
-        </span>
+      <OutcomeBadge run={{ scenario, checks, outcome }} />
+      {violated.length > 0 && (
+        <span className="font-semibold text-bad">{say.compare.violates(violated.join(', '))}</span>
       )}
+      <span className="text-xs text-ink-2">
+        {first === undefined
+          ? tellOutcome(withRealRegions(outcome, scenario)).map(tell).join(say.story.space)
+          : say.compare.firstAt(formatMoment(first.atMs * US_PER_MS), first.words)}
+      </span>
     </>
   );
 }

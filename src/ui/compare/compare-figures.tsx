@@ -1,19 +1,21 @@
 import type { Figure } from '../../model/figures.ts';
 import { figuresOf } from '../../model/figures.ts';
 import { decimal } from '../strings/format.ts';
-import { changeWords, differencesOf } from './differences.ts';
 import type { Sides } from '../state/comparison.ts';
 import { say } from '../strings/index.ts';
 
 /** What follows these is a kind of message or the id of a check, which has dots of its own. */
 const ID_PREFIXES = ['traffic.byKind', 'violations'];
 
-/** Every figure of both reports: what differs first, the rest on demand. */
+/** Every figure of both reports, in the report's order and without a judgement. Those that are equal are shown on demand. */
 export function CompareFigures({ sides }: { sides: Sides }) {
-  const { different, equal } = differencesOf(figuresOf(sides.a.report, sides.b.report));
+  const figures = figuresOf(sides.a.report, sides.b.report);
+  const different = figures.filter(({ a, b }) => a !== b);
+  const equal = figures.filter(({ a, b }) => a === b);
   return (
     <section aria-label={say.compare.figures} className="min-w-0">
       <h3 className="panel-title mb-1">{say.compare.figures}</h3>
+      <p className="mb-1 text-2xs text-ink-2">{say.compare.figuresNote}</p>
       {different.length === 0 ? (
         <p className="chart-voice py-2 text-[15px] text-ink-2">{say.compare.noDifference}</p>
       ) : (
@@ -38,7 +40,6 @@ function Table({ figures }: { figures: readonly Figure[] }) {
           <th className="py-1 pr-2 font-medium">{columns.figure}</th>
           <th className="px-2 text-right font-medium">{columns.a}</th>
           <th className="px-2 text-right font-medium">{columns.b}</th>
-          <th className="pl-2 text-right font-medium">{columns.change}</th>
         </tr>
       </thead>
       <tbody>
@@ -49,7 +50,6 @@ function Table({ figures }: { figures: readonly Figure[] }) {
             </th>
             <td className="num px-2 text-right">{number(figure.a)}</td>
             <td className="num px-2 text-right">{number(figure.b)}</td>
-            <td className="num pl-2 text-right whitespace-nowrap text-ink-2">{changeWords(figure)}</td>
           </tr>
         ))}
       </tbody>

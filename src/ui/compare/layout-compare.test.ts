@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest';
 import type { MarkRow, SeriesId, SeriesWindow } from '../../model/series.ts';
+import { outcomeWith } from '../../model/testing.ts';
 import type { Palette } from '../theme/palette.ts';
 import { layoutCompare, marksUntil, seriesIn } from './layout-compare.ts';
 
 const IDS: readonly SeriesId[] = [
   'write-p50',
   'write-p99',
+  'oldest-waiting',
   'pre-propose-p99',
   'cdc-p50',
   'cdc-p99',
@@ -26,6 +28,8 @@ function series(
   return { bucketUs: 1e6, t: Float64Array.from([0, 1e6, 2e6, 3e6]), values, marks };
 }
 
+const report = { outcome: outcomeWith() };
+
 const mark = (at: number, kind: MarkRow['kind']): MarkRow => ({
   at,
   kind,
@@ -37,8 +41,8 @@ const COLOURS = {} as Palette;
 
 it('draws a plot for what either run has, on a scale that fits both', () => {
   const runs = {
-    a: { series: series({ 'write-p99': [1, 2, 3, 4] }) },
-    b: { series: series({ 'write-p99': [10, 20, 30, 20_000], 'cdc-p99': [1, 1, 1, 1] }) },
+    a: { report, series: series({ 'write-p99': [1, 2, 3, 4] }) },
+    b: { report, series: series({ 'write-p99': [10, 20, 30, 20_000], 'cdc-p99': [1, 1, 1, 1] }) },
   };
   expect(seriesIn(runs)).toEqual(['write-p99', 'cdc-p99']);
   const [writes, cdc] = layoutCompare(runs, 4e6, 600, COLOURS).plots.slice(2);
@@ -50,7 +54,7 @@ it('draws a plot for what either run has, on a scale that fits both', () => {
 it('has a timeline for each run, without what lies beyond the end, and knows what was done last', () => {
   const a = series({}, [mark(1e6, 'command'), mark(2e6, 'caption'), mark(9e6, 'fault')]);
   const b = series({}, [mark(3e6, 'violation')]);
-  const { plots } = layoutCompare({ a: { series: a }, b: { series: b } }, 4e6, 600, COLOURS);
+  const { plots } = layoutCompare({ a: { report, series: a }, b: { report, series: b } }, 4e6, 600, COLOURS);
   expect(
     plots.map(({ layers }) => layers.flatMap((layer) => (layer.is === 'mark' ? [layer.at] : []))),
   ).toEqual([[1e6], [3e6]]);

@@ -1,5 +1,6 @@
+import type { Outcome } from '../../model/outcome.ts';
 import type { MarkRow, SeriesId, SeriesWindow } from '../../model/series.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -9,13 +10,16 @@ import type { Chart, Plot, PlotLayer } from '../chart/chart.ts';
 import { decadesAround, linearScale, logScale } from '../chart/scales.ts';
 import { CHART_SERIES, measuredIn } from '../chart/series.ts';
 import { text } from '../chart/shapes.ts';
+import { gapLayers } from '../chart/silence.ts';
 import { tickMs } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 
 export const SIDES = ['a', 'b'] as const;
 export type Side = (typeof SIDES)[number];
-type Runs = Readonly<Record<Side, { readonly series: SeriesWindow }>>;
+type Runs = Readonly<
+  Record<Side, { readonly series: SeriesWindow; readonly report: { readonly outcome: Outcome } }>
+>;
 
 const LEFT = 150;
 const RIGHT = 14;
@@ -25,6 +29,7 @@ const ROW_H = 70;
 const ROW_GAP = 16;
 const AXIS_H = 22;
 const GRID = { tickPx: 17, label: tickMs };
+const OF_WRITES = new Set<SeriesId>(['write-p50', 'write-p99', 'oldest-waiting']);
 const KINDS = new Set<MarkRow['kind']>(['command', 'refused', 'fault', 'heal', 'violation', 'drained']);
 
 export function strokeOf(side: Side, colours: Palette): Stroke {
@@ -51,13 +56,20 @@ export function layoutCompare(runs: Runs, to: SimTime, width: number, colours: P
   const topOf = (index: number) => 2 * TIMELINE_H + ROW_GAP + index * (ROW_H + ROW_GAP);
   const timelines = SIDES.map((side, i) => {
     const box = row(i * TIMELINE_H + (TIMELINE_H - MARK_H) / 2, MARK_H);
-    return timelinePlot(say.compare.sides[side], marksUntil(runs[side].series, to), box, colours);
+    const plot = timelinePlot(say.compare.sides[side], marksUntil(runs[side].series, to), box, colours);
+    return { ...plot, layers: [...gapsOf(runs, side, colours), ...plot.layers] };
   });
   const plots = seriesIn(runs).map((id, i) => seriesPlot(runs, id, to, row(topOf(i), ROW_H), colours));
   return {
     plots: [...timelines, ...plots],
     axis: { box: row(topOf(plots.length) - ROW_GAP, AXIS_H), window: { from: 0, to } },
   };
+}
+
+/** A run's times without service, in the colour of its lines. */
+function gapsOf(runs: Runs, side: Side, colours: Palette): PlotLayer[] {
+  const { outcome } = runs[side].report;
+  return gapLayers(outcome, outcome.atMs * US_PER_MS, strokeOf(side, colours).colour);
 }
 
 function timelinePlot(name: string, marks: readonly MarkRow[], box: Rect, colours: Palette): Plot {
@@ -85,7 +97,7 @@ function seriesPlot(runs: Runs, id: SeriesId, to: SimTime, box: Rect, colours: P
     box,
     scale: logScale(...decadesAround(values)),
     grid: GRID,
-    layers: lines,
+    layers: [...(OF_WRITES.has(id) ? SIDES.flatMap((side) => gapsOf(runs, side, colours)) : []), ...lines],
     notes: [text(say.series[id], 0, box.y + 8, { colour: colours.ink2 })],
   };
 }

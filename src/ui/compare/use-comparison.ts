@@ -9,7 +9,7 @@ import type { Sides } from '../state/comparison.ts';
 import { usePage } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
 
-type Outcome =
+type Progress =
   | { readonly stage: 'none' }
   | { readonly stage: 'running'; readonly done: number }
   | { readonly stage: 'failed'; readonly error: string }
@@ -18,7 +18,7 @@ type Outcome =
 /** Runs a scenario and a variant of it, one comparison at a time. `firstError` is shown until the first run or stop. */
 export function useComparison(scenario: ScenarioDoc, firstError: string | null) {
   const page = usePage();
-  const [outcome, setOutcome] = useState<Outcome>(
+  const [progress, setProgress] = useState<Progress>(
     firstError === null ? { stage: 'none' } : { stage: 'failed', error: firstError },
   );
   const stopRun = useRef<(() => void) | null>(null);
@@ -27,30 +27,30 @@ export function useComparison(scenario: ScenarioDoc, firstError: string | null) 
 
   const stop = () => {
     endWork(stopRun);
-    setOutcome({ stage: 'none' });
+    setProgress({ stage: 'none' });
   };
   const run = (changes: Changes, until: string) => {
     endWork(stopRun);
     const to = parseDuration(until);
     const variant = withChanges(scenario, changes);
-    if (!variant.ok) return setOutcome({ stage: 'failed', error: tell(variant.error) });
+    if (!variant.ok) return setProgress({ stage: 'failed', error: tell(variant.error) });
     if (to === null || to < 1 || to > scenario.untilUs)
-      return setOutcome({ stage: 'failed', error: say.errors.unknownTime(until) });
-    setOutcome({ stage: 'running', done: 0 });
+      return setProgress({ stage: 'failed', error: say.errors.unknownTime(until) });
+    setProgress({ stage: 'running', done: 0 });
     const both = compareRuns(page.startSpareEngine, { a: scenario, b: variant.value }, to, (done) => {
-      if (stopRun.current === both.stop) setOutcome({ stage: 'running', done });
+      if (stopRun.current === both.stop) setProgress({ stage: 'running', done });
     });
     stopRun.current = both.stop;
     void both.sides.then((sides) => {
       // Stopped, or begun anew: nobody waits for this one.
       if (stopRun.current !== both.stop) return;
       stopRun.current = null;
-      setOutcome(
+      setProgress(
         sides.ok ? { stage: 'done', sides: sides.value, to } : { stage: 'failed', error: tell(sides.error) },
       );
     });
   };
-  return { outcome, run, stop };
+  return { progress, run, stop };
 }
 
 function endWork(stopRun: { current: (() => void) | null }): void {

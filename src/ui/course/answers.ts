@@ -1,11 +1,13 @@
 import type { Frame } from '../../model/frame.ts';
+import { furthestBehind, lengthMs } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { count, unbrokenTs, usd } from '../strings/format.ts';
-import { upstreamRegions } from '../base/lookup.ts';
+import { deliveryOf, upstreamRegions } from '../base/lookup.ts';
 import type { SpareEngine } from '../state/page.ts';
 import { otherReplication } from '../state/twin.ts';
 import { say } from '../strings/index.ts';
@@ -25,6 +27,8 @@ export interface Answer {
 /** A run from the question to its answer: a frame every `STEP_US`, and all records of some kinds since the beginning. */
 interface Trial {
   readonly frames: readonly Frame[];
+  /** As long before the question as the answer comes after the second frame. */
+  readonly earlier: Frame;
   readonly first: Frame;
   readonly last: Frame;
   readonly records: readonly TraceRecord[];
@@ -35,19 +39,20 @@ type Engine = Pick<SpareEngine, 'load' | 'advance' | 'trace'>;
 
 const STEP_US = 50_000;
 const BUDGET_MS = 200;
-/** A resolved ts or a view that is older than this has fallen behind. */
+/** A resolved ts or a checkpoint that is older than this has fallen behind, and a view that is twice as old. */
 const LATE_MS = 1_500;
 
 export function answerOf(chapter: Chapter, scenario: ScenarioDoc, engine: Engine): Promise<Answer> {
   return ANSWERS[chapter.id](async (kinds = [], vary = (same) => same) => {
     const loaded = await engine.load(vary(scenario), null, kinds);
     if (!loaded.ok) throw new Error(loaded.error);
+    const earlier = await frameAt(engine, Math.max(0, 2 * chapter.askedAt + STEP_US - chapter.answeredAt));
     const frames: Frame[] = [];
     for (let at = chapter.askedAt; at < chapter.answeredAt; at += STEP_US)
       frames.push(await frameAt(engine, at));
     const last = await frameAt(engine, chapter.answeredAt);
     const records = await recordsOf((filter) => engine.trace(filter), last.at, kinds, null);
-    return { frames, first: frames[0] ?? last, last, records };
+    return { frames, earlier, first: frames[0] ?? last, last, records };
   });
 }
 
@@ -60,36 +65,25 @@ async function frameAt(engine: Engine, at: SimTime): Promise<Frame> {
 
 const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
   async write(run) {
-    const { first, last, records } = await run(['client.acked', 'client.failed']);
+    const { earlier, first, frames, last } = await run();
     // What was already on two disks is still answered in the first moments.
-    const from = first.at + STEP_US;
-    const among = (kind: TraceKind, start: SimTime) =>
-      records.filter(
-        ({ at, event }) =>
-          at > start &&
-          at <= start + last.at - from &&
-          event.kind === kind &&
-          'op' in event &&
-          event.op !== 'get',
-      ).length;
-    const [during, before] = [
-      among('client.acked', from),
-      among('client.acked', first.at - (last.at - from)),
-    ];
-    const right = firstTrue({ one: during > 0, fail: among('client.failed', from) > 0 }, 'wait');
-    return { right: [right], words: say.course.answers.write(during, before, last.at - from) };
+    const from = frames[1] ?? first;
+    const between = (start: Frame, end: Frame, how: 'answered' | 'failed') =>
+      end.outcome.service[how] - start.outcome.service[how];
+    const [during, before] = [between(from, last, 'answered'), between(earlier, first, 'answered')];
+    const right = firstTrue({ one: during > 0, fail: between(from, last, 'failed') > 0 }, 'wait');
+    return { right: [right], words: say.course.answers.write(during, before, last.at - from.at) };
   },
   async leader(run) {
-    const { frames, first } = await run();
-    const stopped = upstreamRegions(first.regions)
-      .map(({ id }) => ({
-        id,
-        us:
-          STEP_US *
-          frames.filter(({ regions }) => regions.some((region) => region.id === id && region.leader === 0))
-            .length,
-      }))
-      .filter(({ us }) => us > 0);
+    const { first, last } = await run();
+    const { service, atMs } = last.outcome;
+    const gaps = service.gaps.filter(
+      ({ zone, untilMs }) => zone === null && (untilMs ?? atMs) > first.outcome.atMs,
+    );
+    const stopped = upstreamRegions(first.regions).flatMap(({ id }) => {
+      const lengths = gaps.flatMap((gap) => (gap.regions.includes(id) ? [lengthMs(gap, atMs)] : []));
+      return lengths.length === 0 ? [] : [{ id, us: Math.max(...lengths) * US_PER_MS }];
+    });
     return { right: stopped.map(({ id }) => String(id)), words: say.course.answers.leader(stopped) };
   },
   async split(run) {
@@ -115,12 +109,14 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     };
   },
   async resolved(run) {
-    const { columns, checkpointAgeMs } = tideAt((await run()).last);
+    const { last } = await run();
+    const { columns } = tideAt(last);
+    const lagMs = furthestBehind(last.outcome.delivery, 'changefeed')?.lagMs ?? 0;
     const stuck = columns.filter(({ ageMs }) => (ageMs ?? 0) > LATE_MS).length;
-    const right = firstTrue({ all: (checkpointAgeMs ?? 0) > LATE_MS, region: stuck > 0 }, 'nobody');
+    const right = firstTrue({ all: lagMs > LATE_MS, region: stuck > 0 }, 'nobody');
     return {
       right: [right],
-      words: say.course.answers.resolved(stuck, columns.length, (checkpointAgeMs ?? 0) * 1_000),
+      words: say.course.answers.resolved(stuck, columns.length, lagMs * US_PER_MS),
     };
   },
   async capture(run) {
@@ -146,8 +142,11 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     };
   },
   async sink(run) {
-    const { reader, difference } = (await run()).last.targets[0] ?? {};
-    const [twice, lost] = [reader?.repeated ?? 0, (difference?.missing ?? 0) + (difference?.stale ?? 0)];
+    const { last } = await run();
+    const [target] = last.targets;
+    const delivery = deliveryOf(last, target?.changefeed);
+    const twice = target?.reader?.repeated ?? 0;
+    const lost = (delivery?.lacking ?? 0) + (delivery?.wrong ?? 0);
     return {
       right: [firstTrue({ twice: twice > 0, lost: lost > 0 }, 'once')],
       words: say.course.answers.sink(twice, lost),
@@ -171,8 +170,11 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     return { right: [right], words: say.course.answers.zones(usd(direct), usd(relayed), percent) };
   },
   async views(run) {
-    const [global = [], partial = []] = (await run()).last.streams.map(({ views }) => views);
-    const late = (views: typeof global) => views.filter(({ ageUs }) => (ageUs ?? 0) > 2_000 * LATE_MS).length;
+    const { streams, outcome } = (await run()).last;
+    const [global = [], partial = []] = streams.map((stream) =>
+      outcome.delivery.filter(({ kind, id }) => kind === 'view' && id.startsWith(`${stream.id}/`)),
+    );
+    const late = (views: typeof global) => views.filter(({ lagMs }) => (lagMs ?? 0) > 2 * LATE_MS).length;
     const right = firstTrue({ none: late(global) === 0, all: late(global) === global.length }, 'one');
     return { right: [right], words: say.course.answers.views(late(global), late(partial), global.length) };
   },

@@ -13,6 +13,7 @@ import { say } from '../strings/index.ts';
 import { BreakScreen } from '../breaking/break-screen.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { StoryView } from '../story/story-view.tsx';
+import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { Predict } from './predict.tsx';
 import './course.css';
 
@@ -85,6 +86,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
           </button>
         ))}
       </nav>
+      {breaking === null && <RunBadge inHeader />}
     </HeaderBar>
   );
   if (breaking !== null) {

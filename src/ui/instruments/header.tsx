@@ -1,5 +1,4 @@
 import {
-  Check,
   CircleHelp,
   Command,
   Contrast,
@@ -9,20 +8,19 @@ import {
   Moon,
   Siren,
   Sun,
-  TriangleAlert,
 } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import { must } from '../../base/assert.ts';
-import { count, fingerprint } from '../strings/format.ts';
+import { fingerprint } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showPane } from '../state/show-pane.ts';
-import { verdictOf } from '../state/verdict.ts';
 import { LANGUAGES, say } from '../strings/index.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
 import { PasteButton } from '../widgets/paste-button.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { LookSwitch } from '../widgets/look-switch.tsx';
+import { RunBadge } from '../widgets/outcome-badge.tsx';
 
 const THEME_ICONS: Readonly<Record<ThemeChoice, LucideIcon>> = {
   system: Monitor,
@@ -47,7 +45,7 @@ export function Header() {
   const ThemeIcon = THEME_ICONS[choice];
   return (
     <HeaderBar>
-      <ChecksPill />
+      <RunBadge inHeader />
       <AlertsPill />
       <Stamp />
       <LookSwitch />
@@ -106,46 +104,6 @@ export function Header() {
         <Languages size={16} />
       </button>
     </HeaderBar>
-  );
-}
-
-const PILL_TONES = {
-  ok: '',
-  warn: 'border-warn bg-warn-soft text-warn',
-  bad: 'border-bad bg-bad-soft text-bad',
-};
-
-function ChecksPill() {
-  const { controller } = usePage();
-  const { checks, caveats } = useUi((state) => ({
-    checks: state.shown?.checks,
-    caveats: state.shown?.caveats,
-  }));
-  // They begin to judge a moment after the run is seen.
-  if (checks === undefined || caveats === undefined || checks.length === 0) return null;
-  const verdict = verdictOf({ checks, caveats });
-  const evaluations = say.header.evaluations(
-    count(checks.reduce((sum, check) => sum + check.evaluations, 0)),
-  );
-  return (
-    <button
-      type="button"
-      className={`btn rounded-full ${PILL_TONES[verdict.tone]}`}
-      onClick={() => showPane(controller, 'checks')}
-    >
-      {verdict.tone !== 'ok' ? (
-        <TriangleAlert size={13} aria-hidden="true" />
-      ) : (
-        <Check size={13} className="text-ok" aria-hidden="true" />
-      )}
-      <span className="max-md:sr-only">{verdict.words}</span>
-      <span aria-hidden="true" className="text-2xs empty:hidden md:hidden">
-        {verdict.count > 0 && verdict.count}
-      </span>
-      <span className="text-2xs text-ink-3 max-[1400px]:hidden">
-        · <span className="num">{evaluations}</span>
-      </span>
-    </button>
   );
 }
 

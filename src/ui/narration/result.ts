@@ -1,9 +1,10 @@
 import type { Frame } from '../../model/frame.ts';
+import { tellOutcome } from '../../model/tell-outcome.ts';
+import { US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { count, unbrokenTs, usd } from '../strings/format.ts';
-import { upstreamRegions } from '../base/lookup.ts';
-import { say } from '../strings/index.ts';
+import { say, tell } from '../strings/index.ts';
 import { subjectFor } from '../subjects/for-story.ts';
 import { CLIENT_KINDS } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';
@@ -11,7 +12,7 @@ import type { Picture } from '../subjects/picture.ts';
 import { recordsFor, recordsOf } from '../subjects/subject.ts';
 import type { Ask } from '../subjects/subject.ts';
 
-/** What a story has come to at this frame, in one sentence with figures. */
+/** What a story has come to at this frame, with the subject's own figure where it has one. */
 export async function resultOf(scenario: ScenarioDoc, frame: Frame, ask: Ask): Promise<string> {
   const words = say.result;
   const subject = subjectFor(scenario);
@@ -19,11 +20,23 @@ export async function resultOf(scenario: ScenarioDoc, frame: Frame, ask: Ask): P
   const own = isCounter
     ? ofCounter(await recordsOf(ask, frame.at, CLIENT_KINDS, null), frame)
     : ofPicture(pictureOf(subject, frame, await recordsFor(subject, frame.at, ask)), frame);
-  const judged = frame.checks.filter(({ evaluations }) => evaluations > 0);
-  const violated = judged.filter(({ violations }) => violations > 0).length;
-  const held = frame.caveats.length > 0 ? words.withCaveat : words.held(judged.length);
-  const verdict = violated > 0 ? words.violated(violated) : held;
-  return words.sentence(own ?? ofLoad(frame), verdict);
+  const verdict = verdictOn(frame);
+  if (own !== null && frame.outcome.result === 'ok') return words.sentence(own, verdict);
+  // The subject's figure alone could hide that writes wait, or that a changefeed stands still. Damage, and what was not judged,
+  // stand above the stage already.
+  const told = tellOutcome(frame.outcome)
+    .filter(([id]) => id !== 'outcome.damage' && id !== 'outcome.not-judged')
+    .filter(([id]) => id !== 'outcome.lost' || subject.is !== 'accounts' || frame.recovery === null);
+  return [...(own === null ? [] : [words.alone(own)]), ...told.map(tell), words.alone(verdict)].join(
+    say.story.space,
+  );
+}
+
+function verdictOn({ outcome: { result, safety } }: Frame): string {
+  const words = say.result;
+  if (result === 'broken') return words.violated(safety.violated.length);
+  if (result === 'ok') return words.held(safety.judged);
+  return result === 'degraded' ? words.degraded : words.withCaveat;
 }
 
 /** A key holds v + 1 if it was put twice, and the read after that returned the second value. */
@@ -78,13 +91,12 @@ function ofPicture(picture: Picture, frame: Frame): string | null {
     case 'accounts': {
       const sum = words.sum(count(picture.sum), picture.right === null ? null : count(picture.right));
       const { recovery } = frame;
-      return words.and(
-        recovery === null ? acknowledged(frame) : words.lost(recovery.lostTxns, recovery.tornTxns),
-        sum,
-      );
+      return recovery === null ? sum : words.and(words.lost(recovery.lostTxns, recovery.tornTxns), sum);
     }
     case 'views': {
-      const ages = picture.clusters.flatMap(({ views }) => views.flatMap(({ ageUs }) => ageUs ?? []));
+      const ages = frame.outcome.delivery.flatMap(({ kind, starting, lagMs }) =>
+        kind === 'view' && !starting && lagMs !== null ? [lagMs * US_PER_MS] : [],
+      );
       return ages.length === 0 ? null : words.views(ages.length, Math.min(...ages), Math.max(...ages));
     }
     case 'key': {
@@ -99,22 +111,4 @@ function ofPicture(picture: Picture, frame: Frame): string | null {
     default:
       return null;
   }
-}
-
-function acknowledged({ at, workloads }: Frame): string {
-  const sum = (of: 'acked' | 'failed' | 'unknown') => workloads.reduce((all, row) => all + row[of], 0);
-  return say.result.requests(at, count(sum('acked')), sum('failed') + sum('unknown'));
-}
-
-function ofLoad(frame: Frame): string {
-  const words = say.result;
-  const { downstream, workloads } = frame;
-  const regions = upstreamRegions(frame.regions);
-  const lagUs = frame.changefeeds[0]?.checkpointLagUs ?? null;
-  const led = regions.filter(({ leader }) => leader !== 0).length;
-  const isCopied = downstream !== null && downstream.keys > 0 && downstream.equal === downstream.keys;
-  // Under load the second cluster is never equal, and how far it is behind says more.
-  const standing = lagUs === null ? words.regions(led, regions.length) : words.behind(lagUs);
-  const state = isCopied ? words.copied(count(downstream.keys)) : standing;
-  return workloads.some(({ acked }) => acked > 0) ? words.and(acknowledged(frame), state) : state;
 }

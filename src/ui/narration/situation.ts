@@ -1,8 +1,10 @@
 import type { ChangefeedRow, Frame } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import type { Delivery } from '../../model/outcome.ts';
 import { isJobKey } from '../../model/record-key.ts';
-import { peersByStore, upstreamRegions } from '../base/lookup.ts';
-import { say } from '../strings/index.ts';
+import { tellStuck } from '../../model/tell-outcome.ts';
+import { stoppedRegions, upstreamRegions } from '../base/lookup.ts';
+import { say, tell } from '../strings/index.ts';
 
 /** These sentences speak of the present frame alone, so they are true whatever led to it. */
 
@@ -12,24 +14,20 @@ const USUAL_US = 300_000;
 /** Trouble that does not end by itself; null if there is none. */
 export function lastingTrouble(frame: Frame): string | null {
   const words = say.story.situations;
-  const regions = upstreamRegions(frame.regions);
-  const down = new Set(frame.stores.flatMap(({ id, health }) => (health === 'up' ? [] : [id])));
-  const stuck = regions.filter(({ id, leader, stores }) => {
-    if (leader !== 0 || !stores.some((store) => down.has(store))) return false;
-    const voters = stores.filter(
-      (store) =>
-        !peersByStore(frame.peers)
-          .get(store)
-          ?.some((peer) => peer.region === id && peer.learner),
-    );
-    return voters.filter((store) => down.has(store)).length * 2 >= voters.length;
-  });
-  if (stuck.length > 0) return words.noMajority(stuck.length, regions.length);
+  const stuck = stoppedRegions(frame).filter(({ hasMajority }) => !hasMajority);
+  if (stuck.length > 0) return words.noMajority(stuck.length, upstreamRegions(frame.regions).length);
   const noPd = pdTrouble(frame);
   if (noPd !== null) return noPd;
   if (frame.changefeeds.length > 0 && frame.captures.every(({ health }) => health === 'down'))
     return words.noCapture;
-  return null;
+  return changefeedTrouble(frame, ({ state }) => state === 'failed');
+}
+
+/** Since when and why the first such changefeed is in trouble. Its lag is left out: the sentence would change with every frame. */
+function changefeedTrouble({ outcome }: Frame, isMeant: (changefeed: Delivery) => boolean): string | null {
+  const found = outcome.delivery.find((each) => each.kind === 'changefeed' && isMeant(each));
+  const told = found === undefined ? undefined : tellStuck(found).at(-1);
+  return told === undefined ? null : tell(told);
 }
 
 /** Null while PD has a majority. */
@@ -60,6 +58,8 @@ export function passingTrouble(frame: Frame, named: ProcessId | null = null): st
   if (target !== undefined) return words.targetDown(target.process);
   const stopped = frame.changefeeds.find(({ state }) => state === 'stopped');
   if (stopped !== undefined) return words.changefeedStopped(stopped.id);
+  const inError = changefeedTrouble(frame, ({ state, sinceMs }) => state !== 'stopped' && sinceMs !== null);
+  if (inError !== null) return inError;
   const [held] = frame.changefeeds.flatMap((changefeed) => ddlHolding(frame, changefeed) ?? []);
   if (held !== undefined) return words.checkpointHeld(held);
   return frame.streams.some(({ views }) => views.some(({ heldBy }) => heldBy.length > 0))

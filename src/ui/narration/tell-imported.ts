@@ -2,13 +2,21 @@ import type { ImportedCounts } from '../../model/imported-counts.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { RehearsalProgress, RehearsalSpec } from '../../model/rehearsal.ts';
+import { tellOpenGaps } from '../../model/tell-outcome.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rehearsesRestart } from '../../scenario/document/imported.ts';
-import { storeZones } from '../base/lookup.ts';
+import { stoppedRegions, storeZones } from '../base/lookup.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import { countOf, plannedOf, realStoreName, upstreamStores, withRealIds } from '../subjects/imported.ts';
+import {
+  countOf,
+  plannedOf,
+  realStoreName,
+  upstreamStores,
+  withRealIds,
+  withRealRegions,
+} from '../subjects/imported.ts';
 import { pdTrouble } from './situation.ts';
 import type { Sentence } from './tell-episode.ts';
 
@@ -52,7 +60,8 @@ function tellOutage(
   isBrief: boolean,
 ): string | null {
   const words = say.imported;
-  const { stopped, outage, regions } = counts;
+  const { outage, regions } = counts;
+  const stopped = stoppedRegions(frame);
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
   const away = stores.filter(({ health }) => health !== 'up');
   const zones = storeZones(frame).filter(({ id }) => away.some(({ az: zone }) => zone === id));
@@ -73,6 +82,9 @@ function tellOutage(
     stopped.filter(({ hasMajority }) => !hasMajority),
   );
   if (all > 0) return words.standStill(cause, all, regions, lost);
+  // Every Region may work while a client cannot reach it.
+  if (frame.outcome.service.stalled)
+    return tellOpenGaps(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
   // In a rolling restart a store that is down is the plan.
   if (isBrief) return cause === null || rehearsesRestart(scenario) ? null : words.unharmed(cause);
   if (outage !== null) return words.recovered(cause, outage.peak, (outage.until ?? frame.at) - outage.since);

@@ -3,7 +3,7 @@ import type { CheckRow } from '../../model/frame.ts';
 import { formatMoment } from '../../model/time.ts';
 import { count } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { caveatTitle } from '../state/verdict.ts';
+import { caveatTitle } from '../state/outcome-words.ts';
 import { firstViolations } from '../base/violations.ts';
 import { splitTerms } from '../glossary/split.ts';
 import type { TermId } from '../strings/terms.ts';

@@ -12,6 +12,7 @@ import { fetchWhenIdle, late } from '../widgets/late.ts';
 import { Banner, Crash, Journey, LinkNote, MemoryNote, Toasts } from './notices.tsx';
 import { StoryHeader } from '../story/story-header.tsx';
 import { StoryView } from '../story/story-view.tsx';
+import { RunBadge } from '../widgets/outcome-badge.tsx';
 
 // Fetched ahead: keys typed right after Ctrl K belong to it.
 const Palette = late(async () => (await import('../actions/palette.tsx')).Palette);
@@ -102,7 +103,9 @@ function CurrentScreen() {
   if (look === 'instruments') return guarded(<Instruments notes={notes} />, notes);
   return (
     <>
-      <StoryHeader />
+      <StoryHeader>
+        <RunBadge inHeader />
+      </StoryHeader>
       {notes}
       <Guard page={page}>
         <StoryView />

@@ -7,6 +7,7 @@ import { Banner, Crash, LinkNote, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { TimelinePane } from '../transport/timeline-pane.tsx';
 import { Pane } from '../instruments/pane.tsx';
+import { RunBadge } from '../widgets/outcome-badge.tsx';
 
 /** One pane and its timeline, inside another page. */
 export function Embedded({ pane }: { pane: EmbedPane }) {
@@ -42,10 +43,11 @@ function EmbedHeader() {
   return (
     <header className="flex h-[36px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px]">
       <Logo size={18} />
-      <h1 className="min-w-0 truncate text-sm font-semibold">{title}</h1>
+      <h1 className="mr-auto min-w-0 truncate text-sm font-semibold">{title}</h1>
+      <RunBadge inHeader />
       <button
         type="button"
-        className="btn btn-ghost ml-auto h-7 text-2xs"
+        className="btn btn-ghost h-7 text-2xs"
         onClick={() =>
           void page.link().then((link) => {
             if (link.ok) window.open(link.value, '_blank', 'noopener');

@@ -1,11 +1,11 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow, ChangefeedRow } from '../../model/frame.ts';
-import { lagAt } from '../../model/journal.ts';
+import { deliveryOf, lagUsOf } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { pdNowMs, tsMs } from '../subjects/layout-tide.ts';
-import { curveOf, extentOf } from './scene.ts';
+import { extentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import { showPane } from '../state/show-pane.ts';
 import { lettersOf, sentenceCase } from '../strings/format.ts';
@@ -220,13 +220,21 @@ function lagWords(
 ): readonly [figure: string, meaning: string] {
   const words = say.story.stage;
   const { recovery } = frame;
-  const checkpoint = curveOf(state.journal?.lags, changefeed)?.checkpoint ?? null;
-  if (checkpoint === null) {
-    if (recovery === null) return [row === undefined ? words.noChangefeed : words.noCheckpoint, ''];
-    return [words.lost(recovery.rpoMs * 1_000), words.lostMeans(recovery.lostTxns, recovery.tornTxns)];
+  const delivery = deliveryOf(frame, changefeed);
+  const lagUs = lagUsOf(frame, changefeed);
+  if (delivery === undefined || lagUs === null) {
+    if (recovery !== null)
+      return [words.lost(recovery.rpoMs * 1_000), words.lostMeans(recovery.lostTxns, recovery.tornTxns)];
+    if (delivery !== undefined)
+      return [delivery.state === 'finished' ? words.finished : words.noChangefeed, ''];
+    // At the very first moment nobody has asked for the document's changefeeds yet.
+    const isDue = state.scenario?.cluster.changefeeds.some(({ id }) => id === changefeed) === true;
+    return isDue ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
   }
-  const figure = words.behind(lagAt(checkpoint, state.cursor));
+  if (delivery.starting && delivery.state === 'following') return [words.starting, words.startingMeans];
+  const figure = words.behind(lagUs);
   if (row !== undefined && row.state !== 'normal') return [figure, words.changefeedIs(row.state)];
   const held = row === undefined ? null : ddlHolding(frame, row);
-  return [figure, held === null ? words.behindMeans : words.heldBy(held)];
+  if (held !== null) return [figure, words.heldBy(held)];
+  return [figure, delivery.starting ? words.startingMeans : words.behindMeans];
 }

@@ -11,12 +11,14 @@ import type { SpareEngine } from './page.ts';
 import { NO_SERIES } from './testing.ts';
 
 const scenario = must(libraryDoc('first-light'), 'story');
+const EFFECT = { figure: 'withoutService', subject: null, a: 0, b: 900 } as const;
 
 /** An engine that comes a second further with each answer; its report says whose it is. */
 class FakeEngine implements SpareEngine {
   loaded: ScenarioDoc | null = null;
   closed = 0;
   private at = 0;
+  private comparisons = 0;
 
   constructor(private readonly refuses = '') {}
 
@@ -85,6 +87,10 @@ class FakeEngine implements SpareEngine {
     };
   }
 
+  async compare(): ReturnType<SpareEngine['compare']> {
+    return ++this.comparisons < 3 ? 'pending' : { ok: true, value: [EFFECT] };
+  }
+
   close(): void {
     this.closed++;
   }
@@ -109,6 +115,7 @@ it('runs both to the same moment, past any violation, and ends both engines', as
   );
   expect(engines.map((engine) => engine.loaded?.stopOnViolation)).toEqual([false, false]);
   expect(engines.every((engine) => engine.closed > 0)).toBe(true);
+  expect(both.value.effects).toEqual([EFFECT]);
   expect(heard.at(-1)).toBe(1);
   expect(heard.toSorted((a, b) => a - b)).toEqual(heard);
 });

@@ -1,14 +1,17 @@
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import type { Effect } from '../../model/outcome.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { effectsBetween } from './effects.ts';
 import type { SpareEngine } from './page.ts';
 
 /** One of two runs on the same arrivals, up to the same moment. */
 export interface Side {
+  readonly scenario: ScenarioDoc;
   readonly series: SeriesWindow;
   readonly report: Report;
 }
@@ -16,6 +19,8 @@ export interface Side {
 export interface Sides {
   readonly a: Side;
   readonly b: Side;
+  /** What differs between them beyond chance. */
+  readonly effects: readonly Effect[];
 }
 
 /** Worker time between two answers: short enough that a bar moves and a wish to stop is heard. */
@@ -24,7 +29,7 @@ const POINTS = 240;
 
 /**
  * Runs two documents up to `to`, each in an engine of its own and at the same time. `progress` hears how much is done,
- * 0 … 1; `stop` ends both engines, and then the comparison fails.
+ * 0 … 1, before both are repeated to rule out chance; `stop` ends both engines, and then the comparison fails.
  */
 export function compareRuns(
   startEngine: () => SpareEngine,
@@ -35,26 +40,33 @@ export function compareRuns(
   const engines = [startEngine(), startEngine()] as const;
   const done = [0, 0];
   const stop = () => engines.forEach((engine) => engine.close());
-  const side = async (which: 0 | 1, scenario: ScenarioDoc): Promise<Result<Side>> => {
+  const side = async (which: 0 | 1, given: ScenarioDoc): Promise<Result<Side>> => {
     const engine = engines[which];
     // A run that ends at its first violation has no figures to set beside those of one that goes on.
-    const loaded = await engine.load({ ...scenario, stopOnViolation: false });
+    const scenario = { ...given, stopOnViolation: false };
+    const loaded = await engine.load(scenario);
     if (!loaded.ok) return loaded;
     for (;;) {
       const { frame } = await engine.advance(to, BUDGET_MS);
-      done[which] = Math.min(1, frame.at / Math.max(1, to));
+      done[which] = frame.run === 'running' ? Math.min(1, frame.at / Math.max(1, to)) : 1;
       progress(((done[0] ?? 0) + (done[1] ?? 0)) / 2);
       if (frame.at >= to || frame.run !== 'running') break;
     }
     // Once a report is there, so are the measurements.
     const report = await engine.report();
-    return ok({ series: must(await engine.series(0, to, POINTS), 'series of a run that has ended'), report });
+    const series = must(await engine.series(0, to, POINTS), 'series of a run that has ended');
+    return ok({ scenario, series, report });
   };
   const both = async (): Promise<Result<Sides>> => {
     try {
       const [a, b] = await Promise.all([side(0, scenarios.a), side(1, scenarios.b)]);
       if (!a.ok) return a;
-      return b.ok ? ok({ a: a.value, b: b.value }) : b;
+      if (!b.ok) return b;
+      const effects = must(
+        await effectsBetween(engines[0], [compared(a.value), compared(b.value)]),
+        'effects',
+      );
+      return effects.ok ? ok({ a: a.value, b: b.value, effects: effects.value }) : effects;
     } catch (error) {
       return fail(error instanceof Error ? error.message : String(error));
     } finally {
@@ -62,4 +74,8 @@ export function compareRuns(
     }
   };
   return { sides: both(), stop };
+}
+
+function compared({ scenario, report: { checks, outcome } }: Side) {
+  return { scenario, checks, outcome };
 }

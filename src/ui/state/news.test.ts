@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
+import { outcomeWith } from '../../model/testing.ts';
 import { testFrame } from '../base/testing.ts';
 import { inOneBreath, newsBetween } from './news.ts';
 
@@ -41,11 +42,12 @@ describe('news', () => {
   it('tells a violation once, at once', () => {
     const check = { id: 'c', title: 'Leaders are single', noticeable: true, evaluations: 1, violations: 0 };
     const held: Frame = { ...START, checks: [check] };
-    const broken: Frame = { ...LATER, checks: [{ ...check, violations: 1 }], run: 'violated' };
+    const outcome = outcomeWith({ result: 'broken' });
+    const broken: Frame = { ...LATER, checks: [{ ...check, violations: 1 }], run: 'violated', outcome };
     const news = newsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });
     expect(news).toEqual([
       { urgent: true, words: 'Violated: Leaders are single.' },
-      { urgent: false, words: 'The run has ended: 1 check violated.' },
+      { urgent: false, words: 'The run has ended: Promise broken.' },
     ]);
     expect(words(broken, { ...broken, at: broken.at + 1 })).toEqual([]);
   });

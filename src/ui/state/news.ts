@@ -1,6 +1,6 @@
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
-import { verdictOf } from './verdict.ts';
+import { resultWords } from './outcome-words.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
 
 /** What a person who does not see the page must hear, in one sentence. */
@@ -74,7 +74,7 @@ function nameOf({ at, kind, says }: MarkRow): string {
 
 function verdict(before: Frame, after: Frame): News[] {
   if (before.run !== 'running' || after.run === 'running') return [];
-  return [{ urgent: false, words: say.live.ended(verdictOf(after).words) }];
+  return [{ urgent: false, words: say.live.ended(resultWords(after.outcome)) }];
 }
 
 function few(news: readonly News[], rest: (count: number) => string): News[] {

@@ -12,7 +12,10 @@ import { resolveTheme, storeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
 import type { UiState, UiStore } from './store.ts';
 
-export type SpareEngine = Pick<EngineCalls, 'load' | 'advance' | 'seek' | 'series' | 'report' | 'trace'> & {
+export type SpareEngine = Pick<
+  EngineCalls,
+  'load' | 'advance' | 'seek' | 'series' | 'report' | 'trace' | 'compare'
+> & {
   close(): void;
 };
 

@@ -155,7 +155,6 @@ class FakeEngine implements EngineCalls {
       isSample: false,
       keptFrom: 0,
       slowest: [],
-      medianUs: null,
       waitsUs: 0,
       lags: [],
       copies: [],

@@ -3,10 +3,11 @@ import type { LagCurve } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
+import { deliveryOf, lagUsOf } from '../base/lookup.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
+import { lagCurvesOf, lagsUntil } from '../chart/lag.ts';
 import { twinStyle } from '../chart/latency.ts';
 import { yOf } from '../chart/plot.ts';
-import { samplesOf } from '../chart/samples.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
@@ -18,6 +19,10 @@ import { brief, seconds, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { figureNotes, markLayers } from './chart-notes.ts';
 
+export function curvesOf({ state, frame }: Picture): LagCurve[] {
+  return lagCurvesOf(state.journal?.lags ?? [], frame.outcome);
+}
+
 export function worstLagIn(curve: LagCurve | undefined, from: SimTime, now: SimTime): number {
   const present = curve === undefined || curve.checkpoint === null ? 0 : lagAt(curve.checkpoint, now);
   return Math.max(present, ...(curve?.points ?? []).flatMap(({ at, us }) => (at >= from ? [us] : [])));
@@ -25,13 +30,13 @@ export function worstLagIn(curve: LagCurve | undefined, from: SimTime, now: SimT
 
 /** How far the changefeed is behind, downwards from now, like the tide. */
 export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scale): Plot {
-  const { colours, state, changefeed, layout, unit } = picture;
+  const { colours, changefeed, layout, unit } = picture;
   const words = say.story.chart;
   // On a phone the time axis is too close for a label at the top edge.
   const top = layout.isStacked ? '' : words.now;
   const label = (us: number) => (us === 0 ? top : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
-  const curve = curveOf(state.journal?.lags, changefeed);
+  const curve = curveOf(curvesOf(picture), changefeed);
   const title = text(
     words.lag,
     box.x + (layout.isCompact ? 6 : 10),
@@ -53,17 +58,11 @@ export function lagPlot(picture: Picture, axis: TimeAxis, box: Rect, scale: Scal
   };
 }
 
-/** The peaks up to `end`, and the lag at that moment. */
-function lagsUntil({ points, checkpoint }: LagCurve, end: SimTime): Sample[] {
-  const peaks = samplesOf(points.filter(({ at }) => at <= end));
-  return checkpoint === null ? peaks : [...peaks, { at: end, value: lagAt(checkpoint, end) }];
-}
-
 function curveLayers(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: LagCurve): PlotLayer[] {
-  const { colours, state, now } = picture;
+  const { colours, now } = picture;
   const samples = lagsUntil(curve, now);
   if (samples.length === 0) return [];
-  const others = (state.journal?.lags ?? []).filter((other) => other !== curve);
+  const others = curvesOf(picture).filter((other) => other.changefeed !== curve.changefeed);
   const deep = { is: 'curve', colour: colours.deep } as const;
   return [
     { is: 'area', samples, base: Infinity, colour: colours.waterBottom },
@@ -113,16 +112,19 @@ function worstLayers(picture: Picture, values: ValueAxis, samples: readonly Samp
 
 /** The present lag, or what a disaster has lost. */
 function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, curve: LagCurve | undefined): Shape[] {
-  const { colours, frame, now, unit } = picture;
+  const { colours, frame, now, unit, changefeed } = picture;
   const { box } = values;
   const words = say.story.chart;
   const within = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
-  if (curve !== undefined && curve.checkpoint !== null) {
-    const us = lagAt(curve.checkpoint, now);
-    const end = { x: xOf(axis, now), y: yOf(values, us) };
+  const us = lagUsOf(frame, changefeed);
+  if (us !== null && curve !== undefined && curve.checkpoint !== null) {
+    // The dot ends the curve, which joins the peaks. The figure is the lag of this moment.
+    const end = { x: xOf(axis, now), y: yOf(values, lagAt(curve.checkpoint, now)) };
+    const meaning =
+      deliveryOf(frame, changefeed)?.starting === true ? say.story.stage.starting : words.behind;
     return [
       { is: 'circles', points: [end], radius: 4, colour: colours.deep },
-      ...figureNotes(picture, axis, within(end.y), tenths(us), words.behind, colours.deep),
+      ...figureNotes(picture, axis, within(end.y), tenths(us), meaning, colours.deep),
     ];
   }
   if (frame.recovery === null) return [];

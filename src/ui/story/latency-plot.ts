@@ -12,6 +12,7 @@ import { yOf } from '../chart/plot.ts';
 import { measuredIn } from '../chart/series.ts';
 import { horizontal, text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
+import { waitingSince } from '../chart/silence.ts';
 import type { Picture } from '../stage/scene.ts';
 import { brief, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -36,9 +37,10 @@ export function latenciesIn(journal: JournalWindow | null, from: SimTime, now: S
 
 /** How long writes take, with the click and without it. */
 export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot {
-  const { state, now, layout } = picture;
+  const { state, frame, now, layout } = picture;
   const { medianUs, slowestUs } = latenciesIn(state.journal, axis.window.from, now);
-  const scale = latencyScale(Math.max(100, medianUs ?? USUAL_LATENCY_US), slowestUs, ease);
+  const topUs = Math.max(slowestUs, now - (waitingSince(frame.outcome) ?? now));
+  const scale = latencyScale(Math.max(100, medianUs ?? USUAL_LATENCY_US), topUs, ease);
   const values = { box: layout.latency, scale, grid: GRID };
   return {
     ...values,
@@ -49,7 +51,7 @@ export function latencyPlot(picture: Picture, axis: TimeAxis, ease: Ease): Plot 
 }
 
 function writeLayers(picture: Picture, medianUs: number | null): PlotLayer[] {
-  const { state, narrative, colours, now, unit, isMarked } = picture;
+  const { state, frame, narrative, colours, now, unit, isMarked } = picture;
   const { journal } = state;
   if (journal === null) return [];
   const experiment = narrative.compares ? state.experiment : null;
@@ -60,7 +62,10 @@ function writeLayers(picture: Picture, medianUs: number | null): PlotLayer[] {
   const twin = experiment === null ? null : { journal: experiment.without, pairs };
   return [
     ...bandLayers(picture, journal.keptFrom),
-    ...latencyLayers({ journal, now, medianUs, dotRadius: Math.max(1.5, 2.1 * unit), twin }, colours),
+    ...latencyLayers(
+      { journal, outcome: frame.outcome, now, medianUs, dotRadius: Math.max(1.5, 2.1 * unit), twin },
+      colours,
+    ),
     ...retries.map((each) => retryLabel(picture, each)),
     ...followedLayers(picture),
   ];
@@ -129,6 +134,7 @@ function twinKey({ state, narrative, colours, isMarked, layout, unit }: Picture)
 function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, medianUs: number | null): Shape[] {
   const {
     state: { journal },
+    frame,
     colours,
     now,
     unit,
@@ -136,11 +142,11 @@ function figures(picture: Picture, axis: TimeAxis, values: ValueAxis, medianUs: 
   const { box } = values;
   const words = say.story.chart;
   const room = Math.max(18, 44 * unit);
-  const [oldest] = waitingIn(journal);
+  const since = waitingSince(frame.outcome);
   const notes: Shape[] = [];
   let risingY = -Infinity;
-  if (oldest !== undefined) {
-    const us = latencyOf(oldest, now);
+  if (since !== null) {
+    const us = now - since;
     risingY = clamp(yOf(values, us), box.y + room / 3, box.y + box.h - 1.7 * room);
     notes.push(...figureNotes(picture, axis, risingY, brief(us), words.rising, colours.accent));
   }

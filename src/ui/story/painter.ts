@@ -1,3 +1,4 @@
+import { TS_ZERO } from '../../model/ts.ts';
 import type { Brush } from '../base/canvas.ts';
 import { clamp } from '../base/geometry.ts';
 import type { UiState } from '../state/store.ts';
@@ -21,8 +22,10 @@ import { curveOf } from '../stage/scene.ts';
 import type { Picture, Scene } from '../stage/scene.ts';
 import { Surfaces } from '../stage/surfaces.ts';
 import { episodeNotes } from './chart-notes.ts';
-import { lagPlot, worstLagIn } from './lag-plot.ts';
+import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
+
+const USUAL_LAG_US = 1_200_000;
 
 /** Paints everything that moves on the stage and its chart. Between pictures it remembers only what makes motion smooth. */
 export class StagePainter {
@@ -59,9 +62,11 @@ export class StagePainter {
     };
     const window = state.heldWindow ?? windowOf(ease('past', pastShownUs(state, now)), now);
     this.window = window;
-    const goalUs = depthFor(
-      worstLagIn(curveOf(state.journal?.lags, scene.changefeed), window.from, now) || 1_200_000,
-    );
+    const curve = curveOf(curvesOf(picture), scene.changefeed);
+    const worstUs = worstLagIn(curve, window.from, now);
+    // Until the first checkpoint the tide has the usual depth, or more.
+    const hasCheckpoint = worstUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
+    const goalUs = depthFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
     const depthUs = ease('depth', goalUs);
 
     paintBins(picture);

@@ -10,7 +10,7 @@ import { withZoneNames } from '../base/zone-name.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { isChanging } from '../actions/take-verb.ts';
-import { caveatTitle } from '../state/verdict.ts';
+import { caveatTitle } from '../state/outcome-words.ts';
 import { piecesOf, plainOf } from '../narration/markup.ts';
 import { goToCaption } from '../state/next-caption.ts';
 import { isOver, progressOf } from '../narration/quiet.ts';

@@ -1,6 +1,7 @@
 import type { ImportedCounts } from '../../model/imported-counts.ts';
 import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { Outcome } from '../../model/outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rehearsesRestart, weightOf } from '../../scenario/document/imported.ts';
 import { sentenceCase } from '../strings/format.ts';
@@ -42,4 +43,13 @@ export function withRealIds(words: string, scenario: ScenarioDoc): string {
     const name = realStoreName(scenario, Number(id));
     return kind === 'store' ? name : sentenceCase(name);
   });
+}
+
+/** An outcome whose gaps name Regions as the operator knows them. Its sentences list ids, which `withRealIds` cannot find. */
+export function withRealRegions(outcome: Outcome, { cluster }: ScenarioDoc): Outcome {
+  const gaps = outcome.service.gaps.map((gap) => ({
+    ...gap,
+    regions: gap.regions.map((id) => cluster.regions?.[id - 1]?.realId ?? id),
+  }));
+  return { ...outcome, service: { ...outcome.service, gaps } };
 }

@@ -1,6 +1,7 @@
 import type { Frame, ProcessHealth, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
+import { lagUsOf } from '../base/lookup.ts';
 import { accountNumber } from './accounts.ts';
 
 /** So many tiles are kept on either side of a tape's cut. */
@@ -65,7 +66,7 @@ export function sinkAt(frame: Frame, records: readonly TraceRecord[]): SinkPictu
       return {
         ...{ process, kind, health, balances },
         tapes: tapesOf(own, partitions.length === 0 ? [null] : partitions),
-        lagUs: frame.changefeeds.find(({ id }) => id === changefeed)?.checkpointLagUs ?? null,
+        lagUs: lagUsOf(frame, changefeed),
         backwards: reader?.backwards ?? 0,
       };
     }),

@@ -2,6 +2,7 @@ import type { ChangefeedRow, Frame } from '../../../model/frame.ts';
 import { formatMoment } from '../../../model/time.ts';
 import { age } from '../../strings/format.ts';
 import type { Rect } from '../../base/geometry.ts';
+import { deliveryOf, lagUsOf } from '../../base/lookup.ts';
 import { zoneNameIn } from '../../base/zone-name.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { commandBehind, rootOf, stepsOf } from '../../narration/lag-cause.ts';
@@ -33,7 +34,7 @@ export function Blame({
   const chain = changefeed === undefined ? [] : stepsOf(frame, changefeed);
   const root = changefeed === undefined ? null : rootOf(frame, chain);
   // A process of the chain that is down or hindered is named at any lag.
-  const isUsual = root === null && (changefeed?.checkpointLagUs ?? Infinity) < USUAL_LAG_US;
+  const isUsual = root === null && (lagUsOf(frame, changefeed?.id) ?? Infinity) < USUAL_LAG_US;
   const steps = isUsual ? [] : chain;
   const cause =
     root === null
@@ -107,7 +108,6 @@ function sentenceOf(frame: Frame, changefeed: ChangefeedRow | undefined, steps: 
   if (ddl !== null) return say.lane.holds(ddl);
   const cause = steps.at(-1)?.says;
   if (cause !== undefined) return say.lane[steps.length === 1 ? 'alone' : 'holds'](tell(cause));
-  return changefeed.checkpointLagUs === null
-    ? say.lane.noCheckpoint
-    : say.lane.calm(age(changefeed.checkpointLagUs / 1_000));
+  const { lagMs = null, starting = true } = deliveryOf(frame, changefeed.id) ?? {};
+  return lagMs === null || starting ? say.lane.noCheckpoint : say.lane.calm(age(lagMs));
 }

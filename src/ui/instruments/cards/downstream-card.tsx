@@ -1,9 +1,11 @@
 import type { ChangefeedRow, DownstreamRow, Frame } from '../../../model/frame.ts';
+import type { Delivery } from '../../../model/outcome.ts';
 import type { RecoveryReport } from '../../../model/report.ts';
 import { physicalMs } from '../../../model/ts.ts';
 import { age, count } from '../../strings/format.ts';
 import { refTo } from '../../base/refs.ts';
 import type { Rect } from '../../base/geometry.ts';
+import { deliveryOf } from '../../base/lookup.ts';
 import { say } from '../../strings/index.ts';
 import { Card, Health } from './card.tsx';
 
@@ -42,7 +44,7 @@ export function DownstreamCard({
       {frame.recovery !== null && <AfterDisaster bill={frame.recovery} />}
       {downstream !== null && frame.recovery === null && (
         <>
-          <Standing downstream={downstream} lagUs={changefeed?.checkpointLagUs ?? null} />
+          <Standing downstream={downstream} delivery={deliveryOf(frame, changefeed?.id)} />
           <div className="mt-[7px] grid w-full grid-cols-3 gap-1 text-2xs">
             <Figure name={say.lane.missing} value={downstream.missing} />
             <Figure name={say.lane.stale} value={downstream.stale} />
@@ -86,10 +88,14 @@ function stateOf({ way, claimedTs, rtoMs }: RecoveryReport): string {
  * How far behind the second cluster is. That keys differ is no fault while changes are on their way:
  * only what still differs when nothing is left to come has been lost.
  */
-function Standing({ downstream, lagUs }: { downstream: DownstreamRow; lagUs: number | null }) {
+function Standing({ downstream, delivery }: { downstream: DownstreamRow; delivery: Delivery | undefined }) {
   const differ = downstream.missing + downstream.stale + downstream.extra;
   const atRest = differ === 0 ? [say.lane.same, say.lane.drained] : [count(differ), say.lane.lost];
-  const underWay = lagUs === null ? ['–', say.lane.lagUnknown] : [age(lagUs / 1_000), say.lane.behind];
+  const lagMs = delivery?.lagMs ?? null;
+  const underWay = [
+    lagMs === null ? '–' : age(lagMs),
+    lagMs === null || delivery?.starting === true ? say.lane.lagUnknown : say.lane.behind,
+  ];
   const [figure, words] = downstream.drained ? atRest : underWay;
   return (
     <>

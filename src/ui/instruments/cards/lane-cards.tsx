@@ -1,4 +1,5 @@
 import type { ChangefeedRow, Frame } from '../../../model/frame.ts';
+import { lagUsOf } from '../../base/lookup.ts';
 import type { MapLayout } from '../map/layout-map.ts';
 import { pdNowMs } from '../../subjects/layout-tide.ts';
 import { useUi } from '../../state/context.ts';
@@ -17,9 +18,10 @@ export function LaneCards({ frame, layout }: { frame: Frame; layout: MapLayout }
   const at = useUi((state) => state.shownAt);
   if (lane.box.h === 0) return null;
   const nowMs = pdNowMs(frame, at);
-  const lagging = slowest(frame.changefeeds);
+  const lagging = slowest(frame, frame.changefeeds);
   const elsewhere = frame.targets.map(({ changefeed }) => changefeed);
   const copying = slowest(
+    frame,
     frame.changefeeds.filter(({ id, copiesBack }) => copiesBack !== true && !elsewhere.includes(id)),
   );
   return (
@@ -85,9 +87,9 @@ function Pipes({ layout }: { layout: MapLayout }) {
   );
 }
 
-/** The lane speaks of the changefeed that lags most; one whose lag is unknown comes first. */
-function slowest(changefeeds: readonly ChangefeedRow[]): ChangefeedRow | undefined {
-  const lag = (changefeed: ChangefeedRow): number => changefeed.checkpointLagUs ?? Infinity;
+/** The lane speaks of the changefeed that lags most. */
+function slowest(frame: Frame, changefeeds: readonly ChangefeedRow[]): ChangefeedRow | undefined {
+  const lag = (changefeed: ChangefeedRow): number => lagUsOf(frame, changefeed.id) ?? -1;
   let worst = changefeeds[0];
   for (const changefeed of changefeeds)
     if (worst === undefined || lag(changefeed) > lag(worst)) worst = changefeed;

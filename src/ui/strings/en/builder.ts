@@ -81,6 +81,7 @@ export const builder = {
     timeline: 'Timeline',
     medianWrite: 'Median write',
     slowestWrite: 'Slowest',
+    withoutService: 'No service',
     lag: 'Lag',
     was: (figure: string) => `was ${figure}`,
     former: 'dashed: before your edit',

@@ -15,6 +15,7 @@ import { hunt } from './hunt.ts';
 import { imported } from './imported.ts';
 import { paste } from './paste.ts';
 import { map } from './map.ts';
+import { outcome } from './outcome.ts';
 import { panels } from './panels.ts';
 import { pictures } from './pictures.ts';
 import { recovery } from './recovery.ts';
@@ -44,6 +45,7 @@ export const en = {
   ...imported,
   ...paste,
   ...map,
+  ...outcome,
   ...panels,
   ...pictures,
   ...recovery,

@@ -9,18 +9,12 @@ export const result = {
     title: 'Result',
     next: (title: string) => `Next: ${title}`,
     sentence: (figures: string, verdict: string) => `${sentenceCase(figures)}; ${verdict}.`,
+    alone: (clause: string) => `${sentenceCase(clause)}.`,
     and: (first: string, second: string) => `${first}, and ${second}`,
     held: (checks: number) => `all ${checks} checks that apply held`,
+    degraded: 'no promise was broken, but the run is degraded',
     withCaveat: 'no check was violated, but see the warning above',
     violated: (checks: number) => `${plural(checks, 'check')} ${checks === 1 ? 'was' : 'were'} violated`,
-    requests: (us: number, acknowledged: string, failed: number) =>
-      `in ${tenths(us)}, clients got answers to ${plural(acknowledged, 'request')}${failed === 0 ? '' : ` (${failed} more failed or timed out)`}`,
-    regions: (led: number, all: number) => {
-      if (led < all) return `${led} of ${all} Regions have a leader`;
-      return all === 1 ? 'one Region remains, with a leader' : `all ${all} Regions have a leader`;
-    },
-    copied: (keys: string) => `both clusters hold the same ${keys === '1' ? 'key' : `${keys} keys`}`,
-    behind: (us: number) => `the changefeed is ${tenths(us)} behind`,
     stamped: (key: string, ts: string) => `the only acknowledged write to ${key} was stamped ${ts}`,
     counter: (holding: number, keys: number, copied: number) =>
       `${holding} of ${keys} keys hold v + 1, and ${copied} have the same value in the second cluster`,

@@ -88,7 +88,9 @@ export const stage = {
       `${verb} on ${table}, running downstream for ${tenths(us)}`,
     jobLock: (us: number) => `a lock in the job table, ${tenths(us)} old`,
     changefeedIs: (state: string) => `; the changefeed’s state is “${state}”`,
-    noCheckpoint: 'no checkpoint yet',
+    starting: 'starting',
+    startingMeans: ': the changefeed has no checkpoint yet',
+    finished: 'finished',
     noChangefeed: 'no changefeed',
     lost: (us: number) => `${brief(us)} lost`,
     lostMeans: (lost: number, torn: number) =>

@@ -68,6 +68,7 @@ export const builder: Said<typeof english> = {
     timeline: '时间线',
     medianWrite: '写入延迟中位数',
     slowestWrite: '最慢',
+    withoutService: '没有服务',
     lag: '复制延迟',
     was: (figure) => `原为 ${figure}`,
     former: '虚线：修改之前',

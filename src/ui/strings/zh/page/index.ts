@@ -14,6 +14,7 @@ import { hunt } from './hunt.ts';
 import { board, imported } from './imported.ts';
 import { paste } from './paste.ts';
 import { map } from './map.ts';
+import { outcome } from './outcome.ts';
 import { panels } from './panels.ts';
 import { pictures } from './pictures.ts';
 import { recovery } from './recovery.ts';
@@ -33,6 +34,7 @@ export const zh: Strings = {
   ...diagrams,
   ...charts,
   ...time,
+  ...outcome,
   ...panels,
   ...stories,
   ...explain,

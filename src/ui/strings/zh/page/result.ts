@@ -7,15 +7,12 @@ export const result: Said<typeof english> = {
     title: '结果',
     next: (title) => `下一个：${title}`,
     sentence: (figures, verdict) => `${figures}；${verdict}。`,
+    alone: (clause) => `${clause}。`,
     and: (first, second) => `${first}，${second}`,
     held: (checks) => `适用的 ${checks} 项检查全部成立`,
+    degraded: '没有承诺被打破，但运行已降级',
     withCaveat: '没有检查被违反，但请看上方的警告',
     violated: (checks) => `${checks} 项检查被违反`,
-    requests: (us, acknowledged, failed) =>
-      `${tenths(us)} 内客户端有 ${acknowledged} 个请求得到应答${failed === 0 ? '' : `（另有 ${failed} 个失败或超时）`}`,
-    regions: (led, all) => `${all} 个 Region 中有 ${led} 个有 leader`,
-    copied: (keys) => `两个集群的 ${keys} 个键完全一致`,
-    behind: (us) => `changefeed 落后 ${tenths(us)}`,
     stamped: (key, ts) => `对 ${key} 唯一得到确认的写入，时间戳是 ${ts}`,
     counter: (holding, keys, copied) =>
       `${keys} 个键中有 ${holding} 个的值是 v + 1，${copied} 个在第二个集群里的值相同`,

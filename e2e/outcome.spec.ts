@@ -1,0 +1,131 @@
+import { execFileSync } from 'node:child_process';
+import process from 'node:process';
+import type { Page } from '@playwright/test';
+import type { Report } from '../src/model/report.ts';
+import { age, tenths } from '../src/ui/strings/format.ts';
+import { axeOn } from './axe.ts';
+import { act, expect, frameOf, open, seek, test } from './helpers.ts';
+
+const badge = (page: Page) => page.locator('[data-result]');
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function ran(page: Page): Promise<void> {
+  await expect(page.locator('[data-view=builder]')).toHaveAttribute('data-running', 'false', {
+    timeout: 60_000,
+  });
+}
+
+async function show(page: Page, look: 'story' | 'instruments'): Promise<void> {
+  await page.evaluate((wanted) => window.raftide.show({ look: wanted }), look);
+}
+
+test('the builder counts the writes that wait, and says what an edit changed', async ({ page }) => {
+  await open(page, '#/new');
+  await ran(page);
+  await expect(badge(page)).toHaveText(/^OK · \d+ checks held$/);
+  for (const store of [1, 2]) {
+    await button(page, 'kill').click();
+    await page.getByRole('menuitem', { name: `Kill store ${store}` }).click();
+    await ran(page);
+  }
+  await expect(badge(page)).toHaveText('Degraded');
+  await expect(page.locator('[data-figure=slowest] b')).toHaveText(/^3\.\d s$/);
+  await expect(page.locator('[data-figure=gap]')).toContainText(/^No service [45]\.\d swas 1\.\d s$/);
+  await expect(page.locator('[data-effects]')).toContainText(/worse: [\d.]+ s without service, not/);
+
+  const plot = await page.locator('.builder-plot rect').boundingBox();
+  for (const drawn of ['[data-gap=open]', '[data-curve=oldest-waiting]', '[data-curve=lag]']) {
+    const box = await page.locator(drawn).boundingBox();
+    const short = (plot?.x ?? 0) + (plot?.width ?? 0) - (box?.x ?? 0) - (box?.width ?? 0);
+    expect(short, `${drawn} reaches the playhead`).toBeLessThan(2);
+  }
+
+  await badge(page).click();
+  await button(page, 'Show the checks').click();
+  await expect(page.getByRole('tab', { name: 'Checks', selected: true })).toBeVisible();
+});
+
+test('the builder keeps no dots of former runs', async ({ page }) => {
+  await open(page, '#/new');
+  for (const load of ['Bank transfers', 'Hot keys', 'Key-value', 'None']) {
+    await button(page, load).click();
+    await ran(page);
+  }
+  await expect(page.locator('.builder-plot circle')).toHaveCount(0);
+  await expect(page.locator('[data-figure=slowest] b')).toHaveText('–');
+});
+
+test('both looks say that writes have no service, and the badge opens by keyboard', async ({ page }) => {
+  await open(page, '#/first-light?t=3s&look=story');
+  for (const store of [1, 2]) expect(await act(page, `kill process=store-${store}`)).toBe('');
+  await seek(page, '7s');
+  await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
+  await show(page, 'instruments');
+  await expect(page.locator('[data-view=latency] [data-gap=open]')).toBeVisible();
+  await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
+  await expect(page.getByRole('button', { name: /^oldest waiting\s*[34]\.\d+ s$/ })).toBeVisible();
+
+  await badge(page).press('Enter');
+  const card = page.getByRole('dialog', { name: 'How the run has gone' });
+  await expect(card.getByRole('term')).toHaveText(['Safety', 'Service', 'Delivery', 'Not judged']);
+  await expect(card).toContainText('All four threads wait.');
+  expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(badge(page)).toBeFocused();
+});
+
+test('the page has the outcome of the headless run, and prints one lag', async ({ page }) => {
+  await open(page, '#/first-light?t=5s&look=story');
+  expect(await act(page, 'fault id=f fault=cut-link from=client-1 to=store-2')).toBe('');
+  await seek(page, '15s');
+  const { outcome } = await frameOf(page);
+  const link = await page.evaluate(async () => {
+    const made = await window.raftide.link();
+    return made.ok ? made.value : made.error;
+  });
+  const printed = execFileSync(
+    process.execPath,
+    ['scripts/raftide.mjs', 'open', link, '--until', '15s', '--json'],
+    { encoding: 'utf8' },
+  );
+  expect(outcome.result).toBe('degraded');
+  expect(outcome).toEqual((JSON.parse(printed) as Report).outcome);
+
+  const lagMs = outcome.delivery[0]?.lagMs ?? 0;
+  await expect(button(page, `Second cluster: ${tenths(lagMs * 1_000)} behind`)).toBeVisible();
+  await show(page, 'instruments');
+  await expect(page.getByText(age(lagMs), { exact: true }).first()).toBeVisible();
+});
+
+test('before anything has run nothing holds, and the changefeed is starting', async ({ page }) => {
+  await open(page, '#/first-light?t=0s&look=story');
+  await expect(badge(page)).toHaveText('Nothing has run yet');
+  await expect(button(page, 'Second cluster: starting')).toBeVisible();
+  await seek(page, '15s');
+  const { outcome, checks } = await frameOf(page);
+  expect(outcome.safety.judged).toBeLessThan(checks.length);
+  await expect(badge(page)).toHaveText(`OK · ${outcome.safety.judged} checks held`);
+});
+
+test('a comparison leads with the time without service', async ({ page }) => {
+  const variant = encodeURIComponent(`--do 'at=3s fault id=f fault=cut-link from=client-1 to=store-2'`);
+  await open(page, '#/first-light?t=1s');
+  await page.goto(`./#/first-light?t=2s&vs=${variant}`);
+  const dialog = page.getByRole('dialog', { name: 'Compare' });
+  await expect(dialog.locator('[data-effects]')).toContainText(
+    /^The variant is worse in 3 of 3 pairs of runs: [\d.]+ s without service/,
+    { timeout: 60_000 },
+  );
+  await expect(dialog.locator('[data-result]')).toHaveText([/^OK/, 'Degraded']);
+  await expect(dialog.locator('[data-gap=open]').first()).toBeVisible();
+});
+
+test('on a phone every screen of a run has one badge, in sight', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const hash of ['#/first-light?t=2s&look=story', '#/first-light?t=2s&look=instruments', '#/course/2']) {
+    await page.goto('about:blank');
+    await open(page, hash);
+    await expect(badge(page)).toBeInViewport({ ratio: 1 });
+    await expect(button(page, 'Copy link')).toBeInViewport({ ratio: 1 });
+  }
+});

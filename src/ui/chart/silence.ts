@@ -1,0 +1,47 @@
+import type { Gap, Outcome } from '../../model/outcome.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { say } from '../strings/index.ts';
+import type { PlotLayer } from './chart.ts';
+
+export const GAP_OPACITY = 0.16;
+
+/** A time in which some keys had no service. */
+export interface Silence {
+  readonly from: SimTime;
+  readonly to: SimTime;
+  readonly state: 'open' | 'over';
+}
+
+/** Gaps that overlap in time as one, so that the shade does not darken with the number of Regions. An open one lasts until `now`. */
+export function silencesOf(gaps: readonly Gap[], now: SimTime): Silence[] {
+  const joined: Silence[] = [];
+  for (const { fromMs, untilMs } of gaps.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const from = fromMs * US_PER_MS;
+    const own =
+      untilMs === null
+        ? ({ to: now, state: 'open' } as const)
+        : ({ to: untilMs * US_PER_MS, state: 'over' } as const);
+    const last = joined.at(-1);
+    if (last === undefined || from > last.to) joined.push({ from, ...own });
+    else if (last.state === 'over' && own.to >= last.to) joined[joined.length - 1] = { ...last, ...own };
+  }
+  return joined;
+}
+
+export function gapLayers({ service }: Outcome, now: SimTime, colour: string): PlotLayer[] {
+  return silencesOf(service.gaps, now).map(({ from, to, state }) => ({
+    is: 'band',
+    ...{ from, to, colour, opacity: GAP_OPACITY },
+    title: say.outcome.gap,
+    data: { 'data-gap': state },
+  }));
+}
+
+/** When the oldest write that is kept waiting began. Null if none is: a write that is merely on its way opens no gap. */
+export function waitingSince({ atMs, service: { oldestWaitingMs, gaps } }: Outcome): SimTime | null {
+  const isKeptWaiting = gaps.some(
+    ({ untilMs, cause }) => untilMs === null && (cause === 'silence' || cause === 'wait'),
+  );
+  return isKeptWaiting && oldestWaitingMs !== null ? Math.round((atMs - oldestWaitingMs) * US_PER_MS) : null;
+}

@@ -1,0 +1,48 @@
+import type { Outcome } from '../../model/outcome.ts';
+import { tellDelivery, tellService } from '../../model/tell-outcome.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { say, tell, tellCheck } from '../strings/index.ts';
+import { withRealRegions } from '../subjects/imported.ts';
+
+/** A scenario with what its run came to. A frame and a report both have the last two. */
+export interface JudgedRun {
+  readonly scenario: ScenarioDoc;
+  /** A report has no titles. */
+  readonly checks: readonly { readonly id: string; readonly title?: string }[];
+  readonly outcome: Outcome;
+}
+
+export interface OutcomePart {
+  readonly id: 'safety' | 'service' | 'delivery' | 'notJudged';
+  /** Never empty: a part with nothing to tell says so. */
+  readonly sentences: readonly string[];
+}
+
+/** The four parts of an outcome, in the language of the page. */
+export function partsOf(run: JudgedRun): readonly OutcomePart[] {
+  const { scenario, outcome } = run;
+  const words = say.outcome;
+  const { withoutServiceMs } = outcome.service;
+  const service = tellService(withRealRegions(outcome, scenario)).map(tell);
+  if (withoutServiceMs > 0) service.push(words.withoutService(withoutServiceMs, outcome.atMs));
+  const delivery = [
+    ...tellDelivery(outcome).map(tell),
+    ...outcome.damage.map((says) => tell(['outcome.damage', says])),
+  ];
+  const notJudged = outcome.notJudged.map(({ says }) => say.result.alone(tell(says)));
+  return [
+    { id: 'safety', sentences: safetyOf(run) },
+    { id: 'service', sentences: outcome.atMs === 0 ? [tell(['outcome.nothing-yet'])] : service },
+    { id: 'delivery', sentences: delivery.length > 0 ? delivery : [words.noDelivery] },
+    { id: 'notJudged', sentences: notJudged.length > 0 ? notJudged : [words.allJudged] },
+  ];
+}
+
+function safetyOf({ checks, outcome: { safety } }: JudgedRun): string[] {
+  const words = say.outcome;
+  if (safety.violated.length === 0) return [words.held(safety.judged)];
+  const violated = checks
+    .filter(({ id }) => safety.violated.includes(id))
+    .map(({ id, title = id }) => words.violated(tellCheck(id, title)));
+  return safety.noticed.length === 0 ? [...violated, words.unnoticed] : violated;
+}

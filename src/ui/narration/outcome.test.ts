@@ -1,0 +1,92 @@
+import { afterEach, expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import type { Delivery, Effect, Gap, Outcome } from '../../model/outcome.ts';
+import { outcomeWith } from '../../model/testing.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { testFrame } from '../base/testing.ts';
+import { speak } from '../strings/index.ts';
+import { partsOf } from './outcome-parts.ts';
+import { lastingTrouble, passingTrouble } from './situation.ts';
+import { tellDifference } from './tell-difference.ts';
+
+afterEach(() => speak('en'));
+
+const scenario = must(libraryDoc('first-light'), 'a story');
+const SILENT: Gap = {
+  startKey: '',
+  endKey: '',
+  regions: [2],
+  zone: 'az-1',
+  fromMs: 1_000,
+  untilMs: null,
+  cause: 'silence',
+};
+const FEED: Delivery = {
+  ...{ id: 'cf-1', kind: 'changefeed', state: 'following', lagMs: 1_200, starting: false, lacking: 0 },
+  ...{ wrong: 0, lost: 0, target: null, sinceMs: null, why: null, restarts: 0 },
+};
+
+function parts(outcome: Outcome): string[] {
+  const checks = [{ id: 'c', title: 'Leaders are single' }];
+  return partsOf({ scenario, checks, outcome }).map(({ sentences }) => sentences.join(' '));
+}
+
+test('the parts of an outcome tell what is missing', () => {
+  const service = { offered: 1, waiting: 1, oldestWaitingMs: 4_000, withoutServiceMs: 4_000, gaps: [SILENT] };
+  const safety = { judged: 2, violated: ['c'], noticed: [] };
+  expect(parts(outcomeWith({ atMs: 5_000, safety, delivery: [FEED] }, service))).toEqual([
+    'Violated: Leaders are single. No client or target noticed.',
+    'No write to Region 2 has been answered for 4.0 s. The only thread waits. Time without service: 4.0 s of 5.0 s.',
+    'Changefeed cf-1 is 1.2 s behind.',
+    'Nothing was left out.',
+  ]);
+});
+
+test('before anything has run, no part says that something holds', () => {
+  const [safety, service] = parts(outcomeWith({ atMs: 0, safety: { judged: 0, violated: [], noticed: [] } }));
+  expect([safety, service]).toEqual(['No check has judged anything yet.', 'Nothing has run yet.']);
+});
+
+test('the situation has the Regions without a majority, and a changefeed that has failed or is in error', () => {
+  const frameWith = (outcome: Outcome) => ({ ...testFrame(3, ['m']), outcome });
+  const gaps: Gap[] = [{ ...SILENT, zone: null, cause: 'no-majority' }];
+  expect(lastingTrouble(frameWith(outcomeWith({}, { gaps })))).toMatch(/^One Region of two lacks a majority/);
+  const inError: Delivery = { ...FEED, sinceMs: 2_000, why: ['delivery.not-created'], restarts: 3 };
+  expect(passingTrouble(frameWith(outcomeWith({ delivery: [inError] })))).toMatch(
+    /in error since 2.0 s, with 3 restarts/,
+  );
+  expect(lastingTrouble(frameWith(outcomeWith({ delivery: [{ ...inError, state: 'failed' }] })))).toMatch(
+    /cf-1 failed at 2.0 s/,
+  );
+});
+
+const OUTAGE: Effect = { figure: 'withoutService', subject: null, a: 0, b: 9_900 };
+const FASTER: Effect = { figure: 'latency', subject: null, a: 3.5, b: 2.1 };
+
+test.each<[readonly Effect[], string]>([
+  [[], 'No difference beyond chance.'],
+  [[OUTAGE], 'The variant is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s.'],
+  [[FASTER], 'The variant is better in 3 of 3 pairs of runs: writes take 2.1 ms on average, not 3.5 ms.'],
+  [
+    [FASTER, OUTAGE],
+    'The variant is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s (but writes take 2.1 ms on average, not 3.5 ms).',
+  ],
+  [
+    [{ figure: 'violation', subject: 'causality', a: 0, b: 2 }],
+    'The variant is worse: causality is violated 2 times.',
+  ],
+])('a difference is told in one sentence: %#', (effects, sentence) => {
+  expect(tellDifference(effects, 'variant')).toBe(sentence);
+});
+
+test('many effects are counted, in Chinese too', async () => {
+  const lags = ['a', 'b', 'c', 'd', 'e'].map((subject): Effect => ({
+    figure: 'lag',
+    subject,
+    a: 500,
+    b: 4_000,
+  }));
+  expect(tellDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind, not 0.5 s; 2 more\.$/);
+  await speak('zh');
+  expect(tellDifference(lags, 'edit')).toMatch(/^修改之后更差：.*另有 2 项。$/);
+});

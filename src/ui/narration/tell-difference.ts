@@ -1,0 +1,34 @@
+import type { Effect } from '../../model/outcome.ts';
+import { PAIRS } from '../../model/outcome.ts';
+import { say } from '../strings/index.ts';
+
+/** Effects come gravest first, and a run with ten views has a lag for each. */
+const CLAUSES_MAX = 3;
+
+/** What the second of two runs does differently beyond chance, in one sentence. What is worse comes first. */
+export function tellDifference(effects: readonly Effect[], who: 'variant' | 'edit'): string {
+  const words = say.difference;
+  if (effects.length === 0) return words.none;
+  const worse = effects.filter(({ a, b }) => b > a);
+  const better = effects.filter(({ a, b }) => b < a);
+  // Violations and lost data are those of the first pair alone.
+  const isRepeated = effects.every(({ figure }) => figure !== 'violation' && figure !== 'lost');
+  const pairs = isRepeated && who === 'variant' ? PAIRS : null;
+  return worse.length === 0
+    ? words.verdict(words.who[who], false, pairs, listOf(better), null)
+    : words.verdict(words.who[who], true, pairs, listOf(worse), better.length === 0 ? null : listOf(better));
+}
+
+function listOf(effects: readonly Effect[]): string {
+  const words = say.difference;
+  const clauses = effects.slice(0, CLAUSES_MAX).map(clauseOf);
+  const left = effects.length - clauses.length;
+  return words.list(left > 0 ? [...clauses, words.more(left)] : clauses);
+}
+
+function clauseOf({ figure, subject, a, b }: Effect): string {
+  const words = say.difference;
+  return figure === 'lag' || figure === 'violation'
+    ? words[figure](subject ?? '', b, a)
+    : words[figure](b, a);
+}

@@ -1,0 +1,21 @@
+import type { Result } from '../../base/result.ts';
+import type { Effect } from '../../model/outcome.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
+
+export type ComparedRun = Parameters<EngineCalls['compare']>[0];
+
+/** Short, because the same worker may have an edit to run next. */
+const BUDGET_MS = 30;
+
+/** What differs between two runs beyond chance. Null once the answer is no longer wanted. */
+export async function effectsBetween(
+  engine: Pick<EngineCalls, 'compare'>,
+  [a, b]: readonly [ComparedRun, ComparedRun],
+  isWanted: () => boolean = () => true,
+): Promise<Result<readonly Effect[]> | null> {
+  while (isWanted()) {
+    const answer = await engine.compare(a, b, BUDGET_MS);
+    if (answer !== 'pending') return isWanted() ? answer : null;
+  }
+  return null;
+}

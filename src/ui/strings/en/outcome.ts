@@ -1,0 +1,47 @@
+import { span } from '../../../model/words/amounts.ts';
+import { count } from '../format.ts';
+
+const checks = (many: number) => `${many} ${many === 1 ? 'check' : 'checks'}`;
+const times = (many: number) => (many === 1 ? 'once' : `${count(many)} times`);
+
+/** The badge that says how a run has gone, and what differs between two runs. Times are in ms. */
+export const outcome = {
+  outcome: {
+    title: 'How the run has gone',
+    results: { broken: 'Promise broken', degraded: 'Degraded', unjudged: 'Not judged' },
+    ok: (judged: number) => `OK · ${checks(judged)} held`,
+    notBegun: 'Nothing has run yet',
+    parts: { safety: 'Safety', service: 'Service', delivery: 'Delivery', notJudged: 'Not judged' },
+    held: (judged: number) =>
+      judged === 0 ? 'No check has judged anything yet.' : `${checks(judged)} judged this run, and held.`,
+    violated: (title: string) => `Violated: ${title}.`,
+    unnoticed: 'No client or target noticed.',
+    withoutService: (ms: number, ofMs: number) => `Time without service: ${span(ms)} of ${span(ofMs)}.`,
+    noDelivery: 'No changefeed or view is running.',
+    allJudged: 'Nothing was left out.',
+    atRest: 'At rest: nothing is on its way.',
+    notAtRest: 'Not at rest: this can still change.',
+    toChecks: 'Show the checks',
+    gap: 'no service',
+  },
+  difference: {
+    withoutService: (ms: number, otherMs: number) => `${span(ms)} without service, not ${span(otherMs)}`,
+    latency: (ms: number, otherMs: number) => `writes take ${span(ms)} on average, not ${span(otherMs)}`,
+    lag: (id: string, ms: number, otherMs: number) =>
+      `${id} is up to ${span(ms)} behind, not ${span(otherMs)}`,
+    lost: (lost: number, other: number) =>
+      `${count(lost)} acknowledged ${lost === 1 ? 'change is' : 'changes are'} lost, not ${count(other)}`,
+    violation: (check: string, many: number, other: number) => {
+      if (many === 0) return `${check} is no longer violated`;
+      return `${check} is violated ${times(many)}${other === 0 ? '' : `, not ${times(other)}`}`;
+    },
+    more: (many: number) => `${many} more`,
+    list: (clauses: readonly string[]) => clauses.join('; '),
+    who: { variant: 'The variant', edit: 'With your edit it' },
+    /** `pairs` is null where the claim does not rest on repeated runs. */
+    verdict: (who: string, isWorse: boolean, pairs: number | null, clauses: string, better: string | null) =>
+      `${who} is ${isWorse ? 'worse' : 'better'}${pairs === null ? '' : ` in ${pairs} of ${pairs} pairs of runs`}: ${clauses}${better === null ? '' : ` (but ${better})`}.`,
+    none: 'No difference beyond chance.',
+    pending: 'Repeating both runs, to rule out chance …',
+  },
+} as const;

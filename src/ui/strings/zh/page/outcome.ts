@@ -1,0 +1,41 @@
+import { span } from '../../../../model/words/amounts.ts';
+import type { outcome as english } from '../../en/outcome.ts';
+import { count } from '../../format.ts';
+import type { Said } from '../../said.ts';
+
+export const outcome: Said<typeof english> = {
+  outcome: {
+    title: '这次运行的结果',
+    results: { broken: '承诺被打破', degraded: '已降级', unjudged: '未判断' },
+    ok: (judged) => `正常 · ${judged} 项检查成立`,
+    notBegun: '还没有开始运行',
+    parts: { safety: '安全性', service: '服务', delivery: '投递', notJudged: '未判断' },
+    held: (judged) => (judged === 0 ? '还没有任何检查作出判断。' : `${judged} 项检查作出了判断，全部成立。`),
+    violated: (title) => `被违反：${title}。`,
+    unnoticed: '客户端和目标都没有察觉。',
+    withoutService: (ms, ofMs) => `${span(ofMs)} 中有 ${span(ms)} 没有服务。`,
+    noDelivery: '没有正在运行的 changefeed 或视图。',
+    allJudged: '没有遗漏。',
+    atRest: '已静止：没有任何东西在途中。',
+    notAtRest: '尚未静止：结果还可能改变。',
+    toChecks: '查看各项检查',
+    gap: '没有服务',
+  },
+  difference: {
+    withoutService: (ms, otherMs) => `${span(ms)} 没有服务，而不是 ${span(otherMs)}`,
+    latency: (ms, otherMs) => `写入平均耗时 ${span(ms)}，而不是 ${span(otherMs)}`,
+    lag: (id, ms, otherMs) => `${id} 最多落后 ${span(ms)}，而不是 ${span(otherMs)}`,
+    lost: (lost, other) => `丢失 ${count(lost)} 个已确认的变更，而不是 ${count(other)} 个`,
+    violation: (check, many, other) => {
+      if (many === 0) return `${check} 不再被违反`;
+      return `${check} 被违反 ${count(many)} 次${other === 0 ? '' : `，而不是 ${count(other)} 次`}`;
+    },
+    more: (many) => `另有 ${many} 项`,
+    list: (clauses) => clauses.join('；'),
+    who: { variant: '变体', edit: '修改之后' },
+    verdict: (who, isWorse, pairs, clauses, better) =>
+      `${who}${pairs === null ? '' : `在 ${pairs} 对运行中都`}${isWorse ? '更差' : '更好'}：${clauses}${better === null ? '' : `（但 ${better}）`}。`,
+    none: '没有超出偶然的差别。',
+    pending: '正在重复两次运行，以排除偶然 …',
+  },
+};

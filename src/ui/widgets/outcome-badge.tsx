@@ -1,0 +1,71 @@
+import { Check, CircleDashed, OctagonX, TriangleAlert } from 'lucide-react';
+import type { LucideIcon } from 'lucide-react';
+import { useState } from 'react';
+import type { RunResult } from '../../model/outcome.ts';
+import type { JudgedRun } from '../narration/outcome-parts.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { resultWords } from '../state/outcome-words.ts';
+import { RUN } from '../state/screen.ts';
+import { showPane } from '../state/show-pane.ts';
+import { CardButton } from './card-button.tsx';
+import { late } from './late.ts';
+
+const OutcomeCard = late(async () => (await import('./outcome-card.tsx')).OutcomeCard);
+
+/** Each result has an icon of its own: a narrow header shows nothing else. */
+const LOOKS: Readonly<Record<RunResult, { readonly Icon: LucideIcon; readonly tone: string }>> = {
+  ok: { Icon: Check, tone: 'text-ink-2 [&>svg]:text-ok' },
+  unjudged: { Icon: CircleDashed, tone: 'border-warn text-warn' },
+  degraded: { Icon: TriangleAlert, tone: 'border-warn bg-warn-soft text-warn' },
+  broken: { Icon: OctagonX, tone: 'border-bad bg-bad-soft text-bad' },
+};
+const NOT_BEGUN = { Icon: CircleDashed, tone: 'text-ink-2' };
+
+interface BadgeProps {
+  /** It stands in a header, which has no room for words on a narrow page. */
+  readonly inHeader?: boolean;
+}
+
+/** How a run has gone, in a few words. It opens the parts of the outcome. */
+export function OutcomeBadge({
+  run,
+  inHeader = false,
+  onChecks = null,
+}: BadgeProps & { run: JudgedRun; onChecks?: (() => void) | null }) {
+  const [open, setOpen] = useState(false);
+  const { outcome } = run;
+  const { Icon, tone } = outcome.atMs === 0 ? NOT_BEGUN : LOOKS[outcome.result];
+  const words = resultWords(outcome);
+  return (
+    <CardButton
+      open={open}
+      setOpen={setOpen}
+      card={(place) => <OutcomeCard {...place} run={run} onChecks={onChecks} />}
+      className={`btn shrink-0 rounded-full ${inHeader ? 'max-lg:px-[7px]' : ''} ${tone}`}
+      title={words}
+      data-result={outcome.result}
+    >
+      <Icon size={13} aria-hidden="true" />
+      <span className={inHeader ? 'max-lg:sr-only' : undefined}>{words}</span>
+    </CardButton>
+  );
+}
+
+/** The badge of the run that is open, at the playhead. */
+export function RunBadge({ inHeader = false }: BadgeProps) {
+  const { controller, store } = usePage();
+  const { shown, scenario, isEmbedded } = useUi((state) => ({
+    shown: state.shown,
+    scenario: state.scenario,
+    isEmbedded: state.embed !== null,
+  }));
+  // The checks begin to judge a moment after the run is seen.
+  if (shown === null || scenario === null || shown.checks.length === 0) return null;
+  const showChecks = () => {
+    // The builder has no panels.
+    if (store.getState().screen.kind === 'builder') store.setState({ screen: RUN });
+    showPane(controller, 'checks');
+  };
+  const run = { scenario, checks: shown.checks, outcome: shown.outcome };
+  return <OutcomeBadge run={run} inHeader={inHeader} onChecks={isEmbedded ? null : showChecks} />;
+}

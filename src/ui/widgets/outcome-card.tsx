@@ -1,0 +1,45 @@
+import { partsOf } from '../narration/outcome-parts.ts';
+import type { JudgedRun } from '../narration/outcome-parts.ts';
+import { say } from '../strings/index.ts';
+import type { CardPlace } from './card-button.tsx';
+import { FloatingCard } from './floating-card.tsx';
+
+/** Safety, service, delivery and what was not judged, each in a sentence or a few. */
+export function OutcomeCard({
+  run,
+  onChecks,
+  ...place
+}: CardPlace & { run: JudgedRun; onChecks: (() => void) | null }) {
+  const words = say.outcome;
+  return (
+    <FloatingCard
+      {...place}
+      label={words.title}
+      className="max-h-(--radix-popover-content-available-height) w-[400px] max-w-[calc(100vw-16px)] overflow-y-auto p-3 text-xs"
+    >
+      <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">
+        {partsOf(run).map(({ id, sentences }) => (
+          <div key={id} className="contents" data-outcome-part={id}>
+            <dt className="font-semibold">{words.parts[id]}</dt>
+            <dd className="min-w-0 break-words text-ink-2">{sentences.join(say.story.space)}</dd>
+          </div>
+        ))}
+      </dl>
+      <div className="mt-3 flex items-center justify-between gap-3 border-t border-hairline pt-2 text-ink-2">
+        {run.outcome.atRest ? words.atRest : words.notAtRest}
+        {onChecks !== null && (
+          <button
+            type="button"
+            className="btn shrink-0"
+            onClick={() => {
+              place.onClose();
+              onChecks();
+            }}
+          >
+            {words.toChecks}
+          </button>
+        )}
+      </div>
+    </FloatingCard>
+  );
+}
