@@ -25,7 +25,7 @@ test('the builder counts the writes that wait, and says what an edit changed', a
   await expect(badge(page)).toHaveText(/^OK · \d+ checks held$/);
   for (const store of [1, 2]) {
     await button(page, 'kill').click();
-    await page.getByRole('menuitem', { name: `Kill store ${store}` }).click();
+    await page.getByRole('menuitem', { name: `Kill store ${store}`, exact: true }).click();
     await ran(page);
   }
   await expect(badge(page)).toHaveText('Degraded');
@@ -47,7 +47,7 @@ test('the builder counts the writes that wait, and says what an edit changed', a
 
 test('the builder keeps no dots of former runs', async ({ page }) => {
   await open(page, '#/new');
-  for (const load of ['Bank transfers', 'Hot keys', 'Key-value', 'None']) {
+  for (const load of ['Bank transfers', 'Hot keys (YCSB A)', 'Key-value', 'None']) {
     await button(page, load).click();
     await ran(page);
   }
@@ -109,7 +109,6 @@ test('before anything has run nothing holds, and the changefeed is starting', as
 
 test('a comparison leads with the time without service', async ({ page }) => {
   const variant = encodeURIComponent(`--do 'at=3s fault id=f fault=cut-link from=client-1 to=store-2'`);
-  await open(page, '#/first-light?t=1s');
   await page.goto(`./#/first-light?t=2s&vs=${variant}`);
   const dialog = page.getByRole('dialog', { name: 'Compare' });
   await expect(dialog.locator('[data-effects]')).toContainText(

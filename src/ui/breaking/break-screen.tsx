@@ -15,6 +15,7 @@ import { say, tell, tellRule, tellStory } from '../strings/index.ts';
 import { StoryHeader } from '../story/story-header.tsx';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
+import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 import { Fork } from './fork.tsx';
 import { explained, Steps } from './steps-list.tsx';
 import './breaking.css';
@@ -144,17 +145,21 @@ function Side({ side, both, at }: { side: 'safe' | 'broken'; both: Both; at: Sim
   const safeTitle = holds ? say.breaking.withRule : say.breaking.alsoBroken;
   const until = isSafe && at >= both.damage.at ? at + GRACE_US : at;
   const share = (at - both.from) / Math.max(1, both.damage.at - both.from);
-  const picture = both[side][Math.floor(share * (both[side].length - 1))];
+  const step = Math.floor(share * (both[side].length - 1));
+  const [picture, run] = [both[side][step], both.judged[side][step]];
   return (
     <section
       className="breaking-side"
       data-side={side}
       aria-label={isSafe ? say.breaking.withRule : say.breaking.without}
     >
-      <h2>
-        <i aria-hidden="true">{holds ? <Check /> : <X />}</i>
-        {isSafe ? safeTitle : say.breaking.without}
-      </h2>
+      <div className="flex items-center justify-between gap-2">
+        <h2>
+          <i aria-hidden="true">{holds ? <Check /> : <X />}</i>
+          {isSafe ? safeTitle : say.breaking.without}
+        </h2>
+        {run !== undefined && <OutcomeBadge run={run} inHeader />}
+      </div>
       {picture !== undefined && <SubjectPicture picture={picture} />}
       <Steps rows={both.rows} side={side} at={until} />
     </section>

@@ -6,6 +6,7 @@ import { setPaths } from '../../scenario/document/set.ts';
 import { withRule } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
+import type { JudgedRun } from '../narration/outcome-parts.ts';
 import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
 import { kindsFor } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';
@@ -30,6 +31,8 @@ export interface Both {
   /** The picture of each run, at even steps from `from` to the damage. */
   readonly safe: readonly Picture[];
   readonly broken: readonly Picture[];
+  /** How each run has gone, at the same steps. */
+  readonly judged: Readonly<Record<'safe' | 'broken', readonly JudgedRun[]>>;
   /** The run without the rule, to look around in. */
   readonly scenario: ScenarioDoc;
   /** What is wrong with the rule, too; null: nothing. */
@@ -100,17 +103,18 @@ export async function runBoth(
     const first = rows[0]?.broken?.at ?? damage.at;
     const from = Math.floor(Math.max(0, first - (damage.at - first) * 0.15 - 50_000));
     const drawn = drawnFor(subjectFor(scenario), subject);
-    const [safePictures, brokenPictures] = await Promise.all([
-      picturesOf(with_, drawn, from, damage.at, damage.at + GRACE_US),
-      picturesOf(without, drawn, from, damage.at, damage.at),
+    const [withIt, withoutIt] = await Promise.all([
+      picturesOf(with_, scenarios.value.safe, drawn, from, damage.at, damage.at + GRACE_US),
+      picturesOf(without, scenarios.value.broken, drawn, from, damage.at, damage.at),
     ]);
     return ok({
       damage,
       subject,
       rows,
       from,
-      safe: safePictures,
-      broken: brokenPictures,
+      safe: withIt.pictures,
+      broken: withoutIt.pictures,
+      judged: { safe: withIt.judged, broken: withoutIt.judged },
       scenario: scenarios.value.broken,
       alsoBroken: damageOf(wrong, rule.guards),
     });
@@ -134,19 +138,22 @@ export function drawnFor(story: Subject, damaged: Damaged | null): Subject {
 /** The last picture is taken at `last` instead of `to`. */
 async function picturesOf(
   engine: RunEngine,
+  scenario: ScenarioDoc,
   subject: Subject,
   from: SimTime,
   to: SimTime,
   last: SimTime,
-): Promise<Picture[]> {
+): Promise<{ pictures: Picture[]; judged: JudgedRun[] }> {
   const records = await recordsFor(subject, last, asks(engine));
   const pictures: Picture[] = [];
+  const judged: JudgedRun[] = [];
   for (let step = 0; step <= PICTURES; step++) {
     const at = step === PICTURES ? last : Math.floor(from + ((to - from) * step) / PICTURES);
     const { frame } = await engine.seek(at, BUDGET_MS);
     pictures.push(pictureOf(subject, frame, records));
+    judged.push({ scenario, checks: frame.checks, outcome: frame.outcome });
   }
-  return pictures;
+  return { pictures, judged };
 }
 
 /** Plays the loaded run until its damage is known; null when it ends without any. */

@@ -30,7 +30,7 @@ export function seriesColour(id: LineId, colours: Palette, all: readonly LineId[
     case 'write-qps':
       return colours.s1;
     case 'oldest-waiting':
-      return colours.warn;
+      return colours.ink;
     case 'write-p99':
     case 'read-qps':
       return colours.s2;

@@ -17,7 +17,12 @@ export const CHART_SERIES: readonly SeriesId[] = [
 /** The buckets in which something was measured, each at its middle. */
 export function measuredIn({ t, values, bucketUs }: SeriesWindow, id: LineId): Sample[] {
   const samples = Array.from(values[id] ?? [], (value, i) => ({ at: (t[i] ?? 0) + bucketUs / 2, value }));
-  return samples.filter(({ value }) => value > 0);
+  const measured = samples.filter(({ value }) => value > 0);
+  if (id !== 'oldest-waiting') return measured;
+  // An age only rises. Where it falls another write is the oldest, and NaN begins a line of its own.
+  return measured.flatMap((sample, i) =>
+    sample.value < (measured[i - 1]?.value ?? 0) ? [{ ...sample, value: Number.NaN }, sample] : [sample],
+  );
 }
 
 /** Index of the bucket that `at` falls into, null outside the window. */

@@ -125,7 +125,7 @@ function Findings({ sides }: { sides: Sides }) {
       <p className="chart-voice text-[20px] leading-[26px]" data-effects={sides.effects.length}>
         {tellDifference(sides.effects, 'variant')}
       </p>
-      <dl className="grid grid-cols-[auto_1fr] items-baseline gap-x-4 gap-y-2 text-sm">
+      <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-2 text-sm">
         {SIDES.map((side) => (
           <div key={side} className="contents">
             <dt className="font-semibold">{say.compare.sides[side]}</dt>

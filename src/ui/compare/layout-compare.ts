@@ -92,7 +92,9 @@ function seriesPlot(runs: Runs, id: SeriesId, to: SimTime, box: Rect, colours: P
     const samples = measuredIn(series, id).filter(({ at }) => at <= to);
     return { is: 'line', samples, bucketUs: series.bucketUs, ...strokeOf(side, colours) } as const;
   });
-  const values = lines.flatMap(({ samples }) => samples.map(({ value }) => value));
+  const values = lines
+    .flatMap(({ samples }) => samples.map(({ value }) => value))
+    .filter((value) => value > 0);
   return {
     box,
     scale: logScale(...decadesAround(values)),

@@ -88,5 +88,5 @@ test('many effects are counted, in Chinese too', async () => {
   }));
   expect(tellDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind, not 0.5 s; 2 more\.$/);
   await speak('zh');
-  expect(tellDifference(lags, 'edit')).toMatch(/^修改之后更差：.*另有 2 项。$/);
+  expect(tellDifference(lags, 'edit')).toMatch(/^从修改处起，结果更差：.*另有 2 项。$/);
 });

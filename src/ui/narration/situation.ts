@@ -18,8 +18,11 @@ export function lastingTrouble(frame: Frame): string | null {
   if (stuck.length > 0) return words.noMajority(stuck.length, upstreamRegions(frame.regions).length);
   const noPd = pdTrouble(frame);
   if (noPd !== null) return noPd;
-  if (frame.changefeeds.length > 0 && frame.captures.every(({ health }) => health === 'down'))
-    return words.noCapture;
+  // A changefeed that no owner has created yet has no row.
+  const isAskedFor = frame.outcome.delivery.some(
+    ({ kind, lagMs }) => kind === 'changefeed' && lagMs !== null,
+  );
+  if (isAskedFor && frame.captures.every(({ health }) => health === 'down')) return words.noCapture;
   return changefeedTrouble(frame, ({ state }) => state === 'failed');
 }
 

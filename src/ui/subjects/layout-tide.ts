@@ -7,6 +7,7 @@ import { LOGICAL_PER_TICK, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Rect } from '../base/geometry.ts';
 import { clamp, rect } from '../base/geometry.ts';
+import { deliveryOf } from '../base/lookup.ts';
 
 /** The tide gauge: key space across, age upwards to now; water stands as high as everything is resolved. */
 export interface TideLayout {
@@ -116,6 +117,7 @@ export function layoutTide(
     dry: frame.changefeeds.length === 0,
     columns,
     lines: linesOf(
+      frame,
       frame.changefeeds.filter(({ copiesBack }) => copiesBack !== true),
       age,
       yOf,
@@ -205,6 +207,7 @@ function ticksOf(rangeMs: number, yOf: (ageMs: number) => number): TideGround['t
 }
 
 function linesOf(
+  frame: Frame,
   changefeeds: readonly ChangefeedRow[],
   age: (ts: Ts) => number,
   yOf: (ageMs: number) => number,
@@ -213,7 +216,10 @@ function linesOf(
   for (const changefeed of changefeeds) {
     for (const kind of ['resolved', 'checkpoint'] as const) {
       const ts = kind === 'resolved' ? changefeed.resolvedTs : changefeed.checkpointTs;
-      if (known(ts)) lines.push({ kind, changefeed: changefeed.id, ageMs: age(ts), y: yOf(age(ts)) });
+      if (!known(ts)) continue;
+      // The line sinks smoothly between frames, but a checkpoint's figure is the one lag.
+      const lagMs = kind === 'checkpoint' ? deliveryOf(frame, changefeed.id)?.lagMs : null;
+      lines.push({ kind, changefeed: changefeed.id, ageMs: lagMs ?? age(ts), y: yOf(age(ts)) });
     }
   }
   return lines;

@@ -21,7 +21,9 @@ export function OutcomeCard({
         {partsOf(run).map(({ id, sentences }) => (
           <div key={id} className="contents" data-outcome-part={id}>
             <dt className="font-semibold">{words.parts[id]}</dt>
-            <dd className="min-w-0 break-words text-ink-2">{sentences.join(say.story.space)}</dd>
+            <dd className="min-w-0 break-words text-ink-2">
+              {sentences.join(say.story.space).replaceAll(/(?<=\d) (?=m?s\b)/g, '\u00a0')}
+            </dd>
           </div>
         ))}
       </dl>

@@ -37,7 +37,7 @@ export const outcome = {
     },
     more: (many: number) => `${many} more`,
     list: (clauses: readonly string[]) => clauses.join('; '),
-    who: { variant: 'The variant', edit: 'With your edit it' },
+    who: { variant: 'The variant', edit: 'From your edit on, it' },
     /** `pairs` is null where the claim does not rest on repeated runs. */
     verdict: (who: string, isWorse: boolean, pairs: number | null, clauses: string, better: string | null) =>
       `${who} is ${isWorse ? 'worse' : 'better'}${pairs === null ? '' : ` in ${pairs} of ${pairs} pairs of runs`}: ${clauses}${better === null ? '' : ` (but ${better})`}.`,

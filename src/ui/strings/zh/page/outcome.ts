@@ -32,7 +32,7 @@ export const outcome: Said<typeof english> = {
     },
     more: (many) => `另有 ${many} 项`,
     list: (clauses) => clauses.join('；'),
-    who: { variant: '变体', edit: '修改之后' },
+    who: { variant: '变体', edit: '从修改处起，结果' },
     verdict: (who, isWorse, pairs, clauses, better) =>
       `${who}${pairs === null ? '' : `在 ${pairs} 对运行中都`}${isWorse ? '更差' : '更好'}：${clauses}${better === null ? '' : `（但 ${better}）`}。`,
     none: '没有超出偶然的差别。',
