@@ -156,3 +156,50 @@ export function workerStarts(facts) {
   }
   return found;
 }
+
+/** Where a run is only shown. */
+const PRINTERS = ['src/ui/', 'src/app/', 'src/cli/'];
+/** They place single writes and checkpoints in a picture, or decide how much of the past it needs. */
+const DRAWERS = [
+  'src/ui/chart/',
+  'src/ui/tide/',
+  'src/ui/base/waiting.ts',
+  'src/ui/builder/chart.tsx',
+  'src/ui/story/latency-plot.ts',
+  'src/ui/story/lag-plot.ts',
+  'src/ui/state/story-tracker.ts',
+];
+/** They list each check with its own counts. */
+const LISTERS = ['src/ui/panels/checks-panel.tsx', 'src/cli/report-text.ts'];
+
+/** What a verdict, a latency or a lag is made of, and who may use it all the same. @type {ReadonlyMap<string, readonly string[]>} */
+const RAW_MATERIAL = new Map([
+  ['latencyOf', DRAWERS],
+  ['lagAt', DRAWERS],
+  ['quantilesOf', []],
+  ['checkpointLagUs', []],
+  ['checkpointLagMs', []],
+  ['evaluations', LISTERS],
+  ['violations', [...LISTERS, 'src/cli/bench-recovery.ts']],
+]);
+
+/**
+ * The page and the command line print the engine's outcome. Sums of their own would forget what did not happen.
+ *
+ * @param {string} file
+ * @param {ModuleFacts} facts
+ */
+export function ownSums(file, facts) {
+  if (!PRINTERS.some((folder) => file.startsWith(folder)) || file.endsWith('/testing.ts')) return [];
+  return facts.nodes.flatMap((node) => {
+    const name = usedName(node);
+    const allowed = RAW_MATERIAL.get(name)?.some((place) => file.startsWith(place)) ?? true;
+    return allowed ? [] : [{ line: facts.lineAt(node.start), what: `${name}: read the outcome instead` }];
+  });
+}
+
+/** The name that a node imports, or the field that it reads. @param {Node} node */
+function usedName(node) {
+  const used = { ImportSpecifier: node.imported, MemberExpression: node.property }[node.type];
+  return String(/** @type {Node | undefined} */ (used)?.name ?? '');
+}

@@ -184,6 +184,8 @@ const listed = [
       'src/raft/bench.ts',
       'src/raft/fuzz.ts',
     ],
+    // It gets the outcome from a report, and effects from the engine's entry point.
+    never: ['src/engine/outcome/', 'src/engine/analysis/'],
     packages: ['node:*'],
   },
 ];

@@ -202,3 +202,16 @@ describe('anywhere', () => {
     expect(breachesIn({ 'src/cli/sweep.ts': source })).toHaveLength(1);
   });
 });
+
+test('the page and the command line work out no verdict, latency or lag', () => {
+  const verdict = 'export const ok = (frame) => frame.checks.every((check) => check.violations === 0);';
+  const lag = 'export const lag = (frame) => frame.changefeeds[0].checkpointLagUs;';
+  const latency = "import { latencyOf } from '../../model/journal.ts';\nexport const took = latencyOf;";
+  const journal = { 'src/model/journal.ts': 'export const latencyOf = 1;' };
+  expect(breachesIn({ 'src/cli/a.ts': verdict })).toEqual([
+    expect.stringContaining('violations: read the outcome'),
+  ]);
+  expect(breachesIn({ 'src/ui/base/a.ts': lag })).toHaveLength(1);
+  expect(breachesIn({ ...journal, 'src/ui/builder/a.ts': latency })).toHaveLength(1);
+  expect(breachesIn({ ...journal, 'src/ui/chart/a.ts': latency, 'src/engine/a.ts': verdict })).toEqual([]);
+});

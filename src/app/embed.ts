@@ -122,7 +122,7 @@ function tellMoments(store: UiStore, parent: Window): void {
       const now = store.getState();
       if (now.shown === null) return;
       last = `${now.shown.fingerprint}/${Math.round(now.shownAt)}/${now.playing}`;
-      const violations = now.shown.checks.filter((check) => check.violations > 0).map((check) => check.id);
+      const violations = now.shown.outcome.safety.violated;
       parent.postMessage(
         {
           raftide: 1,

@@ -42,7 +42,7 @@ describe('news', () => {
   it('tells a violation once, at once', () => {
     const check = { id: 'c', title: 'Leaders are single', noticeable: true, evaluations: 1, violations: 0 };
     const held: Frame = { ...START, checks: [check] };
-    const outcome = outcomeWith({ result: 'broken' });
+    const outcome = outcomeWith({ result: 'broken', safety: { judged: 1, violated: ['c'], noticed: [] } });
     const broken: Frame = { ...LATER, checks: [{ ...check, violations: 1 }], run: 'violated', outcome };
     const news = newsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });
     expect(news).toEqual([

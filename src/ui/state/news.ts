@@ -41,9 +41,9 @@ export function inOneBreath(waiting: readonly News[]): string {
 }
 
 function violations(before: Frame, after: Frame): News[] {
-  const known = new Map(before.checks.map((check) => [check.id, check.violations]));
+  const [known, violated] = [before.outcome.safety.violated, after.outcome.safety.violated];
   return after.checks
-    .filter((check) => check.violations > 0 && (known.get(check.id) ?? 0) === 0)
+    .filter(({ id }) => violated.includes(id) && !known.includes(id))
     .map((check) => ({ urgent: true, words: say.live.violated(tellCheck(check.id, check.title)) }));
 }
 
