@@ -29,7 +29,7 @@ test('a run is compared with itself without a rule: verdicts, one time axis, dif
   const cursor = dialog.getByRole('slider', { name: 'Moment to compare' });
   await cursor.focus();
   await page.keyboard.press('Home');
-  await expect(dialog.getByText('nothing yet')).toHaveCount(2);
+  await expect(dialog.getByText('nothing yet', { exact: true })).toHaveCount(2);
   expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
 
   const link = await page.evaluate(async () => {
