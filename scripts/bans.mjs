@@ -201,5 +201,5 @@ export function ownSums(file, facts) {
 /** The name that a node imports, or the field that it reads. @param {Node} node */
 function usedName(node) {
   const used = { ImportSpecifier: node.imported, MemberExpression: node.property }[node.type];
-  return String(/** @type {Node | undefined} */ (used)?.name ?? '');
+  return /** @type {{ name?: string } | undefined} */ (used)?.name ?? '';
 }

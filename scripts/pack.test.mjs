@@ -114,8 +114,8 @@ describe.each([
   });
 
   test('it runs headless, and serves the page', async () => {
-    expect(run(folder, 'npx', '--no', 'raftide', 'run', 'first-light', '--until', '5s')).toContain(
-      'ok: every check held',
+    expect(run(folder, 'npx', '--no', 'raftide', 'run', 'first-light', '--until', '5s')).toMatch(
+      /^ok: \d+ checks held, every write was answered/m,
     );
     await whileServed(folder, 'node_modules/raftide/scripts/bin.mjs', async (address) => {
       const [, script = ''] = /src="(.*?\.js)"/.exec(await (await fetch(address)).text()) ?? [];

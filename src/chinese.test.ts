@@ -85,7 +85,7 @@ describe('Chinese', () => {
     expect(said.length).toBeGreaterThan(250);
     expect(said.filter(([, words]) => !CHINESE.test(words.toString())).map(([id]) => id)).toEqual([
       ...['held.span', 'held.capture', 'do.typed', 'no.process-health', 'no.process-already', 'no.sink'],
-      ...['no.argument', 'sink.error'],
+      ...['no.argument', 'sink.error', 'name.changefeed'],
       ...['failure.error', 'failure.epoch-not-match', 'failure.server-is-busy'],
       ...['busy.timestamps-used-up', 'busy.no-timestamps'],
       ...['answer.failed', 'answer.all-read', 'row.pair', 'row.key'],

@@ -342,8 +342,7 @@ class TargetContents extends CheckBase {
         ? this.isRowWrong(changefeed, version, scope)
         : copies.get(version) === 0;
       if (isWrong) wrong.push({ key, last: changefeed.isDatabase ? row : overwritten.get(version) });
-      // In a topic or a folder a later version does not replace one that is missing.
-      if (isWrong || changefeed.isDatabase) mark(changefeed.wrong, keyId, isWrong);
+      noteJudged(changefeed, keyId, isWrong);
     }
     return wrong;
   }
@@ -435,6 +434,11 @@ class TargetContents extends CheckBase {
     this.places.set(place, holdings);
     return holdings;
   }
+}
+
+/** In a topic or a folder a later version does not replace one that is missing. */
+function noteJudged({ wrong, isDatabase }: WatchedChangefeed, key: number, isWrong: boolean): void {
+  if (isWrong || isDatabase) mark(wrong, key, isWrong);
 }
 
 function mark(keys: Set<number>, key: number, isIn: boolean): void {

@@ -217,8 +217,9 @@ export class Experiment {
     const { with: own, without, differences } = runs.upTo(runs.reached, []);
     const differs = (figure: Effect['figure'], subject: string | null) =>
       differences.some((each) => each.figure === figure && each.subject === subject);
-    if (runs.without.run.watch.service.hasOpenGap(runs.reached) && !differs('withoutService', null))
-      return true;
+    // The further pairs elect sooner or later than this one, so a difference at the threshold would not come again.
+    const isClear = differs('withoutService', null) && without.withoutServiceUs >= 2 * own.withoutServiceUs;
+    if (runs.without.run.watch.service.hasOpenGap(runs.reached) && !isClear) return true;
     return without.lags.some(
       ({ id, us }) =>
         us > (own.lags.find((lag) => lag.id === id)?.us || Infinity) + LAG_MIN_US && !differs('lag', id),

@@ -59,18 +59,29 @@ export class Watch {
   ) {
     this.scenario = scenario;
     this.forPage = forPage;
-    this.progress = from?.progress.clone(scenario) ?? new Progress(scenario);
-    this.beats = from?.beats.clone() ?? new Beats(scenario.beats);
-    this.rates = from?.rates.clone() ?? new Rates();
-    this.memory = from?.memory.clone() ?? new Memory(scenario, memoryBytes);
-    this.rehearsal = from?.rehearsal ?? (scenario.rehearsal === undefined ? null : REHEARSAL_START);
-    this.patience = from?.patience ?? patienceOf(scenario);
-    this.service =
-      from?.service.clone() ?? new ServiceMeter(this.patience, changefeedIntoDatabase(scenario) !== null);
     this.positions = new Positions(from?.positions);
-    this.rest = from?.rest ?? RESTLESS;
-    this.sinks = new Map(from?.sinks ?? scenario.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
-    if (from !== null) this.sampled = from.sampled;
+    if (from === null) {
+      this.progress = new Progress(scenario);
+      this.beats = new Beats(scenario.beats);
+      this.rates = new Rates();
+      this.memory = new Memory(scenario, memoryBytes);
+      this.rehearsal = scenario.rehearsal === undefined ? null : REHEARSAL_START;
+      this.patience = patienceOf(scenario);
+      this.service = new ServiceMeter(this.patience, changefeedIntoDatabase(scenario) !== null);
+      this.rest = RESTLESS;
+      this.sinks = new Map(scenario.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
+    } else {
+      this.progress = from.progress.clone(scenario);
+      this.beats = from.beats.clone();
+      this.rates = from.rates.clone();
+      this.memory = from.memory.clone();
+      this.rehearsal = from.rehearsal;
+      this.patience = from.patience;
+      this.service = from.service.clone();
+      this.rest = from.rest;
+      this.sinks = new Map(from.sinks);
+      this.sampled = from.sampled;
+    }
   }
 
   clone(): Watch {

@@ -147,10 +147,17 @@ function Tried({ actions }: { actions: Counts }) {
   );
 }
 
+/** Whether a user of the system could have seen the damage. A goal that was met has none. */
+function Noticed({ shrunk: { finding, noticed } }: { shrunk: NonNullable<Session['state']['shrunk']> }) {
+  const words = say.hunt.damage;
+  if (finding.says === null || noticed === undefined) return null;
+  return <p>{noticed.length === 0 ? words.unnoticed : words.noticed}</p>;
+}
+
 export function DamageCard({ shown: { state, harm, plan } }: { shown: Session }) {
   const words = say.hunt.damage;
   const finding = state.shrunk?.finding;
-  const noticed = state.shrunk?.noticed;
+
   const says = harm?.says ?? finding?.says ?? null;
   const { goal } = plan;
   const found =
@@ -170,9 +177,7 @@ export function DamageCard({ shown: { state, harm, plan } }: { shown: Session })
           {what}
         </p>
       )}
-      {(finding?.says ?? null) !== null && noticed !== undefined && (
-        <p>{noticed.length === 0 ? words.unnoticed : words.noticed}</p>
-      )}
+      {state.shrunk !== null && <Noticed shrunk={state.shrunk} />}
       {state.find?.control === 'clean' && (
         <p>
           <Check aria-hidden="true" /> {words.control}

@@ -159,8 +159,8 @@ export const story = {
         `${Some(count, 'view')} fell behind: ${view} grew ${tenths(us)} old, not ${tenths(withoutUs)}.`,
       retried: (count: number, us: number, withoutUs: number) =>
         `${Some(count, 'write')} tried again${count === 1 ? ':' : ', the slowest in'} ${brief(us)}, not ${brief(withoutUs)}.`,
-      shifted: (region: number | null, us: number, zone: string | null) =>
-        `${region === null ? 'Writes to those keys' : `Region ${region}’s writes`} now take ${brief(Math.abs(us))} ${us > 0 ? 'longer' : 'less'}${zone === null ? '' : `: the client is in ${zone}`}.`,
+      shifted: (id: number | null, us: number, zone: string | null) =>
+        `${id === null ? 'Writes to those keys' : `Region ${id}’s writes`} now take ${brief(Math.abs(us))} ${us > 0 ? 'longer' : 'less'}${zone === null ? '' : `: the client is in ${zone}`}.`,
       viewsUnharmed: 'No write waited for it, and no view fell behind.',
       noDifference: (waiting: number) =>
         `It made no difference: ${some(waiting, 'write')} waited either way.`,
