@@ -3,6 +3,8 @@ import { must } from './base/assert.ts';
 import { createEngine } from './engine/index.ts';
 import type { Action } from './model/command.ts';
 import { encodeRawKey } from './model/key.ts';
+import { rangeContains } from './model/region.ts';
+import type { KeyRange } from './model/region.ts';
 import type { TraceRecord } from './model/trace.ts';
 import { physicalMs } from './model/ts.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
@@ -86,7 +88,7 @@ function recount(
   runs: Record<'a' | 'b', readonly TraceRecord[]>,
   from: number,
   to: number,
-  range: readonly string[],
+  ranges: readonly KeyRange[],
 ): string {
   const [a, b] = [writesIn(runs.a, from, to), writesIn(runs.b, from, to)];
   const waited = (writes: readonly Write[]) => writes.filter(({ us }) => us > 50_000);
@@ -165,9 +167,8 @@ function recount(
     [
       `(?:Region \\d’s writes|Writes to those keys) now take ${TIME} (longer|less)(?:: the client is in zone 1)?\\.`,
       ([, by, way]) => {
-        const [start = '', end = ''] = range;
         const own = a.filter(
-          ({ key, acked }) => acked && encodeRawKey(key) >= start && (end === '' || encodeRawKey(key) < end),
+          ({ key, acked }) => acked && ranges.some((range) => rangeContains(range, encodeRawKey(key))),
         );
         const shifts = own.flatMap((write) => {
           const twin = twinOf(write);
@@ -196,13 +197,14 @@ describe.each(VERBS)('the closing sentence of %s', (id) => {
       engine.rewrite(STORY.commands);
       // Where the verb says that it cannot, the visitor clicks as soon as it can.
       let action: Action | null = null;
-      let range: readonly string[] = [];
+      let ranges: readonly KeyRange[] = [];
       for (let at = wanted; action === null; at += 100_000) {
         engine.seek(at);
         const frame = engine.frame();
         const region = chosenRegion(frame, null, null);
         action = verbsOf(frame, region, null, undefined).find((verb) => verb.id === id)?.action ?? null;
-        range = [region?.startKey ?? '', region?.endKey ?? ''];
+        const named = [region?.id, action?.do === 'mergeRegion' ? action.target : null];
+        ranges = frame.regions.filter((each) => named.includes(each.id));
       }
       const from = engine.at;
       const script = STORY.commands.filter(({ at }) => at <= from);
@@ -216,7 +218,7 @@ describe.each(VERBS)('the closing sentence of %s', (id) => {
       expect(opening, `${plain} (at ${from} µs)`).toMatch(
         effect.startsWith('A merge waits') ? /^You asked to merge / : /^You (split|merged|moved|killed) /,
       );
-      expect(recount(effect, action, runs, from, to, range), `${plain} (at ${from} µs)`).toBe('');
+      expect(recount(effect, action, runs, from, to, ranges), `${plain} (at ${from} µs)`).toBe('');
     }
   }, 240_000);
 });

@@ -109,6 +109,20 @@ test('a leaving store drains into its neighbours, and the last sentence has the 
   expect(sentence()).toMatch(`实际用时 ${took} 后完成：迁移了 ${moves} 个副本`);
 });
 
+test('a rehearsal that the end cuts short is not judged', () => {
+  const outcomeOf = (scenario: ScenarioDoc) => {
+    const { engine } = watch(scenario);
+    engine.advance(scenario.untilUs);
+    return engine.frame().outcome;
+  };
+  const scenario = documentOf(SKETCH, 'remove 11');
+  expect(outcomeOf({ ...scenario, untilUs: S / 2 })).toMatchObject({
+    result: 'unjudged',
+    notJudged: [{ why: 'recovery' }],
+  });
+  expect(outcomeOf(scenario).result).toBe('ok');
+});
+
 test('a plan that the visitor cancels is not called done', () => {
   const scenario = documentOf(SKETCH, 'remove 11');
   const { engine, act, sentence } = watch(scenario);
