@@ -94,7 +94,9 @@ export async function loadRun(args: Args, io: Io, checks?: readonly string[]): P
   if (!trial.ok) return trial;
   const { failure } = trial.value;
   const played = must(trial.value.scenario, 'the document of a trial');
-  const scenario = { ...played, stopOnViolation: true, stopWhenDrained: false };
+  // A failure comes with the trial; a seed that was cut short has to say so itself.
+  const stopWhenDrained = failure === null && played.stopWhenDrained;
+  const scenario = { ...played, stopOnViolation: true, stopWhenDrained };
   const viewpoint = { ...source.value.viewpoint, at: failure?.at ?? source.value.viewpoint.at };
   return ok({ ...source.value, scenario, viewpoint, origin: NO_ORIGIN, trial: { failure } });
 }

@@ -110,6 +110,8 @@ export interface Engine {
   readonly drained: boolean;
   /** It has been at rest but for the commands that were left or expected. */
   readonly hasBeenQuiet: boolean;
+  /** A rolling restart is under way. */
+  readonly isRolling: boolean;
   /**
    * No command is left, no workload is running, no request is open, no write is on its way, and every changefeed and view has caught
    * up. A run needs no workload for this. After a disaster it means that no command is left and no recovery is under way.

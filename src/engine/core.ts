@@ -140,6 +140,10 @@ export class EngineCore implements Omit<
     return this.run.watch.rest.drained;
   }
 
+  get isRolling(): boolean {
+    return this.run.conductor.rolling !== null;
+  }
+
   get hasBeenQuiet(): boolean {
     return this.run.watch.rest.firstQuietAt !== null;
   }

@@ -8,6 +8,8 @@ import type { Run } from '../run/run.ts';
 
 const RECOVERIES: readonly string[] = ['recover', 'switchover', 'restore'];
 
+export const NOT_AT_REST = ofRun('rest', ['unjudged.rest']);
+
 /** All damage, and everything that was not judged: by the checks, and because of how far the run got. */
 export function caveatsOf(run: Run, standing: Standing, delivery: readonly Delivery[]): Caveat[] {
   const hasEnded = run.state !== 'running';
@@ -23,9 +25,7 @@ export function caveatsOf(run: Run, standing: Standing, delivery: readonly Deliv
     ...(isIdle ? [ofRun('idle', ['unjudged.idle'])] : []),
     ...ofChecks,
     ...stuck.flatMap(uncompared),
-    ...(run.state === 'ended' && run.scenario.stopWhenDrained && !run.atRest
-      ? [ofRun('rest', ['unjudged.rest'])]
-      : []),
+    ...(run.state === 'ended' && run.scenario.stopWhenDrained && !run.atRest ? [NOT_AT_REST] : []),
   ];
 }
 

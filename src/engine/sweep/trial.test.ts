@@ -102,6 +102,12 @@ test('the document of a run that does not come to rest says so when it is run', 
   );
 });
 
+test('a seed that ends during a rolling restart is not judged, and no failure', () => {
+  const trial = trialOf(storyOf('nemesis-streaming', { seed: 3 }), true);
+  expect(trial.actions['rollingRestart']).toBe(1);
+  expect(trial).toMatchObject({ failure: null, result: 'unjudged', notJudged: [{ why: 'rest' }] });
+});
+
 test('after a disaster a run is at rest once its recovery has ended', () => {
   const warningsAt = (untilUs: number) =>
     engineAt(storyOf('dr-redo', { stopWhenDrained: true, untilUs }), untilUs).report().warnings;

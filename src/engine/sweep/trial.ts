@@ -14,6 +14,8 @@ import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import type { Tally } from './agents.ts';
 import { agentTally } from './agents.ts';
+import { reportedCaveats } from '../analysis/warnings.ts';
+import { NOT_AT_REST } from '../outcome/not-judged.ts';
 import { lightened, Mix } from './mix.ts';
 import { Nemesis } from './nemesis/index.ts';
 import type { Troublemaker } from './nemesis/index.ts';
@@ -100,13 +102,13 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
     return verdict(engine, mustRest);
   });
   const { doc: played } = engine;
-  const { outcome, damage, notJudged, replication } = engine.report();
+  const report = engine.report();
+  const { damage, replication } = report;
   return ok({
     seed: scenario.seed,
     failure,
-    result: failure === null ? outcome.result : 'broken',
+    ...resultOf(report, failure, mustRest && engine.isRolling, judged),
     damage,
-    notJudged,
     scenario:
       failure === null && options.keepScenario !== true
         ? null
@@ -124,6 +126,21 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
     refused: engine.refusals.map(formatTimed),
     fingerprint: engine.fingerprint,
   });
+}
+
+/** `isCutShort`: it had to come to rest, which the engine does not know, and a rolling restart was still under way. */
+function resultOf(
+  { outcome, notJudged }: Report,
+  failure: Failure | null,
+  isCutShort: boolean,
+  scenario: ScenarioDoc,
+): Pick<Trial, 'result' | 'notJudged'> {
+  if (failure !== null) return { result: 'broken', notJudged };
+  if (!isCutShort) return { result: outcome.result, notJudged };
+  return {
+    result: outcome.result === 'ok' ? 'unjudged' : outcome.result,
+    notJudged: [...notJudged, ...reportedCaveats([NOT_AT_REST], scenario).notJudged],
+  };
 }
 
 /** The scenario as a trial plays it: it stops at a violation, and its load ends with the trouble. */
@@ -159,7 +176,7 @@ function scenarioToReplay(
     workload: judged.workload,
     commands: engine.doc.commands,
     untilUs: failure === null ? engine.at : judged.untilUs,
-    stopWhenDrained: failure !== null && UNSETTLED.includes(failure.id),
+    stopWhenDrained: failure === null ? engine.isRolling : UNSETTLED.includes(failure.id),
   };
 }
 
@@ -247,8 +264,8 @@ function verdict(engine: Engine, mustRest: boolean): Failure | null {
   const violation = engine.violations[0];
   if (violation !== undefined)
     return { id: violation.check, words: put(violation.says, english), at: violation.at };
-  // The report names it as not judged.
-  if (engine.state === 'full') return null;
+  // Both are named as not judged. A rolling restart may rightly wait a minute for each store whose leaders cannot leave.
+  if (engine.state === 'full' || engine.isRolling) return null;
   if (mustRest && !engine.atRest) {
     return {
       id: 'not-drained',
