@@ -1,7 +1,6 @@
 import { describe } from '../../model/describe.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import type { Report } from '../../model/report.ts';
-import { caveatLines } from '../../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import type { World } from '../../sim/world.ts';
@@ -12,7 +11,7 @@ import type { Run } from '../run/run.ts';
 import { clients, unansweredIn } from '../servers/clients.ts';
 import { replicationOf } from './replication.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
-import { reportedCaveats, warningsOf } from './warnings.ts';
+import { caveatWarnings, reportedCaveats, warningsOf } from './warnings.ts';
 
 const STOPPED_BY = { running: null, ended: null, violated: 'violation', full: 'memory' } as const;
 
@@ -70,7 +69,7 @@ export function reportOf(run: Run, analysis: Analysis): Report {
     streaming: streams?.report(world, english) ?? null,
     drained: watch.rest.drained,
     incidents: incidents.map(({ at, event }) => ({ atMs: at / US_PER_MS, words: describe(event) })),
-    warnings: [...warningsOf(run, outcome), ...caveatLines({ damage, notJudged })],
+    warnings: [...warningsOf(run, outcome), ...caveatWarnings(caveats, scenario)],
   };
 }
 

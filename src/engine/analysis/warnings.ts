@@ -1,5 +1,6 @@
 import { isStuck } from '../../model/outcome.ts';
 import type { Delivery, Outcome } from '../../model/outcome.ts';
+import { caveatLines } from '../../model/report.ts';
 import type { CaveatReport, Report } from '../../model/report.ts';
 import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -50,6 +51,20 @@ export function warningsOf(run: Run, { delivery }: Outcome): string[] {
       `stopped at ${formatMoment(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with fewer threads, shorter values or pauses between operations`,
     );
   return warnings;
+}
+
+/** Programs look for these sentences in `warnings` without the prefix that the other caveats have. */
+const UNPREFIXED: ReadonlySet<string> = new Set(['unjudged.rest', 'unjudged.unsafe-recovery']);
+
+/** A line for each caveat. The memory budget has its own warning, which says how to get further. */
+export function caveatWarnings(caveats: readonly Caveat[], scenario: ScenarioDoc): string[] {
+  return caveats
+    .filter(({ why }) => why !== 'memory')
+    .flatMap((caveat) =>
+      UNPREFIXED.has(caveat.says[0])
+        ? [put(caveat.says, english)]
+        : caveatLines(reportedCaveats([caveat], scenario)),
+    );
 }
 
 /** The caveats of a run as its report has them. */
