@@ -7,6 +7,7 @@ import type { Effect } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { mergeTarget } from '../actions/regions.ts';
 import type { Journal } from '../journal/journal.ts';
 import { isCheckpointOverdue } from '../outcome/delivery.ts';
 import { harmOf, LAG_MIN_US, repeatedIn, shiftOf } from '../outcome/effects.ts';
@@ -233,8 +234,11 @@ export class Experiment {
       leaders: regions.map(({ id, leader }) => [id, leader]),
       spans: frame.captures.flatMap(({ process, spans }) => spans.map((span) => ({ ...span, process }))),
     };
-    const named = this.commands.flatMap((command) => ('region' in command ? [command.region] : []));
-    for (const command of this.commands) if (command.do === 'mergeRegion') named.push(command.target);
+    const { world } = this.runs.with.run;
+    const named = this.commands.flatMap((command) => {
+      if (command.do !== 'mergeRegion') return 'region' in command ? [command.region] : [];
+      return [command.region, command.target ?? mergeTarget(command.region, world)?.id];
+    });
     this.ranges.push(...regions.filter(({ id }) => named.includes(id)));
   }
 
