@@ -55,7 +55,7 @@ test('each verb is answered with its steps and a measured sentence', { tag: '@qu
     [
       /^Move leader 4 to store 3/,
       /it leads \+[\d.]+ ms/,
-      /^You moved the leader of Region 4 to store 3\. Its writes took [\d.]+ ms longer/,
+      /^You moved the leader of Region 4 to store 3\. Region 4’s writes now take [\d.]+ ms longer/,
     ],
     [
       /^Kill capture B/,

@@ -74,7 +74,7 @@ describe('run', () => {
     expect(out).toMatch(/^write {2,}4 {2,}1\.50 ms {2,}2\.00 ms {2,}3\.00 ms {2,}250 ms$/m);
     expect(out).toMatch(/^cdc {2,}— {2,}— /m);
     expect(out).toMatch(/2\.0 MiB between zones/);
-    expect(out).toMatch(/ok: every check held\n$/);
+    expect(out).toMatch(/ok: 1 check held, every write was answered\n$/);
   });
 
   test('applies every override, in one document', async () => {

@@ -22,6 +22,7 @@ test('the same as JSON, with the guards that were to catch it', async () => {
         story: 'h1-transfer-without-flush',
         guards: ['causality', 'read-your-writes'],
         on: { runs: 1, violated: [] },
+        degraded: [],
         off: { runs: 1, missed: [], by: { 'stamped-under-leadership': 1, causality: 1 } },
       },
     ],

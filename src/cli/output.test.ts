@@ -93,7 +93,7 @@ test('a place that cannot be written is refused before the run', async () => {
 test('the report is printed although the disk filled up during the run', async () => {
   const { code, out, err } = await run([...SHORT, '--metrics', join(folder, 'm')], undefined, 'is full');
   expect([code, err]).toEqual([2, `raftide: --metrics: ${join(folder, 'm')}: is full\n`]);
-  expect(out).toContain('ok: every check held');
+  expect(out).toMatch(/^ok: \d+ checks held/m);
 });
 
 test.each([SHORT, ['list'], ['help'], ['url', 'first-light'], ['trace', 'first-light', '--until', '1s']])(
@@ -119,7 +119,7 @@ test('the report has a field for a stop at the memory budget', () => {
     return built.value.report();
   };
   expect([reportWith(1).stoppedBy, reportWith(1e9).stoppedBy]).toEqual(['memory', null]);
-  expect(reportText(reportWith(1))).toContain('held until the memory budget stopped the run');
+  expect(reportText(reportWith(1))).toMatch(/^not judged: the memory budget stopped the run/m);
 });
 
 test('damage that the user chose is a warning in run and sweep, and no failure', async () => {
@@ -129,11 +129,13 @@ test('damage that the user chose is a warning in run and sweep, and no failure',
   const one = await run(['run', ...story]);
   expect(one.code).toBe(0);
   expect(one.out).toContain(`warning: damage from "${skip}": `);
-  expect(one.out).toMatch(/\nok with warnings: .* data was damaged by choice \(see above\)\n$/);
+  expect(one.out).toMatch(/\ndegraded: .* data was lost by choice \(see above\)\n$/);
   const many = ['sweep', ...story, '--seeds', '1..1', '--jobs', '1'];
   const { code, out } = await run(many);
   expect(code).toBe(0);
-  expect(out).toMatch(/^seed 1: warning: damage from .*\n1 seed, 0 failures, 1 with damage\n$/);
+  expect(out).toMatch(
+    /^seed 1: warning: damage from .*\n1 of the seeds ended degraded\n1 seed, 0 failures, 1 with damage\n$/,
+  );
   const json: unknown = JSON.parse((await run([...many, '--json'])).out);
   expect(json).toMatchObject({ ok: true, damage: [{ seed: 1, cause: skip, unit: 'keys' }], notJudged: [] });
 });

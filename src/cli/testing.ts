@@ -99,7 +99,12 @@ class FakeEngine implements HeadlessEngine {
       damage: [],
       notJudged: [],
       stoppedBy: null,
-      outcome: outcomeWith(),
+      outcome: outcomeWith(
+        violations === 0
+          ? {}
+          : { result: 'broken', safety: { judged: 1, violated: ['causality'], noticed: ['causality'] } },
+        { offered: 5, answered: 5 },
+      ),
       scenario: this.scenario.id,
       seed: this.scenario.seed,
       simMs: this.at / 1_000,

@@ -172,14 +172,19 @@ test('two changefeeds of a document that overwrite each other’s files do damag
   expect(damage[0]?.words).toContain('overwrote');
 });
 
-test('changes beyond the checkpoint are not judged once the run ends or the changefeed is removed', () => {
+test('changes beyond the checkpoint are not judged once the changefeed is removed or stops following', () => {
   const run = new Played(
     bank([CSV, JSON_FILES], ['at=2s removeChangefeed changefeed=cf-1'], ['untilUs=2900ms']),
     2.8,
   );
-  const unjudged = () => run.engine.report().notJudged.map(({ words }) => words.split(' ')[1]);
-  expect(unjudged()).toEqual(['cf-1']);
+  const unjudged = ({ engine }: Played) =>
+    engine.report().notJudged.map(({ why, words }) => (why === 'check' ? words.split(' ')[1] : why));
+  expect(unjudged(run)).toEqual(['cf-1']);
   run.engine.advance(3 * S);
-  expect(unjudged()).toEqual(['cf-1', 'cf-2']);
+  // A changefeed that follows is always a little behind.
+  expect(unjudged(run)).toEqual(['cf-1', 'rest']);
   expect(run.engine.frame().caveats).toHaveLength(2);
+
+  const paused = bank([CSV, JSON_FILES], ['at=2s pauseChangefeed changefeed=cf-2'], ['untilUs=2900ms']);
+  expect(unjudged(new Played(paused, 3))).toEqual(['cf-2', 'rest']);
 });
