@@ -45,6 +45,13 @@ test('the builder counts the writes that wait, and says what an edit changed', a
   await expect(page.getByRole('tab', { name: 'Checks', selected: true })).toBeVisible();
 });
 
+test('the builder does not call an action at the end of the run harmless', async ({ page }) => {
+  await open(page, '#/new');
+  await ran(page);
+  expect(await act(page, 'kill process=store-1')).toBe('');
+  await expect(page.locator('[data-effects]')).toContainText('Too soon to tell');
+});
+
 test('the builder keeps no dots of former runs', async ({ page }) => {
   await open(page, '#/new');
   for (const load of ['Bank transfers', 'Hot keys (YCSB A)', 'Key-value', 'None']) {

@@ -4,6 +4,7 @@ import type { ComparedRun } from '../engine/index.ts';
 import type { CompareReport, Variant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
 import type { Report } from '../model/report.ts';
+import { endsTooSoon } from '../scenario/document/parting.ts';
 import { splitWords } from '../scenario/document/variant.ts';
 import type { Args, FlagSpec } from './args.ts';
 import { readArgs } from './args.ts';
@@ -68,7 +69,8 @@ async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>
   const effects = parts.effectsBetween(a.run, b.run);
   if (!effects.ok) return effects;
   const report = compareReport(a, b, effects.value);
-  await io.out(args.has('--json') ? `${JSON.stringify(report)}\n` : text(report));
+  const isTooSoon = endsTooSoon(a.run.scenario, b.run.scenario, b.report.outcome.atMs);
+  await io.out(args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon));
   return ok(exitCodeOf([a.report.outcome, b.report.outcome], args.has('--strict')));
 }
 
@@ -88,7 +90,7 @@ function variantArgs(args: Args, flags: string): Result<Args> {
   });
 }
 
-function text({ a, b, effects, figures }: CompareReport): string {
+function text({ a, b, effects, figures }: CompareReport, isTooSoon: boolean): string {
   const head = [
     `${a.report.scenario}, seed ${a.report.seed}`,
     `a: ${a.flags === '' ? 'as it is' : a.flags}${violations(a.report)}`,
@@ -103,7 +105,7 @@ function text({ a, b, effects, figures }: CompareReport): string {
   const last = [
     `a: ${resultLine(a.report.outcome)}`,
     `b: ${resultLine(b.report.outcome)}`,
-    effectsText(effects, a.report.outcome, b.report.outcome),
+    effectsText(effects, a.report.outcome, b.report.outcome, isTooSoon),
   ];
   return `${head.join('\n')}\n\n${table([['figure', 'a', 'b', 'b / a'], ...rows], [1, 2, 3])}\n\n${last.join('\n')}\n`;
 }

@@ -151,7 +151,7 @@ function namesOfKinds(some: readonly Delivery[]): string[] {
 }
 
 /** How `compare` ends: a line for what is better in b, and then one for what is worse. */
-export function effectsText(effects: readonly Effect[], a: Outcome, b: Outcome): string {
+export function effectsText(effects: readonly Effect[], a: Outcome, b: Outcome, isTooSoon: boolean): string {
   const isCertain = ({ figure }: Effect) => figure === 'violation' || figure === 'lost';
   const lines = (['better', 'worse'] as const).flatMap((way) =>
     [false, true].flatMap((certain) => {
@@ -163,6 +163,7 @@ export function effectsText(effects: readonly Effect[], a: Outcome, b: Outcome):
     }),
   );
   if (lines.length > 0) return lines.join('\n');
+  if (isTooSoon) return 'too soon to tell: the runs end before the change can show; raise --until';
   if (a.result !== b.result)
     return `no difference beyond chance in writes or lag, but a is ${a.result} and b is ${b.result}`;
   return `no difference beyond chance${a.result === 'ok' ? '' : `: both are ${a.result}`}`;

@@ -49,6 +49,11 @@ describe('compare', () => {
     ]);
   });
 
+  test('does not call a change harmless that had no time to show', async () => {
+    const late = ['--until', '3s', '--a', '', '--b', "--do 'at=3s kill process=store-1'"];
+    expect(lastLines((await real('compare', 'first-light', ...late)).out)).toMatch(/^too soon to tell/);
+  });
+
   test('does not call chance a difference, nor two outages well', async () => {
     const reroll = ['--a', '', '--b', "--do 'at=8s reroll salt=1'"];
     expect(lastLines((await real('compare', ...BARE, ...reroll)).out)).toBe('no difference beyond chance');

@@ -1,13 +1,13 @@
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
-import { samePlain } from '../../base/same.ts';
+
 import type { Figures } from '../../model/experiment.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
 import { PAIRS } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { firstDifference, inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { partingOf } from '../../scenario/document/parting.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
@@ -92,12 +92,6 @@ export class Comparison {
       yield;
     }
   }
-}
-
-/** The first moment at which the runs of two scenarios can differ. */
-function partingOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
-  const rest = (scenario: ScenarioDoc) => ({ ...scenario, commands: [], id: '', title: '' });
-  return samePlain(rest(a), rest(b)) ? firstDifference(inOrder(a.commands), inOrder(b.commands)) : 0;
 }
 
 /** The same without giving way. */

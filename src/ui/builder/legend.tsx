@@ -1,6 +1,7 @@
 import type { Outcome } from '../../model/outcome.ts';
 import { furthestBehind } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import { endsTooSoon } from '../../scenario/document/parting.ts';
 import { tellDifference } from '../narration/tell-difference.ts';
 import { brief, seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -43,13 +44,15 @@ export function Legend() {
 
 /** What the last edit changed. The line keeps its place while there is nothing to say. */
 export function Change() {
-  const { effects, isRunning } = useBuilder();
+  const { effects, isRunning, drawn, former } = useBuilder();
+  const isTooSoon =
+    drawn !== null && former !== null && endsTooSoon(former.scenario, drawn.scenario, drawn.outcome.atMs);
   const isKnown = effects !== null && effects !== 'pending' && !isRunning;
   return (
     <p className="builder-change">
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
       <span aria-live="polite" data-effects={isKnown ? effects.length : undefined}>
-        {isKnown && tellDifference(effects, 'edit')}
+        {isKnown && tellDifference(effects, 'edit', isTooSoon)}
       </span>
     </p>
   );

@@ -4,6 +4,7 @@ import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Changes } from '../../scenario/document/variant.ts';
 import { formatChanges, NO_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
+import { endsTooSoon } from '../../scenario/document/parting.ts';
 import { tellDifference } from '../narration/tell-difference.ts';
 import { seconds } from '../strings/format.ts';
 import type { Side, Sides } from '../state/comparison.ts';
@@ -120,10 +121,11 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
 
 /** What a reader wants to know first: what differs beyond chance, and how each run went. */
 function Findings({ sides }: { sides: Sides }) {
+  const isTooSoon = endsTooSoon(sides.a.scenario, sides.b.scenario, sides.b.report.outcome.atMs);
   return (
     <>
       <p className="chart-voice text-[20px] leading-[26px]" data-effects={sides.effects.length}>
-        {tellDifference(sides.effects, 'variant')}
+        {tellDifference(sides.effects, 'variant', isTooSoon)}
       </p>
       <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-2 text-sm">
         {SIDES.map((side) => (

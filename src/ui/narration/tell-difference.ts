@@ -6,9 +6,13 @@ import { say } from '../strings/index.ts';
 const CLAUSES_MAX = 3;
 
 /** What the second of two runs does differently beyond chance, in one sentence. What is worse comes first. */
-export function tellDifference(effects: readonly Effect[], who: 'variant' | 'edit'): string {
+export function tellDifference(
+  effects: readonly Effect[],
+  who: 'variant' | 'edit',
+  isTooSoon = false,
+): string {
   const words = say.difference;
-  if (effects.length === 0) return words.none;
+  if (effects.length === 0) return isTooSoon ? words.tooSoon : words.none;
   const worse = effects.filter(({ a, b }) => b > a);
   const better = effects.filter(({ a, b }) => b < a);
   // Violations and lost data are those of the first pair alone.

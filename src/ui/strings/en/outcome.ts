@@ -42,6 +42,7 @@ export const outcome = {
     verdict: (who: string, isWorse: boolean, pairs: number | null, clauses: string, better: string | null) =>
       `${who} is ${isWorse ? 'worse' : 'better'}${pairs === null ? '' : ` in ${pairs} of ${pairs} pairs of runs`}: ${clauses}${better === null ? '' : ` (but ${better})`}.`,
     none: 'No difference beyond chance.',
+    tooSoon: 'Too soon to tell: the run ends before the change can show. Make it longer.',
     pending: 'Repeating both runs, to rule out chance …',
   },
 } as const;

@@ -36,6 +36,7 @@ export const outcome: Said<typeof english> = {
     verdict: (who, isWorse, pairs, clauses, better) =>
       `${who}${pairs === null ? '' : `在 ${pairs} 对运行中都`}${isWorse ? '更差' : '更好'}：${clauses}${better === null ? '' : `（但 ${better}）`}。`,
     none: '没有超出偶然的差别。',
+    tooSoon: '还无法判断：修改的影响尚未显现，运行就结束了。请延长运行时间。',
     pending: '正在重复两次运行，以排除偶然 …',
   },
 };

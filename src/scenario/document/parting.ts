@@ -1,0 +1,18 @@
+import { samePlain } from '../../base/same.ts';
+import { OBSERVED_US } from '../../model/experiment.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { firstDifference, inOrder } from './commands.ts';
+import type { ScenarioDoc } from './document.ts';
+
+/** The first moment at which the runs of two scenarios can differ; Infinity if they never do. */
+export function partingOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
+  const rest = (scenario: ScenarioDoc) => ({ ...scenario, commands: [], id: '', title: '' });
+  return samePlain(rest(a), rest(b)) ? firstDifference(inOrder(a.commands), inOrder(b.commands)) : 0;
+}
+
+/** Whether runs that end at `atMs` end before the difference between their scenarios can show. */
+export function endsTooSoon(a: ScenarioDoc, b: ScenarioDoc, atMs: number): boolean {
+  const from = partingOf(a, b);
+  return from !== Infinity && atMs * US_PER_MS - from < OBSERVED_US;
+}
