@@ -1,5 +1,6 @@
 import type { Delivery, Gap, Outcome } from './outcome.ts';
 import { furthestBehind, isStuck, lengthMs, SECOND_CLUSTER } from './outcome.ts';
+import { isLostUpstream } from './verdict.ts';
 import type { DeliveryName, OutcomeStatement } from './words/outcome.ts';
 
 /** Chooses the sentences for an outcome. They lead with time: a stuck thread sends nothing more, so percentiles hardly move. */
@@ -146,9 +147,7 @@ function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): Outc
 
 /** The first of each kind that the sentences before have not told. */
 function tellCaveats({ damage, notJudged }: Outcome): OutcomeStatement[] {
-  const damaged = damage.find(
-    ([id]) => id !== 'damage.disaster' && id !== 'damage.unrecovered' && id !== 'damage.writes-lost',
-  );
+  const damaged = damage.find((says) => !isLostUpstream(says));
   const unjudged = notJudged.find(({ says }) => says[0] !== 'unjudged.unfinished');
   const told: OutcomeStatement[] = [];
   if (damaged !== undefined) told.push(['outcome.damage', damaged]);

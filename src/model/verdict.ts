@@ -39,6 +39,11 @@ export interface Caveat {
 export const WHY_NOT_JUDGED = ['memory', 'script', 'recovery', 'idle', 'rest', 'check'] as const;
 export type WhyNotJudged = (typeof WHY_NOT_JUDGED)[number];
 
+/** Damage to acknowledged writes themselves, not to their copies in a target. */
+export function isLostUpstream([id]: CaveatStatement): boolean {
+  return id === 'damage.disaster' || id === 'damage.unrecovered' || id === 'damage.writes-lost';
+}
+
 /** A command that was carried out. */
 export interface Cause {
   readonly at: SimTime;

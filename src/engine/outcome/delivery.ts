@@ -6,6 +6,7 @@ import { DEFAULT_SINK, parseSinkUri, serverOf } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
+import { isLostUpstream } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
 import { part } from '../parts/index.ts';
@@ -140,10 +141,6 @@ export function lostWrites(caveats: readonly Caveat[]): number {
 /** Acknowledged writes and changes that are missing anywhere for good. */
 export function lostOf(caveats: readonly Caveat[]): number {
   return sizeOf(caveats.filter(({ kind, unit }) => kind === 'damage' && unit !== 'findings'));
-}
-
-function isLostUpstream([id]: Caveat['says']): boolean {
-  return id === 'damage.disaster' || id === 'damage.unrecovered' || id === 'damage.writes-lost';
 }
 
 function sizeOf(caveats: readonly Caveat[]): number {
