@@ -100,7 +100,7 @@ function troublesOf({ service, delivery, damage, lost, atMs }: Outcome): string[
   const longestMs = Math.max(0, ...open.map((gap) => lengthMs(gap, atMs)));
   const stall = isWaiting
     ? `${counted(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`
-    : `service has been away for ${span(longestMs)}`;
+    : `there has been no service for ${span(longestMs)}`;
   const views = delivery.filter((each) => each.kind === 'view' && isStuck(each));
   const troubles = [
     stalled && stall,
@@ -120,11 +120,15 @@ function stuckText({ id, state, lagMs }: Delivery): string {
   return `${id} ${state === 'failed' ? 'has failed' : 'is stopped'}`;
 }
 
-function wellOf({ service: { offered, waiting }, delivery }: Outcome): string[] {
-  const answered =
-    waiting === 0
-      ? 'every write was answered'
-      : `every write was answered but ${grouped(waiting)} still under way`;
+function writesText({ offered, answered, waiting }: Outcome['service']): string {
+  if (offered === 0) return 'no write was made';
+  if (answered === 0) return 'no write has been answered yet';
+  return waiting === 0
+    ? 'every write was answered'
+    : `every write was answered but ${grouped(waiting)} still under way`;
+}
+
+function wellOf({ service, delivery }: Outcome): string[] {
   const following = delivery.filter(({ state }) => state === 'following');
   const starting = following.filter((each) => each.starting);
   const listed = (some: readonly Delivery[], one: string, many: string): string[] => {
@@ -133,7 +137,7 @@ function wellOf({ service: { offered, waiting }, delivery }: Outcome): string[] 
     return [`${names.join(' and ')} ${some.length === 1 ? one : many}`];
   };
   return [
-    offered === 0 ? 'no write was made' : answered,
+    writesText(service),
     ...listed(
       following.filter((each) => !each.starting),
       'follows',

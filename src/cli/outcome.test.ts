@@ -32,6 +32,15 @@ describe('run', () => {
     const strict = await real('run', ...words, '--strict');
     expect([strict.code, lastLines(strict.out), (await real('run', ...words)).code]).toEqual([code, last, 0]);
   });
+
+  test('does not say that writes were answered before the first one is', async () => {
+    const stalled = [1, 2].flatMap((n) => [
+      '--do',
+      `at=0s fault id=d${n} fault=stall-disk process=store-${n}`,
+    ]);
+    const { out } = await real('run', 'first-light', '--until', '300ms', ...stalled);
+    expect(lastLines(out)).toContain('no write has been answered yet');
+  });
 });
 
 describe('compare', () => {
