@@ -69,7 +69,7 @@ async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>
   const effects = parts.effectsBetween(a.run, b.run);
   if (!effects.ok) return effects;
   const report = compareReport(a, b, effects.value);
-  const isTooSoon = endsTooSoon(a.run.scenario, b.run.scenario, b.report.outcome.atMs);
+  const isTooSoon = endsTooSoon(a.run.scenario, b.run.scenario, b.report.outcome);
   await io.out(args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon));
   return ok(exitCodeOf([a.report.outcome, b.report.outcome], args.has('--strict')));
 }

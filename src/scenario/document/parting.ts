@@ -1,5 +1,6 @@
 import { samePlain } from '../../base/same.ts';
 import { OBSERVED_US } from '../../model/experiment.ts';
+import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { firstDifference, inOrder } from './commands.ts';
@@ -11,8 +12,8 @@ export function partingOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
   return samePlain(rest(a), rest(b)) ? firstDifference(inOrder(a.commands), inOrder(b.commands)) : 0;
 }
 
-/** Whether runs that end at `atMs` end before the difference between their scenarios can show. */
-export function endsTooSoon(a: ScenarioDoc, b: ScenarioDoc, atMs: number): boolean {
+/** Whether a run ends before the difference between two scenarios can show. One that is at rest has nothing left to show. */
+export function endsTooSoon(a: ScenarioDoc, b: ScenarioDoc, { atMs, atRest }: Outcome): boolean {
   const from = partingOf(a, b);
-  return from !== Infinity && atMs * US_PER_MS - from < OBSERVED_US;
+  return !atRest && from !== Infinity && atMs * US_PER_MS - from < OBSERVED_US;
 }

@@ -46,7 +46,7 @@ export function Legend() {
 export function Change() {
   const { effects, isRunning, drawn, former } = useBuilder();
   const isTooSoon =
-    drawn !== null && former !== null && endsTooSoon(former.scenario, drawn.scenario, drawn.outcome.atMs);
+    drawn !== null && former !== null && endsTooSoon(former.scenario, drawn.scenario, drawn.outcome);
   const isKnown = effects !== null && effects !== 'pending' && !isRunning;
   return (
     <p className="builder-change">

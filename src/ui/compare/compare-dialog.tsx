@@ -121,7 +121,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
 
 /** What a reader wants to know first: what differs beyond chance, and how each run went. */
 function Findings({ sides }: { sides: Sides }) {
-  const isTooSoon = endsTooSoon(sides.a.scenario, sides.b.scenario, sides.b.report.outcome.atMs);
+  const isTooSoon = endsTooSoon(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
   return (
     <>
       <p className="chart-voice text-[20px] leading-[26px]" data-effects={sides.effects.length}>
