@@ -91,6 +91,10 @@ const select: Move = async (page, rng) => {
 
 const resize: Move = async (page, rng) => {
   const width = pick(rng, [390, 1440, 1440]) ?? 0;
+  // A window in full screen cannot be resized, and the visitor may have asked for one.
+  await page.evaluate(async () => {
+    if (document.fullscreenElement !== null) await document.exitFullscreen();
+  });
   await page.setViewportSize({ width, height: 900 });
   return `resize to ${width}`;
 };
