@@ -47,6 +47,7 @@ test('the builder counts the writes that wait, and says what an edit changed', a
 
 test('the builder does not call an action at the end of the run harmless', async ({ page }) => {
   await open(page, '#/new');
+  await expect(page.locator('[data-figure=slowest] b')).toContainText('ms', { timeout: 60_000 });
   await ran(page);
   expect(await act(page, 'kill process=store-1')).toBe('');
   await expect(page.locator('[data-effects]')).toContainText('Too soon to tell');
