@@ -2,6 +2,7 @@ import { createRoot } from 'react-dom/client';
 import { must } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
+import { samePlain } from '../base/same.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import type { Look } from '../scenario/link/viewpoint.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
@@ -111,9 +112,7 @@ const page: Page = {
 function chapterFragment(): Result<string> | null {
   const { screen, commands, scenario, look } = store.getState();
   if (screen.kind !== 'chapter' || look !== 'story') return null;
-  return JSON.stringify(commands) === JSON.stringify(scenario?.commands)
-    ? ok(`#/course/${screen.number}`)
-    : null;
+  return samePlain(commands, scenario?.commands) ? ok(`#/course/${screen.number}`) : null;
 }
 
 function withBase(fragment: Result<string>): Result<string> {

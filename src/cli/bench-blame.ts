@@ -1,6 +1,7 @@
 import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import { samePlain } from '../base/same.ts';
 import { createEngine, effectsBetween } from '../engine/index.ts';
 import type { Effect } from '../model/outcome.ts';
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
@@ -96,7 +97,7 @@ function effectsOf({ story, do: command, windowS }: BlameCase): Result<readonly 
   const changed = withChanges(without, { ...NO_CHANGES, do: [command] });
   if (!changed.ok) return changed;
   const { commands } = changed.value;
-  const index = commands.findIndex((each, i) => JSON.stringify(each) !== JSON.stringify(without.commands[i]));
+  const index = commands.findIndex((each, i) => !samePlain(each, without.commands[i]));
   const { at } = must(commands[index], 'the command of a case');
   const built = createEngine(changed.value, { history: true, checks: [] });
   if (!built.ok) return built;

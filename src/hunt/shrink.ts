@@ -1,4 +1,5 @@
 import { must } from '../base/assert.ts';
+import { samePlain } from '../base/same.ts';
 import type { SystemConfig } from '../model/config.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
@@ -136,7 +137,7 @@ export class Shrinker {
   }
 
   private *lighten(): Steps<void> {
-    if (JSON.stringify(this.best.scenario.config) !== JSON.stringify(this.plain))
+    if (!samePlain(this.best.scenario.config, this.plain))
       yield* this.first([this.changed({ config: this.plain })]);
     yield* this.pass(() => {
       const { workload, churn } = this.best.scenario;

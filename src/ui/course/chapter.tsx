@@ -2,6 +2,7 @@ import { Check } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { must } from '../../base/assert.ts';
+import { samePlain } from '../../base/same.ts';
 import { brokenRuleOf, withBrokenRule } from '../state/screen.ts';
 import { CHAPTERS } from './chapters.ts';
 import type { Chapter as ChapterSpec } from './chapters.ts';
@@ -52,7 +53,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
     isGoing.current = true;
     controller.pause();
     const { scenario, commands } = store.getState();
-    if (scenario !== null && JSON.stringify(commands) !== JSON.stringify(scenario.commands))
+    if (scenario !== null && !samePlain(commands, scenario.commands))
       await controller.rewrite('edit', scenario.commands);
     const startOf = { watch: 0, predict: chapter.askedAt, do: chapter.taskAt };
     await controller.seek(startOf[next]);
@@ -121,9 +122,7 @@ export function Chapter({ number, notes }: { number: number; notes: ReactNode })
 
 function Task({ chapter: { id, task }, onward }: { chapter: ChapterSpec; onward: () => void }) {
   const { controller, store } = usePage();
-  const isDone = useUi(
-    ({ scenario, commands }) => JSON.stringify(commands) !== JSON.stringify(scenario?.commands),
-  );
+  const isDone = useUi(({ scenario, commands }) => !samePlain(commands, scenario?.commands));
   const words = say.course;
   const show = async () => {
     if ('act' in task) for (const action of task.act) await actAlone(controller, action);

@@ -24,14 +24,13 @@ export interface Episode {
 }
 
 /**
- * Every episode that the trace tells, in order. Clicks form a group if they follow each other sooner than any answer could come, or if
- * `joined` says that one came before the answer did.
+ * Every episode that the trace tells, in order. Clicks form a group if they follow each other sooner than any answer could come. Only
+ * the commands decide that, so the reader of a link gets the groups of its sender.
  */
 export function episodesOf(
   original: ScenarioDoc,
   scenario: ScenarioDoc,
   commands: readonly ScenarioCommand[],
-  joined: ReadonlySet<SimTime>,
 ): readonly Episode[] {
   const from = tracedFrom(original, scenario, commands);
   const isAdded = isNotIn(original.commands);
@@ -46,7 +45,7 @@ export function episodesOf(
     const last = episodes.at(-1);
     const gap = at - (last?.lastAt ?? -Infinity);
     if (last?.isMine === true && !isMine && gap < ANSWER_US) continue;
-    const joins = last?.isMine === isMine && (isMine ? gap < OBSERVED_US || joined.has(at) : gap === 0);
+    const joins = last?.isMine === isMine && (isMine ? gap < OBSERVED_US : gap === 0);
     const group = (joins ? episodes.pop() : undefined) ?? { spec: { commands: [] }, commands: [], from: at };
     episodes.push({
       spec: { commands: [...group.spec.commands, index], horizonUs },

@@ -1,4 +1,6 @@
+import { samePlain } from '../../base/same.ts';
 import type { SimTime } from '../../model/time.ts';
+import { sameCommand } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { stagingOf } from './staging.ts';
 
@@ -12,8 +14,7 @@ export function holdsUntil(
   scenario: ScenarioDoc,
   commands: readonly ScenarioCommand[],
 ): SimTime {
-  const same = (part: keyof ScenarioDoc) =>
-    original[part] === scenario[part] || JSON.stringify(original[part]) === JSON.stringify(scenario[part]);
+  const same = (part: keyof ScenarioDoc) => samePlain(original[part], scenario[part]);
   if (!(['seed', 'cluster', 'config', 'workload', 'churn'] as const).every(same)) return -1;
   const changed = [
     ...commands.filter(isNotIn(original.commands)),
@@ -35,6 +36,7 @@ export function tracedFrom(
 
 /** Given a story's script, this tells the commands that the visitor added. */
 export function isNotIn(script: readonly ScenarioCommand[]): (command: ScenarioCommand) => boolean {
-  const known = new Set(script.map((command) => JSON.stringify(command)));
-  return (command) => !known.has(JSON.stringify(command));
+  const byMoment = new Map<SimTime, ScenarioCommand[]>();
+  for (const command of script) byMoment.set(command.at, [...(byMoment.get(command.at) ?? []), command]);
+  return (command) => !(byMoment.get(command.at) ?? []).some((known) => sameCommand(known, command));
 }

@@ -29,7 +29,7 @@ export function toldOf(
 ): Narrative & { readonly plain: string; readonly experiment: ExperimentState | null } {
   const { doc: scenario, at: now } = run;
   const { commands } = scenario;
-  const episode = episodeAt(episodesOf(original, scenario, commands, new Set()), now);
+  const episode = episodeAt(episodesOf(original, scenario, commands), now);
   const copies = episode === null ? null : run.experiment(episode.spec);
   while (copies?.advance(now + aheadUs, 10_000) === false);
   const experiment = copies?.view(now) ?? null;

@@ -1,3 +1,4 @@
+import { samePlain } from '../../base/same.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
@@ -10,8 +11,7 @@ export function isPossible(frame: Frame, action: Action): boolean {
   if (action.do === 'fault') return !frame.faults.some(({ id }) => id === action.id);
   if ('region' in action && isBusy(frame, Number(action.region))) return false;
   const same = allOffers(frame).filter((offer) => offer.action.do === action.do);
-  const wanted = JSON.stringify(action);
-  const found = same.find((offer) => JSON.stringify(offer.action) === wanted);
+  const found = same.find((offer) => samePlain(offer.action, action));
   if (found !== undefined) return found.impossible === '';
   // What menus offer about things that are there, and not about this one, cannot be done to it.
   return !('process' in action || 'region' in action) || same.length === 0;

@@ -1,3 +1,4 @@
+import { samePlain } from '../../base/same.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 
@@ -10,5 +11,5 @@ export async function originalOf(scenario: ScenarioDoc): Promise<ScenarioDoc> {
     scenario.id === aStoreDies.id
       ? aStoreDies
       : (await import('../../scenario/library/index.ts')).libraryDoc(scenario.id);
-  return story !== null && JSON.stringify(story.beats) === JSON.stringify(scenario.beats) ? story : scenario;
+  return story !== null && samePlain(story.beats, scenario.beats) ? story : scenario;
 }

@@ -1,5 +1,5 @@
+import { samePlain } from '../../base/same.ts';
 import { lagAt } from '../../model/journal.ts';
-import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
@@ -38,8 +38,7 @@ export class StoryTracker {
   private episodes: readonly Episode[] = [];
   /** What `episodes` were made from. */
   private madeFrom: Pick<UiState, 'original' | 'scenario' | 'commands'> | null = null;
-  /** The moments of clicks that came before the answer to the click before them. */
-  private joined = new Set<SimTime>();
+
   private hasFollowed = false;
 
   constructor(
@@ -88,14 +87,9 @@ export class StoryTracker {
     }
   }
 
-  /** Groups the commands into episodes anew. A click that came before the answer to the last one joins it. */
   private regroup(original: ScenarioDoc, scenario: ScenarioDoc): void {
-    const { commands, cursor, episode: known, experiment } = this.store.getState();
-    if (this.madeFrom?.scenario !== scenario) this.joined = new Set();
-    const newest = commands.findLast(({ at }) => at <= cursor)?.at ?? -1;
-    if (known?.isMine === true && newest > known.lastAt && newest < (experiment?.closedAt ?? Infinity))
-      this.joined.add(newest);
-    this.episodes = episodesOf(original, scenario, commands, this.joined);
+    const { commands } = this.store.getState();
+    this.episodes = episodesOf(original, scenario, commands);
     this.madeFrom = { original, scenario, commands };
     this.hasFollowed = false;
   }
@@ -192,7 +186,7 @@ export class StoryTracker {
     const { holdAt } = this.store.getState();
     const hold = holdAt === null ? [] : [{ from: holdAt, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
     const pace = [...hold, ...this.paceOf(this.store.getState())];
-    if (JSON.stringify(pace) !== JSON.stringify(this.store.getState().pace)) this.store.setState({ pace });
+    if (!samePlain(pace, this.store.getState().pace)) this.store.setState({ pace });
   }
 
   private paceOf(state: UiState): readonly Stretch[] {
