@@ -4,6 +4,7 @@ import type { ComparedRun } from '../engine/index.ts';
 import type { CompareReport, Variant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
 import type { Report } from '../model/report.ts';
+import { timersText } from '../model/timers.ts';
 import { endsTooSoon } from '../scenario/document/parting.ts';
 import { splitWords } from '../scenario/document/variant.ts';
 import type { Args, FlagSpec } from './args.ts';
@@ -92,7 +93,7 @@ function variantArgs(args: Args, flags: string): Result<Args> {
 
 function text({ a, b, effects, figures }: CompareReport, isTooSoon: boolean): string {
   const head = [
-    `${a.report.scenario}, seed ${a.report.seed}`,
+    `${a.report.scenario}, seed ${a.report.seed}, timers: ${timersOfBoth(a.report, b.report)}`,
     `a: ${a.flags === '' ? 'as it is' : a.flags}${violations(a.report)}`,
     `b: ${b.flags === '' ? 'as it is' : b.flags}${violations(b.report)}`,
   ];
@@ -108,6 +109,11 @@ function text({ a, b, effects, figures }: CompareReport, isTooSoon: boolean): st
     effectsText(effects, a.report.outcome, b.report.outcome, isTooSoon),
   ];
   return `${head.join('\n')}\n\n${table([['figure', 'a', 'b', 'b / a'], ...rows], [1, 2, 3])}\n\n${last.join('\n')}\n`;
+}
+
+function timersOfBoth(a: Report, b: Report): string {
+  const [ofA, ofB] = [timersText(a.timers), timersText(b.timers)];
+  return ofA === ofB ? ofA : `${ofA} in a, ${ofB} in b`;
 }
 
 function violations({ outcome }: Report): string {

@@ -2,9 +2,12 @@ import { CHECKS } from '../checks/index.ts';
 import type { Branching, Counts, Failing, Find, Futures, HuntPlan, HuntState } from '../hunt/index.ts';
 import { FUTURES_PER_MOMENT, GOAL_MET } from '../hunt/index.ts';
 import { formatMoment, US_PER_MS } from '../model/time.ts';
+import type { TimersReport } from '../model/timers.ts';
+import { timersText } from '../model/timers.ts';
 import { counted } from '../model/words/amounts.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
+import { timersReport } from '../scenario/document/timers.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
 import { grouped, table } from './table.ts';
 
@@ -13,6 +16,7 @@ interface Found extends Pick<Find, 'trial' | 'base' | 'control'> {
   readonly check: string;
   readonly words: string;
   readonly atMs: number;
+  readonly timers: TimersReport;
   readonly commands: readonly string[];
   readonly commandsBeforeShrinking: number;
   /** The checks that the run violates by its end and that a client or a target's reader can see. Null if the hunt was stopped first. */
@@ -74,6 +78,7 @@ async function foundOf(
     check: finding.check,
     words: finding.words,
     atMs: finding.at / US_PER_MS,
+    timers: timersReport(scenario),
     commands: scenario.commands.map(textOf),
     commandsBeforeShrinking: find.scenario.commands.length,
     noticed: noticed ?? null,
@@ -125,6 +130,7 @@ export function huntText(report: HuntReport): string {
     ...noticedLines(found),
     ...(found.control === 'clean' ? [`With ${rules}, the same run is clean.`] : []),
     ...(stopped ? ['Stopped early: the run may not be the smallest.'] : []),
+    `Timers: ${timersText(found.timers)}.`,
     found.link,
     ...(futures === null ? [] : ['', curvesText(futures)]),
   ].join('\n');

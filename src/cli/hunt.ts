@@ -20,6 +20,7 @@ import { loadSource, SCENARIO_FLAGS } from './source.ts';
 
 /** They change a scenario, and so need one. */
 const CHANGES: FlagSpec = {
+  '--timers': SCENARIO_FLAGS['--timers'],
   '--until': SCENARIO_FLAGS['--until'],
   '--set': SCENARIO_FLAGS['--set'],
   '--on': SCENARIO_FLAGS['--on'],
@@ -40,7 +41,7 @@ export const HUNT: Command = {
   name: 'hunt',
   summary: 'Search for a run that fails, and shrink it.',
   details:
-    'With --off, a failing run is repeated with the rule on, as a control. --until, --set, --on and --do need a scenario.',
+    'With --off, a failing run is repeated with the rule on, as a control. --timers, --until, --set, --on and --do need a scenario.',
   usage: ['[scenario]'],
   arguments: {
     '[scenario]':

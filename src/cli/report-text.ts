@@ -4,6 +4,7 @@ import type { Report } from '../model/report.ts';
 import { outcomeText } from './outcome-text.ts';
 import { grouped, table } from './table.ts';
 import type { StreamReport } from '../model/streaming/rows.ts';
+import { timersText } from '../model/timers.ts';
 
 /** The report for people; the same figures as `--json`. */
 export function reportText(report: Report): string {
@@ -16,6 +17,7 @@ export function reportText(report: Report): string {
     table([
       ['scenario', report.scenario],
       ['seed', String(report.seed)],
+      ['timers', timersText(report.timers)],
       ['simulated', seconds(report.simMs)],
       ['took', report.wallMs === null ? '—' : `${seconds(report.wallMs)}${speed}`],
       ['events', grouped(report.events)],

@@ -6,6 +6,7 @@ import { runTrial } from '../engine/index.ts';
 import { checkFaults } from '../headless/commands.ts';
 import type { SimTime } from '../model/time.ts';
 import { parseDuration } from '../model/time.ts';
+import { TIMERS_BY_NAME, TIMERS_NAMES } from '../model/timers.ts';
 import { decodeLink } from '../scenario/link/codec.ts';
 import { fragmentOf } from '../scenario/link/pasted.ts';
 import type { LinkOrigin, Viewpoint } from '../scenario/link/viewpoint.ts';
@@ -15,7 +16,10 @@ import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import { parseScenarioText } from '../scenario/document/parse.ts';
+import { timersOf } from '../scenario/document/timers.ts';
 import { withChanges } from '../scenario/document/variant.ts';
+import { momentWithTimers, withTimers } from '../scenario/document/with-timers.ts';
+import { stagesRace } from '../scenario/rules/index.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Io } from './io.ts';
 
@@ -28,6 +32,11 @@ export const ONE_SCENARIO = {
 
 /** Flags of every command that takes a scenario. */
 export const SCENARIO_FLAGS = {
+  '--timers': {
+    value: 'NAME',
+    about:
+      "Run on production timers or on the stories' fast ones: production or fast. The scenario's script is stretched or shrunk tenfold with them; times in other flags are taken as given.",
+  },
   '--until': {
     value: 'TIME',
     about: "Set the scenario's length in simulated time, such as 60s (at most 1h).",
@@ -78,12 +87,39 @@ export async function loadSource(word: string, args: Args, io: Io): Promise<Resu
     io.err(
       `warning: a password, key or token was dropped from ${droppedSecrets.join(', ')}, since links are shared\n`,
     );
-  const scenario = override(found.value.scenario, args);
+  const timed = onTimers(found.value, args, io);
+  if (!timed.ok) return timed;
+  const scenario = override(timed.value.scenario, args);
   if (!scenario.ok) return scenario;
   const faulty = checkFaults(scenario.value);
   if (faulty !== null) return fail(faulty);
-  const origin = CHANGING_FLAGS.some((flag) => args.has(flag)) ? NO_ORIGIN : found.value.origin;
-  return ok({ ...found.value, scenario: scenario.value, origin });
+  const origin = CHANGING_FLAGS.some((flag) => args.has(flag)) ? NO_ORIGIN : timed.value.origin;
+  return ok({ ...timed.value, scenario: scenario.value, origin });
+}
+
+/** The source on the timers of `--timers`. */
+function onTimers(source: Source, args: Args, io: Io): Result<Source> {
+  const given = args.value('--timers');
+  if (given === null) return ok(source);
+  const name = TIMERS_NAMES.find((each) => each === given);
+  if (name === undefined) return fail(`--timers: expected production or fast, got ${JSON.stringify(given)}`);
+  const timers = TIMERS_BY_NAME[name];
+  const { scenario, viewpoint } = source;
+  const own = timersOf(scenario);
+  if (own.timers === timers) return ok(source);
+  if (!own.canSwitch) {
+    io.err('note: an imported cluster keeps its own timers\n');
+    return ok(source);
+  }
+  if (name === 'production' && stagesRace(scenario.id))
+    io.err(`note: ${scenario.id} stages a race on fast timers; on production timers it may not happen\n`);
+  const at = viewpoint.at === null ? null : momentWithTimers(scenario, timers, viewpoint.at);
+  return ok({
+    ...source,
+    scenario: withTimers(scenario, timers),
+    viewpoint: { ...viewpoint, at },
+    origin: NO_ORIGIN,
+  });
 }
 
 /** The scenario of the command line. With `--nemesis` it has all the steps that a sweep adds for its seed, and ends where that does. */

@@ -150,6 +150,8 @@ const COVERAGE = fields({
   options: fields({ checks: orNull(listOf(text)), shrink: flag, base: text }),
 });
 
+const TIMERS = fields({ name: text, changes: whole });
+
 const REPORT = fields({
   ...{ scenario: text, seeds: whole, events: whole, nemesis: flag, mix: flag },
   ...{
@@ -171,6 +173,7 @@ const REPORT = fields({
   damage: listOf(fields({ seed: whole, words: text, cause: orNull(text) })),
   notJudged: listOf(fields({ seed: whole, words: text })),
   refused: listOf(fields({ seed: whole, command: text })),
+  timers: (value) => value === undefined || TIMERS(value),
   coverage: COVERAGE,
 });
 

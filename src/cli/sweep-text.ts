@@ -2,6 +2,7 @@ import type { FailedSeed, Findings, Seeded, SweepReport } from '../headless/swee
 import { provesNothing, seedCount } from '../headless/sweep-report.ts';
 import { formatMoment, US_PER_MS } from '../model/time.ts';
 import { caveatLines } from '../model/report.ts';
+import { timersText } from '../model/timers.ts';
 import type { WhyNotJudged } from '../model/verdict.ts';
 import { EXIT_FAILED, EXIT_OK } from './command.ts';
 
@@ -31,7 +32,9 @@ export function summaryText(report: SweepReport): string {
   const last =
     judged < seeds ? `${all}: ${found.join(', ')}; ${unjudgedText(report)}` : `${all}, ${found.join(', ')}`;
   const degraded = report.results?.['degraded'] ?? 0;
+  const hasMoments = failures.length + damage.length + report.notJudged.length > 0;
   const lines = [
+    hasMoments && report.timers !== undefined ? `timers: ${timersText(report.timers)}\n` : '',
     ...counts.map(countsLine),
     degraded === 0 ? '' : `${degraded} of the seeds ended degraded\n`,
   ];

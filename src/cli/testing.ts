@@ -92,6 +92,7 @@ class FakeEngine implements HeadlessEngine {
     const violations = this.script.violated === true ? 1 : 0;
     return {
       v: 1,
+      timers: { name: 'production', changes: 0 },
       unanswered: null,
       streaming: null,
       changefeeds: [],

@@ -3,7 +3,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Effect } from '../model/effect.ts';
 import type { ZoneId } from '../model/ids.ts';
-import { parseDuration } from '../model/time.ts';
+import { parseSignedDuration } from '../model/time.ts';
 import type { FaultStatement } from '../model/words/faults.ts';
 import type { ExpectationStatement, RefusalStatement } from '../model/words/refusals.ts';
 
@@ -143,15 +143,8 @@ function readParam(param: FaultParam, value: string | number): string | number |
       return inRange(param, typeof value === 'number' ? value : null);
     case 'duration':
     case 'offset':
-      return inRange(param, typeof value === 'number' ? value : signedDuration(value));
+      return inRange(param, typeof value === 'number' ? value : parseSignedDuration(value));
   }
-}
-
-function signedDuration(text: string): number | null {
-  if (!/[a-zµ]$/.test(text)) return null;
-  if (!text.startsWith('-')) return parseDuration(text);
-  const length = parseDuration(text.slice(1));
-  return length === null ? null : -length;
 }
 
 function inRange(param: FaultParam, value: number | null): number | null {

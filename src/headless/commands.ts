@@ -5,6 +5,7 @@ import { english } from '../model/words/index.ts';
 import { put } from '../model/words/statement.ts';
 import { formatAction, formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import { withTimers } from '../scenario/document/with-timers.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 
 /** Scenario and faults do not know each other, so their agreement is checked here. */
@@ -19,11 +20,13 @@ export function checkFaults(scenario: ScenarioDoc): string | null {
 }
 
 /**
- * Texts of the commands that somebody asked for, on top of what the library story does by itself: if one of these
- * is impossible the input was bad, while a story's own step may become impossible under another seed.
+ * Texts of the commands that somebody asked for, on top of what the library story does by itself on either timers: if one of
+ * these is impossible the input was bad, while a story's own step may become impossible under another seed.
  */
 export function askedFor(scenario: ScenarioDoc): ReadonlySet<string> {
-  const own = new Set((libraryDoc(scenario.id)?.commands ?? []).map(timedText));
+  const story = libraryDoc(scenario.id);
+  const script = story === null ? [] : [...story.commands, ...withTimers(story, 'real').commands];
+  const own = new Set(script.map(timedText));
   return new Set(scenario.commands.map(timedText).filter((text) => !own.has(text)));
 }
 

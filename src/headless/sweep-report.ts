@@ -1,4 +1,5 @@
 import type { NotJudgedReport, DamageReport } from '../model/report.ts';
+import type { TimersReport } from '../model/timers.ts';
 import type { WhyNotJudged } from '../model/verdict.ts';
 
 /** A range of seeds, both ends in it. */
@@ -68,6 +69,8 @@ export interface Findings {
 /** What `sweep --json` prints. */
 export interface SweepReport extends Findings {
   readonly scenario: string;
+  /** Absent in a report that is merged from shards of an earlier version. */
+  readonly timers?: TimersReport | undefined;
   readonly nemesis: boolean;
   readonly mix: boolean;
   /** No seed that was run has failed. */
@@ -126,13 +129,14 @@ export class Totals {
 
   report({
     scenario,
+    timers,
     nemesis,
     mix,
     coverage,
   }: Omit<SweepReport, keyof Findings | 'ok' | 'judged'>): SweepReport {
     const { deeds: actions, agents, paths, results } = this.counts;
     return {
-      ...{ scenario, seeds: this.seeds, events: this.events, nemesis, mix },
+      ...{ scenario, timers, seeds: this.seeds, events: this.events, nemesis, mix },
       ok: this.failures.length === 0,
       judged: this.seeds - new Set(this.notJudged.map(({ seed }) => seed)).size,
       results: byName(results),

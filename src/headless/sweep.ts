@@ -7,6 +7,7 @@ import { runTrial, shrink } from '../engine/index.ts';
 import { US_PER_MS } from '../model/time.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { timersReport } from '../scenario/document/timers.ts';
 import { encodeLink } from '../scenario/link/codec.ts';
 import type { Coverage, FailedSeed, Findings, Seeds, SweepReport, Totals } from './sweep-report.ts';
 import { firstSeed, seedCount } from './sweep-report.ts';
@@ -84,7 +85,7 @@ export function sweepReport(sweep: Sweep, totals: Totals, version: string): Swee
   const next = complete ? null : firstSeed(from, shard) + totals.seeds * shard.of;
   const document = digestOf(scenario);
   const coverage = { from, to, shard, empty: count === 0, complete, next, options, document, version };
-  return totals.report({ scenario: scenario.id, nemesis, mix, coverage });
+  return totals.report({ scenario: scenario.id, timers: timersReport(scenario), nemesis, mix, coverage });
 }
 
 function digestOf(scenario: ScenarioDoc): string {

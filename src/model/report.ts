@@ -4,6 +4,7 @@ import type { ClaimingWay } from './recovery.ts';
 import type { RehearsalProgress, RehearsalSpec } from './rehearsal.ts';
 import type { Ts } from './ts.ts';
 import type { StreamReport } from './streaming/rows.ts';
+import type { TimersReport } from './timers.ts';
 import type { Caveat, WhyNotJudged } from './verdict.ts';
 
 /** What `run --json` prints. A figure that a run has no data for is null, never 0. */
@@ -12,6 +13,8 @@ export interface Report {
   readonly v: 1;
   readonly scenario: string;
   readonly seed: number;
+  /** No duration below can be converted to other timers. */
+  readonly timers: TimersReport;
   readonly simMs: number;
   readonly events: number;
   /** Set by the caller, who has a clock; null from the engine. */

@@ -32,6 +32,14 @@ export function parseDuration(text: string): SimTime | null {
   return Number.isSafeInteger(total) ? total : null;
 }
 
+/** {@link parseDuration} for a text that has a unit and may begin with a minus. */
+export function parseSignedDuration(text: string): number | null {
+  if (!/[a-zµ]$/.test(text)) return null;
+  if (!text.startsWith('-')) return parseDuration(text);
+  const length = parseDuration(text.slice(1));
+  return length === null ? null : -length;
+}
+
 /** `12.480 s`, always with three decimals: the form the page and the log use for a moment. */
 export function formatMoment(at: SimTime): string {
   return `${(at / US_PER_S).toFixed(3)} s`;

@@ -8,6 +8,7 @@ import { SEEDS_MAX, WHOLE } from '../headless/sweep-report.ts';
 import { conditionOf } from '../model/condition.ts';
 import type { SimTime } from '../model/time.ts';
 import { US_PER_MS } from '../model/time.ts';
+import { TIMERS_NAMES } from '../model/timers.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import {
   flag,
@@ -105,7 +106,8 @@ export const experimentSpec = v.object({ commands: v.array(whole(0, LIMITS.comma
 const texts = v.optional(v.array(anyText), []);
 const seed = whole(0, Number.MAX_SAFE_INTEGER);
 const changes = { set: texts, on: texts, off: texts, do: texts };
-const overrides = { ...changes, until: v.optional(time(1)) };
+export const timersName = oneOf(TIMERS_NAMES);
+const overrides = { ...changes, timers: v.optional(timersName), until: v.optional(time(1)) };
 const variant = v.lazy((input) => (typeof input === 'string' ? anyText : v.strictObject(changes)));
 
 export const compareOptions = v.strictObject({

@@ -14,11 +14,14 @@ import { doSweep, findingsOf, sweepReport, tasksOf } from '../headless/sweep.ts'
 import type { CompareReport, Variant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
 import type { SimTime } from '../model/time.ts';
+import type { TimersName } from '../model/timers.ts';
+import { TIMERS_BY_NAME } from '../model/timers.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
 import type { Changes } from '../scenario/document/variant.ts';
 import { formatChanges, parseChanges, withChanges } from '../scenario/document/variant.ts';
+import { withTimers as onTimers } from '../scenario/document/with-timers.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import * as shape from './arguments.ts';
@@ -30,8 +33,10 @@ import type { Time } from './arguments.ts';
 /** The id of a story, or a document: complete, or only what differs from the defaults. */
 export type Scenario = string | object;
 
-/** The flags `--set`, `--on`, `--off`, `--do` and `--until`. */
+/** The flags `--set`, `--on`, `--off`, `--do`, `--until` and `--timers`. */
 export interface Overrides extends Partial<Changes> {
+  /** Applied first: the times of the other overrides are taken as given. */
+  readonly timers?: TimersName;
   readonly until?: Time;
 }
 
@@ -108,6 +113,14 @@ export async function sweep(scenario: Scenario, options: SweepOptions): Promise<
   return ok(sweepReport(plan, totals, RELEASE));
 }
 
+/** The scenario on production timers or on the fast ones of the stories, with its script stretched or shrunk tenfold. */
+export function withTimers(scenario: Scenario, timers: TimersName): Result<ScenarioDoc> {
+  const name = read('timers', shape.timersName, timers);
+  if (!name.ok) return name;
+  const found = find(scenario);
+  return found.ok ? ok(onTimers(found.value, TIMERS_BY_NAME[name.value])) : found;
+}
+
 /** The facts in what a real cluster says of itself: one text, or several with the names that problems are reported under. */
 export function inspect(
   texts: string | readonly { readonly name: string; readonly text: string }[],
@@ -130,7 +143,10 @@ export function inspect(
   return plan?.ok === false ? plan : inspectReport(imported.value, given.value.price, plan?.value);
 }
 
-type ReadOverrides = Changes & { readonly until?: SimTime | undefined };
+type ReadOverrides = Changes & {
+  readonly until?: SimTime | undefined;
+  readonly timers?: TimersName | undefined;
+};
 
 function find(scenario: Scenario): Result<ScenarioDoc> {
   if (typeof scenario !== 'string') return parseScenario(defined(scenario));
@@ -141,7 +157,9 @@ function find(scenario: Scenario): Result<ScenarioDoc> {
 }
 
 function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<ScenarioDoc> {
-  const scenario = withChanges(start, overrides);
+  const { timers } = overrides;
+  const timed = timers === undefined ? start : onTimers(start, TIMERS_BY_NAME[timers]);
+  const scenario = withChanges(timed, overrides);
   if (!scenario.ok) return scenario;
   const faulty = checkFaults(scenario.value);
   return faulty === null

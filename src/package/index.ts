@@ -23,6 +23,7 @@ export type {
 export type { Quantiles } from '../model/quantiles.ts';
 export type * from '../model/report.ts';
 export type { StreamReport } from '../model/streaming/rows.ts';
+export type { TimersName, TimersReport } from '../model/timers.ts';
 export type { TraceEvent, TraceRecord } from '../model/trace.ts';
 export type { Statement } from '../model/words/index.ts';
 export type { ActionSpec } from '../scenario/actions/index.ts';
@@ -44,6 +45,7 @@ export {
   compare,
   inspect,
   sweep,
+  withTimers,
   type CompareOptions,
   type InspectOptions,
   type Scenario,

@@ -3,6 +3,7 @@ import { quantilesOf } from '../../model/quantiles.ts';
 import type { Report } from '../../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
+import { timersReport } from '../../scenario/document/timers.ts';
 import type { World } from '../../sim/world.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
 import { progressOf } from '../run/rehearsal.ts';
@@ -29,6 +30,7 @@ export function reportOf(run: Run, analysis: Analysis): Report {
     v: 1,
     scenario: scenario.id,
     seed: scenario.seed,
+    timers: timersReport(scenario),
     simMs: world.now / US_PER_MS,
     events: world.handled,
     wallMs: null,

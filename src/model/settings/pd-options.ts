@@ -38,6 +38,12 @@ export function readPdOption(option: PdOption, text: string): Partial<PdConfig> 
   return value < kind.min || value > kind.max ? null : { [setting]: value };
 }
 
+/** The least and the most µs of an option; null where it is not a time. */
+export function timeRangeOf(option: PdOption): { readonly min: number; readonly max: number } | null {
+  const { kind } = PD[OPTIONS[option][0]];
+  return kind.type === 'time' ? kind : null;
+}
+
 function parseWhole(text: string): number | null {
   return /^\d{1,12}$/.test(text) ? Number(text) : null;
 }

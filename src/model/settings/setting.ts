@@ -8,7 +8,7 @@ export type SettingKind =
 
 /**
  * A setting of the simulated systems, declared once: what a document may write, its value in the real system, and its
- * value where a story's clocks run faster.
+ * value on the stories' fast timers.
  */
 export interface Setting<T> {
   readonly kind: SettingKind;

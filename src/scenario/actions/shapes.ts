@@ -27,7 +27,7 @@ import { ACTION_KINDS, DECLARATIONS } from '../../model/actions/index.ts';
  * any action.
  */
 
-const TTL_MAX_S = 1_000_000_000;
+export const TTL_MAX_S = 1_000_000_000;
 const TEXT_OR_WHOLE = { anyOf: [{ type: 'string' }, { type: 'integer' }] };
 
 /** `a=1,b=2`: keys have no `=`, neither has a comma. */

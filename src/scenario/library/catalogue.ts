@@ -63,7 +63,14 @@ export interface StoryRow {
   readonly staging?: Staging;
   /** Why its run ends `degraded` on purpose. Every other story ends `ok`. */
   readonly degradedBy?: string;
+  /**
+   * What its document says and the way back from production timers cannot find: a length whose tenfold exceeds an hour, or hibernation,
+   * which production always has.
+   */
+  readonly onFastTimers?: { readonly untilUs?: SimTime; readonly hibernate?: true };
 }
+
+const TWENTY_MINUTES = { untilUs: 1_200 * US_PER_S };
 
 /** In the order of watching: by topic, then by level. */
 const ROWS = {
@@ -366,18 +373,43 @@ const ROWS = {
   'ckpt-retention': { topic: 'streaming', level: 'advanced', subject: 'views' },
   'ckpt-barrier-rpc': { topic: 'streaming', level: 'advanced', subject: 'views' },
 
-  'rawkv-case-1': { topic: 'rawkv', level: 'intermediate', subject: 'copies' },
-  'rawkv-case-2-between': { topic: 'rawkv', level: 'intermediate', subject: 'copies' },
-  'rawkv-case-2-after': { topic: 'rawkv', level: 'intermediate', subject: 'copies' },
-  'rawkv-case-3-1-split': { topic: 'rawkv', level: 'intermediate', subject: 'cluster' },
-  'rawkv-case-3-2-merge': { topic: 'rawkv', level: 'intermediate', subject: 'cluster' },
-  'rawkv-case-3-3-transfer': { topic: 'rawkv', level: 'intermediate', subject: 'clocks' },
+  'rawkv-case-1': { topic: 'rawkv', level: 'intermediate', subject: 'copies', onFastTimers: TWENTY_MINUTES },
+  'rawkv-case-2-between': {
+    topic: 'rawkv',
+    level: 'intermediate',
+    subject: 'copies',
+    onFastTimers: TWENTY_MINUTES,
+  },
+  'rawkv-case-2-after': {
+    topic: 'rawkv',
+    level: 'intermediate',
+    subject: 'copies',
+    onFastTimers: TWENTY_MINUTES,
+  },
+  'rawkv-case-3-1-split': {
+    topic: 'rawkv',
+    level: 'intermediate',
+    subject: 'cluster',
+    onFastTimers: TWENTY_MINUTES,
+  },
+  'rawkv-case-3-2-merge': {
+    topic: 'rawkv',
+    level: 'intermediate',
+    subject: 'cluster',
+    onFastTimers: TWENTY_MINUTES,
+  },
+  'rawkv-case-3-3-transfer': {
+    topic: 'rawkv',
+    level: 'intermediate',
+    subject: 'clocks',
+    onFastTimers: TWENTY_MINUTES,
+  },
 
   'nemesis-tikv': { topic: 'trouble', level: 'advanced', subject: 'cluster' },
   'nemesis-streaming': { topic: 'trouble', level: 'advanced', subject: 'views' },
 
   large: { topic: 'scale', level: 'intermediate', subject: 'cluster' },
-  huge: { topic: 'scale', level: 'intermediate', subject: 'cluster' },
+  huge: { topic: 'scale', level: 'intermediate', subject: 'cluster', onFastTimers: { hibernate: true } },
 } satisfies Record<string, StoryRow>;
 
 /** Ids are fixed: links rely on them. */

@@ -205,3 +205,8 @@ export function withRule(rules: RuleSet, id: string, wanted: boolean): RuleSet {
   const onNow = wanted && initially === 'off' ? [...listedOn, id] : listedOn;
   return onNow.length === 0 ? { off: offNow } : { off: offNow, on: onNow };
 }
+
+/** The story is timed so that a rule decides its outcome. On other timers that race may not happen. */
+export function stagesRace(story: string): boolean {
+  return story !== '' && RULES.some((entry) => entry.story === story);
+}

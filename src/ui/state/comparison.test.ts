@@ -50,6 +50,7 @@ class FakeEngine implements SpareEngine {
   async report(): Promise<Report> {
     return {
       v: 1,
+      timers: { name: 'production', changes: 0 },
       unanswered: null,
       streaming: null,
       rehearsal: null,

@@ -1,0 +1,48 @@
+import type { SystemConfig } from '../../model/config.ts';
+import { SETTINGS } from '../../model/settings/index.ts';
+import type { Setting } from '../../model/settings/setting.ts';
+import type { Timers, TimersReport } from '../../model/timers.ts';
+import type { ScenarioDoc } from './document.ts';
+import { isImported } from './imported.ts';
+
+export interface TimerSetting extends Setting<unknown> {
+  readonly group: keyof SystemConfig;
+  readonly name: string;
+}
+
+/** The settings whose columns differ, and every other period or lifetime. Latencies and costs, which may be 0, are not timers. */
+export const TIMER_SETTINGS: readonly TimerSetting[] = Object.entries(SETTINGS).flatMap(([group, settings]) =>
+  Object.entries<Setting<unknown>>(settings)
+    .filter(([, { kind, real, watchable }]) => real !== watchable || (kind.type === 'time' && kind.min > 0))
+    .map(([name, setting]) => ({ ...setting, group: group as keyof SystemConfig, name })),
+);
+
+export interface TimersInUse {
+  readonly timers: Timers;
+  /** The timer settings that have a value of the scenario's own, as in `--set`: `config.raft.tickUs`. */
+  readonly changes: readonly string[];
+  /** False for an imported cluster, which keeps its own. */
+  readonly canSwitch: boolean;
+}
+
+/** The timers of a scenario are those from which fewer of its settings differ. */
+export function timersOf(scenario: ScenarioDoc): TimersInUse {
+  const differing = (timers: Timers) =>
+    TIMER_SETTINGS.filter((setting) => valueIn(scenario.config, setting) !== setting[timers]);
+  const timers = differing('watchable').length < differing('real').length ? 'watchable' : 'real';
+  return {
+    timers,
+    changes: differing(timers).map(({ group, name }) => `config.${group}.${name}`),
+    canSwitch: !isImported(scenario),
+  };
+}
+
+export function timersReport(scenario: ScenarioDoc): TimersReport {
+  const { timers, changes } = timersOf(scenario);
+  return { name: timers === 'real' ? 'production' : 'fast', changes: changes.length };
+}
+
+export function valueIn(config: SystemConfig, { group, name }: TimerSetting): unknown {
+  const values: Readonly<Record<string, unknown>> = config[group];
+  return values[name];
+}

@@ -1,0 +1,166 @@
+import type { Param } from '../../model/actions/declaration.ts';
+import { DECLARATIONS } from '../../model/actions/index.ts';
+import type { SystemConfig } from '../../model/config.ts';
+import { timeRangeOf } from '../../model/settings/pd-options.ts';
+import type { SimTime } from '../../model/time.ts';
+import { parseDuration, parseSignedDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { Timers } from '../../model/timers.ts';
+import { TIMERS_FACTOR } from '../../model/timers.ts';
+import { TTL_MAX_S } from '../actions/shapes.ts';
+import { rowOf } from '../library/catalogue.ts';
+import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from './document.ts';
+import { LIMITS } from './limits.ts';
+import type { TimerSetting } from './timers.ts';
+import { TIMER_SETTINGS, timersOf, valueIn } from './timers.ts';
+
+/**
+ * The same scenario on the other timers. No factor converts the figures of a run, so it has to be run again.
+ *
+ * The script is stretched or shrunk tenfold, so that it keeps its order against the timeouts. Latencies, costs and the rate of the load
+ * stay. A scenario that has these timers already, and an imported cluster, are returned as they are.
+ */
+export function withTimers(scenario: ScenarioDoc, timers: Timers): ScenarioDoc {
+  if (!switches(scenario, timers)) return scenario;
+  const switched: ScenarioDoc = {
+    ...scenario,
+    config: configOn(scenario.config, timers),
+    cluster: clusterOn(scenario.cluster, timers),
+    workload: scenario.workload.map((spec) =>
+      withScaled(spec, ['startAtUs', 'endAtUs', 'pauseBetweenUs'], timers),
+    ),
+    commands: scenario.commands.map((command) => commandOn(command, timers)),
+    churn: scenario.churn.map((spec) => ({
+      ...spec,
+      startAtUs: scaled(spec.startAtUs, timers),
+      everyUs: scaled(spec.everyUs, timers, MILLISECOND_UP),
+    })),
+    beats: scenario.beats.map((beat) => ({ ...beat, on: withScaled(beat.on, ['at'], timers) })),
+    untilUs: scaled(scenario.untilUs, timers),
+    // Twelve digits drop the error of binary fractions: 0.07 × 10 is not 0.7.
+    rate: Math.min(LIMITS.rate, Number(times(scenario.rate, timers).toPrecision(12))),
+  };
+  return timers === 'watchable' ? restored(switched, scenario) : switched;
+}
+
+/** Where a moment of `scenario`, such as the playhead, is in `withTimers(scenario, timers)`. */
+export function momentWithTimers(scenario: ScenarioDoc, timers: Timers, at: SimTime): SimTime {
+  return switches(scenario, timers) ? scaled(at, timers) : at;
+}
+
+function switches(scenario: ScenarioDoc, timers: Timers): boolean {
+  const own = timersOf(scenario);
+  return own.canSwitch && own.timers !== timers;
+}
+
+interface Range {
+  readonly min: number;
+  readonly max: number;
+}
+
+const RUN: Range = { min: 0, max: LIMITS.untilUs };
+const MILLISECOND_UP: Range = { min: US_PER_MS, max: LIMITS.untilUs };
+const SECOND_UP: Range = { min: US_PER_S, max: LIMITS.untilUs };
+
+function times(value: number, timers: Timers): number {
+  return timers === 'real' ? value * TIMERS_FACTOR : value / TIMERS_FACTOR;
+}
+
+/** Nothing becomes 0, which often means "never". */
+function scaled(value: number, timers: Timers, { min, max }: Range = RUN): number {
+  if (value === 0) return 0;
+  return Math.min(max, Math.max(1, min, Math.round(times(value, timers))));
+}
+
+/** Scales those of the fields that `spec` has. */
+function withScaled<T extends object>(spec: T, fields: readonly string[], timers: Timers, range = RUN): T {
+  const changed = Object.entries(spec).flatMap(([field, value]: [string, unknown]) =>
+    fields.includes(field) && typeof value === 'number' ? [[field, scaled(value, timers, range)]] : [],
+  );
+  return { ...spec, ...Object.fromEntries(changed) };
+}
+
+const opposite = (timers: Timers): Timers => (timers === 'real' ? 'watchable' : 'real');
+
+function configOn(config: SystemConfig, timers: Timers): SystemConfig {
+  let next = config;
+  for (const setting of TIMER_SETTINGS) {
+    const value = settingOn(setting, valueIn(config, setting), timers);
+    next = { ...next, [setting.group]: { ...next[setting.group], [setting.name]: value } };
+  }
+  // Rounding, or a pair of which only one is scaled, must not break the orders that `validate.ts` demands.
+  const { raft, client } = next;
+  return {
+    ...next,
+    raft: { ...raft, leaderLeaseUs: Math.min(raft.leaderLeaseUs, raft.electionTicks * raft.tickUs - 1) },
+    client: { ...client, backoffCapUs: Math.max(client.backoffCapUs, client.backoffBaseUs) },
+  };
+}
+
+/** A value of the scenario's own was chosen against its script and the other timers, so it is scaled with them. */
+function settingOn(setting: TimerSetting, value: unknown, timers: Timers): unknown {
+  const { kind, real, watchable } = setting;
+  if (value === setting[opposite(timers)]) return setting[timers];
+  if (typeof value !== 'number' || !('min' in kind)) return value;
+  const isRate = Number(watchable) > Number(real);
+  return scaled(value, isRate ? opposite(timers) : timers, kind);
+}
+
+function clusterOn(cluster: ClusterSpec, timers: Timers): ClusterSpec {
+  const { changefeeds, recovery } = cluster;
+  return {
+    ...cluster,
+    changefeeds: changefeeds.map((spec) => withScaled(spec, ['atUs', 'targetTs'], timers)),
+    recovery: recovery && withScaled(recovery, ['gcLifeTimeUs'], timers, SECOND_UP),
+  };
+}
+
+function commandOn(command: ScenarioCommand, timers: Timers): ScenarioCommand {
+  const at = scaled(command.at, timers);
+  if (command.do === 'fault') return { ...command, at, with: faultParamsOn(command.with, timers) };
+  if (command.do === 'pdConfig') return { ...command, at, value: pdOptionOn(command, timers) };
+  // The cost of a row counts against the rate of the load, which stays.
+  if (command.do === 'slowView') return { ...command, at };
+  let next = { ...command, at };
+  for (const [field, param] of Object.entries<Param>(DECLARATIONS[command.do].params)) {
+    const range = rangeOf(param);
+    if (range !== null) next = withScaled(next, [field], timers, range);
+  }
+  return next;
+}
+
+/** Null for a parameter that is not a time. */
+function rangeOf(param: Param): Range | null {
+  if (param.type === 'seconds') return { min: 1, max: TTL_MAX_S };
+  if (param.type === 'moment') return MILLISECOND_UP;
+  return param.type === 'duration' ? param : null;
+}
+
+type FaultParams = Readonly<Record<string, string | number>>;
+
+/** A duration of a fault has a name that ends in `Us`. It may be a text, and a clock's offset may be negative. */
+function faultParamsOn(params: FaultParams, timers: Timers): FaultParams {
+  const entries = Object.entries(params).map(([name, value]): [string, string | number] => {
+    const us = typeof value === 'number' ? value : parseSignedDuration(value);
+    if (!name.endsWith('Us') || us === null) return [name, value];
+    return [name, Math.sign(us) * scaled(Math.abs(us), timers)];
+  });
+  return Object.fromEntries(entries);
+}
+
+function pdOptionOn({ name, value }: Extract<ScenarioCommand, { do: 'pdConfig' }>, timers: Timers): string {
+  const range = timeRangeOf(name);
+  const us = parseDuration(value);
+  return range === null || us === null ? value : `${scaled(us, timers, range) / US_PER_S}s`;
+}
+
+/** Gives a story back what the real timers could not hold. */
+function restored(switched: ScenarioDoc, real: ScenarioDoc): ScenarioDoc {
+  const { untilUs, hibernate } = rowOf(real.id)?.onFastTimers ?? {};
+  const { config } = switched;
+  return {
+    ...switched,
+    ...(untilUs !== undefined && real.untilUs === LIMITS.untilUs && { untilUs }),
+    ...(hibernate === true &&
+      real.config.raft.hibernate && { config: { ...config, raft: { ...config.raft, hibernate } } }),
+  };
+}
