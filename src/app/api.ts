@@ -12,6 +12,7 @@ import type { Commands } from '../ui/state/versions.ts';
 import type { Refused } from '../worker/protocol.ts';
 import { fresh, readAddress, readDocument, warningOf } from './address.ts';
 import type { Opened } from './address.ts';
+import { checkedApi } from './checked-api.ts';
 
 declare global {
   interface Window {
@@ -46,7 +47,7 @@ export function createApi(page: Page, ready: Promise<true>): RaftideApi {
       [name]: (...args: never[]) => call(...args).catch((error: unknown) => fail(String(error))),
     });
   }
-  return api;
+  return checkedApi(api);
 }
 
 /** Opening a run and moving through it. */

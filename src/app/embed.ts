@@ -1,3 +1,6 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import { show } from '../model/arguments.ts';
 import { EMBED_PANES } from '../ui/state/panes.ts';
 import type { EmbedPane } from '../ui/state/panes.ts';
 import { themeNamed } from '../ui/theme/theme.ts';
@@ -59,11 +62,12 @@ const CALLS = [
 
 const EVENT_EVERY_MS = 100;
 
+/** A message of the parent before it is checked. */
+type Message = Partial<Readonly<Record<'raftide' | 'id' | 'call' | 'with', unknown>>>;
+
 interface Call {
-  readonly raftide: 1;
-  readonly id: number | string;
-  readonly call: string;
-  readonly with?: readonly unknown[];
+  readonly name: (typeof CALLS)[number];
+  readonly parameters: readonly unknown[];
 }
 
 /** Answers the page around this one, and tells it where the run stands. */
@@ -72,41 +76,45 @@ export function listenToParent(api: RaftideApi, store: UiStore, parent: Window =
     if (event.source !== parent) return;
     const reply = (message: unknown) => parent.postMessage(message, { targetOrigin: '*' });
     if (event.data === 'PING') reply('PONG');
-    else if (isCall(event.data)) void answer(api, event.data).then(reply);
+    else if (asks(event.data)) void answer(api, event.data).then(reply);
   });
   tellMoments(store, parent);
 }
 
-/** What a call comes to; never a throw. */
-export async function answer(api: RaftideApi, { id, call, with: parameters = [] }: Call): Promise<object> {
-  const name = CALLS.find((known) => known === call);
-  if (name === undefined)
-    return {
-      raftide: 1,
-      id,
-      error: `unknown call ${JSON.stringify(call)}: expected one of ${CALLS.join(', ')}`,
-    };
+/** What a message comes to; never a throw. */
+export async function answer(api: RaftideApi, message: Message): Promise<object> {
+  const id = message.id ?? null;
+  const call = readCall(message);
+  if (!call.ok) return { raftide: 1, id, error: call.error };
   try {
-    const method: unknown = api[name];
-    const value: unknown = await Reflect.apply(method as () => unknown, api, parameters);
+    const method: unknown = api[call.value.name];
+    const value: unknown = await Reflect.apply(method as () => unknown, api, call.value.parameters);
     return { raftide: 1, id, value };
   } catch (error) {
     return { raftide: 1, id, error: error instanceof Error ? error.message : String(error) };
   }
 }
 
-function isCall(data: unknown): data is Call {
-  return (
-    typeof data === 'object' &&
-    data !== null &&
-    'raftide' in data &&
-    data.raftide === 1 &&
-    'id' in data &&
-    (typeof data.id === 'number' || typeof data.id === 'string') &&
-    'call' in data &&
-    typeof data.call === 'string' &&
-    (!('with' in data) || Array.isArray(data.with))
-  );
+/**
+ * Every message with the field `raftide` is answered, except for answers and events. A page outside a frame is its own parent, and a
+ * parent may pass them on: answering those would never end.
+ */
+export function asks(data: unknown): data is Message {
+  if (typeof data !== 'object' || data === null || !('raftide' in data)) return false;
+  return 'call' in data || !('value' in data || 'error' in data || 'event' in data);
+}
+
+function readCall({ raftide, id, call, with: parameters = [] }: Message): Result<Call> {
+  if (raftide !== 1) return fail(`raftide: expected 1, got ${show(raftide)}`);
+  if (typeof id !== 'number' && typeof id !== 'string')
+    return fail(`id: expected a number or a text, got ${show(id)}`);
+  const name = CALLS.find((known) => known === call);
+  if (name === undefined) {
+    const what = typeof call === 'string' ? `unknown call ${show(call)}` : 'call';
+    return fail(`${what}: expected one of ${CALLS.join(', ')}`);
+  }
+  if (!Array.isArray(parameters)) return fail(`with: expected a list of arguments, got ${show(parameters)}`);
+  return ok({ name, parameters });
 }
 
 function tellMoments(store: UiStore, parent: Window): void {

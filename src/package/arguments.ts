@@ -5,21 +5,11 @@ import { CHECKS } from '../checks/index.ts';
 import { USD_PER_GB } from '../dump/questions/traffic.ts';
 import { TEXT_BYTES_MAX } from '../dump/read/text.ts';
 import { SEEDS_MAX, WHOLE } from '../headless/sweep-report.ts';
-import { conditionOf } from '../model/condition.ts';
+import { ENGINE_STEPS, orThrow } from '../model/arguments.ts';
 import type { SimTime } from '../model/time.ts';
-import { US_PER_MS } from '../model/time.ts';
 import { TIMERS_NAMES } from '../model/timers.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
-import {
-  flag,
-  issueLine,
-  numberId,
-  oneOf,
-  scalar,
-  text,
-  time,
-  whole,
-} from '../scenario/document/schema-parts.ts';
+import { flag, issueLine, oneOf, scalar, text, time, whole } from '../scenario/document/schema-parts.ts';
 import { LOOKS, SELECTION } from '../scenario/link/viewpoint.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 
@@ -50,7 +40,7 @@ export const amount = scalar('a number that is not negative', (input) =>
 /** Points of a series, and columns or bands of the heat map. Each is allocated. */
 export const resolution = whole(1, 100_000);
 
-export const stepKind = oneOf(['event', 'message', 'tick']);
+export const stepKind = oneOf(ENGINE_STEPS);
 
 export const anyText = text(Number.MAX_SAFE_INTEGER);
 
@@ -69,37 +59,6 @@ export const engineOptions = v.object({
   memoryBytes: v.optional(amount),
   checks: v.optional(v.array(checkId)),
 });
-
-const region = v.nullish(numberId, null);
-const process = v.nullish(anyText, null);
-
-const millis = scalar('milliseconds or a time such as "1.5s"', (input) => {
-  const parsed = v.safeParse(typeof input === 'string' ? moment : amount, input);
-  return parsed.success ? parsed.output / (typeof input === 'string' ? US_PER_MS : 1) : undefined;
-});
-
-const conditionObject = v.variant('on', [
-  v.object({ on: v.literal('leader'), region }),
-  v.object({ on: v.literal('violation') }),
-  v.object({ on: v.literal('lag'), of: oneOf(['write', 'resolved-ts', 'checkpoint']), aboveMs: millis }),
-  v.object({ on: v.literal('caption') }),
-  v.object({ on: v.literal('log'), words: anyText }),
-  v.object({ on: v.literal('thing'), region, process }),
-]);
-
-const conditionText = v.pipe(
-  anyText,
-  v.transform(conditionOf),
-  v.rawTransform(({ dataset, addIssue, NEVER }) => {
-    if (dataset.value === null)
-      addIssue({
-        message: 'expected leader, leader region=3, violation, caption, lag checkpoint 500ms or log WORDS',
-      });
-    return dataset.value ?? NEVER;
-  }),
-);
-
-export const runCondition = v.lazy((input) => (typeof input === 'string' ? conditionText : conditionObject));
 
 export const experimentSpec = v.object({ commands: v.array(whole(0, LIMITS.commands)), horizonUs: moment });
 
@@ -176,11 +135,9 @@ export function read<T>(name: string, schema: v.GenericSchema<unknown, T>, value
   return fail(`${issue.path === undefined ? '' : `${name}.`}${issueLine(issue, name)}`);
 }
 
-/** {@link read} for a method that has no `Result` to refuse with. Going on silently would leave its caller in an endless loop. */
+/** {@link read} for a method that has no `Result` to refuse with. */
 export function need<T>(name: string, schema: v.GenericSchema<unknown, T>, value: unknown): T {
-  const result = read(name, schema, value);
-  if (!result.ok) throw new TypeError(result.error);
-  return result.value;
+  return orThrow(read(name, schema, value));
 }
 
 /** In JavaScript a field that is `undefined` usually stands for an absent one. The schemas, made for JSON, would refuse it. */

@@ -3,6 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import type { Engine as Inner, EngineOptions } from '../engine/api.ts';
 import { createEngine as createInner } from '../engine/engine.ts';
 import type { DECLARATIONS } from '../model/actions/index.ts';
+import { orThrow, runCondition } from '../model/arguments.ts';
 import type { Action, ActionKind, ActionOf } from '../model/command.ts';
 import type { Condition } from '../model/condition.ts';
 import type { ExperimentSpec } from '../model/experiment.ts';
@@ -84,7 +85,7 @@ function checked(inner: Inner): Engine {
     seek: (moment) => inner.seek(at('at', moment)),
     step: (what) => inner.step(need('what', shape.stepKind, what)),
     runUntil: (condition, until, itemsMax) =>
-      inner.runUntil(need('condition', shape.runCondition, condition), at('until', until), items(itemsMax)),
+      inner.runUntil(orThrow(runCondition('condition', condition)), at('until', until), items(itemsMax)),
     series: (from, to, points) => inner.series(at('from', from), at('to', to), count('points', points)),
     heat: (from, to, columns, bands) =>
       inner.heat(at('from', from), at('to', to), count('columnsMax', columns), count('bandsMax', bands)),

@@ -1,10 +1,10 @@
 import type { Violation } from '../checks/index.ts';
 import type { Refusal } from '../engine/api.ts';
 import { refusalLine } from '../headless/commands.ts';
+import { show } from '../model/arguments.ts';
 import type { Statement } from '../model/words/index.ts';
 import { english } from '../model/words/index.ts';
 import { put } from '../model/words/statement.ts';
-import { show } from '../scenario/document/schema-parts.ts';
 
 /**
  * In English: the `error` of any result, an entry of `engine.violations` or `engine.refusals`, or a statement of a frame.

@@ -1,12 +1,13 @@
 import * as v from 'valibot';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { show } from '../../model/arguments.ts';
 import { SECRET_REFUSED } from '../../model/secrets.ts';
 import { parseJson } from './json.ts';
 import { inOrder } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { inOwnZones } from './own-zones.ts';
-import { issueLine, show } from './schema-parts.ts';
+import { issueLine } from './schema-parts.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
 import { dropSecrets } from './secrets.ts';
 import { upgrade } from './upgrades.ts';

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { show } from '../../model/arguments.ts';
 import { parseDuration } from '../../model/time.ts';
 import { LIMITS } from './limits.ts';
 import { pathText } from './path-text.ts';
@@ -8,13 +9,6 @@ import { didYouMean } from '../nearest.ts';
  * The small schemas that documents and actions are made of. Each failure says what was expected, in words. What makes one
  * is marked as free of side effects, so that whoever uses only the rest of a file (defaults, words) loads no schema.
  */
-
-/** A value as it is shown in a message: JSON, cut short. */
-export function show(value: unknown): string {
-  if (value === undefined) return 'nothing';
-  const json = JSON.stringify(value) ?? typeof value;
-  return json.length > 60 ? `${json.slice(0, 57)}…` : json;
-}
 
 /**
  * A scalar read by `read`, which answers undefined when the input is not what was expected. `json` says the same in keywords of

@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { show } from './schema-parts.ts';
+import { show } from '../../model/arguments.ts';
 
 /** The version of documents and links that this Raftide writes. */
 export const DOCUMENT_VERSION = 1;

@@ -1,5 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { show } from '../../model/arguments.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseDuration } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -17,7 +18,6 @@ import type { LinkOrigin, Viewpoint, Look } from './viewpoint.ts';
 import { isLook, NO_ORIGIN, NO_VIEWPOINT, SELECTION } from './viewpoint.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
-import { show } from '../document/schema-parts.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import { sameScenario, toSparse } from '../document/sparse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';

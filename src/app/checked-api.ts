@@ -1,0 +1,116 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import type { Shape } from '../model/arguments.ts';
+import {
+  choiceOf,
+  ENGINE_STEPS,
+  expecting,
+  objectOf,
+  orNull,
+  orThrow,
+  runCondition,
+  show,
+  someObject,
+  someText,
+  wholeNumber,
+} from '../model/arguments.ts';
+import type { Condition } from '../model/condition.ts';
+import type { RaftideApi, Showing } from '../model/page-api.ts';
+import { parseDuration } from '../model/time.ts';
+import { LIMITS } from '../scenario/document/limits.ts';
+import { SELECTION } from '../scenario/link/viewpoint.ts';
+
+/** `api` with its arguments checked. A bad one never reaches the page, where it could end the simulator. */
+export function checkedApi(api: RaftideApi): RaftideApi {
+  return {
+    ...api,
+    load: (spec) => ifGood(runSpec('spec', spec), (good) => api.load(good)),
+    seek: (at) => ifGood(seconds('at', at), (good) => api.seek(good)),
+    do: (action) => ifGood(actionSpec('action', action), (good) => api.do(good)),
+    show: (wanted) => ifGood(showing('wanted', wanted), (good) => api.show(good)),
+    runUntil: (condition) => ifGood(runCondition('condition', condition), (good) => api.runUntil(good)),
+    playUntil: (goal) => ifGood(playGoal('goal', goal), (good) => api.playUntil(good)),
+    openBranch: (index) => ifGood(place('index', index), (good) => api.openBranch(good)),
+    edit: (index, command) =>
+      ifGood(place('index', index), () =>
+        ifGood(commandOrNull('command', command), (good) => api.edit(index, good)),
+      ),
+    // These have no `Result`, so they reject.
+    play: async (rate) => await api.play(orThrow(playRate('rate', rate)) ?? undefined),
+    step: async (what) => await api.step(orThrow(stepKind('what', what))),
+    select: async (ref) => await api.select(orThrow(selectionOrNull('ref', ref))),
+    inspect: async (ref) => await api.inspect(orThrow(anyRef('ref', ref))),
+  };
+}
+
+async function ifGood<T, Value>(
+  argument: Result<T>,
+  call: (good: T) => Promise<Result<Value>>,
+): Promise<Result<Value>> {
+  return argument.ok ? await call(argument.value) : argument;
+}
+
+/** What it holds is checked by the parser that the call loads. */
+const textOrObject = (expected: string) =>
+  expecting<string | object>(expected, (input) =>
+    typeof input === 'string' || (typeof input === 'object' && input !== null) ? input : undefined,
+  );
+
+const runSpec = textOrObject('the id of a story, a link, or a scenario document');
+const actionSpec = textOrObject('an action such as "kill process=store-1", or the same as an object');
+
+/** Unlike in the package, a bare number is seconds. */
+const seconds = expecting<string | number>('seconds or a time such as "12.5s"', (input) => {
+  if (typeof input === 'string') return parseDuration(input) === null ? undefined : input;
+  return typeof input === 'number' && input >= 0 && input < Infinity ? input : undefined;
+});
+
+const playRate = orNull(
+  expecting('simulated seconds per second, above 0', (input) =>
+    typeof input === 'number' && input > 0 ? input : undefined,
+  ),
+);
+
+const playGoal: Shape<Condition | number> = (name, input) => {
+  if (input === 'outcome') return ok(input);
+  const isTime = typeof input === 'number' || (typeof input === 'string' && /^\d/.test(input));
+  return isTime ? seconds(name, input) : runCondition(name, input);
+};
+
+const stepKind = choiceOf([...ENGINE_STEPS, 'selection']);
+const place = wholeNumber(0, LIMITS.commands);
+
+const timedAction = objectOf({ at: seconds, action: someText });
+
+/** Only null removes a command: a forgotten argument must not. */
+const commandOrNull: Shape<Parameters<RaftideApi['edit']>[1]> = (name, input) =>
+  input === null ? ok(null) : timedAction(name, input);
+
+const selectionOrNull = expecting('something like region:3, or null', (input) =>
+  input === null || (typeof input === 'string' && SELECTION.test(input)) ? input : undefined,
+);
+
+/** A text that names nothing is answered with null. */
+const anyRef = expecting('something like region:3', (input) =>
+  typeof input === 'string' ? input : undefined,
+);
+
+const SHOWN: Readonly<Record<keyof Showing, true>> = {
+  look: true,
+  theme: true,
+  view: true,
+  caption: true,
+  rate: true,
+};
+
+/** Only the names of its fields: `show` checks their values, since what is offered depends on the run. */
+const showing: Shape<Showing> = (name, input) => {
+  const given = someObject(name, input);
+  if (!given.ok) return given;
+  const unknown = Object.keys(given.value).find(
+    (field) => !Object.hasOwn(SHOWN, field) && given.value[field] !== undefined,
+  );
+  return unknown === undefined
+    ? given
+    : fail(`${name}: expected only the fields ${Object.keys(SHOWN).join(', ')}, got ${show(unknown)}`);
+};

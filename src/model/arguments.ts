@@ -1,0 +1,122 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import type { RunCondition } from './condition.ts';
+import { conditionOf, LAGS } from './condition.ts';
+import { parseDuration, US_PER_MS } from './time.ts';
+
+/**
+ * The checks of arguments that the package and `window.raftide` share. They use no schema library, which would add 5 kB to the page's
+ * first load. Loading them later would let a call without arguments overtake an earlier one.
+ */
+
+/** Reads an argument, or says in one line what is wrong with it. */
+export type Shape<T> = (name: string, input: unknown) => Result<T>;
+
+/** A value as it is shown in a message: JSON, cut short. */
+export function show(value: unknown): string {
+  if (value === undefined) return 'nothing';
+  const json = jsonOf(value);
+  return json.length > 60 ? `${json.slice(0, 57)}…` : json;
+}
+
+/** Programs also pass what JSON cannot write: NaN, a BigInt, a function, an object that contains itself. */
+function jsonOf(value: unknown): string {
+  if (typeof value === 'number') return String(value);
+  try {
+    return JSON.stringify(value) ?? typeof value;
+  } catch {
+    return typeof value;
+  }
+}
+
+/** `read` answers undefined when the input is not what was expected. */
+export function expecting<T>(expected: string, read: (input: unknown) => T | undefined): Shape<T> {
+  return (name, input) => {
+    const value = read(input);
+    return value === undefined ? fail(`${name}: expected ${expected}, got ${show(input)}`) : ok(value);
+  };
+}
+
+/** For a method that has no `Result` to refuse with. Going on silently would leave its caller in an endless loop. */
+export function orThrow<T>(result: Result<T>): T {
+  if (!result.ok) throw new TypeError(result.error);
+  return result.value;
+}
+
+export function choiceOf<const T extends string>(choices: readonly T[]): Shape<T> {
+  return expecting(`one of ${choices.join(', ')}`, (input) => choices.find((choice) => choice === input));
+}
+
+export function wholeNumber(min: number, max: number): Shape<number> {
+  return expecting(`a whole number from ${min} to ${max}`, (input) =>
+    typeof input === 'number' && Number.isInteger(input) && input >= min && input <= max ? input : undefined,
+  );
+}
+
+/** Null also for an argument that is left out. */
+export function orNull<T>(shape: Shape<T>): Shape<T | null> {
+  return (name, input) => (input === null || input === undefined ? ok(null) : shape(name, input));
+}
+
+export const someText = expecting('a text', (input) => (typeof input === 'string' ? input : undefined));
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export const someObject = expecting('an object', (input) =>
+  typeof input === 'object' && input !== null && !Array.isArray(input) ? (input as Fields) : undefined,
+);
+
+/** An object with these fields. Others are dropped. */
+export function objectOf<T extends object>(shapes: {
+  readonly [Field in keyof T]: Shape<T[Field]>;
+}): Shape<T> {
+  return (name, input) => {
+    const given = someObject(name, input);
+    if (!given.ok) return given;
+    const fields: Record<string, unknown> = {};
+    for (const [field, shape] of Object.entries<Shape<unknown>>(shapes)) {
+      const read = shape(`${name}.${field}`, given.value[field]);
+      if (!read.ok) return read;
+      fields[field] = read.value;
+    }
+    return ok(fields as T);
+  };
+}
+
+export const ENGINE_STEPS = ['event', 'message', 'tick'] as const;
+
+const region = orNull(wholeNumber(1, 1_000_000_000));
+
+const millis = expecting('milliseconds or a time such as "1.5s"', (input) => {
+  if (typeof input === 'number') return input >= 0 ? input : undefined;
+  // Without a unit it would be seconds, in a field of milliseconds.
+  const us = typeof input === 'string' && !/\d\s*$/.test(input) ? parseDuration(input) : null;
+  return us === null ? undefined : us / US_PER_MS;
+});
+
+type Kind = RunCondition['on'];
+
+const CONDITION_FIELDS: { readonly [On in Kind]: Shape<Omit<Extract<RunCondition, { on: On }>, 'on'>> } = {
+  leader: objectOf({ region }),
+  violation: objectOf({}),
+  lag: objectOf({ of: choiceOf(LAGS), aboveMs: millis }),
+  caption: objectOf({}),
+  log: objectOf({ words: someText }),
+  thing: objectOf({ region, process: orNull(someText) }),
+};
+
+const conditionKind = objectOf({ on: choiceOf(Object.keys(CONDITION_FIELDS) as Kind[]) });
+
+const conditionText = expecting(
+  'leader, leader region=3, violation, caption, lag checkpoint 500ms or log WORDS',
+  (input) => (typeof input === 'string' ? (conditionOf(input) ?? undefined) : undefined),
+);
+
+/** A condition as its text, or as an object. */
+export const runCondition: Shape<RunCondition> = (name, input) => {
+  if (typeof input !== 'object' || input === null) return conditionText(name, input);
+  const kind = conditionKind(name, input);
+  if (!kind.ok) return kind;
+  const fields = CONDITION_FIELDS[kind.value.on](name, input);
+  return fields.ok ? ok({ ...kind.value, ...fields.value } as RunCondition) : fields;
+};
