@@ -210,7 +210,7 @@ const tests = {
   packages: ['vitest', 'fast-check', 'node:*'],
 };
 
-/** Folders that the rest of their folder imports only through `index.ts`. */
+/** Subfolders that the rest of the engine imports only through `index.ts`. */
 const SUBSYSTEMS = ['src/engine/recovery/', 'src/engine/streaming/'];
 
 /** The only places that may start a worker: the root of the page, and the threads of the headless runner. */

@@ -104,7 +104,7 @@ export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean):
   });
 }
 
-/** The changefeeds for the load that `doc` has just been given: all keys, from the start, in a protocol that carries them. */
+/** The changefeeds for the load that `scenario` has just been given: all keys, from the start, in a protocol that carries them. */
 export function changefeedsForLoad(scenario: ScenarioDoc): Edited {
   const isRaw = scenario.workload.some(writesRawKeys);
   const changefeeds: ChangefeedSpec[] = [];
