@@ -306,7 +306,7 @@ describe('compare', () => {
       [5, 2_000_000, [], 7],
       [5, 2_000_000, ['R-SORT'], 8],
     ]);
-    expect(out).toMatch(/^first-light, seed 5\na: as it is\nb: --off R-SORT/);
+    expect(out).toMatch(/^first-light, seed 5, timers: production\na: as it is\nb: --off R-SORT/);
     expect(out).toMatch(/^latency\.write\.p50Ms +1\.500 +1\.500 +1\.000$/m);
     expect(out).toMatch(/^downstream\.missing +0 +0 +—$/m);
     const json = await cli([...argv, '--b', '', '--json']);
@@ -316,6 +316,7 @@ describe('compare', () => {
       ratio: 1,
     });
     expect(figures.map(({ name }) => name)).not.toContain('wallMs');
+    expect(figures.map(({ name }) => name)).not.toContain('timers.changes');
   });
 });
 

@@ -16,11 +16,12 @@ test('a find exits with 1, and its link fails the same check', async () => {
   expect(checks.find(({ id }) => id === found?.check)?.first?.words).toBe(found?.words);
 
   const text = (await cli(['hunt', '--off', RULE, '--jobs', '3'])).out.split('\n');
-  expect(text.slice(1, -5).map((line) => line.trim())).toEqual(found?.commands);
-  expect(text.slice(-5)).toEqual([
+  expect(text.slice(1, -6).map((line) => line.trim())).toEqual(found?.commands);
+  expect(text.slice(-6)).toEqual([
     expect.stringContaining(`${found?.check} fails: ${found?.words}`),
     'No client or target noticed: only an internal invariant broke.',
     `With ${RULE} on, the same run is clean.`,
+    'Timers: 10× fast and 1 change.',
     found?.link,
     '',
   ]);

@@ -40,7 +40,7 @@ export function compareReport(a: Variant, b: Variant, effects: readonly Effect[]
 }
 
 /** Said of the run as a whole or of this machine: nothing to compare. */
-const APART: readonly string[] = ['seed', 'wallMs'];
+const APART: readonly string[] = ['seed', 'timers', 'wallMs'];
 
 /** Every number of two reports under its path; a figure that only one of them has is there too. */
 export function figuresOf(a: Report, b: Report): readonly Figure[] {
