@@ -39,8 +39,6 @@ export function RunChart({ size, axis }: { size: Size; axis: TimeAxis }) {
   const box = { ...axis.box, y: 0, h: Math.max(0, axis.box.y) };
   const lettering = { colour: colours.ink2, size: 12 };
   const notes = [];
-  if (former !== null)
-    notes.push(text(say.builder.former, box.x + box.w - 8, box.h - 9, { ...lettering, align: 'right' }));
   if (drawn?.outcome.service.offered === 0)
     notes.push(text(say.builder.noWrites, box.x + box.w / 2, box.h / 2, { ...lettering, align: 'center' }));
   const plot: Plot = {

@@ -1,20 +1,18 @@
 import type { ComponentProps } from 'react';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { withZoneNames } from '../base/zone-name.ts';
 import type { TimeAxis } from '../chart/chart.ts';
 import { xOf } from '../chart/time-scale.ts';
-import { stepWords } from '../state/command-words.ts';
 import { useUi } from '../state/context.ts';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { useBuilder } from './context.ts';
+import type { FlagPlace } from './layout-flags.ts';
 
 /** Commands land on tenths of a second. */
 export const GRID_US = 100_000;
-/** A flag shows its words if the next one is this far away. */
-const FLAG_PX = 150;
+const ROW_PX = 25;
 const WAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 interface CommandProps {
@@ -25,37 +23,31 @@ interface CommandProps {
 interface FlagProps extends CommandProps {
   readonly command: ScenarioCommand;
   readonly axis: TimeAxis;
-  /** The right edge of the room for flags. */
-  readonly right: number;
+  readonly place: FlagPlace;
   readonly draggedTo: SimTime | null;
   readonly handlers: ComponentProps<'button'>;
 }
 
 /** A command on the chart. The arrow keys move it, and Delete removes it. */
-export function Flag({ command, index, axis, right, draggedTo, handlers, onMove }: FlagProps) {
-  const { scenario, session } = useBuilder();
+export function Flag({ command, index, axis, place, draggedTo, handlers, onMove }: FlagProps) {
+  const { session } = useBuilder();
   const refusal = useRefusal(index);
-  const { commands } = scenario;
   const at = draggedTo ?? command.at;
-  const name = withZoneNames(stepWords(command, commands), scenario.cluster);
-  const full = say.builder.command(name, seconds(at), refusal ?? '');
-  const x = xOf(axis, at);
-  const next = commands[index + 1];
-  const room = (next === undefined || draggedTo !== null ? right : xOf(axis, next.at)) - x;
-  const roomBefore = x - xOf(axis, commands[index - 1]?.at ?? 0);
-  const opensLeft = next === undefined && room < FLAG_PX && roomBefore > 2 * FLAG_PX;
-  const stacked = commands.slice(0, index).filter((other) => Math.abs(xOf(axis, other.at) - x) < 24).length;
+  const full = say.builder.command(place.name, seconds(at), refusal ?? '');
+  const label = place.hasWords ? place.name : '';
   return (
-    <div className="builder-flag" style={{ left: x }} data-refused={refusal !== undefined || undefined}>
+    <div
+      className="builder-flag"
+      style={{ left: xOf(axis, at) }}
+      data-refused={refusal !== undefined || undefined}
+    >
       <button
         type="button"
         title={full}
         aria-label={full}
         aria-haspopup="menu"
-        style={{
-          top: (stacked % 4) * 25,
-          ...(opensLeft ? { right: 0 } : { left: 0, maxWidth: Math.max(24, room - 2) }),
-        }}
+        data-opens={place.opens}
+        style={{ top: place.row * ROW_PX }}
         {...handlers}
         onKeyDown={({ key, shiftKey }) => {
           const way = WAYS[key];
@@ -63,7 +55,7 @@ export function Flag({ command, index, axis, right, draggedTo, handlers, onMove 
           if (key === 'Delete' || key === 'Backspace') session.edit({ do: 'removeCommand', index });
         }}
       >
-        {draggedTo === null ? name : seconds(at)}
+        {draggedTo === null ? label : seconds(at)}
       </button>
     </div>
   );

@@ -38,6 +38,11 @@ export function Legend() {
       {figure('slowest', words.slowestWrite)}
       {valuesOf('gap').some((ms) => ms !== null && ms > 0) && figure('gap', words.withoutService)}
       {valuesOf('lag')[0] !== null && figure('lag', words.lag)}
+      {former !== null && (
+        <span data-figure="former">
+          <small>{words.former}</small>
+        </span>
+      )}
     </p>
   );
 }

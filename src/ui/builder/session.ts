@@ -1,14 +1,17 @@
 import { createStore } from 'zustand/vanilla';
+import { samePlain } from '../../base/same.ts';
 import type { JournalWindow } from '../../model/journal.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import { applyEdit, type Edit } from '../../scenario/builder/edits.ts';
 import { ownCopy } from '../../scenario/builder/presets.ts';
+import { inOrder } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { effectsBetween } from '../state/effects.ts';
 import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
-import { UNDO_MAX } from '../state/versions.ts';
+import { NO_VERSIONS, UNDO_MAX } from '../state/versions.ts';
+import type { Commands } from '../state/versions.ts';
 import { say } from '../strings/index.ts';
 
 /** A run is shown at least this far: sooner, there is little to compare. */
@@ -42,6 +45,8 @@ export class BuilderSession {
   private isClosed = false;
   /** The moment that was asked for, which a short story may not reach. */
   private wanted: SimTime;
+  /** The document that it last gave to the engine. */
+  private given: ScenarioDoc | null = null;
 
   constructor(
     private readonly page: Pick<Page, 'store' | 'controller' | 'engine' | 'rememberRun' | 'crashed'>,
@@ -62,14 +67,15 @@ export class BuilderSession {
     this.store = createStore<Building>(() => start);
   }
 
-  /** Runs the document, and takes over what the palette or a dialog does to the run meanwhile. Returns a function that ends it. */
+  /** Runs the document, and takes over what the palette, a dialog or a script does to the run meanwhile. Returns a function that ends it. */
   start(): () => void {
     this.isClosed = false;
     void this.run();
-    const unsubscribe = this.page.store.subscribe(({ scenario, commands }, before) => {
-      const isNew = scenario !== before.scenario || commands !== before.commands;
-      if (scenario !== null && isNew && !this.store.getState().isRunning)
-        this.replace({ ...scenario, commands });
+    const unsubscribe = this.page.store.subscribe(({ scenario, commands, versions }, before) => {
+      if (scenario === null || (scenario === before.scenario && commands === before.commands)) return;
+      // A run that has just been loaded has no versions, and one whose commands were changed has.
+      if (versions !== NO_VERSIONS) this.follow(before.commands, commands);
+      else if (scenario !== this.given) this.replace({ ...scenario, commands });
     });
     return () => {
       this.isClosed = true;
@@ -93,6 +99,16 @@ export class BuilderSession {
   startFrom(scenario: ScenarioDoc): void {
     this.wanted = FIRST_MOMENT_US;
     this.replace(scenario);
+  }
+
+  /** Makes the same change to the document, which may be an edit ahead of the engine's. */
+  private follow(before: Commands, after: Commands): void {
+    const { scenario } = this.store.getState();
+    const kept = without(scenario.commands, without(before, after));
+    const commands = samePlain(scenario.commands, before)
+      ? after
+      : inOrder([...kept, ...without(after, before)]);
+    this.replace({ ...scenario, commands });
   }
 
   private replace(next: ScenarioDoc): void {
@@ -170,6 +186,7 @@ export class BuilderSession {
   private async runOnce(): Promise<boolean> {
     const { controller, engine } = this.page;
     const { scenario, moment } = this.store.getState();
+    this.given = scenario;
     const loaded = await controller.load(scenario, { at: moment, selection: null });
     const { frame, cursor } = this.page.store.getState();
     const journal = loaded.ok ? await engine.journal(0, Math.floor(cursor)) : null;
@@ -187,4 +204,12 @@ export class BuilderSession {
     this.store.setState({ drawn, former, effects: drawn === null || former === null ? null : 'pending' });
     return true;
   }
+}
+
+/** A command that is there twice is taken out only as often as `others` has it. */
+function without(commands: Commands, others: Commands): Commands {
+  return others.reduce<Commands>((left, other) => {
+    const index = left.findIndex((command) => samePlain(command, other));
+    return index < 0 ? left : left.toSpliced(index, 1);
+  }, commands);
 }

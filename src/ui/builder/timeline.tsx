@@ -1,11 +1,14 @@
 import { type ComponentProps, useRef, useState } from 'react';
+import { must } from '../../base/assert.ts';
 import { clamp } from '../base/geometry.ts';
+import { withZoneNames } from '../base/zone-name.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { type Chip, CHIP_IDS, offersOf } from './faults.ts';
 import { seconds, sentenceCase } from '../strings/format.ts';
 import type { ReadyOffer } from '../offers/offer.ts';
 import { momentAt, xOf } from '../chart/time-scale.ts';
+import { stepWords } from '../state/command-words.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
@@ -13,6 +16,7 @@ import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { axisOf, RunChart } from './chart.tsx';
 import { useBuilder } from './context.ts';
 import { Flag, FlagItems, GRID_US } from './flag.tsx';
+import { layoutFlags } from './layout-flags.ts';
 import { Change, Legend } from './legend.tsx';
 import { useTimeDrag } from './use-time-drag.ts';
 
@@ -35,6 +39,11 @@ export function Timeline() {
   const last = commands.at(-1)?.at ?? 0;
   const until = Math.max(moment, Math.min(scenario.untilUs, last + US_PER_S), last);
   const axis = axisOf(size, until);
+  const poles = commands.map((command) => ({
+    x: xOf(axis, command.at),
+    name: withZoneNames(stepWords(command, commands), scenario.cluster),
+  }));
+  const flags = layoutFlags(poles, size.w);
   const snapped = (at: SimTime): SimTime =>
     clamp(Math.round(at / GRID_US) * GRID_US, 0, Math.min(until, scenario.untilUs - 1));
   const { dragged, draggable } = useTimeDrag<Chip | number>((clientX) => {
@@ -81,7 +90,7 @@ export function Timeline() {
             command={command}
             index={index}
             axis={axis}
-            right={size.w}
+            place={must(flags[index], 'the flag of a command')}
             draggedTo={dragged?.what === index ? dragged.at : null}
             handlers={draggable(
               index,

@@ -84,7 +84,7 @@ export const builder = {
     withoutService: 'No service',
     lag: 'Lag',
     was: (figure: string) => `was ${figure}`,
-    former: 'dashed: before your edit',
+    former: 'before your edit',
     noWrites: 'Nothing is written. Choose a load to see its latency.',
     drop: 'Drag onto the run:',
     chips: {

@@ -71,7 +71,7 @@ export const builder: Said<typeof english> = {
     withoutService: '没有服务',
     lag: '复制延迟',
     was: (figure) => `原为 ${figure}`,
-    former: '虚线：修改之前',
+    former: '修改之前',
     noWrites: '没有写入。选择一种负载即可看到延迟。',
     drop: '拖到时间线上：',
     chips: {

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { fail } from '../../base/result.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { Page } from '../state/page.ts';
+import { loaded } from '../state/testing.ts';
+import { BuilderSession } from './session.ts';
+
+const KILL = { do: 'kill', process: 'store-1' } as const;
+
+async function building() {
+  const { engine, store, controller, scenario } = await loaded();
+  const load = engine.load.bind(engine);
+  engine.load = (next) => {
+    engine.commands = next.commands;
+    return load(next);
+  };
+  const page = { store, controller, engine, rememberRun: () => Promise.resolve(), crashed: fail };
+  const session = new BuilderSession(page as unknown as Page, { ...scenario, commands: [] });
+  session.start();
+  const actions = () => session.store.getState().drawn?.scenario.commands.map((command) => command.do);
+  return { session, controller, actions };
+}
+
+test('its own runs are no edits', async () => {
+  const { session } = await building();
+  session.runTo(20 * US_PER_S);
+  await session.settled();
+  expect(session.store.getState().undo).toEqual([]);
+});
+
+test('an action that comes while the run is computed is kept', async () => {
+  const { session, controller, actions } = await building();
+  expect(session.store.getState().isRunning).toBe(true);
+  await controller.act(KILL);
+  await session.settled();
+  expect(actions()).toEqual(['kill']);
+  expect(session.store.getState().undo).toHaveLength(1);
+});
+
+test('such an action does not undo an edit that has not run yet', async () => {
+  const { session, controller, actions } = await building();
+  const acted = controller.act(KILL);
+  session.edit({ do: 'addCommand', command: { at: 20 * US_PER_S, do: 'pause', process: 'store-2' } });
+  await acted;
+  await session.settled();
+  expect(actions()).toEqual(['kill', 'pause']);
+});
