@@ -53,6 +53,23 @@ test('the builder does not call an action at the end of the run harmless', async
   await expect(page.locator('[data-effects]')).toContainText('Too soon to tell');
 });
 
+test('the builder keeps actions that come while it runs, and cuts none of their words', async ({ page }) => {
+  await open(page, '#/new');
+  await expect(page.locator('[data-figure=slowest] b')).toContainText('ms', { timeout: 60_000 });
+  await ran(page);
+  await page.evaluate(async () => {
+    await window.raftide.do('kill process=store-1');
+    await window.raftide.do('kill process=store-2');
+  });
+  const flags = page.locator('.builder-flag button');
+  await expect(flags).toHaveCount(2);
+  await ran(page);
+  await expect(flags).toHaveCount(2);
+  expect(await flags.evaluateAll((all) => all.map((flag) => flag.scrollWidth - flag.clientWidth))).toEqual([
+    0, 0,
+  ]);
+});
+
 test('the builder keeps no dots of former runs', async ({ page }) => {
   await open(page, '#/new');
   for (const load of ['Bank transfers', 'Hot keys (YCSB A)', 'Key-value', 'None']) {
@@ -125,6 +142,9 @@ test('a comparison leads with the time without service', async ({ page }) => {
   );
   await expect(dialog.locator('[data-result]')).toHaveText([/^OK/, 'Degraded']);
   await expect(dialog.locator('[data-gap=open]').first()).toBeVisible();
+  await expect(dialog.locator('[title="outcome.service.stalled"] td')).toHaveText(['no', 'yes']);
+  await expect(dialog.locator('[title="outcome.service.offered"]')).toBeVisible();
+  await expect(dialog.locator('[title="outcome.service.latency.count"]')).toHaveCount(0);
 });
 
 test('on a phone every screen of a run has one badge, in sight', async ({ page }) => {

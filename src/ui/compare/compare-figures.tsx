@@ -1,15 +1,18 @@
 import type { Figure } from '../../model/figures.ts';
 import { figuresOf } from '../../model/figures.ts';
 import { decimal } from '../strings/format.ts';
+import type { Report } from '../../model/report.ts';
 import type { Sides } from '../state/comparison.ts';
 import { say } from '../strings/index.ts';
 
 /** What follows these is a kind of message or the id of a check, which has dots of its own. */
 const ID_PREFIXES = ['traffic.byKind', 'violations'];
+/** They say again what `simMs` and `outcome.service.offered` say. */
+const REPEATS = new Set(['outcome.atMs', 'outcome.service.latency.count']);
 
 /** Every figure of both reports, in the report's order and without a judgement. Those that are equal are shown on demand. */
 export function CompareFigures({ sides }: { sides: Sides }) {
-  const figures = figuresOf(sides.a.report, sides.b.report);
+  const figures = rowsOf(sides.a.report, sides.b.report);
   const different = figures.filter(({ a, b }) => a !== b);
   const equal = figures.filter(({ a, b }) => a === b);
   return (
@@ -31,7 +34,27 @@ export function CompareFigures({ sides }: { sides: Sides }) {
   );
 }
 
-function Table({ figures }: { figures: readonly Figure[] }) {
+interface Row extends Figure {
+  /** The reports have true or false there, which a figure gives as 1 or 0. */
+  readonly isYesNo: boolean;
+}
+
+function rowsOf(a: Report, b: Report): Row[] {
+  return figuresOf(a, b)
+    .filter(({ name }) => !REPEATS.has(name))
+    .map((figure) => ({
+      ...figure,
+      isYesNo: [a, b].some((report) => typeof valueAt(report, figure.name) === 'boolean'),
+    }));
+}
+
+function valueAt(report: Report, path: string): unknown {
+  return path
+    .split('.')
+    .reduce<unknown>((value, name) => (value as Record<string, unknown> | null | undefined)?.[name], report);
+}
+
+function Table({ figures }: { figures: readonly Row[] }) {
   const { columns } = say.compare;
   return (
     <table className="w-full text-2xs">
@@ -48,8 +71,8 @@ function Table({ figures }: { figures: readonly Figure[] }) {
             <th className="py-[3px] pr-2 text-left font-normal break-words text-ink-2">
               {figureWords(figure.name)}
             </th>
-            <td className="num px-2 text-right">{number(figure.a)}</td>
-            <td className="num px-2 text-right">{number(figure.b)}</td>
+            <td className="num px-2 text-right">{cell(figure.a, figure.isYesNo)}</td>
+            <td className="num px-2 text-right">{cell(figure.b, figure.isYesNo)}</td>
           </tr>
         ))}
       </tbody>
@@ -70,8 +93,9 @@ function figureWords(name: string): string {
     .join(' · ');
 }
 
-function number(value: number | null): string {
+function cell(value: number | null, isYesNo: boolean): string {
   if (value === null) return '–';
+  if (isYesNo) return value === 1 ? say.compare.yes : say.compare.no;
   if (Number.isInteger(value)) return decimal(value, 0);
   return decimal(value, Math.abs(value) < 10 ? 3 : 1);
 }
