@@ -1,5 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
-import { furthestBehind, lengthMs } from '../../model/outcome.ts';
+import { furthestBehind, isStuck, lengthMs } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
@@ -39,7 +39,7 @@ type Engine = Pick<SpareEngine, 'load' | 'advance' | 'trace'>;
 
 const STEP_US = 50_000;
 const BUDGET_MS = 200;
-/** A resolved ts or a checkpoint that is older than this has fallen behind, and a view that is twice as old. */
+/** A resolved ts or a checkpoint that is older than this has fallen behind. */
 const LATE_MS = 1_500;
 
 export function answerOf(chapter: Chapter, scenario: ScenarioDoc, engine: Engine): Promise<Answer> {
@@ -174,7 +174,7 @@ const ANSWERS: Readonly<Record<ChapterId, (run: Try) => Promise<Answer>>> = {
     const [global = [], partial = []] = streams.map((stream) =>
       outcome.delivery.filter(({ kind, id }) => kind === 'view' && id.startsWith(`${stream.id}/`)),
     );
-    const late = (views: typeof global) => views.filter(({ lagMs }) => (lagMs ?? 0) > 2 * LATE_MS).length;
+    const late = (views: typeof global) => views.filter(isStuck).length;
     const right = firstTrue({ none: late(global) === 0, all: late(global) === global.length }, 'one');
     return { right: [right], words: say.course.answers.views(late(global), late(partial), global.length) };
   },

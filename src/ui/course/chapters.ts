@@ -97,7 +97,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'views',
     story: 'ckpt-global-vs-partial',
-    ...{ askedAt: ms(2_990), answeredAt: ms(8_000), taskAt: ms(8_000) },
+    ...{ askedAt: ms(2_990), answeredAt: ms(9_000), taskAt: ms(9_000) },
     task: { act: [{ do: 'sql', text: 'ALTER SYSTEM SET scope = view', stream: 'global' }] },
     rule: 'R-STREAM-ALIGN',
   },
