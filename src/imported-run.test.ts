@@ -6,6 +6,7 @@ import { simulationOf } from './dump/document/index.ts';
 import { planOf } from './dump/plan/index.ts';
 import { importedFrom } from './dump/testing.ts';
 import { createEngine } from './engine/index.ts';
+import { sentencesOf } from './engine/outcome/testing.ts';
 import type { Action } from './model/command.ts';
 import type { ScenarioDoc } from './scenario/document/document.ts';
 import { longSpan } from './ui/strings/format.ts';
@@ -107,6 +108,18 @@ test('a leaving store drains into its neighbours, and the last sentence has the 
   );
   await speak('zh');
   expect(sentence()).toMatch(`实际用时 ${took} 后完成：迁移了 ${moves} 个副本`);
+});
+
+test('the outcome counts Regions in the operator’s numbers too', () => {
+  const plain = documentOf(SKETCH);
+  const regions = must(plain.cluster.regions, 'Regions').map((region) => ({ ...region, standsFor: JOINED }));
+  const { engine, act } = watch({ ...plain, cluster: { ...plain.cluster, regions } });
+  engine.advance(S / 2);
+  for (const az of ['az-1', 'az-2', 'az-3']) act({ do: 'killAz', az });
+  engine.advance(3 * S);
+  expect(sentencesOf(engine.frame().outcome)).toContain(
+    `${JOINED * regions.length} Regions have had no service`,
+  );
 });
 
 test('a rehearsal that the end cuts short is not judged', () => {

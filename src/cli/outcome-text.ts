@@ -1,5 +1,6 @@
 import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
 import { isStuck, lengthMs, PAIRS } from '../model/outcome.ts';
+import { regionsOf } from '../model/tell-outcome.ts';
 import { counted, grouped, span } from '../model/words/amounts.ts';
 import { english } from '../model/words/index.ts';
 import { regionsNamed } from '../model/words/outcome.ts';
@@ -54,8 +55,9 @@ function serviceLines({ service, atMs }: Outcome): string[] {
   return [counts, `no service for ${span(withoutServiceMs)} of ${span(atMs)}${whose}: ${list.join(', ')}`];
 }
 
-function gapText({ regions, fromMs, untilMs, cause }: Gap, whose: string): string {
-  const keys = regions.length === 0 ? 'all keys' : regionsNamed(regions);
+function gapText(gap: Gap, whose: string): string {
+  const { regions, fromMs, untilMs, cause } = gap;
+  const keys = regions.length === 0 ? 'all keys' : regionsNamed(regionsOf([gap]));
   const when =
     untilMs === null ? `since ${moment(fromMs)}` : `at ${moment(fromMs)} for ${span(untilMs - fromMs)}`;
   return `${cause === 'client' ? 'a stopped client' : keys}${whose} ${when}`;

@@ -77,6 +77,8 @@ export interface Gap {
   readonly endKey: string;
   /** Empty where it concerns all keys, such as a wait for a timestamp. */
   readonly regions: readonly RegionId[];
+  /** Only of an imported cluster that was sampled: how many real Regions each of `regions` stands for. */
+  readonly standsFor?: readonly number[];
   /** The zone of the clients that had no service; null for everybody. */
   readonly zone: ZoneId | null;
   readonly fromMs: number;

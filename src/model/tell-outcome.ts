@@ -1,7 +1,7 @@
 import type { Delivery, Gap, Outcome } from './outcome.ts';
 import { furthestBehind, isStuck, lengthMs, SECOND_CLUSTER } from './outcome.ts';
 import { isLostUpstream } from './verdict.ts';
-import type { DeliveryName, OutcomeStatement } from './words/outcome.ts';
+import type { DeliveryName, NamedRegions, OutcomeStatement } from './words/outcome.ts';
 
 /** Chooses the sentences for an outcome. They lead with time: a stuck thread sends nothing more, so percentiles hardly move. */
 
@@ -62,12 +62,12 @@ function tellStopped(gaps: readonly Gap[], atMs: number): OutcomeStatement {
   const areFew = gaps.length <= 2 && gaps.every(({ cause }) => cause === 'silence');
   if (!areFew || first === undefined)
     return ['outcome.gap-open', regionsOf(gaps.filter((gap) => gap !== everywhere)), longestMs(gaps, atMs)];
-  if (second === undefined) return ['outcome.silent', first.regions, lengthMs(first, atMs)];
+  if (second === undefined) return ['outcome.silent', regionsOf([first]), lengthMs(first, atMs)];
   return [
     'outcome.silent-twice',
-    first.regions,
+    regionsOf([first]),
     lengthMs(first, atMs),
-    second.regions,
+    regionsOf([second]),
     lengthMs(second, atMs),
   ];
 }
@@ -86,9 +86,13 @@ function tellClosedGaps({ service: { gaps }, atMs }: Outcome): OutcomeStatement[
 }
 
 /** Empty if any of the gaps has all keys. */
-function regionsOf(gaps: readonly Gap[]): readonly number[] {
+export function regionsOf(gaps: readonly Gap[]): NamedRegions {
   if (gaps.some(({ regions }) => regions.length === 0)) return [];
-  return [...new Set(gaps.flatMap(({ regions }) => regions))].sort((a, b) => a - b);
+  const weights = new Map(
+    gaps.flatMap(({ regions, standsFor }) => regions.map((id, i) => [id, standsFor?.[i] ?? 1] as const)),
+  );
+  const real = [...weights.values()].reduce((sum, weight) => sum + weight, 0);
+  return real === weights.size ? [...weights.keys()].sort((a, b) => a - b) : real;
 }
 
 function longestMs(gaps: readonly Gap[], atMs: number): number {

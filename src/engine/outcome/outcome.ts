@@ -1,7 +1,9 @@
-import type { Outcome, RunResult } from '../../model/outcome.ts';
+import type { Gap, Outcome, RunResult } from '../../model/outcome.ts';
 import { isStuck } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { weightOf } from '../../scenario/document/imported.ts';
 import type { Standing } from '../analysis/findings.ts';
 import type { Run } from '../run/run.ts';
 import { deliveryOf, lostOf, lostWrites } from './delivery.ts';
@@ -12,6 +14,8 @@ export function outcomeOf(run: Run, standing: Standing): { outcome: Outcome; cav
   const delivery = deliveryOf(run, standing);
   const caveats = caveatsOf(run, standing, delivery);
   const violated = standing.checks.filter(({ violations }) => violations > 0);
+  const service = run.watch.service.report(run.world);
+  const gaps = service.gaps.map((gap) => weighted(gap, run.scenario));
   const parts = {
     atMs: run.world.now / US_PER_MS,
     safety: {
@@ -19,7 +23,7 @@ export function outcomeOf(run: Run, standing: Standing): { outcome: Outcome; cav
       violated: violated.map(({ id }) => id),
       noticed: violated.filter(({ noticeable }) => noticeable).map(({ id }) => id),
     },
-    service: { ...run.watch.service.report(run.world), lost: lostWrites(caveats) },
+    service: { ...service, gaps, lost: lostWrites(caveats) },
     delivery,
     lost: lostOf(caveats),
     damage: caveats.filter(({ kind }) => kind === 'damage').map(({ says }) => says),
@@ -29,6 +33,11 @@ export function outcomeOf(run: Run, standing: Standing): { outcome: Outcome; cav
     atRest: run.atRest,
   };
   return { outcome: { result: resultOf(parts), ...parts }, caveats };
+}
+
+function weighted(gap: Gap, scenario: ScenarioDoc): Gap {
+  const standsFor = gap.regions.map((region) => weightOf(scenario, region));
+  return standsFor.some((weight) => weight !== 1) ? { ...gap, standsFor } : gap;
 }
 
 function resultOf({ safety, service, delivery, damage, notJudged }: Omit<Outcome, 'result'>): RunResult {

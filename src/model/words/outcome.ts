@@ -22,6 +22,9 @@ type NameSentences = {
 };
 export type DeliveryName = StatementOf<NameSentences>;
 
+/** Their ids, or in a sampled cluster only how many real Regions they stand for. */
+export type NamedRegions = readonly RegionId[] | number;
+
 /** Whole sentences about an outcome; `tell-outcome.ts` chooses them. Times are in ms, and no Regions means all keys. */
 type SummarySentences = {
   'outcome.nothing-yet': [];
@@ -29,15 +32,10 @@ type SummarySentences = {
   'outcome.all-answered': [count: number, slowestMs: number];
   'outcome.answered-in-the-end': [count: number];
   'outcome.failed': [failed: number, offered: number];
-  'outcome.silent': [regions: readonly RegionId[], ms: number];
-  'outcome.silent-twice': [
-    first: readonly RegionId[],
-    ms: number,
-    second: readonly RegionId[],
-    otherMs: number,
-  ];
-  'outcome.gap-open': [regions: readonly RegionId[], ms: number];
-  'outcome.gap-over': [regions: readonly RegionId[], ms: number];
+  'outcome.silent': [regions: NamedRegions, ms: number];
+  'outcome.silent-twice': [first: NamedRegions, ms: number, second: NamedRegions, otherMs: number];
+  'outcome.gap-open': [regions: NamedRegions, ms: number];
+  'outcome.gap-over': [regions: NamedRegions, ms: number];
   'outcome.client-stopped': [ms: number];
   'outcome.down': [ms: number];
   'outcome.back': [ms: number];
@@ -70,9 +68,14 @@ const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 const some = (count: number, noun: string) => `${capital(spelled(count))} ${noun}${count === 1 ? '' : 's'}`;
 const verb = (count: number, one: string, many: string) => (count === 1 ? one : many);
 
+export function countOfRegions(regions: NamedRegions): number {
+  return typeof regions === 'number' ? regions : regions.length;
+}
+
 /** `Region 2`, `Regions 1 and 4`, `12 Regions`. */
-export function regionsNamed(regions: readonly RegionId[]): string {
-  if (regions.length > REGIONS_NAMED_MAX) return counted(regions.length, 'Region');
+export function regionsNamed(regions: NamedRegions): string {
+  if (typeof regions === 'number' || regions.length > REGIONS_NAMED_MAX)
+    return counted(countOfRegions(regions), 'Region');
   if (regions.length === 1) return `Region ${regions.join()}`;
   return `Regions ${regions.slice(0, -1).join(', ')} and ${regions.at(-1)}`;
 }
@@ -97,15 +100,15 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
   'outcome.failed': (failed, offered) =>
     `${grouped(failed)} of ${counted(offered, 'write')} failed or timed out.`,
   'outcome.silent': (regions, ms) =>
-    `No write ${regions.length === 0 ? '' : `to ${regionsNamed(regions)} `}has been answered for ${span(ms)}.`,
+    `No write ${countOfRegions(regions) === 0 ? '' : `to ${regionsNamed(regions)} `}has been answered for ${span(ms)}.`,
   'outcome.silent-twice': (first, ms, second, otherMs) =>
     `No write to ${regionsNamed(first)} has been answered for ${span(ms)}, and none to ${regionsNamed(second)} for ${span(otherMs)}.`,
   'outcome.gap-open': (regions, ms) =>
-    regions.length === 0
+    countOfRegions(regions) === 0
       ? `Writes have had no service for ${span(ms)}.`
-      : `${regionsNamed(regions)} ${verb(regions.length, 'has had no service for', 'have had no service for up to')} ${span(ms)}.`,
+      : `${regionsNamed(regions)} ${verb(countOfRegions(regions), 'has had no service for', 'have had no service for up to')} ${span(ms)}.`,
   'outcome.gap-over': (regions, ms) =>
-    regions.length === 0
+    countOfRegions(regions) === 0
       ? `Writes had no service for up to ${span(ms)}.`
       : `${regionsNamed(regions)} had no service for up to ${span(ms)}.`,
   'outcome.client-stopped': (ms) => `A client has been stopped for ${span(ms)}, and sends nothing.`,

@@ -6,6 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { count, unbrokenTs, usd } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { subjectFor } from '../subjects/for-story.ts';
+import { withRealRegions } from '../subjects/imported.ts';
 import { CLIENT_KINDS } from '../subjects/kinds.ts';
 import { pictureOf } from '../subjects/picture.ts';
 import type { Picture } from '../subjects/picture.ts';
@@ -24,7 +25,7 @@ export async function resultOf(scenario: ScenarioDoc, frame: Frame, ask: Ask): P
   if (own !== null && frame.outcome.result === 'ok') return words.sentence(own, verdict);
   // The subject's figure alone could hide that writes wait, or that a changefeed stands still. Damage, and what was not judged,
   // stand above the stage already.
-  const told = tellOutcome(frame.outcome)
+  const told = tellOutcome(withRealRegions(frame.outcome, scenario))
     .filter(([id]) => id !== 'outcome.damage' && id !== 'outcome.not-judged')
     .filter(([id]) => id !== 'outcome.lost' || subject.is !== 'accounts' || frame.recovery === null);
   return [...(own === null ? [] : [words.alone(own)]), ...told.map(tell), words.alone(verdict)].join(
